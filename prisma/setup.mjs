@@ -1,6 +1,13 @@
-// `npm start`, `npm run dev`, `npm run prepare-site` and `npm pack`. It runs in a bare clone.
+// What the scripts of package.json install, generate and build first. It runs in a bare clone.
 import { checkNode } from '../lib/node/install/installation.mjs';
-import { buildDriver, buildSite, installPackages, pack, prepareCommand } from '../lib/node/install/prepare.mjs';
+import {
+  buildDriver,
+  buildSite,
+  installPackages,
+  prepareCommand,
+  prepareForNpm,
+  prepareSource,
+} from '../lib/node/install/prepare.mjs';
 import { stop } from '../lib/node/install/report.mjs';
 
 checkNode();
@@ -11,8 +18,9 @@ if (command === 'start' || command === 'dev') {
   // Compiling it is the longest step.
   void buildDriver();
   await import('../lib/node/install/fencepost.mjs');
-} else if (command === 'pack') await pack();
+} else if (command === 'pack') await prepareForNpm();
+else if (command === 'install') await prepareSource();
 else if (command === 'prepare' || command === 'build') {
   await prepareCommand();
   await Promise.all([buildDriver(), command === 'build' && buildSite()]);
-} else stop('usage: node prisma/setup.mjs start | dev | prepare | build | pack');
+} else stop('usage: node prisma/setup.mjs start | dev | install | prepare | build | pack');

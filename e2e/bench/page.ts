@@ -4,8 +4,8 @@
 // no limits.
 
 import { chromium, type Page } from '@playwright/test';
-import { flags } from '../playwright.config.ts';
 import { findProgram } from '../support/programs.ts';
+import { flags } from '../support/settings.ts';
 import { buildSite, withServer } from './measure/server.ts';
 
 const demos = ['pause-no-fence', 'pause-fence-seal', 'seat-14a'];

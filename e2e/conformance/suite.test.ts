@@ -47,10 +47,11 @@ writeFileSync(
   `${folder}/playwright.config.ts`,
   "export default { retries: 1, outputDir: 'output', testMatch: '*.spec.ts' };",
 );
+writeFileSync(`${folder}/vitest.config.ts`, 'export default {};');
 const without = { CHROMIUM_PATH: path.join(folder, 'nothing') };
 
 describe.each([
-  ['Vitest', (env: Environment) => vitest(['--dir', folder, '--retry=1', 'sample.test'], env)],
+  ['Vitest', (env: Environment) => vitest(['--root', folder, '--retry=1', 'sample.test'], env)],
   ['Playwright', (env: Environment) => playwright(['--config', folder], env)],
 ])('the end of a run of %s', (runner, run) => {
   test(
@@ -77,16 +78,16 @@ describe.each([
 
 test('a file that does not load has failed', () => {
   writeFileSync(`${folder}/broken.test.ts`, "throw new Error('broken');");
-  expect(countsOf(vitest(['--dir', folder, 'broken.test'], {}))).toBe('0 passed, 1 failed, 0 skipped');
+  expect(countsOf(vitest(['--root', folder, 'broken.test'], {}))).toBe('0 passed, 1 failed, 0 skipped');
 });
 
 const noTest = ['--testNamePattern', 'no test has this name'];
 
 describe('the quick run declares as many tests as the whole one', { ...slow, timeout: 600_000 }, () => {
   test.each([
-    ['unit', (env: Environment) => vitest(['--config', 'lib/vitest.config.ts', ...noTest], env)],
-    ['conformance', (env: Environment) => vitest(['--config', 'e2e/conformance/vitest.config.ts', ...noTest], env)],
-    ['e2e', (env: Environment) => playwright(['--config', 'e2e/playwright.config.ts', '--list'], env)],
+    ['unit', (env: Environment) => vitest(['--project=!conformance', ...noTest], env)],
+    ['conformance', (env: Environment) => vitest(['--project=conformance', ...noTest], env)],
+    ['e2e', (env: Environment) => playwright(['--list'], env)],
   ])('in the step %s', (_, list) => {
     const perFile = (env: Environment): Record<string, number> => {
       const counts: Record<string, number> = {};

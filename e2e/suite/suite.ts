@@ -65,12 +65,12 @@ async function suite(
 function vitest(
   name: string,
   id: string,
-  config: string,
+  project: string,
   files: readonly string[] = [],
   env: object = {},
 ): Promise<void> {
   const output = ['--reporter=dot', '--reporter=json', `--outputFile.json=test-results/${id}.json`];
-  const args = ['node_modules/vitest/vitest.mjs', 'run', '--config', config, ...output, ...files];
+  const args = ['node_modules/vitest/vitest.mjs', 'run', '--project', project, ...output, ...files];
   return suite(name, id, fromVitest, () => run(args, { NO_COLOR: '1', ...env }));
 }
 
@@ -82,21 +82,20 @@ const steps = {
   async types(): Promise<void> {
     // Next writes the types of routes and images that the code refers to. A wrong type in a test shows when it runs.
     const hasRoutes = await run(['node_modules/next/dist/bin/next', 'typegen'], { NEXT_TELEMETRY_DISABLED: '1' });
-    countCheck(
-      'Types',
-      hasRoutes && (await run(['node_modules/typescript/bin/tsc', '-p', 'e2e/tsconfig.source.json'])),
-    );
+    countCheck('Types', hasRoutes && (await run(['node_modules/typescript/bin/tsc'])));
   },
-  conformance: () => vitest('Conformance with real servers', 'conformance', 'e2e/conformance/vitest.config.ts'),
-  unit: () => vitest('Unit, content and engine tests', 'unit', 'lib/vitest.config.ts'),
-  lessons: () => vitest('Lessons', 'lessons', 'lib/vitest.config.ts', lessonTests, { QUICK_RUN: '' }),
+  conformance: () => vitest('Conformance with real servers', 'conformance', 'conformance'),
+  unit: () => vitest('Unit, content and engine tests', 'unit', '!conformance'),
+  lessons: () => vitest('Lessons', 'lessons', '!conformance', lessonTests, { QUICK_RUN: '' }),
   async e2e(): Promise<void> {
-    const args = [playwright, 'test', '--config', 'e2e/playwright.config.ts'];
+    const args = [playwright, 'test'];
     const CHROMIUM_PATH = findProgram('chromium') ?? '';
     // Without a Chromium of the system, Playwright downloads its own, once.
     const hasBrowser = CHROMIUM_PATH || (await run([playwright, 'install', '--only-shell', 'chromium']));
     const WITHOUT_CHROMIUM = hasBrowser || process.env.CI ? '' : 'true';
-    await suite('End-to-end tests', 'e2e', fromPlaywright, () => run(args, { CHROMIUM_PATH, WITHOUT_CHROMIUM }, true));
+    await suite('End-to-end tests', 'e2e', fromPlaywright, () =>
+      run(args, { WITHOUT_PIXELS: 'true', WITHOUT_CHROMIUM }, true),
+    );
   },
 };
 

@@ -5,8 +5,8 @@ import http from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import { test as base, type Page } from '@playwright/test';
-import { address as site } from '../playwright.config.ts';
 import { saveData } from './scripts.ts';
+import { address as site } from './settings.ts';
 
 type Fault = 'dead' | 'hanging' | 'bad-gateway';
 type Change = (body: string, path: string) => string | Promise<string>;

@@ -1,8 +1,8 @@
 // The `test` of the browser tests. Each worker keeps its page from one test to the next and empties what it has stored,
 // since a page that has the site's scripts in memory opens an address with half of the processor time.
 import { type Browser, test as base, type Page } from '@playwright/test';
-import { address } from '../playwright.config.ts';
 import { saveData } from './scripts.ts';
+import { address } from './settings.ts';
 
 /** `isSpent`: a test has changed it in a way that cannot be taken back. */
 type Kept = { readonly page: Page; readonly options: string; isSpent: boolean };

@@ -62,6 +62,7 @@ beforeAll(() => {
     'package-lock.json',
     'tsconfig.json',
     'biome.json',
+    'vitest.config.ts',
   ]) {
     cpSync(path.join(root, name), path.join(copy, name), { recursive: true });
   }

@@ -5,8 +5,8 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { isolated } from '#lib/vitest.config.ts';
 import { needs, programPath } from '../../e2e/support/programs.ts';
+import { isolated } from '../../vitest.config.ts';
 import { filesUnder, fromRoot, importsOf, isTest, read, root, sources } from './sources.fixture.ts';
 
 /** The names that a file imports from files of the project, types left out. */
@@ -162,6 +162,9 @@ describe('registries equal their folders', () => {
       'package-lock.json',
       'tsconfig.json',
       'biome.json',
+      'vitest.config.ts',
+      'playwright.config.ts',
+      '.github',
       '.env.example',
       '.gitignore',
       'README.md',

@@ -8,10 +8,10 @@ import { cardsPerPage } from '#lib/cards/deck/listing.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { allLessons, lessonBySlug } from '#lib/node/course/lessons.ts';
 import { PrismaClient } from '#lib/node/store/generated/client.ts';
-import { data } from '../../playwright.config.ts';
 import { objections, objectionsInBothThemes } from '../../support/axe.ts';
 import { allSent, gradeCard, reveal } from '../../support/keys.ts';
 import { alertsAt, hydrated } from '../../support/scripts.ts';
+import { data } from '../../support/settings.ts';
 import { test } from '../../support/test.ts';
 
 const lesson = lessonBySlug('seat-14a')!;

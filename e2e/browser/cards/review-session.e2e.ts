@@ -1,10 +1,10 @@
 // A review continues where the learner left it, and helps with cards that they keep forgetting.
 import { expect, type Locator, type Page } from '@playwright/test';
 import { cardById } from '#lib/node/course/cards.ts';
-import { address } from '../../playwright.config.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { allSent, gradeCard, reveal } from '../../support/keys.ts';
 import { collectErrors, holdScripts } from '../../support/scripts.ts';
+import { address } from '../../support/settings.ts';
 import { evening, learnerAt, openEveningSite } from '../../support/site/evening-site.ts';
 import { openReviewOf, storedCards } from '../../support/site/seeded-review.fixture.ts';
 import { test } from '../../support/test.ts';

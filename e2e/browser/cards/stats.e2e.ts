@@ -6,10 +6,10 @@ import { durationText } from '#lib/cards/schedule/schedule.ts';
 import { forgetful, simulate } from '#lib/cards/stats/learner.fixture.ts';
 import { PrismaClient } from '#lib/node/store/generated/client.ts';
 import { storeReviews } from '#lib/node/store/reviews.fixture.ts';
-import { data } from '../../playwright.config.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { allSent, reveal } from '../../support/keys.ts';
 import { hydrated } from '../../support/scripts.ts';
+import { data } from '../../support/settings.ts';
 import { test } from '../../support/test.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, timezoneId: 'UTC' });

@@ -1,8 +1,8 @@
 // Code in a lesson is coloured, fits a phone, and can be copied, also over plain HTTP.
 
 import { expect } from '@playwright/test';
-import { address, insecureHost } from '../../playwright.config.ts';
 import { hydrated } from '../../support/scripts.ts';
+import { address, insecureHost } from '../../support/settings.ts';
 import { test } from '../../support/test.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });

@@ -5,8 +5,8 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { PrismaClient } from '#lib/node/store/generated/client.ts';
-import { data } from '../../playwright.config.ts';
 import { objections } from '../../support/axe.ts';
+import { data } from '../../support/settings.ts';
 import { test } from '../../support/test.ts';
 
 // A lesson that was corrected at different times.

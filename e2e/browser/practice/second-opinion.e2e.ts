@@ -1,6 +1,6 @@
 // A result can be copied for someone else to review, also over plain HTTP.
 import { expect } from '@playwright/test';
-import { address, insecureHost } from '../../playwright.config.ts';
+import { address, insecureHost } from '../../support/settings.ts';
 import { test } from '../../support/test.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });

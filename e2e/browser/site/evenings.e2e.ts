@@ -3,10 +3,10 @@
 import { expect, type Page } from '@playwright/test';
 import { chapters } from '#content/path.ts';
 import { addDays, dateAt } from '#lib/day.ts';
-import { insecureHost } from '../../playwright.config.ts';
 import { stepsOfStory } from '../../support/first-minute.ts';
 import { byKeyboard, byTouch, type InputMethod } from '../../support/input-methods.ts';
 import { collectErrors, hydrated } from '../../support/scripts.ts';
+import { insecureHost } from '../../support/settings.ts';
 import { type EveningSite, evening, learnerAt, openEveningSite } from '../../support/site/evening-site.ts';
 import { button, doTonight } from '../../support/site/evening-steps.ts';
 import { test } from '../../support/test.ts';

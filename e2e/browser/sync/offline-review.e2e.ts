@@ -1,11 +1,11 @@
 // The review from the browser's copy of the deck, with the network cut for the service worker too.
 import { type BrowserContext, expect, type Page } from '@playwright/test';
-import { address } from '../../playwright.config.ts';
 import { freshEmail, signUp } from '../../support/account-forms.ts';
 import { allSent, gradeCard } from '../../support/keys.ts';
 import { openFolds } from '../../support/lesson-page.ts';
 import { readyOffline, test } from '../../support/network.ts';
 import { hydrated } from '../../support/scripts.ts';
+import { address } from '../../support/settings.ts';
 import { storedCards, withDatabase } from '../../support/site/seeded-review.fixture.ts';
 import {
   browserData,

@@ -1,10 +1,10 @@
 // Grades that are given without a network, on two devices, or by a wrong clock.
 import { expect } from '@playwright/test';
 import { dateAt, daysBetween } from '#lib/day.ts';
-import { address } from '../../playwright.config.ts';
 import { freshEmail, signIn, signUp } from '../../support/account-forms.ts';
 import { allSent, gradeCard, reveal } from '../../support/keys.ts';
 import { hydrated } from '../../support/scripts.ts';
+import { address } from '../../support/settings.ts';
 import { openEveningSite } from '../../support/site/evening-site.ts';
 import { openReviewOf, storedCards, withDatabase } from '../../support/site/seeded-review.fixture.ts';
 import { gradeCards, gradesOf, startDeck, viewerOf } from '../../support/site/stored-work.fixture.ts';

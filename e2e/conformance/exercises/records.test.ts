@@ -1,6 +1,6 @@
 // Runs every order of the SQL exercises on a real PostgreSQL, and compares the results with the committed records.
 // After a change to an exercise, write its record again and read the difference:
-// PUBLISH=1 npx vitest run --config e2e/conformance/vitest.config.ts e2e/conformance/exercises
+// PUBLISH=1 npx vitest run e2e/conformance/exercises
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';

@@ -4,8 +4,8 @@ import { expect, type Page } from '@playwright/test';
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
 import type { Memory } from '#lib/cards/schedule/schedule.ts';
 import { PrismaClient } from '#lib/node/store/generated/client.ts';
-import { data } from '../../playwright.config.ts';
 import { hydrated } from '../scripts.ts';
+import { data } from '../settings.ts';
 
 const dayMs = 86_400_000;
 

@@ -49,7 +49,7 @@ export function buildDriver() {
 
 async function build() {
   const name = chooseDriver();
-  if (name === newDriver && opensDatabase(name)) return;
+  if (opensDatabase(name)) return;
   const input = ['package-lock.json'];
   await step({ title: 'Preparing the SQLite driver', stamp: 'node_modules/.fencepost/driver', input }, () =>
     runNpm(

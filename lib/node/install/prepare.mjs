@@ -5,15 +5,17 @@ import path from 'node:path';
 import { linkDriver } from './driver.mjs';
 import { isGitInstall, withoutGlobalLink } from './git-install.mjs';
 import { root } from './installation.mjs';
-import { installFromLockFile, runNode, step } from './steps.mjs';
+import { installFromLockFile, markDone, runNode, step } from './steps.mjs';
 
 export { buildDriver } from './driver.mjs';
 
 const packages = ['package-lock.json'];
 const schema = ['prisma/schema.prisma', ...packages];
 
+const install = { title: 'Installing packages', stamp: 'node_modules/.fencepost/install', input: packages };
+
 export async function installPackages() {
-  await step({ title: 'Installing packages', stamp: 'node_modules/.fencepost/install', input: packages }, () => {
+  await step(install, () => {
     // It has results of the old packages.
     fs.rmSync(path.join(root, 'dist'), { recursive: true, force: true });
     return installFromLockFile(root, '--include=dev');
@@ -84,9 +86,14 @@ const bundlePrograms = () =>
     fs.copyFileSync(wasm, path.join(root, 'dist/quickjs.wasm'));
   });
 
-export async function prepareCommand() {
+/** @type {() => Promise<void>} After this, every import of the source resolves. */
+export async function prepareSource() {
   await installPackages();
   await generateClients();
+}
+
+export async function prepareCommand() {
+  await prepareSource();
   await bundlePrograms();
 }
 
@@ -100,8 +107,24 @@ export function buildSite() {
   );
 }
 
-/** Makes what `files` in package.json names. npm also calls this after `npm install`, where it does nothing. */
-export async function pack() {
-  if (!['pack', 'publish'].includes(process.env.npm_command ?? '') && !isGitInstall()) return;
-  await withoutGlobalLink(() => prepareCommand().then(buildSite));
+/** @type {() => boolean} Whether a developer has just run `npm install` or `npm ci` here. */
+function isOwnInstall() {
+  const { npm_command = '', npm_config_global, npm_config_local_prefix } = process.env;
+  const isHere = npm_config_global !== 'true' && npm_config_local_prefix === root;
+  return ['install', 'ci'].includes(npm_command) && isHere && fs.existsSync(path.join(root, 'node_modules/vitest'));
+}
+
+/**
+ * npm's script `prepare`. For a package it makes what `files` in package.json names, and after a developer's install
+ * what `npx tsc` and `npx vitest` need.
+ *
+ * @type {() => Promise<void>}
+ */
+export async function prepareForNpm() {
+  if (['pack', 'publish'].includes(process.env.npm_command ?? '') || isGitInstall()) {
+    await withoutGlobalLink(() => prepareCommand().then(buildSite));
+  } else if (isOwnInstall()) {
+    markDone(install);
+    await prepareCommand();
+  }
 }

@@ -1,6 +1,6 @@
 // The steps that prepare a bare clone, with a stub for each program that they run.
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -37,9 +37,11 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(project, { recursive: true, force: true }));
 
-function node(...args: string[]) {
+const node = (...args: string[]) => nodeWith({}, ...args);
+
+function nodeWith(settings: object, ...args: string[]) {
   write('steps');
-  const env = { npm_execpath: path.join(project, 'npm.js') } as unknown as NodeJS.ProcessEnv;
+  const env = { npm_execpath: path.join(project, 'npm.js'), ...settings };
   const { status, stdout, stderr } = spawnSync(process.execPath, args, {
     cwd: project,
     env,
@@ -88,6 +90,22 @@ test('a failed step shows its program’s output and one line, and runs again th
   expect(build()).toMatchObject({ status: 1, stderr: 'the cause\nfencepost: The build failed; see above.\n' });
   write('node_modules/next/dist/bin/next', stub('next'));
   expect(build().steps).toEqual(['next build']);
+});
+
+test('a developer’s own install gets the generated code, and is not repeated', () => {
+  const after = (settings: object) =>
+    nodeWith(
+      { npm_command: 'ci', npm_config_local_prefix: realpathSync(project), ...settings },
+      'prisma/setup.mjs',
+      'pack',
+    ).steps;
+  write('package-lock.json', '{}');
+  expect(after({}), 'with --omit=dev').toEqual([]);
+  write('node_modules/vitest/package.json');
+  expect(after({ npm_config_global: 'true' })).toEqual([]);
+  expect(after({ npm_config_local_prefix: os.tmpdir() })).toEqual([]);
+  expect(after({})).toEqual(['bundle', 'prisma generate', 'prisma generate']);
+  expect(node('prisma/setup.mjs', 'install')).toMatchObject({ status: 0, steps: [] });
 });
 
 test.each([[[]], [['--help']]])('%j is answered with the usage', (args) => {

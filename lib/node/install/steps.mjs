@@ -28,9 +28,17 @@ function hashOf(names) {
 /**
  * `stamp` is the file that holds the hash of the last input.
  *
- * @type {(step: { title: string, stamp: string, input: readonly string[] }, work: () => Promise<unknown>) =>
- * Promise<void>}
+ * @typedef {{ title: string, stamp: string, input: readonly string[] }} Step
  */
+
+/** @type {(step: Omit<Step, 'title'>, hash?: string) => void} */
+export function markDone({ stamp, input }, hash = hashOf(input)) {
+  const file = path.join(root, stamp);
+  fs.mkdirSync(path.dirname(file), { recursive: true });
+  fs.writeFileSync(file, hash);
+}
+
+/** @type {(step: Step, work: () => Promise<unknown>) => Promise<void>} */
 export async function step({ title, stamp, input }, work) {
   const hash = hashOf(input);
   const file = path.join(root, stamp);
@@ -43,8 +51,7 @@ export async function step({ title, stamp, input }, work) {
     // Removed first, so that a step that is killed runs again.
     fs.rmSync(file, { force: true });
     await work();
-    fs.mkdirSync(path.dirname(file), { recursive: true });
-    fs.writeFileSync(file, hash);
+    markDone({ stamp, input }, hash);
   });
   const seconds = Math.round((performance.now() - start) / 1000);
   if (seconds >= 10) console.log(`${title}: done in ${seconds} s`);

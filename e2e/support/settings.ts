@@ -1,0 +1,30 @@
+// Where the site of the browser tests runs, and how Chromium starts.
+import { existsSync } from 'node:fs';
+import path from 'node:path';
+
+const root = path.resolve(import.meta.dirname, '../..');
+export const port = Number(process.env.E2E_PORT ?? 3210);
+export const address = `http://localhost:${port}`;
+// Kept in memory if the system has a folder for that: on a disk, saving a review has to wait for the disk.
+const memory = '/dev/shm';
+export const data = existsSync(memory)
+  ? path.join(memory, `fencepost-${port}`)
+  : path.join(root, 'test-results', 'data');
+
+/** A name for this machine that the browser does not count as secure, like the address of a laptop on a phone. */
+export const insecureHost = 'laptop.test';
+
+export const flags = [
+  '--disable-gpu',
+  '--disable-quic',
+  '--disable-background-networking',
+  '--disable-component-update',
+  '--disable-sync',
+  '--no-first-run',
+  // Fewer processes pass fewer messages.
+  '--in-process-gpu',
+  '--enable-features=NetworkServiceInProcess2',
+  // Scripts stay compiled from page to page. A page lives for seconds, so only a search is worth optimising.
+  '--js-flags=--no-flush-bytecode --min-semi-space-size=32 --invocation-count-for-maglev=10000 --invocation-count-for-turbofan=30000',
+  `--host-resolver-rules=MAP ${insecureHost} 127.0.0.1`,
+];

@@ -1,0 +1,90 @@
+// Every test that needs no browser. `server-only` throws outside Next, so it is replaced by an empty module here.
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { defineConfig } from 'vitest/config';
+
+const root = import.meta.dirname;
+/** These tests need modules of their own, because they replace some, or change what a module keeps. */
+export const isolated = [
+  'app/account/actions.test.ts',
+  'app/api/health/route.test.ts',
+  'app/practice/mock-actions.test.ts',
+  'components/shell/find/load-finder.test.ts',
+  'lib/browser/**/*.test.ts',
+  'lib/node/server/account/account.test.ts',
+  'lib/node/server/plan/calendar.test.ts',
+  'lib/node/store/formats.test.ts',
+  'lib/node/server/cards/import/import.test.ts',
+  'lib/node/server/account/password.test.ts',
+  'lib/node/server/cards/rule-change.test.ts',
+  'lib/node/store/sqlite/*.test.ts',
+  'lib/testing/*.test.ts',
+];
+
+/**
+ * Each worker loads the engine and reads the lessons only once. Node imports the files itself, because Vite turns each
+ * use of an import into a call, which slows the searches down.
+ */
+const sharing = {
+  exclude: isolated,
+  isolate: false,
+  // The engine makes many short-lived objects.
+  execArgv: [
+    '--min-semi-space-size=64',
+    '--max-semi-space-size=64',
+    '--import',
+    path.join(root, 'lib/node/install/typescript.mjs'),
+  ],
+  experimental: { viteModuleRunner: false, nodeLoader: false },
+};
+
+/** The store is tested through the code that uses it. Those tests run again on PostgreSQL. */
+const usingStore = ['lib/node/server', 'lib/node/store', 'app']
+  .flatMap((folder) => readdirSync(path.join(root, folder), { recursive: true }).map((file) => `${folder}/${file}`))
+  .filter((file) => file.endsWith('.test.ts') && !file.includes('/sqlite/'))
+  .filter((file) => /openSite\(|export\.fixture/.test(readFileSync(path.join(root, file), 'utf8')));
+const onlyPostgres = 'lib/node/store/postgres/*.test.ts';
+const postgres = { env: { TEST_DATABASE: 'postgres' }, globalSetup: 'e2e/suite/start-postgres.mjs' };
+const onPostgres = [
+  { ...postgres, ...sharing, name: 'postgres', include: [...usingStore, onlyPostgres] },
+  { ...postgres, name: 'postgres, isolated', include: usingStore.filter((file) => isolated.includes(file)) },
+];
+
+const unit = [
+  { name: 'isolated', include: isolated },
+  {
+    ...sharing,
+    name: 'shared',
+    include: ['{app,components,content,lib,e2e/suite}/**/*.test.{ts,tsx}'],
+    exclude: [...isolated, onlyPostgres],
+  },
+  ...onPostgres,
+].map((project) => ({
+  ...project,
+  setupFiles: ['lib/testing/fail-on-console.ts'],
+  // Temporary databases are in memory if possible, since SQLite waits for a disk at every write.
+  env: { ...(existsSync('/dev/shm') && { TMPDIR: '/dev/shm' }), ...('env' in project && project.env) },
+}));
+
+/** These check on real servers what the course says about them. Each file starts its own servers. */
+const conformance = {
+  ...sharing,
+  name: 'conformance',
+  include: ['e2e/conformance/**/*.test.ts'],
+  hookTimeout: 90_000,
+  // Concurrent tests here mostly wait for a server's timeout.
+  maxConcurrency: 10,
+};
+
+export default defineConfig({
+  root,
+  resolve: { alias: { 'server-only': 'data:text/javascript,' } },
+  test: {
+    setupFiles: ['lib/testing/seed.ts'],
+    runner: path.join(root, 'e2e/suite/choose-unit-tests.ts'),
+    testTimeout: 60_000,
+    hookTimeout: 60_000,
+    maxWorkers: '100%',
+    projects: [...unit, conformance].map((test) => ({ extends: true, test })),
+  },
+});
