@@ -5,6 +5,7 @@ import type { Side } from '#lib/cards/gaps.ts';
 import { type Losses, leaveOut } from '#lib/cards/import.ts';
 import { allow } from '#lib/node/reading/cpu-budget.ts';
 import { outsideCode } from './cell.ts';
+import { maskInLinks, unmask } from './wiki-links.ts';
 
 /** The ways to set a line off as a title, from the highest to the lowest. */
 export const titleStyles = ['h1', 'h2', 'h3', 'h4', 'h5', 'h6', 'summary', 'bold', 'number'] as const;
@@ -12,7 +13,7 @@ export type TitleStyle = (typeof titleStyles)[number];
 
 export type NoteLine = {
   readonly kind: 'text' | 'code' | 'blank' | 'rule';
-  /** Without comments, and with Obsidian's links as their words. */
+  /** Without comments, and with Obsidian's links as their words. The colons of those words are masked. */
   readonly text: string;
   /** The line as it is in the file, where that may differ. */
   readonly source?: string;
@@ -138,7 +139,7 @@ export function noteLines(fileLines: readonly string[], losses: Losses): readonl
   let questionStart: string | null = null;
   const dropped = (text: string): string => {
     if (text.startsWith('<!--SR:')) leaveOut(losses.omitted, 'Obsidian’s schedules', '');
-    else if (text) leaveOut(losses.omitted, 'Comments', text);
+    else if (text) leaveOut(losses.omitted, 'Comments', unmask(text, ':'));
     return '';
   };
   for (const [at, written] of texts.entries()) {
@@ -154,7 +155,9 @@ export function noteLines(fileLines: readonly string[], losses: Losses): readonl
     } else if (at <= commentEnd) {
       lines.push(lineOf(dropped(text)));
     } else {
-      const shown = outsideCode(text, (prose) => withoutLinks(prose.replace(comment, dropped))).trimEnd();
+      const shown = outsideCode(text, (prose) =>
+        withoutLinks(maskInLinks(prose.replace(comment, dropped), ':')),
+      ).trimEnd();
       commentEnd = endOfComment(texts, at, shown);
       const found = { ...lineOf(commentEnd > at ? dropped(shown) : shown), source: text };
       const line: NoteLine = found.label && isInAnswer(texts, at, question) ? { kind: 'text', text: shown } : found;

@@ -7,6 +7,7 @@ import { hasGap } from './cell.ts';
 import { type NoteLine, noteLines } from './note-lines.ts';
 import { asks, isHeading, questionCards, termCards } from './questions.ts';
 import { addRow, type TextRow, typedRow } from './rows.ts';
+import { unmask } from './wiki-links.ts';
 
 type Lines = readonly NoteLine[];
 
@@ -132,7 +133,7 @@ export function noteRows(texts: readonly string[], hasColons: boolean, losses: L
   for (const [at, line] of lines.entries()) {
     allow('row');
     const isLost = !taken.has(at) && (isProse(line) || asks(line)) && !/^\s*<[^<>]*>(<\/a>)?$/.test(line.text);
-    if (isLost) leaveOut(losses.omitted, 'Lines outside the cards', line.text.trim());
+    if (isLost) leaveOut(losses.omitted, 'Lines outside the cards', unmask(line.text.trim(), ':'));
   }
-  return cards;
+  return cards.map((card) => ({ ...card, cells: card.cells.map((cell) => unmask(cell, ':')) }));
 }

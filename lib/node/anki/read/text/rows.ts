@@ -4,6 +4,7 @@ import { maxOwnCards } from '#lib/cards/own-card.ts';
 import { allow } from '#lib/node/reading/cpu-budget.ts';
 import { Refusal, tooManyCards } from '#lib/node/reading/refusal.ts';
 import { maxHtml } from '../template.ts';
+import { maskInLinks, unmask } from './wiki-links.ts';
 
 export type TextRow = {
   /** The number of its first line. */
@@ -26,7 +27,7 @@ export const typedSigns: readonly string[] = ['::', ' - ', ' – ', ' — '];
 function quotedRow(lines: readonly string[], start: number, delimiter: string): Split | null {
   let text = '';
   for (let at = start; at < lines.length && text.length < maxHtml; at += 1) {
-    text += `${lines[at]}\n`;
+    text += `${maskInLinks(lines[at]!, delimiter)}\n`;
     if (at > start && !lines[at]?.replaceAll('""', '').includes('"')) continue;
     // People type a space between the separator and an opening quote.
     const tight = text.replace(/"[^"]*"|(?<=^|[,;\t|]) +(?=")/g, (part, at: number) =>
@@ -43,7 +44,8 @@ function quotedRow(lines: readonly string[], start: number, delimiter: string): 
 function sheetRow(lines: readonly string[], at: number, delimiter: string): Split {
   const line = lines[at] ?? '';
   const quoted = line.includes('"') ? quotedRow(lines, at, delimiter) : null;
-  return quoted ?? { cells: line.split(delimiter, maxColumns + 1), lineCount: 1 };
+  const cells = quoted?.cells ?? maskInLinks(line, delimiter).split(delimiter, maxColumns + 1);
+  return { cells: cells.map((cell) => unmask(cell, delimiter)), lineCount: quoted?.lineCount ?? 1 };
 }
 
 /** A gap, code, bold words and C++’s usual namespace. */
@@ -52,7 +54,9 @@ const undivided = /\{\{c\d[^{}]*\}\}|\{\{c[\d,]+::|`[^`]*`|\*\*[^*]*\*\*(?!\w)|\
 /** Obsidian writes `:::` for a card that is also asked in reverse. */
 export function typedRow(lines: readonly string[], start: number, sign: string): Split {
   const line = (lines[start] ?? '').replace(/^\s*[-*•] /, '');
-  const at = line.replace(undivided, (part) => '_'.repeat(part.length)).indexOf(sign);
+  const at = maskInLinks(line, sign)
+    .replace(undivided, (part) => '_'.repeat(part.length))
+    .indexOf(sign);
   if (at < 0 && /^#+( |[\w/-]+$)/.test(line)) return { cells: [], lineCount: 1 };
   if (at < 0) return { cells: [line], lineCount: 1 };
   const isReversed = line.startsWith(':::', at);

@@ -3,6 +3,7 @@
 import Papa from 'papaparse';
 import { areNames } from './column-names.ts';
 import { rowsOf, type TextRow, typedSigns } from './rows.ts';
+import { maskInLinks } from './wiki-links.ts';
 
 const sheetSigns = ['\t', ';', ',', '|'];
 
@@ -26,7 +27,7 @@ const quotedWords = /(?<= )"[^",;][^"]*"(?= [^\s,;])/g;
 /** Whether each of these signs in the line is followed by a space, as in a sentence, or is a decimal comma. */
 export const isPunctuation = (line: string, sign: string): boolean =>
   /^[,;]$/.test(sign) &&
-  !line
+  !maskInLinks(line, sign)
     .replace(quotedWords, '_')
     .replace(/(?<![? ])[,;] +(?![ "])|\d,(?=\d)/g, '')
     .includes(sign);
