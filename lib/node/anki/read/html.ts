@@ -25,9 +25,10 @@ type Element = {
 export type Look = { readonly macros: Macros; readonly styles: Styles };
 const plainLook: Look = { macros: new Map(), styles: new Map() };
 
-const deepest = 100;
+export const maxDepth = 100;
+export const tooDeep = 'HTML nested too deeply';
 const unseen = /^(script|style|title|template|button|svg|rp)$/;
-const ownLine = /^(div|section|article|header|footer|center|details|summary|figure|figcaption|dl|dt|dd)$/;
+const ownLine = /^(div|section|article|header|footer|center|details|summary|dialog|figure|figcaption|dl|dt|dd)$/;
 const isWeb = (address: string): boolean => /^https?:\/\//i.test(address);
 const target = (address: string): string =>
   markup.withoutMarks(address).replace(/[ \t\n()<>\\]/g, (sign) => `%${Buffer.from(sign).toString('hex')}`);
@@ -136,7 +137,7 @@ export function markdownOf(html: string, side: 'question' | 'answer', find: Find
     },
     onopentag(name, attributes): void {
       takeText();
-      if (parents.push(current) > deepest) throw new Skip('HTML nested too deeply');
+      if (parents.push(current) > maxDepth) throw new Skip(tooDeep);
       current = openElement(name, attributes, current, look);
       allow('htmlElement');
     },

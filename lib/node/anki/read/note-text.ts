@@ -1,9 +1,10 @@
 // The text that one template makes of an Anki note.
-import { gapsIn } from '#lib/cards/gaps.ts';
+import { gapsIn, type Side } from '#lib/cards/gaps.ts';
 import { mediaNames } from '#lib/cards/import.ts';
 import { Skip } from '#lib/node/reading/refusal.ts';
 import { type CardSource, sourceOf } from '../round-trip.ts';
 import type { FileNote, FileReading, FindMedia } from './file-note.ts';
+import { splitFront, unfoldCard, withoutQuestion } from './folds.ts';
 import { macrosIn } from './formulas.ts';
 import { markdownOf } from './html.ts';
 import type { NoteType } from './settings.ts';
@@ -43,10 +44,6 @@ function fieldsOf({ type, values, tags, deck }: AnkiNote): NoteFields {
   ]);
 }
 
-/** Many templates repeat the question above the answer. */
-const withoutQuestion = (back: string, front: string): string =>
-  back.startsWith(`${front}\n`) ? back.slice(front.length).trim() : back;
-
 export function textOf(note: AnkiNote, position: number, { find, fileTag }: FileReading): Text {
   const source = position === 0 ? sourceOf(note.values) : null;
   if (source) return fromSource(source, note, find);
@@ -55,11 +52,12 @@ export function textOf(note: AnkiNote, position: number, { find, fileTag }: File
   const [question, answer] = fillTemplates(template.front, template.back, fieldsOf(note));
   if (/::image-occlusion:|id="io-overlay"/.test(question)) throw new Skip('Image occlusion');
   const look = { ...note.type, macros: new Map([...note.type.macros, ...macrosIn(question + answer)]) };
-  const front = markdownOf(question, 'question', find, look);
+  const convert = (html: string, side: Side): string => markdownOf(html, side, find, look);
+  const { front, back } = unfoldCard([splitFront(question)], convert(answer, 'answer'), convert);
   if (note.type?.isCloze && gapsIn(front).length === 0) throw new Skip('No gap');
   return {
     front,
-    back: withoutQuestion(markdownOf(answer, 'answer', find, look), front),
+    back: withoutQuestion(back, front),
     tags: importedTags(note.tags, note.deck, fileTag),
   };
 }

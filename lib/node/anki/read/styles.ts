@@ -34,7 +34,13 @@ export function styleOf(name: string, attributes: Attributes, styles: Styles): s
   return [...selectors.map((selector) => styles.get(selector)), attributes.style].join(';');
 }
 
+const isHiddenByBrowser = (name: string, attributes: Attributes): boolean =>
+  'hidden' in attributes ||
+  'popover' in attributes ||
+  (name === 'dialog' ? !('open' in attributes) : /^(noscript|datalist)$/.test(name));
+
 export function isHidden(name: string, attributes: Attributes, styles: Styles): boolean {
+  if (isHiddenByBrowser(name, attributes)) return true;
   const own = attributes.style ?? '';
-  return 'hidden' in attributes || (showing.test(own) ? own : styleOf(name, attributes, styles)).search(hiding) >= 0;
+  return (showing.test(own) ? own : styleOf(name, attributes, styles)).search(hiding) >= 0;
 }

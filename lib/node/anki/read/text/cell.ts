@@ -2,7 +2,8 @@
 
 import { formulaMarkdown } from '#lib/cards/formulas.ts';
 import { type Side, withInnerBraces } from '#lib/cards/gaps.ts';
-import type { FindMedia } from '../file-note.ts';
+import type { FileNote, FindMedia } from '../file-note.ts';
+import { paragraphs, splitFront, unfoldCard } from '../folds.ts';
 import { escaped } from '../formulas.ts';
 import { markdownOf } from '../html.ts';
 import { withoutMarks } from '../markup.ts';
@@ -95,6 +96,13 @@ function fromNote(cell: string, side: Side, find: FindMedia): string {
   );
 }
 
+const withoutCode = (cell: string): string =>
+  cell.replace(new RegExp(markdownCode, 'gs'), (code) => ' '.repeat(code.length));
+
+/** Not a sentence about these tags. */
+const foldEnd = /(?<!<details>|\w )<\/details>|<\/summary>/i;
+const foldTags = /(?:\n?<\/?(?:details|summary)(?: [^<>]*)?>)+\n?/gi;
+
 function cellOf(cell: string, side: Side, format: CellFormat, find: FindMedia): string {
   if (format === 'note') return fromNote(cell, side, find);
   const prose = cell
@@ -104,15 +112,26 @@ function cellOf(cell: string, side: Side, format: CellFormat, find: FindMedia): 
   const isHtml = htmlTags.test(prose) && (htmlLayout.test(prose) || !isCode(cell));
   if (format === 'unknown' ? isHtml : format === 'html') return markdownOf(cell, side, find);
   if (isCode(cell)) return markdownOf(`<pre>${escaped(cell)}</pre>`, side, find);
-  const text = /\[latex\]/i.test(cell) ? cell : outsideCode(cell, withoutDollars);
-  if (isMarkdown(cell)) return fromMarkdown(text, find);
+  const hasFold = format === 'unknown' && foldEnd.test(prose);
+  const flat = hasFold ? outsideCode(cell, (part) => part.replace(foldTags, '\n')).trim() : cell;
+  const text = /\[latex\]/i.test(flat) ? flat : outsideCode(flat, withoutDollars);
+  if (isMarkdown(flat)) return fromMarkdown(text, find);
   if (format === 'unknown' && /\S<br ?\/?>/i.test(prose)) return markdownOf(cell, side, find);
   return markdownOf(`<span style="white-space: pre-wrap">${escaped(text)}</span>`, side, find);
 }
 
 /** Each cell is a paragraph. */
-export const sideOf = (cells: readonly string[], side: Side, format: CellFormat, find: FindMedia): string =>
-  cells
-    .map((cell) => cell && cellOf(withInnerBraces(cell), side, format, find))
-    .filter(Boolean)
-    .join('\n\n');
+export function cardOf(
+  question: readonly string[],
+  answer: readonly string[],
+  format: CellFormat,
+  find: FindMedia,
+): Pick<FileNote, 'front' | 'back'> {
+  const convert = (cell: string, side: Side): string => cell && cellOf(withInnerBraces(cell), side, format, find);
+  const htmlIn = (cell: string): string => {
+    if (format === 'html') return cell;
+    return format === 'text' || !foldEnd.test(cell) || isCode(cell) ? '' : withoutCode(cell);
+  };
+  const parts = question.map((cell) => splitFront(cell, htmlIn(cell)));
+  return unfoldCard(parts, paragraphs(answer.map((cell) => convert(cell, 'answer'))), convert);
+}

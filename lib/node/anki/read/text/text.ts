@@ -22,7 +22,7 @@ import {
   textCounter,
 } from '../file-note.ts';
 import { importedTags } from '../tags.ts';
-import { hasGap, sideOf } from './cell.ts';
+import { cardOf, hasGap } from './cell.ts';
 import { columnNamed, optionLetters } from './column-names.ts';
 import { type SheetLayout, tableOf } from './columns.ts';
 import type { TextRow } from './rows.ts';
@@ -91,8 +91,7 @@ function* notesIn(
       yield* noteOrSkip(losses, { name: `line ${row.line}`, length: row.cells.join().length }, () => ({
         guid: guidFor(guid, template),
         byQuestion: ownGuid ? undefined : { formerGuid },
-        front: sideOf(front, 'question', cellFormat, find),
-        back: sideOf(back, 'answer', cellFormat, find),
+        ...cardOf(front, back, cellFormat, find),
         tags,
         // A row has no date, so it never replaces a text that was edited here.
         changedAt: longAgo,
