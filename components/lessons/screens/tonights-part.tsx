@@ -44,6 +44,8 @@ export function TonightsPart({ slug, screens }: { slug: string; screens: readonl
     from.scrollIntoView();
   }, [whole]);
 
+  // The step cannot end before its screens have shown.
+  if (isOpening) return null;
   if (tonight.length === 0 || !code || whole) return <StepButton kind="lesson" id={slug} />;
   return <code.LessonScreens key={passages?.join()} slug={slug} screens={tonight} showWhole={showWhole} />;
 }

@@ -76,6 +76,34 @@ test('each screen is short and has one thing to do, and the last one leads to th
   await expect(position(page)).toHaveText(`${screens.length - 1} of ${screens.length}`);
 });
 
+test('the button that ends the step is not there while the screens load, nor before the last task', async ({
+  page,
+}) => {
+  const { length } = screensOf(lesson.tree);
+  await beginEvening(page, whole);
+  // An observer runs before each paint and each input, so it sees all that a learner could see or press.
+  await page.addInitScript(() => {
+    new MutationObserver(() => {
+      if (document.querySelector('[data-step-end]')) sessionStorage.setItem('had-step-end', 'yes');
+    }).observe(document, { childList: true, subtree: true });
+  });
+  const hadStepEnd = () => page.evaluate(() => sessionStorage.getItem('had-step-end') !== null);
+  await page.goto(address);
+  await expect(position(page)).toHaveText(`1 of ${length}`);
+  expect.soft(await hadStepEnd(), 'while the screens load').toBe(false);
+
+  await skimToEnd(page);
+  expect(await hadStepEnd()).toBe(true);
+  await lessonBar(page).getByRole('button', { name: 'Back' }).click();
+  await page.evaluate(() => sessionStorage.removeItem('had-step-end'));
+  await lessonBar(page).locator('[data-skip]').click();
+  await expect(position(page)).toHaveText(`${length} of ${length}`);
+  expect(await hadStepEnd(), 'on reaching the last screen').toBe(false);
+  await page.reload();
+  await expect(mainButton(page)).toHaveText(/^Check/);
+  expect(await hadStepEnd(), 'on resuming at the last screen').toBe(false);
+});
+
 test('the first try keeps the sentence, and marks a way only once it is chosen', async ({ page }) => {
   const tries = sentBy(page, 'first-try');
   await beginEvening(page, whole);
