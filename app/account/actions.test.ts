@@ -178,3 +178,13 @@ test('a guest deletes their data by typing the word, and keeps no cookie', async
   expect(await site.db.user.count({ where: { id: viewerId } })).toBe(0);
   expect([...site.cookies.values()].join('')).toBe('');
 });
+
+test('a repeated deletion succeeds, but only for the cookie of a user who is gone', async () => {
+  const { id } = await newAccount(site);
+  const remove = () => submit(deleteAccount, { viewerId: id, current: password });
+  const cookies = new Map(site.cookies);
+  await startSession(id, 123);
+  expect(await remove()).toHaveProperty('form');
+  for (const _ of [1, 2]) expect(await inBrowser(new Map(cookies), remove)).toEqual({});
+  expect(await inBrowser(new Map(), remove)).toHaveProperty('form');
+});

@@ -9,8 +9,9 @@ import { type FormErrors, formAction, messages } from '#lib/node/server/account/
 import { forgetBrowser } from '#lib/node/server/account/known-browser.ts';
 import { checkPassword } from '#lib/node/server/account/sign-in.ts';
 import { maySignUp } from '#lib/node/server/session/limits.ts';
-import { dropSession, type Session, startSession } from '#lib/node/server/session/session.ts';
+import { session as cookieSession, dropSession, type Session, startSession } from '#lib/node/server/session/session.ts';
 import type { Viewer } from '#lib/node/server/session/viewer.ts';
+import { findProfile } from '#lib/node/store/users.ts';
 
 const signedOut = { form: messages.signedOut };
 
@@ -47,18 +48,26 @@ export const saveEmail = formAction({ email: emailSchema, current: givenPassword
   }),
 );
 
-async function erase(userId: string): Promise<FormErrors> {
-  await eraseUser(userId);
+async function forget(userId: string): Promise<FormErrors> {
   await dropSession();
   await forgetBrowser(userId);
   return {};
 }
 
+async function erase(userId: string): Promise<FormErrors> {
+  await eraseUser(userId);
+  return forget(userId);
+}
+
+/** If the answer to a deletion was lost, the cookie still names the deleted user. */
+const isErased = async (userId: string): Promise<boolean> =>
+  (await cookieSession())?.userId === userId && !(await findProfile(userId));
+
 /** Without a password, a user types a word. `viewerId` keeps an old tab from deleting a user who signed in later. */
 export const deleteAccount = formAction(
   { viewerId: z.string(), current: givenPasswordSchema },
   async ({ viewerId, current }, who) => {
-    if (who?.id !== viewerId) return signedOut;
+    if (who?.id !== viewerId) return (await isErased(viewerId)) ? forget(viewerId) : signedOut;
     if (who.email) return withPassword(who, current, ({ userId }) => erase(userId));
     return current.trim().toLowerCase() === 'delete' ? erase(who.id) : { current: 'Type the word “delete”.' };
   },
