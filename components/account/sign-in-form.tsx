@@ -1,14 +1,15 @@
 'use client';
 // Signs in through next-auth, then loads the page again, since its content may belong to another user.
-import { signIn } from 'next-auth/react';
 import { type FormEvent, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
+import { type AuthResult, signInWithPassword, signInWithProvider } from '#lib/browser/session.ts';
 import { Field } from './field.tsx';
 
 const messages: Record<string, string> = {
   CredentialsSignin: 'Wrong e-mail or password. Check both and try again.',
   Throttled: 'Too many wrong passwords. Wait 15 minutes, then try again.',
   TryLater: 'The site cannot sign you in just now. Try again in a minute.',
+  Cookies: 'Signing in needs cookies. Allow them for this site and try again.',
   SignUpClosed: 'This site takes no new accounts.',
   TooManySignUps: 'Too many new accounts from your network. Wait an hour.',
   OAuthCallback: 'The sign-in provider did not confirm who you are. Try again.',
@@ -28,23 +29,21 @@ export function SignInForm({
 }) {
   const [error, setError] = useState(firstError && messageFor(firstError));
   const [busy, setBusy] = useState(false);
+  /** Whether the browser leaves this page. */
+  async function follow(signIn: Promise<AuthResult>): Promise<boolean> {
+    setError(null);
+    const result = await signIn.catch(() => null);
+    if (!result) setError('The server did not answer. Check your connection and try again.');
+    else if (result.kind === 'refused') setError(messageFor(result.error));
+    else window.location.assign(result.url);
+    return result?.kind === 'accepted';
+  }
   async function submit(event: FormEvent<HTMLFormElement>) {
     event.preventDefault();
     const form = new FormData(event.currentTarget);
     setBusy(true);
-    setError(null);
-    try {
-      const result = await signIn('credentials', {
-        email: form.get('email'),
-        password: form.get('password'),
-        redirect: false,
-      });
-      if (result?.ok) return window.location.assign('/');
-      setError(messageFor(result?.error ?? ''));
-    } catch {
-      setError('The server did not answer. Check your connection and try again.');
-    }
-    setBusy(false);
+    const isLeaving = await follow(signInWithPassword(String(form.get('email')), String(form.get('password'))));
+    setBusy(isLeaving);
   }
   return (
     <>
@@ -61,7 +60,7 @@ export function SignInForm({
       {providers.length > 0 && (
         <p className="mt-4 flex flex-wrap gap-3">
           {providers.map(({ id, name }) => (
-            <Button key={id} onClick={() => signIn(id, { callbackUrl: '/' })}>
+            <Button key={id} onClick={() => follow(signInWithProvider(id))}>
               Sign in with {name}
             </Button>
           ))}

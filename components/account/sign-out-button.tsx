@@ -1,27 +1,29 @@
 'use client';
 // Signing out ends the learner's sessions on all devices. It also deletes the learner's drafts, cards and media from
 // the browser.
-import { signOut } from 'next-auth/react';
 import { type ReactNode, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { dropDrafts } from '#lib/browser/drafts.ts';
 import { outbox } from '#lib/browser/outbox/outbox.ts';
+import { signOut } from '#lib/browser/session.ts';
 import { visitor } from '#lib/browser/storage/browser-user.ts';
 import { switchUser } from '#lib/browser/switch-user.ts';
 
-async function leave(): Promise<void> {
+/** False if the session has not ended. */
+async function leave(): Promise<boolean> {
   await outbox.flush();
-  await signOut({ redirect: false });
+  if (!(await signOut())) return false;
   dropDrafts();
   await switchUser(visitor);
   window.location.assign('/');
+  return true;
 }
 
 export function SignOutButton(): ReactNode {
   const [state, setState] = useState<'idle' | 'busy' | 'failed'>('idle');
-  function press(): void {
+  async function press(): Promise<void> {
     setState('busy');
-    leave().catch(() => setState('failed'));
+    if (!(await leave().catch(() => false))) setState('failed');
   }
   return (
     <>
@@ -30,7 +32,7 @@ export function SignOutButton(): ReactNode {
       </Button>
       {state === 'failed' && (
         <span role="alert" className="mt-2 block">
-          You are still signed in: the server did not answer. Try again.
+          You may still be signed in: the server did not answer. Try again.
         </span>
       )}
     </>

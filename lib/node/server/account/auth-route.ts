@@ -16,7 +16,7 @@ const maxBytes = 10_000;
 
 const badInput = (): Response => Response.json({ kind: 'bad-input' }, { status: 400 });
 
-/** next-auth's script reads the reason from `url`. */
+/** The sign-in form reads the reason from `url`. */
 const tryLater = (): Response =>
   Response.json({ kind: 'try-later', url: `${env().NEXTAUTH_URL}/sign-in?error=TryLater` }, { status: 503 });
 
