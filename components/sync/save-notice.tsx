@@ -47,6 +47,13 @@ function refusalText({ kind, answer }: Answered): string {
   return `${names[kind] ?? 'Something'} was not saved: ${reason ?? 'the server refused it'}.`;
 }
 
+function lostGuestText(): string | null {
+  const lost = readLocal(lostGuestKey);
+  const start = 'This site can no longer find the progress that you saved as a guest';
+  if (lost === true) return `${start}. You go on as a new guest, with any work that was not sent yet.`;
+  return lost === browserUser().id ? `${start}, so it is not in your account.` : null;
+}
+
 function Notice({
   text,
   className = '',
@@ -76,9 +83,9 @@ export function SaveNotice(): ReactNode {
   const { trouble, isDurable } = useOutboxState();
   const [failure, setFailure] = useState<'outdated' | 'limited' | null>(null);
   const [refused, setRefused] = useState<Answered | null>(null);
-  const [isGuestLost, setGuestLost] = useState(false);
+  const [lostGuest, setLostGuest] = useState<string | null>(null);
   // The outbox reports on each page, and after each change of user.
-  useEffect(() => outbox.subscribe(() => setGuestLost(readLocal(lostGuestKey) === true)), []);
+  useEffect(() => outbox.subscribe(() => setLostGuest(lostGuestText())), []);
   useEffect(() => watchPosts((found) => setFailure((before) => (before === 'outdated' ? before : found))), []);
   useEffect(() => outbox.subscribe((done) => setRefused((before) => done.find(isUntold) ?? before)), []);
   if (failure === 'outdated') {
@@ -94,13 +101,13 @@ export function SaveNotice(): ReactNode {
     return (
       <Notice text="Not saved yet: too many new visitors from your network. Wait an hour, or sign in.">{signIn}</Notice>
     );
-  if (isGuestLost) {
+  if (lostGuest) {
     const close = (): void => {
       writeLocal(lostGuestKey, null);
-      setGuestLost(false);
+      setLostGuest(null);
     };
     return (
-      <Notice text="This site can no longer find the progress that you saved as a guest. You go on as a new guest, with any work that was not sent yet.">
+      <Notice text={lostGuest}>
         <Button size="small" onClick={close}>
           Close
         </Button>

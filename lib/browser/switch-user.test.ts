@@ -40,3 +40,13 @@ test.each([
     asksAgain,
   ]);
 });
+
+test('a guest who signs in keeps their proof until the server has seen it', async () => {
+  const tab = await openTab();
+  localStorage.setItem('fencepost-user', JSON.stringify({ ...guest, proof: 'signed' }));
+  vi.stubGlobal('fetch', async () => ({ ok: false }));
+  expect(await tab.followServer(account('ada'), vi.fn())).toBe(false);
+  expect(localStorage.getItem('fencepost-user')).toContain('signed');
+  vi.stubGlobal('fetch', async () => Response.json({ kind: 'signed-in' }));
+  expect(await tab.followServer(account('ada'), vi.fn())).toBe(true);
+});

@@ -17,7 +17,7 @@ import {
   userKey,
   visitor,
 } from './storage/browser-user.ts';
-import { writeLocal } from './storage/local-store.ts';
+import { readLocal, writeLocal } from './storage/local-store.ts';
 import { undoKey } from './storage/review-storage.ts';
 
 /** An account's unsent operations stay until it signs in again. */
@@ -42,7 +42,7 @@ export async function switchUser(next: BrowserUser): Promise<void> {
   const proof = isSame && next.guest ? former.proof : undefined;
   writeLocal(userKey, next.id === visitor.id && !formerGuest ? null : { ...next, formerGuest, proof });
   // While a guest signs in, another tab can take them for lost.
-  if (!next.guest) writeLocal(lostGuestKey, null);
+  if (!next.guest && readLocal(lostGuestKey) !== next.id) writeLocal(lostGuestKey, null);
   if (next.id !== visitor.id) {
     writeLocal(guestKeyName, null);
     for (const store of [answered, unsent]) store.transfer(visitor.id, next.id);
@@ -74,8 +74,11 @@ export async function followServer(named: BrowserUser, askAgain: () => void): Pr
   if (isStoredGuest(known) && known.id !== named.id) {
     const kind = await findGuest(known);
     if (kind === 'lost') writeLocal(lostGuestKey, true);
+    else if (kind === 'left-behind' && !named.guest) writeLocal(lostGuestKey, named.id);
     // An account's work must not go to the browser's next user.
     else if (kind === 'signed-up') await switchUser({ id: known.id, guest: false });
+    // Switching would drop the proof, which may be the only way to the guest's work.
+    else if (kind === 'unanswered' && known.proof) return false;
     else if (kind === 'found' || named.guest) {
       if (kind !== 'unanswered') askAgain();
       return false;

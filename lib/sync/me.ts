@@ -25,7 +25,8 @@ export type Me = {
 
 /**
  * `signed-in`: the browser has an account, which now has the guest's work. `signed-up`: the guest has become an
- * account, whose session has ended.
+ * account, whose session has ended. `left-behind`: the browser has an account, but no proof that the guest is its own.
  */
 export type GuestReply =
-  { readonly kind: 'found'; readonly proof: string } | { readonly kind: 'signed-in' | 'signed-up' | 'lost' };
+  | { readonly kind: 'found'; readonly proof: string }
+  | { readonly kind: 'signed-in' | 'signed-up' | 'left-behind' | 'lost' };

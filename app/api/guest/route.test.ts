@@ -53,6 +53,14 @@ test('an account that has signed in meanwhile gets the work, and no proof', asyn
   expect([(await viewer())?.id, await notesOf(id)]).toEqual([id, ['first']]);
 });
 
+test('an account learns that a guest without a proof was left behind, and gets none of the work', async () => {
+  const guest = await lostGuest();
+  const { id } = await newAccount(site);
+  expect([await find({ id: guest.id }), await notesOf(id)]).toEqual([{ kind: 'left-behind' }, []]);
+  await find(guest);
+  expect(await find({ id: guest.id })).toEqual({ kind: 'signed-in' });
+});
+
 test.each([
   ['signed up', (id: string) => newAccount(site, id), 'signed-up'],
   ['signed out', (userId: string) => endSessions({ userId, version: 0 }), 'lost'],

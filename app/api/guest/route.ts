@@ -17,7 +17,7 @@ async function findGuest({ id, proof }: z.output<typeof knownGuest>): Promise<Gu
   const isProven = isSigned && (await findViewer({ userId: id, version: 0 }))?.guest;
   if (who && !who.guest) {
     if (isProven) await mergeGuest(id, who.id);
-    return { kind: 'signed-in' };
+    return { kind: (await findProfile(id))?.guest ? 'left-behind' : 'signed-in' };
   }
   if (who?.id !== id) {
     if (!isProven) return { kind: isSigned && (await findProfile(id))?.guest === false ? 'signed-up' : 'lost' };

@@ -3,8 +3,9 @@ import path from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
 import { encode } from 'next-auth/jwt';
 import { newFolder } from '../../operation/client.ts';
-import { freshEmail, signIn, signUp } from '../../support/account-forms.ts';
+import { freshEmail, password, signIn, signUp } from '../../support/account-forms.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
+import { hydrated } from '../../support/scripts.ts';
 import { type OwnSite, startSite } from '../../support/site/own-site.ts';
 import { sessionCookie, siteSecret, storeLearner } from '../../support/site/stored-learner.ts';
 
@@ -135,6 +136,36 @@ test('a guest who cannot be found is told so until they close the notice, and wa
   expect(await objectionsInBothThemes(page)).toEqual([]);
   await notice(page).getByRole('button', { name: 'Close' }).click();
   await read(page, 'fencing');
+  await expect(notice(page)).toBeHidden();
+});
+
+test('a guest who signs in without cookie or proof is told that their progress is missing', async ({
+  page,
+  context,
+}) => {
+  const email = freshEmail();
+  await signUp(page, email);
+  await context.clearCookies();
+  await page.evaluate(() => localStorage.clear());
+  await read(page, 'leases');
+  const { viewerId: id } = await me(page);
+  await page.goto('/sign-in');
+  await hydrated(page.getByLabel('E-mail'));
+  await page.getByLabel('E-mail').fill(email);
+  await page.getByLabel('Password').fill(password);
+  // Set on the next page, since this one may still fetch a new proof.
+  await page.addInitScript(
+    (user) => {
+      if (location.pathname === '/') localStorage.setItem('fencepost-user', JSON.stringify(user));
+    },
+    { id, guest: true },
+  );
+  await page.route('/api/guest', (route) => (page.url().endsWith('/sign-in') ? route.abort() : route.continue()));
+  await context.clearCookies();
+  await page.getByRole('button', { name: 'Sign in', exact: true }).click();
+  await expect(notice(page)).toContainText('not in your account');
+  await page.goto('/account');
+  await notice(page).getByRole('button', { name: 'Close' }).click();
   await expect(notice(page)).toBeHidden();
 });
 

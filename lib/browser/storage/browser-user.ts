@@ -26,7 +26,7 @@ export const isStoredGuest = ({ id, guest }: BrowserUser): boolean => guest && i
 /** Whether the work in this browser is that user's. A visitor's or a guest's work goes to the browser's next user. */
 export const keepsWork = (viewerId: string, former = browserUser()): boolean => former.id === viewerId || former.guest;
 
-/** Set from the loss of a guest until the learner closes the notice. */
+/** Set from the loss of a guest until the learner closes the notice: true, or the id of the account to tell. */
 export const lostGuestKey = 'fencepost-lost-guest';
 
 export const guestKeyName = 'fencepost-guest-key';
