@@ -30,11 +30,12 @@ export function SignOutButton(): ReactNode {
       <Button onClick={press} disabled={state === 'busy'}>
         {state === 'busy' ? 'Signing out' : 'Sign out everywhere'}
       </Button>
-      {state === 'failed' && (
-        <span role="alert" className="mt-2 block">
-          You may still be signed in: the server did not answer. Try again.
-        </span>
-      )}
+      {/* Keeps room for two lines, or a phone's bottom bar would cover the second. */}
+      <p className="mt-2 min-h-12 font-[560]">
+        {state === 'failed' && (
+          <span role="alert">You may still be signed in: the server did not answer. Try again.</span>
+        )}
+      </p>
     </>
   );
 }
