@@ -12,9 +12,9 @@ simulated learners recall on the morning of an interview, following the real pla
 verdict on each exercise in code, and to the first and the last verdict on ordinary locks at a terminal.
 With --review, the server's processor time
 for /review with 50,000 reviews in the log, and the longest time for which each kind of request blocks the others.
-With --request, only the blocks of the requests that have NAME in their name. With --load, what a grade, /review and an
-evening cost on SQLite and on PostgreSQL at 1 and at 20 connections, the evenings that a process serves in an hour, and the start
-of a fresh server. A run that names no question or engine ends with both. Without,
+With --request, only the blocks of the requests that have NAME in their name. With --load, how fast saves answer on SQLite and on
+PostgreSQL while 1,000 learners have their evening, the blocks of the longest texts, and the start of a fresh server
+(N starts, 1 unless told). A run that names no question or engine ends with both. Without,
 measures each engine on each question, in a fresh process every time, and prints the median of N runs (5 unless told).
 Ratios are to the engine '${engines[0].id}', on the same question in the same session.
 'To the verdict' is all that one waits for from asking: starting a process and loading code, or generating and compiling, and
@@ -71,7 +71,7 @@ export function readArguments(args: readonly string[]): Asked {
     (name) => values[name],
   );
   const what = alone ?? (values.request ? 'review' : values.question || values.engine ? 'engines' : 'all');
-  const runs = Number(values.runs ?? (recall ? 20 : 5));
+  const runs = Number(values.runs ?? (recall ? 20 : what === 'load' ? 1 : 5));
   if (!Number.isInteger(runs) || runs < 1 || runs > 1000)
     throw new Error('--runs must be a whole number from 1 to 1000');
   return {

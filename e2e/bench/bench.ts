@@ -94,11 +94,11 @@ const review = (what === 'all' || what === 'review') && requests.length === 0 ? 
 
 async function blockFigures(): Promise<Blocks> {
   const { benchOfBlocks, blocksTable } = await import('./blocks/blocks.ts');
-  const found = await benchOfBlocks(requests);
+  const found = await benchOfBlocks(what === 'load' ? ['long text'] : requests);
   if (!json) console.log(`\n${blocksTable(found) || 'No request has such a name.'}`);
   return found;
 }
-const blocks = what === 'all' || what === 'review' ? await blockFigures() : undefined;
+const blocks = what === 'engines' ? undefined : await blockFigures();
 
 async function loadFigures(): Promise<Load> {
   const { benchOfLoad, loadTable } = await import('./load/load.ts');

@@ -4,13 +4,14 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { default_w } from 'ts-fsrs';
 import { storeLearner, type Tables } from '../../support/site/stored-learner.ts';
+import { showProgress } from '../measure/progress.ts';
 import { buildSite, type SiteServer, withServer } from '../measure/server.ts';
 import { type Client, clientOf } from './client.ts';
 import { largeLearner, reviewsPerCard } from './large-learner.ts';
 import { deckRequests, firstRequests, grade, type Requests, type Setting } from './requests.ts';
 
 const deckSizes = [500, 5000] as const;
-const maxBlockMs = 200;
+export const maxBlockMs = 200;
 
 type BlockRow = { readonly name: string; readonly cpuMs: number; readonly blockMs: number; readonly waitMs: number };
 type Series = { readonly cards: number; readonly rows: readonly BlockRow[]; readonly peakMb: number };
@@ -49,6 +50,7 @@ async function measure(requests: Requests, cards: number, only: readonly string[
     const other = setting.newVisitor();
     const rows: BlockRow[] = [];
     for (const [name, prepare] of chosen) {
+      showProgress(name);
       const send = await prepare(setting);
       const before = await server.read('watch');
       const waitMs = await slowestGrade(other, send());

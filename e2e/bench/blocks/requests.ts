@@ -19,6 +19,7 @@ import { maxBatch } from '#lib/sync/operation.ts';
 import type { StoredDeck } from '#lib/sync/stored-deck.ts';
 import { wizardHref } from '#lib/wizard/address.ts';
 import type { Client } from './client.ts';
+import { longTexts } from './long-texts.ts';
 
 export type Setting = {
   readonly learner: Client;
@@ -76,6 +77,14 @@ export const firstRequests: Requests = {
     await client.act('saveAnswer', { id, questionId: question.id, text, seconds: 60 }, '"saved"');
     await client.send(`/practice/${question.id}/${id}`);
   }),
+  ...Object.fromEntries(
+    Object.entries(longTexts).map(([name, send]) => [
+      name,
+      ({ learner }: Setting) =>
+        () =>
+          send(learner),
+    ]),
+  ),
   'the wizard': pages('/wizard', allAnswered(0), allAnswered(1), allAnswered(-1)),
   'the list of demos': pages('/demos', '/demos?lock=redlock', '/demos/matrix'),
   'every demo': pages(...scenarios.map(({ id }) => `/demos/${id}`)),

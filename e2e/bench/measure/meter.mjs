@@ -9,6 +9,9 @@ const hasScheduler = existsSync(schedulerFile);
 const ownTime = () =>
   performance.now() - (hasScheduler ? Number(readFileSync(schedulerFile, 'latin1').split(' ')[1]) / 1e6 : 0);
 
+/** A block can seem longer by this much. More ticks would slow the server down. */
+const tickMs = 10;
+
 let lastTick = 0;
 let blockMs = 0;
 /** @type {NodeJS.Timeout | undefined} */
@@ -25,6 +28,6 @@ process.on('message', (message) => {
   const { user, system } = process.cpuUsage();
   process.send?.({ cpuMs: (user + system) / 1000, peakMb: process.resourceUsage().maxRSS / 1024, blockMs });
   clearInterval(timer);
-  [lastTick, blockMs, timer] = message === 'watch' ? [ownTime(), 0, setInterval(tick, 2)] : [0, 0, undefined];
+  [lastTick, blockMs, timer] = message === 'watch' ? [ownTime(), 0, setInterval(tick, tickMs)] : [0, 0, undefined];
 });
 process.on('disconnect', () => process.exit());

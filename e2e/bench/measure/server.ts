@@ -5,6 +5,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { type Running, root, startSite } from '../../support/site/own-site.ts';
+import { showProgress } from './progress.ts';
 
 type Reading = { readonly cpuMs: number; readonly peakMb: number; readonly blockMs: number };
 export type Server = {
@@ -26,6 +27,7 @@ export function measured({ process: child }: Running, address: string): Server {
 }
 
 export function buildSite(): void {
+  showProgress('building the site, if it has changed');
   execFileSync(process.execPath, ['prisma/setup.mjs', 'build'], { cwd: root, stdio: ['ignore', 'ignore', 'inherit'] });
 }
 
