@@ -141,6 +141,13 @@ test("no cache may keep a learner's cards", async ({ request }) => {
   expect((await request.get('/review')).headers()['cache-control']).toMatch(/^private, .*no-store/);
 });
 
+test('the deck arrives compressed, and only if the browser does not have it', async ({ request }) => {
+  const first = await request.get('/api/deck');
+  const { etag = '', 'content-encoding': encoding } = first.headers();
+  expect([encoding, (await first.json()).viewerId]).toEqual(['gzip', 'visitor']);
+  expect((await request.get('/api/deck', { headers: { 'if-none-match': etag } })).status()).toBe(304);
+});
+
 test('a callbackUrl leads only to this site, and an unreadable body is a 400', async ({ page, request, baseURL }) => {
   const email = freshEmail();
   await signUp(page, email);

@@ -9,7 +9,6 @@ import { gzipSync } from 'node:zlib';
 import { makeMemo } from '#lib/memo.ts';
 import { codeTools } from './code-tools.ts';
 import { hashesIn, policyAt } from './policy.ts';
-import { acceptsGzip } from './send-json.ts';
 
 type BuiltPage = {
   readonly body: Buffer;
@@ -50,6 +49,9 @@ export function builtPages(folder: string): (pathname: string) => BuiltPage | un
     return pages.has(pathname) ? read(pathname, () => readPage(path.join(folder, pathname), pathname)) : undefined;
   };
 }
+
+const acceptsGzip = ({ headers }: IncomingMessage): boolean =>
+  /\bgzip\b(?!;\s*q=0(?!\.0*[1-9]))/.test(`${headers['accept-encoding']}`);
 
 export function sendBuiltPage(page: BuiltPage, request: IncomingMessage, response: ServerResponse): void {
   response.setHeader('Content-Security-Policy', page.policy);

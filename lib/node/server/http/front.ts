@@ -7,26 +7,11 @@ import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http
 import path from 'node:path';
 import { env } from '#lib/node/settings/schema.ts';
 import { hadOutageSince } from '#lib/node/store/database.ts';
-import { sendStudy } from '../cards/review/review-data.ts';
-import { sendTonight } from '../plan/tonight.ts';
-import { sendMe } from '../progress/me-route.ts';
 import { type ThisRequest, withRequest } from '../request/this-request.ts';
-import { sendDeck } from '../sync/deck-route.ts';
-import { saveOperations } from '../sync/reviews-route.ts';
 import { builtPages, sendBuiltPage } from './built-pages.ts';
 import { addressFinder } from './client-address.ts';
-import { answerDirectly, type DirectRoute } from './direct.ts';
 import { policyAt, securityHeaders } from './policy.ts';
 import { shortenLogsOfUnreadablePosts } from './unreadable-posts.ts';
-
-/** Most requests of an evening. Next's own work for each would keep a process from serving 15,000 evenings an hour. */
-const directRoutes = new Map<string, DirectRoute>([
-  ['POST /api/reviews', saveOperations],
-  ['GET /api/study', sendStudy],
-  ['GET /api/me', sendMe],
-  ['GET /api/tonight', sendTonight],
-  ['GET /api/deck', sendDeck],
-]);
 
 /** Development has no built pages to take hashes from, and React needs `eval` to show where an error was thrown. */
 const devScripts = ["'unsafe-inline'", "'unsafe-eval'"];
@@ -129,9 +114,6 @@ export function front(next: RequestListener, dev: boolean): RequestListener {
     const mayBeBuilt = method === 'GET' && !headers.rsc && !request.url?.startsWith('/_');
     const page = mayBeBuilt && builtPage(request.url?.replace(/\?.*/, '') ?? '');
     if (page) return sendBuiltPage(page, request, response);
-    const route = request.url?.startsWith('/') && directRoutes.get(`${isReadOnly ? 'GET' : method} ${pathname}`);
-    withRequest(context, () =>
-      route ? answerDirectly(route, request, response, context) : throughNext(request, response, context, pathname),
-    );
+    withRequest(context, () => throughNext(request, response, context, pathname));
   };
 }

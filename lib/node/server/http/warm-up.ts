@@ -6,10 +6,9 @@ import type { AddressInfo } from 'node:net';
 import { topicModel } from '#lib/node/course/practice/clarifying.ts';
 import { warmUpGrader } from '#lib/node/course/practice/grader.ts';
 import { allPointCards } from '#lib/node/course/practice/point-cards.ts';
-import { sharedPart } from '../sync/deck-route.ts';
 
-/** Next loads its renderer with the first page, the engine with the first demo, and next-auth with its first route. */
-const firstPages = ['/', '/demos/seat-14a', '/api/auth/providers'];
+/** Next loads its renderer with the first page, the engine with the first demo, and a route even to refuse a GET. */
+const firstPages = ['/', '/demos/seat-14a', '/api/auth/providers', '/api/me', '/api/deck', '/api/reviews'];
 
 /** On a port that closes again. */
 async function renderFirstPages(site: http.RequestListener): Promise<void> {
@@ -29,7 +28,6 @@ async function renderFirstPages(site: http.RequestListener): Promise<void> {
 /** Call it before the server listens. If a step fails, the first request that needs it reports why. */
 export async function warmUp(site: http.RequestListener): Promise<void> {
   for (const step of [
-    async () => sharedPart(),
     warmUpGrader,
     async () => topicModel(),
     async () => allPointCards(),

@@ -8,8 +8,6 @@ import { minutesOf } from '#lib/plan/minutes.ts';
 import type { ShownEvening, ShownStep } from '#lib/plan/shown.ts';
 import { cardsIn, type Evening, type Plan, type Step } from '#lib/plan/types.ts';
 import { readSettings } from '../request/reads.ts';
-import { viewer } from '../session/viewer.ts';
-import { learnerDay } from '../session/zone.ts';
 import { loadCandidates } from './candidates.ts';
 import { dayPlan, stepsLeft } from './day-plan.ts';
 import { beginEvening, type EveningNow, eveningNow, isOpen, replaceOpenSteps, type StepNow } from './evenings.ts';
@@ -167,10 +165,4 @@ export async function eveningAsPlanned(userId: string, day: Day): Promise<ShownE
     return isSame ? step : { ...step, id: planned.slug, passages: planned.passages, moved: { id, passages } };
   });
   return { ...evening, steps };
-}
-
-/** GET /api/tonight: the evening that the viewer has begun today, for the step bar; null if there is none. */
-export async function sendTonight(): Promise<ShownEvening | null> {
-  const who = await viewer();
-  return who ? eveningAsPlanned(who.id, await learnerDay(Date.now())) : null;
 }

@@ -3,15 +3,8 @@
 import 'server-only';
 import type { z } from 'zod';
 
-/** The parts of a request that a route gets both from Next and from http/direct.ts. */
-export type PlainRequest = {
-  readonly url: string;
-  readonly headers: Pick<Headers, 'get'>;
-  readonly body: AsyncIterable<Uint8Array> | ReadableStream<Uint8Array> | null;
-};
-
 /** A browser names the origin of every POST. Other clients have no learner's cookie to misuse. */
-export function isFromThisSite({ headers }: PlainRequest): boolean {
+export function isFromThisSite({ headers }: Request): boolean {
   const site = headers.get('sec-fetch-site');
   const origin = headers.get('origin');
   if (site !== null) return site === 'same-origin';
@@ -20,12 +13,12 @@ export function isFromThisSite({ headers }: PlainRequest): boolean {
 }
 
 /** Null as soon as the body is too long. */
-export async function readBytes({ body }: PlainRequest, maxBytes: number): Promise<Buffer<ArrayBuffer> | null> {
+export async function readBytes({ body }: Request, maxBytes: number): Promise<Buffer<ArrayBuffer> | null> {
   // Leaving a `for await` early would close the connection before the refusal is sent.
-  const parts = (body as AsyncIterable<Uint8Array> | null)?.[Symbol.asyncIterator]();
+  const parts = body?.getReader();
   const chunks: Uint8Array[] = [];
   for (let bytes = 0; bytes <= maxBytes; ) {
-    const chunk = (await parts?.next())?.value;
+    const chunk = (await parts?.read())?.value;
     if (!chunk) return Buffer.concat(chunks);
     chunks.push(chunk);
     bytes += chunk.length;
@@ -33,7 +26,7 @@ export async function readBytes({ body }: PlainRequest, maxBytes: number): Promi
   return null;
 }
 
-export const readBody = async (request: PlainRequest, maxBytes: number): Promise<string | null> =>
+export const readBody = async (request: Request, maxBytes: number): Promise<string | null> =>
   (await readBytes(request, maxBytes))?.toString() ?? null;
 
 const refusal = (status: number, message: string): Response =>
@@ -41,7 +34,7 @@ const refusal = (status: number, message: string): Response =>
 
 /** The parsed body, or the response that refuses it. */
 export async function postedJson<S extends z.ZodType>(
-  request: PlainRequest,
+  request: Request,
   schema: S,
   maxBytes: number,
 ): Promise<z.output<S> | Response> {

@@ -1,17 +1,8 @@
 // What the front of the server (http/front.ts) knows about the request that is being answered.
 import 'server-only';
 import { AsyncLocalStorage } from 'node:async_hooks';
-import type { SerializeOptions } from 'cookie';
+import type { cookies } from 'next/headers';
 import { perProcess } from '#lib/node/per-process.ts';
-
-export type CookieJar = {
-  get(name: string): { readonly value: string } | undefined;
-  set(
-    name: string,
-    value: string,
-    options: Pick<SerializeOptions, 'httpOnly' | 'secure' | 'path' | 'maxAge'> & { sameSite: 'lax' },
-  ): void;
-};
 
 export type ThisRequest = {
   /** The visitor's, also behind a proxy. */
@@ -24,8 +15,8 @@ export type ThisRequest = {
   isAction?: boolean;
   /** From a visitor's browser. All requests with the same key make the same guest. */
   guestKey?: string | undefined;
-  /** Set for a request that does not go through Next. */
-  jar?: CookieJar;
+  /** A route answers it, not a page. */
+  canSetCookies?: true;
   /** An action has begun, or a page has asked who sends it. An earlier error means that Next could not read it. */
   hasBegun?: true;
   /** It failed because its address has reached a limit. */
@@ -46,10 +37,8 @@ export function noteBegun(): void {
 /** Loaded when first needed, since only Next's own bundle can use it. */
 let nextHeaders: Promise<typeof import('next/headers')> | undefined;
 
-export async function cookieJar(): Promise<CookieJar> {
+export async function cookieJar(): Promise<Awaited<ReturnType<typeof cookies>>> {
   noteBegun();
-  const jar = thisRequest()?.jar;
-  if (jar) return jar;
   nextHeaders ??= import('next/headers');
   return (await nextHeaders).cookies();
 }

@@ -5,7 +5,6 @@ import { decode, encode } from 'next-auth/jwt';
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { z } from 'zod';
 import { openSite, type Site, sessionCookie } from '../fresh-site.fixture.ts';
-import { cookies } from '../request/next-headers.fixture.ts';
 import { withRequest } from '../request/this-request.ts';
 import { action } from './action.ts';
 import { dropSession, renewSession, session, sessionName, startSession } from './session.ts';
@@ -153,7 +152,7 @@ describe('a session', () => {
 
 describe('a cookie with next-auth’s default name', () => {
   const uses = [
-    ['a read', async () => withRequest({ address: '::1', jar: await cookies() }, viewer)],
+    ['a read', async () => withRequest({ address: '::1', canSetCookies: true }, viewer)],
     ['a save', viewerOrGuest],
   ] as const;
 

@@ -29,7 +29,7 @@ export async function findViewer(of: Session | null): Promise<Viewer | null> {
 export const viewer = cache(async (): Promise<Viewer | null> => {
   const who = await findViewer(await session());
   // A page cannot set a cookie, but each page asks /api/me, which can.
-  if (who && thisRequest()?.jar) await takeOverSession();
+  if (who && thisRequest()?.canSetCookies) await takeOverSession();
   return who;
 });
 

@@ -5,6 +5,7 @@ import { z } from 'zod';
 import { cardById } from '#lib/node/course/cards.ts';
 import { appendEvent } from '../cards/reviews.ts';
 import { type Viewer, viewerOrGuest } from '../session/viewer.ts';
+import { saversFor } from './work.ts';
 
 const stamp = { reviewId: z.uuid(), at: z.int().optional().catch(undefined), waited: z.boolean().optional() };
 const onCard = { ...stamp, cardId: z.string().min(1).max(80), seenVersion: z.int32().nonnegative() };
@@ -32,8 +33,7 @@ export async function saveOperation(
   if (!operation) return { kind: 'bad-input' };
   const at = clampTime(operation.at, now);
   if ('input' in operation) {
-    // It loads the lock engine, which grades do not need.
-    const savers = (await import('./work.ts')).saversFor(operation.reviewId, at, operation.waited ?? true);
+    const savers = saversFor(operation.reviewId, at, operation.waited ?? true);
     const { kind, input } = operation;
     return Object.hasOwn(savers, kind) ? savers[kind as keyof typeof savers](input as never) : { kind: 'bad-input' };
   }

@@ -1,6 +1,5 @@
 // Everything that the review shows to the viewer of this request.
 import 'server-only';
-import { parse } from 'node:querystring';
 import { dueStudy, type Study, selectedStudy } from '#lib/cards/review/pick-study.ts';
 import type { ReviewData } from '#lib/cards/review/session-props.ts';
 import { upToIn } from '#lib/cards/schedule/review.ts';
@@ -9,7 +8,6 @@ import { recallTable } from '#lib/node/course/cards.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import type { Query } from '#lib/query.ts';
 import { loadDeck } from '../../plan/due-cards.ts';
-import type { PlainRequest } from '../../request/posted-json.ts';
 import { viewer } from '../../session/viewer.ts';
 import { learnerDay } from '../../session/zone.ts';
 import { loadSelection } from '../list/selection.ts';
@@ -35,7 +33,3 @@ export async function reviewData(query: Query): Promise<ReviewData> {
   if (!who || !study?.inDeck) return { kind: 'empty', starter: recallTable().map(({ id }) => id) };
   return { kind: 'cards', viewerId: who.id, now, today, ...study, ...(await loadExtras(who.id, study.cards)) };
 }
-
-/** GET /api/study: the cards for /review with the same query. Never makes a guest. */
-export const sendStudy = (request: PlainRequest): Promise<ReviewData> =>
-  reviewData(parse(new URL(request.url).search.slice(1)));

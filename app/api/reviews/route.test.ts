@@ -2,13 +2,13 @@ import { randomUUID } from 'node:crypto';
 import fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
+import { mergeGuest } from '#lib/node/server/account/merge-guest.ts';
+import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
+import { withRequest } from '#lib/node/server/request/this-request.ts';
+import { startSession } from '#lib/node/server/session/session.ts';
+import { viewer } from '#lib/node/server/session/viewer.ts';
 import { database } from '#lib/node/store/database.ts';
-import { mergeGuest } from '../account/merge-guest.ts';
-import { openSite, type Site } from '../fresh-site.fixture.ts';
-import { withRequest } from '../request/this-request.ts';
-import { startSession } from '../session/session.ts';
-import { viewer } from '../session/viewer.ts';
-import { saveOperations } from './reviews-route.ts';
+import { POST } from './route.ts';
 
 let site: Site;
 let userId: string;
@@ -32,10 +32,8 @@ const grade = (fields: object = {}): object => ({
   waited: true,
   ...fields,
 });
-async function post(body: string, headers: HeadersInit = {}): Promise<Response> {
-  const answer = await saveOperations(new Request('http://localhost/api/reviews', { method: 'POST', body, headers }));
-  return answer instanceof Response ? answer : Response.json(answer);
-}
+const post = (body: string, headers: HeadersInit = {}): Promise<Response> =>
+  POST(new Request('http://localhost/api/reviews', { method: 'POST', body, headers }));
 
 async function send(operations: readonly unknown[], viewerId = userId): Promise<string[] | string> {
   const { kind, answers } = await (await post(JSON.stringify({ viewerId, operations }))).json();

@@ -8,7 +8,7 @@ import { storeLessonRead } from '#lib/node/server/lessons/reading.ts';
 import { storePuzzle } from '#lib/node/server/puzzles/puzzles.ts';
 import { storeAnswer } from '#lib/node/server/quiz/save-answer.ts';
 import { startSession } from '#lib/node/server/session/session.ts';
-import { sendMe } from './me-route.ts';
+import { GET } from './route.ts';
 
 let site: Site;
 beforeAll(async () => {
@@ -23,8 +23,7 @@ const cards = lesson.cards.filter(({ core }) => core);
 const quiz = lesson.quizzes.find((one) => one.kind === 'single')!;
 
 async function ask(query = '') {
-  const answer = await sendMe(new Request(`http://localhost:3000/api/me${query}`));
-  const response = answer instanceof Response ? answer : Response.json(answer);
+  const response = await GET(new Request(`http://localhost:3000/api/me${query}`));
   return { status: response.status, body: await response.json() };
 }
 const nobody = {

@@ -1,6 +1,5 @@
 // GET /api/deck: all that a review needs without a network, as the `DeckCopy` of lib/browser/deck-copy.ts. A
 // browser that has the course says so with `?course=`, and gets only the ids of its cards (lib/sync/deck-by-ids.ts).
-import 'server-only';
 import { createHash } from 'node:crypto';
 import type { Card } from '#lib/cards/card.ts';
 import { facesOf } from '#lib/node/course/card-faces.ts';
@@ -8,20 +7,20 @@ import { leechParagraphs } from '#lib/node/course/card-paragraph.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { lessonTitles, perCourse } from '#lib/node/course/lessons.ts';
 import { givingWay } from '#lib/node/give-way.ts';
+import { wholeDeck } from '#lib/node/server/cards/deck.ts';
+import { shownNotes } from '#lib/node/server/cards/notes.ts';
+import { backingsOf } from '#lib/node/server/cards/review/card-extras.ts';
+import { jsonRoute } from '#lib/node/server/http/json-route.ts';
+import { loadToday } from '#lib/node/server/plan/due-cards.ts';
+import { readSlugs } from '#lib/node/server/progress/progress.ts';
+import { viewer } from '#lib/node/server/session/viewer.ts';
+import { learnerDay } from '#lib/node/server/session/zone.ts';
 import { findWeights } from '#lib/node/store/fits.ts';
 import { inChunks } from '#lib/node/store/sql.ts';
 import { visitorId } from '#lib/sync/operation.ts';
-import { wholeDeck } from '../cards/deck.ts';
-import { shownNotes } from '../cards/notes.ts';
-import { backingsOf } from '../cards/review/card-extras.ts';
-import { loadToday } from '../plan/due-cards.ts';
-import { readSlugs } from '../progress/progress.ts';
-import type { PlainRequest } from '../request/posted-json.ts';
-import { viewer } from '../session/viewer.ts';
-import { learnerDay } from '../session/zone.ts';
 
 /** The part that is the same for every learner. `digest` is the hash of that very part. */
-export const sharedPart = perCourse(() => {
+const sharedPart = perCourse(() => {
   const cards = allCards();
   const fields = { faces: facesOf(cards), lessonTitles: lessonTitles(), backings: backingsOf(cards) };
   const digest = createHash('sha256')
@@ -33,7 +32,7 @@ export const sharedPart = perCourse(() => {
 const cardsPerSlice = 50;
 
 /** A visitor gets the course's cards, and does not become a guest. */
-export async function sendDeck(request: PlainRequest): Promise<object> {
+export const GET = jsonRoute(async (request) => {
   const viewerId = (await viewer())?.id ?? visitorId;
   const today = await learnerDay(Date.now());
   const { learner, tonight } = await loadToday(viewerId, today);
@@ -63,4 +62,4 @@ export async function sendDeck(request: PlainRequest): Promise<object> {
     read: await readSlugs(viewerId),
     weights: await findWeights(viewerId),
   };
-}
+});

@@ -15,7 +15,7 @@ import { saveOperation } from '#lib/node/server/sync/save-operation.ts';
 import { withCourseOf } from '#lib/sync/deck-by-ids.ts';
 import type { Change } from '#lib/sync/operation.ts';
 import { caughtUp } from '#lib/sync/stored-deck.ts';
-import { sendDeck } from './deck-route.ts';
+import { GET } from './route.ts';
 
 let site: Site;
 let userId: string;
@@ -30,7 +30,7 @@ async function newLearner(): Promise<void> {
 beforeEach(newLearner);
 
 const today = dayAt(Date.now(), 'UTC');
-const get = async (query = '') => JSON.stringify(await sendDeck(new Request(`http://localhost/api/deck${query}`)));
+const get = async (query = '') => (await GET(new Request(`http://localhost/api/deck${query}`))).text();
 const copy = async (query = '') => JSON.parse(await get(query));
 const save = (change: Change): Promise<unknown> =>
   saveOperation(null, { ...change, reviewId: change.id, waited: true }, Date.now());

@@ -1,20 +1,19 @@
 // GET /api/me: what static pages need to know about the viewer, and the server's time.
-import 'server-only';
 import { z } from 'zod';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
-import { changedLessons } from '../lessons/reading.ts';
-import { dueCount } from '../plan/due-cards.ts';
-import { newestAnswers } from '../quiz/quiz-answers.ts';
-import type { PlainRequest } from '../request/posted-json.ts';
-import { readExerciseResults, readPuzzlesWon, readSettings } from '../request/reads.ts';
-import { viewer } from '../session/viewer.ts';
-import { learnerDay } from '../session/zone.ts';
-import { keptCards, readSlugs } from './progress.ts';
+import { jsonRoute } from '#lib/node/server/http/json-route.ts';
+import { changedLessons } from '#lib/node/server/lessons/reading.ts';
+import { dueCount } from '#lib/node/server/plan/due-cards.ts';
+import { keptCards, readSlugs } from '#lib/node/server/progress/progress.ts';
+import { newestAnswers } from '#lib/node/server/quiz/quiz-answers.ts';
+import { readExerciseResults, readPuzzlesWon, readSettings } from '#lib/node/server/request/reads.ts';
+import { viewer } from '#lib/node/server/session/viewer.ts';
+import { learnerDay } from '#lib/node/server/session/zone.ts';
 
 const query = z.object({ lesson: z.string().max(80).optional() });
 
 /** `?lesson=slug` adds that lesson's answers. Never makes a guest. */
-export async function sendMe(request: PlainRequest): Promise<object> {
+export const GET = jsonRoute(async (request) => {
   const asked = query.safeParse(Object.fromEntries(new URL(request.url).searchParams));
   if (!asked.success) return Response.json({ kind: 'bad-input' }, { status: 400 });
   const who = await viewer();
@@ -41,4 +40,4 @@ export async function sendMe(request: PlainRequest): Promise<object> {
   const own = { due, read, changed, kept, answers, levels, exercises, depth: settings?.level };
   // Read the clock last, because the browser compares it with its own when the response arrives.
   return { now: Date.now(), viewerId: who.id, who: { name, guest: who.guest }, ...own };
-}
+});

@@ -1,14 +1,14 @@
 // POST /api/reviews: what the outbox of a browser sends.
-import 'server-only';
 import { z } from 'zod';
 import { givingWay } from '#lib/node/give-way.ts';
+import { jsonRoute } from '#lib/node/server/http/json-route.ts';
+import { postedJson } from '#lib/node/server/request/posted-json.ts';
+import { thisRequest } from '#lib/node/server/request/this-request.ts';
+import { refuseOthers, wrongUserResponse } from '#lib/node/server/session/action.ts';
+import { renewSession, session } from '#lib/node/server/session/session.ts';
+import { findViewer } from '#lib/node/server/session/viewer.ts';
+import { saveOperation } from '#lib/node/server/sync/save-operation.ts';
 import { maxBatch } from '#lib/sync/operation.ts';
-import { type PlainRequest, postedJson } from '../request/posted-json.ts';
-import { thisRequest } from '../request/this-request.ts';
-import { refuseOthers, wrongUserResponse } from '../session/action.ts';
-import { renewSession, session } from '../session/session.ts';
-import { findViewer } from '../session/viewer.ts';
-import { saveOperation } from './save-operation.ts';
 
 // Operations are parsed one by one, so that a damaged one does not block the rest.
 const batch = z.object({
@@ -18,7 +18,7 @@ const batch = z.object({
 });
 
 /** Saves operations in order and answers each. A route, because the id of a server action changes with each build. */
-export async function saveOperations(request: PlainRequest): Promise<object> {
+export const POST = jsonRoute(async (request) => {
   const posted = await postedJson(request, batch, maxBatch.bytes);
   if (posted instanceof Response) return posted;
   const current = await session();
@@ -34,4 +34,4 @@ export async function saveOperations(request: PlainRequest): Promise<object> {
   const isRefused = answers.some(({ kind }) => kind !== 'saved');
   if (who && isRefused && !(await findViewer(await session()))) return wrongUserResponse();
   return { kind: 'answered', answers };
-}
+});

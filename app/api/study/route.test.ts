@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openSite, type Site } from '../../fresh-site.fixture.ts';
-import { storeLessonRead } from '../../lessons/reading.ts';
-import { startSession } from '../../session/session.ts';
-import { sendStudy } from './review-data.ts';
+import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
+import { storeLessonRead } from '#lib/node/server/lessons/reading.ts';
+import { startSession } from '#lib/node/server/session/session.ts';
+import { GET } from './route.ts';
 
 let site: Site;
 beforeAll(async () => {
@@ -10,7 +10,7 @@ beforeAll(async () => {
 });
 afterAll(() => site.close());
 
-const get = (query = '') => sendStudy(new Request(`http://localhost/api/study?${query}`));
+const get = async (query = '') => (await GET(new Request(`http://localhost/api/study?${query}`))).json();
 
 test('a visitor gets an empty deck and does not become a guest', async () => {
   expect(await get()).toMatchObject({ kind: 'empty' });
