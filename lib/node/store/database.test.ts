@@ -3,7 +3,7 @@ import Sqlite from 'better-sqlite3';
 import pg from 'pg';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
-import { type Transaction, transact } from './database.ts';
+import { type Connection, connect, type Transaction, transact } from './database.ts';
 import { findNotes, saveNotes } from './notes.ts';
 import { isOnPostgres } from './postgres/schema.fixture.ts';
 import { findProfile, saveUser } from './users.ts';
@@ -35,36 +35,33 @@ async function lockedByAnother(id: string): Promise<() => unknown> {
   return () => other.query('COMMIT');
 }
 
-describe.each([false, true])('a transaction with onlyPrepared: %s', (onlyPrepared) => {
+describe('a transaction', () => {
   const write = (name: string, work: (tx: Transaction) => Promise<unknown> = insertUser, maxWaitMs?: number) =>
-    transact(`${name} ${onlyPrepared}`, work, { onlyPrepared, maxWaitMs });
-  const exists = async (name: string) => (await findProfile(`${name} ${onlyPrepared}`)) !== null;
+    transact(name, work, { maxWaitMs });
+  const exists = async (name: string) => (await findProfile(name)) !== null;
 
   test('is seen by nobody else, and when it is rolled back, a write beside it stays', async () => {
     let beside: Promise<unknown> | undefined;
     const failing = write('inside', async (tx) => {
       await insertUser(tx);
-      beside = Promise.all([
-        write('beside'),
-        transact(`other kind ${onlyPrepared}`, insertUser, { onlyPrepared: !onlyPrepared }),
-      ]);
+      beside = write('beside');
       await manyTurns();
       expect([await exists('inside'), await findProfile(tx)]).toMatchObject([false, { guest: true }]);
       throw new Error('rolled back');
     });
     await expect(failing).rejects.toThrow('rolled back');
     await beside;
-    expect([await exists('inside'), await exists('beside'), await exists('other kind')]).toEqual([false, true, true]);
+    expect([await exists('inside'), await exists('beside')]).toEqual([false, true]);
   });
 
   test('waits while another program holds the lock, runs its work once, and reading goes on', async () => {
-    const unlock = await lockedByAnother(`waiting ${onlyPrepared}`);
+    const unlock = await lockedByAnother('waiting');
     let runs = 0;
     const saved = write('waiting', async ({ query, userId }) => {
       runs += 1;
       await query("UPDATE User SET name = 'Ada' WHERE id = :userId", { userId });
     });
-    const name = async () => (await findProfile(`waiting ${onlyPrepared}`))?.name;
+    const name = async () => (await findProfile('waiting'))?.name;
     await manyTurns();
     expect([await name(), runs]).toEqual([null, 0]);
     await unlock();
@@ -73,7 +70,7 @@ describe.each([false, true])('a transaction with onlyPrepared: %s', (onlyPrepare
   });
 
   test('gives up when its time to wait is over, and the next one works', async () => {
-    const unlock = await lockedByAnother(`impatient ${onlyPrepared}`);
+    const unlock = await lockedByAnother('impatient');
     await expect(write('impatient', findProfile, 0)).rejects.toThrow();
     await unlock();
     expect(await write('impatient', findProfile)).toMatchObject({ guest: true });
@@ -95,4 +92,11 @@ test('one user’s transactions take turns, so reading and then writing loses no
     });
   await Promise.all(Array.from({ length: 40 }, increment));
   expect(await findNotes('counter')).toEqual({ count: '40' });
+});
+
+test('raw SQL gives times as they are stored, and takes no value from inside a quoted text', async () => {
+  await site.db.user.create({ data: { id: 'raw', createdAt: new Date(0) } });
+  const select = ({ query }: Connection) => query("SELECT createdAt, '12:30' FROM User WHERE id = :id", { id: 'raw' });
+  const rows = [['1970-01-01T00:00:00.000+00:00', '12:30']];
+  expect([await select(await connect('raw')), await transact('raw', select)]).toEqual([rows, rows]);
 });

@@ -10,8 +10,8 @@ export type SqlValues = Readonly<Record<string, SqlValue>> | readonly SqlValue[]
 export type Connection = {
   readonly prisma: Prisma.TransactionClient;
   /**
-   * Runs prepared SQL, only where Prisma is too slow for the limits of `npm run bench`. Each row is a list of its
-   * columns, with 0 and 1 for false and true.
+   * Runs raw SQL, only for what Prisma cannot say, or where it would block other requests for 200 ms. Each row is a
+   * list of its columns, whose names must differ, with 0 and 1 for false and true.
    */
   readonly query: <Row extends readonly unknown[]>(sql: string, values: SqlValues) => Promise<Row[]>;
 };
@@ -25,8 +25,6 @@ export type Transaction = Connection & { readonly userId: string };
 export type Owner = string | Transaction;
 
 export type TransactOptions = {
-  /** The work needs no Prisma. Its transaction and queries would make an evening's 60 grades too slow. */
-  readonly onlyPrepared?: boolean;
   /** How long to wait while another program holds the lock. */
   readonly maxWaitMs?: number;
 };

@@ -197,7 +197,7 @@ describe('another process that holds the lock when a review arrives', () => {
         written();
         for (let turn = 0; turn < 50; turn += 1) await new Promise(setImmediate);
       };
-      void other.transact(userId, write, { onlyPrepared: true });
+      void other.transact(userId, write, {});
     });
   }
 

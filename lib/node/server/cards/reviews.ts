@@ -76,7 +76,7 @@ export async function appendEventIn(tx: Transaction, wanted: NewEvent, now: numb
 }
 
 export function appendEvent(userId: string, wanted: NewEvent, now: number): Promise<WriteResult> {
-  return transact(userId, (tx) => appendEventIn(tx, wanted, now), { onlyPrepared: true });
+  return transact(userId, (tx) => appendEventIn(tx, wanted, now));
 }
 
 /** Puts cards into today's review. Repeating it with the same `causeId` adds nothing twice. */

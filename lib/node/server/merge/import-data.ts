@@ -20,8 +20,7 @@ export async function importData(
   for (let batch = 0; batch < batches; batch += 1) {
     signal?.throwIfAborted();
     const part = deserialize(await readFile(pathIn(job, `batch-${batch}`))) as DataPart;
-    const options = { onlyPrepared: part.table === 'ReviewLog' };
-    await (write ? store((tx) => mergePart(tx, part, merge), options) : mergePart(userId, part, merge));
+    await (write ? store((tx) => mergePart(tx, part, merge)) : mergePart(userId, part, merge));
     await giveWay();
   }
   const cards: Record<CardChange, number> = { added: 0, updated: 0, unchanged: 0 };

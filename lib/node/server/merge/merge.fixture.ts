@@ -110,7 +110,7 @@ export async function importHere(
     const read = readFile(job);
     if (read.kind === 'refused') return read;
     const report = { ...emptyReport(), skipped: read.skipped, omitted: read.omitted };
-    const store: ImportTarget['store'] = (work, how) => transact(userId, work, how);
+    const store: ImportTarget['store'] = (work) => transact(userId, work);
     return await importData(job, read.isData ? read.batches : 0, { userId, write, signal, store }, report);
   } finally {
     rmSync(job.folder, { recursive: true });

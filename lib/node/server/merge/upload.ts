@@ -60,8 +60,8 @@ async function take(job: ImportJob, { batches, isData, ...read }: Read, upload: 
     return refused(`Your pictures and sounds would pass ${maxMegabytes.allMedia} MB. ${advice}`);
   }
   const report = { ...emptyReport(), ...read, kind: 'report', media: media.added.length } as const;
-  const store: ImportTarget['store'] = (work, options) =>
-    transact(userId, async (tx) => ((await isStaying(tx)) ? work(tx) : Promise.reject(userLeft)), options);
+  const store: ImportTarget['store'] = (work) =>
+    transact(userId, async (tx) => ((await isStaying(tx)) ? work(tx) : Promise.reject(userLeft)));
   return (isData ? importData : importCards)(job, batches, { userId, write, signal, store }, report).catch((error) =>
     error === userLeft ? userLeft : Promise.reject(error),
   );

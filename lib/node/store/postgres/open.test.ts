@@ -67,8 +67,7 @@ test('a migration waits for a save before it locks any table', async () => {
   expect(await migrated).toEqual(['9_later']);
 });
 
-describe.each([false, true])('a transaction with onlyPrepared: %s', (onlyPrepared) => {
-  const options = { onlyPrepared };
+describe('a transaction', () => {
   const rename =
     (id: string, name: string) =>
     ({ query }: Connection) =>
@@ -76,14 +75,14 @@ describe.each([false, true])('a transaction with onlyPrepared: %s', (onlyPrepare
 
   test('takes turns with those of another process, also while the user does not exist yet', async () => {
     const other = await site.open();
-    const id = `counter ${onlyPrepared}`;
+    const id = 'counter';
     onTestFinished(() => other.close());
     async function increment({ query }: Connection) {
       const [row] = await query<[number]>('SELECT sessionVersion FROM User WHERE id = :id', { id });
       if (row) await query('UPDATE User SET sessionVersion = :next WHERE id = :id', { id, next: row[0] + 1 });
       else await query('INSERT INTO User (id, sessionVersion) VALUES (:id, 1)', { id });
     }
-    const both = () => [transact(id, increment, options), other.transact(id, increment, options)];
+    const both = () => [transact(id, increment), other.transact(id, increment, {})];
     await Promise.all(Array.from({ length: 20 }, both).flat());
     expect(await findProfile(id)).toMatchObject({ sessionVersion: 40 });
   });
@@ -95,8 +94,8 @@ describe.each([false, true])('a transaction with onlyPrepared: %s', (onlyPrepare
     const held = new Promise<void>((resolve) => {
       release = resolve;
     });
-    const waiting = Array.from({ length: 20 }, () => transact(slow, () => held, options));
-    await transact(quick, rename(quick, 'Quick'), options);
+    const waiting = Array.from({ length: 20 }, () => transact(slow, () => held));
+    await transact(quick, rename(quick, 'Quick'));
     release();
     await Promise.all(waiting);
     expect(await findProfile(quick)).toMatchObject({ name: 'Quick' });
@@ -108,7 +107,7 @@ describe.each([false, true])('a transaction with onlyPrepared: %s', (onlyPrepare
       await rename(id, 'Lost')(tx);
       await tx.query('SELECT 1 / 0', {}).catch(() => {});
     }
-    await expect(transact(id, work, options)).rejects.toThrow();
+    await expect(transact(id, work)).rejects.toThrow();
     expect(await findProfile(id)).toMatchObject({ name: null });
   });
 
@@ -119,9 +118,9 @@ describe.each([false, true])('a transaction with onlyPrepared: %s', (onlyPrepare
       const [[pid] = []] = await tx.query<[number]>('SELECT pg_backend_pid()', {});
       await site.db.$queryRawUnsafe(`SELECT pg_terminate_backend(${pid}, 5000)`);
     }
-    await expect(transact(id, work, options)).rejects.toMatchObject({ code: 'DATABASE_DOWN' });
+    await expect(transact(id, work)).rejects.toMatchObject({ code: 'DATABASE_DOWN' });
     expect(await findProfile(id)).toMatchObject({ name: null });
-    await transact(id, rename(id, 'Next'), options);
+    await transact(id, rename(id, 'Next'));
     expect(await findProfile(id)).toMatchObject({ name: 'Next' });
   });
 });

@@ -25,7 +25,7 @@ export async function openPostgres(url: string): Promise<Database> {
   };
   return {
     reader,
-    transact(userId, work, { onlyPrepared = false, maxWaitMs = defaultMaxWaitMs }) {
+    transact(userId, work, { maxWaitMs = defaultMaxWaitMs }) {
       const giveUpAt = performance.now() + maxWaitMs;
       // One user's saves wait here, since they would take every connection if they waited for the row.
       return inTurn(userId, () =>
@@ -33,7 +33,7 @@ export async function openPostgres(url: string): Promise<Database> {
           const leftMs = giveUpAt - performance.now();
           // Behind a server that does not answer, the queue must not grow without end.
           if (leftMs < -maxReadMs) throw Object.assign(new Error(), { code: 'ETIMEDOUT' });
-          return writer.transact(userId, work, { onlyPrepared, maxWaitMs: Math.max(0, leftMs) });
+          return writer.transact(userId, work, Math.max(0, leftMs));
         }),
       ).catch(explain);
     },

@@ -1,14 +1,14 @@
 // One connection that writes. A transaction begins by locking its user's row, so one user's transactions take turns in
 // all processes, and those of other users go on.
 import pg from 'pg';
-import type { TransactionWork, TransactOptions } from '../database.ts';
+import type { TransactionWork } from '../database.ts';
 import type { PrismaClient } from '../generated/client.ts';
-import { maxTransactionMs, noPrisma } from '../sqlite/clients.ts';
+import { maxTransactionMs } from '../sqlite/clients.ts';
 import { openPool, prismaOn } from './clients.ts';
 import { queryOn, withoutNul } from './statements.ts';
 
 export type Writer = {
-  transact<Result>(userId: string, work: TransactionWork<Result>, options: Required<TransactOptions>): Promise<Result>;
+  transact<Result>(userId: string, work: TransactionWork<Result>, maxWaitMs: number): Promise<Result>;
   close(): Promise<void>;
 };
 
@@ -16,11 +16,11 @@ export type Writer = {
 const maxSilenceMs = 20_000;
 
 /** Takes one round trip if the user exists. */
-async function lockUser(client: pg.PoolClient, userId: string, maxWaitMs: number, begin: string): Promise<void> {
+async function lockUser(client: pg.PoolClient, userId: string, maxWaitMs: number): Promise<void> {
   const id = pg.escapeLiteral(withoutNul(userId));
   const lockRow = `SELECT 1 FROM "User" WHERE id = ${id} FOR UPDATE`;
   // At this level each statement sees what the lock's last holder has written. The server's default may be another.
-  const results = (await client.query(`${begin} ISOLATION LEVEL READ COMMITTED;
+  const results = (await client.query(`SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
     SET LOCAL lock_timeout = ${Math.max(1, Math.ceil(maxWaitMs))};
     SET LOCAL idle_in_transaction_session_timeout = ${maxSilenceMs}; ${lockRow}`)) as unknown as pg.QueryResult[];
   // A row that does not exist cannot be locked, so its name is. The holder before may have created the row.
@@ -28,7 +28,7 @@ async function lockUser(client: pg.PoolClient, userId: string, maxWaitMs: number
 }
 
 export function openWriter(url: string, schema: string): Writer {
-  // Prisma takes its connection from a pool. With only one there, prepared statements can join its transaction.
+  // Prisma takes its connection from a pool. With only one there, raw SQL can join its transaction.
   const pool = openPool(url, { max: 1 });
   let current: pg.PoolClient | undefined;
   pool.on('acquire', (client) => {
@@ -36,43 +36,27 @@ export function openWriter(url: string, schema: string): Writer {
   });
   let prismaClient: PrismaClient | undefined;
 
-  async function prepared<Result>(userId: string, work: TransactionWork<Result>, maxWaitMs: number): Promise<Result> {
-    const client = await pool.connect();
-    try {
-      await lockUser(client, userId, maxWaitMs, 'BEGIN');
-      const result = await work({ prisma: noPrisma, query: queryOn(client) });
-      // After an error that the work has caught, COMMIT rolls back and reports no error.
-      if ((await client.query('COMMIT')).command !== 'COMMIT') throw new Error('The transaction was rolled back.');
-      client.release();
-      return result;
-    } catch (error) {
-      // Closing the connection rolls back, also if the server no longer answers.
-      client.release(true);
-      throw error;
-    }
-  }
-
-  function withPrisma<Result>(userId: string, work: TransactionWork<Result>, maxWaitMs: number): Promise<Result> {
+  function withLock<Result>(userId: string, work: TransactionWork<Result>, maxWaitMs: number): Promise<Result> {
     prismaClient ??= prismaOn(pool, url, schema);
     return prismaClient.$transaction(
       async (prisma) => {
         const client = current!;
-        await lockUser(client, userId, maxWaitMs, 'SET TRANSACTION');
+        await lockUser(client, userId, maxWaitMs);
         const result = await work({ prisma, query: queryOn(client) });
         // Fails after an error that the work has caught.
         await client.query('SELECT 1');
         return result;
       },
-      // The watchdog comes first. After Prisma's own rollback, a prepared statement would run outside the transaction.
+      // The watchdog comes first. After Prisma's own rollback, raw SQL would run outside the transaction.
       { maxWait: maxTransactionMs, timeout: maxWaitMs + maxTransactionMs },
     );
   }
 
   return {
-    transact(userId, work, { onlyPrepared, maxWaitMs }) {
+    transact(userId, work, maxWaitMs) {
       // A server that has vanished sends no error.
       const watchdog = setTimeout(() => void (current as pg.Client | undefined)?.end(), maxWaitMs + maxSilenceMs);
-      return (onlyPrepared ? prepared : withPrisma)(userId, work, maxWaitMs).finally(() => clearTimeout(watchdog));
+      return withLock(userId, work, maxWaitMs).finally(() => clearTimeout(watchdog));
     },
     close: () => pool.end(),
   };

@@ -15,10 +15,9 @@ const insertUser = ({ query, userId }: Transaction) => query('INSERT INTO User (
 const insertOrphan = ({ query }: Transaction) =>
   query("INSERT INTO LessonRead (userId, slug, at) VALUES ('nobody', 'x', '')", {});
 
-describe.each([false, true])('a transaction with onlyPrepared: %s', (onlyPrepared) => {
-  const write = (name: string, work: (tx: Transaction) => Promise<unknown> = insertUser) =>
-    transact(`${name} ${onlyPrepared}`, work, { onlyPrepared });
-  const exists = async (name: string) => (await findProfile(`${name} ${onlyPrepared}`)) !== null;
+describe('a transaction', () => {
+  const write = (name: string, work: (tx: Transaction) => Promise<unknown> = insertUser) => transact(name, work);
+  const exists = async (name: string) => (await findProfile(name)) !== null;
 
   test('writes to the disk before it answers', async () => {
     const pragmas = await write('pragmas', ({ query }) =>

@@ -6,7 +6,7 @@ import { maxOwnCards } from '#lib/cards/own-card.ts';
 import type { FileNote } from '#lib/node/anki/read/file-note.ts';
 import { fileTagOf, isNamedFileTag } from '#lib/node/anki/read/tags.ts';
 import { type ImportJob, pathIn } from '#lib/node/import-reader/job.ts';
-import type { Owner, Transaction, TransactOptions } from '#lib/node/store/database.ts';
+import type { Owner, Transaction } from '#lib/node/store/database.ts';
 import { cardOfRow, countOwnCards, findTexts, isTagUsed } from '#lib/node/store/own-cards.ts';
 import { possibleGuids } from './match.ts';
 import { type ImportRun, planBatch } from './plan.ts';
@@ -30,7 +30,7 @@ export type ImportTarget = {
   readonly write: boolean;
   readonly signal?: AbortSignal | undefined;
   /** Runs a transaction of the user. */
-  store(work: (tx: Transaction) => Promise<void>, options?: TransactOptions): Promise<void>;
+  store(work: (tx: Transaction) => Promise<void>): Promise<void>;
 };
 
 const roomFor = async (owner: Owner): Promise<number> => maxOwnCards - (await countOwnCards(owner));

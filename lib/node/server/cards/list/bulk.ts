@@ -67,7 +67,7 @@ async function addToEach(tx: Transaction, listed: readonly string[], kind: Pause
 }
 
 export function setPaused(userId: string, ids: readonly string[], kind: PauseKind, now: number): Promise<number> {
-  return transact(userId, (tx) => addToEach(tx, ids, kind, now), { onlyPrepared: true });
+  return transact(userId, (tx) => addToEach(tx, ids, kind, now));
 }
 
 /** Returns how many cards have changed. */

@@ -28,6 +28,5 @@ export async function storeFit(userId: string, fit: Fit | null): Promise<void> {
     // No cards are left if the learner was deleted or moved to an account meanwhile.
     await saveFit(tx, stored.length > 0 ? fit : null);
   }
-  // Through Prisma, 5,000 states would hold the lock several times as long.
-  await transact(userId, store, { onlyPrepared: true });
+  await transact(userId, store);
 }
