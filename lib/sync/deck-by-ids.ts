@@ -1,5 +1,5 @@
 // Five sixths of a copy of the deck are the course. A browser that has the same course takes them from its old copy.
-// Sending the course twice in each evening would keep a process from serving 15,000 evenings an hour.
+// The browser renews its copy after most saves, and would otherwise download the whole course each time.
 import type { Backing } from '#lib/cards/backing.ts';
 import type { Card } from '#lib/cards/card.ts';
 import type { StoredCard, StoredDeck } from './stored-deck.ts';

@@ -44,7 +44,7 @@ const loading: ReactNode = (
   </>
 );
 
-/** As text: React's own way to send thousands of small values is too slow for 15,000 evenings an hour. */
+/** As text: React's own way to send thousands of small values keeps other requests waiting for longer. */
 type Sent = { readonly json: string };
 type Props = { readonly query: string; readonly sent: Sent | undefined };
 

@@ -2,8 +2,6 @@
 import type { Weights } from '#lib/cards/schedule/schedule.ts';
 import type { Fit } from '#lib/cards/stats/fit.ts';
 import { connect, type Owner, type Transaction } from './database.ts';
-import { findRules } from './rule-changes.ts';
-import { insertRows, storedTime } from './sql.ts';
 
 export async function findFit(owner: Owner): Promise<Fit | null> {
   const { prisma, userId } = await connect(owner);
@@ -11,12 +9,11 @@ export async function findFit(owner: Owner): Promise<Fit | null> {
   return row && { ...row, weights: JSON.parse(row.weights) as readonly number[], at: row.at.getTime() };
 }
 
-export const findWeights = async (owner: Owner): Promise<Weights> => (await findRules(owner)).weights;
+export const findWeights = async (owner: Owner): Promise<Weights> => (await findFit(owner))?.weights ?? null;
 
-/** Null goes back to the standard parameters. Prepared SQL, to share a transaction with the states of all cards. */
-export async function saveFit(tx: Transaction, fit: Fit | null): Promise<void> {
-  const { query, userId } = tx;
-  await query('DELETE FROM Fit WHERE userId = :userId', { userId });
+/** Null goes back to the standard parameters. */
+export async function saveFit({ prisma, userId }: Transaction, fit: Fit | null): Promise<void> {
+  await prisma.fit.deleteMany({ where: { userId } });
   if (fit)
-    await insertRows(tx, 'Fit', [{ ...fit, userId, weights: JSON.stringify(fit.weights), at: storedTime(fit.at) }]);
+    await prisma.fit.create({ data: { ...fit, userId, weights: JSON.stringify(fit.weights), at: new Date(fit.at) } });
 }

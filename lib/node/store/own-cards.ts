@@ -1,6 +1,5 @@
-// The table OwnCard: the cards that a learner wrote or imported. Queries over many cards are prepared SQL: Prisma
-// cannot join or measure texts, and loading 5,000 cards through it would block other requests for over 200 ms.
-
+// The table OwnCard: the cards that a learner wrote or imported. The raw SQL is for what Prisma cannot say: it joins
+// tables that have no relation, and measures or searches texts without loading them.
 import { setImmediate } from 'node:timers/promises';
 import type { Card } from '#lib/cards/card.ts';
 import { mediaAddress, mediaIn } from '#lib/cards/import.ts';
@@ -63,10 +62,19 @@ export async function findOwnCards(owner: Owner, ids: readonly string[]): Promis
 
 /** Oldest first. The texts are read a few at a time, so that other requests get their turn. */
 export async function listOwnCards(owner: Owner): Promise<readonly Card[]> {
-  const { query, userId } = await connect(owner);
-  const sql = 'SELECT id FROM OwnCard WHERE userId = :userId ORDER BY createdAt, id';
+  const { prisma, userId } = await connect(owner);
+  const rows = await prisma.ownCard.findMany({
+    where: { userId },
+    select: { id: true },
+    orderBy: [{ createdAt: 'asc' }, { id: 'asc' }],
+  });
   const cards: Card[] = [];
-  for await (const ids of givingWay(inChunks((await query<[string]>(sql, { userId })).flat(), 200))) {
+  for await (const ids of givingWay(
+    inChunks(
+      rows.map(({ id }) => id),
+      200,
+    ),
+  )) {
     const found = new Map((await findOwnCards(owner, ids)).map((card) => [card.id, card]));
     cards.push(...ids.flatMap((id) => found.get(id) ?? []));
   }
@@ -108,10 +116,9 @@ export async function listUnstarted(userId: string, count: number): Promise<read
   return (await (await connect(userId)).query<[string]>(selectUnstarted, { userId, count })).flat();
 }
 
-/** Every plan reads this: through Prisma, a process would serve too few evenings. */
 export async function countOwnCards(owner: Owner): Promise<number> {
-  const { query, userId } = await connect(owner);
-  return (await query<[number]>('SELECT count(*) FROM OwnCard WHERE userId = :userId', { userId }))[0]![0];
+  const { prisma, userId } = await connect(owner);
+  return prisma.ownCard.count({ where: { userId } });
 }
 
 /** The rows of these texts, in the order of their gaps. */

@@ -3,7 +3,6 @@ import type { Predicted } from '#lib/quiz/calibration.ts';
 import type { Sureness } from '#lib/quiz/sureness.ts';
 import { connect, type Owner, type Transaction } from './database.ts';
 import type { Prediction } from './generated/client.ts';
-import { inMs } from './sql.ts';
 
 export type StoredPrediction = Predicted & { readonly demo: string; readonly question: string; readonly given: string };
 
@@ -27,14 +26,12 @@ export async function listPredictions(owner: Owner): Promise<readonly StoredPred
   );
 }
 
-/** Every plan reads this: through Prisma, a process would serve too few evenings. */
-const selectSurprises = `SELECT demoId, question, ${inMs('at')} FROM Prediction
-  WHERE userId = :userId AND sureness = 3 AND NOT correct ORDER BY at`;
-
 /** The predictions that were certain and wrong, oldest first. */
 export async function listSurprises(owner: Owner): Promise<readonly [demo: string, question: string, at: number][]> {
-  const { query, userId } = await connect(owner);
-  return query(selectSurprises, { userId });
+  const { prisma, userId } = await connect(owner);
+  const where = { userId, sureness: 3, correct: false };
+  const rows = await prisma.prediction.findMany({ where, orderBy: { at: 'asc' } });
+  return rows.map(({ demoId, question, at }) => [demoId, question, at.getTime()]);
 }
 
 /** Adding an id again changes nothing. Returns what is stored, or null if the id belongs to another prediction. */

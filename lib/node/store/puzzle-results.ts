@@ -3,12 +3,10 @@ import { connect, type Owner, type Transaction } from './database.ts';
 
 type PuzzleBest = { readonly puzzle: string; readonly best: number };
 
-/** Every plan reads this: through Prisma, a process would serve too few evenings. */
-const select = 'SELECT levelId, best FROM LevelResult WHERE userId = :userId ORDER BY at, levelId';
-
 export async function listPuzzlesWon(owner: Owner): Promise<readonly PuzzleBest[]> {
-  const { query, userId } = await connect(owner);
-  return (await query<[string, number]>(select, { userId })).map(([puzzle, best]) => ({ puzzle, best }));
+  const { prisma, userId } = await connect(owner);
+  const rows = await prisma.levelResult.findMany({ where: { userId }, orderBy: [{ at: 'asc' }, { levelId: 'asc' }] });
+  return rows.map(({ levelId, best }) => ({ puzzle: levelId, best }));
 }
 
 /** A better result replaces the number and keeps the date; any other changes nothing. */

@@ -3,7 +3,6 @@
 import type { QuizResponse } from '#lib/quiz/quiz.ts';
 import type { Sureness } from '#lib/quiz/sureness.ts';
 import { connect, type Owner, type Transaction } from './database.ts';
-import { idList, inMs } from './sql.ts';
 
 export type QuizAnswer = {
   readonly quizId: string;
@@ -14,24 +13,18 @@ export type QuizAnswer = {
   readonly at: number;
 };
 
-/** Every plan reads this: through Prisma, a process would serve too few evenings. */
-const select = `SELECT quizId, given, correct, sureness, ${inMs('at')} FROM QuizAnswer WHERE userId = :userId`;
-
-type AnswerRow = [quizId: string, given: string, correct: number, sureness: Sureness | null, at: number];
-
 /** Oldest first: all answers, or those to the given questions. */
 export async function listQuizAnswers(owner: Owner, quizIds?: readonly string[]): Promise<readonly QuizAnswer[]> {
-  const { query, userId } = await connect(owner);
-  const sql = `${select} ${quizIds ? `AND quizId IN ${idList}` : ''} ORDER BY at, id`;
-  return (await query<AnswerRow>(sql, { userId, ids: quizIds ?? [] })).map(
-    ([quizId, given, correct, sureness, at]) => ({
-      quizId,
-      given: JSON.parse(given) as QuizResponse,
-      correct: correct === 1,
-      sureness,
-      at,
-    }),
-  );
+  const { prisma, userId } = await connect(owner);
+  const where = { userId, ...(quizIds && { quizId: { in: [...quizIds] } }) };
+  const rows = await prisma.quizAnswer.findMany({ where, orderBy: [{ at: 'asc' }, { id: 'asc' }] });
+  return rows.map(({ quizId, given, correct, sureness, at }) => ({
+    quizId,
+    given: JSON.parse(given) as QuizResponse,
+    correct,
+    sureness: sureness as Sureness | null,
+    at: at.getTime(),
+  }));
 }
 
 /** Adding an id again changes nothing. Returns the stored verdict, or null if the id belongs to another answer. */

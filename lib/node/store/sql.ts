@@ -25,7 +25,7 @@ export const indexedBy = (index: string): string => byDialect(`INDEXED BY ${inde
 export const startsWith = (column: string, prefix: string): string =>
   `${column} ${byDialect(`GLOB '${prefix}*'`, `LIKE '${prefix}%'`)}`;
 
-/** A table of the list `:ids`, with the column `value`. Lists of any length share a prepared statement. */
+/** A table of the list `:ids`, with the column `value`. The list counts as one value, so it can have any length. */
 export const idTable = byDialect('json_each(:ids)', 'unnest(:ids::text[]) AS value');
 export const idList = `(SELECT value FROM ${idTable})`;
 

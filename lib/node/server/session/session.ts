@@ -47,7 +47,7 @@ export const newVersion = (): number => randomInt(1, 2 ** 31);
 
 export const claimsOf = ({ userId, version }: Session): JWT => ({ sub: userId, version });
 
-/** Decrypting the same token for each grade would keep a process from serving 15,000 evenings an hour. */
+/** A request asks for its session several times, and each would decrypt the same token. */
 const decoded = makeMemo<Promise<JWT | null>>(1000);
 
 /** The session in a token. Its user may no longer exist, or have ended it: see viewer.ts. */

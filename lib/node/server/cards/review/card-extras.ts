@@ -11,7 +11,7 @@ import { allLessons, lessonTitles } from '#lib/node/course/lessons.ts';
 import { findWeights } from '#lib/node/store/fits.ts';
 import { findNotes } from '#lib/node/store/notes.ts';
 
-/** Finding a backing reads every card of the course, which is too slow for each card of 15,000 evenings an hour. */
+/** Finding a backing reads every card of the course, and a review needs one for each of its cards. */
 const backings = new WeakMap<Card, Backing>();
 
 function backingFor(card: Card): Backing {
