@@ -1,12 +1,14 @@
 // The interview's actions, with the real grader and a real database.
 import { randomUUID } from 'node:crypto';
-import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { dayAt } from '#lib/day.ts';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
 import { beginEvening, eveningNow } from '#lib/node/server/plan/evenings.ts';
 import { storeAttempt } from '#lib/node/server/practice/attempts.ts';
+import { runJob, setGrader } from '#lib/node/server/practice/grading.ts';
 import { viewerOrGuest } from '#lib/node/server/session/viewer.ts';
 import { saversFor } from '#lib/node/server/sync/work.ts';
+import { transact } from '#lib/node/store/database.ts';
 import type { InterviewMove } from '#lib/practice/interview/moves.ts';
 import { emptyBlanks } from '#lib/practice/template/template.ts';
 import { postAnswer, saveAnswer } from './interview-actions.ts';
@@ -149,4 +151,46 @@ test('an answer in the template is attacked with its chosen design, and keeps it
   const rounds = ['none', 'conditional'].map((check) => ({ design: { lock: 'redis', leaseSeconds: 30, check } }));
   expect(await send(id, 0, { kind: 'say', text, threat: 'pause' })).toMatchObject({ interview: { rounds } });
   expect(await row(id)).toMatchObject(before);
+});
+
+const reply = { kind: 'say', text, threat: null } as const;
+
+/** Runs `meanwhile` during each job of the grader. Returns a list that gets the names of the jobs. */
+function watchGrader(meanwhile = async (): Promise<unknown> => null): readonly string[] {
+  const names: string[] = [];
+  setGrader(async (job) => {
+    names.push(job.name);
+    await meanwhile();
+    return runJob(job);
+  });
+  onTestFinished(() => setGrader(runJob));
+  return names;
+}
+
+test('a reply that is out of turn, stale or repeated is not graded', async () => {
+  const id = await answer();
+  const jobs = watchGrader();
+  expect(await send(id, 0, reply)).toEqual({ kind: 'bad-input' });
+  await send(id, 0, { kind: 'next' });
+  expect(await send(id, 0, reply)).toMatchObject({ kind: 'stale' });
+  expect(jobs).toEqual([]);
+  for (const _ of [1, 2]) expect(await send(id, 1, reply, 'twice')).toMatchObject({ kind: 'saved' });
+  expect(jobs).toEqual(['answer']);
+});
+
+test('a move that another tab saves while a reply is graded stays, and the reply is stale', async () => {
+  const id = await answer();
+  await send(id, 0, { kind: 'next' });
+  watchGrader(() => send(id, 1, { kind: 'finish' }));
+  expect(await send(id, 1, reply)).toMatchObject({ kind: 'stale', interview: { stage: 'end', version: 2 } });
+});
+
+test('the learner’s lock is free while an answer, a template or a move on it is graded', async () => {
+  const { id: userId } = await viewerOrGuest();
+  const jobs = watchGrader(() => transact(userId, async () => {}));
+  const id = randomUUID();
+  await answer();
+  await storeAttempt(userId, { id, questionId, blanks: { ...emptyBlanks, notes: text }, seconds: 1 }, Date.now());
+  expect(await send(id, 0, reply)).toMatchObject({ kind: 'saved' });
+  expect(new Set(jobs)).toEqual(new Set(['answer', 'template']));
 });

@@ -2,7 +2,7 @@
 // Saves the first answer, from script or from a plain form.
 import { redirect } from 'next/navigation';
 import { z } from 'zod';
-import { hearAnswer } from '#lib/node/course/practice/grader.ts';
+import { grade } from '#lib/node/server/practice/grading.ts';
 import { questionIdSchema, textSchema } from '#lib/node/server/practice/inputs.ts';
 import { startInterview } from '#lib/node/server/practice/interviews.ts';
 import { action } from '#lib/node/server/session/action.ts';
@@ -15,7 +15,7 @@ const answer = z
     text: textSchema,
     seconds: z.int().min(0).max(86_400).catch(0),
   })
-  .transform((given) => ({ ...given, hearing: hearAnswer(given.questionId, given.text) }));
+  .transform(async (given) => ({ ...given, hearing: await grade('answer', given.questionId, given.text) }));
 
 const runAnswer = action(
   answer,

@@ -2,14 +2,15 @@
 // The interviewer's replies at the start of a mock, and the design that turns it into an attempt.
 import { z } from 'zod';
 import { hearInquiry } from '#lib/node/course/practice/clarifying.ts';
-import { hearAnswer } from '#lib/node/course/practice/grader.ts';
+import { givingWay } from '#lib/node/give-way.ts';
+import { grade } from '#lib/node/server/practice/grading.ts';
 import { textSchema } from '#lib/node/server/practice/inputs.ts';
 import { startInterview } from '#lib/node/server/practice/interviews.ts';
 import { nextMockCode } from '#lib/node/server/practice/mock-code.ts';
 import { caseByKey, mockOf } from '#lib/node/server/practice/mocks.ts';
 import { action } from '#lib/node/server/session/action.ts';
 import { topics } from '#lib/practice/interview/mock.ts';
-import { maxInquiries, maxQuestion } from '#lib/practice/mock/facts.ts';
+import { type HeardQuestion, maxInquiries, maxQuestion } from '#lib/practice/mock/facts.ts';
 import { replyTo } from '#lib/practice/mock/reply.ts';
 
 const caseKey = z.string().refine((key) => caseByKey(key) !== undefined);
@@ -42,16 +43,23 @@ const design = z
     text: textSchema,
     seconds: z.int().min(0).max(86_400).catch(0),
   })
-  .transform((given) => {
+  .transform(async (given) => {
     const hidden = caseByKey(given.caseKey)!;
-    return { ...given, hidden, questionId: hidden.questionId, hearing: hearAnswer(hidden.questionId, given.text) };
+    return {
+      ...given,
+      hidden,
+      questionId: hidden.questionId,
+      hearing: await grade('answer', hidden.questionId, given.text),
+    };
   });
 
 const runDesign = action(
   design,
   async (viewer, { hidden, inquiries, ...answer }) => {
     const code = await nextMockCode(viewer.id, hidden.questionId, Date.now());
-    const mock = { ...mockOf(hidden, inquiries, answer), ...(code && { code }) };
+    const heard: HeardQuestion[] = [];
+    for await (const one of givingWay(inquiries)) heard.push(hearInquiry(one));
+    const mock = { ...mockOf(hidden, heard, answer), ...(code && { code }) };
     const id = await startInterview(viewer.id, { ...answer, mock }, Date.now());
     return { kind: 'saved', href: `/practice/mock/${id}` } as const;
   },

@@ -3,7 +3,7 @@ import type { ListedAttempt } from '#components/practice/interview/attempt-list.
 import type { SavedInterview } from '#components/practice/interview/use-interview.ts';
 import { targetOf } from '#content/attacks.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
-import { interviewOf } from '#lib/node/server/practice/open-attempt.ts';
+import { openInterview } from '#lib/node/server/practice/open-attempt.ts';
 import { learnerZone } from '#lib/node/server/session/zone.ts';
 import type { Attempt } from '#lib/node/store/attempts.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
@@ -16,7 +16,7 @@ export const addressOf = ({ questionId, id, interview }: Attempt): string =>
 export async function savedInterview(userId: string, attempt: Attempt): Promise<SavedInterview> {
   const { id, questionId } = attempt;
   const rubric = rubricOf(questionId);
-  const interview = interviewOf(subjectOf(rubric, targetOf(questionId)), attempt, await findDepth(userId));
+  const interview = await openInterview(subjectOf(rubric, targetOf(questionId)), attempt, await findDepth(userId));
   return { questionId, attemptId: id, rubric, interview };
 }
 

@@ -4,13 +4,19 @@ import type { ReactNode } from 'react';
 import { HelpLinks } from '#components/practice/help-links.tsx';
 import { Editor } from '#components/practice/template/editor.tsx';
 import { targetOf } from '#content/attacks.ts';
-import { heardCheckOf } from '#lib/node/course/practice/judge-template.ts';
 import { type CourseQuestion, publicPart } from '#lib/node/course/practice/questions.ts';
+import { grade } from '#lib/node/server/practice/grading.ts';
 import { isEmpty, parseBlanks } from '#lib/practice/template/blanks-url.ts';
 import type { Query } from '#lib/query.ts';
 import { postAttempt, saveAttempt } from '../actions.ts';
 
-export function TemplatePage({ question, query }: { question: CourseQuestion; query: Query }): ReactNode {
+export async function TemplatePage({
+  question,
+  query,
+}: {
+  question: CourseQuestion;
+  query: Query;
+}): Promise<ReactNode> {
   const given = parseBlanks(query);
   const { actor, store, writes } = targetOf(question.id);
   return (
@@ -29,7 +35,7 @@ export function TemplatePage({ question, query }: { question: CourseQuestion; qu
         question={publicPart(question)}
         designWords={{ actor, store, writes }}
         fromAddress={{ ...given, useCase: given.useCase || question.useCase }}
-        heardCheck={given.lock ? heardCheckOf(question, given) : 'none'}
+        heardCheck={given.lock ? await grade('check', question.id, given) : 'none'}
         isFromAddress={!isEmpty(given)}
         serverId={randomUUID()}
         save={saveAttempt}

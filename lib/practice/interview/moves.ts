@@ -136,9 +136,11 @@ function correct(interview: Interview, id: string, said: boolean): Change {
   return stage === 'reply' && reply ? withReply(interview, corrected(reply)) : null;
 }
 
+export const awaitsSpeech = ({ stage }: Interview): boolean => stage === 'follow-up' || stage === 'attack';
+
 function say(subject: Subject, interview: Interview, turn: Turn, threat: string | null): Change {
+  if (!awaitsSpeech(interview)) return null;
   if (interview.stage === 'follow-up') return withReply(interview, turn);
-  if (interview.stage !== 'attack') return null;
   const last = interview.rounds.at(-1);
   const before = last?.source === 'unread' ? null : last?.design;
   const design = designOfTurn(subject, turn, before) ?? before;

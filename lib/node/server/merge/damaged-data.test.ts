@@ -16,8 +16,8 @@ import { loadStatistics } from '../cards/stats/stats.ts';
 import { now } from '../export/export.fixture.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { loadTonight } from '../plan/tonight.ts';
-import { interviewOf } from '../practice/open-attempt.ts';
 import { type FileRow, fileOf, fileWith, importHere, type Tables, tablesOf, wholeLearner } from './merge.fixture.ts';
+import { openInterview } from '../practice/open-attempt.ts';
 
 let site: Site;
 let file: string;
@@ -127,7 +127,7 @@ async function openPages(userId: string): Promise<void> {
   }
   for (const attempt of await listAttempts(userId)) {
     const subject = subjectOf(rubricOf(attempt.questionId), targetOf(attempt.questionId));
-    const interview = interviewOf(subject, attempt, 'senior');
+    const interview = await openInterview(subject, attempt, 'senior');
     designSoFar(subject, interview);
     if (interview.mock) fixFirst(subject.rubric, interview, interview.mock);
   }

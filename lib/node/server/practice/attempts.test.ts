@@ -8,7 +8,7 @@ import { subjectOf } from '#lib/practice/interview/interview.ts';
 import { assemble, type Blanks, emptyBlanks } from '#lib/practice/template/template.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { resultsByQuestion, storeAttempt, storeTicks } from './attempts.ts';
-import { interviewOf } from './open-attempt.ts';
+import { openInterview } from './open-attempt.ts';
 
 let site: Site;
 beforeAll(async () => {
@@ -138,7 +138,7 @@ async function firstRound(given: Partial<Blanks>, beside = 'none') {
   const saved = { ...answer({ blanks: { ...blanks, ...given } }), beside };
   await storeAttempt(user, saved, 1000);
   const subject = subjectOf(questionById('booking'), targetOf('booking'));
-  return interviewOf(subject, await findAttempt(user, 'booking', saved.id), 'senior').rounds[0];
+  return (await openInterview(subject, await findAttempt(user, 'booking', saved.id), 'senior')).rounds[0];
 }
 
 test('a saved answer is attacked with the check that was chosen beside its lock', async () => {

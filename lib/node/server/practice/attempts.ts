@@ -1,7 +1,6 @@
 // Saves answers that were built with the template, and sums up a learner's attempts.
 import 'server-only';
 import { targetOf } from '#content/attacks.ts';
-import { judgeTemplate } from '#lib/node/course/practice/judge-template.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { addAttempt, findAttempt, type ListedScore, listScores, updateAttempt } from '#lib/node/store/attempts.ts';
 import { transact } from '#lib/node/store/database.ts';
@@ -13,7 +12,8 @@ import { countedPoints, scoreOf } from '#lib/practice/interview/score.ts';
 import { isAbove, type Level } from '#lib/practice/rubric.ts';
 import type { Blanks } from '#lib/practice/template/template.ts';
 import { untaughtPoints } from '../plan/taught.ts';
-import { interviewOf } from './open-attempt.ts';
+import { grade } from './grading.ts';
+import { openInterview } from './open-attempt.ts';
 import { bringPointCards } from './point-cards.ts';
 
 type SaveResult =
@@ -36,7 +36,7 @@ export async function storeAttempt(
   const question = questionById(input.questionId);
   if (!question) return { kind: 'no-such-question' };
   const { id, blanks, seconds, beside = 'none' } = input;
-  const answer = judgeTemplate(question, blanks);
+  const answer = await grade('template', question.id, blanks);
   const score = scoreOf(question, answer);
   const attempt = {
     id,
@@ -54,7 +54,10 @@ export async function storeAttempt(
   // Only an interview has a place for the untaught points, and for a check beside the lock.
   const interview =
     untaught.length > 0 || beside !== 'none'
-      ? { ...interviewOf(subject, { ...attempt, isSpoken: false }, await findDepth(userId), beside), untaught }
+      ? {
+          ...(await openInterview(subject, { ...attempt, isSpoken: false }, await findDepth(userId), beside)),
+          untaught,
+        }
       : null;
   const forgotten = missed.filter((point) => !untaught.includes(point));
   return transact(userId, async (tx) => {

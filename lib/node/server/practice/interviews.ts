@@ -2,7 +2,7 @@
 // rows.
 import 'server-only';
 import { randomUUID } from 'node:crypto';
-import { hearAnswer } from '#lib/node/course/practice/grader.ts';
+import { isDeepStrictEqual } from 'node:util';
 import { pointCard } from '#lib/node/course/practice/point-cards.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
@@ -14,6 +14,7 @@ import type { Mock } from '#lib/practice/interview/mock.ts';
 import {
   type AddressedMove,
   advance,
+  awaitsSpeech,
   type HeardMove,
   type InterviewMove,
   type MoveResult,
@@ -24,7 +25,8 @@ import type { Hearing } from '#lib/practice/rubric.ts';
 import { hashOf } from '#lib/seeded-random.ts';
 import { maxBatch } from '#lib/sync/operation.ts';
 import { untaughtPoints } from '../plan/taught.ts';
-import { interviewOf } from './open-attempt.ts';
+import { grade } from './grading.ts';
+import { openInterview } from './open-attempt.ts';
 import { bringPointCards } from './point-cards.ts';
 
 type SpokenAnswer = {
@@ -57,38 +59,46 @@ export async function startInterview(userId: string, answer: SpokenAnswer, now: 
   });
 }
 
+/** Checks and grades without the lock. If the attempt has changed meanwhile, the move is checked again. */
 export async function storeMove(
   userId: string,
   subject: Subject,
   sent: AddressedMove,
   now: number,
 ): Promise<MoveResult> {
-  return transact(userId, async (tx) => {
-    const attempt = await findAttempt(tx, sent.questionId, sent.attemptId);
-    if (!attempt) return { kind: 'no-such-attempt' };
-    const before = interviewOf(subject, attempt, await findDepth(tx));
-    const { moveIds = [] } = before;
-    if (moveIds.includes(sent.id)) return { kind: 'saved', interview: before };
-    const isCurrent = before.version === sent.version && (!sent.follows || sent.follows === moveIds.at(-1));
-    if (!isCurrent) return { kind: 'stale', interview: before };
-    const move = withHearing(attempt.questionId, before, sent.move);
-    // To an attack, “nothing” is a whole reply.
-    if (move.kind === 'say' && move.hearing.tooLittle && before.stage !== 'attack') return { kind: 'too-little' };
-    const after = advance(subject, before, move);
-    if (!after || (!attempt.isSpoken && after.stage !== 'attack')) return { kind: 'bad-input' };
-    const score = (attempt.isSpoken || move.kind === 'pick') && scoreOf(subject.rubric, after.answer);
-    const isSettled = after.stage !== 'findings' && after.stage !== 'design';
+  const attempt = await findAttempt(userId, sent.questionId, sent.attemptId);
+  if (!attempt) return { kind: 'no-such-attempt' };
+  const before = await openInterview(subject, attempt, await findDepth(userId));
+  const { moveIds = [] } = before;
+  if (moveIds.includes(sent.id)) return { kind: 'saved', interview: before };
+  const isCurrent = before.version === sent.version && (!sent.follows || sent.follows === moveIds.at(-1));
+  if (!isCurrent) return { kind: 'stale', interview: before };
+  if (sent.move.kind === 'say' && !awaitsSpeech(before)) return { kind: 'bad-input' };
+  const move = await withHearing(attempt.questionId, before, sent.move);
+  // To an attack, “nothing” is a whole reply.
+  if (move.kind === 'say' && move.hearing.tooLittle && before.stage !== 'attack') return { kind: 'too-little' };
+  const after = advance(subject, before, move);
+  if (!after || (!attempt.isSpoken && after.stage !== 'attack')) return { kind: 'bad-input' };
+  const score = (attempt.isSpoken || move.kind === 'pick') && scoreOf(subject.rubric, after.answer);
+  const isSettled = after.stage !== 'findings' && after.stage !== 'design';
+  const saved = await transact(userId, async (tx) => {
+    if (!isDeepStrictEqual(await findAttempt(tx, sent.questionId, sent.attemptId), attempt)) return null;
     const cards = after.cards ?? (isSettled ? await bringMissed(tx, { ...attempt, ...score }, now) : null);
     const interview = { ...after, cards, moveIds: [...moveIds, sent.id].slice(-maxBatch.operations) };
     await updateAttempt(tx, attempt.id, { interview, ...score });
-    return { kind: 'saved', interview };
+    return interview;
   });
+  return saved ? { kind: 'saved', interview: saved } : storeMove(userId, subject, sent, now);
 }
 
-function withHearing(questionId: string, { stage, followUps }: Interview, move: InterviewMove): HeardMove {
+async function withHearing(
+  questionId: string,
+  { stage, followUps }: Interview,
+  move: InterviewMove,
+): Promise<HeardMove> {
   if (move.kind !== 'say') return move;
   const replyTo = stage === 'follow-up' ? followUps.at(-1)?.gap : undefined;
-  return { ...move, hearing: hearAnswer(questionId, move.text, replyTo) };
+  return { ...move, hearing: await grade('answer', questionId, move.text, replyTo) };
 }
 
 /** Returns the ids of the missed points that became cards. */

@@ -5,6 +5,7 @@ import { targetOf } from '#content/attacks.ts';
 import { pairs } from '#content/mock.ts';
 import { cases } from '#content/mock-cases.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
+import { hearInquiry } from '#lib/node/course/practice/clarifying.ts';
 import { hearAnswer } from '#lib/node/course/practice/grader.ts';
 import { allQuestions, questionById } from '#lib/node/course/practice/questions.ts';
 import { strongAnswer } from '#lib/node/course/practice/strong-answer.ts';
@@ -63,7 +64,7 @@ test.each([
 ])('a hidden race is %s after “%s”', (race, question, text) => {
   const hidden = allCases.find(({ questionId, hidesRace }) => questionId === 'booking' && hidesRace);
   const design = { id: '', text, hearing: hearAnswer('booking', text) };
-  expect(mockOf(hidden, [{ text: question }], design).race).toBe(race);
+  expect(mockOf(hidden, [hearInquiry({ text: question })], design).race).toBe(race);
   expect(mockOf({ ...hidden, hidesRace: false }, [], design)).not.toHaveProperty('race');
 });
 

@@ -7,7 +7,6 @@ import { formerCases, pairs } from '#content/mock.ts';
 import { cases } from '#content/mock-cases.ts';
 import { wizard } from '#content/wizard.ts';
 import { defaultDepth } from '#lib/cards/depth.ts';
-import { hearInquiry } from '#lib/node/course/practice/clarifying.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { listScores } from '#lib/node/store/attempts.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
@@ -17,8 +16,8 @@ import type { Mock, MockChange, MockFact, RaceOutcome } from '#lib/practice/inte
 import { countedPoints } from '#lib/practice/interview/score.ts';
 import { type CaseChange, factsOf, type MockCase, type WizardCase } from '#lib/practice/mock/case.ts';
 import { chooseCase } from '#lib/practice/mock/choose.ts';
-import { factsAfter, type Inquiry } from '#lib/practice/mock/facts.ts';
 import { drawnBy } from '#lib/seeded-random.ts';
+import { factsAfter, type HeardQuestion } from '#lib/practice/mock/facts.ts';
 import { wizardHref } from '#lib/wizard/address.ts';
 import type { Answers } from '#lib/wizard/tree.ts';
 import { type Recommendation, walk } from '#lib/wizard/walk.ts';
@@ -108,9 +107,9 @@ function raceOutcome(questionId: string, facts: readonly MockFact[], answer: Fir
   return design && (design.lock !== 'none' || design.check !== 'none') ? 'designed' : 'missed';
 }
 
-export function mockOf(hidden: HiddenCase, inquiries: readonly Inquiry[], answer: FirstDesign): Mock {
+export function mockOf(hidden: HiddenCase, heard: readonly HeardQuestion[], answer: FirstDesign): Mock {
   const one = cases[hidden.questionId]!;
-  const facts = factsAfter(hidden, inquiries.map(hearInquiry));
+  const facts = factsAfter(hidden, heard);
   return {
     ...hidden.stored,
     facts,

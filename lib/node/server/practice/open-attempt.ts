@@ -1,8 +1,5 @@
 // Opens a stored attempt as an interview, whichever release stored it and however it was answered.
 import 'server-only';
-import { hearAnswer } from '#lib/node/course/practice/grader.ts';
-import { judgeTemplate } from '#lib/node/course/practice/judge-template.ts';
-import { questionById } from '#lib/node/course/practice/questions.ts';
 import type { Attempt } from '#lib/node/store/attempts.ts';
 import { type Check, emptyDesign } from '#lib/practice/attack/design.ts';
 import { obstacleOf } from '#lib/practice/design/choices.ts';
@@ -10,12 +7,13 @@ import { type Interview, type Subject, saidIn, type Turn } from '#lib/practice/i
 import { isScored } from '#lib/practice/interview/score.ts';
 import type { Level } from '#lib/practice/rubric.ts';
 import { designOfTemplate } from '#lib/practice/template/heard-design.ts';
+import { grade } from './grading.ts';
 
 /** An older turn keeps its findings, and gets the claims that its design needs. */
-function withClaims({ rubric }: Subject, questionId: string, turn: Turn, replyTo?: string): Turn {
+async function withClaims({ rubric }: Subject, questionId: string, turn: Turn, replyTo?: string): Promise<Turn> {
   if (turn.hearing.claims) return turn;
   const { points, mistakes } = saidIn(rubric, turn);
-  const claims = (hearAnswer(questionId, turn.text, replyTo).claims ?? []).map((claim) => {
+  const claims = ((await grade('answer', questionId, turn.text, replyTo)).claims ?? []).map((claim) => {
     const gap = [...rubric.points, ...rubric.mistakes].find(({ idea }) => idea === claim.idea);
     return gap ? { ...claim, confidence: 0 } : claim;
   });
@@ -30,10 +28,10 @@ function withClaims({ rubric }: Subject, questionId: string, turn: Turn, replyTo
 }
 
 /** The template is judged each time. The points that were stored stay its points. */
-function templateAnswer({ rubric }: Subject, attempt: Attempt): Turn {
+async function templateAnswer({ rubric }: Subject, attempt: Attempt): Promise<Turn> {
   const { questionId, blanks, paragraph, ticked, interview } = attempt;
   const { corrections = {}, picks = {} } = interview?.answer ?? {};
-  const judged = { ...judgeTemplate(questionById(questionId)!, blanks, paragraph), corrections, picks };
+  const judged = { ...(await grade('template', questionId, blanks, paragraph)), corrections, picks };
   const { points } = saidIn(rubric, judged);
   const changed = rubric.points.flatMap(({ id }, at) =>
     isScored(attempt) && ticked.includes(at) !== points.includes(id) ? [[id, ticked.includes(at)] as const] : [],
@@ -45,21 +43,26 @@ function templateAnswer({ rubric }: Subject, attempt: Attempt): Turn {
  * `level` is for an attempt that has none stored. An answer in the template stays at the attack; `beside` is the
  * check that was chosen beside its lock.
  */
-export function interviewOf(subject: Subject, attempt: Attempt, level: Level, beside?: Check): Interview {
+export async function openInterview(
+  subject: Subject,
+  attempt: Attempt,
+  level: Level,
+  beside?: Check,
+): Promise<Interview> {
   const { interview, questionId, blanks } = attempt;
   if (attempt.isSpoken && interview) {
-    const followUps = interview.followUps.map(({ gap, reply }) => ({
+    const followUps = interview.followUps.map(async ({ gap, reply }) => ({
       gap,
-      reply: reply && withClaims(subject, questionId, reply, gap),
+      reply: reply && (await withClaims(subject, questionId, reply, gap)),
     }));
     return {
       ...interview,
       level: interview.level ?? level,
-      answer: withClaims(subject, questionId, interview.answer),
-      followUps,
+      answer: await withClaims(subject, questionId, interview.answer),
+      followUps: await Promise.all(followUps),
     };
   }
-  const answer = templateAnswer(subject, attempt);
+  const answer = await templateAnswer(subject, attempt);
   // With a seed and no probes, a template never meets the bar.
   if (interview) return { ...interview, level: interview.level ?? level, seed: 0, answer };
   const design = designOfTemplate(subject, blanks, answer, beside);

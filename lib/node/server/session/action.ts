@@ -20,7 +20,7 @@ export function action<S extends z.ZodType, R, F = never>(
 ): (input: z.input<S>) => Promise<R | F | BadInput> {
   return async (input) => {
     noteBegun();
-    const parsed = schema.safeParse(input);
+    const parsed = await schema.safeParseAsync(input);
     if (!parsed.success) {
       const [issue] = parsed.error.issues;
       return {
