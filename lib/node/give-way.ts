@@ -1,4 +1,5 @@
 // Long work in the server's thread lets other requests run in between.
+import { setImmediate } from 'node:timers';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 const maxTurnMs = 15;
@@ -17,9 +18,18 @@ export async function* givingWay<Item>(items: Iterable<Item> | AsyncIterable<Ite
   }
 }
 
-/** The same result, after a pause if the work has taken a while. */
+/** When `givingWayAfter` was first called in this turn of the event loop. */
+let busySince: number | undefined;
+
+/** The same result, after a pause if this work and the work before it have kept the event loop for a while. */
 export async function givingWayAfter<Result>(work: () => Promise<Result>): Promise<Result> {
-  const start = performance.now();
+  if (busySince === undefined) {
+    busySince = performance.now();
+    setImmediate(() => {
+      busySince = undefined;
+    });
+  }
+  const start = busySince;
   const result = await work();
   if (performance.now() - start >= maxTurnMs) await giveWay();
   return result;

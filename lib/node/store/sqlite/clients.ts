@@ -44,7 +44,7 @@ export function clientOn(file: string): SqliteClient {
     transactionOptions: { maxWait: maxTransactionMs, timeout: maxTransactionMs },
     errorFormat: 'minimal',
   }).$extends({
-    // Prisma compiles each new kind of query in this thread, and one transaction can have a dozen of them.
+    // Queries run in this thread, so awaiting one lets no other request in, and a page can have dozens.
     query: { $allOperations: ({ args, query }) => givingWayAfter(() => query(args)) },
   }) as unknown as PrismaClient;
   async function transact<Result>(userId: string, work: TransactionWork<Result>): Promise<Result> {
