@@ -20,7 +20,7 @@ export default defineConfig({
   build: { external: ['lib', 'content'].map((folder) => path.join(root, folder, '**')) },
   outputDir: path.join(root, 'test-results', 'e2e'),
   reporter: [
-    ['./e2e/suite/choose-browser-tests.ts'],
+    ['./e2e/suite/playwright-filter.ts'],
     ['line'],
     ['json', { outputFile: path.join(root, 'test-results', 'e2e.json') }],
   ],

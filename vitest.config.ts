@@ -55,7 +55,7 @@ const unit = [
   {
     ...sharing,
     name: 'shared',
-    include: ['{app,components,content,lib,e2e/suite}/**/*.test.{ts,tsx}'],
+    include: ['{app,components,content,lib,e2e/suite,e2e/support}/**/*.test.{ts,tsx}'],
     exclude: [...isolated, onlyPostgres],
   },
   ...onPostgres,
@@ -81,7 +81,7 @@ export default defineConfig({
   resolve: { alias: { 'server-only': 'data:text/javascript,' } },
   test: {
     setupFiles: ['lib/testing/seed.ts'],
-    runner: path.join(root, 'e2e/suite/choose-unit-tests.ts'),
+    runner: path.join(root, 'e2e/suite/vitest-runner.ts'),
     testTimeout: 60_000,
     hookTimeout: 60_000,
     maxWorkers: '100%',

@@ -5,7 +5,6 @@ import { verdictOn } from '#lib/node/course/practice/grader.fixture.ts';
 import { allQuestions } from '#lib/node/course/practice/questions.ts';
 import { foundingQuestions, samplesOf } from '#lib/node/course/practice/samples.ts';
 import { strongAnswer } from '#lib/node/course/practice/strong-answer.ts';
-import { oneOfEach, slowUnless } from '#lib/testing/sweep.fixture.ts';
 
 describe.each(allQuestions().map((question) => [question.id, question] as const))('%s', (id, question) => {
   test('the strong answer holds, and the weak answer breaks', () => {
@@ -17,12 +16,10 @@ describe.each(allQuestions().map((question) => [question.id, question] as const)
 
 // A further question has too few samples for a rate.
 const founding = allQuestions().filter(({ id }) => foundingQuestions.includes(id));
-// Every fourth question, since the samples name many designs and each design is searched.
-const sampled = oneOfEach(founding, (_, at) => Math.floor(at / 4));
 
 for (const question of founding) {
   const { id } = question;
-  describe(id, slowUnless(sampled.some((one) => one.id === id)), () => {
+  describe(id, () => {
     test('most strong samples hold, and few with a central mistake do', () => {
       const isCentral = ({ id, stance }) =>
         stance === 'said' && question.mistakes.some((one) => one.id === id && one.central);

@@ -2,7 +2,6 @@
 // to.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { oneOfEach } from '#lib/testing/sweep.fixture.ts';
 import { askKey, parseAddress, wizardHref } from '#lib/wizard/address.ts';
 import { flips } from '#lib/wizard/flips.ts';
 import { meets } from '#lib/wizard/given.ts';
@@ -184,10 +183,8 @@ describe('every path through the wizard', () => {
 });
 
 describe('flips', () => {
-  const tried = oneOfEach(all, ({ outcome }) => outcome.candidate.id);
-
   it('change the recommendation, however the following questions are answered', () => {
-    for (const end of tried) {
+    for (const end of all) {
       for (const flip of flips(wizard, end.answers)) {
         const changed = { ...end.answers, [flip.question.id]: flip.choice.id };
         const there = ends(changed).map((one) => one.outcome.candidate.id);
@@ -199,7 +196,7 @@ describe('flips', () => {
   });
 
   it('are complete: any other change can still lead to the same recommendation', () => {
-    for (const end of tried) {
+    for (const end of all) {
       const found = flips(wizard, end.answers);
       for (const { question, choice } of end.outcome.path) {
         for (const other of question.choices) {

@@ -2,7 +2,6 @@
 
 import { describe, expect, test } from 'vitest';
 import type { Goal } from '#lib/code/question.ts';
-import { oneOfEach, slowUnless } from '#lib/testing/sweep.fixture.ts';
 import { exercises, starterSource } from './index.ts';
 import { usualLock } from './pieces.ts';
 import { linesOf, programOf } from './program.ts';
@@ -84,16 +83,14 @@ describe.each(exercises)('$id', ({ source, goals, review, repairs }) => {
     }
   }
 
-  const tried = oneOfEach(repairs, ({ isRight }) => isRight);
-
   for (const repair of repairs) {
-    test(`${repair.isRight ? 'passes' : 'catches'} ${repair.label}`, slowUnless(tried.includes(repair)), () => {
+    test(`${repair.isRight ? 'passes' : 'catches'} ${repair.label}`, () => {
       if (repair.isRight) expectToPass(repair.source, goals);
       else expect(verdictOf(repair.source, goals)).toSatisfy(hasBug);
     });
   }
 
-  for (const [at, [what, code]] of Object.entries(uselessPrograms).entries()) {
-    test(`fails a program that ${what}`, slowUnless(at === 0), () => expect(fails(code, goals)).toBe(true));
+  for (const [what, code] of Object.entries(uselessPrograms)) {
+    test(`fails a program that ${what}`, () => expect(fails(code, goals)).toBe(true));
   }
 });

@@ -8,7 +8,6 @@ import path from 'node:path';
 import { expect, test } from '@playwright/test';
 import Sqlite from 'better-sqlite3';
 import { parse } from 'yaml';
-import { slow } from '#lib/testing/sweep.fixture.ts';
 import { connectPostgres, type PostgresServer, startPostgres } from '../conformance/servers/postgres.ts';
 import type { Server } from '../conformance/servers/process.ts';
 import { lacks, needs, programPath } from '../support/programs.ts';
@@ -75,78 +74,74 @@ test('of two grades that race through different processes, one wins', async () =
   }
 });
 
-test(
-  'every acknowledged grade is there once, after each process was killed and the database has crashed',
-  slow,
-  async () => {
-    const cookies = await Promise.all([0, 1, 0, 1].map((at) => newGuest(sites[at]!)));
-    const acknowledged: string[] = [];
-    let isOver = false;
-    let refusals = 0;
-    let wanted = 0;
-    const events = new EventEmitter();
-    /** As the outbox does it: the same grade goes out until it is answered. It is sent through both processes. */
-    async function stream(cookie: string): Promise<void> {
-      for (let version = 1; !isOver; version += 1) {
-        const operation = gradeOf(version);
-        let answers: Awaited<ReturnType<typeof send>>[] = [];
-        while (!answers.some(Boolean)) {
-          answers = await Promise.all(sites.map(({ address }) => send(address, cookie, operation)));
-          if (!answers.some(Boolean)) refusals += 1;
-          if (refusals > 20_000) throw new Error('The site does not recover.');
-        }
-        for (const answer of answers) if (answer) expect(answer).toMatchObject({ kind: 'saved', version: version + 1 });
-        acknowledged.push(operation.reviewId);
-        events.emit('graded');
-        // Leaves the cores to a process that starts.
-        if (acknowledged.length > wanted + 20 && !isOver) await once(events, 'wanted');
+test('every acknowledged grade is there once, after each process was killed and the database has crashed', async () => {
+  const cookies = await Promise.all([0, 1, 0, 1].map((at) => newGuest(sites[at]!)));
+  const acknowledged: string[] = [];
+  let isOver = false;
+  let refusals = 0;
+  let wanted = 0;
+  const events = new EventEmitter();
+  /** As the outbox does it: the same grade goes out until it is answered. It is sent through both processes. */
+  async function stream(cookie: string): Promise<void> {
+    for (let version = 1; !isOver; version += 1) {
+      const operation = gradeOf(version);
+      let answers: Awaited<ReturnType<typeof send>>[] = [];
+      while (!answers.some(Boolean)) {
+        answers = await Promise.all(sites.map(({ address }) => send(address, cookie, operation)));
+        if (!answers.some(Boolean)) refusals += 1;
+        if (refusals > 20_000) throw new Error('The site does not recover.');
       }
+      for (const answer of answers) if (answer) expect(answer).toMatchObject({ kind: 'saved', version: version + 1 });
+      acknowledged.push(operation.reviewId);
+      events.emit('graded');
+      // Leaves the cores to a process that starts.
+      if (acknowledged.length > wanted + 20 && !isOver) await once(events, 'wanted');
     }
-    async function moreGrades(): Promise<void> {
-      wanted = acknowledged.length + 30;
-      events.emit('wanted');
-      while (acknowledged.length < wanted) await once(events, 'graded');
-    }
-    const streams = Promise.all(cookies.map(stream));
-    async function faults(): Promise<void> {
-      for (const [at, site] of sites.entries()) {
-        await moreGrades();
-        await site.stop('SIGKILL');
-        await moreGrades();
-        sites[at] = await start(urlOf(), site.port);
-      }
+  }
+  async function moreGrades(): Promise<void> {
+    wanted = acknowledged.length + 30;
+    events.emit('wanted');
+    while (acknowledged.length < wanted) await once(events, 'graded');
+  }
+  const streams = Promise.all(cookies.map(stream));
+  async function faults(): Promise<void> {
+    for (const [at, site] of sites.entries()) {
       await moreGrades();
-      // It ends at once, and recovers from its write-ahead log.
-      postgres.signal('SIGQUIT');
-      await postgres.exited;
-      for (const address of ['/api/health', '/api/me', '/', '/plan', '/api/auth/session']) {
-        const response = await fetch(sites[0]!.address + address, { headers: { cookie: cookies[0]! } });
-        expect([address, response.status, cookiesOf(response)]).toEqual([address, 503, '']);
-        expect(await response.text()).not.toContain('postgres@');
-      }
-      // The review falls back on the browser's copy of the deck.
-      for (const address of ['/lessons/fencing', '/review']) {
-        expect((await fetch(sites[0]!.address + address, { headers: { cookie: cookies[0]! } })).status).toBe(200);
-      }
-      restarted = await postgres.startAgain();
+      await site.stop('SIGKILL');
       await moreGrades();
+      sites[at] = await start(urlOf(), site.port);
     }
-    const end = (): void => {
-      isOver = true;
-      events.emit('wanted');
-    };
-    await Promise.all([streams, faults().finally(end)]);
+    await moreGrades();
+    // It ends at once, and recovers from its write-ahead log.
+    postgres.signal('SIGQUIT');
+    await postgres.exited;
+    for (const address of ['/api/health', '/api/me', '/', '/plan', '/api/auth/session']) {
+      const response = await fetch(sites[0]!.address + address, { headers: { cookie: cookies[0]! } });
+      expect([address, response.status, cookiesOf(response)]).toEqual([address, 503, '']);
+      expect(await response.text()).not.toContain('postgres@');
+    }
+    // The review falls back on the browser's copy of the deck.
+    for (const address of ['/lessons/fencing', '/review']) {
+      expect((await fetch(sites[0]!.address + address, { headers: { cookie: cookies[0]! } })).status).toBe(200);
+    }
+    restarted = await postgres.startAgain();
+    await moreGrades();
+  }
+  const end = (): void => {
+    isOver = true;
+    events.emit('wanted');
+  };
+  await Promise.all([streams, faults().finally(end)]);
 
-    expect(refusals).toBeGreaterThan(0);
-    const ids = new Set(acknowledged);
-    const stored = (await select('SELECT id FROM "ReviewLog"')).map(({ id }) => id).filter((id) => ids.has(id));
-    expect(stored.sort()).toEqual(acknowledged.sort());
-    const logLength = 'SELECT count(*) FROM "ReviewLog" AS log WHERE log."userId" = state."userId"';
-    expect(await select(`SELECT 1 FROM "CardState" AS state WHERE version <> (${logLength})`)).toEqual([]);
-    for (const site of sites) expect((await fetch(`${site.address}/api/health`)).status).toBe(200);
-    expect(sites[0]!.log()).toContain(`fencepost: PostgreSQL at ${urlOf()} does not answer.`);
-  },
-);
+  expect(refusals).toBeGreaterThan(0);
+  const ids = new Set(acknowledged);
+  const stored = (await select('SELECT id FROM "ReviewLog"')).map(({ id }) => id).filter((id) => ids.has(id));
+  expect(stored.sort()).toEqual(acknowledged.sort());
+  const logLength = 'SELECT count(*) FROM "ReviewLog" AS log WHERE log."userId" = state."userId"';
+  expect(await select(`SELECT 1 FROM "CardState" AS state WHERE version <> (${logLength})`)).toEqual([]);
+  for (const site of sites) expect((await fetch(`${site.address}/api/health`)).status).toBe(200);
+  expect(sites[0]!.log()).toContain(`fencepost: PostgreSQL at ${urlOf()} does not answer.`);
+});
 
 test('a limit counts for both processes together, and outlives them', async () => {
   const [{ count }] = await select('SELECT count(*)::int FROM "User"');
@@ -191,7 +186,7 @@ test(
   },
 );
 
-test('a site of 41f25f4 moves to PostgreSQL and back with every row, and its users stay signed in', slow, async () => {
+test('a site of 41f25f4 moves to PostgreSQL and back with every row, and its users stay signed in', async () => {
   const folder = newFolder('move');
   const [old, there, back] = ['old.db', 'there.db', 'back.db'].map((name) => path.join(folder, name));
   const home = path.join(newFolder('home'), 'site.db');

@@ -10,7 +10,6 @@ import { expect, test } from '@playwright/test';
 import { getThenDelete } from '#lib/code/locks.fixture.ts';
 import { oldDriver } from '#lib/node/install/choose-driver.cjs';
 import { quickCompile } from '#lib/node/install/driver.mjs';
-import { slow } from '#lib/testing/sweep.fixture.ts';
 import { freshEmail, password, signIn, signUp } from '../support/account-forms.ts';
 import { allSent, gradeCard } from '../support/keys.ts';
 import { collectErrors } from '../support/scripts.ts';
@@ -49,7 +48,7 @@ async function newUser(name: string) {
   };
 }
 
-test('the tarball installs, serves, backs up and restores', slow, async ({ page, browser }) => {
+test('the tarball installs, serves, backs up and restores', async ({ page, browser }) => {
   test.setTimeout(600_000);
   base = mkdtempSync(path.join(os.tmpdir(), 'fencepost-package-'));
   const { stdout } = await run('npm', ['pack', '--silent', '--json', '--pack-destination', base], {

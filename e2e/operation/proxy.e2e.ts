@@ -6,7 +6,6 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
 import { allLessons } from '#lib/node/course/lessons.ts';
-import { slowUnless } from '#lib/testing/sweep.fixture.ts';
 import { freshEmail, signUp } from '../support/account-forms.ts';
 import { allSent, gradeCard } from '../support/keys.ts';
 import { lacks, needs, programPath } from '../support/programs.ts';
@@ -91,8 +90,8 @@ const proxies: readonly (readonly [string, () => Promise<Running>, boolean])[] =
   ['Caddy as in the manual', startCaddy, true],
 ];
 
-for (const [at, [name, start, takesLargeFiles]] of proxies.entries()) {
-  const options = { ...needs(start === startCaddy ? 'caddy' : 'nginx'), ...slowUnless(at === 0) };
+for (const [name, start, takesLargeFiles] of proxies) {
+  const options = needs(start === startCaddy ? 'caddy' : 'nginx');
   test(`behind ${name}, a learner saves, signs up and signs out`, options, async ({ browser }) => {
     proxy = await start();
     const baseURL = `https://${host}:${port}`;

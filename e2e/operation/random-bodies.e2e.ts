@@ -3,7 +3,6 @@
 import path from 'node:path';
 import { expect, test } from '@playwright/test';
 import fc from 'fast-check';
-import { runs } from '#lib/testing/sweep.fixture.ts';
 import { startSite } from '../support/site/own-site.ts';
 import { callAction, serverActions } from '../support/site/server-actions.ts';
 import { sessionCookie, storeLearner } from '../support/site/stored-learner.ts';
@@ -81,7 +80,7 @@ test('random bodies get no 500 and no foreign data, and write nothing', async ()
     expect(targets.length).toBeGreaterThan(20);
     const faults: string[] = [];
     const sendAll = async ([name, send]: [string, Send], seed: number) => {
-      for (const [at, one] of fc.sample(body, { seed, numRuns: runs(60) }).entries()) {
+      for (const [at, one] of fc.sample(body, { seed, numRuns: 60 }).entries()) {
         const response = await send(one, at % 2 ? { cookie: `${sessionCookie}=${token}` } : {});
         const isLeak = (await response.text()).includes(secret);
         if (response.status >= 500 || isLeak) faults.push(`${name} answers ${response.status} to ${one}`);

@@ -4,7 +4,6 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from '@playwright/test';
 import Sqlite from 'better-sqlite3';
-import { slow } from '#lib/testing/sweep.fixture.ts';
 import { needs, programPath } from '../support/programs.ts';
 import { node, type OwnSite, startSite } from '../support/site/own-site.ts';
 import { actionNamed, callAction } from '../support/site/server-actions.ts';
@@ -15,7 +14,7 @@ test.afterEach(() => site.stop());
 
 const health = async (): Promise<number> => (await fetch(`${site.address}/api/health`)).status;
 
-test('locked for seconds, saves wait, reading goes on, and the health check says no', slow, async () => {
+test('locked for seconds, saves wait, reading goes on, and the health check says no', async () => {
   site = await startSite(path.join(newFolder('site'), 'site.db'));
   const cookie = cookiesOf(await grade(site.address));
   const other = new Sqlite(site.file).exec('BEGIN IMMEDIATE');

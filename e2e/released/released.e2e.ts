@@ -22,7 +22,6 @@ import path from 'node:path';
 import { type APIRequestContext, type Browser, expect, type Page, test } from '@playwright/test';
 import Sqlite from 'better-sqlite3';
 import { lab } from '#lib/node/cli/lab/index.ts';
-import { slow, slowUnless } from '#lib/testing/sweep.fixture.ts';
 import { connectPostgres, type PostgresServer, startPostgres } from '../conformance/servers/postgres.ts';
 import { needs } from '../support/programs.ts';
 import { commandFile, freePort, node } from '../support/site/own-site.ts';
@@ -199,20 +198,17 @@ async function followTable(browser: Browser, release: string, database: string):
 }
 
 for (const release of releases) {
-  // Each needs a site of its own. The quick run takes the newest release; formats.test.ts opens the rows of all.
   const title = `the addresses of ${release} still lead to the same things, with its data`;
-  test(title, slowUnless(release === '00ed069'), async ({ browser }) =>
-    followTable(browser, release, await loadSqlite(release)),
-  );
+  test(title, async ({ browser }) => followTable(browser, release, await loadSqlite(release)));
   if (existsSync(sampleOf(`${release}.pgdump`))) {
-    test(`${title} on PostgreSQL`, { ...needs('postgres'), ...slow }, async ({ browser }) =>
+    test(`${title} on PostgreSQL`, needs('postgres'), async ({ browser }) =>
       followTable(browser, release, await loadPostgres(release)),
     );
   }
 
   const commands = readTable(release).filter(({ start }) => start.startsWith('lab '));
   if (commands.length === 0) continue;
-  test(`the commands of ${release} still answer the same`, slow, async () => {
+  test(`the commands of ${release} still answer the same`, async () => {
     for (const line of commands) {
       const [, ...words] = [...line.start.matchAll(/'([^']*)'|\S+/g)].map(([word, quoted]) => quoted ?? word);
       const printed: string[] = [];

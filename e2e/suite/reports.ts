@@ -1,8 +1,10 @@
 // Reads the JSON reports of Vitest and Playwright, and writes the end of a run.
+import path from 'node:path';
 import type { JSONReport, JSONReportSuite } from '@playwright/test/reporter';
-import { leftOut } from '#lib/testing/sweep.fixture.ts';
+import { root } from '#lib/node/install/installation.mjs';
+import { leftOut } from './selection.ts';
 
-/** A `flaky` test passed only on a retry. */
+/** A `flaky` test passed only on a retry. A failure of a whole file has no title, and that of a step no file. */
 export type TestResult = {
   readonly file: string;
   readonly title: string;
@@ -18,8 +20,11 @@ export const checkResult = (title: string, isOk: boolean): TestResult => ({
   seconds: 0,
 });
 
+const fromRoot = (file: string): string => path.relative(root, file).replaceAll('\\', '/');
+
 type VitestTest = {
-  readonly fullName: string;
+  readonly ancestorTitles: readonly string[];
+  readonly title: string;
   readonly status: string;
   readonly duration?: number;
   readonly failureMessages: readonly string[];
@@ -33,17 +38,18 @@ function statusOf({ status, failureMessages }: VitestTest): TestResult['status']
 }
 
 export function fromVitest(json: string): TestResult[] {
-  return (JSON.parse(json).testResults as VitestFile[]).flatMap(({ name: file, status, assertionResults }) => {
+  return (JSON.parse(json).testResults as VitestFile[]).flatMap(({ name, status, assertionResults }) => {
+    const file = fromRoot(name);
     const results = assertionResults.map((test) => ({
       file,
-      title: test.fullName,
+      title: [...test.ancestorTitles, test.title].join(' > '),
       status: statusOf(test),
       whySkipped: test.meta.whySkipped,
       seconds: (test.duration ?? 0) / 1000,
     }));
     // A file fails outside of its tests if it does not load, or if a hook throws.
     const isBroken = status === 'failed' && results.every((result) => result.status !== 'failed');
-    return isBroken ? [...results, checkResult(file, false)] : results;
+    return isBroken ? [...results, { ...checkResult('', false), file }] : results;
   });
 }
 
@@ -56,7 +62,7 @@ export function fromPlaywright(json: string): TestResult[] {
       tests.map(({ status, annotations, results }) => {
         const reasons = annotations.filter(({ type }) => type === 'skip').map(({ description }) => description);
         return {
-          file: `${config.rootDir}/${file}`,
+          file: fromRoot(path.join(config.rootDir, file)),
           title,
           status: playwrightStatus[status],
           whySkipped: reasons.includes(leftOut) ? leftOut : reasons.join('\n'),
@@ -87,13 +93,10 @@ function slowestFiles(results: readonly TestResult[]): string[] {
 
 const listOf = (heading: string, lines: readonly string[]): string[] => (lines.length > 0 ? [heading, ...lines] : []);
 
-/** `wholeCommand` is given after a quick run. */
-export function summaryOf(results: readonly TestResult[], wholeCommand: string | null): string[] {
+export function summaryOf(results: readonly TestResult[], isQuick: boolean): string[] {
   const reasons = results.flatMap((result) => (isLeftOut(result) ? [] : (result.whySkipped?.split('\n') ?? [])));
   const named = (wanted: TestResult['status']): string[] =>
     results.filter(({ status }) => status === wanted).map(({ file, title }) => `  ${file && `${file}: `}${title}`);
-  const count = results.filter(isLeftOut).length;
-  const left = `${count} ${count === 1 ? 'test was' : 'tests were'} left out, and sweeps and properties tried fewer examples.`;
   return [
     ...listOf('The slowest files, in seconds:', slowestFiles(results)),
     ...listOf(
@@ -102,7 +105,8 @@ export function summaryOf(results: readonly TestResult[], wholeCommand: string |
     ),
     ...listOf('These failed:', named('failed')),
     ...listOf('These passed only on a retry, and count as failed:', named('flaky')),
-    ...(wholeCommand ? [`${left} To run everything: ${wholeCommand}`] : []),
+    ...(results.some(hasFailed) ? ['To repeat only these: npm test -- --failed'] : []),
+    ...(isQuick ? ['The slow tests, real servers and other browser tests run with: npm test -- --all'] : []),
     countsOf(results),
   ];
 }

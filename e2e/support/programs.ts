@@ -2,7 +2,6 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
-import { skipped, type TestOptions } from '#lib/testing/sweep.fixture.ts';
 
 type Program = {
   /** The packages that bring it. */
@@ -89,6 +88,19 @@ export function programPath(name: ProgramName): string {
   if (!file) throw new Error(missingPrograms(name).join('\n'));
   return file;
 }
+
+/** Vitest reads `skip` and `meta`, and Playwright reads `annotation`. Both put the reason into their reports. */
+type TestOptions = {
+  readonly skip?: true;
+  readonly meta?: { readonly whySkipped: string };
+  readonly annotation?: { readonly type: 'skip'; readonly description: string };
+};
+
+const skipped = (reason: string): TestOptions => ({
+  skip: true,
+  meta: { whySkipped: reason },
+  annotation: { type: 'skip', description: reason },
+});
 
 /** Options for `test` or `describe`, in Vitest and in Playwright: `test('a claim', needs('caddy'), …)`. */
 export function needs(...names: readonly ProgramName[]): TestOptions {

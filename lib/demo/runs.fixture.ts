@@ -16,7 +16,6 @@ import {
   type Trace,
   USUAL,
 } from '#lib/lock/index.ts';
-import { sweep } from '#lib/testing/sweep.fixture.ts';
 
 export type TestRun = { readonly name: string; readonly scenario: Scenario; readonly trace: Trace };
 
@@ -53,13 +52,11 @@ export function testRuns(): readonly TestRun[] {
   return Object.keys(backends).flatMap((lock) =>
     faultKinds.flatMap((kind) =>
       scenariosOf(lock, kind).flatMap((scenario, at): TestRun[] => {
-        const ways = sweep<readonly [string, Scheduler, number]>(
-          [
-            ['early', struckEarly(), 200],
-            ['seed 2', seeded(at + 99, 0.4), 60],
-          ],
-          [['seed 1', seeded(at + 1, 0.15), 120]],
-        );
+        const ways: [string, Scheduler, number][] = [
+          ['early', struckEarly(), 200],
+          ['seed 2', seeded(at + 99, 0.4), 60],
+          ['seed 1', seeded(at + 1, 0.15), 120],
+        ];
         return ways.map(([how, scheduler, steps]) => ({
           name: `${lock} ${kind} ${at} ${how}`,
           scenario,

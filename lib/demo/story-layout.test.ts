@@ -11,7 +11,6 @@ import { verdictOn } from '#lib/puzzles/judgement.ts';
 import { judge } from '#lib/puzzles/repair-judgement.ts';
 import { layoutFaults } from '#lib/story/story.fixture.ts';
 import type { Story } from '#lib/story/story.ts';
-import { runs } from '#lib/testing/sweep.fixture.ts';
 import { fromQuery } from './demo-url.ts';
 import { type DemoSetting, settingFromQuery, systemOf } from './knobs-setting.ts';
 import { questions } from './matrix-cell.ts';
@@ -113,5 +112,5 @@ test('any schedule fits at any step, and is red exactly from the step that break
     if (broken.length === 0) expect(story.ending.isBroken).toBe(false);
     if (broken.some((property) => property !== 'one-believer')) expect(story.ending.isBroken).toBe(true);
   });
-  fc.assert(fits, { seed: 48, numRuns: runs(1000) });
+  fc.assert(fits, { seed: 48, numRuns: 1000 });
 });

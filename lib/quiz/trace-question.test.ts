@@ -8,7 +8,6 @@ import { compile, type Scenario, type Trace } from '#lib/lock/index.ts';
 import { cardById, quizById } from '#lib/node/course/cards.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { judge } from '#lib/node/course/quiz/judge.ts';
-import { runs } from '#lib/testing/sweep.fixture.ts';
 import { maxLines, maxSeed } from './history.ts';
 import type { Quiz } from './quiz.ts';
 import { type TraceQuestion, type TraceSpec, traceQuestion } from './trace-question.ts';
@@ -55,7 +54,7 @@ describe('a history made by the engine', () => {
         else expect(right?.line ?? null).toBe(question.brokenAt);
         if (found) expect(question.lines[question.brokenAt ?? -1]?.at).toBe(trace.steps[found.step]?.at.$at);
       }),
-      { numRuns: runs(60) },
+      { numRuns: 60 },
     );
   });
 
@@ -64,7 +63,7 @@ describe('a history made by the engine', () => {
       fc.property(anySpec, seeds, (spec, seed) => {
         expect(asked(spec, seed)).toEqual(asked(spec, seed));
       }),
-      { numRuns: runs(25) },
+      { numRuns: 25 },
     );
   });
 
@@ -81,7 +80,7 @@ describe('a history made by the engine', () => {
         const places = question.options.map(({ text, line }) => `${line} ${text}`);
         expect(new Set(places).size).toBe(places.length);
       }),
-      { numRuns: runs(25) },
+      { numRuns: 25 },
     );
   });
 
@@ -93,7 +92,7 @@ describe('a history made by the engine', () => {
         expect(lines.length).toBeLessThanOrEqual(maxLines);
         for (const { text } of lines) expect(text).toMatch(/\S.*\.$/);
       }),
-      { numRuns: runs(60) },
+      { numRuns: 60 },
     );
   });
 });

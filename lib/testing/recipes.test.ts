@@ -20,7 +20,6 @@ import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { type Example, examples } from './recipes.fixture.ts';
-import { slowUnless } from './sweep.fixture.ts';
 
 vi.setConfig({ testTimeout: 240_000, hookTimeout: 60_000 });
 
@@ -83,9 +82,13 @@ afterAll(() => rmSync(copy, { recursive: true, force: true }));
 
 describe('following the manual', () => {
   for (const command of commands) {
-    // A test run takes a quarter of a minute, and so does preparing the copy.
-    test(command, slowUnless(!/vitest|npm test|prepare-site/.test(command)), () => {
-      const { status, stdout, stderr } = spawnSync(command, { cwd: copy, shell: true, encoding: 'utf8' });
+    test(command, () => {
+      const { status, stdout, stderr } = spawnSync(command, {
+        cwd: copy,
+        shell: true,
+        encoding: 'utf8',
+        env: { ...process.env, TEST_SELECTION: '' },
+      });
       expect(status, `${stdout}\n${stderr}`).toBe(0);
     });
   }

@@ -34,7 +34,6 @@ import {
   traceHash,
   USUAL,
 } from '#lib/lock/index.ts';
-import { oneOfEach, runs } from '#lib/testing/sweep.fixture.ts';
 
 const plain = (base: Scenario): DemoSetting => ({ kind: 'scenario', base, model: null, knobs: null });
 const queryOf = (pairs: readonly string[]): DemoQuery => Object.fromEntries(new URLSearchParams(pairs.join('&')));
@@ -99,7 +98,7 @@ describe('every state of every demo is an address', () => {
         expect(again.kind).toBe('place');
         if (again.kind === 'place') expect(traceHash(again.trace)).toBe(traceHash(trace));
       }),
-      { numRuns: runs(150) },
+      { numRuns: 150 },
     );
   });
 
@@ -125,7 +124,7 @@ describe('every state of every demo is an address', () => {
         });
         expect(scenarioOf(turned.setting).kind).toBe('scenario');
       }),
-      { numRuns: runs(150) },
+      { numRuns: 150 },
     );
   });
 
@@ -320,7 +319,7 @@ describe('turning a knob', () => {
   });
 
   test('every lock can be chosen for every demo', () => {
-    for (const base of oneOfEach(small, ({ backend }) => backend)) {
+    for (const base of small) {
       for (const lock of lockIds) {
         const turned = changeSetting(plain(base), { ...settingsOf(base), lock });
         if (turned.kind === 'refused') throw new Error(`${base.id} on ${lock}: ${turned.why}`);

@@ -1,6 +1,5 @@
 // Former addresses of lessons lead to their text, also on another page. lib/node/course/moved.test.ts checks them all.
 import { expect } from '@playwright/test';
-import { slow } from '#lib/testing/sweep.fixture.ts';
 import { test } from '../../support/test.ts';
 
 for (const [former, slug, anchor] of [
@@ -10,7 +9,7 @@ for (const [former, slug, anchor] of [
   ['pauses#pauses-gap', 'fencing', 'pauses-gap'],
   ['fencing#the-story-33-34-35', 'fencing', 'a-paused-holder-wakes-up'],
 ]) {
-  test(`/lessons/${former} leads to its text, and Back leaves it`, slow, async ({ page }) => {
+  test(`/lessons/${former} leads to its text, and Back leaves it`, async ({ page }) => {
     await page.goto('/sources');
     await page.goto(`/lessons/${former}`, { waitUntil: 'commit' });
     await expect(page).toHaveURL(`/lessons/${slug}#${anchor}`);
@@ -20,7 +19,7 @@ for (const [former, slug, anchor] of [
   });
 }
 
-test('no former anchor shows or repeats an id of the page that takes in the most', slow, async ({ page }) => {
+test('no former anchor shows or repeats an id of the page that takes in the most', async ({ page }) => {
   await page.goto('/lessons/options');
   await expect(page).toHaveURL('/lessons/decide');
   await expect(page.getByRole('link', { name: 'This part has moved' })).toHaveCount(0);
@@ -31,7 +30,7 @@ test('no former anchor shows or repeats an id of the page that takes in the most
 test.describe('without script', () => {
   test.use({ javaScriptEnabled: false });
 
-  test('a former anchor shows a link to its text', slow, async ({ page }) => {
+  test('a former anchor shows a link to its text', async ({ page }) => {
     await page.goto('/lessons/options#zookeeper');
     await page.getByRole('link', { name: 'This part has moved' }).click();
     await expect(page.getByRole('heading', { name: 'The ZooKeeper lock' })).toBeInViewport();

@@ -10,7 +10,6 @@ import { allLessons } from '#lib/node/course/lessons.ts';
 import { rowsFor } from '#lib/node/course/matrix/answers.ts';
 import { allUseCases } from '#lib/node/course/use-cases.ts';
 import { verdictOn } from '#lib/puzzles/judgement.ts';
-import { slow } from '#lib/testing/sweep.fixture.ts';
 import { test } from '../../support/test.ts';
 
 const phone = { width: 390, height: 844 };
@@ -107,7 +106,7 @@ test('so is the picture on the page of every demo', async ({ page }) => {
   }
 });
 
-test('so is every puzzle, at its start and one step before the end of its shortest break', slow, async ({ page }) => {
+test('so is every puzzle, at its start and one step before the end of its shortest break', async ({ page }) => {
   test.slow();
   for (const puzzle of breakPuzzles) {
     const system = compile(puzzle.scenario);
@@ -120,7 +119,7 @@ test('so is every puzzle, at its start and one step before the end of its shorte
 });
 
 for (const { id, name } of questions) {
-  test(`so is every run of the matrix that breaks “${name}”`, slow, async ({ page }) => {
+  test(`so is every run of the matrix that breaks “${name}”`, async ({ page }) => {
     test.slow();
     for (const mark of rowsFor(id).flatMap(({ off, on }) => [...off, ...on])) {
       if (mark.kind === 'broken') await expectWhole(page, mark.href, '[data-story]', 1);

@@ -2,7 +2,6 @@
 // keyboard, the wizard, practice, an account, and everything again in a second browser.
 
 import { expect, type Page } from '@playwright/test';
-import { slow } from '#lib/testing/sweep.fixture.ts';
 import { stepsOfStory } from '../../support/first-minute.ts';
 import { gradeCard } from '../../support/keys.ts';
 import { test } from '../../support/test.ts';
@@ -77,43 +76,41 @@ async function practise(page: Page) {
   await expect(page).toHaveURL(/\/practice\/[a-z-]+\/[0-9a-f-]{36}/);
 }
 
-test(
-  'a newcomer walks all four journeys, signs up, and finds everything in a second browser',
-  slow,
-  async ({ page, browser }) => {
-    test.setTimeout(120_000);
-    await runFirstMinute(page);
-    await readAndAnswer(page);
-    await reviewByKeyboard(page);
-    await walkWizard(page);
-    await practise(page);
-    const attempt = new URL(page.url()).pathname;
-    const email = `newcomer-${Date.now()}@example.com`;
-    await page.goto('/sign-up');
-    await page.getByLabel('E-mail').fill(email);
-    await page.getByLabel('Password').fill('a long enough password');
-    await page.getByRole('button', { name: 'Create the account' }).click();
-    await expect(page.getByText('Your account is ready.')).toBeVisible();
+test('a newcomer walks all four journeys, signs up, and finds everything in a second browser', {
+  tag: '@journey',
+}, async ({ page, browser }) => {
+  test.setTimeout(120_000);
+  await runFirstMinute(page);
+  await readAndAnswer(page);
+  await reviewByKeyboard(page);
+  await walkWizard(page);
+  await practise(page);
+  const attempt = new URL(page.url()).pathname;
+  const email = `newcomer-${Date.now()}@example.com`;
+  await page.goto('/sign-up');
+  await page.getByLabel('E-mail').fill(email);
+  await page.getByLabel('Password').fill('a long enough password');
+  await page.getByRole('button', { name: 'Create the account' }).click();
+  await expect(page.getByText('Your account is ready.')).toBeVisible();
 
-    const second = await (await browser.newContext()).newPage();
-    expect((await second.goto(attempt))?.status()).toBe(404);
-    await second.goto('/sign-in');
-    await second.getByLabel('E-mail').fill(email);
-    await second.getByLabel('Password').fill('a long enough password');
-    await second.getByRole('button', { name: 'Sign in', exact: true }).click();
-    await expect(second.getByRole('heading', { level: 1, name: 'When is your interview?' })).toBeVisible();
-    await second.goto('/lessons/fencing');
-    await expect(second.getByText('You have read this lesson.')).toBeVisible();
-    await expect(second.getByText(/^(Right\.|Wrong\.)$/).first()).toBeVisible();
-    expect((await second.goto(attempt))?.status()).toBe(200);
-    const counts = /\d+ new, \d+ learning, \d+ to review/;
-    await page.goto('/review');
-    const here = await page.getByText(counts).textContent();
-    await second.goto('/review');
-    await expect(second.getByText(here ?? 'nothing')).toBeVisible();
-    expect(here).toMatch(/ [1-9]\d* learning/);
-  },
-);
+  const second = await (await browser.newContext()).newPage();
+  expect((await second.goto(attempt))?.status()).toBe(404);
+  await second.goto('/sign-in');
+  await second.getByLabel('E-mail').fill(email);
+  await second.getByLabel('Password').fill('a long enough password');
+  await second.getByRole('button', { name: 'Sign in', exact: true }).click();
+  await expect(second.getByRole('heading', { level: 1, name: 'When is your interview?' })).toBeVisible();
+  await second.goto('/lessons/fencing');
+  await expect(second.getByText('You have read this lesson.')).toBeVisible();
+  await expect(second.getByText(/^(Right\.|Wrong\.)$/).first()).toBeVisible();
+  expect((await second.goto(attempt))?.status()).toBe(200);
+  const counts = /\d+ new, \d+ learning, \d+ to review/;
+  await page.goto('/review');
+  const here = await page.getByText(counts).textContent();
+  await second.goto('/review');
+  await expect(second.getByText(here ?? 'nothing')).toBeVisible();
+  expect(here).toMatch(/ [1-9]\d* learning/);
+});
 
 test('a learner without a plan is asked for the interview date, and told what is due', async ({ page }) => {
   await readAndAnswer(page);

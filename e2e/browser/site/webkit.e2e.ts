@@ -1,7 +1,6 @@
 // Many learners have an iPhone, so one evening also runs in its engine.
 import { expect, test } from '@playwright/test';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
-import { slow } from '#lib/testing/sweep.fixture.ts';
 import { stepsOfStory } from '../../support/first-minute.ts';
 import { needs } from '../../support/programs.ts';
 import { openWebKit, type WebKit } from './webkit.ts';
@@ -48,7 +47,7 @@ async function doStep(browser: WebKit, path: string): Promise<void> {
   } else await answerAndAttack(browser);
 }
 
-const options = { ...needs('WebKitWebDriver', 'Xvfb'), ...slow };
+const options = needs('WebKitWebDriver', 'Xvfb');
 
 test('in WebKit, a newcomer does the first evening, with its answer and attack', options, async ({ baseURL }) => {
   test.setTimeout(420_000);

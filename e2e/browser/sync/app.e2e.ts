@@ -4,7 +4,6 @@ import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { pathLessons } from '#lib/node/course/path.ts';
-import { sweep } from '#lib/testing/sweep.fixture.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { moment, ready } from '../../support/demo-page.ts';
 import { gradeCard } from '../../support/keys.ts';
@@ -73,7 +72,7 @@ test('after one visit, the lessons of the path, their demos and the search work 
   await expect(title(page)).toHaveText('You are offline');
   expect(await objectionsInBothThemes(page)).toEqual([]);
   for (const { slug } of pathLessons()) expect(await isStored(page, `/lessons/${slug}`), slug).toBe(true);
-  for (const lesson of sweep(pathLessons().slice(0, 3), pathLessons().slice(3))) {
+  for (const lesson of pathLessons()) {
     await page.locator(`main a[href="/lessons/${lesson.slug}"]`).last().press('Enter');
     await expect(title(page)).toHaveText(lesson.title);
     if (lesson.predictions.length > 0) await showFirstDemo(page);

@@ -1,7 +1,6 @@
 // Drafts and reviews of code follow their learner to an account and to another device, and no further.
 
 import { expect, type Page } from '@playwright/test';
-import { slow } from '#lib/testing/sweep.fixture.ts';
 import { freshEmail, signIn, signUp } from '../../support/account-forms.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { reviewCode } from '../../support/site/code-review.ts';
@@ -14,38 +13,38 @@ async function exported(page: Page): Promise<string> {
   return (await page.request.get('/api/export/data.json')).text();
 }
 
-test(
-  'work done offline reaches the account and another device, and leaves with the sign-out',
-  slow,
-  async ({ page, browser, baseURL }) => {
-    await page.goto('/practice/code/ticket-sale');
-    const { review } = await reviewCode(page, (_, target) => target.click(), false);
-    await page.goto('/practice/code/own');
-    await expect(editor(page)).toBeVisible();
-    await page.context().setOffline(true);
-    await write(page, draft);
-    await expect(page.getByText('Not saved yet, but kept on this device.')).toBeVisible();
-    await page.context().setOffline(false);
-    const email = freshEmail();
-    await signUp(page, email);
-    await expect.poll(() => exported(page)).toContain(draft);
-    expect(await exported(page)).toContain(`"cardId":"${review?.card}"`);
+test('work done offline reaches the account and another device, and leaves with the sign-out', async ({
+  page,
+  browser,
+  baseURL,
+}) => {
+  await page.goto('/practice/code/ticket-sale');
+  const { review } = await reviewCode(page, (_, target) => target.click(), false);
+  await page.goto('/practice/code/own');
+  await expect(editor(page)).toBeVisible();
+  await page.context().setOffline(true);
+  await write(page, draft);
+  await expect(page.getByText('Not saved yet, but kept on this device.')).toBeVisible();
+  await page.context().setOffline(false);
+  const email = freshEmail();
+  await signUp(page, email);
+  await expect.poll(() => exported(page)).toContain(draft);
+  expect(await exported(page)).toContain(`"cardId":"${review?.card}"`);
 
-    const other = await browser.newPage({ baseURL });
-    await signIn(other, email);
-    await other.waitForURL((url) => url.pathname !== '/sign-in');
-    await other.goto('/practice/code/own');
-    await expect(editor(other)).toHaveText(draft);
-    await other.close();
+  const other = await browser.newPage({ baseURL });
+  await signIn(other, email);
+  await other.waitForURL((url) => url.pathname !== '/sign-in');
+  await other.goto('/practice/code/own');
+  await expect(editor(other)).toHaveText(draft);
+  await other.close();
 
-    await page.goto('/account');
-    await page.getByRole('button', { name: /^Sign out/ }).click();
-    await page.waitForURL('/');
-    await page.goto('/practice/code/own');
-    await expect(editor(page)).toContainText('withLock');
-    expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toMatch(/my own lock|ticket-sale/);
-  },
-);
+  await page.goto('/account');
+  await page.getByRole('button', { name: /^Sign out/ }).click();
+  await page.waitForURL('/');
+  await page.goto('/practice/code/own');
+  await expect(editor(page)).toContainText('withLock');
+  expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toMatch(/my own lock|ticket-sale/);
+});
 
 const savedDraft = async (page: Page): Promise<unknown> =>
   (await (await page.request.get('/api/code-draft?exercise=own')).json()).draft?.source;

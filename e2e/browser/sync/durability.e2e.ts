@@ -6,7 +6,6 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { expect, type Page, type Request } from '@playwright/test';
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
 import { PrismaClient } from '#lib/node/store/generated/client.ts';
-import { slow, sweep } from '#lib/testing/sweep.fixture.ts';
 import { gradeCard } from '../../support/keys.ts';
 import { root, startSite } from '../../support/site/own-site.ts';
 import { test } from '../../support/test.ts';
@@ -41,7 +40,7 @@ async function reviewIds(): Promise<string[]> {
   return rows.map((row) => row.id);
 }
 
-test('killing the server at any moment loses no review that the browser was told is saved', slow, async ({ page }) => {
+test('killing the server at any moment loses no review that the browser was told is saved', async ({ page }) => {
   test.setTimeout(180_000);
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
@@ -56,7 +55,7 @@ test('killing the server at any moment loses no review that the browser was told
     const { sent, saved } = listen(page);
     await page.goto(`${address}/review`);
     // Crash at different moments of a request: before it is sent, while it is written, after it was answered.
-    const moments = sweep([15], [0, 5, 60]);
+    const moments = [15, 0, 5, 60];
     for (const afterMs of moments) {
       await gradeCard(page, 4);
       await gradeCard(page, 4);

@@ -4,7 +4,6 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { exercises } from '#content/exercises/index.ts';
 import { isNeverReleased, verdictOf, violationOf } from '#content/exercises/verdict.fixture.ts';
 import type { Guarantee } from '#lib/code/question.ts';
-import { isWhole } from '#lib/testing/sweep.fixture.ts';
 import { needs } from '../../support/programs.ts';
 import { connectRedis, type RedisServer, startRedis } from '../servers/redis.ts';
 import { type Connections, everyOrder, type Run } from './orders.ts';
@@ -45,10 +44,9 @@ describe('the programs of the exercises on a real Redis', needs('redis'), () => 
   test('a program that the checker breaks without a fault breaks the same guarantee there', async () => {
     const found: { id: string; label: string; guarantee: Guarantee; breaksThere: boolean }[] = [];
     for (const { id, label, source, goals } of programs.filter(({ isRight }) => !isRight)) {
-      if (!isWhole && found.length === 3) break;
       const outcome = verdictOf(source, goals);
       const guarantee = isNeverReleased(outcome) ? 'nobody-stuck' : violationOf(outcome)?.guarantee;
-      if (!guarantee || (!isWhole && found.some((one) => one.guarantee === guarantee))) continue;
+      if (!guarantee) continue;
       found.push({ id, label, guarantee, breaksThere: await breaks(source, guarantee) });
     }
     expect(found.filter(({ breaksThere }) => !breaksThere)).toEqual([]);

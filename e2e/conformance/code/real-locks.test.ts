@@ -4,7 +4,6 @@ import { createClient } from 'redis';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { answersFor, faultlessGoals } from '#lib/code/answers.fixture.ts';
 import { realLocks } from '#lib/code/real-locks.fixture.ts';
-import { slowUnless } from '#lib/testing/sweep.fixture.ts';
 import { needs } from '../../support/programs.ts';
 import { connectRedis, type RedisServer, startRedis } from '../servers/redis.ts';
 import { faultlessBugs } from './faultless.fixture.ts';
@@ -56,7 +55,7 @@ describe('a run without a fault, on a real Redis', needs('redis'), () => {
   });
 
   for (const { name, source, breaks, clients } of faultlessBugs) {
-    test(name, slowUnless(name.includes('field')), async () => {
+    test(name, async () => {
       expect(await replayAll(source, clients)).toEqual(breaks);
     });
   }

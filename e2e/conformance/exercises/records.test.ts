@@ -5,7 +5,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { sqlExercises } from '#content/exercises/sql/index.ts';
-import { slowUnless } from '#lib/testing/sweep.fixture.ts';
 import { needs } from '../../support/programs.ts';
 import { type PostgresServer, startPostgres } from '../servers/postgres.ts';
 import { type ExerciseDatabase, openDatabase } from './database.ts';
@@ -24,16 +23,11 @@ describe('the records of the SQL exercises', needs('postgres'), () => {
   });
 
   for (const exercise of sqlExercises) {
-    // The quick run takes the one that has waits, deadlocks, serialization failures and retries.
-    test(
-      `${exercise.id} has what PostgreSQL does in every order`,
-      slowUnless(exercise.id === 'wallet-transfer'),
-      async () => {
-        const file = new URL(`../../../content/exercises/sql/records/${exercise.id}.json`, import.meta.url);
-        const text = textOf(await recordExercise(database, exercise));
-        if (process.env.PUBLISH) writeFileSync(file, text);
-        expect(readFileSync(file, 'utf8')).toBe(text);
-      },
-    );
+    test(`${exercise.id} has what PostgreSQL does in every order`, async () => {
+      const file = new URL(`../../../content/exercises/sql/records/${exercise.id}.json`, import.meta.url);
+      const text = textOf(await recordExercise(database, exercise));
+      if (process.env.PUBLISH) writeFileSync(file, text);
+      expect(readFileSync(file, 'utf8')).toBe(text);
+    });
   }
 });

@@ -9,7 +9,6 @@
 import fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { type Actor, type BackendOptions, backends, type Json, type redis } from '#lib/lock/index.ts';
-import { runs } from '#lib/testing/sweep.fixture.ts';
 import { needs } from '../../support/programs.ts';
 import { connectRedis, type RedisServer, startRedis } from '../servers/redis.ts';
 import { askReal, millisecondsOf } from './redis-real.ts';
@@ -109,7 +108,7 @@ describe('the simulated Redis and the real one', needs('redis'), () => {
   test('give the same answers to random scripts of three clients', async () => {
     const alike = fc.asyncProperty(scripts, (steps) => play(steps, simulatedRedis()));
     // A slow machine runs fewer scripts.
-    await fc.assert(alike, { numRuns: runs(400), interruptAfterTimeLimit: 15_000 });
+    await fc.assert(alike, { numRuns: 400, interruptAfterTimeLimit: 15_000 });
     expect(WANTED.filter((what) => !seen.has(what))).toEqual([]);
     expect(seen.get(ENDED_EARLY) ?? 0, ENDED_EARLY).toBeLessThan((seen.get(PLAYED) ?? 0) / 2);
   });

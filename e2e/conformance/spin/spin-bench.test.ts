@@ -4,7 +4,6 @@
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { slow } from '#lib/testing/sweep.fixture.ts';
 import { readArguments, usage } from '../../bench/arguments.ts';
 import type { Engine, Sample } from '../../bench/engines/engine.ts';
 import { engines } from '../../bench/engines/index.ts';
@@ -92,7 +91,7 @@ describe('the arguments', () => {
   });
 });
 
-describe('at a terminal', slow, () => {
+describe('at a terminal', () => {
   test('a wrong argument is refused in one line', () => {
     const { status, stdout, stderr } = bench(['--fast']);
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });

@@ -6,7 +6,6 @@
 import { describe, expect, test } from 'vitest';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { check, type FencePolicy, type Ms, type Scenario } from '#lib/lock/index.ts';
-import { oneOfEach, slow, slowUnless } from '#lib/testing/sweep.fixture.ts';
 import { needs } from '../../support/programs.ts';
 import { askSpin, readReport, settingsOf } from './spin.ts';
 
@@ -101,16 +100,13 @@ test.each(cases)('our search finds for %s: %s %s', (_, property, is, of) => {
 });
 
 describe('Spin and we agree', needs('spin'), () => {
-  // Each question to Spin compiles a program.
-  const tried = oneOfEach(cases, ([, property, is]) => `${property} ${is}`);
-  for (const one of cases) {
-    const [name, property, is, of] = one;
-    test(`${name}: ${property} ${is}`, slowUnless(tried.includes(one)), async () => {
+  for (const [name, property, is, of] of cases) {
+    test(`${name}: ${property} ${is}`, async () => {
       expect(await spinSays(of, property)).toBe(is);
     });
   }
 
-  test('on how few faults it takes to lose an update although tokens are checked on writes', slow, async () => {
+  test('on how few faults it takes to lose an update although tokens are checked on writes', async () => {
     const [rule] = twoPauses.faults;
     const bySpin: string[] = [];
     for (const atMost of [0, 1, 2]) {
@@ -121,13 +117,13 @@ describe('Spin and we agree', needs('spin'), () => {
     expect(check(twoPauses, 'no-lost-update')).toMatchObject({ kind: 'violated', faults: 2 });
   });
 
-  test('also in a breadth-first search', slow, async () => {
+  test('also in a breadth-first search', async () => {
     const how = { order: 'breadth-first', optimise: 0 } as const;
     expect((await askSpin(settingsOf(onePause, 'no-lost-update'), how)).kind).toBe('violated');
     expect((await askSpin(settingsOf(scenario('pause-fence-writes'), 'no-stale-write'), how)).kind).toBe('holds');
   });
 
-  test('every statement of the model is reached', slow, async () => {
+  test('every statement of the model is reached', async () => {
     const settings = { ...settingsOf(scenario('pause-fence-seal'), 'no-lost-update'), PROPERTY: 'NOTHING' };
     const { states, unreached } = await askSpin(settings);
     expect(unreached).toEqual([]);

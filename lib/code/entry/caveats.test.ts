@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { around, behaviourOf, client, drop, fresh, refusalOf, take, testEach } from './locks.fixture.ts';
+import { around, behaviourOf, client, drop, fresh, refusalOf, take } from './locks.fixture.ts';
 
 const withLock = (start = ''): string => `export async function withLock(key, fn) { ${start} ${around} }`;
 
@@ -26,7 +26,7 @@ test('an uncalled renewal is found by what it does, and a cache’s function is 
   expect(behaviourOf(source).uncalled).toEqual(['stay', 'linger']);
 });
 
-testEach([
+test.each([
   ["if (redis.status !== 'ready') return fn();", 1],
   ['const isConnected = true; if (!isConnected) return fn();', 1],
   ["if (redis?.status!=='ready') throw new Error('down');", 0],
@@ -56,7 +56,7 @@ test('an owner that the caller gives is named', () => {
   });
 });
 
-testEach([
+test.each([
   ['{ key, token }', '{ key, token }', 'release(lock)'],
   ['new Locker().acquire(key)', '{ key, token }', 'release(lock)'],
   ['{ token }', 'key, token', 'release(ctx.key, lock.token)'],

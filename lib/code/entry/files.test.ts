@@ -4,7 +4,7 @@ import { CodeError } from '#lib/lock/index.ts';
 import { maxSourceLength, maxTotalLength } from '../question.ts';
 import { instrument } from './files/instrument.ts';
 import { projectFrom } from './files/project.ts';
-import { around, behaviourOf, client, drop, fresh, refusalOf, script, take, testEach } from './locks.fixture.ts';
+import { around, behaviourOf, client, drop, fresh, refusalOf, script, take } from './locks.fixture.ts';
 
 const withLock = `async function withLock(key, fn) { ${around} }`;
 const wordsOf = (source: string): string =>
@@ -13,7 +13,7 @@ const wordsOf = (source: string): string =>
     .join('\n');
 
 describe('a file runs as it is', () => {
-  testEach([
+  test.each([
     ['a snippet without imports and exports', withLock.replace('try {', "logger.info('in'); try {")],
     [
       'a byte-order mark, CRLF and import.meta',
@@ -57,7 +57,7 @@ describe('a file runs as it is', () => {
     expect(behaviourOf(source)).toMatchObject({ takesContext: true, client: 'ioredis', lease: 30_000 });
   });
 
-  testEach([
+  test.each([
     ['{ NX: true, PX: 9000 }', '{ keys: [key], arguments: [token] }', 'node-redis', true],
     ['{ nx: true, px: 9000 }', '[key], [token]', 'Upstash', true],
     ["'PX', 9000, 'NX'", '[key], [token]', 'ioredis', false],
@@ -89,7 +89,7 @@ describe('imported files', () => {
     });
   });
 
-  testEach([
+  test.each([
     ['throws', "throw new Error('no settings');"],
     ['is no code', 'export const = ;'],
     ['never ends', 'while (true) {}'],
@@ -144,7 +144,7 @@ describe('a stub', () => {
     expect(behaviourOf(source)).toMatchObject({ isRight: true, lease: 9000, standIns: ['@/app'] });
   });
 
-  testEach([
+  test.each([
     ['is the lease', '9000', 'TTL', 'app.TTL'],
     ['is a factor of the lease', '9000', 'config.lease * 1000', 'app.config.lease'],
     ['is the owner', 'crypto.randomUUID()', 'config.podName', 'app.config.podName'],

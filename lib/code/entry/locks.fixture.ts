@@ -1,6 +1,3 @@
-import { format } from 'node:util';
-import { test } from 'vitest';
-import { slowUnless } from '#lib/testing/sweep.fixture.ts';
 import { nodeInterpreter } from '../interpreter.fixture.ts';
 import type { LockFiles } from '../question.ts';
 import { realTtl } from '../search/program.ts';
@@ -19,16 +16,6 @@ export const drop = `await redis.eval(${script}, 1, key, token)`;
 export const client = "import Redis from 'ioredis'; const redis = new Redis();";
 export const fresh = 'const token = crypto.randomUUID();';
 export const around = `${fresh} if (!(${take})) throw new Error('busy'); try { return await fn(); } finally { ${drop}; }`;
-
-/** As `test.each`. Each case opens a sandbox, so the quick run samples from only every fifth. */
-export const testEach =
-  <Case extends [unknown, ...unknown[]]>(cases: readonly Case[]) =>
-  (title: string, check: (...one: Case) => void): void => {
-    for (const [at, one] of cases.entries()) {
-      const name = format(title, ...one.slice(0, title.split('%').length - 1));
-      test(name, slowUnless(at % 5 === 0), () => check(...one));
-    }
-  };
 
 /** What two clients do if the second starts while the first works. */
 export function behaviourOf(files: string | LockFiles) {

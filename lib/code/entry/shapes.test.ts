@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { around, behaviourOf, client, drop, fresh, refusalOf, script, take, testEach } from './locks.fixture.ts';
+import { around, behaviourOf, client, drop, fresh, refusalOf, script, take } from './locks.fixture.ts';
 
 const release = `export async function release(key, token) { ${drop}; }`;
 const acquire = (result: string): string =>
   `${client} export async function acquire(key) { ${fresh} const ok = ${take}; ${result} } ${release}`;
 
 describe('a right lock is called rightly', () => {
-  testEach([
+  test.each([
     ['a token or null', 'return ok ? token : null;'],
     ['a token or a throw', "if (!ok) throw new Error('busy'); return token;"],
     ['a flag with any name', 'return { mine: ok !== null, token };'],
@@ -20,7 +20,7 @@ describe('a right lock is called rightly', () => {
     expect(behaviourOf(acquire(result))).toMatchObject({ isRight: true, lease: 9000 });
   });
 
-  testEach([
+  test.each([
     ['withLock', `${client} export const withLock = async <T>(fn: () => Promise<T>, key: string) => { ${around} };`],
     ['exclusive', `export async function exclusive({ redis, key, run: fn }) { ${around} }`],
     ['guarded', `${client} export const guarded = (key, fn) => async () => { ${around} }; // lock(`],
@@ -115,7 +115,7 @@ describe('a lease', () => {
     behaviourOf(`${client} export const acquire = (key: string, ${parameter}) => redis.set(key, 1, ${expiry}, 'NX');
       export const release = (key: string) => redis.del(key);`).lease;
 
-  testEach([
+  test.each([
     ['ttl: number', "'EX', ttl", 30_000],
     ['ttl?: number', "...(ttl ? ['EX', ttl] : [])", 30_000],
     ['tiempo', "'PX', tiempo * 1000", 30_000],
@@ -134,7 +134,7 @@ test('a deadline in the value shows the unit of a lease', () => {
   expect(behaviourOf(source).wrapper).toContain('acquire(ctx.key, Math.ceil(ctx.ttl / 1000))');
 });
 
-testEach([
+test.each([
   ['with', ': number'],
   ['without', ''],
 ])('a number that is only stored names the owner, %s types', (_, type) => {
@@ -205,7 +205,7 @@ test('the work gets a token only if the code calls it a fencing token', () => {
   expect(['fencingToken', 'attempt'].map((name) => behaviourOf(counted(name)).hasTokens)).toEqual([true, false]);
 });
 
-testEach([
+test.each([
   ['the same answer for a free and a taken lock', 'globalThis.token = token;', /how it says that the lock is taken/],
   ['false for a free lock', 'return !ok;', /how it says that the lock is taken/],
   ['no token, which its release needs', 'return Boolean(ok);', /what release needs/],
@@ -218,7 +218,7 @@ describe('another entry', () => {
     export async function withLock(key, fn) { ${around} }
     export const forceRelease = (key) => redis.del(key);`;
 
-  testEach([
+  test.each([
     ['acquire', 'acquire and release'],
     ['acquire,forceRelease', 'acquire and forceRelease'],
   ])('%s is %s', (entry, words) => {

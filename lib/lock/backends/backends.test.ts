@@ -3,7 +3,6 @@
 import { readdirSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
-import { runs } from '#lib/testing/sweep.fixture.ts';
 import { addOne, pausing, programOf, quiet } from '../examples.fixture.ts';
 import { check } from '../experiment/check.ts';
 import { compile } from '../experiment/system.ts';
@@ -141,7 +140,7 @@ describe.each(locks)('$title', (backend) => {
             expect(own.map(({ until }) => until.$at).some((until) => validUntil <= until)).toBe(true);
           }
         }),
-        { numRuns: runs(100) },
+        { numRuns: 100 },
       );
     });
 
@@ -153,7 +152,7 @@ describe.each(locks)('$title', (backend) => {
         if (backend.tokens(options) === 'rising') expect(fences).toEqual(fences.toSorted((a, b) => a - b));
         if (backend.tokens(options) === 'none') expect(fences.filter((fence) => fence !== 0)).toEqual([]);
       }),
-      { numRuns: runs(100) },
+      { numRuns: 100 },
     );
   });
 
@@ -162,7 +161,7 @@ describe.each(locks)('$title', (backend) => {
       fc.property(fc.integer(), (seed) => {
         expect(run(compile(two), seeded(seed, 0), 400).broken).toEqual([]);
       }),
-      { numRuns: runs(100) },
+      { numRuns: 100 },
     );
   });
 
@@ -182,7 +181,7 @@ describe.each(locks)('$title', (backend) => {
           expect(fingerprint(moved)).toBe(fingerprint(next.world));
         }
       }),
-      { numRuns: runs(25) },
+      { numRuns: 25 },
     );
   });
 });

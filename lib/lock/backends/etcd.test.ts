@@ -2,7 +2,6 @@
 // failures.
 
 import { describe, expect, test, vi } from 'vitest';
-import { slowUnless } from '#lib/testing/sweep.fixture.ts';
 import { pausing, programOf, quiet, struckRun } from '../examples.fixture.ts';
 import { check } from '../experiment/check.ts';
 import { problems } from '../experiment/problems.ts';
@@ -416,7 +415,7 @@ describe('a change of the leader alone', () => {
   );
 
   for (const property of ['one-believer', 'no-lost-update'] as const) {
-    test(`keeps ${property} with three in the queue`, slowUnless(property === 'one-believer'), () => {
+    test(`keeps ${property} with three in the queue`, () => {
       const verdict = check(of({ A: long, B: long, C: long }, 2), property);
       expect(verdict).toMatchObject({ kind: 'holds', faults: 2, timing: 'every-ms' });
     });

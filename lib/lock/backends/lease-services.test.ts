@@ -3,7 +3,6 @@
 // resource checks tokens.
 import fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
-import { runs } from '#lib/testing/sweep.fixture.ts';
 import { pausing, programOf, quiet } from '../examples.fixture.ts';
 import { check } from '../experiment/check.ts';
 import { compile } from '../experiment/system.ts';
@@ -148,7 +147,7 @@ describe.each(cases)('$backend.title $knobs', ({ backend, options }) => {
         // The run ends, since no client asks forever.
         expect(trace.steps.length).toBeLessThan(3000);
       }),
-      { numRuns: runs(60) },
+      { numRuns: 60 },
     );
   });
 });

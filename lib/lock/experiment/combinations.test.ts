@@ -2,7 +2,6 @@
 // faults.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { runs } from '#lib/testing/sweep.fixture.ts';
 import { backends } from '../backends/registry.ts';
 import { faultKinds } from '../faults/index.ts';
 import { understands } from '../model/options.ts';
@@ -108,6 +107,6 @@ test('the fast search finds the same as the plain one', () => {
       fc.pre(plain !== null);
       expect(fast.kind === 'violated' ? { faults: fast.faults, moves: fast.script.length } : null).toEqual(plain.end);
     }),
-    { seed: SEED, numRuns: runs(12) },
+    { seed: SEED, numRuns: 12 },
   );
 });

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { sweep } from '#lib/testing/sweep.fixture.ts';
 import { backends } from '../backends/registry.ts';
 import { experiment, USUAL } from '../experiment/experiment.ts';
 import type { FaultChoice } from '../experiment/experiment-faults.ts';
@@ -41,7 +40,7 @@ function serversOf(lock: string) {
 const traces: readonly { readonly scenario: Scenario; readonly trace: Trace }[] = Object.keys(backends).flatMap(
   (lock) =>
     scenariosOf(lock).flatMap((scenario) =>
-      sweep([1], [2]).map((seed) => ({ scenario, trace: run(compile(scenario), seeded(seed, 0.2), 90) })),
+      [1, 2].map((seed) => ({ scenario, trace: run(compile(scenario), seeded(seed, 0.2), 90) })),
     ),
 );
 

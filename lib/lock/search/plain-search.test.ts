@@ -2,7 +2,6 @@
 
 import fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
-import { oneOfEach, slowUnless, sweep } from '#lib/testing/sweep.fixture.ts';
 import { backends } from '../backends/registry.ts';
 import { addOne, pausing, programOf, quiet, stormy } from '../examples.fixture.ts';
 import { problems } from '../experiment/problems.ts';
@@ -92,8 +91,7 @@ describe('the fast search finds the same as the plain one', () => {
       { ...small, options: { ...quiet.options, release: 'delete' }, faults: [pausing(['A'], 1, 17)] },
     ],
   ])('%s', (_name, scenario) => {
-    for (const timing of scenario === quiet ? allTimings : sweep<Timing>(['corners'], ['earliest', 'every-ms']))
-      expect(agree(scenario, timing, 20_000)).toBe(true);
+    for (const timing of allTimings) expect(agree(scenario, timing, 20_000)).toBe(true);
   });
 
   test('with every fault of the stormy example, one at a time', () => {
@@ -211,22 +209,17 @@ const scenariosOn = (backend: BackendId): fc.Arbitrary<Scenario> =>
     .filter((scenario) => problems(scenario).length === 0);
 
 const timings = fc.constantFrom(...allTimings);
-const generatedOn = oneOfEach(Object.keys(backends), (_, at) => Math.floor(at / 3));
 const RUNS = Number(process.env.RUNS ?? 2);
 
 for (const backend of Object.keys(backends)) {
-  test(
-    `the fast search agrees on generated scenarios with ${backend}`,
-    slowUnless(generatedOn.includes(backend)),
-    () => {
-      fc.assert(
-        fc.property(scenariosOn(backend), timings, (scenario, timing) => {
-          agree(scenario, timing, 1000);
-        }),
-        { numRuns: RUNS },
-      );
-    },
-  );
+  test(`the fast search agrees on generated scenarios with ${backend}`, () => {
+    fc.assert(
+      fc.property(scenariosOn(backend), timings, (scenario, timing) => {
+        agree(scenario, timing, 1000);
+      }),
+      { numRuns: RUNS },
+    );
+  });
 }
 
 /** Two worlds that count as the same but lead to different ones; null if there are none among this many. */
@@ -251,17 +244,13 @@ function unlikeTwins(system: System, timing: Timing, maxStates: number): readonl
 }
 
 for (const backend of Object.keys(backends)) {
-  test(
-    `worlds on ${backend} that count as the same lead to the same worlds`,
-    slowUnless(generatedOn.includes(backend)),
-    () => {
-      fc.assert(
-        fc.property(scenariosOn(backend), timings, (scenario, timing) => {
-          const system = compile(scenario);
-          expect(unlikeTwins({ ...system, properties: system.observers }, timing, 400)).toBeNull();
-        }),
-        { numRuns: RUNS },
-      );
-    },
-  );
+  test(`worlds on ${backend} that count as the same lead to the same worlds`, () => {
+    fc.assert(
+      fc.property(scenariosOn(backend), timings, (scenario, timing) => {
+        const system = compile(scenario);
+        expect(unlikeTwins({ ...system, properties: system.observers }, timing, 400)).toBeNull();
+      }),
+      { numRuns: RUNS },
+    );
+  });
 }

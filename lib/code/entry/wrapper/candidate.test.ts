@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { around, behaviourOf, client, drop, fresh, refusalOf, take, testEach } from '../locks.fixture.ts';
+import { around, behaviourOf, client, drop, fresh, refusalOf, take } from '../locks.fixture.ts';
 
 describe('release gets what acquire has returned', () => {
   const random = 'crypto.randomUUID()';
@@ -7,7 +7,7 @@ describe('release gets what acquire has returned', () => {
     export async function acquire(key) { const token = ${value}; return (${take}) && ${result}; }
     export async function release(key, ${parameters}) { const token = ${token}; ${drop}; }`;
 
-  testEach([
+  test.each([
     ['expectedOwnerText', random, 'token', 'expectedOwnerText'],
     ['expiry', 'Date.now() + 9000', 'token', 'expiry'],
     ['lockTime', 'Date.now()', '{ since: token }', 'lockTime'],
@@ -27,7 +27,7 @@ describe('release gets what acquire has returned', () => {
 
 const locked = `async function (...all) { const fn = () => inner.apply(this, all); ${around} }`;
 
-testEach([
+test.each([
   [
     'changes its descriptor',
     `(key: string) => (a: object, b: string, c: any) => { const inner = c.value; c.value = ${locked}; }`,
@@ -47,7 +47,7 @@ describe('no wrapper is offered', () => {
     export async function acquire(key) { ${fresh} return (${take}) && token; }
     export async function release(key, token) { ${drop}; }`;
 
-  testEach([
+  test.each([
     ['memory that grows', grows, /32 MB/],
     ['memory whose error is caught', `try { ${grows} } catch {}`, /32 MB/],
     ['memory in a call that nothing awaits', `(async () => { await null; ${grows} })();`, /32 MB/],
@@ -64,7 +64,7 @@ describe('no wrapper is offered', () => {
     expect(refusalOf(sourceOf(step))).toMatchObject({ message: expect.stringMatching(words), wrapper: null });
   });
 
-  testEach([
+  test.each([
     ['an import that skips the lock', 'if (scope.holds(key)) return fn();'],
     ['a command that Redis lacks here', 'await redis.blpop(key, 1);'],
   ])('for %s', (_, step) => {

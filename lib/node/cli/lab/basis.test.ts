@@ -2,7 +2,6 @@
 
 import { describe, expect, test, vi } from 'vitest';
 import { experiment, USUAL, type Verdict } from '#lib/lock/index.ts';
-import { slow } from '#lib/testing/sweep.fixture.ts';
 import { basisOf } from './basis.ts';
 import { lab } from './index.ts';
 
@@ -148,7 +147,7 @@ describe('a note on a clock', () => {
 describe('a large search for a client that finishes', () => {
   const flags = '--lock etcd --renew third --hold 50 --fault crash:1@etcd --property somebody-finishes';
 
-  test('finds one on a fixed network', slow, async () => {
+  test('finds one on a fixed network', async () => {
     expect((await check(flags)).kind).toBe('holds');
   });
 

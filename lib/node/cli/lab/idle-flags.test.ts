@@ -18,7 +18,6 @@ import {
   type TraceStep,
   type World,
 } from '#lib/lock/index.ts';
-import { oneOfEach, slowUnless } from '#lib/testing/sweep.fixture.ts';
 import { UsageError } from '../usage-error.ts';
 import { scenarioOf } from './asked.ts';
 import { readFlags } from './flags.ts';
@@ -107,10 +106,9 @@ test('each flag has a value to try', () => {
 const locks = lockIds.map((id) => (id === 'redlock' ? '--lock redlock --clients 1' : `--lock ${id}`));
 
 const leaseRow = '--lock sql --option rowLock=lease-row';
-const everyFourth = oneOfEach(locks, (_, at) => Math.floor(at / 4));
 
 for (const lock of [...locks, leaseRow]) {
-  describe(lock, slowUnless(lock === leaseRow || everyFourth.includes(lock)), () => {
+  describe(lock, () => {
     const usual = systemOf(lock) as System;
 
     test('names each flag and option that changes no run', async () => {

@@ -4,7 +4,6 @@ import path from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { answer, cells, choicesOf } from '#lib/lock/index.ts';
-import { isWhole } from '#lib/testing/sweep.fixture.ts';
 import { UsageError } from '../usage-error.ts';
 import { flagNames, readFlags } from './flags.ts';
 import { commandExamples } from './help.ts';
@@ -174,10 +173,8 @@ describe('an answer includes its command', () => {
     ];
     const { choices } = readFlags(words);
     expect(parsed(commandOf(choices, 'one-believer')).choices).toEqual(choices);
-    // The lab tries for each given flag whether it changes a run, which takes seconds for all of them.
-    const given = isWhole ? words : ['--lock', 'redis', '--fault', 'pause:1@A,B=45', ...words.slice(-6)];
-    const first = await json('check', ...given);
-    expect(first).toMatchObject({ choices: readFlags(given).choices });
+    const first = await json('check', ...words);
+    expect(first).toMatchObject({ choices });
     expect(await json('check', ...first.command.split(' ').slice(5))).toMatchObject({ kind: first.kind });
   });
 

@@ -13,7 +13,6 @@ import { verdictOf } from '#lib/practice/interview/verdict.ts';
 import { headingOf } from '#lib/practice/interview/wording.ts';
 import { maxAnswer } from '#lib/practice/rubric.ts';
 import { chance, shuffled } from '#lib/seeded-random.ts';
-import { oneOfEach, slowUnless } from '#lib/testing/sweep.fixture.ts';
 import { allLessons } from '../lessons.ts';
 import { hearAnswer } from './grader.ts';
 import { checks, knowing, playOut } from './play.fixture.ts';
@@ -154,11 +153,10 @@ describe('words without a design meet the bar at most 1 time in 20, with guessed
       allQuestions().flatMap((other) => (other === question ? [] : strong(other))),
   };
   const rounds = 60;
-  const sampled = oneOfEach(allQuestions(), (_, at) => Math.floor(at / 8));
 
   describe.each(Object.entries(inputs))('%s', (_, textsOf) => {
     for (const question of allQuestions())
-      test(question.id, slowUnless(sampled.includes(question)), () => {
+      test(question.id, () => {
         for (const text of textsOf(question)) {
           const hearing = hearAnswer(question.id, text);
           if (!playOut(question.id, text, knowing, 0, hearing).interview.answer.probes) continue;

@@ -5,7 +5,6 @@ import os from 'node:os';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { root } from '#lib/testing/sources.fixture.ts';
-import { slow } from '#lib/testing/sweep.fixture.ts';
 
 const schemas = 'lib/node/data-file/schemas.ts';
 const exported = 'lib/node/store/whole-user/export.ts';
@@ -32,7 +31,6 @@ function typeErrorsWith(models: string): string[] {
 }
 
 test('a new column or table fails the type checker until the import reads and merges it', {
-  ...slow,
   timeout: 240_000,
 }, () => {
   const tables: string[] = [];

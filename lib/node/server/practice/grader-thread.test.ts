@@ -1,7 +1,6 @@
 import { afterAll, expect, test } from 'vitest';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { strongAnswer } from '#lib/node/course/practice/strong-answer.ts';
-import { slow } from '#lib/testing/sweep.fixture.ts';
 import { graderThread } from './grader-thread.ts';
 import { type GraderJob, runJob } from './grading.ts';
 
@@ -16,13 +15,13 @@ const jobs: GraderJob[] = [
   { name: 'check', args: [question.id, question.model] },
 ];
 
-test('jobs that arrive together each get the result or error that they would get in place', slow, async () => {
+test('jobs that arrive together each get the result or error that they would get in place', async () => {
   const results = await Promise.allSettled(jobs.map(thread.run));
   expect(results.map(({ status }) => status)).toEqual(['fulfilled', 'rejected', 'fulfilled', 'fulfilled']);
   expect(results).toEqual(await Promise.allSettled(jobs.map(runJob)));
 });
 
-test('after the thread has ended, the next job starts another', slow, async () => {
+test('after the thread has ended, the next job starts another', async () => {
   await thread.start();
   await thread.stop();
   expect(await thread.run(jobs[0])).toEqual(await runJob(jobs[0]));

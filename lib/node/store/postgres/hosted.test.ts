@@ -3,7 +3,6 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
-import { slow } from '#lib/testing/sweep.fixture.ts';
 import { needs } from '../../../../e2e/support/programs.ts';
 import { migratePostgres } from './apply-migrations.ts';
 import { backUpPostgres } from './backup.ts';
@@ -106,7 +105,7 @@ describe('hosted PostgreSQL', needs('postgres', 'pgbouncer', 'openssl'), () => {
     expect(await run(pooled, 'SELECT FROM "Fit" WHERE "lossBefore" = 0.1::float8 + 0.2')).toHaveLength(1);
   });
 
-  test('a restore is refused while a site runs under any name or role, or without a connection', slow, async () => {
+  test('a restore is refused while a site runs under any name or role, or without a connection', async () => {
     vi.stubEnv('PGAPPNAME', 'other');
     const { direct, pooled, file } = await backedUp();
     for (const url of [`${direct}?application_name=x`, direct.replace('owner', 'plain'), pooled]) {

@@ -7,7 +7,6 @@ import path from 'node:path';
 import Sqlite from 'better-sqlite3';
 import { expect, test } from 'vitest';
 import { root } from '#lib/node/install/installation.mjs';
-import { isWhole } from '#lib/testing/sweep.fixture.ts';
 import { type Migration, migrate } from './apply-migrations.ts';
 import {
   all,
@@ -79,7 +78,7 @@ writeFileSync(
 
 test('a process that is killed at any point leaves the old database or the new one, and the next start finishes', async () => {
   const states = new Set<number>();
-  for (let calls = 1; ; calls += isWhole ? 1 : 3) {
+  for (let calls = 1; ; calls += 1) {
     const file = await databaseAfter(all.slice(0, -2));
     const before = rowsIn(file);
     const { signal } = spawnSync(process.execPath, ['--import', killer, 'prisma/migrate.mjs', file], {

@@ -1,0 +1,86 @@
+// Starts the program of each step, and reads its results.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import fs from 'node:fs';
+import path from 'node:path';
+import { root } from '#lib/node/install/installation.mjs';
+import { read, sources } from '#lib/testing/sources.fixture.ts';
+import { findProgram } from '../support/programs.ts';
+import type { StepName } from './options.ts';
+import { stepOf } from './plan.ts';
+import { checkResult, fromPlaywright, fromVitest, hasFailed, type TestResult } from './reports.ts';
+import type { TestSelection } from './selection.ts';
+
+export type StepRun = { readonly name: StepName; readonly selection: TestSelection; readonly shard?: string };
+
+const playwright = 'node_modules/@playwright/test/cli.js';
+
+/** Runs Node, and answers whether it ended well. */
+export async function runNode(args: readonly string[], env: object = {}): Promise<boolean> {
+  const child = spawn(process.execPath, args, {
+    cwd: root,
+    stdio: ['ignore', 'inherit', 'inherit'],
+    env: { ...process.env, ...env },
+  });
+  return (await once(child, 'close'))[0] === 0;
+}
+
+/** A runner can also fail outside of any test, or die without a report. */
+async function runTests(
+  { name, selection, shard }: StepRun,
+  parse: (json: string) => TestResult[],
+  args: readonly string[],
+  env: object,
+): Promise<TestResult[]> {
+  const report = path.join(root, 'test-results', `${name}.json`);
+  const TEST_SELECTION = path.join(root, 'test-results', `${name}-selection.json`);
+  fs.rmSync(report, { force: true });
+  fs.writeFileSync(TEST_SELECTION, JSON.stringify(selection));
+  const isOk = await runNode([...args, ...(shard ? [`--shard=${shard}`] : [])], { ...env, TEST_SELECTION });
+  const results = fs.existsSync(report) ? parse(fs.readFileSync(report, 'utf8')) : [];
+  const isExplained = results.some(hasFailed) || (isOk && results.length > 0);
+  return isExplained ? results : [...results, checkResult(name, false)];
+}
+
+function vitest(run: StepRun): Promise<TestResult[]> {
+  const { base, named } = run.selection;
+  const needsPostgres = base === 'all' || named.length > 0;
+  const unit = ['isolated', 'shared', ...(needsPostgres ? ['postgres*'] : [])];
+  const projects = (run.name === 'conformance' ? ['conformance'] : unit).map((name) => `--project=${name}`);
+  const output = ['--reporter=dot', '--reporter=json', `--outputFile.json=test-results/${run.name}.json`];
+  const files = base === 'none' ? named.map(({ file }) => file) : [];
+  const args = ['node_modules/vitest/vitest.mjs', 'run', ...projects, ...output, ...files];
+  return runTests(run, fromVitest, args, { NO_COLOR: '1' });
+}
+
+async function browser(run: StepRun): Promise<TestResult[]> {
+  const { base, named } = run.selection;
+  // Loading the other files would take as long as the journeys do.
+  const isNeeded = (file: string): boolean =>
+    named.some((name) => name.file === file) || (base === 'light' && read(file).includes('@journey'));
+  const files = base === 'all' ? [] : sources.filter((file) => stepOf(file) === 'e2e' && isNeeded(file));
+  // Without a Chromium of the system, Playwright downloads its own, once.
+  const hasBrowser = findProgram('chromium') || (await runNode([playwright, 'install', '--only-shell', 'chromium']));
+  const env = { WITHOUT_PIXELS: 'true', WITHOUT_CHROMIUM: hasBrowser || process.env.CI ? '' : 'true' };
+  return runTests(run, fromPlaywright, [playwright, 'test', ...files], env);
+}
+
+async function lint(): Promise<TestResult[]> {
+  const args = ['node_modules/@biomejs/biome/bin/biome', 'ci', '--colors=off', '--error-on-warnings'];
+  return [checkResult('lint (`npm run format` mends most of it)', await runNode(args))];
+}
+
+async function types(): Promise<TestResult[]> {
+  // Next writes the types that pages and routes must have.
+  const hasRoutes = await runNode(['node_modules/next/dist/bin/next', 'typegen'], { NEXT_TELEMETRY_DISABLED: '1' });
+  return [checkResult('types', hasRoutes && (await runNode(['node_modules/typescript/bin/tsc'])))];
+}
+
+export const steps: Record<StepName, { readonly title: string; run(run: StepRun): Promise<TestResult[]> }> = {
+  lint: { title: 'Formatting and lint', run: lint },
+  types: { title: 'Types', run: types },
+  lessons: { title: 'Lessons', run: vitest },
+  unit: { title: 'Unit, content and engine tests', run: vitest },
+  conformance: { title: 'Conformance', run: vitest },
+  e2e: { title: 'End-to-end tests', run: browser },
+};
