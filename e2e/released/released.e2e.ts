@@ -6,7 +6,8 @@
 //   /ADDRESS | TEXT | TEXT        a page or a download; a redirect is followed
 //   lab ARGUMENTS | TEXT | TEXT   `npm run lab -- ARGUMENTS`
 //   at TIME                       the time at which the site runs
-//   cookie TOKEN                  who opens the next addresses: the browser with this session
+//   secret KEY                    its session key, if it has one of its own
+//   cookie TOKEN [| NAME]         who opens the next addresses: the browser with this session
 //   sign-in EMAIL | PASSWORD      or the owner of this account
 //   visitor                       or a browser that has never been here
 //   browser [WHO]                 opens a page with the storage in prisma/formats/COMMIT.browser.json, which sends it
@@ -28,7 +29,7 @@ import { commandFile, freePort, node } from '../support/site/own-site.ts';
 
 const root = path.resolve(import.meta.dirname, '..', '..');
 /** The cookies in the tables are encrypted with this. */
-const secret = 'a secret for this test alone, and no other';
+const usualSecret = 'a secret for this test alone, and no other';
 
 const sampleOf = (name: string): string => path.join(root, 'prisma', 'formats', name);
 const readSample = (name: string): string => readFileSync(sampleOf(name), 'utf8');
@@ -85,7 +86,7 @@ async function loadPostgres(release: string): Promise<string> {
   return `postgres://postgres@127.0.0.1:${postgres.port}/postgres`;
 }
 
-async function startSite(release: string, database: string, time: number): Promise<string> {
+async function startSite(release: string, database: string, time: number, secret: string): Promise<string> {
   const port = await freePort();
   const clock = test.info().outputPath('clock');
   writeFileSync(clock, String(time - Date.now()));
@@ -181,14 +182,15 @@ const releases = readdirSync(import.meta.dirname)
 
 async function followTable(browser: Browser, release: string, database: string): Promise<void> {
   const table = readTable(release);
-  const time = table.find(({ start }) => start.startsWith('at '))?.start.slice(3) ?? '';
-  const baseURL = await startSite(release, database, Date.parse(time));
+  const setting = (name: string) => table.find(({ start }) => start.startsWith(`${name} `))?.start.split(' ')[1];
+  const baseURL = await startSite(release, database, Date.parse(setting('at') ?? ''), setting('secret') ?? usualSecret);
   const context = await browser.newContext({ baseURL });
   const { request } = context;
   for (const line of table) {
     const [what = '', value = ''] = line.start.split(' ');
     if (['cookie', 'sign-in', 'visitor'].includes(what)) await context.clearCookies();
-    if (what === 'cookie') await context.addCookies([{ name: 'next-auth.session-token', value, url: baseURL }]);
+    if (what === 'cookie')
+      await context.addCookies([{ name: line.texts[0] ?? 'next-auth.session-token', value, url: baseURL }]);
     else if (what === 'sign-in') await signIn(request, value, line.texts[0] ?? '');
     else if (what === 'browser') await sendWaitingWork(await context.newPage(), release, value);
     else if (what === 'import') await importDataFile(request, release);

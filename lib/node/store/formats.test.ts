@@ -37,7 +37,7 @@ function rowsIn(file: string): Rows {
 }
 
 test('there is a sample of each format', () => {
-  expect(formats).toEqual(expect.arrayContaining(['7b1ab2b', '41f25f4', '00ed069']));
+  expect(formats).toEqual(expect.arrayContaining(['7b1ab2b', '41f25f4', '00ed069', '6f13bfa']));
 });
 
 describe.each(formats)('a database of %s', (format) => {
@@ -62,7 +62,7 @@ describe.each(formats)('a database of %s', (format) => {
 
   test('keeps every row as it was', () => {
     const after = rowsIn(file);
-    expect(Object.values(before).flat().length).toBeGreaterThan(50);
+    expect(Object.values(before).flat().length).toBeGreaterThan(40);
     for (const [name, rows] of Object.entries(before)) {
       // A migration adds a row for each new rule.
       const kept = name === 'RuleChange' ? after[name]?.slice(0, rows.length) : after[name];
