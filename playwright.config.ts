@@ -8,13 +8,14 @@ import { findProgram } from './e2e/support/programs.ts';
 import { address, data, flags, port } from './e2e/support/settings.ts';
 
 const root = import.meta.dirname;
+const installs = '**/{git-install,package}.e2e.ts';
 
 export default defineConfig({
   testDir: 'e2e',
-  // The longest test goes first, so that the others run beside it.
+  // The longest tests go first, so that the others run beside them.
   projects: [
-    { name: 'package', testMatch: '**/package.e2e.ts' },
-    { name: 'site', testMatch: '**/*.e2e.ts', testIgnore: '**/package.e2e.ts' },
+    { name: 'package', testMatch: installs },
+    { name: 'site', testMatch: '**/*.e2e.ts', testIgnore: installs },
   ],
   // typescript.mjs compiles these in a fraction of the time.
   build: { external: ['lib', 'content'].map((folder) => path.join(root, folder, '**')) },

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { linkDriver } from './driver.mjs';
-import { isGitInstall, withoutGlobalLink } from './git-install.mjs';
+import { isGitInstall, removeGlobalLink } from './git-install.mjs';
 import { root } from './installation.mjs';
 import { installFromLockFile, markDone, runNode, step } from './steps.mjs';
 
@@ -18,7 +18,7 @@ export async function installPackages() {
   await step(install, () => {
     // It has results of the old packages.
     fs.rmSync(path.join(root, 'dist'), { recursive: true, force: true });
-    return installFromLockFile(root, '--include=dev');
+    return installFromLockFile();
   });
   linkDriver();
 }
@@ -122,7 +122,9 @@ function isOwnInstall() {
  */
 export async function prepareForNpm() {
   if (['pack', 'publish'].includes(process.env.npm_command ?? '') || isGitInstall()) {
-    await withoutGlobalLink(() => prepareCommand().then(buildSite));
+    removeGlobalLink();
+    await prepareCommand();
+    await buildSite();
   } else if (isOwnInstall()) {
     markDone(install);
     await prepareCommand();

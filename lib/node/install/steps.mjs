@@ -92,11 +92,14 @@ export function runNpm(args, failure, env = {}) {
 /**
  * Runs no install scripts, since they could download binaries. Only the SQLite driver needs its script.
  *
- * @type {(folder: string, which: '--include=dev' | '--omit=dev') => Promise<void>}
+ * @type {() => Promise<void>}
  */
-export function installFromLockFile(folder, which) {
+export function installFromLockFile() {
   const options = ['--ignore-scripts', '--prefer-offline', '--no-audit', '--no-fund', '--loglevel=error'];
   // When npm packs or installs Fencepost, its own options reach this npm through the environment.
-  const own = ['--global=false', '--location=project', '--dry-run=false', '--include=optional', `--prefix=${folder}`];
-  return runNpm(['ci', ...options, ...own, which], 'npm could not install the packages; its own message is above.');
+  const own = ['--global=false', '--location=project', '--dry-run=false', '--include=optional', `--prefix=${root}`];
+  return runNpm(
+    ['ci', ...options, ...own, '--include=dev'],
+    'npm could not install the packages; its own message is above.',
+  );
 }
