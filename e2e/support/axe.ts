@@ -11,8 +11,6 @@ const script = readFileSync(path.join(root, 'node_modules', 'axe-core', 'axe.min
 type Options = {
   /** Checks only the part of the page with this CSS selector. */
   readonly within?: string;
-  /** Also checks whether buttons and links are large enough, which axe does only on request. */
-  readonly targets?: boolean;
 };
 
 const colourRules = ['color-contrast', 'link-in-text-block'];
@@ -56,14 +54,12 @@ async function run(page: Page, within: string, rules: axe.RunOptions): Promise<r
 }
 
 /** Finds what axe objects to in the current theme; empty if nothing. */
-export async function objections(
-  page: Page,
-  { within = ':root', targets = false }: Options = {},
-): Promise<readonly string[]> {
+export async function objections(page: Page, { within = ':root' }: Options = {}): Promise<readonly string[]> {
   // After a navigation, the title arrives later than the page.
   if (within === ':root') await expect(page).toHaveTitle(/./);
   await markNewStyles(page, within);
-  return run(page, within, { rules: { 'target-size': { enabled: targets } } });
+  // Axe checks the size of buttons and links only on request.
+  return run(page, within, { rules: { 'target-size': { enabled: true } } });
 }
 
 /** Checks the light theme, then the dark one, where only colours can differ. */

@@ -112,13 +112,13 @@ test('a new password and e-mail are set by keyboard, and the other device is sig
   await fill('Current password', ['not my password', next]);
   await expect(page.getByLabel('Current password')).toHaveAccessibleDescription('Wrong password.');
   await expect(page.getByLabel('Current password')).toBeFocused();
-  expect(await objectionsInBothThemes(page, { targets: true })).toEqual([]);
+  expect(await objectionsInBothThemes(page)).toEqual([]);
   await fill('Current password', [password, next]);
   await expect(page.getByText('Your password is changed.')).toBeVisible();
   await page.getByRole('link', { name: 'Change e-mail' }).click();
   await fill('New e-mail', [moved, next]);
   await expect(page.getByRole('definition').first()).toHaveText(moved);
-  expect(await objectionsInBothThemes(page, { targets: true })).toEqual([]);
+  expect(await objectionsInBothThemes(page)).toEqual([]);
   await second.goto('/account');
   await expect(second).toHaveURL(/sign-in/);
   await signIn(second, moved, next);

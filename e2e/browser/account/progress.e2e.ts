@@ -56,7 +56,7 @@ test('after the first chapter, two things to do lead, and the totals are those o
   const booking = page.getByRole('row', { name: /^Seat 14A/ });
   await expect(booking.getByRole('cell').first()).toHaveText(`${cards}/${cards} today`);
   await expect(booking.getByRole('cell').last()).toHaveText(/^(9\d|100)%$/);
-  expect(await objections(page, { targets: true })).toEqual([]);
+  expect(await objections(page)).toEqual([]);
   await page.setViewportSize({ width: 320, height: 700 });
   const sideways = () =>
     page

@@ -63,7 +63,7 @@ test.describe('on a phone', () => {
   test.use(phone);
 
   async function look(page: Page): Promise<void> {
-    expect(await objectionsInBothThemes(page, { within: 'main', targets: true })).toEqual([]);
+    expect(await objectionsInBothThemes(page, { within: 'main' })).toEqual([]);
     await expectNoSidewaysScroll(page);
   }
 

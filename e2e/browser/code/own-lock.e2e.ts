@@ -54,7 +54,7 @@ test('a file is checked as it is: the bug comes first, with its run, its repair 
   );
   await expect(page.getByRole('region', { name: 'What no lease can prevent' })).toContainText('This is no bug');
   await expect(page.getByRole('region', { name: 'How the code was run' })).toContainText('Mutex.acquire');
-  expect(await objectionsInBothThemes(page, { targets: true })).toEqual([]);
+  expect(await objectionsInBothThemes(page)).toEqual([]);
   await button(page, 'Step through the run').click();
   await expect(page.locator('[data-story]')).toBeVisible();
   await button(page, 'Findings').click();
@@ -92,7 +92,7 @@ test('code without an entry point gets a wrapper, which a button adds to the dra
   await write(page, 'export const answer = 42;');
   await button(page, 'Attack').click();
   await expect(heading(page)).toHaveText(/^No verdict: /);
-  expect(await objectionsInBothThemes(page, { targets: true })).toEqual([]);
+  expect(await objectionsInBothThemes(page)).toEqual([]);
   await button(page, 'Add the wrapper').click();
   await expect(editor(page)).toContainText(/answer = 42;.*function fencepost/);
 });
@@ -142,6 +142,6 @@ test('no other page loads the editor or the interpreter, nor does the service wo
   const link = page.getByRole('link', { name: /^Start: / });
   await hydrated(link);
   await link.hover();
-  expect(await objectionsInBothThemes(page, { targets: true })).toEqual([]);
+  expect(await objectionsInBothThemes(page)).toEqual([]);
   expect(asked.filter((url) => /code-tools|practice\/code\//.test(url))).toEqual([]);
 });

@@ -19,7 +19,7 @@ const row = (page: Page, name: string): Locator => page.getByRole('row', { name 
 const addressOf = ({ id }: SqlExercise): string => `/practice/code/${id}`;
 
 async function look(page: Page): Promise<void> {
-  expect(await objectionsInBothThemes(page, { within: 'main', targets: true })).toEqual([]);
+  expect(await objectionsInBothThemes(page, { within: 'main' })).toEqual([]);
   await expectNoSidewaysScroll(page);
 }
 

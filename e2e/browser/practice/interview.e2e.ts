@@ -33,7 +33,7 @@ async function say(page: Page, press: InputMethod, text: string): Promise<void> 
 
 async function expectScreen(page: Page, title: RegExp | string): Promise<void> {
   await expect(heading(page)).toContainText(title);
-  expect(await objectionsInBothThemes(page, { within: 'main', targets: true })).toEqual([]);
+  expect(await objectionsInBothThemes(page, { within: 'main' })).toEqual([]);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(
     page.viewportSize()!.width,
   );

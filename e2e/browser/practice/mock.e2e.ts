@@ -23,7 +23,7 @@ async function ask(page: Page, text: string): Promise<void> {
 
 async function expectScreen(page: Page, title: RegExp | string): Promise<void> {
   await expect(heading(page)).toContainText(title);
-  expect(await objectionsInBothThemes(page, { within: 'main', targets: true })).toEqual([]);
+  expect(await objectionsInBothThemes(page, { within: 'main' })).toEqual([]);
 }
 
 const booking = questionById('booking')!;

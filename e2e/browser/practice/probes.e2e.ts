@@ -37,7 +37,7 @@ for (const [name, inputMethod, device] of [
       };
       await answer(page, press, debiting('The debit is a conditional update, and I check the row count.'));
       await expect(page.getByText('Interviewer’s question')).toHaveCount(0);
-      expect(await objectionsInBothThemes(page, { within: 'main', targets: true })).toEqual([]);
+      expect(await objectionsInBothThemes(page, { within: 'main' })).toEqual([]);
       const option = page.getByRole('radio', { name: /balance >= amount, and roll back/ });
       await option.check();
       presses++;
@@ -45,7 +45,7 @@ for (const [name, inputMethod, device] of [
       const barTop = (await page.locator('[data-bottom-bar]').boundingBox()).y;
       const optionBottom = () => option.boundingBox().then(({ y, height }) => y + height);
       await expect.poll(optionBottom, 'the probe does not cover the option').toBeLessThanOrEqual(barTop);
-      expect(await objectionsInBothThemes(page, { within: 'main', targets: true })).toEqual([]);
+      expect(await objectionsInBothThemes(page, { within: 'main' })).toEqual([]);
       await replyToProbes(page, press);
       await expect(heading(page)).toHaveText('Senior bar met, after you completed one detail');
       await expect(page.getByRole('heading', { level: 2 })).toContainText('Nothing broke');

@@ -22,7 +22,7 @@ test('the first screen names the template, and help fades with each attempt', as
   for (const name of [/^Template/, /^Own words/, /^Mock/]) await expect(link(next(page), name)).toBeInViewport();
   await expect(link(page, /^Puzzles/)).toBeInViewport();
   expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBeLessThan(5 * 844);
-  expect(await objectionsInBothThemes(page, { within: 'main', targets: true })).toEqual([]);
+  expect(await objectionsInBothThemes(page, { within: 'main' })).toEqual([]);
   await expectUnderThumb(link(page, 'Start with the template'));
   await link(page, 'Start with the template').click();
   await expect(page).toHaveURL('/practice/booking/build');

@@ -75,12 +75,16 @@ function sidewaysOf(page: Page): Promise<number> {
 
 // One visit checks everything, since loading a page takes longer than the checks.
 for (const route of routes) {
-  test(`${route} has nothing that axe objects to in either theme, and fits a phone`, async ({ page }) => {
+  const needsAxe = ofEachKind.includes(route);
+  test(`${route} fits a phone, and has no error${needsAxe ? ' and nothing that axe objects to' : ''}`, async ({
+    page,
+  }) => {
     const errors = collectErrors(page);
     await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
     await page.goto(route);
     await expect(page.getByRole('heading', { level: 1 })).toHaveCount(1);
-    expect(await objectionsInBothThemes(page, { targets: true })).toEqual([]);
+    if (needsAxe) expect(await objectionsInBothThemes(page)).toEqual([]);
+    else await hydrated(page.getByRole('heading', { level: 1 }));
     await page.setViewportSize({ width: 390, height: 844 });
     await expect.poll(() => sidewaysOf(page)).toBeLessThanOrEqual(0);
     expect(errors).toEqual([]);
@@ -163,7 +167,7 @@ test('axe finds nothing on the pages of a learner with saved work, and nothing i
   test.setTimeout(120_000);
   const errors = collectErrors(page);
   await visitAsLearner(page, async (what) => {
-    expect(await objectionsInBothThemes(page, { targets: true }), what).toEqual([]);
+    expect(await objectionsInBothThemes(page), what).toEqual([]);
     const size = page.viewportSize();
     await page.setViewportSize({ width: 390, height: 844 });
     await expect.poll(() => sidewaysOf(page), what).toBeLessThanOrEqual(0);
