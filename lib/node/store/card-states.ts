@@ -74,12 +74,10 @@ export async function listOwnNearDue(owner: Owner, end: number, count: number): 
   return (await query<[string]>(selectNearDue, { userId, end: storedTime(end), count })).flat();
 }
 
-/** A state's version is the length of its log. */
+/** A state's version is the length of its log. Raw SQL, since it reads a whole deck at once. */
 export async function listVersions(owner: Owner): Promise<readonly (readonly [cardId: string, version: number])[]> {
-  const { prisma, userId } = await connect(owner);
-  const select = { cardId: true, version: true };
-  const rows = await prisma.cardState.findMany({ where: { userId }, select, orderBy: { cardId: 'asc' } });
-  return rows.map(({ cardId, version }) => [cardId, version]);
+  const { query, userId } = await connect(owner);
+  return query('SELECT cardId, version FROM CardState WHERE userId = :userId ORDER BY cardId', { userId });
 }
 
 /** All cards, in ranges of ids that have about `events` events each. */

@@ -62,19 +62,11 @@ export async function findOwnCards(owner: Owner, ids: readonly string[]): Promis
 
 /** Oldest first. The texts are read a few at a time, so that other requests get their turn. */
 export async function listOwnCards(owner: Owner): Promise<readonly Card[]> {
-  const { prisma, userId } = await connect(owner);
-  const rows = await prisma.ownCard.findMany({
-    where: { userId },
-    select: { id: true },
-    orderBy: [{ createdAt: 'asc' }, { id: 'asc' }],
-  });
+  const { query, userId } = await connect(owner);
+  // Raw SQL, since it reads the ids of a whole deck at once.
+  const sql = 'SELECT id FROM OwnCard WHERE userId = :userId ORDER BY createdAt, id';
   const cards: Card[] = [];
-  for await (const ids of givingWay(
-    inChunks(
-      rows.map(({ id }) => id),
-      200,
-    ),
-  )) {
+  for await (const ids of givingWay(inChunks((await query<[string]>(sql, { userId })).flat(), 200))) {
     const found = new Map((await findOwnCards(owner, ids)).map((card) => [card.id, card]));
     cards.push(...ids.flatMap((id) => found.get(id) ?? []));
   }
