@@ -2,6 +2,7 @@
 // to.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { makeMemo } from '#lib/memo.ts';
 import { askKey, parseAddress, wizardHref } from '#lib/wizard/address.ts';
 import { flips } from '#lib/wizard/flips.ts';
 import { meets } from '#lib/wizard/given.ts';
@@ -183,9 +184,12 @@ describe('every path through the wizard', () => {
 });
 
 describe('flips', () => {
+  const known = makeMemo<ReturnType<typeof flips>>(all.length);
+  const flipsAt = (end: End) => known(describeEnd(end), () => flips(wizard, end.answers));
+
   it('change the recommendation, however the following questions are answered', () => {
     for (const end of all) {
-      for (const flip of flips(wizard, end.answers)) {
+      for (const flip of flipsAt(end)) {
         const changed = { ...end.answers, [flip.question.id]: flip.choice.id };
         const there = ends(changed).map((one) => one.outcome.candidate.id);
         expect(there, describeEnd(end)).not.toContain(end.outcome.candidate.id);
@@ -197,7 +201,7 @@ describe('flips', () => {
 
   it('are complete: any other change can still lead to the same recommendation', () => {
     for (const end of all) {
-      const found = flips(wizard, end.answers);
+      const found = flipsAt(end);
       for (const { question, choice } of end.outcome.path) {
         for (const other of question.choices) {
           if (other === choice || found.some((one) => one.question.id === question.id && one.choice === other))
@@ -210,7 +214,7 @@ describe('flips', () => {
   });
 
   it('exist for every outcome', () => {
-    for (const end of all) expect(flips(wizard, end.answers).length, describeEnd(end)).toBeGreaterThan(0);
+    for (const end of all) expect(flipsAt(end).length, describeEnd(end)).toBeGreaterThan(0);
   });
 });
 
