@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { allDecisions } from './decisions.ts';
 import { allLessons } from './lessons.ts';
+import { topicPages } from './manual.ts';
 import { type MdxNode, parse } from './mdx/mdx.ts';
 import { allQuestions } from './practice/questions.ts';
 import { allUseCases } from './use-cases.ts';
@@ -31,6 +32,7 @@ const named: Readonly<Record<string, (name: string) => boolean>> = {
   'use-cases': (name) => useCases.some(({ id }) => id === name),
   demos: (name) => scenarioById(name) !== undefined,
   practice: (name) => questions.some(({ id }) => id === name),
+  manual: (name) => topicPages().some(({ slug }) => slug === name),
   decisions: (name) => decisions.some(({ slug }) => slug === name),
 };
 
