@@ -1,11 +1,11 @@
-// The table CardState: the fold of each card's log.
+// The table CardState: the fold of each card's log. Raw SQL, since each page reads hundreds of rows, and saves would
+// wait while Prisma maps them.
 import { ownPrefix } from '#lib/cards/card.ts';
 import type { QueuePlace } from '#lib/cards/schedule/fold.ts';
 import { type Memory, untouchedMemory } from '#lib/cards/schedule/schedule.ts';
-import { givingWay } from '#lib/node/give-way.ts';
 import { connect, type Owner, type Transaction } from './database.ts';
-import type { CardState, Prisma } from './generated/client.ts';
-import { inChunks, indexedBy, insertRows, type SqlRow, startsWith, storedTime } from './sql.ts';
+import type { CardState } from './generated/client.ts';
+import { idList, inChunks, indexedBy, inMs, insertRows, type SqlRow, startsWith, storedTime } from './sql.ts';
 
 export type CardStatus = QueuePlace & { readonly memory: Memory | null; readonly version: number };
 export type StoredState = CardStatus & { readonly memory: Memory };
@@ -15,47 +15,39 @@ export type CardRange = { readonly first: string; readonly last: string };
 
 export const unstarted: CardStatus = { memory: null, version: 0, aside: false };
 
-type StateRow = Omit<CardState, 'userId'>;
+type StateRow = [id: string, lastReview: number | null, decay: number | null, paused: number, ...Ten<number>];
+type Ten<T> = [T, T, T, T, T, T, T, T, T, T];
 
-/** Prisma would block other requests for over 200 ms while it reads thousands of rows. */
-const rowsPerRead = 500;
+const select = `SELECT cardId, ${inMs('lastReview')}, decay, paused, version, aside, ${inMs('due')}, stability,
+  difficulty, scheduledDays, learningSteps, reps, lapses, state FROM CardState WHERE userId = :userId`;
 
 function stateOfRow(row: StateRow): [string, StoredState] {
-  const { cardId, version, aside, paused, due, lastReview, decay, ...numbers } = row;
-  const memory = { due: due.getTime(), ...numbers, lastReview: lastReview?.getTime() ?? null };
-  return [
-    cardId,
-    { memory: decay === null ? memory : { ...memory, decay }, version, aside, ...(paused && { paused }) },
-  ];
+  const [id, lastReview, decay, paused, version, aside, due, stability, difficulty, ...counts] = row;
+  const [scheduledDays, learningSteps, reps, lapses, state] = counts;
+  const memory = { due, stability, difficulty, scheduledDays, learningSteps, reps, lapses, state, lastReview };
+  const stored = { memory: decay === null ? memory : { ...memory, decay }, version, aside: aside === 1 };
+  return [id, paused === 1 ? { ...stored, paused: true } : stored];
 }
 
-/** One query for each filter on the card's id. */
-async function selectStates(owner: Owner, filters: readonly Prisma.StringFilter<'CardState'>[]): Promise<CardStates> {
-  const { prisma, userId } = await connect(owner);
-  const rows: StateRow[] = [];
-  for await (const cardId of givingWay(filters))
-    rows.push(...(await prisma.cardState.findMany({ where: { userId, cardId }, omit: { userId: true } })));
-  return new Map(rows.map(stateOfRow));
+async function selectStates(owner: Owner, sql: string, ids: readonly string[] = []): Promise<CardStates> {
+  const { query, userId } = await connect(owner);
+  return new Map((await query<StateRow>(sql, { userId, ids })).map(stateOfRow));
 }
 
-export function findStates(owner: Owner, ids: readonly string[]): Promise<CardStates> {
-  const filters = inChunks(ids, rowsPerRead).map((some) => ({ in: some }));
-  return selectStates(owner, filters);
-}
+const selectByIds = `${select} AND cardId IN ${idList}`;
+// Two ranges of the key, so that thousands of own cards between them are never visited.
+const selectOfCourse = `${select} AND cardId < '${ownPrefix}' UNION ALL ${select} AND cardId > '${ownPrefix}~'`;
 
-export async function findAllStates(owner: Owner): Promise<CardStates> {
-  const ids = (await listVersions(owner)).map(([cardId]) => cardId);
-  return findStates(owner, ids);
-}
+export const findStates = (owner: Owner, ids: readonly string[]): Promise<CardStates> =>
+  selectStates(owner, selectByIds, ids);
 
-/** Two ranges of the key, so that thousands of own cards between them are never visited. */
-export const findCourseStates = (owner: Owner): Promise<CardStates> =>
-  selectStates(owner, [{ lt: ownPrefix }, { gt: `${ownPrefix}~` }]);
+export const findAllStates = (owner: Owner): Promise<CardStates> => selectStates(owner, select);
+
+export const findCourseStates = (owner: Owner): Promise<CardStates> => selectStates(owner, selectOfCourse);
 
 /** SQL for the date of a card that was only ever paused and resumed. */
 export const untouchedDue = `'${storedTime(untouchedMemory.due)}'`;
 
-/** Raw SQL, since Prisma cannot name an index, and without this one SQLite sorts the whole deck. */
 const byDue = (part: string): string => `SELECT * FROM (SELECT cardId FROM CardState ${indexedBy('CardState_queue_idx')}
   WHERE userId = :userId AND aside = false AND ${startsWith('cardId', ownPrefix)} AND ${part} LIMIT :count) AS part`;
 
@@ -74,7 +66,7 @@ export async function listOwnNearDue(owner: Owner, end: number, count: number): 
   return (await query<[string]>(selectNearDue, { userId, end: storedTime(end), count })).flat();
 }
 
-/** A state's version is the length of its log. Raw SQL, since it reads a whole deck at once. */
+/** A state's version is the length of its log. */
 export async function listVersions(owner: Owner): Promise<readonly (readonly [cardId: string, version: number])[]> {
   const { query, userId } = await connect(owner);
   return query('SELECT cardId, version FROM CardState WHERE userId = :userId ORDER BY cardId', { userId });

@@ -10,7 +10,7 @@ export type SqlValues = Readonly<Record<string, SqlValue>> | readonly SqlValue[]
 export type Connection = {
   readonly prisma: Prisma.TransactionClient;
   /**
-   * Runs raw SQL, only for what Prisma cannot say, or where it would block other requests for 200 ms. Each row is a
+   * Runs raw SQL, only for what Prisma cannot say, or where it would miss a limit of `npm run bench`. Each row is a
    * list of its columns, whose names must differ, with 0 and 1 for false and true.
    */
   readonly query: <Row extends readonly unknown[]>(sql: string, values: SqlValues) => Promise<Row[]>;

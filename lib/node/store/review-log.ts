@@ -1,5 +1,5 @@
-// The table ReviewLog: all that happened to each card. Logs are read with raw SQL, since a batch of cards has thousands
-// of events, and Prisma's models would block other requests for over 200 ms.
+// The table ReviewLog: all that happened to each card. Raw SQL, since each grade reads a log and adds to it, and
+// an import stores thousands of rows: Prisma would block other requests for too long.
 import type { CardEvent } from '#lib/cards/schedule/fold.ts';
 import type { GradeNumber, Memory } from '#lib/cards/schedule/schedule.ts';
 import type { Day } from '#lib/day.ts';
@@ -65,11 +65,21 @@ export async function findLog(owner: Owner, cardId: string): Promise<readonly Ca
   return (await findLogs(owner, [cardId])).get(cardId) ?? [];
 }
 
-/** Whether any card of any user has an event with this id. */
-export const isEventIdTaken = async ({ prisma }: Transaction, id: string): Promise<boolean> =>
-  (await prisma.reviewLog.count({ where: { id } })) > 0;
+const selectWithId = `SELECT CASE WHEN userId = :userId THEN cardId END, ${eventColumns} FROM ReviewLog
+  WHERE userId = :userId AND cardId = :cardId OR id = :id ORDER BY version`;
 
-/** An undo counts only on its own card, as in the fold. Prisma cannot compare a table with itself. */
+/** The log to which an event with this id is to be added. `isIdTaken` if another card or user has such an event. */
+export async function findLogFor(
+  { query, userId }: Transaction,
+  cardId: string,
+  id: string,
+): Promise<{ readonly log: readonly CardEvent[]; readonly isIdTaken: boolean }> {
+  const rows = await query<EventRow>(selectWithId, { userId, cardId, id });
+  const log = rows.filter((row) => row[0] === cardId).map(fromRow);
+  return { log, isIdTaken: log.length < rows.length };
+}
+
+/** An undo counts only on its own card, as in the fold. */
 const notUndoneSince = `FROM ReviewLog ${indexedBy('ReviewLog_userId_at_idx')} WHERE userId = :userId AND at >= :since
   AND cardId || ' ' || id NOT IN (
     SELECT cardId || ' ' || undoes FROM ReviewLog WHERE userId = :userId AND at >= :since AND undoes IS NOT NULL)`;

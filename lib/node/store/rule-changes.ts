@@ -1,15 +1,15 @@
 // The table RuleChange: since when this database follows each rule of the scheduler.
 import type { Rules } from '#lib/cards/schedule/fold.ts';
 import { connect, type Owner } from './database.ts';
-import { findWeights } from './fits.ts';
+import { inMs } from './sql.ts';
 
-/** The rules by which this learner's logs are folded. */
+const since = (name: string): string => `(SELECT ${inMs('since')} FROM RuleChange WHERE name = '${name}')`;
+const select = `SELECT ${since('elapsed-days')} AS elapsed, ${since('same-day')} AS same,
+  (SELECT weights FROM Fit WHERE userId = :userId) AS weights`;
+
+/** The rules by which this learner's logs are folded. Raw SQL, so that a grade waits for one query, not two. */
 export async function findRules(owner: Owner): Promise<Rules> {
-  const changes = await (await connect(owner)).prisma.ruleChange.findMany();
-  const since = (rule: string): number => changes.find(({ name }) => name === rule)?.since.getTime() ?? 0;
-  return {
-    elapsedDaysSince: since('elapsed-days'),
-    sameDaySince: since('same-day'),
-    weights: await findWeights(owner),
-  };
+  const { query, userId } = await connect(owner);
+  const [elapsed, same, weights] = (await query<[number | null, number | null, string | null]>(select, { userId }))[0]!;
+  return { elapsedDaysSince: elapsed ?? 0, sameDaySince: same ?? 0, weights: JSON.parse(weights ?? 'null') };
 }

@@ -9,13 +9,15 @@ export type Profile = Pick<User, 'email' | 'name' | 'sessionVersion'> & { readon
 /** The session version of a user who is being deleted or merged. No cookie has it. */
 export const leavingVersion = -1;
 
+const selectProfile = `SELECT email, name, sessionVersion,
+  email IS NULL AND sessionVersion <> ${leavingVersion}
+  AND NOT EXISTS (SELECT 1 FROM OAuthAccount WHERE userId = :userId) FROM User WHERE id = :userId`;
+
+/** Raw SQL, since every request waits for it, and Prisma would make two queries. */
 export async function findProfile(owner: Owner): Promise<Profile | null> {
-  const { prisma, userId } = await connect(owner);
-  const select = { email: true, name: true, sessionVersion: true, accounts: { select: { provider: true } } };
-  const row = await prisma.user.findFirst({ where: { id: userId }, select });
-  if (!row) return null;
-  const { accounts, ...profile } = row;
-  return { ...profile, guest: row.email === null && row.sessionVersion !== leavingVersion && accounts.length === 0 };
+  const { query, userId } = await connect(owner);
+  const [row] = await query<[string | null, string | null, number, number]>(selectProfile, { userId });
+  return row ? { email: row[0], name: row[1], sessionVersion: row[2], guest: row[3] === 1 } : null;
 }
 
 async function findLogin(where: Prisma.UserWhereInput): Promise<Login | null> {

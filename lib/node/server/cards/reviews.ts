@@ -6,7 +6,7 @@ import { type CardEvent, effectiveEvents, eventToUndo } from '#lib/cards/schedul
 import type { GradeNumber, Memory } from '#lib/cards/schedule/schedule.ts';
 import { type CardStatus, findStates, unstarted } from '#lib/node/store/card-states.ts';
 import { type Transaction, transact } from '#lib/node/store/database.ts';
-import { findLog, isEventIdTaken } from '#lib/node/store/review-log.ts';
+import { findLog, findLogFor } from '#lib/node/store/review-log.ts';
 import { findRules } from '#lib/node/store/rule-changes.ts';
 import { storeEvents } from './card-log.ts';
 import { findCard } from './cards.ts';
@@ -63,12 +63,11 @@ function eventFor(wanted: NewEvent, log: readonly CardEvent[], now: number): Car
 export async function appendEventIn(tx: Transaction, wanted: NewEvent, now: number): Promise<WriteResult> {
   const { id, cardId, seenVersion } = wanted;
   if (!(await findCard(tx, cardId))) return { kind: 'no-such-card' };
-  const log = await findLog(tx, cardId);
+  const { log, isIdTaken } = await findLogFor(tx, cardId, id);
   const stored = async (): Promise<CardNow> => shown((await findStates(tx, [cardId])).get(cardId) ?? unstarted);
   if (log.some((event) => event.id === id)) return { kind: 'saved', ...(await stored()) };
   // An undo that names its event means the same at any version.
   const isFenced = seenVersion !== 'any' && !wanted.waited && !(wanted.kind === 'undo' && wanted.undoes);
-  const isIdTaken = await isEventIdTaken(tx, id);
   if (isIdTaken || (isFenced && seenVersion !== log.length)) return { kind: 'stale', ...(await stored()) };
   const event = eventFor(wanted, log, now);
   if (!event) return { kind: 'nothing-to-undo' };
