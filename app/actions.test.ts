@@ -238,11 +238,14 @@ describe('signing up', () => {
   });
 
   test('gives a message for a taken e-mail, and for a second time', async () => {
+    const { id, sessionVersion } = await site.db.user.update({
+      where: { id: await site.newUser() },
+      data: { email: 'taken@example.org' },
+    });
     await startSession(await site.newUser());
-    expect(await named('createAccount')(state, typed('ada@example.org', 'correct horse'))).toMatchObject({
+    expect(await named('createAccount')(state, typed('taken@example.org', 'correct horse'))).toMatchObject({
       errors: { email: expect.stringMatching(/already an account/) },
     });
-    const { id, sessionVersion } = (await site.db.user.findUnique({ where: { email: 'ada@example.org' } }))!;
     await startSession(id, sessionVersion);
     expect(await named('createAccount')(state, typed('new@example.org', 'correct horse'))).toMatchObject({
       errors: { form: expect.stringMatching(/already signed in/) },

@@ -19,7 +19,7 @@ export const usage = `usage: npm test -- [OPTION]… [${stepNames.join(' | ')}]�
   --failed            what has failed, until it passes
   --changed[=COMMIT]  the tests that import what has changed since HEAD or COMMIT, and the journeys
   --shard=1/3         with --all: the first of three parts
-  --update-slow       measures the unit tests, and rewrites e2e/suite/slow-tests.json`;
+  --update-slow       lists this run’s slow unit tests in e2e/suite/slow-tests.json`;
 
 /** Throws an error that says what is wrong. */
 export function parseOptions(words: readonly string[]): SuiteOptions {
@@ -44,7 +44,5 @@ export function parseOptions(words: readonly string[]): SuiteOptions {
     if (mode !== 'all' || part < 1 || part > parts) throw new Error('Name a shard like this: --all --shard=1/3');
   }
   const steps = stepNames.filter((name) => positionals.includes(name));
-  const options = { since: changed || 'HEAD', shard, updatesSlow };
-  if (updatesSlow && !mode) return { ...options, mode: 'all', steps: ['unit'] };
-  return { ...options, mode: mode ?? 'quick', steps };
+  return { mode: mode ?? 'quick', steps, since: changed || 'HEAD', shard, updatesSlow };
 }

@@ -26,7 +26,6 @@ test('the quick run takes the light tests, the whole run all, and a named step r
   expect(plan()).toMatchObject({ lint: all, types: all, conformance: { base: 'none' }, unit: light, e2e: light });
   expect(plan('--all')).toEqual({ lint: all, types: all, unit: all, conformance: all, e2e: all });
   expect(plan('conformance')).toEqual({ conformance: all });
-  expect(plan('--update-slow')).toEqual({ unit: all });
 });
 
 test('only the first shard checks lint and types', () => {

@@ -70,7 +70,6 @@ const TOLD: { readonly [kind in LockEvent['kind']]: RegExp } = {
 };
 
 describe('any run of any lock under any fault', () => {
-  const seen = new Set<string>();
   const told = traces.map((one) => ({ ...one, rows: rowsOf(one.trace, compile(one.scenario)) }));
 
   test('has a row for each step, and the row describes each of its events', () => {
@@ -81,7 +80,6 @@ describe('any run of any lock under any fault', () => {
         expect(what, move.label).not.toMatch(/undefined|null|NaN|\[object|1000000000000000/);
         expect(what).not.toBe('');
         for (const { kind } of events) {
-          seen.add(kind);
           expect(what, `${scenario.backend}: ${move.label}: ${kind}`).toMatch(TOLD[kind]);
         }
       });
@@ -89,6 +87,9 @@ describe('any run of any lock under any fault', () => {
   });
 
   test('the runs together contain every kind of event', () => {
+    const seen = new Set(
+      traces.flatMap(({ trace }) => trace.steps.flatMap(({ events }) => events.map(({ kind }) => kind))),
+    );
     expect([...seen].sort()).toEqual(Object.keys(TOLD).sort());
   });
 

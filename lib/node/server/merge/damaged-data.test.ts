@@ -16,8 +16,8 @@ import { loadStatistics } from '../cards/stats/stats.ts';
 import { now } from '../export/export.fixture.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { loadTonight } from '../plan/tonight.ts';
-import { type FileRow, fileOf, fileWith, importHere, type Tables, tablesOf, wholeLearner } from './merge.fixture.ts';
 import { openInterview } from '../practice/open-attempt.ts';
+import { type FileRow, fileOf, fileWith, importHere, type Tables, tablesOf, wholeLearner } from './merge.fixture.ts';
 
 let site: Site;
 let file: string;

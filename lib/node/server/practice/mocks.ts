@@ -16,8 +16,8 @@ import type { Mock, MockChange, MockFact, RaceOutcome } from '#lib/practice/inte
 import { countedPoints } from '#lib/practice/interview/score.ts';
 import { type CaseChange, factsOf, type MockCase, type WizardCase } from '#lib/practice/mock/case.ts';
 import { chooseCase } from '#lib/practice/mock/choose.ts';
-import { drawnBy } from '#lib/seeded-random.ts';
 import { factsAfter, type HeardQuestion } from '#lib/practice/mock/facts.ts';
+import { drawnBy } from '#lib/seeded-random.ts';
 import { wizardHref } from '#lib/wizard/address.ts';
 import type { Answers } from '#lib/wizard/tree.ts';
 import { type Recommendation, walk } from '#lib/wizard/walk.ts';
