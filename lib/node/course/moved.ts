@@ -48,8 +48,9 @@ export const allMoves = perCourse((): readonly MovedText[] =>
 );
 
 /** The slugs of released lessons that have no file any more. */
-export const removedLessons = (): readonly string[] =>
-  allMoves().flatMap(({ from }) => (from.anchor === 'intro' && !lessonBySlug(from.slug) ? from.slug : []));
+export const removedLessons = perCourse((): readonly string[] =>
+  allMoves().flatMap(({ from }) => (from.anchor === 'intro' && !lessonBySlug(from.slug) ? from.slug : [])),
+);
 
 /** The removed lessons whose addresses lead to this one. */
 export const formerSlugs = (slug: string): readonly string[] =>

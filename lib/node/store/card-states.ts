@@ -38,8 +38,8 @@ const selectByIds = `${select} AND cardId IN ${idList}`;
 // Two ranges of the key, so that thousands of own cards between them are never visited.
 const selectOfCourse = `${select} AND cardId < '${ownPrefix}' UNION ALL ${select} AND cardId > '${ownPrefix}~'`;
 
-export const findStates = (owner: Owner, ids: readonly string[]): Promise<CardStates> =>
-  selectStates(owner, selectByIds, ids);
+export const findStates = async (owner: Owner, ids: readonly string[]): Promise<CardStates> =>
+  ids.length === 0 ? new Map() : selectStates(owner, selectByIds, ids);
 
 export const findAllStates = (owner: Owner): Promise<CardStates> => selectStates(owner, select);
 
