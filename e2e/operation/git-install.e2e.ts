@@ -6,9 +6,13 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
+import { chooseDriver, newDriver } from '#lib/node/install/choose-driver.cjs';
 import { quickCompile } from '#lib/node/install/driver.mjs';
 import { needs } from '../support/programs.ts';
 import { freePort, type Running, root, startProgram } from '../support/site/own-site.ts';
+
+/** Where the driver comes ready-built, the install must work without a compiler. */
+const compiler = chooseDriver() === newDriver ? { CC: 'false', CXX: 'false' } : quickCompile;
 
 let prefix: string;
 let site: Running | undefined;
@@ -26,7 +30,7 @@ test(
     const options = ['--global', '--allow-git=root', '--prefix', prefix, '--prefer-offline', '--no-audit', '--timing'];
     const { stderr } = await promisify(execFile)('npm', ['install', ...options, `git+${pathToFileURL(root)}`], {
       cwd: prefix,
-      env: { ...process.env, ...quickCompile },
+      env: { ...process.env, ...compiler },
       maxBuffer: 1 << 26,
     });
     expect(stderr).not.toContain('TAR_ENTRY_ERROR');
