@@ -24,7 +24,8 @@ export function resolve(specifier, context, next) {
 export function load(url, context, next) {
   // Vitest adds a query to the address of a test file.
   const address = url.replace(/\?.*/, '');
-  if (!/\.tsx?$/.test(address)) return next(url, context);
+  // Playwright compiles its tests itself, or it would name the wrong lines.
+  if (!/\.tsx?$/.test(address) || address.endsWith('.e2e.ts')) return next(url, context);
   const file = fileURLToPath(address);
   const { code, map, errors } = transformSync(file, readFileSync(file, 'utf8'), { sourcemap: true });
   if (errors.length > 0) throw new SyntaxError(`${file}: ${errors[0]?.message}`);
