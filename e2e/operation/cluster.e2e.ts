@@ -10,8 +10,9 @@ import Sqlite from 'better-sqlite3';
 import { parse } from 'yaml';
 import { connectPostgres, type PostgresServer, startPostgres } from '../conformance/servers/postgres.ts';
 import type { Server } from '../conformance/servers/process.ts';
+import { freePort } from '../support/free-port.ts';
 import { lacks, needs, programPath } from '../support/programs.ts';
-import { commandFile, freePort, type OwnSite, root, startProgram, startSite } from '../support/site/own-site.ts';
+import { commandFile, type OwnSite, root, startProgram, startSite } from '../support/site/own-site.ts';
 import { siteSecret } from '../support/site/stored-learner.ts';
 import { cookiesOf, grade, newFolder, rowsIn } from './client.ts';
 

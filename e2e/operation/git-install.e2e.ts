@@ -8,8 +8,9 @@ import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
 import { chooseDriver, newDriver } from '#lib/node/install/choose-driver.cjs';
 import { quickCompile } from '#lib/node/install/driver.mjs';
+import { freePort } from '../support/free-port.ts';
 import { needs } from '../support/programs.ts';
-import { freePort, type Running, root, startProgram } from '../support/site/own-site.ts';
+import { type Running, root, startProgram } from '../support/site/own-site.ts';
 
 /** Where the driver comes ready-built, the install must work without a compiler. */
 const compiler = chooseDriver() === newDriver ? { CC: 'false', CXX: 'false' } : quickCompile;

@@ -7,7 +7,8 @@ import { expect, type Page, test } from '@playwright/test';
 import Sqlite from 'better-sqlite3';
 import { SMTPServer } from 'smtp-server';
 import { password, signIn } from '../support/account-forms.ts';
-import { commandFile, freePort, type OwnSite, startSite } from '../support/site/own-site.ts';
+import { freePort } from '../support/free-port.ts';
+import { commandFile, type OwnSite, startSite } from '../support/site/own-site.ts';
 import { actionNamed, callAction } from '../support/site/server-actions.ts';
 import { grade, newFolder, rowsIn } from './client.ts';
 

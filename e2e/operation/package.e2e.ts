@@ -11,9 +11,10 @@ import { getThenDelete } from '#lib/code/locks.fixture.ts';
 import { oldDriver } from '#lib/node/install/choose-driver.cjs';
 import { quickCompile } from '#lib/node/install/driver.mjs';
 import { freshEmail, password, signIn, signUp } from '../support/account-forms.ts';
+import { freePort } from '../support/free-port.ts';
 import { allSent, gradeCard } from '../support/keys.ts';
 import { collectErrors } from '../support/scripts.ts';
-import { type Environment, freePort, type Running, root, startProgram } from '../support/site/own-site.ts';
+import { type Environment, type Running, root, startProgram } from '../support/site/own-site.ts';
 import { rowsIn } from './client.ts';
 
 const run = promisify(execFile);

@@ -7,10 +7,11 @@ import path from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { freshEmail, signUp } from '../support/account-forms.ts';
+import { freePort } from '../support/free-port.ts';
 import { allSent, gradeCard } from '../support/keys.ts';
 import { lacks, needs, programPath } from '../support/programs.ts';
 import { collectErrors } from '../support/scripts.ts';
-import { freePort, type OwnSite, type Running, root, startProgram, startSite } from '../support/site/own-site.ts';
+import { type OwnSite, type Running, root, startProgram, startSite } from '../support/site/own-site.ts';
 import { grade, newFolder } from './client.ts';
 
 /** Browsers find every name under localhost on this machine. */

@@ -24,8 +24,9 @@ import { type APIRequestContext, type Browser, expect, type Page, test } from '@
 import Sqlite from 'better-sqlite3';
 import { lab } from '#lib/node/cli/lab/index.ts';
 import { connectPostgres, type PostgresServer, startPostgres } from '../conformance/servers/postgres.ts';
+import { freePort } from '../support/free-port.ts';
 import { needs } from '../support/programs.ts';
-import { commandFile, freePort, node } from '../support/site/own-site.ts';
+import { commandFile, node } from '../support/site/own-site.ts';
 
 const root = path.resolve(import.meta.dirname, '..', '..');
 /** The cookies in the tables are encrypted with this. */

@@ -1,8 +1,9 @@
 // WebKitGTK, the engine of Safari, on a screen of its own. Playwright needs a build of WebKit that Debian does not
 // have, so this speaks WebDriver (https://www.w3.org/TR/webdriver2/).
 import { expect } from '@playwright/test';
+import { freePort } from '../../support/free-port.ts';
 import { programPath } from '../../support/programs.ts';
-import { freePort, type Running, startProgram } from '../../support/site/own-site.ts';
+import { type Running, startProgram } from '../../support/site/own-site.ts';
 
 /** An element is named by an XPath, and only visible ones count. */
 export type WebKit = {

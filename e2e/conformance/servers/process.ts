@@ -3,9 +3,9 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
-import net from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
+import { freePort } from '../../support/free-port.ts';
 import { until } from './until.ts';
 
 export type Server = {
@@ -80,62 +80,36 @@ export function supervise(child: ChildProcess, endWith: NodeJS.Signals = 'SIGKIL
   };
 }
 
-/** Free ports of the loopback interface. They are all open at the same time for a moment, so they differ. */
-async function freePorts(count: number): Promise<number[]> {
-  const probes = await Promise.all(
-    Array.from({ length: count }, async () => {
-      const probe = net.createServer();
-      probe.listen(0, '127.0.0.1');
-      await once(probe, 'listening');
-      return probe;
-    }),
-  );
-  const ports = probes.map((probe) => (probe.address() as net.AddressInfo).port);
-  await Promise.all(
-    probes.map(async (probe) => {
-      probe.close();
-      await once(probe, 'close');
-    }),
-  );
-  return ports;
-}
-
-/**
- * Starts a server in a new folder and returns when it answers. If it ends, another process may have taken its port, so
- * it tries once more.
- */
+/** Starts a server in a new folder and returns when it answers. */
 export async function startServer(
   name: string,
   ports: number,
   plan: (folder: string, ports: readonly number[]) => Plan,
 ): Promise<StartedServer> {
-  for (let attempt = 1; ; attempt += 1) {
-    const folder = fs.mkdtempSync(path.join(os.tmpdir(), `fencepost-${name}-`));
-    const chosen = await freePorts(ports);
-    let planned: Plan;
-    let child: ChildProcess;
-    try {
-      planned = plan(folder, chosen);
-      child = await run(planned, folder);
-    } catch (error) {
-      fs.rmSync(folder, { recursive: true, force: true });
-      throw error;
-    }
-    const server = supervise(child, planned.endWith, folder);
-    let ended = false;
-    server.exited.then(() => {
-      ended = true;
-    });
-    try {
-      await until(`${name} answers`, async () => ended || planned.answers().then(() => true), startPatienceMs);
-      if (ended) throw new Error(`${name} ended while starting`);
-      return { ...server, ports: chosen, startAgain: () => startAgain(name, planned, folder) };
-    } catch (error) {
-      const again = ended && attempt < 3;
-      const said = fs.readFileSync(path.join(folder, outputFile), 'utf8').slice(-2000);
-      await server.stop();
-      if (!again) throw new Error(`${name} did not start: ${said}`, { cause: error });
-    }
+  const folder = fs.mkdtempSync(path.join(os.tmpdir(), `fencepost-${name}-`));
+  const chosen = await Promise.all(Array.from({ length: ports }, freePort));
+  let planned: Plan;
+  let child: ChildProcess;
+  try {
+    planned = plan(folder, chosen);
+    child = await run(planned, folder);
+  } catch (error) {
+    fs.rmSync(folder, { recursive: true, force: true });
+    throw error;
+  }
+  const server = supervise(child, planned.endWith, folder);
+  let ended = false;
+  server.exited.then(() => {
+    ended = true;
+  });
+  try {
+    await until(`${name} answers`, async () => ended || planned.answers().then(() => true), startPatienceMs);
+    if (ended) throw new Error(`${name} ended while starting`);
+    return { ...server, ports: chosen, startAgain: () => startAgain(name, planned, folder) };
+  } catch (error) {
+    const said = fs.readFileSync(path.join(folder, outputFile), 'utf8').slice(-2000);
+    await server.stop();
+    throw new Error(`${name} did not start: ${said}`, { cause: error });
   }
 }
 

@@ -1,8 +1,8 @@
 // A site of its own for a test or a benchmark, started as an operator starts it.
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { createServer } from 'node:net';
 import path from 'node:path';
+import { freePort } from '../free-port.ts';
 import { siteSecret } from './stored-learner.ts';
 
 export const root = path.resolve(import.meta.dirname, '../../..');
@@ -18,14 +18,6 @@ export type Running = {
   stop(signal?: NodeJS.Signals): Promise<number | null>;
 };
 export type OwnSite = Running & { readonly address: string; readonly port: number; readonly file: string };
-
-export async function freePort(): Promise<number> {
-  const probe = createServer().listen(0, '127.0.0.1');
-  await once(probe, 'listening');
-  const { port } = probe.address() as { port: number };
-  await once(probe.close(), 'close');
-  return port;
-}
 
 /** Resolves when the program has printed `ready`, or at once if that is empty. */
 export function startProgram(

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import net from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
-import { freePort } from '../../../../e2e/support/site/own-site.ts';
+import { freePort } from '../../../../e2e/support/free-port.ts';
 import { expectOneLine, installed } from './command.fixture.ts';
 
 const { newFolder, fencepost } = installed();

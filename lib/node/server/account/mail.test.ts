@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { SMTPServer } from 'smtp-server';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { freePort } from '../../../../e2e/support/site/own-site.ts';
+import { freePort } from '../../../../e2e/support/free-port.ts';
 import { needsTls, sendMail } from './mail.ts';
 
 test.each([

@@ -4,7 +4,7 @@ import path from 'node:path';
 import Sqlite from 'better-sqlite3';
 import { expect, onTestFinished, test } from 'vitest';
 import { expectOneLine, installed, type Result } from '#lib/node/cli/fencepost/command.fixture.ts';
-import { freePort } from '../../../../e2e/support/site/own-site.ts';
+import { freePort } from '../../../../e2e/support/free-port.ts';
 import { migrate } from './apply-migrations.ts';
 
 const { newFolder, fencepost } = installed();
