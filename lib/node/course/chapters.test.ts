@@ -1,6 +1,7 @@
 // The ten chapters have one shape, are light enough for an evening, and use no word before they have explained it.
 import { describe, expect, test } from 'vitest';
 import { mainLessons } from '#content/path.ts';
+import { scenarioById } from '#content/scenarios/index.ts';
 import { type Lesson, lessonBySlug } from './lessons.ts';
 import { shownAt } from './mdx/folds.ts';
 import { attributes, elements, lineOf, type MdxNode, plainText } from './mdx/mdx.ts';
@@ -36,6 +37,18 @@ describe.each(chapters)('$slug', (chapter) => {
     expect(blocks.slice(0, 3).map(({ name, type }) => name ?? type)).toEqual(['paragraph', 'Try', 'heading']);
     expect(elements(chapter.tree, 'Way')).toHaveLength(3);
     expect(elements(chapter.tree, 'Depth')).toEqual([]);
+  });
+
+  test('shows the way that holds with a picture of its own, in which the data is safe', () => {
+    const picturesOf = (holds: boolean) =>
+      elements(chapter.tree, 'Way')
+        .filter((way) => Boolean(attributes(way).holds) === holds)
+        .flatMap((way) => elements(way, 'Demo', 'Diagram').map((picture) => attributes(picture).id));
+    const [id] = picturesOf(true);
+    expect(picturesOf(false)).not.toContain(id);
+    // A check in the store does not stop two clients from believing that they hold the lock.
+    const { 'one-believer': _, ...guarantees } = scenarioById(id)?.expect ?? {};
+    expect(Object.values(guarantees)).not.toContain('violated');
   });
 
   test('marks its core and then its break, each between two sections', () => {
