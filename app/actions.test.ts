@@ -127,7 +127,7 @@ describe.each(actions)('%s', (_, run) => {
 
 test('the actions of every journey are among those found', () => {
   const names = actions.map(([title]) => title.split(' ')[1]);
-  const known = ['createAccount', 'read', 'answer', 'keep', 'postAside', 'prediction', 'saveAttempt', 'ticks'];
+  const known = ['createAccount', 'read', 'answer', 'keep', 'postAside', 'prediction', 'template', 'ticks'];
   expect(names).toEqual(expect.arrayContaining(known));
 });
 
@@ -212,10 +212,11 @@ test('the server decides what was right, and refuses questions and options that 
   await expectRefused(named('prediction'), [{ ...said(truth), question: '__proto__' }]);
 });
 
-test('an unknown practice question is refused before a guest is created', async () => {
-  const attempt = { id: randomUUID(), questionId: 'nowhere', reason: 'because' };
-  await expectRefused(named('saveAttempt'), [attempt]);
-  await expectRefused(named('postAttempt'), [null, form(Object.entries(attempt))]);
+test('a template with an open blank or an unknown question is refused before a guest is created', async () => {
+  const attempt = { id: randomUUID(), questionId: 'nowhere', level: 'mid', choices: 'lock=none' };
+  await expectRefused(named('template'), [{ ...attempt, questionId: 'booking' }]);
+  await expectRefused(named('template'), [attempt]);
+  await expectRefused(named('postAttempt'), [form(Object.entries(attempt))]);
 });
 
 describe('signing up', () => {

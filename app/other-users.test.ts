@@ -22,7 +22,8 @@ const quiz = allLessons()
 const questionId = 'booking';
 const spoken = 'I use one update that takes the seat only if it is still free, and check how many rows changed.';
 
-const attempt = { id: attemptId!, questionId, reason: 'because' };
+const choices = 'lock=none&no-lock-first=database&conditional-update=if-free&unique-constraint=seat-only';
+const attempt = { id: attemptId!, questionId, level: 'mid', choices };
 const interview = { id: interviewId!, questionId, text: spoken };
 const caseKey = allCases.find((one) => one.questionId === questionId)?.key;
 const card = { viewerId: owner, guid: 'guid', front: 'Front', back: 'Back', tags: [], lesson: null, changedAt: null };
@@ -53,14 +54,14 @@ const inputs: Readonly<Record<string, readonly unknown[]>> = {
   'plan endPlan': form({ next: 'stop' }).slice(-1),
   'outbox first-try': [{ date: today.date, slug: 'seat-14a', text: 'A lock' }],
   'outbox step': [{ date: today.date, at: 0, outcome: 'done' }],
-  'practice saveAttempt': [attempt],
-  'practice postAttempt': form(attempt),
+  'outbox template': [attempt],
+  'practice postAttempt': [formOf(attempt)],
   'outbox ticks': [{ id: attemptId, questionId, ticked: [0] }],
   'practice saveAnswer': [{ ...interview, seconds: 1 }],
   'practice postAnswer': form(interview),
   'practice askInterviewer': [{ caseKey, inquiry: { text: 'What went wrong?' } }],
   'practice saveMockDesign': [{ id: interviewId, caseKey, inquiries: [], text: spoken, seconds: 1 }],
-  'outbox move': [{ questionId, attemptId: interviewId, id: 'move', version: 0, move: { kind: 'finish' } }],
+  'outbox move': [{ questionId, attemptId: interviewId, id: 'move', version: 0, move: { kind: 'next' } }],
   'outbox miss': [{ kind: 'point', id: 'conditional-update', of: questionId }],
   'outbox note': [{ about: 'lesson:fencing', text: 'A note', seen: [''] }],
   'review saveCard': [card],
@@ -83,7 +84,7 @@ beforeAll(async () => {
   const own = ['read', 'answer', 'keep', 'prediction'].map((name) => `outbox ${name}`);
   for (const [name, input] of [
     ...own.map((name) => [name, inputs[name]![0]] as const),
-    ['practice saveAttempt', { ...attempt, reason: secret }],
+    ['outbox template', attempt],
     ['practice saveAnswer', { ...interview, text: `${spoken} ${secret}`, seconds: 1 }],
     ['review saveCard', { ...card, front: secret }],
     ['outbox code-draft', { exercise: 'own', source: secret }],

@@ -5,6 +5,8 @@ import type { Target, ThreatId } from '#lib/practice/attack/target.ts';
 const writes: readonly ThreatId[] = ['race', 'pause', 'overrun', 'crash', 'failover'];
 
 const charges: Target = {
+  // The engine cannot tell what a key is made of, or what follows a timeout.
+  isModelled: false,
   actor: 'worker',
   resource: 'provider',
   store: 'the provider',
@@ -15,10 +17,7 @@ const charges: Target = {
   harm: 'the customer paid twice',
   threats: ['restart', 'lost-reply', 'race', 'pause', 'crash'],
   accepts: ['idempotency-key'],
-  remedy: {
-    words: 'I store one idempotency key for the payment, and send it to the provider with every retry.',
-    change: { check: 'idempotency-key' },
-  },
+  remedy: 'I store one idempotency key for the payment, and send it to the provider with every retry.',
   leavesOut: 'reconciliation, keys that the provider has forgotten, and a call that is never resent (a key stands in)',
   means: {
     'wrong-key': { isUnmodelled: true },
@@ -31,6 +30,7 @@ const charges: Target = {
 
 export const targets: Readonly<Record<string, Target>> = {
   booking: {
+    isModelled: true,
     actor: 'server',
     resource: 'seat 14A',
     store: 'the seats table',
@@ -43,16 +43,14 @@ export const targets: Readonly<Record<string, Target>> = {
     accepts: ['conditional', 'unique', 'token'],
     transactional: true,
     workSeconds: 600,
-    remedy: {
-      words: 'I sell the seat with one conditional update, only if it is still free or held by this order.',
-      change: { check: 'conditional' },
-    },
+    remedy: 'I sell the seat with one conditional update, only if it is still free or held by this order.',
     leavesOut: 'the payment, and the ten-minute hold',
     means: { 'trusts-timing': { lock: 'lease' } },
     otherRows: ['customer', 'user', 'buyer', 'order', 'cart'],
   },
   payments: charges,
   leader: {
+    isModelled: true,
     actor: 'coordinator',
     resource: 'metadata',
     store: 'the metadata store',
@@ -63,15 +61,13 @@ export const targets: Readonly<Record<string, Target>> = {
     harm: 'one assignment overwrote the other',
     threats: writes,
     accepts: ['token', 'conditional'],
-    remedy: {
-      words: 'I elect through etcd and send its revision as a fencing token. The store refuses a lower one.',
-      change: { lock: 'etcd', check: 'token' },
-    },
+    remedy: 'I elect through etcd and send its revision as a fencing token. The store refuses a lower one.',
     lockIsFor: 'keeps two coordinators from undoing each other’s plans',
     leavesOut: 'network partitions, and commands to followers',
     means: { 'check-then-write': { lock: 'lease', check: 'client' }, 'trusts-timing': { lock: 'lease' } },
   },
   cron: {
+    isModelled: true,
     actor: 'instance',
     resource: '02:00 job',
     store: 'the table of runs',
@@ -83,11 +79,8 @@ export const targets: Readonly<Record<string, Target>> = {
     threats: ['race', 'slow-clock', 'overrun', 'pause', 'crash', 'failover'],
     accepts: ['unique', 'conditional', 'idempotency-key'],
     workSeconds: 1200,
-    remedy: {
-      words:
-        'Each instance inserts a row with a unique key of job and scheduled time. Only the one that succeeds runs the job.',
-      change: { check: 'unique' },
-    },
+    remedy:
+      'Each instance inserts a row with a unique key of job and scheduled time. Only the one that succeeds runs the job.',
     leavesOut: 'resuming a run that crashed halfway',
     means: {
       'check-then-write': { check: 'client' },
@@ -96,6 +89,7 @@ export const targets: Readonly<Record<string, Target>> = {
     },
   },
   'rate-limit': {
+    isModelled: true,
     actor: 'server',
     resource: 'counter',
     store: 'the counter',
@@ -108,10 +102,7 @@ export const targets: Readonly<Record<string, Target>> = {
     accepts: ['atomic', 'conditional'],
     transactional: true,
     usualLock: 'redis',
-    remedy: {
-      words: 'I drop the lock and count with one atomic increment, in a script that also sets the expiry.',
-      change: { lock: 'none', check: 'atomic' },
-    },
+    remedy: 'I drop the lock and count with one atomic increment, in a script that also sets the expiry.',
     leavesOut: 'the counter’s expiry, the edge of a window, and a Redis outage',
     means: {
       'no-lock-needed': { lock: 'none' },
@@ -123,6 +114,7 @@ export const targets: Readonly<Record<string, Target>> = {
     },
   },
   file: {
+    isModelled: true,
     actor: 'worker',
     resource: 'manifest',
     store: 'the object store',
@@ -134,10 +126,7 @@ export const targets: Readonly<Record<string, Target>> = {
     threats: writes,
     accepts: ['conditional', 'token'],
     workSeconds: 240,
-    remedy: {
-      words: 'I replace the manifest with a conditional put. If its ETag has changed, I read it again.',
-      change: { check: 'conditional' },
-    },
+    remedy: 'I replace the manifest with a conditional put. If its ETag has changed, I read it again.',
     lockIsFor: 'saves minutes of work that would be thrown away',
     leavesOut: 'deleting old files',
     means: {
@@ -149,6 +138,8 @@ export const targets: Readonly<Record<string, Target>> = {
     },
   },
   'lock-service': {
+    // The question is about the inside of the service, which the engine takes as correct.
+    isModelled: false,
     actor: 'client',
     resource: 'database',
     store: 'the caller’s database',
@@ -159,16 +150,15 @@ export const targets: Readonly<Record<string, Target>> = {
     harm: 'one update is lost',
     threats: ['race', 'failover', 'pause', 'crash'],
     accepts: ['token', 'conditional'],
-    remedy: {
-      words:
-        'Each grant goes through a Raft log and returns its index as a fencing token. The caller’s database refuses a lower one.',
-      change: { lock: 'raft-log', check: 'token' },
-    },
+    remedy:
+      'Each grant goes through a Raft log and returns its index as a fencing token. The caller’s database refuses a lower one.',
     lockIsFor: 'saves callers from doing the same work twice',
     leavesOut: 'elections and partitions inside your service',
     means: { 'trusts-timing': { lock: 'lease' }, 'owner-check': {}, 'single-server': { isUnmodelled: true } },
   },
   'hotel-stay': {
+    // A stay takes several rows, and an attack has one.
+    isModelled: false,
     actor: 'server',
     resource: 'Wednesday',
     store: 'the database',
@@ -181,15 +171,14 @@ export const targets: Readonly<Record<string, Target>> = {
     accepts: ['conditional', 'unique', 'token'],
     transactional: true,
     workSeconds: 600,
-    remedy: {
-      words: 'In one transaction, I lower each night’s stock with a conditional update, only if a room is left.',
-      change: { check: 'conditional' },
-    },
+    remedy: 'In one transaction, I lower each night’s stock with a conditional update, only if a room is left.',
     leavesOut: 'taking several nights together, and deadlocks',
     means: {},
     otherRows: ['customer', 'user', 'guest', 'order', 'cart'],
   },
   'cache-stampede': {
+    // An attack has no crowd and no stale value.
+    isModelled: false,
     actor: 'server',
     resource: 'hot key',
     store: 'the cache',
@@ -202,11 +191,8 @@ export const targets: Readonly<Record<string, Target>> = {
     accepts: [],
     workSeconds: 2,
     usualLock: 'redis',
-    remedy: {
-      words:
-        'One server takes a Redis lock that expires after 10 seconds, and rebuilds. The others serve the stale value.',
-      change: { lock: 'redis', leaseSeconds: 10 },
-    },
+    remedy:
+      'One server takes a Redis lock that expires after 10 seconds, and rebuilds. The others serve the stale value.',
     leavesOut: 'serving stale values, and pauses, which cost one extra rebuild',
     means: {
       'background-writer': { lock: 'background-writer' },
@@ -220,6 +206,7 @@ export const targets: Readonly<Record<string, Target>> = {
     },
   },
   'long-job': {
+    isModelled: true,
     actor: 'worker',
     resource: 'job row',
     store: 'the jobs table',
@@ -232,11 +219,8 @@ export const targets: Readonly<Record<string, Target>> = {
     accepts: ['token', 'conditional', 'unique'],
     usualLock: 'lease-row',
     workSeconds: 3600,
-    remedy: {
-      words:
-        'Each claim raises an attempt number in the lease row. It is my fencing token: the result is saved only if it still matches.',
-      change: { lock: 'lease-row', check: 'token' },
-    },
+    remedy:
+      'Each claim raises an attempt number in the lease row. It is my fencing token: the result is saved only if it still matches.',
     lockIsFor: 'saves a second worker from doing the same long job',
     leavesOut: 'checkpoints, and effects outside the database',
     means: {
@@ -246,6 +230,7 @@ export const targets: Readonly<Record<string, Target>> = {
     },
   },
   'kubernetes-leader': {
+    isModelled: true,
     actor: 'pod',
     resource: 'cloud API',
     store: 'the cloud API',
@@ -257,11 +242,8 @@ export const targets: Readonly<Record<string, Target>> = {
     threats: ['race', 'pause', 'restart', 'lost-reply', 'crash'],
     accepts: ['idempotency-key', 'unique'],
     usualLock: 'kubernetes-lease',
-    remedy: {
-      words:
-        'Each cloud call carries an idempotency key made from the resource’s UID, so a second create has no effect.',
-      change: { check: 'idempotency-key' },
-    },
+    remedy:
+      'Each cloud call carries an idempotency key made from the resource’s UID, so a second create has no effect.',
     lockIsFor: 'saves the other pods from repeating every call',
     leavesOut: 'status updates',
     means: {
@@ -272,6 +254,8 @@ export const targets: Readonly<Record<string, Target>> = {
     },
   },
   'flash-sale': {
+    // An attack has no crowd, no waiting room and no reservation.
+    isModelled: false,
     actor: 'server',
     resource: 'last item',
     store: 'the stock row',
@@ -284,15 +268,14 @@ export const targets: Readonly<Record<string, Target>> = {
     accepts: ['conditional', 'unique', 'token'],
     transactional: true,
     workSeconds: 300,
-    remedy: {
-      words: 'I take one off with a conditional update, only if the stock is above zero.',
-      change: { check: 'conditional' },
-    },
+    remedy: 'I take one off with a conditional update, only if the stock is above zero.',
     leavesOut: 'the load on one row, and stock that is kept in Redis',
     means: { 'unique-key': {}, 'create-once': {}, 'no-expiry': {} },
     otherRows: ['customer', 'user', 'buyer', 'order', 'cart'],
   },
   transfer: {
+    // A transfer takes two rows, and an attack has one.
+    isModelled: false,
     actor: 'server',
     resource: 'balance',
     store: 'the database',
@@ -304,15 +287,13 @@ export const targets: Readonly<Record<string, Target>> = {
     threats: writes,
     accepts: ['conditional', 'atomic', 'token'],
     transactional: true,
-    remedy: {
-      words: 'In one transaction, I lock both rows in id order with SELECT FOR UPDATE, and then move the money.',
-      change: { lock: 'sql' },
-    },
+    remedy: 'In one transaction, I lock both rows in id order with SELECT FOR UPDATE, and then move the money.',
     leavesOut: 'the second account, deadlocks, and repeated requests',
     means: { 'long-transaction': {}, 'idempotency-key': {}, 'unique-key': {}, 'create-once': {} },
     otherRows: ['payee', 'receiver', 'recipient', 'destination', 'transfer', 'transfers'],
   },
   'redis-lock': {
+    isModelled: true,
     actor: 'worker',
     resource: 'report',
     store: 'the report store',
@@ -325,10 +306,7 @@ export const targets: Readonly<Record<string, Target>> = {
     accepts: ['owner'],
     workSeconds: 600,
     usualLock: 'redis',
-    remedy: {
-      words: 'I take the lock in one command: SET with NX, a random value and a TTL of 30 seconds.',
-      change: { lock: 'redis', leaseSeconds: 30 },
-    },
+    remedy: 'I take the lock in one command: SET with NX, a random value and a TTL of 30 seconds.',
     leavesOut: 'duplicates after a lease ends or Redis restarts, which are harmless here',
     means: { 'atomic-acquire': { lock: 'redis' }, 'owner-check': { lock: 'lease', check: 'owner' } },
   },
@@ -337,10 +315,7 @@ export const targets: Readonly<Record<string, Target>> = {
     resource: 'payment',
     store: 'the payment service',
     accepts: ['idempotency-key', 'unique'],
-    remedy: {
-      words: 'Each step has an idempotency key made of the order id and the step, and every retry sends it again.',
-      change: { check: 'idempotency-key' },
-    },
+    remedy: 'Each step has an idempotency key made of the order id and the step, and every retry sends it again.',
     leavesOut: 'the stock and shipping steps, and undoing a step',
     means: { 'shared-transaction': { isUnmodelled: true } },
   },

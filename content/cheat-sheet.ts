@@ -1,15 +1,18 @@
 // The short part of the cheat sheet. It has to fit two phone screens. Square brackets mark a blank and hold its label.
+import { emptyDesign } from '#lib/practice/attack/design.ts';
+import { sentenceOfDesign } from '#lib/practice/design/sentence.ts';
 
-export const answerWithLock =
-  'For [use case], a double run would [waste work / corrupt data]. The store rejects it with [its own check]. ' +
-  'I’d add [which lock] because [reason], with a TTL of [N seconds], renewed every [N/3]. ' +
-  'The store checks [the fencing token] on each write. If the lock service is down, we [stop / continue].';
+const words = { useCase: '[use case]', reason: '[reason]', store: 'the protected resource' };
 
-const rule = 'For [use case], the rule is [what must stay true].';
-const enforcedWith = (blank: string): string =>
-  `The store enforces it with [${blank}], so I don’t need a distributed lock.`;
+export const answerWithLock: string = sentenceOfDesign({ ...emptyDesign, lock: 'etcd', check: 'token' }, words, {
+  lock: '[which lock]',
+  ttl: 'a TTL of [N seconds]',
+  heartbeat: 'heartbeat renewal every [N/3]',
+});
 
-export const answerWithoutLock = `${rule} ${enforcedWith('a conditional update / a unique key / an idempotency key')}`;
+export const answerWithoutLock: string = sentenceOfDesign(emptyDesign, words, {
+  check: 'The store enforces the rule with [a conditional update / a unique key / an idempotency key].',
+});
 
 /** One for each of the three mistakes that the last chapter quotes, in its order. */
 export const sayInstead: readonly string[] = [
@@ -21,10 +24,10 @@ export const sayInstead: readonly string[] = [
     'and a queue for a heavily contended key. I add a lock if none of those fits, or to avoid duplicate work.”',
 ];
 
-/** The same template above an answer's field, and a sentence for failures. It names only what chapter 1 teaches. */
+/** Sentence starters above an answer's field. They name only what chapter 1 teaches. */
 export const answerStarters: readonly string[] = [
-  rule,
-  enforcedWith('a conditional update / a unique constraint / another way'),
+  'For [use case], the rule is [what must stay true].',
+  'The store enforces it with [a conditional update / a unique constraint / another way], so I don’t need a distributed lock.',
   'When a step fails or repeats, [what happens].',
 ];
 

@@ -10,6 +10,7 @@ import type { Answers, Condition, Simpler } from '#lib/wizard/tree.ts';
 import { lookAhead, type Recommendation, verdictOn, walk } from '#lib/wizard/walk.ts';
 import { scenarioById } from './scenarios/index.ts';
 import { sources } from './sources.ts';
+import { designOfAdvice } from './wizard/designs.ts';
 import { wizard } from './wizard.ts';
 
 type End = { readonly answers: Answers; readonly outcome: Recommendation };
@@ -296,7 +297,7 @@ describe('the recommendations for typical use cases', () => {
       const found = outcomeOf(`guarded=file&harm=wrong&effects=none&store=service&run=${run}`).candidate;
       expect(found.id).toBe(run);
       expect(found.say).toMatch(/fencing token/);
-      expect(found.blanks.fencing).toBe('seal');
+      expect(found.say).toMatch(/before it reads/);
     }
   });
 
@@ -338,7 +339,7 @@ describe('the recommendations for typical use cases', () => {
       expect(end.outcome.candidate.say, describeEnd(end)).not.toMatch(/token|epoch/);
       // A claimed job has an attempt number anyway, and its practice question needs it.
       if (end.outcome.candidate.id === 'job-claim') continue;
-      expect(['writes', 'seal'], describeEnd(end)).not.toContain(end.outcome.blanks.fencing);
+      expect(designOfAdvice(end.outcome)?.check, describeEnd(end)).not.toBe('token');
     }
     const at = (run: string) => outcomeOf(`harm=waste&guarded=role&run=${run}`).blanks.lock;
     expect([at('kubernetes'), at('etcd'), at('zookeeper'), at('sql')]).toEqual([

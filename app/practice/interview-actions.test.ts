@@ -4,13 +4,11 @@ import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from 'v
 import { dayAt } from '#lib/day.ts';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
 import { beginEvening, eveningNow } from '#lib/node/server/plan/evenings.ts';
-import { storeAttempt } from '#lib/node/server/practice/attempts.ts';
-import { runJob, setGrader } from '#lib/node/server/practice/grading.ts';
+import { readInPlace, setReader } from '#lib/node/server/practice/grading.ts';
 import { viewerOrGuest } from '#lib/node/server/session/viewer.ts';
 import { saversFor } from '#lib/node/server/sync/work.ts';
 import { transact } from '#lib/node/store/database.ts';
 import type { InterviewMove } from '#lib/practice/interview/moves.ts';
-import { emptyBlanks } from '#lib/practice/template/template.ts';
 import { postAnswer, saveAnswer } from './interview-actions.ts';
 
 let site: Site;
@@ -60,42 +58,34 @@ test('another learner can neither read nor change an interview', async () => {
   expect(await send(id, 0, { kind: 'finish' })).toEqual({ kind: 'no-such-attempt' });
 });
 
-test('corrections reach the score, and the cards are made after them', async () => {
+const missing = ['no-lock-first', 'unique-constraint', 'payment-order'];
+const checks: InterviewMove[] = [
+  { kind: 'next' },
+  { kind: 'next' },
+  { kind: 'check', id: 'conditional-update', result: 'yes' },
+  { kind: 'check', id: 'expiring-hold', result: 'yes', sentence: 0 },
+  ...missing.map((id) => ({ kind: 'check', id, result: 'missing' })),
+];
+async function play(id: string, moves: InterviewMove[]): Promise<void> {
+  for (const [at, move] of moves.entries()) expect(await send(id, at, move)).toMatchObject({ kind: 'saved' });
+}
+
+test('only the learner’s checks reach the score, and the cards are made at the end', async () => {
   const id = await answer();
-  await send(id, 0, { kind: 'correct', id: 'expiring-hold', said: true });
-  await send(id, 1, { kind: 'correct', id: 'coarse-lock', said: true });
-  expect(await row(id)).toMatchObject({ ticked: '[1,3]', mistakes: 1 });
+  expect(await row(id)).toMatchObject({ ticked: '[]', mistakes: null });
+  await play(id, checks);
+  expect(await row(id)).toMatchObject({ ticked: '[1,3]', mistakes: 0 });
   expect(await cardsOf(id)).toBe('');
-  await send(id, 2, { kind: 'finish' });
+  expect(await send(id, checks.length, { kind: 'repair', text: 'asdf' })).toEqual({ kind: 'too-little' });
+  await send(id, checks.length, { kind: 'keep' });
   expect(await cardsOf(id)).toContain('unique-constraint');
   expect(await cardsOf(id)).not.toContain('expiring-hold');
 });
 
-test('a picked option reaches the score, and cannot be picked again', async () => {
+test('a former move changes nothing in a conversation', async () => {
   const id = await answer();
-  await send(id, 0, { kind: 'pick', id: 'expiring-hold', option: 0 });
-  await send(id, 1, { kind: 'pick', id: 'payment-order', option: 1 });
-  expect(await send(id, 2, { kind: 'pick', id: 'payment-order', option: 0 })).toEqual({ kind: 'bad-input' });
-  expect(await row(id)).toMatchObject({ ticked: '[1,3]', mistakes: 0 });
-});
-
-test('an interview without claims keeps its findings, and is attacked with the design that they show', async () => {
-  const id = await answer(randomUUID(), 'I take a Redis lock with a TTL of 20 seconds, and then something clever.');
-  const { level: _, ...stored } = JSON.parse((await row(id)).interview);
-  const points = [
-    { id: 'unique-constraint', sure: true, evidence: [{ start: 55, end: 71, text: 'something clever' }] },
-  ];
-  const hearing = { score: 0.4, points, mistakes: [], tooLittle: false };
-  const followUps = ['conditional-update', 'expiring-hold', 'no-lock-first'].map((gap) => ({ gap, reply: null }));
-  const interview = JSON.stringify({ ...stored, stage: 'reply', answer: { ...stored.answer, hearing }, followUps });
-  await site.db.attempt.update({ where: { id }, data: { interview } });
-  expect(await send(id, 0, { kind: 'next' })).toMatchObject({
-    interview: {
-      level: 'senior',
-      answer: { hearing },
-      rounds: [{ design: { lock: 'redis', leaseSeconds: 20, check: 'unique' } }],
-    },
-  });
+  for (const move of [{ kind: 'finish' }, { kind: 'correct', id: 'expiring-hold', said: true }, { kind: 'resume' }])
+    expect(await send(id, 0, move)).toEqual({ kind: 'bad-input' });
 });
 
 test('a repeated move counts once, and of two moves on one version only one is saved', async () => {
@@ -103,14 +93,14 @@ test('a repeated move counts once, and of two moves on one version only one is s
   const first = await send(id, 0, { kind: 'next' }, 'same');
   expect(await send(id, 0, { kind: 'next' }, 'same')).toEqual(first);
   expect(await send(id, 1, { kind: 'say', text: ' … ', threat: null })).toEqual({ kind: 'too-little' });
-  const both = await Promise.all([send(id, 1, { kind: 'next' }), send(id, 1, { kind: 'finish' })]);
+  const both = await Promise.all([send(id, 1, { kind: 'next' }), send(id, 1, { kind: 'next' })]);
   expect(both.map(({ kind }) => kind).sort()).toEqual(['saved', 'stale']);
 });
 
 test('a batch of moves that is sent again counts once', async () => {
   const id = await answer();
   const batch = async () => [
-    await send(id, 0, { kind: 'correct', id: 'expiring-hold', said: true }, 'first'),
+    await send(id, 0, { kind: 'next' }, 'first'),
     await send(id, 1, { kind: 'next' }, 'second', 'first'),
   ];
   await batch();
@@ -123,7 +113,7 @@ test('a move is refused if the move before it lost against another window', asyn
   const id = await answer();
   await send(id, 0, { kind: 'next' }, 'other window');
   expect(await send(id, 0, { kind: 'next' }, 'first')).toMatchObject({ kind: 'stale' });
-  expect(await send(id, 1, { kind: 'finish' }, 'second', 'first')).toMatchObject({ kind: 'stale' });
+  expect(await send(id, 1, { kind: 'next' }, 'second', 'first')).toMatchObject({ kind: 'stale' });
 });
 
 test.each(['finishes', 'moves on'])(
@@ -136,61 +126,61 @@ test.each(['finishes', 'moves on'])(
     const id = await answer();
     expect(await state()).toBe('open');
     await (how === 'finishes'
-      ? send(id, 0, { kind: 'finish' })
+      ? play(id, [...checks, { kind: 'keep' }])
       : savers().step({ date: day.date, at: 0, outcome: 'moved' }));
     expect(await state()).toBe('done');
     expect(await cardsOf(id)).toContain('unique-constraint');
   },
 );
 
-test('an answer in the template is attacked with its chosen design, and keeps its score', async () => {
-  const id = randomUUID();
-  const blanks = { ...emptyBlanks, lock: 'redis', ttlSeconds: 30, reason: 'ZooKeeper costs more' } as const;
-  await storeAttempt((await viewerOrGuest()).id, { id, questionId, blanks, seconds: 0 }, Date.now());
+test('a reply to the attack on a former template is saved, and the score stays', async () => {
+  const id = await answer();
+  await site.db.attempt.update({ where: { id }, data: { blanks: '{"lock":"redis"}', interview: null, ticked: '[2]' } });
   const { interview: _, ...before } = await row(id);
-  const rounds = ['none', 'conditional'].map((check) => ({ design: { lock: 'redis', leaseSeconds: 30, check } }));
-  expect(await send(id, 0, { kind: 'say', text, threat: 'pause' })).toMatchObject({ interview: { rounds } });
+  expect(await send(id, 0, { kind: 'say', text, threat: 'pause' })).toMatchObject({
+    interview: { rounds: [{ text }] },
+  });
   expect(await row(id)).toMatchObject(before);
 });
 
 const reply = { kind: 'say', text, threat: null } as const;
 
-/** Runs `meanwhile` during each job of the grader. Returns a list that gets the names of the jobs. */
+/** Runs `meanwhile` during each job of the grader. Returns a list that gets the texts that it reads. */
 function watchGrader(meanwhile = async (): Promise<unknown> => null): readonly string[] {
-  const names: string[] = [];
-  setGrader(async (job) => {
-    names.push(job.name);
+  const texts: string[] = [];
+  setReader(async (job) => {
+    texts.push(job.text);
     await meanwhile();
-    return runJob(job);
+    return readInPlace(job);
   });
-  onTestFinished(() => setGrader(runJob));
-  return names;
+  onTestFinished(() => setReader(readInPlace));
+  return texts;
 }
 
 test('a reply that is out of turn, stale or repeated is not graded', async () => {
   const id = await answer();
   const jobs = watchGrader();
-  expect(await send(id, 0, reply)).toEqual({ kind: 'bad-input' });
+  expect(await send(id, 0, { kind: 'repair', text })).toEqual({ kind: 'bad-input' });
   await send(id, 0, { kind: 'next' });
   expect(await send(id, 0, reply)).toMatchObject({ kind: 'stale' });
   expect(jobs).toEqual([]);
   for (const _ of [1, 2]) expect(await send(id, 1, reply, 'twice')).toMatchObject({ kind: 'saved' });
-  expect(jobs).toEqual(['answer']);
+  expect(jobs).toEqual([text]);
 });
 
 test('a move that another tab saves while a reply is graded stays, and the reply is stale', async () => {
   const id = await answer();
   await send(id, 0, { kind: 'next' });
-  watchGrader(() => send(id, 1, { kind: 'finish' }));
-  expect(await send(id, 1, reply)).toMatchObject({ kind: 'stale', interview: { stage: 'end', version: 2 } });
+  watchGrader(() => send(id, 1, { kind: 'next' }));
+  expect(await send(id, 1, reply)).toMatchObject({ kind: 'stale', interview: { stage: 'findings', version: 2 } });
 });
 
-test('the learner’s lock is free while an answer, a template or a move on it is graded', async () => {
+test('an answer, a reply and a repair are each read once, while the learner’s lock is free', async () => {
   const { id: userId } = await viewerOrGuest();
-  const jobs = watchGrader(() => transact(userId, async () => {}));
-  const id = randomUUID();
-  await answer();
-  await storeAttempt(userId, { id, questionId, blanks: { ...emptyBlanks, notes: text }, seconds: 1 }, Date.now());
-  expect(await send(id, 0, reply)).toMatchObject({ kind: 'saved' });
-  expect(new Set(jobs)).toEqual(new Set(['answer', 'template']));
+  const texts = watchGrader(() => transact(userId, async () => {}));
+  const id = await answer();
+  const repair = { kind: 'repair', text: `${text} Tickets are unique on flight and seat.` } as const;
+  await play(id, [reply, ...checks.slice(1), repair]);
+  expect(texts).toEqual([text, text, repair.text]);
+  expect(JSON.parse((await row(id)).interview).repair.hearing).toEqual(await readInPlace({ questionId, ...repair }));
 });

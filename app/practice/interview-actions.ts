@@ -2,7 +2,7 @@
 // Saves the first answer, from script or from a plain form.
 import { redirect } from 'next/navigation';
 import { z } from 'zod';
-import { grade } from '#lib/node/server/practice/grading.ts';
+import { readAnswer } from '#lib/node/server/practice/grading.ts';
 import { questionIdSchema, textSchema } from '#lib/node/server/practice/inputs.ts';
 import { startInterview } from '#lib/node/server/practice/interviews.ts';
 import { action } from '#lib/node/server/session/action.ts';
@@ -15,7 +15,7 @@ const answer = z
     text: textSchema,
     seconds: z.int().min(0).max(86_400).catch(0),
   })
-  .transform(async (given) => ({ ...given, hearing: await grade('answer', given.questionId, given.text) }));
+  .transform(async (given) => ({ ...given, hearing: await readAnswer(given) }));
 
 const runAnswer = action(
   answer,
@@ -30,7 +30,7 @@ export async function saveAnswer(input: z.input<typeof answer>) {
   return runAnswer(input);
 }
 
-/** Redirects to the findings, or returns the reason with the learner's text. */
+/** Redirects to the conversation, or returns the reason with the learner's text. */
 export async function postAnswer(_before: unknown, form: FormData): Promise<{ message: string; text: string }> {
   const read = (field: string): string => {
     const value = form instanceof FormData ? form.get(field) : null;

@@ -3,17 +3,17 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { cases } from '#content/mock-cases.ts';
-import { allExercises, exerciseById } from '#content/puzzles/exercises.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
+import { interviewSchema } from '#lib/node/data-file/interview.ts';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
 import { storeAttempt } from '#lib/node/server/practice/attempts.ts';
-import { nextMockCode } from '#lib/node/server/practice/mock-code.ts';
 import { allCases, caseByKey, nextMock } from '#lib/node/server/practice/mocks.ts';
 import { viewerOrGuest } from '#lib/node/server/session/viewer.ts';
 import { saversFor } from '#lib/node/server/sync/work.ts';
-import { findMock, findMockBefore, listScores } from '#lib/node/store/attempts.ts';
-import { exerciseKindOf } from '#lib/practice/code/kinds.ts';
-import { emptyBlanks } from '#lib/practice/template/template.ts';
+import { findAttempt, findMock, findMockBefore, listScores } from '#lib/node/store/attempts.ts';
+import { findingsOf, isOpen } from '#lib/practice/interview/findings.ts';
+import { draftOf } from '#lib/practice/interview/repair.ts';
+import { levelHeadingOf, reportOf } from '#lib/practice/mock/report.ts';
 import { saveAnswer } from './interview-actions.ts';
 import { askInterviewer, saveMockDesign } from './mock-actions.ts';
 
@@ -37,14 +37,23 @@ beforeEach(() => {
 const questionId = 'booking';
 const { key: caseKey, facts: told } = allCases.find((one) => one.questionId === questionId)!;
 const text = 'I use one update that takes the seat only if it is still free, and check how many rows changed.';
-const finish = (attemptId: string) =>
-  saversFor(randomUUID(), Date.now(), false).move({
-    questionId,
-    attemptId,
-    id: 'move',
-    version: 0,
-    move: { kind: 'finish' },
-  });
+const read = async (id: string, question = questionId) =>
+  (await findAttempt((await viewerOrGuest()).id, question, id)).interview;
+
+async function press(attemptId: string, move, question = questionId): Promise<string> {
+  const { version } = await read(attemptId, question);
+  const sent = { questionId: question, attemptId, id: randomUUID(), version, move };
+  return (await saversFor(randomUUID(), Date.now(), false).move(sent)).kind;
+}
+
+/** Skips the what-ifs, says “Yes” to each heard point, and keeps the answer. */
+async function finish(attemptId: string, question = questionId): Promise<void> {
+  const id = findingsOf(rubricOf(question), await read(attemptId, question)).find(isOpen)?.point.id;
+  for (const move of [{ kind: 'next' }, ...['yes', 'missing'].map((result) => ({ kind: 'check', id, result }))])
+    if ((await press(attemptId, move, question)) === 'saved') return finish(attemptId, question);
+  await press(attemptId, { kind: 'repair', text: draftOf(await read(attemptId, question)) }, question);
+}
+
 const cardsOf = async (userId: string) =>
   (await site.db.cardState.findMany({ where: { userId } })).map(({ cardId }) => cardId).join();
 
@@ -58,9 +67,9 @@ test('the interviewer gives only the fact that was asked for, and makes no guest
 });
 
 test.each([
-  ['Which isolation level do we use?', /^I have told you all I know about the store. Assume what you like/],
-  ['Is it MySQL?', /^PostgreSQL. Beyond that/],
-  ['What is the budget?', /^Assume what you like/],
+  ['Which isolation level do we use?', /^That is all I know about the store. Or did you mean/],
+  ['Is it MySQL?', /^PostgreSQL. Or did you mean/],
+  ['What is the budget?', /^You can assume what you like there. Or did you mean/],
 ])('after the fact on the store, “%s” does not get all of it again', async (text, reply) => {
   expect((await askInterviewer({ caseKey, inquiry: { text }, known: ['store'] })).reply).toMatch(reply);
 });
@@ -105,51 +114,41 @@ test('a mock is an attempt that remembers the questions, and the next one has an
   expect(caseByKey(following.key)?.questionId).not.toBe(questionId);
 });
 
-async function mockAtAttack() {
+test('a misheard question costs no level if the design states its fact', async () => {
   const id = randomUUID();
-  await saveMockDesign({ id, caseKey, inquiries: [], text, seconds: 1 });
-  const read = async () => (await findMock((await viewerOrGuest()).id, id)).interview;
-  async function press(move) {
-    const sent = { questionId, attemptId: id, id: randomUUID(), version: (await read()).version, move };
-    return (await saversFor(randomUUID(), Date.now(), false).move(sent)).kind;
-  }
-  expect(await press({ kind: 'open-code' })).toBe('bad-input');
-  while ((await read()).stage !== 'attack') await press({ kind: 'next' });
-  return { read, press };
-}
-
-test('a mock ends with an exercise that is not passed, and keeps its first review and the attack’s result', async () => {
-  const open = allExercises.at(-1).id;
-  for (const { id } of allExercises)
-    if (id !== open) await saversFor(randomUUID(), Date.now(), false)['code-pass']({ exercise: id });
-  const { read, press } = await mockAtAttack();
-  expect(await press({ kind: 'pass-code' })).toBe('bad-input');
-  await press({ kind: 'open-code', hasHeld: true });
-  for (const outcome of ['missed', 'found']) await press({ kind: 'review-code', outcome });
-  await press({ kind: 'pass-code' });
-  expect((await read()).stage).toBe('code');
-  await press({ kind: 'finish' });
-  const code = { exercise: open, outcome: 'missed', isPassed: true };
-  expect(await read()).toMatchObject({ stage: 'end', mock: { hasHeld: true, code } });
+  const question = 'redis-lock';
+  await saveMockDesign({
+    id,
+    caseKey: allCases.find((one) => one.stored.setting === 'rebuild' && one.questionId === question).key,
+    inquiries: [
+      'what is the thing they rebuild',
+      'what kind of trouble? wrong data or just load',
+      'how long does a rebuild take',
+      'do we have redis already',
+      'can workers crash midway',
+    ].map((text) => ({ text })),
+    text: 'same file either way so its only an efficiency lock, one redis is fine. SET NX PX 30s w random value. renew every 10s with a lua that checks its still mine, stop if not. release same way. a pause can still give a double render, thats ok',
+    seconds: 1,
+  });
+  const reply = 'go do another report, or sleep a random bit and try again, give up after a while';
+  await press(id, { kind: 'say', text: reply }, question);
+  await finish(id, question);
+  const interview = await read(id, question);
+  // Accepting a double render is this question's point for staff.
+  expect(levelHeadingOf(rubricOf(question), interview)).toBe('Level reached: staff');
+  expect(reportOf(rubricOf(question), interview)).toContain('4 of 4 key facts.');
+  expect(interviewSchema.parse(interview).mock).toEqual(interview.mock);
 });
 
-test.each([
-  ['sql', ['booking', 'transfer', 'hotel-stay', 'flash-sale', 'payments', 'cron']],
-  ['redis', ['redis-lock', 'long-job', 'leader', 'file', 'cache-stampede', 'rate-limit']],
-])('a mock ends with a review of %s code after %j', async (kind, questions) => {
-  const user = (await viewerOrGuest()).id;
-  for (const question of questions) {
-    const code = await nextMockCode(user, question, Date.now());
-    expect(exerciseKindOf(exerciseById(code.exercise)), question).toBe(kind);
-  }
-});
-
-test('a design that was left broken stays so after the exercise is skipped', async () => {
-  const { read, press } = await mockAtAttack();
-  await press({ kind: 'open-code', isBroken: true });
-  await press({ kind: 'finish', isBroken: false, hasHeld: true });
-  const { stage, isBroken, mock } = await read();
-  expect([stage, isBroken, mock.hasHeld, mock.code.outcome]).toEqual(['end', true, undefined, undefined]);
+test('a claim needs the learner’s own question, and a data file keeps both', async () => {
+  const id = randomUUID();
+  await saveMockDesign({ id, caseKey, inquiries: [{ text: 'Any\0budget?' }, { hint: 'load' }], text, seconds: 1 });
+  const claim = (text: string) =>
+    press(id, { kind: 'claim-fact', topic: 'store', claimed: { source: 'question', text } });
+  expect(await claim('How much load is there?')).toBe('bad-input');
+  expect(await claim('Any budget?')).toBe('saved');
+  const interview = await read(id);
+  expect(interviewSchema.parse(interview).mock).toEqual(interview.mock);
 });
 
 test('a mock takes the case that has been taught', async () => {
@@ -170,9 +169,14 @@ test.each(['aloud', 'in the template'])('an untaught point makes no card, %s', a
   if (how === 'aloud') {
     await saveAnswer({ id, questionId, text, seconds: 1 });
     await finish(id);
-  } else await storeAttempt(user, { id, questionId, blanks: { ...emptyBlanks, reason: text }, seconds: 1 }, Date.now());
+  } else
+    await storeAttempt(
+      user,
+      { id, questionId, level: 'senior' as const, choices: { lock: 'etcd' }, seconds: 1 },
+      Date.now(),
+    );
   expect(await listScores(user)).toMatchObject([
-    { isMock: false, isSpoken: how === 'aloud', untaught: ['expiring-hold'] },
+    { isMock: false, isSpoken: how === 'aloud', untaught: how === 'aloud' ? ['expiring-hold'] : [] },
   ]);
   expect(await cardsOf(user)).toContain('unique-constraint');
   expect(await cardsOf(user)).not.toContain('expiring-hold');

@@ -2,20 +2,18 @@
 // The interviewer's replies at the start of a mock, and the design that turns it into an attempt.
 import { z } from 'zod';
 import { hearInquiry } from '#lib/node/course/practice/clarifying.ts';
-import { givingWay } from '#lib/node/give-way.ts';
-import { grade } from '#lib/node/server/practice/grading.ts';
+import { readAnswer } from '#lib/node/server/practice/grading.ts';
 import { textSchema } from '#lib/node/server/practice/inputs.ts';
 import { startInterview } from '#lib/node/server/practice/interviews.ts';
-import { nextMockCode } from '#lib/node/server/practice/mock-code.ts';
-import { caseByKey, mockOf } from '#lib/node/server/practice/mocks.ts';
+import { caseByKey, mockOf, replayAsking } from '#lib/node/server/practice/mocks.ts';
 import { action } from '#lib/node/server/session/action.ts';
 import { topics } from '#lib/practice/interview/mock.ts';
-import { type HeardQuestion, maxInquiries, maxQuestion } from '#lib/practice/mock/facts.ts';
+import { maxInquiries, maxQuestion } from '#lib/practice/mock/asking.ts';
 import { replyTo } from '#lib/practice/mock/reply.ts';
 
 const caseKey = z.string().refine((key) => caseByKey(key) !== undefined);
 const inquiry = z.union([
-  z.strictObject({ text: z.string().max(maxQuestion) }),
+  z.strictObject({ text: textSchema.max(maxQuestion) }),
   z.strictObject({ hint: z.enum(topics) }),
 ]);
 const question = z.strictObject({
@@ -29,10 +27,7 @@ export async function askInterviewer(input: z.input<typeof question>) {
   const { data } = question.safeParse(input);
   if (!data) return { kind: 'bad-input' } as const;
   const hidden = caseByKey(data.caseKey)!;
-  const heard = hearInquiry(data.inquiry);
-  const reply = replyTo(hidden, 'text' in data.inquiry ? data.inquiry.text : '', heard, data.known);
-  const facts = heard.topics.map((topic) => ({ topic, text: hidden.facts[topic] }));
-  return { kind: 'replied', facts, reply, heardAs: heard.kind, guesses: heard.guesses } as const;
+  return { kind: 'replied', ...replyTo(hidden, data.inquiry, hearInquiry(data.inquiry), data.known) } as const;
 }
 
 const design = z
@@ -49,17 +44,14 @@ const design = z
       ...given,
       hidden,
       questionId: hidden.questionId,
-      hearing: await grade('answer', hidden.questionId, given.text),
+      hearing: await readAnswer({ questionId: hidden.questionId, text: given.text }),
     };
   });
 
 const runDesign = action(
   design,
   async (viewer, { hidden, inquiries, ...answer }) => {
-    const code = await nextMockCode(viewer.id, hidden.questionId, Date.now());
-    const heard: HeardQuestion[] = [];
-    for await (const one of givingWay(inquiries)) heard.push(hearInquiry(one));
-    const mock = { ...mockOf(hidden, heard, answer), ...(code && { code }) };
+    const mock = mockOf(hidden, await replayAsking(hidden, inquiries), answer);
     const id = await startInterview(viewer.id, { ...answer, mock }, Date.now());
     return { kind: 'saved', href: `/practice/mock/${id}` } as const;
   },

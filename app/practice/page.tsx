@@ -8,7 +8,7 @@ import { PageHeader } from '#components/ui/page-header.tsx';
 import { Actions, MainLink } from '#components/ui/screen.tsx';
 import { defaultDepth } from '#lib/cards/depth.ts';
 import { allQuestions, questionById } from '#lib/node/course/practice/questions.ts';
-import { type QuestionResult, resultsByQuestion } from '#lib/node/server/practice/attempts.ts';
+import { type PracticeResult, resultsByQuestion } from '#lib/node/server/practice/attempts.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
 import { mockMinutes } from '#lib/plan/dates.ts';
@@ -17,8 +17,7 @@ import { countedPoints } from '#lib/practice/interview/score.ts';
 
 export const metadata: Metadata = {
   title: 'Practice',
-  description:
-    'Answer interview questions about distributed locks aloud, get follow-ups, and see your design attacked.',
+  description: 'Answer interview questions about distributed locks with a template, in your own words or in a mock.',
 };
 
 const starts: Readonly<Record<Help, string>> = {
@@ -32,7 +31,7 @@ const others = [
   ['/practice/mock', 'Mock on any question', `${mockMinutes} minutes`],
 ] as const;
 
-const describeResult = ({ attempts, best }: QuestionResult, points: number): string =>
+const describeResult = ({ attempts, best }: PracticeResult, points: number): string =>
   `${attempts} ${attempts === 1 ? 'attempt' : 'attempts'}${best === null ? '' : `, best ${best} of ${points}`}`;
 
 export default async function PracticePage(): Promise<ReactNode> {

@@ -35,7 +35,7 @@ import { pose } from '#lib/quiz/prediction.ts';
 export const metadata: Metadata = {
   title: 'Progress',
   description:
-    'What to fix tonight, which questions you can answer, and what you should recall on the day of your interview.',
+    'What to fix tonight, which questions are ready, and what you should recall on the day of your interview.',
 };
 export const dynamic = 'force-dynamic';
 
@@ -86,11 +86,18 @@ export default async function ProgressPage() {
       </Link>
       <section aria-labelledby="ready" className="mt-12">
         <h2 id="ready" className="text-lg font-[600]">
-          You can answer {ready.answered} of {ready.rows.length} questions
+          {ready.ready} of {ready.rows.length} questions ready
+          {ready.answered > ready.ready && `, ${ready.answered - ready.ready} more answered`}
         </h2>
         <p className="mt-1 mb-5 text-pretty text-muted">
-          At {depthNames[level].toLowerCase()} level. {evenings && `${evenings}. `}
-          {recallInWords(ready)} {mock}
+          Ready means every {depthNames[level].toLowerCase()} point again on a later day, unseen and without a repair.{' '}
+          {evenings && `${evenings}. `}
+          {recallInWords(ready)} {mock}{' '}
+          {ready.answered > 0 && (
+            <Link href="/cheat-sheet" prefetch={false}>
+              Read your answers
+            </Link>
+          )}
         </p>
         <ChapterTable
           rows={ready.rows}

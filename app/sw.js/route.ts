@@ -36,12 +36,12 @@ function thisBuild(): Build {
     '/': '/offline',
     ...Object.fromEntries(scenarios.map(({ id }) => [`/demos/${id}`, '/offline/demo'])),
     '/review': '/offline/review',
+    '/cheat-sheet': '/offline/cheat-sheet',
   };
   const pages = [
     ...new Set(Object.values(fallbacks)),
     ...mainLessons.map((slug) => `/lessons/${slug}`),
     '/lessons',
-    '/cheat-sheet',
     '/find.json',
     '/manifest.webmanifest',
     '/icon.svg',

@@ -1,21 +1,17 @@
-// Checks the wizard's advice with answer practice. The filled-in blanks must arrive in the form, and pass the rules,
-// the grader and the attack. The test is in this folder because wizard and practice do not import each other.
+// What the wizard hands to the template passes there, or is asked for the blanks that it lacks. The test is in this
+// folder because wizard and practice do not import each other.
 import { describe, expect, it } from 'vitest';
-import { targetOf } from '#content/attacks.ts';
 import { designOfAdvice } from '#content/wizard/designs.ts';
 import { wizard } from '#content/wizard.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { hearAnswer } from '#lib/node/course/practice/grader.ts';
-import { faultsIn } from '#lib/node/course/practice/judge-template.fixture.ts';
-import { heardCheckOf, judgeTemplate } from '#lib/node/course/practice/judge-template.ts';
 import { allQuestions } from '#lib/node/course/practice/questions.ts';
-import { attacked } from '#lib/practice/attack/attack.fixture.ts';
-import { type Check, describeDesign } from '#lib/practice/attack/design.ts';
-import { subjectOf } from '#lib/practice/interview/interview.ts';
-import { parseBlanks, serialiseBlanks } from '#lib/practice/template/blanks-url.ts';
-import { designOfBlanks, withCheckBeside } from '#lib/practice/template/design.ts';
-import { designOfTemplate } from '#lib/practice/template/heard-design.ts';
-import { assemble, gap, type LockId, lockKind, lockWords } from '#lib/practice/template/template.ts';
+import { templateOf } from '#lib/node/course/practice/templates.ts';
+import { type Level, levels } from '#lib/practice/rubric.ts';
+import { choicesOfQuery } from '#lib/practice/template/address.ts';
+import { blanksOf, completed, firstOpen } from '#lib/practice/template/blanks.ts';
+import type { AnswerTemplate, TemplateChoices } from '#lib/practice/template/template.ts';
+import { designOfBlanks, verdictOfBlanks } from '#lib/practice/template/verdict.ts';
 import { practiceHref } from '#lib/wizard/address.ts';
 import type { Answers, Practice } from '#lib/wizard/tree.ts';
 import { type Recommendation, walk } from '#lib/wizard/walk.ts';
@@ -29,32 +25,43 @@ function outcomes(answers: Answers = {}): readonly (Recommendation & { readonly 
   return step.question.choices.flatMap((one) => outcomes({ ...answers, [step.question.id]: one.id }));
 }
 
-const links = new Map(
-  outcomes().map((one) => [practiceHref(one.practice, one.blanks), `${one.candidate.id} on ${one.practice.question}`]),
-);
+const ends = outcomes().map((one) => ({
+  ...one,
+  name: `${one.candidate.id} on ${one.practice.question}`,
+  href: practiceHref(one.practice, one.blanks),
+}));
+const links = [...new Map(ends.map((end) => [end.name + end.href, end])).values()];
 
-describe.each([...links].map(([href, name]) => [name, href]))('%s', (_, href) => {
-  const url = new URL(href, 'http://localhost');
-  const question = questions.get(url.pathname.split('/')[2]!)!;
-  const blanks = parseBlanks(url.searchParams);
+function handedOver({ practice, href }: (typeof ends)[number], level: Level): [AnswerTemplate, TemplateChoices] {
+  return [templateOf(questions.get(practice.question)!, level), choicesOfQuery(href.split('?')[1]!)];
+}
 
-  it('arrives whole, with no open blank', () => {
-    expect(`?${serialiseBlanks(blanks)}`).toBe(url.search);
-    expect(assemble(blanks, question.words)).not.toContain(gap);
+describe.each(links)('$name', (link) => {
+  it.each(levels)('has no flawed choice, and passes once its open blanks are filled (%s)', (level) => {
+    expect(verdictOfBlanks(blanksOf(...handedOver(link, level))).flawed).toEqual([]);
+    expect(verdictOfBlanks(completed(...handedOver(link, level))).isMet).toBe(true);
   });
 
-  it('is not called weak or wrong', () => {
-    expect(faultsIn(question, blanks), assemble(blanks, question.words)).toEqual([]);
+  it('names ways that exist, and opens with no other design than the wizard shows', () => {
+    const [template, choices] = handedOver(link, 'staff');
+    for (const [point, way] of Object.entries(link.blanks.ways ?? {}))
+      expect(template.points.find(({ id }) => id === point)?.ways.map(({ id }) => id)).toContain(way);
+    const blanks = blanksOf(template, choices);
+    const shown = designOfAdvice(link);
+    const opened = designOfBlanks(blanks);
+    if (shown && firstOpen(blanks)?.name !== 'lock')
+      expect(opened).toEqual({ ...shown, ...(opened.check === 'none' && { check: 'none' }) });
   });
+});
 
-  it('survives the attack', () => {
-    const design = designOfTemplate(
-      subjectOf(question, targetOf(question.id)),
-      blanks,
-      judgeTemplate(question, blanks),
-    );
-    expect(attacked(question.id, design).kind, JSON.stringify(design)).toBe('holds');
-  });
+it('the template asks for the lock again only where its question does not offer the advised one', () => {
+  const asked = links.filter((link) => firstOpen(blanksOf(...handedOver(link, 'senior')))?.name === 'lock');
+  expect(asked.map(({ name }) => name).sort()).toEqual([
+    'home-region on cron',
+    'queue on cron',
+    'queue on leader',
+    'spanner on transfer',
+  ]);
 });
 
 it.each([
@@ -68,155 +75,23 @@ it.each([
   ['reservation', 'booking'],
   ['saga', 'order-saga'],
 ])('%s can lead to the question %s', (candidate, question) => {
-  expect([...links.values()]).toContain(`${candidate} on ${question}`);
+  expect(links.map(({ name }) => name)).toContain(`${candidate} on ${question}`);
 });
-
-/** The template's name for the recommendation, and the word by which a reader recognises it in the form. */
-const named: Readonly<Record<string, readonly (readonly [LockId, RegExp])[]>> = {
-  'version-column': [['conditional-update', /conditional write/i]],
-  'sharded-counter': [['atomic-counter', /atomic counter/i]],
-  'unique-run': [['unique-constraint', /unique/i]],
-  'conditional-update': [['conditional-update', /conditional write/i]],
-  escrow: [['conditional-update', /conditional write/i]],
-  'unique-constraint': [['unique-constraint', /unique constraint/i]],
-  'atomic-counter': [['atomic-counter', /atomic counter/i]],
-  'idempotency-key': [['idempotency-key', /idempotency key/i]],
-  saga: [['idempotency-key', /idempotency key/i]],
-  'conditional-put': [['conditional-update', /ETag/]],
-  reservation: [['conditional-update', /conditional write/i]],
-  'select-for-update': [['sql', /SELECT FOR UPDATE/]],
-  serializable: [['serializable', /serializable transaction/i]],
-  spanner: [['spanner', /Spanner transaction/]],
-  'home-region': [['sql', /row lock/i]],
-  'advisory-lock': [['advisory', /advisory lock/i]],
-  'state-machine': [['conditional-update', /conditional write/i]],
-  queue: [['queue', /queue, one consumer per key/i]],
-  'best-effort-lease': [
-    ['etcd', /etcd/],
-    ['kubernetes-lease', /Kubernetes Lease/],
-    ['zookeeper', /ZooKeeper/],
-    ['lease-row', /lease row/i],
-  ],
-  redis: [['redis', /SET NX PX/]],
-  'kubernetes-lease': [['kubernetes-lease', /Kubernetes Lease/]],
-  etcd: [['etcd', /etcd/]],
-  zookeeper: [['zookeeper', /ZooKeeper/]],
-  'lease-row': [['lease-row', /lease row/i]],
-  'import-once': [['unique-constraint', /unique/i]],
-  'exclusion-constraint': [['unique-constraint', /constraint/i]],
-  'single-flight': [['redis', /Redis/i]],
-  'job-claim': [['lease-row', /lease row/i]],
-  'store-lease': [['lease-row', /lease row/i]],
-  'versioned-entry': [['conditional-update', /conditional write/i]],
-  'lock-object': [['conditional-update', /conditional write/i]],
-  proxy: [['etcd', /etcd/]],
-  'cut-off': [['etcd', /etcd/]],
-};
-
-const ends = outcomes().map((outcome) => {
-  const { candidate, practice, blanks, path } = outcome;
-  const question = questions.get(practice.question);
-  if (question === undefined) throw new Error(`no question ${practice.question}`);
-  const sent = parseBlanks(new URL(practiceHref(practice, blanks), 'http://localhost').searchParams);
-  const answers: Answers = Object.fromEntries(path.map((one) => [one.question.id, one.choice.id]));
-  return {
-    query: new URLSearchParams(answers).toString(),
-    candidate,
-    answers,
-    question,
-    sent,
-    design: designOfAdvice(outcome),
-  };
-});
-
-/** The template has no menu for a check beside the lock, so these are read from the sentence to say. */
-const saidChecks: readonly (readonly [Check, RegExp])[] = [
-  ['owner', /I release it with compare-and-delete/],
-  ['idempotency-key', /Calls outside the cluster get an idempotency key/],
-  ['unique', /under a unique key/],
-  ['conditional', /I save any result with a conditional write/],
-];
 
 describe('at every outcome of the wizard', () => {
-  it('the advice survives the attack without the sentences that its practice rule adds', () => {
-    for (const { query, candidate, question, sent } of ends) {
-      const chosen = designOfBlanks(sent);
-      const said = saidChecks.find(([, words]) => words.test(candidate.say))?.[0] ?? 'none';
-      const design = { ...chosen, check: chosen.check === 'none' ? said : chosen.check };
-      expect.soft(attacked(question.id, design).kind, `${question.id}: ${query}`).toBe('holds');
-    }
-  });
-
-  it('the design on the screen holds, and has the check that the advice says', () => {
-    for (const { query, candidate, question, design } of ends) {
-      if (!design) continue;
-      expect.soft(attacked(question.id, design).kind, query).toBe('holds');
-      const said = saidChecks.find(([, words]) => words.test(candidate.say));
-      if (said) expect.soft(design.check, query).toBe(said[0]);
-    }
-  });
-
-  it('the template opens with the check that the wizard shows', () => {
-    const differing = new Set<string>();
-    const shown = new Map(ends.map((end) => [JSON.stringify([end.question.id, end.sent, end.design]), end]));
-    for (const { candidate, question, sent, design } of shown.values()) {
-      const opened = withCheckBeside(designOfBlanks(sent), heardCheckOf(question, sent));
-      if (design && design.check !== 'none' && opened.check !== design.check)
-        differing.add(`${candidate.id} on ${question.id}: ${describeDesign(design)}, but ${describeDesign(opened)}`);
-    }
-    expect([...differing]).toEqual([]);
-  });
-
-  it('advice that the engine cannot model is not attacked as something else', () => {
-    const unattacked = new Set(ends.filter(({ design }) => !design).map(({ candidate }) => candidate.id));
-    expect([...unattacked].sort().join(' ')).toBe(
-      'cut-off escrow exclusion-constraint home-region job-claim lock-object proxy reservation sharded-counter versioned-entry',
-    );
-  });
-
   it('a lease is renewed at least three times within its TTL', () => {
-    for (const { query, sent } of ends) {
-      if (sent.heartbeatSeconds) expect(3 * sent.heartbeatSeconds, query).toBeLessThanOrEqual(sent.ttlSeconds ?? 0);
-    }
+    for (const { name, blanks } of links)
+      expect(3 * (blanks.heartbeat ?? 0), name).toBeLessThanOrEqual(blanks.ttl ?? 0);
   });
 
   it('the grader finds no mistake in the sentence to say', () => {
-    const said = new Map(ends.map((end) => [`${end.question.id} ${end.candidate.say}`, end]));
-    const accused = [...said.values()].flatMap(({ candidate, question }) =>
-      hearAnswer(question.id, candidate.say).mistakes.flatMap(({ id, sure }) =>
-        sure ? [`${question.id}, ${id}: ${candidate.say}`] : [],
+    const said = new Map(ends.map((end) => [`${end.practice.question} ${end.candidate.say}`, end]));
+    const accused = [...said.values()].flatMap(({ candidate, practice }) =>
+      hearAnswer(practice.question, candidate.say).mistakes.flatMap(({ id, sure }) =>
+        sure ? [`${practice.question}, ${id}: ${candidate.say}`] : [],
       ),
     );
     expect(accused).toEqual([]);
-  });
-
-  it('the filled-in lock is the recommended one, by name and in the paragraph', () => {
-    for (const { query, candidate, question, sent } of ends) {
-      const match = named[candidate.id]?.find(([lock]) => lock === sent.lock);
-      expect(match, `${candidate.id} fills in ${sent.lock}: ${query}`).toBeDefined();
-      if (match === undefined) continue;
-      expect(lockWords[match[0]].label, query).toMatch(match[1]);
-      expect(assemble(sent, question.words), query).toContain(`I’d use ${lockWords[match[0]].spoken} because`);
-    }
-  });
-
-  it('the reason names no other kind of database lock than the one filled in', () => {
-    for (const { query, sent } of ends) {
-      for (const [lock, words] of [
-        ['advisory', /advisory/i],
-        ['serializable', /serializable transaction/i],
-        ['lease-row', /lease row/i],
-        ['sql', /row lock/i],
-      ] as const) {
-        if (lock !== sent.lock) expect(sent.reason, query).not.toMatch(words);
-      }
-    }
-  });
-
-  it('a lease without fencing is offered only as a way to save work', () => {
-    for (const { query, sent } of ends) {
-      if (lockKind(sent.lock) === 'lease' && sent.fencing === 'not-needed') expect(sent.cost, query).toBe('waste');
-    }
   });
 });
 

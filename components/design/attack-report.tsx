@@ -4,6 +4,7 @@ import { moreClass, StoryFigure } from '#components/story/story-figure.tsx';
 import { StoryPicture } from '#components/story/story-picture.tsx';
 import type { AttackResult } from '#lib/practice/attack/result.ts';
 import type { Story } from '#lib/story/story.ts';
+import { withUnits } from '#lib/units.ts';
 
 /** `href` is the address of the full run, if it has one. */
 type ReportedRun = { readonly story: Story; readonly happened: string; readonly href: string | null };
@@ -11,6 +12,8 @@ type ReportedRun = { readonly story: Story; readonly happened: string; readonly 
 export type AttackReport = {
   readonly verdict: AttackResult['kind'];
   readonly title: string;
+  /** The design that the verdict is about. */
+  readonly ran: string;
   readonly run: ReportedRun | null;
   readonly conclusion: string;
   /** What the lock is worth in a design that holds. */
@@ -18,31 +21,32 @@ export type AttackReport = {
   readonly notes: readonly string[];
 };
 
-export function RunFigure({ run: { story, happened, href } }: { run: ReportedRun }): ReactNode {
+function RunFigure({ run: { story, happened, href } }: { run: ReportedRun }): ReactNode {
   const more = href && (
     <a href={href} target="_blank" rel="noreferrer" className={moreClass}>
       Full run<span className="sr-only"> (opens in a new tab)</span>
     </a>
   );
   return (
-    <StoryFigure happened={happened} isBroken={story.ending.isBroken} more={more}>
+    <StoryFigure happened={happened} isBroken={story.ending.isBroken} isVerdictSaid more={more}>
       <StoryPicture story={story} />
     </StoryFigure>
   );
 }
 
-export function AttackNotes({ notes }: Pick<AttackReport, 'notes'>): ReactNode {
-  return notes.length > 0 && <p className="mt-2 max-w-[46rem] text-sm text-muted">{notes.join(' ')}</p>;
-}
-
 /** Everything below the title, which each screen shows as a heading of its own rank. */
-export function ReportBody({ report: { run, conclusion, withoutLock, notes } }: { report: AttackReport }): ReactNode {
+export function ReportBody({
+  report: { ran, run, conclusion, withoutLock, notes },
+}: {
+  report: AttackReport;
+}): ReactNode {
   return (
-    <div className="mt-3">
+    <div className="mt-1">
+      <p className="mb-3 max-w-[46rem]">Design: {withUnits(ran)}</p>
       {run && <RunFigure run={run} />}
       <p className="font-medium">{conclusion}</p>
       {withoutLock && <p className="mt-2 max-w-[46rem]">{withoutLock}</p>}
-      <AttackNotes notes={notes} />
+      {notes.length > 0 && <p className="mt-2 max-w-[46rem] text-sm text-muted">{notes.join(' ')}</p>}
     </div>
   );
 }

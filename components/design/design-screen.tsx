@@ -1,6 +1,6 @@
 'use client';
 // The one screen for a design: a few choices change its diagram and its sentence together, and one button attacks it.
-// The template, the wizard, an interview and a “fix it” puzzle each bring their own choices as data.
+// The wizard and a “fix it” puzzle each bring their own choices as data.
 import { type ReactNode, useEffect, useRef } from 'react';
 import { Picture } from '#components/diagram/picture.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
@@ -15,21 +15,17 @@ import { Segments } from './segments.tsx';
 import type { AttackControl } from './use-attack.ts';
 
 type Props<State> = {
-  /** Null while no design is known. */
-  readonly diagram: Diagram | null;
+  readonly diagram: Diagram;
   readonly choices: readonly DesignChoice<State>[];
   readonly onChoose: (state: State) => void;
-  readonly sentence: ReactNode;
-  /** Without it, `onward` has the thumb's bar. */
-  readonly attack?: AttackControl<AttackReport>;
+  readonly sentence: string;
+  readonly attack: AttackControl<AttackReport>;
   /** Why this design cannot be attacked. */
-  readonly obstacle?: string | null;
-  /** Something else that the learner must read now, such as a failed save. */
-  readonly message?: string | null;
+  readonly obstacle: string | null;
   /** A short button beside the main one. */
   readonly otherAction?: ReactNode;
   /** The main button once the design holds. */
-  readonly onward?: ReactNode;
+  readonly onward: ReactNode;
   /** They follow the sentence and the buttons, so that the buttons cover no field on a wide screen. */
   readonly children?: ReactNode;
 };
@@ -41,16 +37,13 @@ const statusWords: Partial<Record<AttackControl<unknown>['status'], string>> = {
 };
 
 export function DesignScreen<State>(props: Props<State>): ReactNode {
-  const { diagram, choices, onChoose, sentence, attack, obstacle, message, otherAction, onward, children } = props;
-  const { status = 'idle', result, start, stop } = attack ?? {};
+  const { diagram, choices, onChoose, sentence, attack, obstacle, otherAction, onward, children } = props;
+  const { status, result, start, stop } = attack;
   const line = useRef<HTMLParagraphElement>(null);
-  const words = message ?? obstacle ?? statusWords[status];
-  useEffect(() => {
-    if (message) line.current?.scrollIntoView({ block: 'nearest' });
-  }, [message]);
+  const words = obstacle ?? statusWords[status];
   const press = (): void => {
-    if (status === 'searching') stop?.();
-    else if (!obstacle) start?.();
+    if (status === 'searching') stop();
+    else if (!obstacle) start();
     line.current?.scrollIntoView({ block: 'nearest' });
   };
   return (
@@ -58,12 +51,11 @@ export function DesignScreen<State>(props: Props<State>): ReactNode {
       <EnterClicksMainButton />
       <div className="flex max-w-[26rem] flex-wrap gap-x-3 gap-y-2 lg:sticky lg:top-4 lg:self-start">
         {/* Every design gets the same height, so that the choices stay under the thumb. */}
-        {diagram && (
-          <Picture
-            drawing={{ svg: svgOf(diagram, 'whole'), text: describe(diagram, 'whole') }}
-            className="h-54 w-full *:size-full sm:h-68"
-          />
-        )}
+
+        <Picture
+          drawing={{ svg: svgOf(diagram, 'whole'), text: describe(diagram, 'whole') }}
+          className="h-54 w-full *:size-full sm:h-68"
+        />
         {choices.map((choice) => (
           <Segments key={choice.name} choice={choice} onChoose={onChoose} />
         ))}
@@ -77,10 +69,10 @@ export function DesignScreen<State>(props: Props<State>): ReactNode {
           aria-label="Your design in words"
           className="font-serif text-[1.0625rem]/[1.45] wrap-anywhere lg:text-xl/[1.6]"
         >
-          {typeof sentence === 'string' ? withUnits(sentence) : sentence}
+          {withUnits(sentence)}
         </section>
         <Actions>
-          {!attack || (onward && result?.verdict === 'holds') ? (
+          {result?.verdict === 'holds' ? (
             onward
           ) : (
             <>

@@ -8,24 +8,22 @@ import type { Design } from '#lib/practice/attack/design.ts';
 import type { AttackResult, Broken } from '#lib/practice/attack/result.ts';
 import type { AttackReport } from './attack-report.tsx';
 
-export type Attacked = AttackReport & { readonly found: AttackResult };
-
-export const runAttack = (questionId: string, design: Design, signal: AbortSignal): Promise<Attacked> =>
+export const runAttack = (questionId: string, design: Design, signal: AbortSignal): Promise<AttackReport> =>
   withSearchWorker(async (ask) => {
     const searches = attack(targetOf(questionId), design);
     let next = searches.next();
     while (!next.done) next = searches.next(await ask('search', next.value.scenario, next.value.property));
-    return { ...reportOf(next.value), found: next.value };
+    return reportOf(next.value);
   }, signal);
 
 function reportOf(result: AttackResult): AttackReport {
-  const { kind: verdict, guarantee, notes } = result;
-  const shown = result.kind === 'broken' ? result : result.kind === 'holds' ? result.defence : null;
+  const { kind: verdict, ran, guarantee, notes } = result;
+  const shown = result.kind === 'broken' ? result : result.kind === 'holds' ? result.safeRun : null;
   const run = shown && { story: shown.story, happened: shown.happened, href: addressOf(shown.run) };
   if (result.kind === 'broken') {
-    return { verdict, title: 'It breaks', run, conclusion: result.question, notes };
+    return { verdict, title: 'It breaks', ran, run, conclusion: result.question, notes };
   }
-  const report = { verdict, run, conclusion: `The guarantee: ${guarantee}`, notes };
+  const report = { verdict, ran, run, conclusion: `The guarantee: ${guarantee}`, notes };
   return result.kind === 'holds'
     ? { ...report, title: `Nothing broke: ${result.bounds}.`, withoutLock: result.withoutLock }
     : { ...report, title: result.why };

@@ -8,10 +8,6 @@ const segment = 'min-h-11 flex-1 cursor-pointer text-center text-sm leading-tigh
 const caret =
   'after:pointer-events-none after:absolute after:bottom-1 after:left-1/2 after:-ml-1 after:border-4 ' +
   'after:border-b-0 after:border-transparent after:border-t-current';
-/** A row of a list starts with a ring, so that it does not pass for a table. */
-const listed =
-  'flex items-center gap-2.5 text-left! before:size-3.5 before:shrink-0 before:rounded-full before:border ' +
-  'before:border-current has-checked:before:border-4';
 const inset = 'outline-offset-[-4px]!';
 
 /** In a form, Enter would press its submit button, which is not the main one. */
@@ -24,7 +20,7 @@ function pressMainButton(event: KeyboardEvent): void {
 type Props<State> = { readonly choice: DesignChoice<State>; readonly onChoose: (state: State) => void };
 
 export function Segments<State>({ choice, onChoose }: Props<State>): ReactNode {
-  const { name, question, value, isNarrow, isList, quote, options } = choice;
+  const { name, question, value, isNarrow, options } = choice;
   const common = options.filter(({ isCommon }) => isCommon);
   const more = options.filter(({ isCommon }) => !isCommon);
   const isMoreChosen = more.some((option) => option.value === value);
@@ -34,15 +30,12 @@ export function Segments<State>({ choice, onChoose }: Props<State>): ReactNode {
   };
   return (
     <fieldset className={`min-w-0 grow ${isNarrow ? 'basis-2/5' : 'basis-full'}`}>
-      <legend className={`mb-1 text-sm ${isList ? 'font-medium' : 'text-muted'}`}>{question}</legend>
-      {quote && <p className="mb-1 line-clamp-3 text-sm text-muted wrap-anywhere">Which did you mean by “{quote}”?</p>}
-      <div
-        className={`flex divide-line overflow-hidden rounded-[3px] border border-muted ${isList ? 'flex-col divide-y' : 'divide-x'}`}
-      >
+      <legend className="mb-1 text-sm text-muted">{question}</legend>
+      <div className="flex divide-line overflow-hidden rounded-[3px] border border-muted divide-x">
         {common.map((option) => (
           <label
             key={option.value}
-            className={`${segment} relative ${isList ? listed : 'grid place-items-center'} px-2 py-1 hover:bg-raised has-checked:bg-ink has-checked:font-medium has-checked:text-paper`}
+            className={`${segment} relative grid place-items-center px-2 py-1 hover:bg-raised has-checked:bg-ink has-checked:font-medium has-checked:text-paper`}
           >
             <input
               type="radio"

@@ -1,4 +1,4 @@
-// The end of an evening: what the learner can say now, and tomorrow's question.
+// The end of an evening: the answer that the learner keeps, and tomorrow's question.
 import type { ReactNode } from 'react';
 import { EveningPosts } from '#components/plan/evening-posts.tsx';
 import { StartButton } from '#components/plan/start-button.tsx';
@@ -7,7 +7,7 @@ import { addDays } from '#lib/day.ts';
 import { capitalised, type Names, type Post, postOf, purposeOf } from '#lib/plan/posts.ts';
 import { minutesLeft, type ShownEvening } from '#lib/plan/shown.ts';
 import type { Evening, PlanSettings } from '#lib/plan/types.ts';
-import type { EveningEnding } from '#lib/practice/interview/takeaway.ts';
+import type { EveningEnding } from '#lib/practice/interview/evening-ending.ts';
 import { EveningResult, largeWords, Part } from './evening-result.tsx';
 import { PlanLinks } from './plan-links.tsx';
 

@@ -1,7 +1,8 @@
-// One question of tonight: the learner's first try, beside what their answer has shown.
+// One question of tonight: the learner's first try, beside the answer that they keep.
 import type { ReactNode } from 'react';
+import { KeptWords } from '#components/progress/kept-words.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
-import type { AnswerTakeaway, Takeaway } from '#lib/practice/interview/takeaway.ts';
+import type { QuestionResult } from '#lib/practice/interview/evening-ending.ts';
 
 export const largeWords = 'font-serif text-xl leading-snug wrap-anywhere sm:text-2xl';
 
@@ -14,24 +15,7 @@ export function Part({ title, children }: { readonly title: string; readonly chi
   );
 }
 
-function Shown({ takeaway: { points, quotes, missing, corrected } }: { readonly takeaway: Takeaway }): ReactNode {
-  const canTitle = quotes.length > 0 ? 'You can now say' : 'You can now answer this';
-  const reminder = corrected ? { lead: 'Remember your correction', text: corrected } : missing;
-  return (
-    <Part title={missing && quotes.length === 0 ? 'Your answer covered' : canTitle}>
-      <p className={largeWords}>
-        {quotes.length > 0 ? `“${quotes.join(' … ')}”` : <InlineCode text={points.map((one) => `${one}.`).join(' ')} />}
-      </p>
-      {reminder && (
-        <p>
-          <b className="font-medium">{reminder.lead}:</b> <InlineCode text={reminder.text} />
-        </p>
-      )}
-    </Part>
-  );
-}
-
-export function EveningResult({ question, firstTry, takeaway, sayThis }: AnswerTakeaway): ReactNode {
+export function EveningResult({ question, firstTry, kept, sayThis }: QuestionResult): ReactNode {
   return (
     <div className="mb-10">
       <p className="mb-5 font-serif text-lg">{question}</p>
@@ -41,7 +25,11 @@ export function EveningResult({ question, firstTry, takeaway, sayThis }: AnswerT
             <p className="font-serif text-lg text-muted wrap-anywhere">“{firstTry}”</p>
           </Part>
         )}
-        {takeaway && <Shown takeaway={takeaway} />}
+        {kept && (
+          <Part title="Your answer">
+            <KeptWords {...kept} />
+          </Part>
+        )}
         {sayThis && (
           <Part title="Try saying this tomorrow">
             <p className={largeWords}>

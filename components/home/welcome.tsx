@@ -20,7 +20,7 @@ export function Welcome(props: ComponentProps<typeof FirstMinute>): ReactNode {
           Learn distributed locks before your interview
         </h1>
         <p className="mt-2 text-muted max-sm:text-[0.9375rem]/snug sm:mt-4 sm:text-lg">
-          {defaultMinutes} minutes an evening: short lessons, cards, and a mock interview that attacks your design.
+          {defaultMinutes} minutes an evening: short lessons, cards, and answers that you repair and keep.
         </p>
         <HoverPrefetchLink
           href="/plan"

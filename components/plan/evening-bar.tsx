@@ -8,14 +8,7 @@ import { useOutboxState } from '#components/sync/use-save.ts';
 import { Kbd } from '#components/ui/kbd.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
 import { isShortcut, keyOf } from '#components/ui/shortcut.ts';
-import {
-  endCurrentStep,
-  hasUnsentSteps,
-  leaveEvening,
-  takeOver,
-  useEvening,
-  useStageName,
-} from '#lib/browser/evening.ts';
+import { endCurrentStep, hasUnsentSteps, leaveEvening, takeOver, useEvening } from '#lib/browser/evening.ts';
 import { outbox } from '#lib/browser/outbox/outbox.ts';
 import { currentStep, minutesLeft, type ShownEvening, type ShownStep } from '#lib/plan/shown.ts';
 import { offlineWords, useGoOn } from './use-go-on.ts';
@@ -49,7 +42,6 @@ function useRefreshHomeWhenSent(isHome: boolean): void {
 export function EveningBar() {
   const here = usePathname();
   const evening = useEvening();
-  const stage = useStageName();
   const { trouble } = useOutboxState();
   const { goOn, busy, isOffline } = useGoOn();
   const openedAt = useRef(0);
@@ -137,7 +129,7 @@ export function EveningBar() {
                 </Link>
               ) : (
                 <span className={`truncate font-[560] ${hasLongName ? 'max-sm:sr-only' : ''}`}>
-                  {stage ?? step?.name ?? 'Done'}
+                  {step?.name ?? 'Done'}
                 </span>
               )}{' '}
               <span className={`shrink-0 text-muted tabular-nums ${isAway ? 'max-sm:hidden' : ''}`}>{words}</span>

@@ -1,13 +1,10 @@
-// Copies an attempt for someone else to review. The attack runs before the press, since Safari copies only during one.
+// Copies an attempt for someone else to review.
 import { type ReactNode, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { useDesignAttack } from '#components/design/use-design-attack.ts';
 import { Button } from '#components/ui/button.tsx';
-import { targetOf } from '#content/attacks.ts';
 import { copyTextOf } from '#lib/browser/copy.ts';
-import { emptyDesign } from '#lib/practice/attack/design.ts';
-import { type Interview, subjectOf } from '#lib/practice/interview/interview.ts';
-import { ownDesign, secondOpinionText } from '#lib/practice/interview/second-opinion.ts';
+import type { Interview } from '#lib/practice/interview/interview.ts';
+import { secondOpinionText } from '#lib/practice/interview/second-opinion.ts';
 import type { Rubric } from '#lib/practice/rubric.ts';
 
 const hints = {
@@ -16,27 +13,22 @@ const hints = {
   Selected: 'The text is selected. Copy it with your browser.',
 } as const;
 
-type Props = { live: { questionId: string; rubric: Rubric; interview: Interview }; prompt: string };
+type Props = { live: { rubric: Rubric; interview: Interview }; prompt: string };
 
-export function SecondOpinion({ live: { questionId, rubric, interview }, prompt }: Props): ReactNode {
-  const subject = subjectOf(rubric, targetOf(questionId));
-  const design = ownDesign(subject, interview);
-  const { status, result } = useDesignAttack(questionId, design ?? emptyDesign, design !== null);
+export function SecondOpinion({ live: { rubric, interview }, prompt }: Props): ReactNode {
   const [text, setText] = useState('');
   const [outcome, setOutcome] = useState<keyof typeof hints>('Ready');
   const shown = useRef<HTMLPreElement>(null);
   const copy = async (): Promise<void> => {
     // Over plain HTTP, only text that is on the page can be copied.
-    flushSync(() => setText(secondOpinionText(subject, prompt, interview, result?.found ?? null)));
+    flushSync(() => setText(secondOpinionText(rubric, prompt, interview)));
     const copied = await copyTextOf(shown.current!);
     setOutcome(copied);
     if (copied === 'Copied') setText('');
   };
   return (
     <div className="mt-6 print:hidden">
-      <Button disabled={status === 'searching'} onClick={copy}>
-        Copy for a second opinion
-      </Button>
+      <Button onClick={copy}>Copy for a second opinion</Button>
       <p aria-live="polite" className="mt-2 text-sm text-muted">
         {hints[outcome]}
       </p>

@@ -3,8 +3,7 @@
 // table's roles, so they are set here.
 import Link from 'next/link';
 import { dayName } from '#lib/day.ts';
-import { answerInWords } from '#lib/plan/progress/fixes.ts';
-import type { ChapterRow } from '#lib/plan/progress/readiness.ts';
+import type { Answer, ChapterRow } from '#lib/plan/progress/readiness.ts';
 
 const table = { role: 'table' };
 const group = { role: 'rowgroup' };
@@ -87,15 +86,30 @@ export function ChapterTable({
   );
 }
 
+const stateWords: Readonly<Record<Answer['state'], string>> = {
+  template: 'template only',
+  unfinished: 'not finished',
+  once: 'answered once',
+  again: 'not ready yet',
+  ready: '✓ Ready',
+};
+
 function QuestionCell({ chapter: { question, answer } }: { chapter: ChapterRow }) {
   return (
     <td {...cell} className="max-md:col-span-2 max-md:row-start-2 max-md:text-[0.9375rem]">
       <Link href={`/practice/${question.id}`} prefetch={false} className={`${linkClass} mr-1`}>
         {question.title}
       </Link>{' '}
-      <small className={`inline-block text-[0.8125rem] ${answer?.canAnswer ? 'font-medium text-held' : 'text-muted'}`}>
-        {!answer ? 'not yet' : answer.canAnswer ? '✓ Bar met' : answerInWords(answer)}
+      <small
+        className={`inline-block text-[0.8125rem] ${answer?.state === 'ready' ? 'font-medium text-held' : 'text-muted'}`}
+      >
+        {answer ? stateWords[answer.state] : 'not yet'}
       </small>
+      {answer?.last && (
+        <small className="block max-w-[28rem] pb-1 text-[0.8125rem] text-muted">
+          {answer.last.heading}. {answer.last.basis}
+        </small>
+      )}
     </td>
   );
 }

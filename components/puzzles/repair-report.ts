@@ -3,11 +3,16 @@ import type { AttackReport } from '#components/design/attack-report.tsx';
 import { addressOf } from '#components/design/run-attack.ts';
 import { chronicle, compile, propertyById, replay, verdictWords } from '#lib/lock/index.ts';
 import { choicesWith, type Picks, type RepairPuzzle, repaired } from '#lib/puzzles/repair.ts';
+import { describeRepair } from '#lib/puzzles/repair-design.ts';
 import { costOf, finishes, type Judged } from '#lib/puzzles/repair-judgement.ts';
 import { layOut } from '#lib/story/layout.ts';
 
 /** `best` is the cost of the cheapest repair. */
 export function reportOfRepair(puzzle: RepairPuzzle, picks: Picks, judged: Judged, best: number): AttackReport {
+  return { ...verdictOn(puzzle, picks, judged, best), ran: describeRepair(puzzle, picks) };
+}
+
+function verdictOn(puzzle: RepairPuzzle, picks: Picks, judged: Judged, best: number): Omit<AttackReport, 'ran'> {
   if (judged.kind === 'refused') {
     return { verdict: 'unknown', title: 'Not attacked', run: null, conclusion: judged.why, notes: [] };
   }

@@ -7,28 +7,30 @@ type Props = {
   readonly children: ReactNode;
   readonly happened: string;
   readonly isBroken: boolean;
+  /** A title above has the verdict with its limits, so a screen reader gets no broader one here. */
+  readonly isVerdictSaid?: boolean;
   readonly more?: ReactNode;
 };
 
 export const moreClass =
   'inline-flex min-h-11 items-center text-sm text-accent underline underline-offset-4 print:hidden';
 
-export function StoryFigure({ children, happened, isBroken, more }: Props): ReactNode {
+export function StoryFigure({ children, more, ...caption }: Props): ReactNode {
   return (
     <figure className="max-w-[44rem] break-inside-avoid font-sans text-base leading-normal">
       {children}
       <figcaption className="mt-1">
-        <StoryCaption happened={happened} isBroken={isBroken} />
+        <StoryCaption {...caption} />
         {more}
       </figcaption>
     </figure>
   );
 }
 
-export function StoryCaption({ happened, isBroken }: Pick<Props, 'happened' | 'isBroken'>): ReactNode {
+export function StoryCaption({ happened, isBroken, isVerdictSaid }: Omit<Props, 'children' | 'more'>): ReactNode {
   return (
     <p className={`border-l-[3px] pl-3 font-medium ${isBroken ? 'border-broken' : 'border-held'}`}>
-      <span className="sr-only">{isBroken ? 'It breaks. ' : 'It works. '}</span>
+      {!isVerdictSaid && <span className="sr-only">{isBroken ? 'It breaks. ' : 'It works. '}</span>}
       {withUnits(happened)}
     </p>
   );

@@ -22,6 +22,7 @@ const names: Readonly<Record<Operation['kind'], string>> = {
   step: 'A step of your evening',
   'first-try': 'Your first try',
   move: 'A step of your interview',
+  template: 'Your template',
   ticks: 'A tick',
   break: 'Your win',
   claim: 'Your win',

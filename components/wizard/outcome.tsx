@@ -8,13 +8,13 @@ import { buttonClass } from '#components/ui/button.tsx';
 import { Fold } from '#components/ui/fold.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Actions, MainLink } from '#components/ui/screen.tsx';
-import { targetOf } from '#content/attacks.ts';
 import { sourceByKey } from '#content/sources.ts';
-import { designOfAdvice } from '#content/wizard/designs.ts';
+import { sentenceOfDesign } from '#lib/practice/design/sentence.ts';
 import { practiceHref, wizardHref } from '#lib/wizard/address.ts';
 import type { Flip } from '#lib/wizard/flips.ts';
 import type { Answers, Tree } from '#lib/wizard/tree.ts';
 import type { Recommendation } from '#lib/wizard/walk.ts';
+import { exampleOf } from './example.ts';
 import { Flips } from './flips.tsx';
 import { GivenAnswers } from './given-answers.tsx';
 import { RecommendedDesign } from './recommended-design.tsx';
@@ -100,7 +100,7 @@ export function WizardOutcome({ tree, answers, outcome, flips, lessonTitle }: Pr
 
 function Advice({ outcome }: { outcome: Recommendation }): ReactNode {
   const { candidate, practice, blanks } = outcome;
-  const design = designOfAdvice(outcome);
+  const example = exampleOf(outcome);
   const say = (
     <section aria-labelledby="say" className="mt-4">
       <h2 id="say" className="text-sm text-muted">
@@ -128,25 +128,32 @@ function Advice({ outcome }: { outcome: Recommendation }): ReactNode {
       </span>
     </>
   );
-  if (!design || !practice) {
+  if (!example?.isModelled) {
     return (
       <>
         {say}
-        <p className="mt-3 text-muted">The engine has no model of this design, so there is nothing to attack here.</p>
+        {example && (
+          <section aria-labelledby="example" className="mt-4 max-w-[46rem]">
+            <h2 id="example" className="text-sm text-muted">
+              On an example
+            </h2>
+            <Text text={sentenceOfDesign(example.design, example.words)} />
+          </section>
+        )}
         <Actions>{onward(true)}</Actions>
       </>
     );
   }
-  const { actor, store, writes } = targetOf(practice.question);
+  const { questionId, design, words } = example;
   return (
     <>
-      <p className="mb-2 text-sm text-muted">Shown on an example: {practice.useCase}.</p>
+      <p className="mb-2 text-sm text-muted">Shown on an example: {words.useCase}.</p>
       <RecommendedDesign
         // Another recommendation starts afresh.
-        key={JSON.stringify([practice.question, design])}
+        key={JSON.stringify([questionId, design])}
         recommended={design}
-        questionId={practice.question}
-        words={{ actor, store, writes }}
+        questionId={questionId}
+        words={words}
         otherAction={onward(false)}
         onward={onward(true)}
       >

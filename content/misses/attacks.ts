@@ -19,3 +19,12 @@ export function attackQuestions({ actor, write }: Target): Readonly<Record<Threa
     failover: `Redis fails over and grants the lock to a second ${actor}. What keeps the data correct?`,
   };
 }
+
+/** The other threats are met by the remedy of the question. */
+export const attackAnswers: { readonly [threat in ThreatId]?: string } = {
+  'slow-renewal': 'The lease lasts 30 seconds, and the holder renews it every 10 seconds.',
+  minority: 'I run five servers with a Raft log, and reply once three of the five have stored the grant.',
+  crash: 'The step that takes the lock also sets a TTL of 30 seconds. The holder renews it every 10 seconds.',
+  'late-release': 'I release with one script that deletes the key only if it still holds my random value.',
+  'long-hold': 'I drop the lock. A conditional update records the hold and commits before the customer pays.',
+};

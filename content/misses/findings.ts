@@ -1,6 +1,21 @@
-// The card of the course that teaches what a rule of the practice template found.
+// The card of the course that teaches what a rule of an earlier template found. Such a miss can still wait in a
+// browser.
 
-/** Rules by card. The other rules fault the design as a whole, so their card is the question's main point. */
+/** These fault the design as a whole, so their card is the question's main point. */
+export const generalRules: readonly string[] = [
+  'wrong-tool',
+  'half-tool',
+  'check-blank',
+  'check-too-little',
+  'lock-blank',
+  'lock-by-reflex',
+  'service-unneeded',
+  'reason-blank',
+  'reason-too-little',
+  'ttl-idle',
+  'token-without-grant',
+];
+
 export const rulesByCard: Readonly<Record<string, readonly string[]>> = {
   'thirty-seconds-purposes': ['cost-blank'],
   'decide-cheap-lease': ['cost-understated', 'cost-overstated', 'redis-for-correctness'],

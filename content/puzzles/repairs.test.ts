@@ -61,7 +61,7 @@ describe.each(repairPuzzles)('$id', (puzzle) => {
     expect(new Set(shown.map(({ sentence }) => sentence)).size).toBe(new Set(searched).size);
     expect(new Set(shown.map(({ diagram }) => svgOf(diagram, 'whole'))).size).toBe(new Set(searched).size);
     for (const { choices, sentence } of shown) {
-      expect(sentence.includes('older token')).toBe(choices.fence !== 'none');
+      expect(sentence.includes('stale tokens')).toBe(choices.fence !== 'none');
       const query = new URLSearchParams(choicesToQuery(choices, puzzle.promises[0]));
       expect(choicesFromQuery(Object.fromEntries(query))).toMatchObject({ choices });
     }

@@ -77,8 +77,6 @@ export const stateMachine: Candidate = {
   blanks: {
     lock: 'conditional-update',
     reason: 'only one worker can claim our row, and if a reply is lost I check what happened before I retry',
-    fencing: 'not-possible',
-    notes: 'If the other service supports an idempotency key, I send one with every attempt.',
   },
   cites: ['airbnb', 'twilio'],
 };
@@ -243,10 +241,6 @@ export const queue: Candidate = {
         id: 'queue-one-consumer',
         shows: 'One consumer applies the commands in order, and the database refuses a replaced consumer.',
       },
-      blanks: {
-        fencing: 'writes',
-        notes: 'A message can arrive twice, so the consumer remembers the ids it has processed.',
-      },
     },
     {
       when: { guarded: ['device'] },
@@ -278,7 +272,6 @@ export const queue: Candidate = {
         id: 'queue-one-consumer',
         shows: 'One consumer applies the commands in order, and a replaced consumer is refused.',
       },
-      blanks: { fencing: 'seal', notes: 'A message can arrive twice, so each command has an id.' },
     },
   ],
   alternatives: [
@@ -292,9 +285,6 @@ export const queue: Candidate = {
   blanks: {
     lock: 'queue',
     reason: 'one consumer handles all commands for a key in order, so they cannot race',
-    fencing: 'not-possible',
-    notes:
-      'A message can arrive twice, so the consumer remembers the ids it has processed. It also sends an idempotency key if the other service supports one.',
   },
   cites: ['kip-1251', 'airbnb'],
 };
@@ -350,7 +340,6 @@ export const proxy: Candidate = {
     reason: 'the store can’t check a token, so every write goes through our proxy, which refuses stale tokens',
     ttl: 30,
     heartbeat: 10,
-    fencing: 'seal',
   },
   cites: ['chubby', 'kleppmann'],
 };
@@ -406,7 +395,6 @@ export const cutOff: Candidate = {
       'it elects the new leader, which first cuts the old one off from any storage that can’t refuse a stale epoch',
     ttl: 30,
     heartbeat: 10,
-    fencing: 'not-possible',
   },
   cites: ['github-2010', 'chubby', 'consul-sessions', 'fence-scsi'],
 };

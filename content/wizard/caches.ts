@@ -37,7 +37,6 @@ export const singleFlight: Candidate = {
     reason: 'losing it in a failover only costs one extra rebuild',
     ttl: 30,
     heartbeat: 10,
-    notes: 'Each process runs one rebuild at a time, and readers get the stale value meanwhile.',
   },
   cites: ['kleppmann', 'redis-set'],
 };
@@ -74,7 +73,6 @@ export const versionedEntry: Candidate = {
   blanks: {
     lock: 'conditional-update',
     reason: 'the store compares versions as part of the write, so it refuses a late writer',
-    fencing: 'not-needed',
   },
   cites: ['kleppmann'],
 };
@@ -131,8 +129,6 @@ export const sharedRefresh: Candidate = {
   blanks: {
     lock: 'conditional-update',
     reason: 'only one client can claim the call, and the others wait and read its result',
-    fencing: 'not-possible',
-    notes: 'If the other service supports an idempotency key, I send one with every attempt.',
   },
   cites: ['brandur'],
 };

@@ -1,48 +1,47 @@
-// Which recommendations the engine can attack. The template has only a near name for the others, such as a row lock
-// for a home region, and a verdict on that would be about something else.
-import type { Design } from '#lib/practice/attack/design.ts';
-import { parseBlanks } from '#lib/practice/template/blanks-url.ts';
-import { designOfBlanks } from '#lib/practice/template/design.ts';
+// The design of each recommendation that has one. A design has only a near name for the others, such as a row lock for
+// a home region, and a sentence or a verdict on that would be about something else.
+import { type Check, type Design, emptyDesign, isLeased, locks } from '#lib/practice/attack/design.ts';
 import type { Recommendation } from '#lib/wizard/walk.ts';
 
-/** By candidate, or by candidate and practice question: what the advice says beyond its blanks. */
-const attackable: Readonly<Record<string, Partial<Design>>> = {
-  'conditional-update': {},
-  'conditional-put': {},
-  'version-column': {},
-  'state-machine': {},
-  'reservation on booking': {},
-  'unique-constraint': {},
-  'unique-run': {},
-  'import-once': {},
-  'idempotency-key': {},
-  saga: {},
-  'atomic-counter': {},
-  'select-for-update': {},
-  serializable: {},
-  spanner: {},
-  'advisory-lock on cron': { check: 'unique' },
-  'advisory-lock on file': { check: 'conditional' },
-  'queue on flash-sale': {},
-  'queue on cron': { check: 'unique' },
-  'queue on leader': {},
-  'single-flight': { lock: 'single-flight' },
-  'best-effort-lease': { check: 'conditional' },
-  redis: { check: 'owner' },
-  etcd: {},
-  zookeeper: {},
-  'kubernetes-lease': {},
-  'kubernetes-lease on kubernetes-leader': { check: 'idempotency-key' },
-  'lease-row': {},
-  'store-lease': {},
-  'job-claim': {},
+/** By candidate, or by candidate and practice question: the check beside the lock of its blanks. */
+const designs: Readonly<Record<string, Check>> = {
+  'conditional-update': 'conditional',
+  'conditional-put': 'conditional',
+  'version-column': 'conditional',
+  'state-machine': 'conditional',
+  'reservation on booking': 'conditional',
+  'unique-constraint': 'unique',
+  'unique-run': 'unique',
+  'import-once': 'unique',
+  'idempotency-key': 'idempotency-key',
+  saga: 'idempotency-key',
+  'atomic-counter': 'atomic',
+  'select-for-update': 'none',
+  serializable: 'none',
+  spanner: 'none',
+  'advisory-lock on cron': 'unique',
+  'advisory-lock on file': 'conditional',
+  'queue on flash-sale': 'conditional',
+  'queue on cron': 'unique',
+  'queue on leader': 'token',
+  'best-effort-lease': 'conditional',
+  redis: 'owner',
+  etcd: 'token',
+  zookeeper: 'token',
+  'kubernetes-lease': 'token',
+  'kubernetes-lease on kubernetes-leader': 'idempotency-key',
+  'lease-row': 'token',
+  'store-lease': 'token',
+  'job-claim': 'token',
 };
 
 export function designOfAdvice({ candidate, practice, blanks, path }: Recommendation): Design | null {
-  const added = practice && (attackable[`${candidate.id} on ${practice.question}`] ?? attackable[candidate.id]);
+  const check = practice && (designs[`${candidate.id} on ${practice.question}`] ?? designs[candidate.id]);
   // What protects a device that checks nothing is that its old holder is stopped, which the engine cannot model.
   const checksNothing = path.some(({ question, choice }) => question.id === 'epoch' && choice.id === 'no');
-  if (!added || checksNothing) return null;
-  const { lock, fencing, ttl = '', heartbeat = '' } = blanks;
-  return { ...designOfBlanks(parseBlanks({ lock, fencing, ttl: `${ttl}`, heartbeat: `${heartbeat}` })), ...added };
+  if (!check || checksNothing) return null;
+  const lock = locks.find((id) => id === blanks.lock) ?? 'none';
+  const { ttl = null, heartbeat } = blanks;
+  const lease = { leaseSeconds: ttl, renews: !!heartbeat, renewSeconds: heartbeat || undefined };
+  return { ...emptyDesign, ...(isLeased(lock) && lease), lock, check };
 }

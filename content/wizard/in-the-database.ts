@@ -106,7 +106,6 @@ export const selectForUpdate: Candidate = {
   blanks: {
     lock: 'sql',
     reason: 'the lock and the write share one transaction, so a paused client can’t write late',
-    fencing: 'not-needed',
   },
   cites: ['pg-locking', 'pg-conn', 'mysql-wl8919'],
 };
@@ -164,8 +163,6 @@ export const serializable: Candidate = {
   blanks: {
     lock: 'serializable',
     reason: 'the rule covers rows that may not exist yet, and if two transactions conflict, the database aborts one',
-    fencing: 'not-needed',
-    notes: 'If it’s aborted, I retry the whole transaction from its first read.',
   },
   cites: ['pg-locking', 'adhoc-txn'],
 };
@@ -263,7 +260,6 @@ export const advisoryLock: Candidate = {
         scope: { one: yes('The lock and the work share one connection.') },
         hold: { work: yes('A session lock lasts across many transactions, with no TTL to guess.') },
       },
-      blanks: { notes: 'I use a session lock, and run every transaction on the connection that holds it.' },
     },
   ],
   alternatives: [
@@ -281,9 +277,6 @@ export const advisoryLock: Candidate = {
   blanks: {
     lock: 'advisory',
     reason: 'we already have the database, and there is no row to lock',
-    fencing: 'not-needed',
-    notes:
-      'Where possible I tie the lock to the transaction. It’s released when the transaction or the connection ends.',
   },
   cites: ['pg-locking', 'pgbouncer', 'pg-conn'],
 };
@@ -292,7 +285,7 @@ export const leaseRow: Candidate = {
   id: 'lease-row',
   title: 'A lease row with a fencing token in your existing database',
   name: 'Lease row in SQL',
-  say: 'I’d store the lease as a row with an owner, an expiry time and a fencing token. One conditional update takes over an expired lease and increments the token. I use the database’s clock for expiry, and I send the token with every write.',
+  say: 'I’d store the lease as a row with an owner, an expiry time and a fencing token. One conditional update takes over an expired lease and increments the token. I use the database’s clock for expiry, and I send the token with every write. A new holder stores its token before it reads.',
   because:
     'One statement both grants the lease and issues its token. The token is as durable as the database. If your data is in that database too, you can check the token in the transaction that writes.',
   watch:
@@ -343,8 +336,6 @@ export const leaseRow: Candidate = {
     reason: 'we already run the database, and one conditional update both grants the lease and issues its token',
     ttl: 30,
     heartbeat: 10,
-    fencing: 'seal',
-    notes: 'I use the database’s clock to decide when the lease has expired.',
   },
   cites: ['fpj', 'pg-sequence'],
 };
@@ -440,7 +431,6 @@ export const reservation: Candidate = {
   blanks: {
     lock: 'conditional-update',
     reason: 'I store the reservation with an owner and an expiry time, and confirm it with a conditional update',
-    fencing: 'not-needed',
   },
   cites: ['mysql-wl8919'],
 };
@@ -501,7 +491,6 @@ export const spanner: Candidate = {
     lock: 'spanner',
     reason:
       'its transactions are serializable across regions by default, so a client that loses its locks can’t commit',
-    fencing: 'not-needed',
   },
   cites: ['spanner-sfu', 'spanner-tt', 'spanner-paper', 'spanner-idle'],
 };
@@ -613,7 +602,6 @@ export const homeRegion: Candidate = {
   blanks: {
     lock: 'sql',
     reason: 'each row has one home region, so the lock stays in one database',
-    fencing: 'not-needed',
   },
   cites: ['github-2018', 'spanner-paper'],
 };
@@ -659,8 +647,6 @@ export const exclusionConstraint: Candidate = {
   blanks: {
     lock: 'unique-constraint',
     reason: 'the database refuses the second booking as part of the insert',
-    fencing: 'not-needed',
-    notes: 'For time ranges, I use an exclusion constraint, which also refuses overlaps.',
   },
   cites: ['pg-range', 'pg-18'],
 };

@@ -31,14 +31,11 @@ const storeIsEnough = worse(
   'You would run a three-node cluster for one lease. The store that checks the token can keep the lease too.',
 );
 
-const waitersClock = 'A waiting client takes over when the record has not changed for a whole lease on its own clock.';
-
 const lateResult = 'I save any result with a conditional write, so a late one can’t replace a newer one.';
 
 const leaseInARow: Partial<WizardBlanks> = {
   lock: 'lease-row',
   reason: 'a duplicate only wastes work, and claiming a row with a conditional update makes duplicates rare',
-  notes: 'I use the database’s clock to decide when the lease has expired.',
 };
 
 export const redis: Candidate = {
@@ -167,7 +164,7 @@ export const bestEffortLease: Candidate = {
     ...unfencedCases,
     { when: { run: ['kubernetes'] }, blanks: { lock: 'kubernetes-lease', ttl: 15, heartbeat: 2 } },
     { when: { run: ['zookeeper'] }, blanks: { lock: 'zookeeper' } },
-    { when: { run: ['dynamodb'] }, blanks: { ...leaseInARow, notes: waitersClock } },
+    { when: { run: ['dynamodb'] }, blanks: leaseInARow },
     {
       when: { run: ['sql', 'spanner'] },
       title: 'A lease row in your database, only to save work',
@@ -226,7 +223,7 @@ export const etcd: Candidate = {
   id: 'etcd',
   title: 'An etcd lock, with its revision as the fencing token',
   name: 'etcd lease and token',
-  say: 'I’d use an etcd lock and send its key’s revision as a fencing token with every write. The resource refuses lower tokens. I need that check because a paused holder can wake up and write after its lease has expired.',
+  say: 'I’d use an etcd lock and send its key’s revision as a fencing token with every write. The resource refuses lower tokens. I need that check because a paused holder can wake up and write after its lease has expired. A new holder stores its token before it reads.',
   because:
     'etcd replicates the lock with Raft, so it survives a failover. Each new holder gets a higher revision number. The lock controls which client starts the work, and the token check stops an old holder from writing.',
   watch:
@@ -273,7 +270,6 @@ export const etcd: Candidate = {
     reason: 'its locks survive a failover and come with a revision that the resource can check',
     ttl: 30,
     heartbeat: 10,
-    fencing: 'seal',
   },
   cites: ['etcd-why', 'jepsen-etcd', 'etcd-src', 'etcd-recovery', 'consul-sessions', 'kleppmann'],
 };
@@ -282,7 +278,7 @@ export const zookeeper: Candidate = {
   id: 'zookeeper',
   title: 'A ZooKeeper lock, with its czxid as the fencing token',
   name: 'ZooKeeper lock and token',
-  say: 'I’d create an ephemeral sequential node in ZooKeeper and use its creation id, the czxid, as a fencing token. A client should stop working when it’s disconnected. If it carries on, the resource refuses its token once it has seen a newer one.',
+  say: 'I’d create an ephemeral sequential node in ZooKeeper and use its creation id, the czxid, as a fencing token. A client should stop working when it’s disconnected. If it carries on, the resource refuses its token once it has seen a newer one. A new holder stores its token before it reads.',
   because:
     'ZooKeeper queues clients fairly and notifies them, so they do not have to poll. Each new holder has a higher czxid. That number protects the data, as long as the resource checks it.',
   watch:
@@ -328,7 +324,6 @@ export const zookeeper: Candidate = {
     reason: 'it queues clients fairly and gives each new holder a higher czxid, which the resource can check',
     ttl: 30,
     heartbeat: 10,
-    fencing: 'seal',
   },
   cites: ['zk-recipes', 'zk-sessions', 'zk-datamodel', 'fpj', 'kleppmann'],
 };
@@ -337,7 +332,7 @@ export const k8sLease: Candidate = {
   id: 'kubernetes-lease',
   title: 'A Kubernetes Lease, with an epoch in every command',
   name: 'Kubernetes Lease',
-  say: 'In Kubernetes I’d elect the leader with a Lease object, not with the control plane’s etcd. I’d use a 15-second lease, and the leader steps down after trying to renew for 10 seconds. The election does not fence the old leader, so every command carries an epoch, a number that goes up with each new leader.',
+  say: 'In Kubernetes I’d elect the leader with a Lease object, not with the control plane’s etcd. I’d use a 15-second lease, and the leader steps down after trying to renew for 10 seconds. The election does not fence the old leader, so every command carries an epoch, a number that goes up with each new leader, which stores it before it reads.',
   because:
     'You already have the API server. Its compare-and-swap picks the leader, and the client library handles the timing. With retries every 2 seconds, a leader steps down up to 12 seconds after its last renewal, while the others wait 15. That margin makes two leaders rare, and the epoch check blocks the old leader’s writes.',
   watch:
@@ -388,10 +383,6 @@ export const k8sLease: Candidate = {
       },
       lesson: 'kubernetes-lease',
       demo: { id: 'two-leaders', shows: 'A paused leader wakes up and keeps working after another has taken over.' },
-      blanks: {
-        notes:
-          'Only a store outside the cluster needs the epoch. Kubernetes updates carry a resourceVersion, and reconciling is idempotent.',
-      },
       cites: ['clientgo-le', 'k8s-leases'],
     },
   ],
@@ -412,9 +403,6 @@ export const k8sLease: Candidate = {
       'we already have the Lease API, and a leader that fails to renew normally steps down before another takes over',
     ttl: 15,
     heartbeat: 2,
-    fencing: 'seal',
-    notes:
-      'The leader steps down after trying to renew for 10 seconds. Each new leader increments an epoch with a conditional write and sends it with every command.',
   },
   cites: ['clientgo-le', 'k8s-leases', 'k8s-cronjob'],
 };
@@ -423,9 +411,10 @@ export const storeLease: Candidate = {
   id: 'store-lease',
   title: 'A lease in the store that you already write to',
   name: 'Lease in the store (DynamoDB, S3)',
-  say: 'A store with conditional writes, such as DynamoDB or S3, can keep the lease too, so I wouldn’t add a cluster. One record holds the owner and an epoch. A takeover is a conditional write that increments the epoch, and the data refuses writes from an older one.',
+  say: 'A store with conditional writes, such as DynamoDB or S3, can keep the lease too, so I wouldn’t add a cluster. One record holds the owner and an epoch. A takeover is a conditional write that increments the epoch, and the data refuses writes from an older one. A new holder stores its epoch before it reads.',
   because: 'Checking a token and granting a lease need the same feature: compare and write in one step.',
-  watch: `${waitersClock} Write your epoch to the data before you work on it. S3 only compares ETags, so keep the epoch in the object and write with If-Match. In DynamoDB, use one region, and do not rely on TTL deletion. Its lock client gives you no epoch.`,
+  watch:
+    'A waiting client takes over when the record has not changed for a whole lease on its own clock. Write your epoch to the data before you work on it. S3 only compares ETags, so keep the epoch in the object and write with If-Match. In DynamoDB, use one region, and do not rely on TTL deletion. Its lock client gives you no epoch.',
   cost: 'Waiting clients have to poll, and you maintain the epoch yourself.',
   verdicts: {
     ...againstLeases,
@@ -459,8 +448,6 @@ export const storeLease: Candidate = {
     reason: 'the store that refuses a late write can also grant the lease with one conditional write',
     ttl: 20,
     heartbeat: 5,
-    fencing: 'seal',
-    notes: waitersClock,
   },
   cites: ['ddb-lock', 'ddb-global-tables', 'ddb-ttl', 's3-cond'],
 };
@@ -495,7 +482,6 @@ export const redlock: Candidate = {
     reason: 'a majority of independent masters must grant the lock',
     ttl: 30,
     heartbeat: 10,
-    fencing: 'none',
   },
   cites: ['redis-locks', 'kleppmann', 'antirez'],
   never: true,

@@ -136,8 +136,6 @@ export const jobClaim: Candidate = {
     reason: 'a worker can crash or pause, so its claim has to expire and its writes have to check the attempt number',
     ttl: 30,
     heartbeat: 10,
-    fencing: 'seal',
-    notes: 'I use the database’s clock to decide when the lease has expired.',
   },
   cites: ['pg-select', 'sqs-visibility', 'kleppmann'],
 };
@@ -177,7 +175,6 @@ export const importOnce: Candidate = {
   blanks: {
     lock: 'unique-constraint',
     reason: 'a unique record of the file commits with its data, so the database refuses a second import',
-    fencing: 'not-needed',
   },
   cites: ['pg-isolation'],
 };
@@ -273,7 +270,6 @@ export const lockObject: Candidate = {
       },
       blanks: {
         reason: 'only one instance can claim the run’s row',
-        notes: 'After a crash, a person checks what finished and restarts the run.',
       },
       cites: ['spanner-paper', 'kleppmann'],
     },
@@ -289,9 +285,6 @@ export const lockObject: Candidate = {
   blanks: {
     lock: 'conditional-update',
     reason: 'the store refuses a late write of the state',
-    fencing: 'not-needed',
-    notes:
-      'If a run also changes real resources, it first creates a lock object with If-None-Match. After a crash, a person releases it.',
   },
   cites: ['tf-s3', 's3-cond'],
 };

@@ -1,126 +1,41 @@
 // Which practice question each outcome opens. The first rule that fits applies. The recommendation fills the blanks
-// about the lock, and the rule adds what its question needs besides.
+// about the lock, and the rule adds the ways of its question that the advice stands for.
 import type { PracticeRule } from '#lib/wizard/tree.ts';
 
-const booking: PracticeRule = {
-  question: 'booking',
-  useCase: 'booking a seat',
-  blanks: { cost: 'harm', check: 'I update the seat only if it is still free, and check whether a row changed' },
-  notes: 'For checkout, I store a hold that expires after ten minutes, and confirm it only if it is still mine.',
-};
+function opening(question: string, useCase: string, ways: Readonly<Record<string, string>>): PracticeRule {
+  return { question, useCase, blanks: { ways } };
+}
 
-const hotelStay: PracticeRule = {
-  question: 'hotel-stay',
-  useCase: 'booking several nights together',
-  blanks: { cost: 'harm', check: 'I lower each night’s stock only if a room is left' },
-  notes:
-    'All nights go in one transaction, which rolls back if any night is full. Before the guest pays, I commit a hold that expires after ten minutes.',
-};
-
-const flashSale: PracticeRule = {
-  question: 'flash-sale',
-  useCase: 'selling an item in heavy demand',
-  blanks: { cost: 'harm', check: 'one update subtracts a unit only where the stock is above zero' },
-  notes: 'A waiting room admits only as many buyers as the database can serve.',
-};
-
-const transfer: PracticeRule = {
-  question: 'transfer',
-  useCase: 'spending from a balance',
-  blanks: { cost: 'harm', check: 'I subtract the amount only if the balance is high enough' },
-  notes: 'The debit and the credit commit together in one transaction.',
-};
-
-const payments: PracticeRule = {
-  question: 'payments',
-  useCase: 'a call to a payment provider',
-  blanks: { cost: 'harm', check: 'the provider gets the same idempotency key with every retry' },
-};
-
-const orderSaga: PracticeRule = {
-  question: 'order-saga',
-  useCase: 'an order across three services',
-  blanks: {
-    cost: 'harm',
-    check: 'each step has an idempotency key made of the order id and the step’s name',
-    lock: 'idempotency-key',
-    fencing: 'not-needed',
-  },
-  notes: 'After a crash, a worker resumes from the saved progress. If a step is refused, I undo the earlier ones.',
-};
-
-const cron: PracticeRule = {
-  question: 'cron',
-  useCase: 'a scheduled job',
-  blanks: { cost: 'harm', check: 'each run inserts a row with the job name and scheduled time as its unique key' },
-  notes: 'I also record each customer’s statement, so a second run skips those that were already sent.',
-};
-
-const rateLimit: PracticeRule = {
-  question: 'rate-limit',
-  useCase: 'limiting requests per minute',
-  blanks: {
-    cost: 'harm',
-    check: 'one Redis script increments the count and rejects any request over the limit',
-    ttl: 60,
-  },
-};
-
-const file: PracticeRule = {
-  question: 'file',
-  useCase: 'updating one shared object',
-  blanks: {
-    cost: 'harm',
-    check: 'I replace the manifest with a conditional put, using If-Match, and read it again after a 412',
-  },
-};
-
-const leader: PracticeRule = {
-  question: 'leader',
-  useCase: 'electing one leader',
-  blanks: { cost: 'harm', check: 'every write carries an epoch, and an older epoch is rejected', outage: 'stop' },
-};
-
-const operator: PracticeRule = {
-  question: 'kubernetes-leader',
-  useCase: 'choosing an operator’s leader',
-  blanks: {
-    cost: 'harm',
-    check: 'each cloud call carries an idempotency key derived from the resource’s UID',
-    fencing: 'not-possible',
-    outage: 'stop',
-    notes: 'Kubernetes updates carry a resourceVersion, and reconciling is idempotent.',
-  },
-};
-
-const longJob: PracticeRule = {
-  question: 'long-job',
-  useCase: 'giving long work one owner',
-  blanks: {
-    cost: 'harm',
-    check: 'each claim increments an attempt number, and a result is saved only if that number still matches',
-    outage: 'stop',
-  },
-};
-
-const savesWork = { cost: 'waste', fencing: 'not-needed', outage: 'continue' } as const;
-
-const stampede: PracticeRule = { question: 'cache-stampede', useCase: 'rebuilding a cache entry', blanks: savesWork };
-
-const redisLock: PracticeRule = {
-  question: 'redis-lock',
-  useCase: 'costly work that is safe to repeat',
-  blanks: savesWork,
-  notes:
-    'I acquire with one SET, using NX, PX and a random value. To release, a Lua script compares the value and deletes the key in one step.',
-};
+const booking = opening('booking', 'booking a seat', { 'conditional-update': 'if-free' });
+const hotelStay = opening('hotel-stay', 'booking several nights together', { 'guarded-write': 'room-left' });
+const flashSale = opening('flash-sale', 'selling an item in heavy demand', { decrement: 'some-left' });
+const transfer = opening('transfer', 'spending from a balance', { 'guarded-debit': 'covers' });
+const payments = opening('payments', 'a call to a payment provider', { 'same-key': 'stored-key' });
+const orderSaga = opening('order-saga', 'an order across three services', {
+  undo: 'compensate',
+  'repeat-safe': 'step-key',
+});
+const cron = opening('cron', 'a scheduled job', { 'run-key': 'unique-row' });
+const rateLimit = opening('rate-limit', 'limiting requests per minute', {
+  'no-lock': 'atomic',
+  'atomic-count': 'one-step',
+});
+const file = opening('file', 'updating one shared object', { 'conditional-put': 'etag-read' });
+const leader = opening('leader', 'electing one leader', { 'epoch-check': 'refuses-lower', 'epoch-first': 'seal' });
+const operator = opening('kubernetes-leader', 'choosing an operator’s leader', { 'stable-key': 'uid-key' });
+const longJob = opening('long-job', 'giving long work one owner', { claim: 'atomic-update', fence: 'own-attempt' });
+const stampede = opening('cache-stampede', 'rebuilding a cache entry', { 'serve-stale': 'old-copy' });
+const redisLock = opening('redis-lock', 'costly work that is safe to repeat', {
+  'atomic-acquire': 'one-set',
+  'safe-release': 'one-step',
+});
 
 function adapted(rule: PracticeRule, blanks: PracticeRule['blanks']): PracticeRule {
   return { ...rule, blanks: { ...rule.blanks, ...blanks } };
 }
 
 export const practices: readonly PracticeRule[] = [
-  { candidates: ['saga'], ...orderSaga },
+  { candidates: ['saga'], ...adapted(orderSaga, { lock: 'idempotency-key' }) },
   // No question has these cases. The nearest ones need another answer, and their attack would break this advice.
   { candidates: ['do-nothing', 'cron-job', 'shared-refresh'], question: null },
   { when: { harm: ['local', 'partial', 'deploy', 'overlap', 'twin', 'order', 'half'] }, question: null },
@@ -145,52 +60,38 @@ export const practices: readonly PracticeRule[] = [
   { candidates: ['queue'], when: { epoch: ['yes'] }, ...leader },
   // The mail gateway of the nightly job takes no idempotency key, unlike the payment provider.
   { candidates: ['queue'], ...cron },
-  {
-    candidates: ['state-machine'],
-    ...adapted(cron, {
-      check: 'each run has one row, unique for the job name and scheduled time, and one instance claims it',
-    }),
-  },
+  { candidates: ['state-machine'], ...adapted(cron, { ways: { 'run-key': 'last-run' } }) },
   { candidates: ['single-flight'], ...stampede },
   { candidates: ['redis'], ...redisLock },
   { candidates: ['job-claim'], ...longJob },
   // Of the questions where a lock only saves work, this one leaves the product open.
-  { when: { harm: ['waste'] }, ...adapted(file, savesWork) },
+  { when: { harm: ['waste'] }, ...file },
   { candidates: ['conditional-put', 'lock-object', 'versioned-entry', 'version-column'], ...file },
   { when: { writes: ['objects'] }, ...operator },
-  {
-    candidates: ['cut-off'],
-    ...adapted(leader, { fencing: 'seal', notes: 'The metadata store is ours, so it can check the token as well.' }),
-  },
-  {
-    candidates: ['proxy'],
-    ...adapted(file, {
-      reason: 'each lease comes with a token, and our proxy refuses stale tokens',
-      outage: 'stop',
-      notes: 'This store has conditional puts as well. On a plain file share, the proxy would be the only check.',
-    }),
-  },
-  { when: { guarded: ['file'] }, ...adapted(file, { outage: 'stop' }) },
+  { candidates: ['cut-off'], ...leader },
+  { candidates: ['proxy'], ...adapted(file, { ways: {} }) },
+  // The store of this question checks no token, so the template asks how to commit.
+  { when: { guarded: ['file'] }, ...adapted(file, { ways: {} }) },
   { when: { guarded: ['role'] }, ...leader },
   { when: { crowd: ['group'] }, ...hotelStay },
   {
     candidates: ['exclusion-constraint'],
-    ...adapted(hotelStay, {
-      check: 'I assign a room, and an exclusion constraint on room and dates rejects an overlapping stay',
-      notes: '',
-    }),
+    ...adapted(hotelStay, { ways: { 'night-rows': 'rooms', 'guarded-write': 'constraint' } }),
   },
   {
     candidates: ['serializable'],
-    ...adapted(hotelStay, { check: 'the database books a night only if a room is left' }),
+    ...adapted(hotelStay, { ways: { 'guarded-write': 'in-turn' } }),
   },
   { when: { row: ['several', 'overlap'] }, ...hotelStay },
   { when: { hold: ['think'] }, ...booking },
   { when: { guarded: ['counter'] }, ...transfer },
   {
     when: { conflict: ['unique'], hold: ['moment'] },
-    ...adapted(booking, { check: 'the table has a unique constraint on flight and seat' }),
+    ...adapted(booking, { ways: { 'conditional-update': 'insert' } }),
   },
-  { candidates: ['select-for-update', 'spanner', 'home-region'], ...transfer },
+  {
+    candidates: ['select-for-update', 'spanner', 'home-region'],
+    ...adapted(transfer, { ways: { 'guarded-debit': 'row-lock' } }),
+  },
   booking,
 ];

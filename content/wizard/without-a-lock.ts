@@ -116,7 +116,6 @@ export const conditionalUpdate: Candidate = {
       alternatives: [
         { id: 'queue', when: 'Use this if groups often overlap. For example, give each pool of players one matcher.' },
       ],
-      blanks: { notes: 'If I need several rows, I check the row count and roll back unless all of them changed.' },
     },
     {
       when: { conflict: ['lost'] },
@@ -209,7 +208,6 @@ export const conditionalUpdate: Candidate = {
     lock: 'conditional-update',
     reason:
       'the database refuses the second writer in one atomic step, and there’s no lock holder whose lease could run out',
-    fencing: 'not-needed',
   },
   cites: ['mysql-wl8919', 'acidrain'],
 };
@@ -257,7 +255,6 @@ export const versionColumn: Candidate = {
   blanks: {
     lock: 'conditional-update',
     reason: 'the store compares the version as part of the write, so it refuses a writer that read an old one',
-    fencing: 'not-needed',
   },
   cites: ['pg-isolation', 'adhoc-txn'],
 };
@@ -324,7 +321,6 @@ export const escrow: Candidate = {
   blanks: {
     lock: 'conditional-update',
     reason: 'a hot row only accepts one writer at a time, so I’d let each server sell from its own share of the stock',
-    fencing: 'not-needed',
   },
   cites: ['escrow'],
 };
@@ -404,7 +400,6 @@ export const uniqueConstraint: Candidate = {
   blanks: {
     lock: 'unique-constraint',
     reason: 'the database refuses the second insert, whichever service or code path it comes from',
-    fencing: 'not-needed',
   },
   cites: ['pg-locking', 'acidrain', 'adhoc-txn'],
 };
@@ -461,7 +456,6 @@ export const uniqueRun: Candidate = {
     lock: 'unique-constraint',
     reason:
       'only one instance can insert the row for a job and its scheduled time, even if the clocks differ or the job has already finished',
-    fencing: 'not-needed',
   },
   cites: ['sre-cron', 'k8s-cronjob'],
 };
@@ -531,7 +525,6 @@ export const atomicCounter: Candidate = {
     lock: 'atomic-counter',
     reason:
       'I can increment and set the expiry in one atomic step, so every request is counted without waiting for a lock',
-    fencing: 'not-needed',
   },
   cites: ['redis-increx', 'gitlab-285352', 'github-ratelimit'],
 };
@@ -571,7 +564,6 @@ export const shardedCounter: Candidate = {
   blanks: {
     lock: 'atomic-counter',
     reason: 'an atomic increment counts every request without waiting for a lock',
-    fencing: 'not-needed',
   },
   cites: ['pg-locking'],
 };
@@ -664,9 +656,6 @@ export const idempotencyKey: Candidate = {
     lock: 'idempotency-key',
     reason:
       'the main risk is a retry after a lost reply, and the idempotency key shows that both attempts are the same request',
-    fencing: 'not-possible',
-    notes:
-      'I store a unique row for each key and change its state with conditional updates. A reconciliation job checks any unknown results.',
   },
   cites: ['stripe', 'airbnb', 'twilio'],
 };
@@ -734,7 +723,6 @@ export const conditionalPut: Candidate = {
   blanks: {
     lock: 'conditional-update',
     reason: 'the store compares the version and replaces the object in one step, so a late writer is refused',
-    fencing: 'not-needed',
   },
   cites: ['s3-cond', 'tf-s3', 'delta-rs-4482'],
 };

@@ -4,14 +4,16 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { chromium, expect, type Page } from '@playwright/test';
 import { buildSite, prepareCommand } from '#lib/node/install/prepare.mjs';
+import { passTemplate } from '../browser/practice/template.fixture.ts';
 import { hydrated } from '../support/scripts.ts';
+import { pressInStep } from '../support/site/conversation.ts';
 import { root, startSite } from '../support/site/own-site.ts';
 
 const pictures = path.join(root, 'content', 'pictures');
 
 const answer =
-  'Two buyers can both see the seat as free, so I take a Redis lock on the seat with a TTL of 30 seconds. ' +
-  'Only the holder sells it.';
+  'A timeout does not tell me whether the card was charged. ' +
+  'So I send an idempotency key, made of the order id and today’s date.';
 
 async function capture(page: Page, name: string): Promise<void> {
   await page.evaluate(() => document.fonts.ready);
@@ -28,21 +30,18 @@ async function walk(page: Page): Promise<void> {
   // A learner without a plan is judged on all points, also on those that tonight would not teach yet.
   await page.context().clearCookies();
   await page.evaluate(() => localStorage.clear());
-  await page.goto('/practice/booking');
+  await page.goto('/practice/payments');
   await hydrated(page.getByRole('textbox'));
   await page.getByRole('textbox').fill(answer);
   await press(/^Done/);
-  await expect(page.getByRole('region', { name: 'Fix first' })).toBeVisible();
+  for (const name of [/^Skip/, /^Skip/, /^Yes/]) await pressInStep(page, name);
   await capture(page, 'judged-answer');
 
-  const onward = page.getByRole('main').getByRole('button', { name: /^(First follow-up|Next follow-up|Skip$)/ });
-  const attack = page.getByRole('button', { name: /^Attack my design/ });
-  await expect(async () => {
-    if (await onward.isVisible()) await onward.dispatchEvent('click');
-    await expect(attack).toBeVisible({ timeout: 100 });
-  }).toPass({ timeout: 30_000 });
-  await attack.click();
+  await page.goto('/practice/leader/build');
+  await passTemplate(page, 'leader');
+  await page.getByText('See it hold').click();
   await expect(page.locator('[data-story]')).toBeVisible({ timeout: 30_000 });
+  await page.locator('[data-story]').evaluate((story) => story.scrollIntoView({ block: 'center' }));
   await capture(page, 'attack');
 }
 

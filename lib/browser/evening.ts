@@ -84,21 +84,6 @@ export function saveFirstTry(slug: string, said: string): void {
     void save({ kind: 'first-try', input: { date: evening.date, slug, text } });
 }
 
-let stageName: string | null = null;
-
-/** Lets the open page tell the bar which part of its step it shows. */
-export function showStage(name: string | null): void {
-  stageName = name;
-  changed.emit();
-}
-
-export const useStageName = (): string | null =>
-  useSyncExternalStore(
-    changed.subscribe,
-    () => stageName,
-    () => null,
-  );
-
 /** Shows in the bar how much of the current step is done. The server keeps its own count. */
 export function showProgress(kind: ShownStep['kind'], done: number, id?: string): void {
   const now = underWay();

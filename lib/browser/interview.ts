@@ -1,13 +1,17 @@
 // The browser's copy of an interview. A press shows at once. Speech shows when the server has heard it.
-import type { Interview, Subject } from '#lib/practice/interview/interview.ts';
+
+import type { Interview } from '#lib/practice/interview/interview.ts';
 import {
   type AddressedMove,
   advance,
   type InterviewMove,
+  isSpeech,
   type MoveResult,
   type Press,
+  type Speech,
 } from '#lib/practice/interview/moves.ts';
 import { refusals } from '#lib/practice/interview/wording.ts';
+import type { Rubric } from '#lib/practice/rubric.ts';
 import type { Receipt } from '#lib/sync/operation.ts';
 import { outbox } from './outbox/outbox.ts';
 import { save } from './save.ts';
@@ -24,7 +28,7 @@ export type InterviewStore = {
   readonly subscribe: (listener: () => void) => () => void;
   readonly press: (press: Press) => void;
   /** Resolves to null once the text is saved, or else to the reason. */
-  readonly say: (text: string, threat?: string) => Promise<string | null>;
+  readonly say: (speech: Speech) => Promise<string | null>;
 };
 
 /** A reply waits this long for a slow network. */
@@ -34,7 +38,7 @@ const troubleIn = ({ kind }: Receipt): Trouble | null =>
   kind === 'saved' ? null : kind in refusals ? (kind as Trouble) : 'bad-input';
 
 /** `first` is the server's state. Moves that wait in the outbox, also from an earlier visit, are shown on top of it. */
-export function openInterview(subject: Subject, first: Interview, address: InterviewAddress): InterviewStore {
+export function openInterview(rubric: Rubric, first: Interview, address: InterviewAddress): InterviewStore {
   const changed = makeSignal();
   const unsent = (): readonly AddressedMove[] =>
     outbox
@@ -46,7 +50,7 @@ export function openInterview(subject: Subject, first: Interview, address: Inter
   function snapshotOn(saved: Interview, trouble: Trouble | null): Snapshot {
     const moves = unsent();
     const interview = moves.reduce((before, { version, move }) => {
-      return (version === before.version && move.kind !== 'say' && advance(subject, before, move)) || before;
+      return (version === before.version && !isSpeech(move) && advance(rubric, before, move)) || before;
     }, saved);
     return { interview, isSaved: moves.length === 0, trouble };
   }
@@ -69,7 +73,7 @@ export function openInterview(subject: Subject, first: Interview, address: Inter
 
   /** A reply that still waits gives way to the learner's next move. The same reply keeps its id. */
   function send(move: InterviewMove, maxWaitMs?: number): Promise<Receipt | null> {
-    const speech = unsent().find((one) => one.move.kind === 'say');
+    const speech = unsent().find((one) => isSpeech(one.move));
     if (speech) outbox.withdraw(speech.id);
     const id = speech && JSON.stringify(speech.move) === JSON.stringify(move) ? speech.id : newId();
     const input = { ...address, id, version: snapshot.interview.version, follows: unsent().at(-1)?.id, move };
@@ -79,12 +83,12 @@ export function openInterview(subject: Subject, first: Interview, address: Inter
   }
 
   function press(move: Press): void {
-    if (!isSaying && advance(subject, snapshot.interview, move)) void send(move);
+    if (!isSaying && advance(rubric, snapshot.interview, move)) void send(move);
   }
 
-  async function say(text: string, threat: string | null = null): Promise<string | null> {
+  async function say(speech: Speech): Promise<string | null> {
     isSaying = true;
-    const receipt = await send({ kind: 'say', text, threat }, maxSpeechWaitMs);
+    const receipt = await send(speech, maxSpeechWaitMs);
     isSaying = false;
     const trouble = receipt ? troubleIn(receipt) : 'waiting';
     return trouble && refusals[trouble];

@@ -1,10 +1,10 @@
 // Chooses how much of each chapter fits until the interview: first every core, then the answers, then the rest.
 import { type ChapterSchedule, type EveningCapacity, type Portion, scheduleChapters } from './chapters.ts';
-import { answeredBefore, firstAnswerOf, rehearsalOf, shortAnswerOf } from './question-choice.ts';
+import { answeredBefore, firstAnswerOf, rehearsalOf } from './question-choice.ts';
 import { lacksCore, type OpenChapter, type Progress, passageKey } from './types.ts';
 
 /** Each size includes those before it. */
-const sizes = { none: 0, core: 1, shortAnswer: 2, answer: 3, whole: 4 } as const;
+const sizes = { none: 0, core: 1, answer: 2, whole: 3 } as const;
 type Sizes = ReadonlyMap<OpenChapter, number>;
 
 /** On the last day, the questions of the most asked chapters come before any other core. */
@@ -17,7 +17,7 @@ function portionsOf(chosen: Sizes, { chapters, questions, today }: Progress): re
     const isEssential = chapter.isEssential && lacksCore(chapter);
     const size = chosen.get(chapter) ?? sizes.none;
     if (size === sizes.none) return [];
-    const question = size >= sizes.shortAnswer ? questions.find(({ id }) => id === chapter.question) : undefined;
+    const question = size >= sizes.answer ? questions.find(({ id }) => id === chapter.question) : undefined;
     const open = question?.said === null ? question : undefined;
     const needs = (open?.needs ?? []).map(({ id }) => id);
     const needsMore = chapter.passages.some(
@@ -29,10 +29,8 @@ function portionsOf(chosen: Sizes, { chapters, questions, today }: Progress): re
     for (const { anchor } of passages) taught.add(passageKey(lesson, anchor));
     const asked = needs.every((key) => taught.has(key)) ? open : undefined;
     const [again] = question && passages.length === 0 ? answeredBefore([question], today.date).map(rehearsalOf) : [];
-    const answer = asked ? (size === sizes.shortAnswer ? shortAnswerOf : firstAnswerOf)(asked) : again;
-    return answer || passages.length > 0
-      ? [{ lesson, passages, isEssential, answer, shortAnswer: asked && shortAnswerOf(asked) }]
-      : [];
+    const answer = asked ? firstAnswerOf(asked) : again;
+    return answer || passages.length > 0 ? [{ lesson, passages, isEssential, answer }] : [];
   });
 }
 
@@ -96,16 +94,15 @@ function chooseInOrder(
   }
 
   const first = hasAnswered ? [] : chapters.filter(lacksCore).slice(0, 1);
-  for (const size of [sizes.shortAnswer, sizes.answer])
-    for (const chapter of isLastMinute ? byRank.slice(0, lastMinuteAnswers) : first) grow(chapter, size);
+  for (const chapter of isLastMinute ? byRank.slice(0, lastMinuteAnswers) : first) grow(chapter, sizes.answer);
   for (const chapter of unread) {
     if (kept.includes(chapter.lesson)) grow(chapter, sizes.core);
     if (kept.includes(chapter.question)) grow(chapter, sizes.answer);
   }
   // A core that does not fit ends the list, so that a shorter one that is asked less does not take its place.
   for (const chapter of unread) if (!grow(chapter, sizes.core)) break;
-  for (const chapter of atBreak) grow(chapter, sizes.whole);
-  for (const size of [sizes.answer, sizes.whole])
-    for (const chapter of unread) if (chosen.has(chapter)) grow(chapter, size);
+  const withCore = unread.filter((chapter) => chosen.has(chapter));
+  for (const chapter of withCore) grow(chapter, sizes.answer);
+  for (const chapter of [...atBreak, ...withCore]) grow(chapter, sizes.whole);
   return { evenings: best.evenings, hasAllCores: best.left.length === 0 && unread.every((one) => chosen.has(one)) };
 }

@@ -5,8 +5,6 @@ import type { Step, UnreadText } from './types.ts';
 /** What a plan takes of a chapter. */
 export type Portion = UnreadText & {
   readonly answer: Step | undefined;
-  /** The same answer without follow-ups, for an evening that has no time for them. */
-  readonly shortAnswer: Step | undefined;
   readonly isEssential: boolean;
 };
 
@@ -46,7 +44,6 @@ function waysToTake(portion: Portion): readonly (readonly [Portion, ...Portion[]
   return [
     [portion],
     ...(breakAt > 0 ? [cutAt(breakAt)] : []),
-    [{ ...portion, answer: portion.shortAnswer }],
     [{ ...portion, answer: undefined }],
     // An older plan may have evenings that are too short even for a core.
     ...passages.slice(1).map((_, at) => cutAt(passages.length - 1 - at)),
@@ -57,16 +54,6 @@ function waysToTake(portion: Portion): readonly (readonly [Portion, ...Portion[]
 function takeFirst(portion: Portion, free: number, usual: number): readonly [Portion, ...Portion[]] | undefined {
   const way = waysToTake(portion).find(([taken]) => fits(taken, Math.max(free, usual)));
   return way && fits(way[0], free) ? way : undefined;
-}
-
-/** Without follow-ups, a good first answer still meets the probes and the attack, and its strong answer is new. */
-const minutesForChecks = 3;
-
-/** Adds these minutes only from what is spare. To demand them would cost evenings of 15 minutes half their answers. */
-function withChecks(steps: readonly Step[], spare: number): readonly Step[] {
-  const short = steps.findLast((step) => step.kind === 'answer' && step.isFirst);
-  const more = Math.max(0, Math.min(minutesForChecks, spare));
-  return steps.map((step) => (step === short ? { ...step, minutes: step.minutes + more } : step));
 }
 
 export function scheduleChapters(
@@ -86,7 +73,7 @@ export function scheduleChapters(
       queue.splice(0, 1, ...rest);
       if (rest.length > 0) break;
     }
-    return withChecks(steps, minutes - forCards - minutesOf(steps));
+    return steps;
   });
   return { evenings: dealt, left: queue };
 }

@@ -1,11 +1,8 @@
 // What the evenings of a plan are for, by their distance from its start and from the interview.
 import { addDays, type Day, daysBetween } from '#lib/day.ts';
 
-/** A mock without the code review at its end, which the learner can skip. A shorter evening has no mock. */
-export const minMockMinutes = 15;
-/** Time to judge twenty lines of code and see their run. */
-export const codeReviewMinutes = 3;
-export const mockMinutes = minMockMinutes + codeReviewMinutes;
+/** Asking, the conversation with its repair, and the report. A shorter evening has no mock. */
+export const mockMinutes = 12;
 
 const week = 7;
 const hourMs = 3_600_000;

@@ -3,7 +3,7 @@ import { secondsKnown, secondsNew } from '#lib/cards/schedule/effort.ts';
 import { addDays, daysBetween } from '#lib/day.ts';
 import { afterSteps } from './adjusted.ts';
 import { chooseChapters } from './chapter-choice.ts';
-import { middleOf, minMockMinutes, mockMinutes } from './dates.ts';
+import { middleOf, mockMinutes } from './dates.ts';
 import { type Filled, type Occasion, practise, rehearse, teach } from './evening.ts';
 import { minutesOf, wholeMinutes } from './minutes.ts';
 import { addNewCards, type Load } from './review-load.ts';
@@ -32,8 +32,8 @@ const minDaysBetweenMocks = 4;
 
 const minutesFor = (seconds: number): number => (seconds > 0 ? wholeMinutes(seconds / 60) : 0);
 
-/** The minutes that cards keep beside a chapter. They also get whatever it leaves. */
-const keptForCards = (minutes: number): number => Math.max(2, Math.floor(minutes / 10));
+/** The minutes that cards keep beside a chapter. A second answer can take some of them. */
+const keptForCards = (minutes: number): number => Math.max(1, Math.floor(minutes / 10));
 
 function chaptersOf(progress: Progress, outlook: Outlook): readonly (readonly Step[])[] {
   const { settings, minutesTonight, load, teaching, isLastMinute } = outlook;
@@ -53,8 +53,8 @@ function mockOf(
   chapters: readonly Step[] | undefined,
 ): readonly Step[] {
   const { startedOn, lastMock, questions } = progress;
-  if (interview === null || minutes < minMockMinutes || questions.every(({ needs }) => needs.length > 0)) return [];
-  const mock: Step = { kind: 'mock', minutes: minutes < mockMinutes ? minMockMinutes : mockMinutes };
+  if (interview === null || minutes < mockMinutes || questions.every(({ needs }) => needs.length > 0)) return [];
+  const mock: Step = { kind: 'mock', minutes: mockMinutes };
   const left = daysBetween(date, interview);
   const last = left === 1 && lastMock !== date ? [mock] : [];
   if (!chapters) return last;
@@ -67,7 +67,7 @@ function mockOf(
 }
 
 export function forecast(start: Progress, outlook: Outlook): readonly Filled[] {
-  const { settings, teaching } = outlook;
+  const { settings, teaching, isLastMinute } = outlook;
   const load = [...outlook.load];
   const chapters = chaptersOf(start, outlook);
   let progress: Progress = { ...start, cards: [] };
@@ -76,7 +76,7 @@ export function forecast(start: Progress, outlook: Outlook): readonly Filled[] {
     const date = addDays(start.today.date, at);
     const dueSeconds = load[at]!;
     const minutes = at === 0 ? outlook.minutesTonight : settings.minutes;
-    const whole = { date, minutes, dueMinutes: minutesFor(dueSeconds), progress };
+    const whole = { date, minutes, dueMinutes: minutesFor(dueSeconds), progress, isLastMinute };
     const mock = mockOf(outlook, whole, chapters[at]);
     const occasion = { ...whole, minutes: minutes - minutesOf(mock) };
     const dealt = chapters
@@ -87,8 +87,7 @@ export function forecast(start: Progress, outlook: Outlook): readonly Filled[] {
         ? teach(occasion, chapters[at]!, new Set(dealt))
         : (at === load.length - 1 ? rehearse : practise)(occasion, minutesFor(fadedSeconds));
     const learnt = cardsReadIn(progress, steps).length;
-    const missed =
-      cardsPerAnswer * steps.filter((step) => step.kind === 'answer' && (step.isFirst || !step.isRehearsal)).length;
+    const missed = cardsPerAnswer * steps.filter((step) => step.kind === 'answer' && !step.isRehearsal).length;
     addNewCards(load, at, learnt);
     addNewCards(load, at + 1, missed);
     const leftOver = Math.max(0, dueSeconds - 60 * reviewMinutes - 30);

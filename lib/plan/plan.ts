@@ -102,7 +102,7 @@ function planWithin(progress: Progress, frame: Frame): Plan {
   const [{ reviewMinutes, steps }, ...later] = filled as [Filled, ...Filled[]];
   const asked = cardsWithin(teaching > 0 ? waiting : [...due, ...faded], 60 * reviewMinutes + 29);
   const review = cardStep(asked, reviewMinutes);
-  const tonight = isLastMinute ? [...opening, ...steps, ...review] : [...review, ...steps];
+  const tonight = isLastMinute ? [...withSheet(steps, opening), ...review] : [...review, ...steps];
   const hasSpare = teaching > 0 && !isLastMinute && asked.length === waiting.length;
   return {
     tonight: hasSpare ? withSpareCards(tonight, progress, minutesTonight) : tonight,
@@ -112,6 +112,12 @@ function planWithin(progress: Progress, frame: Frame): Plan {
     })),
     leftOut: settings.interview === null ? nothing : leftOutOf(progress, filled),
   };
+}
+
+/** The cheat sheet shows the kept answers, so it follows the rehearsals that open a sitting. */
+function withSheet(steps: readonly Step[], opening: readonly Step[]): readonly Step[] {
+  const at = steps.findIndex((step) => step.kind !== 'answer' || !step.isRehearsal);
+  return steps.toSpliced(at < 0 ? steps.length : at, 0, ...opening);
 }
 
 /** A card that was graded today, in a chapter or in the review, comes tomorrow at the earliest. */

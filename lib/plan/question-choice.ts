@@ -1,12 +1,18 @@
-// When a question is answered again: after some days, sooner if the answer was weak.
+// When a question is answered again. A chapter's question needs a second answer, unseen. After that, any question
+// returns after some days, sooner if the answer was weak.
 import { daysBetween } from '#lib/day.ts';
-import type { LastAnswer, PracticeQuestion, Step, Strength, Weakness } from './types.ts';
+import type { LastAnswer, PracticeQuestion, Progress, Step, Strength, Weakness } from './types.ts';
+
+/** The answer, two what-ifs, the checks and the repair. */
+const minutesToAnswer = 7;
+/** The same conversation, with a known question and less to repair. */
+const minutesToRehearse = 5;
 
 const weakShare = 0.5;
 const strongShare = 0.8;
 const daysUntilAgain = { weak: 3, fair: 5, strong: 8 };
-/** The share of points that a planned answer is assumed to reach. */
-const plannedShare = 0.7;
+/** The share of points that a planned or unchecked answer is assumed to reach. */
+export const assumedShare = 0.7;
 
 export function weaknessOf({ share, hasMistake }: Strength): Weakness | null {
   if (hasMistake) return 'mistake';
@@ -24,23 +30,31 @@ type Answered = PracticeQuestion & { readonly said: LastAnswer };
 export const isDueAgain = ({ said }: Answered, date: string): boolean => daysBetween(said.on, date) >= pauseAfter(said);
 export const isWeak = ({ said }: Answered): boolean => weaknessOf(said) !== null;
 
-/** The questions that were answered before this date: weak answers first, then those that have waited longest. */
+/** The questions answered before this date: weak ones first, ready ones last, and else the longest waiting. */
 export function answeredBefore(questions: readonly PracticeQuestion[], date: string): readonly Answered[] {
+  const urgency = (one: Answered): number => Number(isWeak(one)) + Number(!one.said.isReady);
   const lateness = ({ said }: Answered): number => daysBetween(said.on, date) - pauseAfter(said);
   return questions
     .filter((question): question is Answered => question.said !== null && question.said.on < date)
-    .sort((one, two) => Number(isWeak(two)) - Number(isWeak(one)) || lateness(two) - lateness(one));
+    .sort((one, two) => urgency(two) - urgency(one) || lateness(two) - lateness(one));
 }
 
-export const firstAnswerOf = ({ id, minutes }: PracticeQuestion): Step => ({ kind: 'answer', question: id, minutes });
-
-export function shortAnswerOf({ id, rehearsalMinutes }: PracticeQuestion): Step {
-  return { kind: 'answer', question: id, minutes: rehearsalMinutes, isRehearsal: true, isFirst: true };
+/** The chapters' questions that still need their second answer, and were last answered before this date. */
+export function secondAnswers({ chapters, questions }: Progress, date: string): readonly Step[] {
+  return answeredBefore(questions, date)
+    .filter(({ id, said }) => !said.isRepeated && chapters.some(({ question }) => question === id))
+    .map(rehearsalOf);
 }
 
-export function rehearsalOf({ id, rehearsalMinutes, said }: Answered): Step {
+export const firstAnswerOf = ({ id }: PracticeQuestion): Step => ({
+  kind: 'answer',
+  question: id,
+  minutes: minutesToAnswer,
+});
+
+export function rehearsalOf({ id, said }: Answered): Step {
   const weakness = weaknessOf(said);
-  return { kind: 'answer', question: id, minutes: rehearsalMinutes, isRehearsal: true, ...(weakness && { weakness }) };
+  return { kind: 'answer', question: id, minutes: minutesToRehearse, isRehearsal: true, ...(weakness && { weakness }) };
 }
 
 /** The questions after an evening with these steps. */
@@ -49,9 +63,13 @@ export function afterAnswers(
   steps: readonly Step[],
   date: string,
 ): readonly PracticeQuestion[] {
-  return questions.map((question) =>
-    steps.some((step) => step.kind === 'answer' && step.question === question.id)
-      ? { ...question, said: { on: date, share: Math.max(question.said?.share ?? 0, plannedShare) } }
-      : question,
-  );
+  return questions.map((question) => {
+    const { id, said } = question;
+    if (!steps.some((step) => step.kind === 'answer' && step.question === id)) return question;
+    const isRepeated = said !== null && (said.isRepeated || said.on < date);
+    return {
+      ...question,
+      said: { on: date, share: Math.max(said?.share ?? 0, assumedShare), isRepeated, isReady: said?.isReady },
+    };
+  });
 }

@@ -25,7 +25,7 @@ export type ShownStep = {
   readonly moved?: Pick<ShownStep, 'id' | 'passages'> | undefined;
   /** For a lesson that an older release planned: the heading at which it stops. */
   readonly until: string | null;
-  /** The answer alone, without follow-ups. */
+  /** The question was answered on an earlier day. */
   readonly isRehearsal?: boolean | undefined;
   readonly minutes: number;
   readonly state: 'open' | 'done' | 'moved';

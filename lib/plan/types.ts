@@ -69,6 +69,10 @@ export type LastAnswer = Strength & {
   readonly on: string;
   /** On how many days the answer was weak since it was last good. */
   readonly weakDays?: number | undefined;
+  /** Whether the question was ever answered again on a later day, unseen. */
+  readonly isRepeated?: boolean | undefined;
+  /** Whether such an answer had every point at its first checks, and so had each one since. */
+  readonly isReady?: boolean | undefined;
 };
 
 /** Why an answer returns early. */
@@ -77,10 +81,6 @@ export type Weakness = (typeof weaknesses)[number];
 
 export type PracticeQuestion = {
   readonly id: string;
-  /** With follow-ups and the attack. */
-  readonly minutes: number;
-  /** For the answer alone. */
-  readonly rehearsalMinutes: number;
   /** The keys of the unread passages that must come before it. */
   readonly needs: readonly AtDepth[];
   /** The last answer; null before the first. */
@@ -142,9 +142,9 @@ export type Step = { readonly minutes: number } & (
       readonly kind: 'answer';
       readonly question: string;
       readonly weakness?: Weakness | undefined;
-      /** The answer alone, without follow-ups. */
+      /** The question was answered on an earlier day. */
       readonly isRehearsal?: true | undefined;
-      /** With `isRehearsal`: the question is new, but the evening has no time for follow-ups. */
+      /** Only in the evenings of older releases, which planned a short first answer as a rehearsal. */
       readonly isFirst?: true | undefined;
     }
   | { readonly kind: 'puzzle'; readonly puzzle: string }

@@ -16,7 +16,7 @@ export type Idea = {
   readonly signs: readonly string[];
   /** Patterns of words beside a sign that can make it right, such as “in a Lua script”. */
   readonly unless: readonly string[];
-  /** The ideas that cannot be true beside this mistake, so that the learner is asked. */
+  /** The ideas that cannot be true beside this mistake, so they become doubtful. */
   readonly contradicts: readonly string[];
   /** The ideas that this mistake makes worthless: a fresh key for each retry is no idempotency key. */
   readonly undoes: readonly string[];
@@ -50,7 +50,7 @@ export type Claim = {
 /** In `about`: the safeguard cannot work as stated, as when its condition points the wrong way. */
 export const reversed = 'reversed condition';
 
-/** From `doubtful` on, the learner is asked. */
+/** From `doubtful` on, a claim counts as heard. */
 export const thresholds = { doubtful: 0.25, sure: 0.5 } as const;
 
 export function amountIn(claims: readonly Claim[], role: Amount['role']): number | undefined {

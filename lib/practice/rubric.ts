@@ -18,31 +18,47 @@ type Entry = {
   /** The interviewer's follow-up, and a strong reply to it. */
   readonly ask: string;
   readonly reply: string;
-  /** Short replies to choose from, for when the grader is unsure. */
-  readonly right: string;
-  readonly wrong: readonly string[];
   /** It is about a lock, so it applies only to a design that has one. */
   readonly onlyWith?: 'lock' | undefined;
 };
 
-/** A concrete case. `{name}` in its words stands for a number, and `gives` is the formula of the right reply. */
-type CaseText = { readonly case: string; readonly gives: string; readonly why: string };
+/** A TTL that blocks others after a crash, one that ends during the work, or one that ends before its renewal. */
+export const leaseFlaws = ['long', 'short', 'lapses'] as const;
+export type LeaseFlaw = (typeof leaseFlaws)[number];
 
-/** One way to meet a requirement, or with a `flaw`, a usual way to miss it. It can change the case of its probe. */
-export type Way = { readonly [part in keyof CaseText]?: string | undefined } & {
+/** By blank: `lock`, `heartbeat` or the id of an earlier point. */
+type ChoiceLists = Readonly<Record<string, readonly string[]>>;
+
+/** How the template uses a way. The grader reads none of this. */
+type WayInTemplate = {
+  /** It is offered only with one of these choices, and without any of those. */
+  readonly with?: ChoiceLists | undefined;
+  readonly without?: ChoiceLists | undefined;
+  /** What the store checks, for the diagram and the attack. A flawed way has one only if that is its whole flaw. */
+  readonly check?: string | undefined;
+  /** The sentence about fencing tokens goes before it. */
+  readonly hasToken?: boolean | undefined;
+  /** The learner chooses it through the TTL and the heartbeat, so its point's blank does not offer it. */
+  readonly lease?: LeaseFlaw | undefined;
+};
+
+/** One way to meet a requirement, or with a `flaw`, a usual way to miss it. */
+export type Way = {
   /** Permanent, because attempts store it. */
   readonly id: string;
+  /** It completes the `lead` of its point. */
   readonly says: string;
+  readonly template?: WayInTemplate | undefined;
   /** The case that breaks it. */
   readonly flaw?: string | undefined;
   /** The way as a formula over its point's rows. */
   readonly condition?: string | undefined;
-  /** What it makes of the design to attack. */
+  /** What it makes of the design that is read from the learner's own words. */
   readonly design?: { readonly lock?: string | undefined; readonly check?: string | undefined } | undefined;
   /**
    * It is read from one of `words`, if the text has all of `also` and none of `unless`, and `when` is true. Patterns
-   * see words in lower case without punctuation; `~ ` stands for up to 6 words, and `~~ ` for up to 16. A match earns
-   * the point or is called wrong, so it must show the deciding detail and not only its noun.
+   * see words in lower case without punctuation; `~ ` stands for up to 6 words, and `~~ ` for up to 16. A match makes
+   * the point heard or is called wrong, so it must show the deciding detail and not only its noun.
    */
   readonly words: readonly string[];
   readonly also: readonly string[];
@@ -71,19 +87,17 @@ export type Point = Entry & {
   readonly text: string;
   /** Without one of these patterns, the words do not surely state it. */
   readonly needs: readonly string[];
-  /** The question that its ways answer. */
-  readonly detail: string;
-  /** The right words are not enough: the way must be read by a rule, or completed by the learner. */
-  readonly decides: boolean;
+  /** The start of a sentence, which each way completes. */
+  readonly lead: string;
+  /** The design is unsafe without it, so below its level the template says it for the learner. */
+  readonly isAlwaysSaid?: boolean | undefined;
   /** The first one is the strong answer's. At least two are wrong, and as long and concrete as the right ones. */
   readonly ways: readonly Way[];
   readonly condition?: RowTest | undefined;
-  /**
-   * Each number is drawn from a list, or is a formula of those before it. Formulas have arithmetic, comparisons, `? :`,
-   * `min`, `max`, `floor` and `ceil`; ways/probe.ts adds functions on rows. The reply is an easy whole number that
-   * takes five or more values, and differs for a flawed way.
-   */
-  readonly probe: CaseText & { readonly numbers: Readonly<Record<string, readonly number[] | string>> };
+  /** What the learner checks in their own words. “Yes” means that the point is met. */
+  readonly test: string;
+  /** What breaks if the test fails. */
+  readonly case: string;
   /** What to add to an answer that lacks the point. */
   readonly advice: string;
   /** The lowest level at which an interviewer expects it. */
@@ -92,6 +106,9 @@ export type Point = Entry & {
   readonly weight: number;
   readonly card: { readonly q: string; readonly a: string };
 };
+
+/** A way as a whole sentence, with code in backticks. */
+export const sentenceOfWay = ({ lead }: Pick<Point, 'lead'>, { says }: Pick<Way, 'says'>): string => `${lead} ${says}.`;
 
 export type Mistake = Entry & {
   readonly correction: string;
@@ -105,7 +122,12 @@ export type Mistake = Entry & {
 
 export const isMistake = (entry: Point | Mistake): entry is Mistake => 'fixedBy' in entry;
 
-export type Rubric = { readonly points: readonly Point[]; readonly mistakes: readonly Mistake[] };
+export type Rubric = {
+  readonly points: readonly Point[];
+  readonly mistakes: readonly Mistake[];
+  /** The question's usual trap, which every answer is asked about. */
+  readonly trap: { readonly point: string; readonly ask: string };
+};
 
 export type Gap = Point | Mistake;
 
@@ -115,7 +137,7 @@ export const gapById = (rubric: Rubric, id: string): Gap | undefined => gapsOf(r
 /** Any one of these points closes the gap. */
 export const closersOf = (gap: Gap): readonly string[] => (isMistake(gap) ? gap.fixedBy : [gap.id]);
 
-/** A point or a mistake in an answer. If the grader is not `sure`, the learner is asked. */
+/** A point or a mistake in an answer. A mistake is named only if the grader is `sure`. */
 export type Heard = { readonly id: string; readonly sure: boolean; readonly evidence: readonly Evidence[] };
 
 /** The way that a rule has read for a point. It holds its own words, since it can be the learner's own condition. */
@@ -134,8 +156,6 @@ export type Hearing = {
   /** The reading that all of this comes from. Older attempts have none. */
   readonly claims?: readonly Claim[];
   readonly ways?: readonly HeardWay[];
-  /** By point: higher where a wrong detail is more likely. */
-  readonly risks?: Readonly<Record<string, number>>;
   /** Whether the text's design has a lock. Unknown if it has no design, or neither a lock nor a safeguard. */
   readonly hasLock?: boolean;
 };

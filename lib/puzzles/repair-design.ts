@@ -2,38 +2,45 @@
 // they cannot disagree with its verdict.
 import type { Diagram } from '#lib/diagram/diagram.ts';
 import { backends, type Choices } from '#lib/lock/index.ts';
-import { type Design, isLeased, locks } from '#lib/practice/attack/design.ts';
+import { type Check, type Design, describeDesign, isLeased, locks } from '#lib/practice/attack/design.ts';
 import type { DesignChoice } from '#lib/practice/design/choices.ts';
 import { type DiagramDetails, diagramOfDesign } from '#lib/practice/design/diagram.ts';
 import { sentenceOfDesign } from '#lib/practice/design/sentence.ts';
-import { locklessChecks } from '#lib/practice/template/design.ts';
 import { choicesWith, type Picks, type RepairPuzzle, repaired } from './repair.ts';
 import { finishes } from './repair-judgement.ts';
 import { slugOf } from './repair-url.ts';
 
 const words = { actor: 'client', store: 'the store', writes: 'writes' };
 
+/** The engine lists these checks among its locks. */
+const locklessChecks: Readonly<Record<string, Check>> = {
+  'conditional-update': 'conditional',
+  'unique-constraint': 'unique',
+  'idempotency-key': 'idempotency-key',
+};
+
+const fenceChecks: Readonly<Record<Choices['fence'], Check>> = {
+  none: 'none',
+  writes: 'write-token',
+  'reads-and-writes': 'token',
+  compare: 'conditional',
+};
+
 function designOf({ lock, ttl, renew, fence }: Choices): Design {
   return {
     lock: lock === 'redis-replica' ? 'redis' : (locks.find((id) => id === lock) ?? 'none'),
     leaseSeconds: ttl / 1000,
     renews: renew === 'auto' ? !!backends[lock]?.heartbeatsPerTtl : renew !== 'none',
-    check: locklessChecks[lock] ?? (fence === 'none' ? 'none' : 'token'),
-    said: null,
+    check: locklessChecks[lock] ?? fenceChecks[fence],
   };
 }
 
 /** What a puzzle's knobs can set and a design has no place for: its words in the diagram, and its sentence. */
 type Detail = DiagramDetails & { readonly sentence: string };
 
-function detailsOf({ lock, fence, recheck, release, options }: Choices, design: Design): Detail[] {
+function detailsOf({ lock, recheck, release, options }: Choices, design: Design): Detail[] {
   const retry = Array.isArray(options.retry) ? `${[...new Set(options.retry)].join(' to ')} ms` : null;
   const details: (Detail | false)[] = [
-    design.check === 'token' &&
-      fence === 'reads-and-writes' && {
-        check: 'refuses an older token, also on reads',
-        sentence: 'It checks reads too.',
-      },
     lock === 'redis-replica' &&
       (options.waitFor
         ? { lock: 'waits for its replica', sentence: 'Redis waits for its replica.' }
@@ -63,11 +70,18 @@ export function showRepair(puzzle: RepairPuzzle, picks: Picks): ShownRepair {
   const isRefused = repaired(puzzle, picks, finishes).kind === 'refused';
   return {
     diagram: diagramOfDesign(design, words, Object.assign({}, ...details)),
-    sentence: [sentenceOfDesign(design, words.store), ...details.map(({ sentence }) => sentence)].join(' '),
+    sentence: [sentenceOfDesign(design, words), ...details.map(({ sentence }) => sentence)].join(' '),
     obstacle: isRefused
       ? 'This design keeps the data itself, so no other store can check a token. Choose “Nothing”.'
       : null,
   };
+}
+
+export function describeRepair(puzzle: RepairPuzzle, picks: Picks): string {
+  const choices = choicesWith(puzzle, picks);
+  const design = designOf(choices);
+  const details = detailsOf(choices, design).map(({ lock, acquire, write }) => lock ?? acquire ?? write);
+  return `${[describeDesign(design), ...details].join(', ')}.`;
 }
 
 /** The numbers come last, where two of them share a row. */

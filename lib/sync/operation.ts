@@ -7,6 +7,7 @@ import type { GradeNumber, Memory } from '#lib/cards/schedule/schedule.ts';
 import type { ReviewAnswer } from '#lib/practice/code/result.ts';
 import type { Interview } from '#lib/practice/interview/interview.ts';
 import type { AddressedMove } from '#lib/practice/interview/moves.ts';
+import type { Level } from '#lib/practice/rubric.ts';
 import type { Prediction } from '#lib/quiz/prediction.ts';
 import type { QuizResponse } from '#lib/quiz/quiz.ts';
 import type { Sureness } from '#lib/quiz/sureness.ts';
@@ -36,6 +37,8 @@ export type WorkInputs = {
   step: { date: string; at: number; outcome: 'done' | 'moved' };
   'first-try': { date: string; slug: string; text: string };
   move: AddressedMove;
+  /** `choices` is a query, as in the template's address. */
+  template: { id: string; questionId: string; level: Level; choices: string; seconds: number };
   ticks: { id: string; questionId: string; ticked: readonly number[] };
   /** A puzzle is won by a run, by the right claim that it holds, or by a repair. Released pages call it `level`. */
   break: { level: string; script: readonly string[] };
@@ -70,7 +73,7 @@ export function cardIdOf(operation: Operation): string | null {
 
 /** Whether this work may put cards into today's review. */
 export const addsCards = ({ kind }: Operation): boolean =>
-  ['read', 'keep', 'prediction', 'miss', 'step', 'move', 'ticks', 'code-review'].includes(kind);
+  ['read', 'keep', 'prediction', 'miss', 'step', 'move', 'template', 'ticks', 'code-review'].includes(kind);
 
 export function withoutUndone(changes: readonly Change[]): readonly Change[] {
   const undone = new Set(changes.map((change) => change.kind === 'undo' && change.undoes));

@@ -9,7 +9,7 @@ const habits: readonly (readonly [pattern: RegExp, instead: string])[] = [
   ],
   [/\bby (?:our|notes|its (?:own )?account|a summary)\b|, by antirez/i, 'according to'],
   [
-    /\b(?:notes (?:on the paper|report)|from memory|as we remember|own reasoning|our reading|second-hand|study page)\b/i,
+    /\b(?:notes (?:on the paper|report)|(?<!say it )from memory|as we remember|own reasoning|our reading|second-hand|study page)\b/i,
     'state the fact and cite it',
   ],
 ];

@@ -1,6 +1,7 @@
 // The address holds the answers by question: `/wizard?guarded=job&harm=wrong`. So back, share and change work without
 // script, and changing one answer keeps the others, even those that no longer matter. `ask` names a question to show
 // again. Questions and choices that no longer exist are left out and reported.
+import { withQuery } from '#lib/query.ts';
 import { readAnswer, unlisted } from './given.ts';
 import { translate } from './old-links.ts';
 import type { Answers, Practice, Tree, WizardBlanks } from './tree.ts';
@@ -53,22 +54,7 @@ export function wizardHref(tree: Tree, answers: Answers, ask?: string): string {
   return query === '' ? wizardPath : `${wizardPath}?${query}`;
 }
 
-/** The practice question with the template's blanks filled in; a blank that makes no sense here stays away. */
-export function practiceHref(practice: Practice, blanks: WizardBlanks): string {
-  const notes = [blanks.notes, practice.notes].filter(Boolean).join(' ');
-  const pairs: readonly (readonly [string, string | number | undefined])[] = [
-    ['useCase', practice.useCase],
-    ['cost', blanks.cost],
-    ['check', blanks.check],
-    ['lock', blanks.lock],
-    ['reason', blanks.reason],
-    ['ttl', blanks.ttl],
-    ['heartbeat', blanks.heartbeat],
-    ['fencing', blanks.fencing],
-    ['outage', blanks.outage],
-    ['notes', notes],
-  ];
-  const params = new URLSearchParams();
-  for (const [name, value] of pairs) if (value !== undefined && value !== '') params.set(name, String(value));
-  return `/practice/${practice.question}/build?${params.toString()}`;
+/** The practice question's template with what the advice has decided. The template asks for the rest. */
+export function practiceHref({ question }: Practice, { lock, ttl, heartbeat, ways }: WizardBlanks): string {
+  return withQuery(`/practice/${question}/build`, { lock, ttl, heartbeat, ...ways });
 }

@@ -52,17 +52,13 @@ export type WizardVerdicts = { readonly [questionId: string]: { readonly [choice
 
 /** The blanks of the answer template that this candidate can fill. Blanks that make no sense for it are absent. */
 export type WizardBlanks = {
-  readonly cost?: string;
-  readonly check?: string;
   readonly lock: string;
   readonly reason: string;
   /** Whole seconds. */
   readonly ttl?: number;
   readonly heartbeat?: number;
-  readonly fencing?: string;
-  readonly outage?: string;
-  /** Whole sentences, added at the end of the answer. */
-  readonly notes?: string;
+  /** By point of the practice question. */
+  readonly ways?: Readonly<Record<string, string>>;
 };
 
 export type Candidate = {
@@ -127,8 +123,8 @@ export type Tree = {
   readonly oldLinks?: OldLinks;
 };
 
-/** A practice question, the name of the learner's use case in it, and a sentence about that case. */
-export type Practice = { readonly question: string; readonly useCase: string; readonly notes?: string };
+/** A practice question, and the name of the learner's use case in it. */
+export type Practice = { readonly question: string; readonly useCase: string };
 
 export function yes(why: string): WizardVerdict {
   return { grade: 'yes', why };

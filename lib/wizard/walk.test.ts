@@ -189,17 +189,14 @@ describe('the address', () => {
   });
 
   it('links to practice with only the blanks that make sense', () => {
-    const practice = { question: 'cron', useCase: 'a nightly job', notes: 'It is idempotent.' };
+    const practice = { question: 'cron', useCase: 'a nightly job' };
     const href = practiceHref(practice, { lock: 'redis', reason: 'a duplicate & its cost', ttl: 30, heartbeat: 10 });
     const url = new URL(href, 'http://localhost');
     expect(url.pathname).toBe('/practice/cron/build');
     expect(Object.fromEntries(url.searchParams)).toEqual({
-      useCase: 'a nightly job',
       lock: 'redis',
-      reason: 'a duplicate & its cost',
       ttl: '30',
       heartbeat: '10',
-      notes: 'It is idempotent.',
     });
   });
 });

@@ -187,8 +187,8 @@ function practiceFor(
   );
   if (rule === undefined) throw new Error(`no practice rule fits ${describe(path)}`);
   if (rule.question === null) return { practice: null, blanks: candidate.blanks };
-  const { question, useCase, notes, blanks } = rule;
-  return { practice: { question, useCase, notes }, blanks: { ...candidate.blanks, ...blanks } };
+  const { question, useCase, blanks } = rule;
+  return { practice: { question, useCase }, blanks: { ...candidate.blanks, ...blanks } };
 }
 
 function describe(path: readonly WizardAnswer[]): string {

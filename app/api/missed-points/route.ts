@@ -5,7 +5,7 @@ import { findDepth } from '#lib/node/store/plans.ts';
 
 export const dynamic = 'force-dynamic';
 
-/** The viewer's lines for the cheat sheet, which is a static page. Never makes a guest. */
+/** The viewer's lines for the cheat sheet. Never makes a guest. */
 export async function GET(): Promise<Response> {
   const who = await viewer();
   const points = who ? missedPointsOf(await listScores(who.id), await findDepth(who.id)) : [];

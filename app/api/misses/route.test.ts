@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { targetOf } from '#content/attacks.ts';
 import { drills } from '#content/drills.ts';
-import { rulesByCard } from '#content/misses/findings.ts';
+import { generalRules, rulesByCard } from '#content/misses/findings.ts';
 import { breakPuzzles, repairPuzzles } from '#content/puzzles/index.ts';
 import type { Miss } from '#lib/cards/miss.ts';
 import { problemWith } from '#lib/cards/own-card.ts';
@@ -12,7 +12,6 @@ import { missText } from '#lib/node/course/misses/miss-text.ts';
 import { allQuestions as allPractice } from '#lib/node/course/practice/questions.ts';
 import { allQuestions } from '#lib/node/course/quiz/bank.ts';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
-import { rules } from '#lib/practice/template/rules.ts';
 import { POST } from './route.ts';
 
 let site: Site;
@@ -64,10 +63,8 @@ test('the card of a missed question ends the answer before it gives the reason',
   expect(missText({ kind: 'quiz', id })?.back).toBe(`A mutex.\n${why}`);
 });
 
-test('every fault that the practice template finds leads to a card of the course', () => {
-  const faults = rules.filter(({ severity }) => severity !== 'good').map(({ id }) => id);
-  expect(faults).toEqual(expect.arrayContaining(Object.values(rulesByCard).flat()));
-  for (const id of [...faults, 'wrong-tool', 'half-tool'])
+test('every fault that an earlier template found leads to a card of the course', () => {
+  for (const id of [...generalRules, ...Object.values(rulesByCard).flat()])
     expect(cardById(cardOfRule('booking', id)!), id).toBeDefined();
 });
 

@@ -1,14 +1,17 @@
 // Turns stored attempts into what the interview's screens need.
 import type { ListedAttempt } from '#components/practice/interview/attempt-list.tsx';
 import type { SavedInterview } from '#components/practice/interview/use-interview.ts';
-import { targetOf } from '#content/attacks.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { openInterview } from '#lib/node/server/practice/open-attempt.ts';
 import { learnerZone } from '#lib/node/server/session/zone.ts';
 import type { Attempt } from '#lib/node/store/attempts.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
-import { subjectOf } from '#lib/practice/interview/interview.ts';
 import { countedPoints } from '#lib/practice/interview/score.ts';
+import { type Level, levels } from '#lib/practice/rubric.ts';
+
+/** Older attempts have none. */
+export const levelOf = ({ interview, blanks }: Attempt): Level | undefined =>
+  interview?.level ?? levels.find((level) => level === blanks.level);
 
 export const addressOf = ({ questionId, id, interview }: Attempt): string =>
   `/practice/${interview?.mock ? 'mock' : questionId}/${id}`;
@@ -16,7 +19,7 @@ export const addressOf = ({ questionId, id, interview }: Attempt): string =>
 export async function savedInterview(userId: string, attempt: Attempt): Promise<SavedInterview> {
   const { id, questionId } = attempt;
   const rubric = rubricOf(questionId);
-  const interview = await openInterview(subjectOf(rubric, targetOf(questionId)), attempt, await findDepth(userId));
+  const interview = openInterview(attempt, await findDepth(userId));
   return { questionId, attemptId: id, rubric, interview };
 }
 
@@ -27,7 +30,7 @@ export async function listedAttempts(userId: string, attempts: readonly Attempt[
   return attempts.map((attempt) => {
     const { ticked, mistakes, isSpoken, seconds, at, interview } = attempt;
     const rubric = rubricOf(attempt.questionId);
-    const counted = countedPoints(rubric, interview?.level ?? level, interview?.untaught);
+    const counted = countedPoints(rubric, levelOf(attempt) ?? level, interview?.untaught);
     const expected = counted.map((point) => rubric.points.indexOf(point));
     return { href: addressOf(attempt), when: dates.format(at), ticked, expected, mistakes, isSpoken, seconds };
   });

@@ -16,7 +16,7 @@ import { eveningNow, isOpen } from '#lib/node/server/plan/evenings.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
 import { isUnfinished, listAttempts } from '#lib/node/store/attempts.ts';
-import { isEmpty, parseBlanks } from '#lib/practice/template/blanks-url.ts';
+import { formerNames } from '#lib/practice/template/address.ts';
 import type { Query } from '#lib/query.ts';
 import { postAnswer, saveAnswer } from '../interview-actions.ts';
 import { addressOf, listedAttempts } from './interview-props.ts';
@@ -65,7 +65,7 @@ export default async function QuestionPage({ params, searchParams }: Props) {
   const question = questionById((await params).id);
   if (!question) notFound();
   const query = await searchParams;
-  if (!isEmpty(parseBlanks(query))) return <TemplatePage question={question} query={query} />;
+  if (formerNames.some((name) => query[name])) return <TemplatePage question={question} query={query} />;
   const { id, asks, prompt, seconds, points } = question;
   const who = await viewer();
   const attempts = who ? await listAttempts(who.id, id) : [];

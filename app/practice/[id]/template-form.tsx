@@ -1,48 +1,45 @@
-// The template for one question, filled from the address.
+// The template for one question, filled from an address or a saved attempt.
 import { randomUUID } from 'node:crypto';
 import type { ReactNode } from 'react';
 import { HelpLinks } from '#components/practice/help-links.tsx';
+import { FirstAnswer } from '#components/practice/interview/first-answer.tsx';
 import { Editor } from '#components/practice/template/editor.tsx';
-import { targetOf } from '#content/attacks.ts';
-import { type CourseQuestion, publicPart } from '#lib/node/course/practice/questions.ts';
-import { grade } from '#lib/node/server/practice/grading.ts';
-import { isEmpty, parseBlanks } from '#lib/practice/template/blanks-url.ts';
+import { defaultDepth } from '#lib/cards/depth.ts';
+import type { CourseQuestion } from '#lib/node/course/practice/questions.ts';
+import { templateOf } from '#lib/node/course/practice/templates.ts';
+import { viewer } from '#lib/node/server/session/viewer.ts';
+import { findDepth } from '#lib/node/store/plans.ts';
+import type { Level } from '#lib/practice/rubric.ts';
+import { parseChoices } from '#lib/practice/template/address.ts';
 import type { Query } from '#lib/query.ts';
-import { postAttempt, saveAttempt } from '../actions.ts';
+import { postAttempt } from '../actions.ts';
+import { postAnswer, saveAnswer } from '../interview-actions.ts';
 
-export async function TemplatePage({
-  question,
-  query,
-}: {
-  question: CourseQuestion;
-  query: Query;
-}): Promise<ReactNode> {
-  const given = parseBlanks(query);
-  const { actor, store, writes } = targetOf(question.id);
+/** A saved attempt opens with its verdict, at the level that it had. */
+type Props = { readonly question: CourseQuestion; readonly query: Query; readonly savedLevel?: Level };
+
+export async function TemplatePage({ question, query, savedLevel }: Props): Promise<ReactNode> {
+  const { id, title, prompt, seconds } = question;
+  const given = parseChoices(query);
+  const who = await viewer();
+  const level = savedLevel ?? (who ? await findDepth(who.id) : defaultDepth);
   return (
     <article className="page page-wide max-sm:pt-3">
-      <h1 className="font-serif text-2xl/tight font-[620] sm:text-[2.375rem]">{question.title}</h1>
-      {/* On a phone the question is cut to two lines until it is pressed, so that the design fits the screen. */}
-      <details className="group mt-1 mb-2 max-w-[60rem] sm:mt-2 sm:mb-6">
-        <summary className="flex list-none items-end gap-1 text-[0.9375rem] text-muted sm:font-serif sm:text-lg [&::-webkit-details-marker]:hidden">
-          <span className="max-sm:not-group-open:line-clamp-2">{question.prompt}</span>
-          <span className="shrink-0 text-accent underline underline-offset-4 group-open:hidden sm:hidden">Read</span>
-        </summary>
-      </details>
+      <h1 className="font-serif text-2xl/tight font-[620] sm:text-[2.375rem]">{title}</h1>
+      <p className="mt-1 mb-3 max-w-[60rem] text-sm text-muted sm:mt-2 sm:mb-6 sm:font-serif sm:text-lg">{prompt}</p>
       <Editor
         // Another address means other values, so React must mount the form again.
-        key={JSON.stringify(given)}
-        question={publicPart(question)}
-        designWords={{ actor, store, writes }}
-        fromAddress={{ ...given, useCase: given.useCase || question.useCase }}
-        heardCheck={given.lock ? await grade('check', question.id, given) : 'none'}
-        isFromAddress={!isEmpty(given)}
+        key={JSON.stringify([id, given])}
+        template={templateOf(question, level)}
+        given={given}
+        isSaved={savedLevel !== undefined}
         serverId={randomUUID()}
-        save={saveAttempt}
         post={postAttempt}
-      />
-      <div className="mt-6">
-        <HelpLinks questionId={question.id} current="template" />
+      >
+        <FirstAnswer id={randomUUID()} questionId={id} seconds={seconds} save={saveAnswer} post={postAnswer} />
+      </Editor>
+      <div className="mt-10">
+        <HelpLinks questionId={id} current="template" />
       </div>
     </article>
   );

@@ -14,7 +14,7 @@ import { askInterviewer, saveMockDesign } from '../mock-actions.ts';
 
 export const metadata: Metadata = {
   title: 'Mock interview',
-  description: 'A mock interview about distributed locks: ask for the facts, give your design, and defend it.',
+  description: 'A mock interview about distributed locks: ask for the facts, give your design, and check it.',
 };
 
 export default async function MockPage({ searchParams }: { searchParams: Promise<Query> }) {

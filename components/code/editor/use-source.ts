@@ -18,16 +18,16 @@ export type EditorText = {
   readonly startOver: () => void;
 };
 
-/** The first of `given` is what the editor starts with. Without `usesDraft`, a draft is neither used nor changed. */
-export function useSource(id: string, given: readonly [string, ...string[]], usesDraft = true): EditorText {
+/** The first of `given` is what the editor starts with. */
+export function useSource(id: string, given: readonly [string, ...string[]]): EditorText {
   const stored = useCodeDraft(id);
   const [typed, setTyped] = useState<string | null>(null);
   const [loaded, setLoaded] = useState<string | null>(null);
   const [edit, setEdit] = useState<string | null>(null);
   const [mayReplace, setMayReplace] = useState(false);
-  const draft = typed ?? (usesDraft ? stored : null) ?? given[0];
+  const draft = typed ?? stored ?? given[0];
   const own = given.includes(draft) ? null : draft;
-  const keep = (text: string): boolean => usesDraft && writeCodeDraft(id, text === given[0] ? null : text);
+  const keep = (text: string): boolean => writeCodeDraft(id, text === given[0] ? null : text);
   const text = loaded ?? draft;
 
   function replace(next: string): void {

@@ -24,7 +24,7 @@ type Props = {
 };
 
 export function ExerciseFrame({ live, labels, onChecked, showsPass, children }: Props): ReactNode {
-  const { exercise, stage, setStage, eyebrow } = live;
+  const { exercise, stage, setStage } = live;
   const { review } = exercise;
 
   function reviewScreen(): ReactNode {
@@ -70,8 +70,7 @@ export function ExerciseFrame({ live, labels, onChecked, showsPass, children }: 
   return (
     <>
       <Screen key={stage.name}>
-        {eyebrow && <p className="-mt-3 mb-1 text-sm text-muted">{eyebrow}</p>}
-        {live.mayResume && live.result.review !== null && stage.name === 'pick' && (
+        {live.result.review !== null && stage.name === 'pick' && (
           <p className="-mt-6 mb-1 flex h-5 items-center justify-end text-sm pointer-events-none">
             <button
               type="button"

@@ -12,7 +12,7 @@ export function ExercisePage({ exercise, place }: { exercise: ShownExercise; pla
     isPassed ? <NextPuzzleButton place={place} /> : <StepEnd kind="exercise" id={exercise.id} />;
   return (
     <PuzzleFrame place={place}>
-      <ExercisePlay exercise={exercise} onward={onward} mayResume />
+      <ExercisePlay exercise={exercise} onward={onward} />
     </PuzzleFrame>
   );
 }

@@ -20,11 +20,11 @@ import { type PlayProps, useExercise } from './use-exercise.ts';
 const labels = { skip: 'Go to the editor', next: 'See the attack' };
 
 export function RedisPlay(props: PlayProps<Exercise>): ReactNode {
-  const { exercise, mayResume = false } = props;
+  const { exercise } = props;
   const { id, goals, source: given } = exercise;
   const live = useExercise(props);
   const { stage, setStage, mend } = live;
-  const source = useSource(id, [given, ...exercise.repairs.map((repair) => repair.source)], mayResume);
+  const source = useSource(id, [given, ...exercise.repairs.map((repair) => repair.source)]);
   const attack = useCodeAttack(goals);
   const colouredLines = useCodeMirror()?.colouredLines ?? plainLines;
   const attacked = stage.name === 'result' ? stage.source : given;

@@ -16,7 +16,7 @@ export function ResultScreen({ live, isEarned = true, children }: Props): ReactN
   return (
     <div className="flex max-w-[46rem] grow flex-col">
       <Heading isLong>{!isSound && isEarned ? 'Passed: nothing broke' : 'Nothing broke'}</Heading>
-      {live.mayResume && isSound && !result.isPassed && (
+      {isSound && !result.isPassed && (
         <p className="mt-2 text-muted">
           Only a right review passes this exercise.{' '}
           <button

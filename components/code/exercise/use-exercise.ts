@@ -8,15 +8,6 @@ import { type ExerciseStage, opening, useStage } from './use-stage.ts';
 
 export type PlayProps<Kind = AnyExercise> = {
   readonly exercise: Kind & { readonly lines: Lines };
-  /** The line above the heading, where no frame has one. */
-  readonly eyebrow?: ReactNode;
-  /** Uses the learner's draft, and lets them skip a review that they have done. */
-  readonly mayResume?: boolean;
-  /** The review is over, so the exercise opens with the attack. */
-  readonly isAnswered?: boolean;
-  readonly onReviewed?: (answer: ReviewAnswer) => void;
-  /** The exercise is passed. */
-  readonly onDone?: () => void;
   /** The way out of the exercise, shown from the first attack on. */
   readonly onward: (isPassed: boolean) => ReactNode;
 };
@@ -35,17 +26,11 @@ export type LiveExercise = PlayProps & {
 };
 
 export function useExercise(props: PlayProps): LiveExercise {
-  const { exercise, mayResume = false, isAnswered = false, onReviewed, onDone } = props;
-  const first: ExerciseStage = isAnswered ? { name: 'result', source: exercise.source } : opening;
-  const [stage, setStage] = useStage(exercise, first, mayResume);
+  const { exercise } = props;
+  const [stage, setStage] = useStage(exercise);
   const result = useExerciseResult(exercise.id);
   // Code that is right holds whatever the learner does, so only a right review passes it.
   const isSound = exercise.review?.lines.length === 0;
-
-  function pass(): void {
-    savePass(exercise.id);
-    onDone?.();
-  }
 
   return {
     ...props,
@@ -53,16 +38,14 @@ export function useExercise(props: PlayProps): LiveExercise {
     setStage,
     result,
     isSound,
-    // Without `mayResume` the exercise follows another screen, so it takes the focus.
-    isOpening: mayResume && stage === opening,
+    isOpening: stage === opening,
     check(answer) {
       setStage({ name: 'predict', ...answer });
       const isRight = saveReview(exercise, answer);
-      onReviewed?.(answer);
-      if (isSound && isRight) pass();
+      if (isSound && isRight) savePass(exercise.id);
     },
     noteHeld() {
-      if (!isSound) pass();
+      if (!isSound) savePass(exercise.id);
     },
     mend: () => setStage({ name: 'mend' }),
   };

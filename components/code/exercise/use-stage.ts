@@ -1,4 +1,4 @@
-// The screen that an exercise is on. On its own page the address names it, so that Back and a reload find it again.
+// The screen that an exercise is on. The address names it, so that Back and a reload find it again.
 import { useEffect, useEffectEvent, useState } from 'react';
 import { type AnyExercise, exerciseKindOf } from '#lib/practice/code/kinds.ts';
 
@@ -34,26 +34,20 @@ export function stageAt(hash: string, exercise: AnyExercise): ExerciseStage {
   return { name: 'predict', line: Number(number) || null, ...(isChecked && { option: Number(option) }) };
 }
 
-export function useStage(
-  exercise: AnyExercise,
-  first: ExerciseStage,
-  usesAddress: boolean,
-): readonly [ExerciseStage, (next: ExerciseStage) => void] {
-  const [stage, setStage] = useState(first);
+export function useStage(exercise: AnyExercise): readonly [ExerciseStage, (next: ExerciseStage) => void] {
+  const [stage, setStage] = useState(opening);
   const [visited] = useState(() => new Map<string, ExerciseStage>());
   const follow = useEffectEvent(() => setStage(visited.get(location.hash) ?? stageAt(location.hash, exercise)));
   useEffect(() => {
-    if (!usesAddress) return;
     const path = location.pathname;
     const moved = (): unknown => location.pathname === path && follow();
     if (location.hash) follow();
     window.addEventListener('popstate', moved);
     return () => window.removeEventListener('popstate', moved);
-  }, [usesAddress]);
+  }, []);
 
   function go(next: ExerciseStage): void {
     setStage(next);
-    if (!usesAddress) return;
     const hash = hashOf(next, exercise.source);
     // Going back shows the line that was picked.
     if (stage.name === 'pick') visited.set(location.hash, { ...stage, ...('line' in next && { line: next.line }) });

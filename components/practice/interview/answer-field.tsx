@@ -8,12 +8,13 @@ import { keyOf } from '#components/ui/shortcut.ts';
 import { useRetry } from '#components/ui/use-retry.ts';
 import { useDraft } from '#lib/browser/drafts.ts';
 import { clock } from '#lib/practice/clock.ts';
+import { isAmong, sentencesIn } from '#lib/practice/interview/sentences.ts';
 import { refusalOf, refusals } from '#lib/practice/interview/wording.ts';
 import { useStopwatch } from '../stopwatch.ts';
 import { type Dictation, useSpeech } from './use-speech.ts';
 
 /** A message in the bar is seen however far the page has scrolled. */
-export const barMessageClass = 'mb-1.5 w-full border-l-2 border-ink pl-3';
+const barMessageClass = 'mb-1.5 w-full border-l-2 border-ink pl-3';
 
 type Props = {
   readonly draftName: string;
@@ -23,6 +24,8 @@ type Props = {
   readonly label?: string;
   readonly button?: string;
   readonly initial?: string | undefined;
+  /** Earlier replies, which one press adds to the text. */
+  readonly replies?: readonly string[];
   /** Resolves to null once the text is saved, or else to the reason. */
   readonly onDone: (text: string, seconds: number) => Promise<string | null>;
   /** Why a text is not worth sending, if it is not an answer. */
@@ -104,7 +107,7 @@ export function AnswerField(props: Props) {
       action={props.action}
       onSubmit={submit}
       onKeyDown={submitByKey}
-      className="mt-6 flex max-w-[46rem] scroll-mb-4 flex-col"
+      className="mt-6 in-data-current:mt-3 flex max-w-[46rem] scroll-mb-4 flex-col"
     >
       <div className="mb-2 flex flex-wrap items-baseline gap-x-3 text-[0.9375rem]">
         <label htmlFor={id} className="font-medium">
@@ -136,7 +139,7 @@ export function AnswerField(props: Props) {
         onChange={({ target }) => type(target.value)}
         placeholder={canSpeak || isListening ? 'Speak or type' : 'Type, or use your keyboard’s microphone'}
         aria-describedby={`${headingId} ${id}-message`}
-        className="field px-3.5 py-3 font-serif text-lg/normal -outline-offset-1 placeholder:text-muted sm:text-xl/normal"
+        className="field in-data-current:field-sizing-content in-data-current:min-h-28 px-3.5 py-3 font-serif text-lg/normal -outline-offset-1 placeholder:text-muted sm:text-xl/normal"
       />
       {restore && (
         <p className="mt-2 text-sm">
@@ -146,6 +149,7 @@ export function AnswerField(props: Props) {
           </Button>
         </p>
       )}
+      <Replies replies={props.replies ?? []} text={text} onChange={type} />
       <SpeechDownload speech={speech} />
       <Actions>
         <p id={`${id}-message`} role="alert" className={message ? barMessageClass : 'sr-only'}>
@@ -153,7 +157,7 @@ export function AnswerField(props: Props) {
         </p>
         <Button type="submit" variant="primary" aria-disabled={isSending} className={mainButtonClass}>
           {startsWithSpeak && <span className="size-2.5 rounded-full bg-current" />}
-          {startsWithSpeak ? 'Speak' : isSending ? 'Checking…' : button} <Kbd>ctrl enter</Kbd>
+          {startsWithSpeak ? 'Speak' : isSending ? 'Saving…' : button} <Kbd>ctrl enter</Kbd>
         </Button>
         {props.children}
       </Actions>
@@ -165,6 +169,30 @@ function submitByKey(event: KeyboardEvent<HTMLFormElement>): void {
   if (keyOf(event.nativeEvent) !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
   event.preventDefault();
   if (!event.repeat) event.currentTarget.requestSubmit();
+}
+
+type RepliesProps = { replies: readonly string[]; text: string; onChange: (text: string) => void };
+
+function Replies({ replies, text, onChange }: RepliesProps): ReactNode {
+  const isInText = isAmong(sentencesIn(text).map((one) => one.text));
+  return replies.map((reply, at) => {
+    const rest = sentencesIn(reply)
+      .flatMap((one) => (isInText(one.text) ? [] : one.text))
+      .join('');
+    return (
+      <p key={at} className="mt-2 flex items-center gap-3 text-[0.9375rem] text-muted">
+        <span className="grow wrap-anywhere">You replied: “{reply}”</span>
+        <Button
+          size="small"
+          aria-label={`${rest ? 'Add' : 'Added'} reply ${at + 1}`}
+          aria-disabled={!rest}
+          onClick={() => rest && onChange(`${text.trimEnd()}\n${rest}`)}
+        >
+          {rest ? 'Add' : 'Added'}
+        </Button>
+      </p>
+    );
+  });
 }
 
 /** When the time is up, the clock counts on. */

@@ -2,8 +2,7 @@
 // time.
 import { Anchor } from '#components/ui/anchor.tsx';
 import { clock } from '#lib/practice/clock.ts';
-import type { Score } from '#lib/practice/interview/score.ts';
-import { describeScore } from '#lib/practice/interview/wording.ts';
+import { describeScore, type Score } from '#lib/practice/interview/score.ts';
 
 export type ListedAttempt = Score & {
   /** The positions of the points that counted. */

@@ -1,103 +1,122 @@
-// What was heard in the first answer: the one thing to fix, and one fold with all the rest.
-import { type ReactNode, useState } from 'react';
-import { Fold } from '#components/ui/fold.tsx';
-import { describeRest, type Fix, firstFix, isNote, turnOf, wordsOf } from '#lib/practice/interview/first-fix.ts';
-import { notesIn } from '#lib/practice/interview/ways.ts';
-import { isMistake } from '#lib/practice/rubric.ts';
-import { HeardText } from './heard-text.tsx';
-import { Missing, MissingPoint } from './missing.tsx';
-import { Part } from './part.tsx';
-import { Quote } from './quote.tsx';
-import { NoteRemark, Remark } from './remark.tsx';
-import type { PickOption } from './test-question.tsx';
+// The findings: the faults that rules have read, and a row for each point that the learner has checked. The next
+// check follows them.
+import type { ReactNode } from 'react';
+import { MissButton } from '#components/sync/miss-button.tsx';
+import { Anchor } from '#components/ui/anchor.tsx';
+import { Button } from '#components/ui/button.tsx';
+import { InlineCode } from '#components/ui/inline-code.tsx';
+import {
+  findingsOf,
+  isSettled,
+  namedFaultsOf,
+  objectionTo,
+  type PointFinding,
+  type ReadFault,
+} from '#lib/practice/interview/findings.ts';
+import { sentenceOfWay } from '#lib/practice/rubric.ts';
+import { ownWordsClass } from './step.tsx';
 import type { LiveInterview } from './use-interview.ts';
 
-/** `children` go at the end of the fold. */
-type Props = { live: LiveInterview; children?: ReactNode };
+const stateNames: Partial<Record<PointFinding['state'], string>> = {
+  yes: 'Yes',
+  no: 'No',
+  unsure: 'Not sure',
+  missing: 'Not said',
+  'no-lock': 'No lock',
+};
 
-const pickIn = ({ interview, press }: LiveInterview): PickOption | undefined =>
-  interview.stage === 'end' || interview.answer.probes
-    ? undefined
-    : (id, option) => press({ kind: 'pick', id, option });
+/** `current` is the id of the point that is being checked. `onChange` gets a point's id, or a fault's gap. */
+type Props = { live: LiveInterview; current: string | undefined; onChange: (id: string) => void };
 
-export function Findings({ live, children }: Props): ReactNode {
+export function Findings({ live, current, onChange }: Props): ReactNode {
   const { rubric, interview } = live;
-  // It stays after its test, so that the learner sees the result and keeps the focus.
-  const [fix] = useState(() => firstFix(rubric, interview));
+  const checked = findingsOf(rubric, interview).filter(({ point, state }) => stateNames[state] && point.id !== current);
   return (
-    <>
-      {fix && (
-        <FixFirst said={wordsOf(rubric, interview, fix)}>
-          <FixRemark live={live} fix={fix} />
-        </FixFirst>
-      )}
-      <OtherFindings live={live} shown={fix} isOpen={!fix && interview.stage === 'findings'}>
-        {children}
-      </OtherFindings>
-    </>
-  );
-}
-
-export function FixFirst({ said, children }: { said: string | undefined; children: ReactNode }): ReactNode {
-  return (
-    <Part title="Fix first" className="border-t border-ink pt-3 text-[1.0625rem]">
-      <Quote text={said} />
-      {children}
-    </Part>
-  );
-}
-
-function FixRemark({ live, fix }: { live: LiveInterview; fix: Fix }): ReactNode {
-  if (isNote(fix)) return <NoteRemark note={fix} />;
-  const turn = turnOf(live.rubric, live.interview, fix.id);
-  const onPick = pickIn(live);
-  const heard = [...turn.hearing.mistakes, ...turn.hearing.points].find(({ id }) => id === fix.id);
-  if (isMistake(fix)) return <Remark gap={fix} sure={heard?.sure ?? false} turn={turn} onPick={onPick} />;
-  const isDoubtful = heard?.sure === false && onPick !== undefined;
-  return (
-    <>
-      {isDoubtful && <Remark gap={fix} sure={false} turn={turn} onPick={onPick} />}
-      {(!isDoubtful || turn.corrections[fix.id] === false) && (
-        <MissingPoint point={fix} turn={turn} onPick={onPick} isFirst />
-      )}
-    </>
-  );
-}
-
-type OtherProps = Props & { shown?: Fix | undefined; isOpen?: boolean };
-
-export function OtherFindings({ live, shown, isOpen = false, children }: OtherProps): ReactNode {
-  const { rubric, interview } = live;
-  const heading = (
-    <span>
-      <span className="font-medium">All findings</span>{' '}
-      <Count text={describeRest(rubric, interview, shown)} className="block text-[0.9375rem] text-muted" />
-    </span>
-  );
-  return (
-    <Fold heading={heading} note={null} open={isOpen} style={{ marginTop: '0.75rem' }}>
-      <HeardText
-        rubric={rubric}
-        turn={interview.answer}
-        notes={notesIn(rubric, interview)}
-        onPick={pickIn(live)}
-        except={shown?.id}
-      />
-      <Missing rubric={rubric} interview={interview} onPick={pickIn(live)} except={shown?.id} />
-      {children}
-    </Fold>
-  );
-}
-
-/** A line breaks only after a comma, so a number keeps its noun. */
-export function Count({ text, className }: { text: string; className?: string }): ReactNode {
-  return (
-    <span className={className}>
-      {text.split(/(?<=,)( )/).map((part, at) => (
-        <span key={at} className={part === ' ' ? undefined : 'whitespace-nowrap'}>
-          {part}
-        </span>
+    <ul aria-label="Findings" aria-live="polite" className="text-[0.9375rem]">
+      {namedFaultsOf(rubric, interview).map((fault) => (
+        <li key={`fault ${fault.gap}`} data-failed="" className="border-t border-line pt-3">
+          <Fault fault={fault} live={live} onObject={() => onChange(fault.gap)} />
+        </li>
       ))}
-    </span>
+      {checked.map((finding) => {
+        const { point, state } = finding;
+        const hasFailed = !isSettled(finding);
+        return (
+          <li key={point.id} data-failed={hasFailed ? '' : undefined} className="border-t border-line">
+            <p className="flex items-center gap-2">
+              <span className="grow py-1.5">
+                <Badge text={stateNames[state]!} isLoud={hasFailed} /> <InlineCode text={point.label} />
+              </span>
+              <Button
+                variant="plain"
+                size="small"
+                className="px-0!"
+                aria-label={`Change: ${point.label}`}
+                onClick={() => onChange(point.id)}
+              >
+                Change
+              </Button>
+            </p>
+            {hasFailed && (
+              <>
+                <p>
+                  <b className="font-medium">What can break:</b> <InlineCode text={point.case} />
+                </p>
+                <p className="mt-1">
+                  <b className="font-medium">A right way:</b> <InlineCode text={sentenceOfWay(point, point.ways[0]!)} />
+                </p>
+                <LessonLink {...point} />
+              </>
+            )}
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+/** A word and not a colour, since red means a broken guarantee. */
+function Badge({ text, isLoud }: { text: string; isLoud: boolean }): ReactNode {
+  const look = isLoud ? 'bg-ink text-paper' : 'border border-muted';
+  return <b className={`mr-1 rounded-xs px-1.5 py-px font-medium whitespace-nowrap ${look}`}>{text}</b>;
+}
+
+type FaultProps = { fault: ReadFault; live: LiveInterview; onObject: () => void };
+
+function Fault({ fault, live: { questionId, interview }, onObject }: FaultProps): ReactNode {
+  const objection = objectionTo(interview, fault);
+  const { gap, point, label, correction, evidence } = fault;
+  return (
+    <>
+      {evidence[0] && <p className={`mb-1 text-muted ${ownWordsClass}`}>“{evidence[0].text}”</p>}
+      <p>
+        <Badge text={objection ? 'You disagree' : 'Wrong'} isLoud /> <InlineCode text={`${label} ${correction}`} />
+      </p>
+      {!interview.repair && (
+        <p className="mt-1 text-muted">Misread? Reword it in your repair, or disagree after that.</p>
+      )}
+      {objection && <p className="mt-1 text-muted wrap-anywhere">You replied: “{objection}”</p>}
+      <p className="flex flex-wrap items-center gap-x-4">
+        {interview.repair && !objection && (
+          <Button variant="plain" size="small" className="px-0!" onClick={onObject}>
+            I disagree
+          </Button>
+        )}
+        <LessonLink {...fault} />
+        <MissButton miss={{ kind: gap === point ? 'point' : 'follow-up', id: gap, of: questionId }} label={label} />
+      </p>
+    </>
+  );
+}
+
+export function LessonLink({ label, section }: { label: string; section: string }): ReactNode {
+  return (
+    <Anchor
+      href={`/lessons/${section}`}
+      aria-label={`Lesson: ${label}`}
+      className="inline-flex min-h-9 items-center text-sm text-muted underline underline-offset-4 hover:text-ink pointer-coarse:min-h-11"
+    >
+      Lesson
+    </Anchor>
   );
 }

@@ -1,10 +1,9 @@
 'use client';
 // Connects the screens of one attempt to its store.
-import { createContext, useEffect, useState, useSyncExternalStore } from 'react';
-import { targetOf } from '#content/attacks.ts';
+import { useEffect, useState, useSyncExternalStore } from 'react';
 import { type InterviewAddress, type InterviewStore, openInterview, type Snapshot } from '#lib/browser/interview.ts';
 import { refreshMe } from '#lib/browser/me.ts';
-import { type Interview, subjectOf } from '#lib/practice/interview/interview.ts';
+import type { Interview } from '#lib/practice/interview/interview.ts';
 import type { Rubric } from '#lib/practice/rubric.ts';
 
 export type SavedInterview = InterviewAddress & {
@@ -16,15 +15,13 @@ export type LiveInterview = InterviewAddress &
   Snapshot &
   Pick<InterviewStore, 'press' | 'say'> & { readonly rubric: Rubric };
 
-export const AttemptContext = createContext<InterviewAddress>({ questionId: '', attemptId: '' });
-
 /** A store outlives its page, since the back button brings the page back with its old data. */
 const stores = new Map<string, InterviewStore>();
 
 function storeOf({ questionId, attemptId, rubric, interview }: SavedInterview): InterviewStore {
   const kept = stores.get(attemptId);
   if (kept && kept.read().interview.version >= interview.version) return kept;
-  const store = openInterview(subjectOf(rubric, targetOf(questionId)), interview, { questionId, attemptId });
+  const store = openInterview(rubric, interview, { questionId, attemptId });
   stores.set(attemptId, store);
   return store;
 }

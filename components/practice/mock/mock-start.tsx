@@ -9,12 +9,12 @@ import { showProgress } from '#lib/browser/evening.ts';
 import { refreshMe } from '#lib/browser/me.ts';
 import { type MockTopic, topics } from '#lib/practice/interview/mock.ts';
 import { refusals } from '#lib/practice/interview/wording.ts';
-import { type Inquiry, maxInquiries } from '#lib/practice/mock/facts.ts';
+import { type Exchange, type Inquiry, knownFactsOf, maxInquiries, questionOf } from '#lib/practice/mock/asking.ts';
 import { HelpLinks } from '../help-links.tsx';
 import { AnswerField } from '../interview/answer-field.tsx';
-import { FactList } from '../interviewer/fact-list.tsx';
 import { ReadAloud } from '../interviewer/read-aloud.tsx';
-import { type Exchange, Questions, replyOf } from './questions.tsx';
+import { FactList } from './fact-list.tsx';
+import { Questions } from './questions.tsx';
 
 const secondsToDesign = 180;
 
@@ -71,8 +71,7 @@ export function MockStart({ id, number, caseKey, otherKeys, isDrawn, prompt, cho
   }, []);
   const { value, change, drop } = useDraft<MockDraft>(draftName, { exchanges: [], isDesigning: false }, { parse });
   const { exchanges, isDesigning } = value;
-  const heard = exchanges.flatMap(({ facts }) => facts);
-  const known = topics.flatMap((topic) => heard.find((fact) => fact.topic === topic) ?? []);
+  const known = knownFactsOf(exchanges);
   const progress = isDesigning ? 0.25 : 0.03 * known.length;
   useEffect(() => showProgress('mock', progress), [progress]);
 
@@ -127,7 +126,7 @@ export function MockStart({ id, number, caseKey, otherKeys, isDrawn, prompt, cho
           />
         )}
       </div>
-      <ReadAloud text={isDesigning ? null : last ? replyOf(last) : prompt} />
+      <ReadAloud text={isDesigning ? null : last ? questionOf(last).reply : prompt} />
       {chosen && exchanges.length === 0 && <HelpLinks questionId={chosen} current="mock" />}
       <noscript>
         <p className="mt-4">

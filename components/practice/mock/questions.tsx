@@ -1,29 +1,21 @@
 // The learner's questions with the interviewer's replies, and the field for the next question.
 import { useEffect, useRef, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
-import { type Fact, type MockTopic, topics } from '#lib/practice/interview/mock.ts';
-import { type HeardQuestion, type Inquiry, isHint, isUnanswered, maxQuestion } from '#lib/practice/mock/facts.ts';
+import { type MockTopic, topics } from '#lib/practice/interview/mock.ts';
+import {
+  clarifies,
+  type Exchange,
+  type Inquiry,
+  isAskedBack,
+  knownFactsOf,
+  maxQuestion,
+  questionOf,
+} from '#lib/practice/mock/asking.ts';
 import { topicWords } from '#lib/practice/mock/wording.ts';
 import { AnswerField } from '../interview/answer-field.tsx';
+import { QuestionLog } from './question-log.tsx';
 
 const noReply = 'The server did not answer. Check your connection and ask again.';
-
-/** Older drafts have only the inquiry and the facts. */
-export type Exchange = {
-  readonly inquiry: Inquiry;
-  readonly facts: readonly Fact[];
-  readonly reply?: string;
-  readonly heardAs?: HeardQuestion['kind'];
-  readonly guesses?: readonly MockTopic[];
-};
-
-export const replyOf = ({ reply, facts }: Exchange): string =>
-  reply || facts.map(({ text }) => text).join(' ') || 'I’m not sure what you are asking.';
-
-function questionOf({ inquiry, heardAs }: Exchange, before: Exchange | undefined): string {
-  const text = 'hint' in inquiry ? topicWords[inquiry.hint].question : inquiry.text;
-  return isHint(heardAs, before?.heardAs) ? `${text} (A topic without a question counts as a hint.)` : text;
-}
 
 function refusalOfQuestion(text: string): string | null {
   if (text.trim() === '') return 'Ask a question, or give your design.';
@@ -41,9 +33,7 @@ type Props = {
 export function Questions({ draftName, exchanges, onAsk, onDesign }: Props) {
   const log = useRef<HTMLOListElement>(null);
   const count = exchanges.length;
-  const last = exchanges.at(-1);
   const ask = (inquiry: Inquiry) => onAsk(inquiry).catch(() => noReply);
-  const unknown = topics.filter((topic) => !exchanges.some(({ facts }) => facts.some((fact) => fact.topic === topic)));
 
   // Each question gets a new field. A phone's keyboard stays closed, so that the reply can be read.
   useEffect(() => {
@@ -58,15 +48,8 @@ export function Questions({ draftName, exchanges, onAsk, onDesign }: Props) {
   return (
     <>
       {count === 0 && <p className="mt-3 text-muted">Ask what you need to know. You only get the facts you ask for.</p>}
-      <ol ref={log} aria-label="Your questions" aria-live="polite" className="mt-4 empty:mt-0">
-        {exchanges.map((exchange, at) => (
-          <li key={at} tabIndex={-1} className="scroll-mt-20 border-t border-line py-2.5 outline-none">
-            <p className="text-sm text-muted wrap-anywhere">{questionOf(exchange, exchanges[at - 1])}</p>
-            <p className="font-serif text-[1.0625rem] sm:text-[1.1875rem]">{replyOf(exchange)}</p>
-          </li>
-        ))}
-      </ol>
-      {last?.facts.length === 0 && <Offers key={`offers ${count}`} after={last} unknown={unknown} onAsk={ask} />}
+      <QuestionLog ref={log} aria-live="polite" questions={exchanges.map(questionOf)} />
+      <Offers key={`offers ${count}`} exchanges={exchanges} onAsk={ask} />
       <AnswerField
         key={count}
         draftName={`${draftName}.question.${count}`}
@@ -85,12 +68,8 @@ export function Questions({ draftName, exchanges, onAsk, onDesign }: Props) {
   );
 }
 
-type OffersProps = { after: Exchange; unknown: readonly MockTopic[]; onAsk: Props['onAsk'] };
-
 /** The likeliest questions in full. Of the other topics only the names, so the learner still chooses what matters. */
-function Offers({ after, unknown, onAsk }: OffersProps) {
-  const guesses = after.guesses?.filter((topic) => topics.includes(topic)) ?? [];
-  const others = unknown.filter((topic) => !guesses.includes(topic));
+function Offers({ exchanges, onAsk }: Pick<Props, 'exchanges' | 'onAsk'>) {
   const [message, setMessage] = useState<string | null>(null);
   const isAsking = useRef(false);
   async function take(hint: MockTopic): Promise<void> {
@@ -99,29 +78,40 @@ function Offers({ after, unknown, onAsk }: OffersProps) {
     setMessage(await onAsk({ hint }));
     isAsking.current = false;
   }
-  const group = (legend: string, some: readonly MockTopic[], words: 'question' | 'label') =>
-    some.length > 0 && (
-      <fieldset className="mb-3">
-        <legend className="mb-2 text-sm text-muted">{legend}</legend>
-        <div className="flex flex-wrap gap-2">
-          {some.map((topic) => (
-            <Button key={topic} size="small" onClick={() => take(topic)}>
-              {topicWords[topic][words]}
-            </Button>
-          ))}
-        </div>
-      </fieldset>
-    );
-  const isFree = isUnanswered(after.heardAs);
-  return (
-    <>
-      {group('Did you mean …?', guesses, 'question')}
-      {group(isFree ? 'If I misheard, pick your topic.' : 'Or pick a topic. That counts as a hint.', others, 'label')}
+
+  const question = exchanges.findLast(({ inquiry }) => 'text' in inquiry);
+  const known = knownFactsOf(exchanges);
+  const unknown = topics.filter((topic) => !known.some((fact) => fact.topic === topic));
+  const guesses = question?.guesses?.filter((topic) => unknown.includes(topic)) ?? [];
+  // The rest of a crowded question stays on offer until it is answered.
+  const isCrowded = question?.heardAs === 'crowded' && guesses.length > 0;
+  if (!question || unknown.length === 0 || (question !== exchanges.at(-1) && !isCrowded)) return null;
+  const others = isCrowded ? [] : unknown.filter((topic) => !guesses.includes(topic));
+  const offers = (
+    <fieldset aria-label="Topics" className="flex flex-wrap gap-2">
+      {[...guesses, ...others].map((topic) => (
+        <Button key={topic} size="small" onClick={() => take(topic)}>
+          {topicWords[topic][guesses.includes(topic) ? 'question' : 'label']}
+        </Button>
+      ))}
       {message && (
-        <p role="alert" className="mt-3 border-l-2 border-ink pl-3">
+        <p role="alert" className="w-full border-l-2 border-ink pl-3">
           {message}
         </p>
       )}
-    </>
+    </fieldset>
+  );
+  if (isAskedBack(question)) return offers;
+  if (question.heardAs === 'bare')
+    return clarifies(question, exchanges.at(-2)) ? null : (
+      <p className="text-sm text-muted">A topic without a question counts as a hint.</p>
+    );
+  return (
+    <details>
+      <summary className="w-fit cursor-pointer py-3 text-sm text-accent">
+        {question.facts.length > 0 ? 'I meant something else' : 'Take a hint'}
+      </summary>
+      {offers}
+    </details>
   );
 }

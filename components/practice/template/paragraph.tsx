@@ -1,39 +1,53 @@
-// The paragraph to say. Filled blanks are underlined, and empty ones ask to be filled.
-import type { ReactNode } from 'react';
-import { type BlankName, type Blanks, pieces, type TemplateWords } from '#lib/practice/template/template.ts';
+// The paragraph to say. A blank that can be changed is a link, so it wraps with the text and works without script.
+import type { ComponentProps, ReactNode } from 'react';
+import { InlineCode } from '#components/ui/inline-code.tsx';
+import type { ParagraphPart } from '#lib/practice/template/paragraph.ts';
+import type { Blank } from '#lib/practice/template/template.ts';
 
-const prompts: Partial<Record<BlankName, string>> = {
-  useCase: 'which use case?',
-  cost: 'do what?',
-  check: 'say how',
-  reason: 'say why',
-  ttl: 'how long?',
-  heartbeat: 'how often?',
-  fencing: 'what happens?',
-  outage: 'do what?',
+export const paragraphClass = 'font-serif text-[1.0625rem]/[1.55] wrap-anywhere lg:text-xl/[1.65]';
+const blankClass =
+  'rounded-[2px] box-decoration-clone underline decoration-2 underline-offset-4 ' +
+  'motion-safe:transition-[color] motion-safe:duration-1000 [&_code]:bg-transparent [&_code]:text-inherit';
+const gap = '\u00a0'.repeat(14);
+
+type Props = {
+  readonly parts: readonly ParagraphPart[];
+  readonly current?: Blank | undefined;
+  readonly showsFlaws?: boolean;
+  /** The chosen words are hidden, and the rest stays as a cue. */
+  readonly isFaded?: boolean;
+  readonly linkOf?: (blank: Blank) => Pick<ComponentProps<'a'>, 'href' | 'onClick'> | null;
 };
 
-/** A press on a blank leads to its field. */
-export function Paragraph({ blanks, words }: { blanks: Blanks; words: TemplateWords }): ReactNode {
-  const goTo = (blank: BlankName): void => {
-    const field = document.getElementById(`blank-${blank}`);
-    field?.closest('details')?.setAttribute('open', '');
-    field?.focus();
-  };
-  const parts = pieces(blanks, words).map(({ text, blank, open }, at) => {
-    if (blank === undefined || blank === 'notes') return text;
-    if (!open) {
-      return (
-        <span key={at} className="underline decoration-line decoration-2 underline-offset-4">
-          {text}
-        </span>
-      );
-    }
+export function Paragraph({ parts, current, showsFlaws = false, isFaded = false, linkOf }: Props): ReactNode {
+  function shown(blank: Blank): ReactNode {
+    const { name, chosen, isGiven } = blank;
+    if (isGiven && chosen) return <InlineCode key={name} text={chosen.says} />;
+    const isFlawed = showsFlaws && !!chosen?.flaw;
+    const usual = blank === current ? 'bg-accent-soft decoration-accent' : 'decoration-line';
+    const look = isFlawed ? 'bg-wrong-soft decoration-wrong decoration-wavy' : usual;
     return (
-      <button key={at} type="button" className="text-accent underline underline-offset-4" onClick={() => goTo(blank)}>
-        [{prompts[blank]}]
-      </button>
+      <a
+        key={name}
+        {...(!isFaded && linkOf?.(blank))}
+        aria-current={blank === current || undefined}
+        className={`${blankClass} ${look} ${isFaded ? 'text-transparent forced-color-adjust-none select-none' : 'text-ink'}`}
+      >
+        {/* On a phone, faded words shrink to a gap, so that all the cues fit above the field. */}
+        {chosen && (
+          <span aria-hidden={isFaded} className={isFaded ? 'max-sm:hidden' : ''}>
+            <InlineCode text={chosen.says} />
+          </span>
+        )}
+        {(isFaded || !chosen) && (
+          <>
+            <span className={chosen ? 'sm:hidden' : ''}>{gap}</span>
+            <span className="sr-only">blank</span>
+          </>
+        )}
+        {isFlawed && <span className="sr-only"> (breaks)</span>}
+      </a>
     );
-  });
-  return <p className="font-serif text-[1.0625rem]/[1.45] wrap-anywhere lg:text-xl/[1.6]">{parts}</p>;
+  }
+  return <p className={paragraphClass}>{parts.map((part) => (typeof part === 'string' ? part : shown(part)))}</p>;
 }

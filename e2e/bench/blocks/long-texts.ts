@@ -1,9 +1,8 @@
 // The texts that cost the grader most, in each kind of request that takes a learner's words.
 import { randomUUID } from 'node:crypto';
 import { allCases } from '#lib/node/server/practice/mocks.ts';
-import { maxInquiries, maxQuestion } from '#lib/practice/mock/facts.ts';
+import { maxInquiries, maxQuestion } from '#lib/practice/mock/asking.ts';
 import { maxAnswer } from '#lib/practice/rubric.ts';
-import { maxNotes, maxReason } from '#lib/practice/template/blanks-url.ts';
 import { maxBatch } from '#lib/sync/operation.ts';
 import type { Client } from './client.ts';
 
@@ -38,7 +37,9 @@ export const longTexts: Readonly<Record<string, (client: Client) => Promise<unkn
   },
   async 'long text: refused replies'(client) {
     const id = await answer(client, 'saveAnswer', { questionId, text: opening });
-    const moves = Array.from({ length: maxBatch.operations }, () => moveOf(id, 0, longReply));
+    const moves = Array.from({ length: maxBatch.operations }, () =>
+      moveOf(id, 0, { kind: 'repair', text: conditions() }),
+    );
     await client.save(moves, '"bad-input"');
   },
   'long text: a mock'(client) {
@@ -49,10 +50,5 @@ export const longTexts: Readonly<Record<string, (client: Client) => Promise<unkn
       inquiries: Array(maxInquiries).fill(inquiry),
       text: conditions(),
     });
-  },
-  async 'long text: a template'(client) {
-    const [check, reason, notes] = [maxReason, maxReason, maxNotes].map(conditions);
-    const id = await answer(client, 'saveAttempt', { questionId, check, reason, notes });
-    await client.send(`/practice/${questionId}/${id}`);
   },
 };

@@ -1,6 +1,7 @@
 // Measures the grader on unseen.jsonl: model-labelled inputs whose writers saw the rubrics, but no sample and no code.
 // Nothing may be tuned to them.
 import { readFileSync } from 'node:fs';
+import { targetOf } from '#content/attacks.ts';
 import { type GradeReport, reportOf } from '#lib/node/cli/grade/report.ts';
 import { blindMeasures } from '#lib/node/course/practice/blind.fixture.ts';
 import { hearAnswer } from '#lib/node/course/practice/grader.ts';
@@ -32,13 +33,15 @@ function accuracyOf(all: readonly Judged[]): Figures {
   const met = ({ report }: Judged) => report.points.filter((point) => point.met).map(({ id }) => id);
   const heard = (one: Judged) => (one.point_ids ?? []).map((id) => met(one).includes(id));
   const said = (one: Judged) => met(one).map((id) => [one.point_ids, one.partly_ids].flat().includes(id));
-  const designs = answers.filter(({ design }) => design);
+  const designs = answers.filter(({ design, question }) => design && targetOf(question).isModelled);
   const verdictOf = ({ report }: Judged) => report.attack.verdict;
   return {
     'said points heard': share(answers.flatMap(heard)),
     'the same, in notes and code': share(ofKind('bullets', 'code').flatMap(heard)),
     'heard points that were said': share(answers.flatMap(said)),
-    'replies judged right': share(all.filter((one) => one.reply_to).map((one) => one.report.closes === one.closes)),
+    'plain replies judged right': share(
+      all.filter((one) => one.reply_to).map((one) => one.report.closes === one.closes),
+    ),
     'the attack right': share(designs.map((one) => verdictOf(one) === (one.design === 'safe' ? 'holds' : 'broken'))),
     'designs unread': share(designs.map((one) => verdictOf(one) === 'unread')),
     'broken designs passed': share(

@@ -5,6 +5,7 @@ import { allCards } from '#lib/node/course/cards.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { allQuestions } from '#lib/node/course/practice/questions.ts';
 import { strongAnswer } from '#lib/node/course/practice/strong-answer.ts';
+import { countedPoints } from '#lib/practice/interview/score.ts';
 import type { Client } from '../blocks/client.ts';
 import { zone } from '../review/learners.ts';
 
@@ -81,6 +82,7 @@ function interviewFrom(start: number, learner: number): readonly EveningRequest[
   const question = allQuestions()[learner % allQuestions().length]!;
   const { id: questionId } = question;
   const id = randomUUID();
+  const points = countedPoints(question, 'senior');
   const sentences = strongAnswer(question);
   const answer = { id, questionId, text: sentences.slice(0, -1).join(' '), seconds: 180 };
   const move = (second: number, version: number, made: object): EveningRequest =>
@@ -88,9 +90,13 @@ function interviewFrom(start: number, learner: number): readonly EveningRequest[
   const requests: readonly EveningRequest[] = [
     { second: start + answer.seconds, kind: 'graded', send: (client) => client.act('saveAnswer', answer, '"saved"') },
     get(start + answer.seconds, `/practice/${questionId}/${id}`),
-    move(220, 0, { kind: 'next' }),
-    { ...move(290, 1, { kind: 'say', text: sentences.at(-1), threat: null }), kind: 'graded' },
-    move(340, 2, { kind: 'finish' }),
+    ...[0, 1].map(
+      (at): EveningRequest => ({ ...move(210 + 30 * at, at, { kind: 'say', text: sentences.at(-1) }), kind: 'graded' }),
+    ),
+    ...points.map((point, at) =>
+      move(250 + 10 * at, 2 + at, { kind: 'check', id: point.id, result: 'yes', sentence: 0 }),
+    ),
+    { ...move(340, 2 + points.length, { kind: 'repair', text: sentences.join(' ') }), kind: 'graded' },
   ];
   return [get(start, `/practice/${questionId}`), ...requests.map((one) => ({ ...one, isOfInterview: true as const }))];
 }

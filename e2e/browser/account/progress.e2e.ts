@@ -50,7 +50,7 @@ test('after the first chapter, two things to do lead, and the totals are those o
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Two things for tonight');
   const fixes = page.getByRole('list', { name: 'To do tonight' }).getByRole('link');
   await expect(fixes).toHaveText([`Read “${lessonBySlug('sql')!.title}”`, 'Answer “Sell each seat once”']);
-  await expect(page.getByRole('heading', { name: 'You can answer 0 of 10 questions' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: '0 of 10 questions ready' })).toBeVisible();
   await expect(page.getByText(`You should recall ${cards} of the chapters’ ${allCards} cards today.`)).toBeVisible();
   await expect(page.getByRole('columnheader', { name: 'Expected today' })).toBeVisible();
   const booking = page.getByRole('row', { name: /^Seat 14A/ });

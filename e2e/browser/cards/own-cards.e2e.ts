@@ -4,6 +4,7 @@ import { objectionsInBothThemes } from '../../support/axe.ts';
 import { allSent, reveal } from '../../support/keys.ts';
 import { openFolds } from '../../support/lesson-page.ts';
 import { hydrated } from '../../support/scripts.ts';
+import { finishConversation } from '../../support/site/conversation.ts';
 import { test } from '../../support/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -94,7 +95,7 @@ test('a visitor’s note and miss, made offline, are sent by the next page', asy
   await expect(next.getByLabel('Your note')).toHaveValue('The <store> checks.');
 });
 
-test('a missed prediction, drill, claim, repair, answer and attack each become one card, and a filter pauses and deletes them', async ({
+test('a missed prediction, drill, claim, repair and answer each become one card, and a filter pauses and deletes them', async ({
   page,
 }) => {
   async function makeCard(within: Locator | Page = page): Promise<void> {
@@ -125,32 +126,23 @@ test('a missed prediction, drill, claim, repair, answer and attack each become o
     .getByRole('textbox')
     .fill('I take a Redis lock with a TTL, and the lock guarantees that only one server can sell the seat.');
   await press(page, /^Done/);
-  await makeCard(region(page, 'Fix first'));
-  await page.getByText('All findings').click();
-  await makeCard(page.getByRole('listitem').filter({ hasText: 'I said this' }).first());
-  await page.goto('/practice/booking?lock=redis&ttl=30&fencing=none');
-  await press(page, 'Save attempt');
-  await hydrated(button(page, 'Make it a card'));
-  await page.getByText('All findings').click();
-  await makeCard(page.locator('[data-rule="no-fencing"]'));
-  await page.getByRole('link', { name: 'Attack this design' }).click();
-  await press(page, 'I don’t know');
+  await finishConversation(page);
   await makeCard();
+  await allSent(page);
 
   await page.goto('/review/deck?tag=missed');
   await expect(region(page, 'Found').getByRole('listitem')).toHaveText([
-    /Your server freezes/,
     /What stops its write/,
     /\d/,
     /What happens to B/,
     /nightly job/,
     /sold twice/,
   ]);
-  await press(page, 'Pause 6 cards');
-  await expect(button(page, 'Resume 6 cards')).toBeFocused();
-  await expect(page.getByText('10 cards: 4 new, 6 paused.')).toBeVisible();
-  await press(page, 'Delete 6 cards');
-  await press(page, 'Yes, delete 6 cards');
-  // The course's cards stay: three missed points and the finding's card.
-  await expect(page.getByText('4 cards: 4 new.')).toBeVisible();
+  await press(page, 'Pause 5 cards');
+  await expect(button(page, 'Resume 5 cards')).toBeFocused();
+  await expect(page.getByText('8 cards: 3 new, 5 paused.')).toBeVisible();
+  await press(page, 'Delete 5 cards');
+  await press(page, 'Yes, delete 5 cards');
+  // The course's cards stay: three missed points.
+  await expect(page.getByText('3 cards: 3 new.')).toBeVisible();
 });

@@ -4,6 +4,7 @@ import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { byKeyboard, byTouch, type InputMethod } from '../../support/input-methods.ts';
 import { collectErrors, holdScripts, hydrated } from '../../support/scripts.ts';
+import { currentStep, finishConversation, pressInStep, stepTitle } from '../../support/site/conversation.ts';
 import { test } from '../../support/test.ts';
 import { expectUnderThumb } from './thumb.fixture.ts';
 
@@ -15,110 +16,81 @@ const point = (id: string) => rubricOf('booking').points.find((one) => one.id ==
 const mended = point('conditional-update').reply;
 
 const field = (page: Page) => page.getByRole('main').getByRole('textbox');
-const heading = (page: Page) => page.getByRole('heading', { level: 1 });
 const button = (page: Page, name: RegExp | string) => page.getByRole('button', { name }).first();
 const region = (page: Page, name: string) => page.getByRole('region', { name });
 const verdict = (page: Page) => page.locator('[data-verdict]');
-const fold = (page: Page) => page.locator('summary', { hasText: 'All findings' });
 const refusal = (page: Page) => page.getByRole('main').getByRole('alert');
 const saved = (page: Page) => expect(page.locator('[data-saved=true]')).toBeVisible();
 
 async function say(page: Page, press: InputMethod, text: string): Promise<void> {
-  await expect(press === byTouch ? heading(page) : field(page)).toBeFocused();
+  await hydrated(field(page));
   if (press === byTouch) await field(page).tap();
+  await expect(field(page)).toBeFocused();
   await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.insertText(text);
-  await (press === byTouch ? button(page, /^(Done|Attack again)/).tap() : page.keyboard.press('Control+Enter'));
+  await (press === byTouch ? button(page, /^(Done|Reply|Keep)/).tap() : page.keyboard.press('Control+Enter'));
 }
 
-async function expectScreen(page: Page, title: RegExp | string): Promise<void> {
-  await expect(heading(page)).toContainText(title);
+async function expectStep(page: Page, title: RegExp | string): Promise<void> {
+  await expect(stepTitle(page)).toHaveText(title);
+  await expect(stepTitle(page)).toBeInViewport();
   expect(await objectionsInBothThemes(page, { within: 'main' })).toEqual([]);
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(
-    page.viewportSize()!.width,
-  );
+  expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
 }
 
-async function answerAndCorrect(page: Page, press: InputMethod): Promise<void> {
-  const html = await (await page.goto('/practice/booking'))?.text();
-  expect(html).not.toMatch(/conditional.update|unique constraint/i);
-  await expectScreen(page, 'How do you sell each seat');
-  await expectUnderThumb(button(page, /^Done/));
-  await say(page, press, weak);
-  await expectScreen(page, 'Senior bar not met yet');
-  await expect(verdict(page)).toContainText(/^1 of 5 points, \d mistake/);
-  await expect(region(page, 'Fix first')).toContainText(/You said: .*only one server can sell it.*Wrong/);
-  await expect(page.getByRole('button', { name: 'Make it a card' })).toHaveCount(1);
-  await expect(fold(page)).toContainText('4 missing points');
-  await expectUnderThumb(button(page, /^First follow-up/));
-  await press(page, fold(page));
-  await expectScreen(page, 'Senior bar not met yet');
-  await expect(page.getByRole('listitem').filter({ hasText: point('payment-order').label })).toContainText('capture');
-  // Claiming a point is not enough, and a wrong option gets no second try.
-  const { label, right, wrong } = point('unique-constraint');
-  await press(page, button(page, `I said this: ${label}`));
-  await press(page, button(page, wrong[0]));
-  await expect(button(page, right)).toContainText('The right answer');
-  await expect(button(page, right)).toBeDisabled();
-  await expect(verdict(page)).toContainText(/^1 of 5 points/);
-}
+const payments = rubricOf('payments');
+const [unknown, sameKey, record, state, settled] = payments.points;
+const sound =
+  'insert a pending payment row first, unique per order, its id is the idempotency key. retry with same key.';
+const flaw = 'if it still times out after 3 tries i mark it failed and start a fresh payment.';
+const job = 'job picks up old pending rows, reconcile daily w provider. <b>first one in stays</b>';
 
-async function replyToFollowUps(page: Page, press: InputMethod): Promise<void> {
-  await press(page, button(page, /^First follow-up/));
-  await expectScreen(page, 'What stops its write?');
+async function answerAndReply(page: Page, press: InputMethod): Promise<void> {
+  const html = await (await page.goto('/practice/payments'))?.text();
+  expect(html).not.toContain(sameKey.advice);
   await expectUnderThumb(button(page, /^Done/));
-  await say(page, press, 'I would make the TTL much longer, so the lock can never expire while the server works.');
-  await expectScreen(page, 'Not fixed yet');
-  await press(page, button(page, /^Next follow-up/));
-  await saved(page);
+  await say(page, press, `${sound} ${flaw} ${job}`);
+  await expectStep(page, unknown.ask);
+  await expectUnderThumb(button(page, /^Reply/));
+  await say(page, press, 'charge goes thru but the response never comes back so we send it again');
+  await expect(stepTitle(page)).toHaveText(payments.trap.ask);
   await page.reload();
-  await expect(heading(page)).toHaveText(point('expiring-hold').ask);
-  await say(
-    page,
-    press,
-    'I store a hold with an expiry time in the seat row, and after ten minutes the hold expires and the next buyer can take it.',
-  );
-  await expect(heading(page)).toHaveText('That answers it');
-  await expect(page.getByText(point('expiring-hold').reply)).toBeVisible();
-  await press(page, button(page, /^Next follow-up/));
-  await press(page, button(page, /^Skip$/));
+  await pressInStep(page, /^Skip/, press);
 }
 
-async function mendDesign(page: Page, press: InputMethod): Promise<void> {
-  await press(page, button(page, /^Attack my design/));
-  await expectScreen(page, /freezes here for 40.seconds/);
-  await say(page, press, 'Nothing.');
-  await expect(page.getByText('so it was not tested')).toBeVisible();
-  await say(page, press, 'I renew the lock with a heartbeat.');
-  await expect(page.getByText(/^Heard: .*renewed/)).toBeVisible();
-  await expectScreen(page, 'Nothing stopped it');
-  await say(page, press, mended);
-  await expectScreen(page, 'Senior bar not met');
-  await expect(page.getByRole('heading', { level: 2 })).toContainText(/^Nothing broke: .*pause/);
-  await expect(page.getByRole('figure')).toContainText('A’s late sale was refused');
-  await press(page, button(page, /^Show the strong answer/));
-  await expect(heading(page)).toHaveText('Senior bar not met');
-  await expect(verdict(page)).toContainText(/^2 of 5 points/);
-  await expect(page.getByRole('button', { name: 'Make it a card' })).toHaveCount(1);
-  await press(page, fold(page));
-  await expect(region(page, 'From your replies')).toContainText('A hold that expires');
+async function checkDetails(page: Page, press: InputMethod): Promise<void> {
+  for (const { label, test } of [unknown, sameKey, record]) {
+    await expect(stepTitle(page)).toHaveText(label);
+    await expect(page.getByRole('group', { name: test })).toBeInViewport({ ratio: 1 });
+    await pressInStep(page, /^Yes/, press);
+  }
+  await expectStep(page, state.label);
+  await pressInStep(page, /<b>first one/, press);
+  await pressInStep(page, /^Yes/, press);
+  // The grader hears this point in another sentence than the flawed one.
+  await expectStep(page, settled.label);
+  await expect(currentStep(page)).toContainText(flaw);
+  await pressInStep(page, /^No$/, press);
+  await expect(page.getByText(settled.case)).toBeInViewport();
 }
 
-async function compareAndRepeat(page: Page, press: InputMethod): Promise<void> {
-  const { card, label } = point('conditional-update');
-  await expect(region(page, 'A strong answer')).toContainText('conditional update');
-  await expect(region(page, 'Cards for your next review')).toContainText(card.q);
-  await press(page, page.getByRole('link', { name: 'Say it again' }));
-  await expect(region(page, 'Your attempts')).toContainText('1 of 5 points');
-  await expect(field(page)).toHaveValue('');
-  await say(page, press, mended);
-  await press(page, button(page, 'Skip to the strong answer'));
-  await expect(region(page, 'Since your last attempt')).toContainText(`Gained: ${label}`);
-  await expect(region(page, 'Since your last attempt')).toContainText(`Lost: ${point('payment-order').label}`);
+async function repairAndKeep(page: Page, press: InputMethod): Promise<void> {
+  await expectStep(page, 'Repair your answer');
+  await expect(field(page)).toHaveValue(/fresh payment.*charge goes thru/s);
+  await pressInStep(page, /^Keep this answer/, press);
+  await expectStep(page, '4 of 5 points for a senior');
+  await expect(region(page, 'Still to fix')).toContainText(settled.advice);
+  await pressInStep(page, /^Repair it/, press);
+  await say(page, press, (await field(page).inputValue()).replace(flaw, ''));
+  await expect(currentStep(page)).toContainText('Check again');
+  await finishConversation(page, press);
+  await expect(stepTitle(page)).toHaveText('All five points for a senior, after your repair');
+  await expect(verdict(page)).toHaveText('You checked the details yourself.');
   await saved(page);
-  await expectScreen(page, 'Senior bar not met');
+  await page.goto('/cheat-sheet');
+  await expect(page.getByRole('main')).toContainText(`${sound} ${job}`);
   await page.goto('/review/deck');
-  await expect(page.getByRole('main')).toContainText(card.q);
+  await expect(page.getByRole('main')).toContainText(settled.card.q);
 }
 
 const phone = { viewport: { width: 390, height: 780 }, hasTouch: true, isMobile: true };
@@ -129,12 +101,10 @@ for (const [name, press, device] of [
 ] as const) {
   test.describe(name, () => {
     test.use(device);
-    test('an answer is heard, asked back, attacked, mended and saved, and a missed point becomes a card', async ({
-      page,
-    }) => {
+    test('the learner finds a flaw that no rule reads, repairs it, and keeps the answer', async ({ page }) => {
       test.slow();
       const errors = collectErrors(page);
-      for (const part of [answerAndCorrect, replyToFollowUps, mendDesign, compareAndRepeat]) await part(page, press);
+      for (const part of [answerAndReply, checkDetails, repairAndKeep]) await part(page, press);
       expect(errors).toEqual([]);
     });
   });
@@ -160,95 +130,46 @@ test('the text survives hydration, a refusal, a failed save and a closed tab', a
   await expect(field(tab)).toHaveValue(weak);
 });
 
-test('a point that passed its test is still there after a visit to a lesson', async ({ page }) => {
+test('a fault that a rule has read is named, and the attack names the design that it breaks', async ({ page }) => {
   await page.goto('/practice/booking');
-  await say(page, byKeyboard, mended);
-  await fold(page).click();
-  await button(page, `I said this: ${point('expiring-hold').label}`).click();
-  await button(page, point('expiring-hold').right).click();
-  await page
-    .getByRole('link', { name: /^Lesson:/ })
-    .first()
-    .click();
-  await page.waitForURL(/lessons/);
-  await page.goBack();
-  await expect(verdict(page)).toHaveText('3 of 5 points');
+  await say(page, byKeyboard, weak);
+  await finishConversation(page);
+  await expect(page.getByRole('list', { name: 'Findings' })).toContainText(/only one server can sell it.*Wrong/);
+  await expect(verdict(page)).toContainText('The site found');
+  await page.locator('summary', { hasText: 'Redis lock, 30 s' }).click();
+  await expect(page.locator('details[open]')).toContainText('sold twice');
+  await button(page, 'I disagree').click();
+  await say(page, byKeyboard, 'The write checks the seat too.');
+  await expect(currentStep(page)).toContainText('Check again');
+  await finishConversation(page);
+  await expect(verdict(page)).toContainText('You disagree with the finding');
 });
 
-test('the thing to fix first stays in place with the result of its test', async ({ page }) => {
+test('a check can be changed at the end, also after a visit to its lesson', async ({ page }) => {
   await page.goto('/practice/booking');
-  await say(page, byKeyboard, point('expiring-hold').reply);
-  const { advice, label, right } = point('conditional-update');
-  const first = region(page, 'Fix first');
-  await expect(first).toContainText(advice);
-  await first.getByRole('button', { name: 'I said this' }).click();
-  const option = button(page, right.replaceAll('`', ''));
-  await option.click();
-  await expect(first).toContainText(`Said: ${label}`);
-  await expect(option).toBeFocused();
-});
-
-test('a guess is tested, and without a design the learner picks one', async ({ page }) => {
-  await page.goto('/practice/leader');
   await say(
     page,
     byKeyboard,
-    'An election cannot rule out two leaders, because a frozen one does not know that it lost.',
+    rubricOf('booking')
+      .points.slice(0, 5)
+      .map(({ reply }) => reply)
+      .join(' '),
   );
-  await button(page, /^First follow-up/).click();
-  await say(page, byKeyboard, 'The store refuses the lower epoch?');
-  await expectScreen(page, 'That may be it');
-  const { wrong, reply } = rubricOf('leader').points.find(({ id }) => id === 'epoch-check');
-  await expect(page.getByText(reply)).toHaveCount(0);
-  await page.getByRole('radio', { name: wrong[0] }).check();
-  await button(page, /^Check/).click();
-  await expect(heading(page)).toHaveText('Still missing');
-  // The other open points need a lock or are above the level, so there is no third follow-up.
-  for (const name of [/^Next follow-up/, /^Skip$/, /^Attack my design/]) await button(page, name).click();
-  await expectScreen(page, 'No clear design');
-  await page.getByRole('radio', { name: 'etcd' }).check();
-  await page.getByRole('radio', { name: 'Token' }).check();
-  await button(page, 'Attack this design').click();
-  await expect(page.getByRole('heading', { level: 2 })).toContainText('Nothing broke');
-  await expect(page.getByRole('figure')).toContainText(/token 2.*token 3.*refused.*token 2 is lower than 3/s);
-});
-
-test('Enter opens a follow-up with an empty field', async ({ page }) => {
-  await page.goto('/practice/booking');
-  await say(page, byKeyboard, mended);
-  await expect(heading(page)).toBeFocused();
-  await page.keyboard.press('Enter');
-  await expect(field(page)).toBeFocused();
-  await expect(field(page)).toHaveValue('');
-});
-
-test('the design of a template answer is attacked, and the search can be stopped', async ({ page }) => {
-  await page.goto('/practice/booking?lock=redis&ttl=30&fencing=none');
-  await button(page, 'Save attempt').click();
-  const attack = page.getByRole('link', { name: 'Attack this design' });
-  await hydrated(attack);
-  // The result screen runs an attack of its own.
-  await expect(button(page, 'Copy for a second opinion')).toBeEnabled();
-  // The first search never gets its request, so it runs until it is stopped.
-  await page.evaluate(() => {
-    const { postMessage } = Worker.prototype;
-    Worker.prototype.postMessage = () => Object.assign(Worker.prototype, { postMessage });
-  });
-  const [worker] = await Promise.all([page.waitForEvent('worker'), attack.click()]);
-  await Promise.all([new Promise((resolve) => worker.once('close', resolve)), button(page, 'Stop').click()]);
-  for (const name of [/^Attack again/, 'I don’t know', 'Show me']) await button(page, name).click();
-  await expect(heading(page)).toContainText('Nothing broke');
-  await button(page, 'Change').click();
-  await expect(page.getByRole('radio', { name: 'Still free' })).toBeChecked();
-  await page.getByRole('radio', { name: 'Nothing' }).check();
-  await expect(page.getByRole('region', { name: 'Your design in words' })).toContainText('table checks nothing');
-  await button(page, 'Attack this design').click();
-  await expect(heading(page)).toContainText('freezes');
+  await finishConversation(page);
+  await button(page, /^Change/).click();
+  await pressInStep(page, /^Not sure/);
+  await page.getByRole('link', { name: /^Lesson:/ }).click();
+  await page.waitForURL(/lessons/);
+  await page.goBack();
+  await expect(stepTitle(page)).toHaveText('4 of 5 points for a senior');
+  await button(page, /^Change/).click();
+  await pressInStep(page, /^Yes/);
+  await expect(stepTitle(page)).toHaveText('All five points for a senior');
 });
 
 test.describe('without script', () => {
   test.use({ javaScriptEnabled: false });
-  test('the first answer is posted and heard', async ({ page }) => {
+  test('the first answer is posted, and leads to the strong one', async ({ page }) => {
     await page.goto('/practice/booking');
     await field(page).fill('asdf');
     await button(page, /^Done/).click();
@@ -256,7 +177,7 @@ test.describe('without script', () => {
     await expect(field(page)).toHaveValue('asdf');
     await field(page).fill(mended);
     await button(page, /^Done/).click();
-    await expect(verdict(page)).toHaveText('2 of 5 points');
+    await expect(page.getByRole('link', { name: 'Read the strong answer' })).toBeVisible();
   });
 });
 

@@ -4,9 +4,9 @@ import { pairs } from '#content/mock.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { strongAnswer } from '#lib/node/course/practice/strong-answer.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
+import { endDoublePress } from '../../support/input-methods.ts';
 import { collectErrors, hydrated } from '../../support/scripts.ts';
-import { reviewCode } from '../../support/site/code-review.ts';
-import { replyToProbes } from '../../support/site/probes.ts';
+import { finishConversation, stepTitle } from '../../support/site/conversation.ts';
 import { test } from '../../support/test.ts';
 import { expectUnderThumb } from './thumb.fixture.ts';
 
@@ -21,8 +21,7 @@ async function ask(page: Page, text: string): Promise<void> {
   await expect(replies(page)).toHaveCount(before + 1);
 }
 
-async function expectScreen(page: Page, title: RegExp | string): Promise<void> {
-  await expect(heading(page)).toContainText(title);
+async function expectAccessible(page: Page): Promise<void> {
   expect(await objectionsInBothThemes(page, { within: 'main' })).toEqual([]);
 }
 
@@ -43,68 +42,61 @@ test('a visitor keeps the drawn case after a reload, and returns to the one that
   await expect(page).toHaveURL(address);
 });
 
-test('a mock reveals only what is asked, and a strong design without the facts is no more than mid-level', async ({
-  page,
-}) => {
+test('a mock asks back, and a fact that it did not hear can be claimed until the end', async ({ page }) => {
   const errors = collectErrors(page);
-  const requested: string[] = [];
-  page.on('request', (request) => requested.push(request.url()));
   await page.setViewportSize({ width: 390, height: 844 });
   const html = await (await page.goto('/practice/mock?question=booking'))?.text();
   for (const { fact } of pairs.flatMap(({ cases }) => cases)) expect(html).not.toContain(fact);
   await hydrated(heading(page));
   await expectUnderThumb(button(page, /^Ask/));
-  await ask(page, 'What if two people pick the same seat?');
-  await ask(page, 'Nice weather today.');
-  await expect(page.getByText('That counts as a hint')).toBeVisible();
-  await ask(page, 'What is the budget?');
+  await ask(page, 'What exactly is the problem?');
+  await ask(page, 'What exactly goes wrong?');
   await page.reload();
-  await expect(replies(page).last()).toContainText('Assume what you like');
-  await expectScreen(page, '?');
-  await button(page, 'Regions').click();
-  await expect(replies(page)).toHaveCount(4);
-  await expect(replies(page).last()).not.toContainText('hint');
+  await expect(replies(page).last()).toContainText('Or did you mean something else?');
+  await expectAccessible(page);
+  await button(page, 'Load').click();
+  await expect(replies(page)).toHaveCount(3);
+  await ask(page, 'What if two people pick the same seat?');
+  await page.getByText('I meant something else').click();
+  await button(page, 'The time').click();
+  await expect(replies(page)).toHaveCount(5);
 
   await button(page, 'Give my design').click();
   await page.getByRole('textbox', { name: 'Your design' }).fill(design);
   await page.keyboard.press('Control+Enter');
-  await expectScreen(page, 'What you did not ask');
+  const fact = page.getByRole('list', { name: 'Key facts' }).getByRole('listitem').filter({ hasText: 'Can the store' });
+  await expect(fact).toBeInViewport();
   const address = page.url();
   await page.goto('/practice/mock');
   await expect(page).toHaveURL(address);
-  await hydrated(heading(page));
+  await expect(replies(page)).toHaveCount(5);
+  await expectAccessible(page);
 
-  await button(page, /^Next question/).click();
-  await expectScreen(page, 'Now suppose');
-  await expectUnderThumb(button(page, /^Check/));
-  await button(page, /^Check/).click();
-  await expect(page.getByText('Pick an answer first.')).toBeVisible();
-  await page.getByRole('group', { name: 'Which design fits now?' }).getByRole('radio').first().check();
-  await button(page, /^Check/).click();
-  await expect(page.getByText(/^(Right|Wrong), your answer/)).toBeVisible();
-  await button(page, /^Back to my design/).click();
-  await replyToProbes(page, (_, reply) => reply.click());
-  await expect(button(page, /^Last question/)).toBeVisible();
-  await button(page, /^Last question/).click();
-  await expect(page.getByText('Which line is wrong')).toBeVisible();
-  await expect(heading(page)).toBeFocused();
-  await page.reload();
-  await expectScreen(page, /^The /);
-  // The database decides a booking, so the code is SQL, which needs no interpreter.
-  await reviewCode(page, (_, target) => target.click(), false);
-  await expect(page.locator('[data-session=A]')).toBeInViewport({ ratio: 1 });
-  await page.locator('[data-session=A]').click();
-  await expect(page.getByRole('log', { name: 'Statements' })).toContainText('SELECT');
-  expect(requested.filter((url) => url.includes('/code-tools/'))).toEqual([]);
+  await finishConversation(page);
+  await expect(stepTitle(page)).toHaveText('Level reached: mid-level');
+  const report = page.locator('[data-verdict]');
+  await expect(report).toContainText(/You checked the details yourself.*Senior needs every key fact/);
+  async function press(name: string): Promise<void> {
+    await fact.getByRole('button', { name }).first().press('Enter');
+    await endDoublePress(page);
+  }
+  await press('I asked this');
+  await expectAccessible(page);
+  await press('What exactly goes wrong?');
+  await expect(stepTitle(page)).toHaveText('Level reached: staff');
+  await expect(fact.getByText('You say you asked it')).toBeFocused();
+  await press('Undo');
+  await expect(stepTitle(page)).toHaveText('Level reached: mid-level');
+  await press('My design says it');
+  await press('UPDATE');
   await expect(page.locator('[data-saved=true]')).toBeVisible();
   await page.reload();
-  await button(page, /^Show my result/).click();
-  await expectScreen(page, 'Level reached: mid-level');
-  await expect(page.getByText(/^Senior level needs every key fact/)).toBeVisible();
-  await expect(page.getByRole('region', { name: 'Fix first' })).toContainText('Ask before you design');
-  await expect(page.locator('[data-verdict]')).toContainText(
-    /you asked about it.*Your design held.*Missed the wrong line.*Twin caseHad /,
-  );
+  await expect(report).toContainText(/on your own word.*You say your design states it/);
+
+  await page.getByText('Two more questions').click();
+  await expect(page.getByText(/^Now suppose/)).toBeVisible();
+  await page.getByRole('link', { name: 'Find the bug' }).click();
+  await expect(heading(page)).toHaveText('The concert seat');
   expect(errors).toEqual([]);
 });
 

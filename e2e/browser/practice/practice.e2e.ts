@@ -1,169 +1,126 @@
-// Practice: the template becomes a paragraph while the learner types, it is judged once saved, and attempts are saved
-// for their owner only.
-import { expect, type Page } from '@playwright/test';
-import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
+// The template: its blanks, its verdict, the answer from memory, and what is saved.
+import { expect, type Locator, type Page } from '@playwright/test';
+import { objectionsInBothThemes } from '../../support/axe.ts';
+import { endDoublePress } from '../../support/input-methods.ts';
+import { allSent } from '../../support/keys.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
+import { fillTemplate, optionOf, passTemplate, pressAnew, verdictOn } from './template.fixture.ts';
+import { expectUnderThumb } from './thumb.fixture.ts';
 
-const option = (page: Page, name: string) => page.getByRole('radio', { name, exact: true });
-const sentence = (page: Page) => page.getByRole('region', { name: 'Your design in words' });
+test.use({ viewport: { width: 390, height: 844 } });
 
-async function fill(page: Page) {
-  await option(page, 'Redis').check();
-  await page.getByLabel('Because').fill('it is fast');
-  await page.getByLabel('TTL (seconds)').fill('30');
-  await page.getByLabel('Heartbeat (seconds)').fill('25');
+const paragraph = (page: Page): Locator => page.getByRole('region', { name: 'Your design in words' });
+const design = (page: Page): Locator => page.getByRole('region', { name: 'Your design', exact: true });
+const check = (page: Page): Locator => page.getByRole('button', { name: 'Check my answer' });
+const attemptAddress = /\/practice\/[a-z-]+\/[0-9a-f-]{36}$/;
+
+async function open(page: Page, address: string): Promise<void> {
+  await page.goto(address);
+  await hydrated(paragraph(page));
 }
 
-async function save(page: Page) {
-  await page.getByRole('button', { name: 'Save attempt' }).click();
-  await expect(page).toHaveURL(/\/practice\/[a-z-]+\/[0-9a-f-]{36}$/);
-}
+test('a flawed choice gets its case and its run, and changing it wins the template', async ({ page }) => {
+  await open(page, '/practice/booking/build');
+  await fillTemplate(page, 'booking', { lock: 'redis', 'conditional-update': 'read-first' });
+  await expect(paragraph(page)).toContainText(/a Redis lock because.*TTL of 30\ss with heartbeat renewal every 10\ss/);
+  await expect(design(page)).toHaveCount(0);
+  await expectUnderThumb(check(page));
+  await pressAnew(check(page));
+  await expect(verdictOn(page)).toContainText(/One choice to change.*both read “free”/);
+  await expect(verdictOn(page)).toBeInViewport({ ratio: 1 });
+  await pressAnew(page.getByText('See it break'));
+  await expect(design(page)).toContainText('sold twice');
+  expect(await objectionsInBothThemes(page, { within: 'main' })).toEqual([]);
+  await pressAnew(optionOf(page, 'conditional-update', 'if-free'));
+  await expect(verdictOn(page)).toContainText(/All five points for a senior.*Fencepost checked every choice/);
+  await expect(design(page)).toContainText('See it hold');
+  await allSent(page);
 
-test('the paragraph follows what is typed, and the findings wait until it is saved', async ({ page }) => {
-  const response = await page.goto('/practice/booking/build');
-  expect(await response?.text()).not.toContain('refuse the second buyer');
-  const findings = page.getByRole('main').getByRole('listitem');
-  await page.getByLabel('Two at once would').selectOption('harm');
-  await page.getByLabel('How does the store refuse').fill('the table has a unique constraint on flight and seat');
-  await page.getByLabel('More: Who goes first?').selectOption('sql');
-  await page.getByLabel('Because').fill('I hold the row lock for the ten minutes while the customer pays');
-  await expect(sentence(page)).toContainText(
-    'two at once would give a wrong result. To refuse the second one, the table has',
-  );
-  await expect(findings).toHaveCount(0);
-  await save(page);
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Senior bar not met');
-  await page.getByText('All findings').click();
-  await expect(page.getByRole('region', { name: 'Fix first' })).toContainText(/hold the row lock.*Relies on a lock/s);
-  await expect(findings.filter({ hasText: 'No second ticket, from any code' })).toContainText(
-    'unique constraint on flight',
-  );
-  const { label, right } = rubricOf('booking').points.find(({ id }) => id === 'payment-order');
-  await page.getByRole('button', { name: `I said this: ${label}` }).click();
-  await page.getByRole('button', { name: right }).click();
-  await expect(page.locator('[data-saved=true]')).toBeVisible();
-  await page.reload();
-  await page.getByText('All findings').click();
-  await expect(page.getByText(`Said: ${label}`)).toBeVisible();
-});
-
-test('a choice changes the diagram and the sentence, and the attack judges what is shown', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto('/practice/booking/build');
-  const diagram = page.getByRole('img', { name: /^Diagram/ });
-  const attack = page.getByRole('button', { name: 'Attack this design' });
-  const result = page.getByRole('region', { name: 'Result of the attack' });
-  await expect(sentence(page)).toContainText('no lock at all');
-  for (const part of [diagram, option(page, 'Token'), sentence(page), attack])
-    await expect(part).toBeInViewport({ ratio: 1 });
-  await hydrated(attack);
-  await option(page, 'Token').check();
-  await expect(page.getByText('A token comes from a lock')).toBeVisible();
-  await option(page, 'Nothing').check();
-  await option(page, 'Redis').check();
-  await expect(diagram).toContainText('Redis lock');
-  await expect(sentence(page)).toContainText(/a Redis lock.*TTL.*heartbeat/);
-  await option(page, 'Redis').press('Enter');
-  await expect(result).toContainText(/It breaks.*seat 14A was sold twice/s);
-  await option(page, 'Still free').check();
-  await expect(result).toHaveCount(0);
-  await expect(diagram).toContainText('only if nothing has changed');
-  await attack.click();
-  await expect(result).toContainText('Nothing broke');
-  await page.getByRole('button', { name: '[say why]' }).click();
-  await page.keyboard.type('it is fast');
-  await expect(sentence(page)).toContainText('because it is fast');
-  await save(page);
-});
-
-test('a draft from the older template is restored', async ({ page }) => {
-  await page.addInitScript(() => {
-    const typed = {
-      useCase: 'a leader',
-      lock: 'k8s-lease',
-      reason: 'we run it',
-      ttl: '15',
-      heartbeat: '',
-      fencing: '',
-      notes: '',
-    };
-    localStorage.setItem('fencepost.draft.leader', JSON.stringify({ id: crypto.randomUUID(), typed, seconds: 9 }));
-  });
-  await page.goto('/practice/leader/build');
-  await expect(sentence(page)).toContainText('a Kubernetes Lease because we run it');
-  await save(page);
-});
-
-test('a saved attempt is shown beside a strong answer and is kept', async ({ page }) => {
-  await page.goto('/practice/booking/build');
-  await fill(page);
-  await save(page);
-  await page.getByText('All findings').click();
-  await expect(page.getByText('it is fast').first()).toBeVisible();
-  await expect(page.getByRole('region', { name: 'A strong answer' })).toBeVisible();
+  await paragraph(page)
+    .getByRole('link', { name: /^authorise/ })
+    .click();
+  await pressAnew(optionOf(page, 'payment-order', 'fresh-keys'));
+  await expect(verdictOn(page)).toContainText('a retry charges again');
+  await expect(design(page)).toHaveCount(0);
   await page.goto('/practice');
-  await expect(page.getByRole('main').getByText(/1 attempt/)).toBeVisible();
+  await expect(page.getByText('2 attempts, best 5 of 5')).toBeVisible();
 });
 
-test('typed text survives a reload, and saving without the network gives a message and loses nothing', async ({
-  page,
-  context,
-}) => {
-  await page.goto('/practice/cron/build');
-  await fill(page);
-  await context.setOffline(true);
-  await page.getByRole('button', { name: 'Save attempt' }).click();
-  await expect(page.getByText(/Not saved/)).toBeVisible();
-  await context.setOffline(false);
+test('after a pass the words fade, and the answer from memory starts the conversation', async ({ page }) => {
+  await open(page, '/practice/leader/build?lock=etcd&ttl=30&heartbeat=10');
+  await passTemplate(page, 'leader');
+  const said = await paragraph(page).innerText();
+  await page.keyboard.press('Enter');
+  await expect(page.getByLabel('Your answer')).toBeFocused();
+  await expect(paragraph(page).getByText('an etcd lock')).toHaveCSS('color', 'rgba(0, 0, 0, 0)');
+  expect(await paragraph(page).ariaSnapshot()).not.toContain('etcd');
+  await page.getByRole('button', { name: 'Show the words' }).click();
+  expect(await paragraph(page).ariaSnapshot()).toContain('etcd');
+  await page.getByLabel('Your answer').fill(said);
+  await page.getByRole('button', { name: /^Done/ }).click();
+  await expect(page).toHaveURL(attemptAddress);
+});
+
+test('the keyboard alone fills and checks a template', async ({ page }) => {
+  await open(page, '/practice/rate-limit/build');
+  await optionOf(page, 'no-lock', 'atomic').press('Enter');
+  for (const name of [/^I count/, /^A burst/, /^If the count/]) {
+    await expect(page.getByRole('group', { name })).toBeFocused();
+    await page.keyboard.press('Tab');
+    await page.keyboard.press('Enter');
+  }
+  await expect(check(page)).toBeFocused();
+  await endDoublePress(page);
+  await page.keyboard.press('Enter');
+  await expect(verdictOn(page)).toBeFocused();
+});
+
+test('choices survive a reload, and a template that is checked offline is saved later', async ({ page, context }) => {
+  await open(page, '/practice/transfer/build');
+  await fillTemplate(page, 'transfer');
   await page.reload();
-  const restore = page.getByRole('button', { name: 'Restore it' });
-  if (await restore.isVisible()) await restore.click();
-  await expect(page.getByLabel('Because')).toHaveValue('it is fast');
-  await save(page);
+  await hydrated(check(page));
+  await context.setOffline(true);
+  await pressAnew(check(page));
+  await expect(verdictOn(page)).toContainText('All five points');
+  await page.close();
+  await context.setOffline(false);
+  const later = await context.newPage();
+  await later.goto('/practice');
+  await allSent(later);
+  await later.reload();
+  await expect(later.getByText('1 attempt, best 5 of 5')).toBeVisible();
 });
 
-test('another learner gets a 404 for an attempt', async ({ page, browser }) => {
-  await page.goto('/practice/leader/build');
-  await fill(page);
-  await save(page);
-  const other = await (await browser.newContext()).newPage();
-  expect((await other.goto(page.url()))?.status()).toBe(404);
-  await other.goto('/practice/leader/build');
-  await fill(other);
-  await save(other);
-  expect((await other.goto(page.url()))?.status()).toBe(404);
-});
-
-test('an attempt can be saved before any script has run', async ({ browser }) => {
+test('the template can be won without script, and only its owner sees the attempt', async ({
+  page: other,
+  browser,
+}) => {
   const page = await (await browser.newContext({ javaScriptEnabled: false })).newPage();
   await page.goto('/practice/file/build');
-  await page.getByText('More blanks').click();
-  await fill(page);
-  await page.getByLabel('More: Who goes first?').selectOption('zookeeper');
-  await option(page, 'Token').check();
-  await save(page);
-  await expect(page.getByRole('main')).toContainText(/a ZooKeeper lock because it is fast.*30 seconds.*fencing token/s);
+  await fillTemplate(page, 'file', { heartbeat: '0' });
+  await pressAnew(check(page));
+  await expect(verdictOn(page)).toContainText('A compaction takes four minutes');
+  await pressAnew(optionOf(page, 'heartbeat', '10'));
+  await page.waitForURL(/heartbeat=10/);
+  await passTemplate(page, 'file');
+  await expect(page).toHaveURL(attemptAddress);
+  await open(other, '/practice/file/build');
+  await passTemplate(other, 'file');
+  await allSent(other);
+  expect((await other.goto(page.url()))?.status()).toBe(404);
 });
 
-test('the wizard’s address fills the template, and bad values are ignored', async ({ page }) => {
+test('an older draft and an older address keep their lock, numbers and words', async ({ page }) => {
+  await page.addInitScript(() => {
+    const typed = { lock: 'k8s-lease', reason: 'we <b>run</b> it', ttl: '15', heartbeat: '' };
+    localStorage.setItem('fencepost.draft.leader', JSON.stringify({ id: 'any', typed, seconds: 9 }));
+  });
+  await page.goto('/practice/leader/build');
+  await expect(paragraph(page)).toContainText(/a Kubernetes Lease.*15\ss/);
+  await expect(page.getByText('we <b>run</b> it')).toBeVisible();
   await page.goto('/practice/booking?lock=etcd&ttl=15&heartbeat=5&fencing=seal&reason=because%20of%20the%20token');
-  await expect(option(page, 'etcd')).toBeChecked();
-  await expect(page.getByLabel('TTL (seconds)')).toHaveValue('15');
-  const response = await page.goto('/practice/booking/build?lock=%3Cscript%3E&ttl=-1&heartbeat=NaN&fencing=1');
-  expect(response?.status()).toBe(200);
-  await expect(option(page, 'No lock')).toBeChecked();
-});
-
-test('a check beside a lock needs the learner’s words, and stays in the saved attempt’s attack', async ({ page }) => {
-  await page.goto('/practice/booking/build');
-  await hydrated(option(page, 'Redis'));
-  await option(page, 'Redis').check();
-  await option(page, 'Still free').check();
-  await page.getByRole('button', { name: 'Save attempt' }).click();
-  await expect(page.getByText('First say how your conditional write works.')).toBeVisible();
-  await page.getByLabel('How does your conditional write work?').fill('the database sorts it out');
-  await save(page);
-  await page.goto(`${page.url()}/attack`);
-  await expect(page.getByText(/^Chosen: Redis lock.*conditional write/)).toBeVisible();
+  await expect(paragraph(page)).toContainText(/an etcd lock.*15\ss.*every 5\ss/);
+  await expect(page.getByText('because of the token')).toBeVisible();
 });

@@ -8,6 +8,7 @@ import { factsOf } from '#lib/practice/mock/case.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { skimToEnd } from '../../support/lesson-page.ts';
 import { hydrated } from '../../support/scripts.ts';
+import { finishConversation } from '../../support/site/conversation.ts';
 import { test } from '../../support/test.ts';
 import { expectUnderThumb } from './thumb.fixture.ts';
 
@@ -37,7 +38,7 @@ test('the first screen names the template, and help fades with each attempt', as
     await hydrated(page.getByLabel('Your answer'));
     await page.getByLabel('Your answer').fill(said.map(({ reply }) => reply).join(' '));
     await page.getByRole('button', { name: /^Done/ }).click();
-    await expect(heading(page)).toHaveText(/^Senior bar|^Your design/);
+    await finishConversation(page);
     await page.goto('/practice');
     await link(page, main).click();
   }

@@ -50,7 +50,7 @@ test('the wizard asks what is protected, challenges a cheap duplicate payment, a
 
 test('advice that fits no practice question links to none', async ({ page }) => {
   await page.goto('/wizard?guarded=file&harm=nothing');
-  await expect(page.getByText('The engine has no model of this design')).toBeVisible();
+  await expect(page.getByRole('link', { name: 'Read the lesson' })).toBeVisible();
   await expect(page.getByRole('button', { name: 'Attack this design' })).toHaveCount(0);
   await expect(page.locator('main a[href^="/practice"]')).toHaveCount(0);
 });
@@ -76,20 +76,33 @@ test('"None of these" says that there is no advice, and leads back or on', async
   await expect(heading).toHaveText(/one queue partition for each key/);
 });
 
-test('the recommended design holds, and breaks without its check', async ({ page }) => {
-  await page.goto('/wizard?guarded=external&harm=wrong&key=yes');
+test('the recommended design holds, and breaks with a token on writes only', async ({ page }) => {
+  await page.goto('/wizard?guarded=role&harm=wrong&check=yes&run=etcd');
   const attack = page.getByRole('button', { name: 'Attack this design' });
   const result = page.getByRole('region', { name: 'Result of the attack' });
-  await expect(page.getByRole('img', { name: /^Diagram/ })).toContainText('idempotency key');
+  const sentence = page.getByRole('region', { name: 'Your design in words' });
+  const lease = 'The lock would have a TTL of 30 s with heartbeat renewal every 10 s.';
+  await expect(sentence).toContainText('I’d use an etcd lock because');
+  await expect(sentence).toContainText(lease);
   await hydrated(attack);
-  await page.getByRole('radio', { name: 'Nothing' }).check();
+  await page.getByLabel('More: What does the store check?').selectOption('write-token');
+  await expect(sentence).not.toContainText('because');
   await attack.click();
-  await expect(result).toContainText('the customer paid twice');
+  await expect(result).toContainText(/It breaks.*Design: etcd lock.*on writes only.*old token still passed/s);
   await page.getByRole('button', { name: 'Back to the recommended design' }).click();
   await attack.click();
-  await expect(result).toContainText('Nothing broke');
+  await expect(result).toContainText(/Nothing broke.*Design: etcd lock.*stored before reading/s);
+  await expect(result).not.toContainText('It works');
   await page.getByRole('link', { name: 'Practise it' }).click();
-  await expect(page.getByLabel('More: What does the store check?')).toHaveValue('idempotency-key');
+  await expect(page).toHaveURL(/practice.leader/);
+  await expect(page.getByRole('main')).toContainText('heartbeat renewal every 10 s');
+});
+
+test('an example that is not modelled is said, but neither drawn nor attacked', async ({ page }) => {
+  await page.goto('/wizard?guarded=external&harm=wrong&key=yes');
+  await expect(page.getByRole('region', { name: 'On an example' })).toContainText('I’d use no lock because');
+  await expect(page.getByRole('img', { name: /^Diagram/ })).toHaveCount(0);
+  await expect(page.getByRole('button', { name: 'Attack this design' })).toHaveCount(0);
 });
 
 test('an outcome gives one recommendation, an alternative, reasons, flips and ways on', async ({ page }) => {

@@ -95,15 +95,15 @@ test('a learner on a phone follows a plan of twelve evenings, misses some, and e
     if (day > 1) await comeBack(page, at(day, 20, 60 - 4 * day));
     const steps = (await readTonight(page, 13 - day)).join();
     const isBack = day > 1 && !days.includes(day - 1);
-    // After the second missed evening, two answers no longer fit.
     if (isBack || day < 10) await expect(page.getByText(isBack ? 'Welcome back.' : 'The plan fits.')).toBeVisible();
-    if (day === 11) expect(steps).toMatch(/Answer again/);
+    if (day === 3 || day === 12) expect(steps).toMatch(/Answer again/);
     if (day > 10) expect(steps).not.toMatch(/Read|Continue|Learn/);
     paths.set(day, await doTonight(page, byTouch));
     await expect(title(page)).toHaveText('Done for tonight');
     await expect(page.getByText(`${paths.size} of 12 evenings done`)).toBeVisible();
-    const metBar = paths.get(day)!.includes('/practice/booking');
-    await expect(page.getByRole('region', { name: 'You can now say' })).toHaveCount(Number(metBar));
+    const kept = page.getByRole('region', { name: 'Your answer' });
+    if (day <= 2)
+      await expect(kept).toContainText(day === 1 ? 'All five points for a senior. You checked' : 'Still to fix');
     if (day === 1) await expect(page.getByRole('region', { name: 'Tomorrow’s question' })).toContainText('move money');
   }
   const daysWith = (path: string) => [...paths].flatMap(([day, all]) => (all.includes(path) ? day : []));
@@ -112,12 +112,13 @@ test('a learner on a phone follows a plan of twelve evenings, misses some, and e
     [1, 2, 3, 4, 5, 7, 8, 10, 10, 10].map((day) => [day]),
   );
   expect(chapters.slice(0, 7).map(({ question }) => daysWith(`/practice/${question}`)[0])).toEqual(days.slice(0, 7));
-  expect(daysWith('/wizard')).toEqual([11]);
+  expect(daysWith('/practice/booking')).toEqual([1, 3]);
   await byTouch(page, page.getByRole('link', { name: 'The whole plan' }));
   await expect(page.getByText('✓ Done')).toHaveCount(days.length);
   await page.goBack();
   await byTouch(page, page.getByRole('link', { name: 'How ready am I?' }));
-  await expect(page.getByRole('heading', { name: 'You can answer 1 of 10 questions' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: '1 of 10 questions ready, 9 more answered' })).toBeVisible();
+  await expect(page.getByRole('row', { name: /^Seat 14A/ })).toContainText(/Ready.*You checked the details yourself/);
   await expect(page.getByText(/Find the bug: 0 of 17/)).toBeVisible();
 
   await comeBack(page, at(13, 8));

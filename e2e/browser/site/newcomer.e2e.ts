@@ -3,8 +3,10 @@
 
 import { expect, type Page } from '@playwright/test';
 import { stepsOfStory } from '../../support/first-minute.ts';
-import { gradeCard } from '../../support/keys.ts';
+import { allSent, gradeCard } from '../../support/keys.ts';
+import { hydrated } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
+import { passTemplate } from '../practice/template.fixture.ts';
 
 async function runFirstMinute(page: Page) {
   await page.goto('/');
@@ -71,8 +73,12 @@ async function walkWizard(page: Page) {
 async function practise(page: Page) {
   await page.getByRole('main').locator('a[href^="/practice/"]').first().click();
   await expect(page).toHaveURL(/\/practice\/[a-z-]+\/build\?/);
-  await expect(page.getByLabel('Because')).not.toHaveValue('');
-  await page.getByRole('button', { name: 'Save attempt' }).click();
+  const questionId = new URL(page.url()).pathname.split('/')[2]!;
+  await hydrated(page.getByRole('region', { name: 'Your design in words' }));
+  await passTemplate(page, questionId);
+  await allSent(page);
+  await page.goto(`/practice/${questionId}`);
+  await page.getByRole('region', { name: 'Your attempts' }).getByRole('link').click();
   await expect(page).toHaveURL(/\/practice\/[a-z-]+\/[0-9a-f-]{36}/);
 }
 

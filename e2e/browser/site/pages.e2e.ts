@@ -6,7 +6,9 @@ import { allUseCases } from '#lib/node/course/use-cases.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { reveal } from '../../support/keys.ts';
 import { collectErrors, hydrated } from '../../support/scripts.ts';
+import { finishConversation } from '../../support/site/conversation.ts';
 import { test } from '../../support/test.ts';
+import { passTemplate } from '../practice/template.fixture.ts';
 
 const lessons = allLessons().map(({ slug }) => `/lessons/${slug}`);
 /** Together they have every part of a lesson. */
@@ -136,10 +138,8 @@ async function visitAsLearner(page: Page, look: (what: string) => Promise<void>)
   await reveal(page);
   await look('its answer');
   await page.goto('/practice/booking/build');
-  await page.getByRole('radio', { name: 'Redis' }).check();
   await look('the template');
-  await page.getByRole('button', { name: 'Save attempt' }).click();
-  await expect(page.getByRole('region', { name: 'A strong answer' })).toBeVisible();
+  await passTemplate(page, 'booking');
   await look('an attempt');
   await page.goto('/wizard');
   while (await page.getByRole('list', { name: 'Answers' }).isVisible()) {
@@ -279,6 +279,7 @@ test('the cheat sheet fits two phone screens, and missed points move nothing', a
   await page.getByRole('textbox').fill('I take a Redis lock with a TTL, so only one server can sell the seat.');
   await page.getByRole('button', { name: /^Done/ }).click();
   await expect(page).toHaveURL(/booking\/.+/);
+  await finishConversation(page, undefined, 'repair');
   expect(await end()).toBeCloseTo(before, 0);
   await expect(page.getByRole('heading', { name: 'What your last answers missed' })).toBeVisible();
 });

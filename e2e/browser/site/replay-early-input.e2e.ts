@@ -54,11 +54,11 @@ test('a lesson checks the answers that were chosen and typed before it was hydra
 });
 
 test.describe('the practice page', () => {
-  const field = (page: Page) => page.getByLabel('Because');
+  const field = (page: Page) => page.getByLabel('Your answer');
 
   test('keeps the caret in place when it is hydrated while the learner types a word', async ({ page }) => {
     const wake = await holdScripts(page);
-    await asleep(page, '/practice/booking/build');
+    await asleep(page, '/practice/booking');
     await field(page).fill('world');
     await field(page).press('Home');
     wake();
@@ -68,7 +68,7 @@ test.describe('the practice page', () => {
   });
 
   test('offers an earlier draft, and does not overwrite newer text with it', async ({ page }) => {
-    await page.goto('/practice/booking/build');
+    await page.goto('/practice/booking');
     await hydrated(field(page));
     await field(page).fill('an earlier answer');
     await expect.poll(() => page.evaluate(() => JSON.stringify(localStorage))).toContain('an earlier answer');

@@ -1,6 +1,5 @@
 // Many learners have an iPhone, so one evening also runs in its engine.
 import { expect, test } from '@playwright/test';
-import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { stepsOfStory } from '../../support/first-minute.ts';
 import { needs } from '../../support/programs.ts';
 import { openWebKit, type WebKit } from './webkit.ts';
@@ -23,16 +22,10 @@ async function pressUntil(browser: WebKit, next: string, end: string): Promise<v
 async function answerAndAttack(browser: WebKit): Promise<void> {
   await browser.type(field, 'I take a Redis lock with a TTL of 30 seconds, read the seat and write the booking.');
   await browser.press(button('Done'));
-  await browser.waitFor(title('bar not met'));
-  const onward = [button('First follow-up'), button('Next follow-up'), "//main//button[. = 'Skip']"];
-  await pressUntil(browser, onward.join(' | '), button('Attack my design'));
-  await browser.press(button('Attack my design'));
-  await browser.waitFor(title('freezes here'));
-  await browser.type(field, rubricOf('booking').points.find(({ id }) => id === 'conditional-update')!.reply);
-  await browser.press(`${button('Done')} | ${button('Attack again')}`);
-  await browser.waitFor("//h2[contains(., 'Nothing broke')]");
-  await browser.waitFor("//figure[contains(., 'was refused')]");
-  await browser.press(button('Show the strong answer'));
+  const onward = ['Skip', 'I did not say this', 'Keep this answer'].map((name) => `//*[@data-current]${button(name)}`);
+  await pressUntil(browser, onward.join(' | '), '//*[@data-verdict]');
+  await browser.press("//summary[contains(., 'Redis lock, 30')]");
+  await browser.waitFor("//figure[contains(., 'sold twice')]");
   await browser.waitFor('//*[@data-saved="true"]');
 }
 

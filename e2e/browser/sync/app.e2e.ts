@@ -109,6 +109,7 @@ test('an evening goes on offline and is saved later, and no personal page is sto
   await page.getByRole('link', { name: 'Set a date' }).click();
   await button(page, /^Plan my evenings/).click();
   await readyOffline(page);
+  await page.goto('/cheat-sheet', { waitUntil: 'networkidle' });
   await page.goto('/account');
   await expect(page.getByRole('main')).toContainText(email);
   await page.goto('/');
@@ -144,7 +145,7 @@ test('an evening goes on offline and is saved later, and no personal page is sto
   await expect.poll(() => gradesOf(userId)).toHaveLength(reviewed + inChapter);
 
   expect(await storedWith(page, email)).toEqual([]);
-  const shared = /^\/(_next|lessons|offline|icon|cheat-sheet|find\.json|manifest|demos\/break)/;
+  const shared = /^\/(_next|lessons|offline|icon|find\.json|manifest|demos\/break)/;
   expect((await storedWith(page, '')).filter((path) => !shared.test(path))).toEqual([]);
 });
 

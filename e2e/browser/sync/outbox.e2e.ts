@@ -1,6 +1,7 @@
 // All that a learner does outlasts its tab while the server is away, and a save that fails says so.
 import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { hydrated } from '../../support/scripts.ts';
+import { currentStep, pressInStep } from '../../support/site/conversation.ts';
 import { withDatabase } from '../../support/site/seeded-review.fixture.ts';
 import { startDeck, viewerOf } from '../../support/site/stored-work.fixture.ts';
 import { test } from '../../support/test.ts';
@@ -55,19 +56,14 @@ test('the moves of an interview outlast their tab', async ({ page, context }) =>
   await page.goto('/practice/booking');
   await page.getByRole('main').getByRole('textbox').fill('I take a redis lock on the seat and then write the booking.');
   await press(page, /^Done/);
-  await expect(button(page, /^First follow-up/)).toBeVisible();
+  await expect(currentStep(page)).toBeVisible();
   await stopSaves(context);
-  await page.getByText('All findings').click();
-  await press(page, /^I said this/);
-  await page.getByRole('main').locator('fieldset').getByRole('button').first().click();
-  await press(page, /^First follow-up/);
+  for (const name of [/^Skip/, /^Skip/, /^I did not say this/]) await pressInStep(page, name);
   await expect(notice(page, 'Not saved yet')).toBeVisible();
   const userId = await viewerOf(page);
   await comeBack(context);
   const saved = () => withDatabase((db) => db.attempt.findFirstOrThrow({ where: { userId } }));
-  await expect
-    .poll(async () => JSON.parse((await saved()).interview))
-    .toMatchObject({ version: 2, stage: 'follow-up' });
+  await expect.poll(async () => JSON.parse((await saved()).interview)).toMatchObject({ version: 3, stage: 'findings' });
 });
 
 const failures = [

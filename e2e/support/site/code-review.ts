@@ -1,4 +1,4 @@
-// Reviews the code of an exercise, on its own page or at the end of a mock.
+// Reviews the code of an exercise.
 import { expect, type Locator, type Page } from '@playwright/test';
 import { allExercises } from '#content/puzzles/exercises.ts';
 import type { AnyExercise } from '#lib/practice/code/kinds.ts';

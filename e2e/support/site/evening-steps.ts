@@ -6,10 +6,9 @@ import { lessonBar, partEnd, skimToEnd } from '../lesson-page.ts';
 import { solvePuzzle } from '../puzzle-page.ts';
 import { hydrated } from '../scripts.ts';
 import { reviewCode } from './code-review.ts';
-import { replyToProbes } from './probes.ts';
+import { currentStep, finishConversation } from './conversation.ts';
 
 export const button = (page: Page, name: RegExp | string): Locator => page.getByRole('button', { name });
-const heading = (page: Page): Locator => page.getByRole('heading', { level: 1 });
 
 async function reviewCards(page: Page, press: InputMethod): Promise<void> {
   const grades = page.getByRole('group', { name: 'Did you know it?' });
@@ -60,17 +59,11 @@ async function answerAloud(page: Page, press: InputMethod): Promise<void> {
   await say(page, press, 'Your answer', points.map(({ reply }) => reply).join(' '));
   await expect(page.getByRole('link', { name: 'Own words' })).toHaveCount(0);
   await press(page, button(page, /^Done/));
-  if (points.length > 1) await replyToProbes(page, press);
-  await expect(page.locator('[data-verdict]')).toBeVisible();
-  await expect(page.locator('[data-saved=true]')).toBeVisible();
-  await expect(page.getByText('New to you')).toBeHidden();
-  // The step's address leads back into the interview.
+  await expect(currentStep(page)).toBeVisible();
+  // The step's address leads back into the conversation.
   await page.goto(question);
-  await hydrated(heading(page));
-  // A rehearsal gets its own button once the page knows of the evening.
-  await expect(page.getByRole('region', { name: 'Tonight' })).toContainText(/\d+ min left/);
-  // After the probes, the attack runs before its button shows.
-  await press(page, button(page, points.length > 1 ? /^Show the strong answer/ : /^(Skip to|Show) the strong answer/));
+  await finishConversation(page, press);
+  await expect(page.getByText('New to you')).toBeHidden();
 }
 
 async function mockInterview(page: Page, press: InputMethod): Promise<void> {
@@ -85,9 +78,7 @@ async function mockInterview(page: Page, press: InputMethod): Promise<void> {
     'I take a Redis lock with a TTL of 30 seconds, do the work and release the lock.',
   );
   await page.keyboard.press('Control+Enter');
-  await expect(heading(page)).toHaveText('What you did not ask');
-  await press(page, button(page, 'End the mock now'));
-  await expect(page.getByRole('region', { name: 'Fix first' })).toContainText('Ask before you design');
+  await finishConversation(page, press);
 }
 
 async function walkWizard(page: Page, press: InputMethod): Promise<void> {

@@ -31,9 +31,9 @@ async function offlinePage(request: Request, path: string): Promise<Response> {
 async function page(request: Request, path: string): Promise<Response> {
   const response = await fromNetwork(request);
   if (response) noteIfPrivate(path, response);
-  // A server without its database still sends files, but cannot choose cards. The stored deck can.
-  const lacksCards = response?.status === 503 && path === '/review';
-  return response && !lacksCards ? response : offlinePage(request, path);
+  // A server without its database still sends files, but has no cards or answers. The stored pages need neither.
+  const lacksData = response?.status === 503 && ['/review', '/cheat-sheet'].includes(path);
+  return response && !lacksData ? response : offlinePage(request, path);
 }
 
 /** Null leaves the request to the browser: writes, prefetches, the API, downloads and other sites. */

@@ -98,7 +98,13 @@ export function live({ days, minutes, level, missed = [], seed = 1, start = 0 }:
     if (step.kind === 'mock') lastMock = progress.today.date;
     if (step.kind === 'answer') {
       const points = Math.floor(chance() * 4);
-      said.set(step.question, { on: progress.today.date, share: 1 - points / 5 });
+      const isRepeated = said.has(step.question);
+      said.set(step.question, {
+        on: progress.today.date,
+        share: 1 - points / 5,
+        isRepeated,
+        isReady: isRepeated && points === 0,
+      });
       for (let point = 0; point < points; point += 1) {
         const id = `practice-${step.question}-${point}`;
         if (!deck.has(id)) deck.set(id, newMemory(now));

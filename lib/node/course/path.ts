@@ -14,7 +14,7 @@ import {
 } from '#lib/plan/types.ts';
 import { allLessons, type Lesson, lessonBySlug, passageOf, perCourse } from './lessons.ts';
 import { allIdeas } from './practice/ideas.ts';
-import { allQuestions, minutesToAnswer, questionById } from './practice/questions.ts';
+import { allQuestions, questionById } from './practice/questions.ts';
 
 function found<T>(thing: T | undefined, name: string): T {
   if (thing === undefined) throw new Error(`content/path.ts names something that does not exist: ${name}`);
@@ -118,18 +118,9 @@ export const pathExtras = perCourse((): readonly Extra[] => {
   return [...extras, ...others].map(extraOf);
 });
 
-/** Reading the findings, after the answer itself. */
-const minutesForFindings = 1;
-
 /** Every question, for a learner who has read and answered nothing. */
 export const pathQuestions = perCourse((): readonly PracticeQuestion[] =>
-  allQuestions().map((question) => ({
-    id: question.id,
-    minutes: minutesToAnswer(question),
-    rehearsalMinutes: Math.round(question.seconds / 60) + minutesForFindings,
-    needs: needsOf(question.id),
-    said: null,
-  })),
+  allQuestions().map(({ id }) => ({ id, needs: needsOf(id), said: null })),
 );
 
 /** The ids of the sound ideas that the core of each chapter teaches, by its slug. */

@@ -5,7 +5,6 @@ import { drills } from '#content/drills.ts';
 import { chapters, mainLessons } from '#content/path.ts';
 import { breakPuzzles, repairPuzzles } from '#content/puzzles/index.ts';
 import { scenarios } from '#content/scenarios/index.ts';
-import { rules } from '#lib/practice/template/rules.ts';
 import { lessonBySlug } from './lessons.ts';
 import { allQuestions } from './practice/questions.ts';
 import { rubricOf } from './practice/rubrics.ts';
@@ -20,7 +19,6 @@ test('every demo, puzzle, drill and point names a lesson or section that exists'
   const addresses = [
     ...[...scenarios, ...breakPuzzles, ...repairPuzzles, ...drills].map(({ lesson }) => lesson),
     ...allQuestions().flatMap(({ points }) => points.map(({ section }) => section)),
-    ...rules.map(({ lesson }) => lesson),
   ];
   expect(addresses.filter((address) => !exists(address))).toEqual([]);
 });

@@ -3,12 +3,11 @@
 import { describe, expect, test } from 'vitest';
 import { useCaseDemos } from '#content/scenarios/catalogue/catalogue.ts';
 import { wizard } from '#content/wizard.ts';
-import { useCaseIds } from '#lib/practice/template/template.ts';
 import { walk } from '#lib/wizard/walk.ts';
 import { lessonBySlug } from './lessons.ts';
 import { attributes, elements, type MdxNode, parse, plainText, render } from './mdx/mdx.ts';
 import { questionById } from './practice/questions.ts';
-import { allUseCases, findUseCase, readUseCase } from './use-cases.ts';
+import { allUseCases, findUseCase, readUseCase, useCaseIds } from './use-cases.ts';
 
 const useCases = allUseCases();
 

@@ -3,11 +3,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
-import { type UseCaseId, useCaseIds } from '#lib/practice/template/template.ts';
 import { parseOrThrow } from './lessons.ts';
 import { attributes, elements, type MdxNode, parse, plainText, splitFrontMatter } from './mdx/mdx.ts';
 import { slug } from './mdx/slug.ts';
 import { citeSchema, claimSchema, type LessonClaim } from './schema.ts';
+
+export const useCaseIds = ['booking', 'payments', 'leader', 'cron', 'rate-limit', 'file'] as const;
+type UseCaseId = (typeof useCaseIds)[number];
 
 export const sections = [
   'The race',

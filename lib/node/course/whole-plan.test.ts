@@ -32,7 +32,9 @@ const lives = fc.sample(
 );
 const stepsOf = ({ evenings }) => evenings.flatMap(({ plan }) => plan.tonight);
 const exercisesIn = (steps) => steps.flatMap((step) => (step.kind === 'exercise' ? step.exercise : []));
-const firstAnswers = (steps) => steps.filter((step) => step.kind === 'answer' && (step.isFirst || !step.isRehearsal));
+const firstAnswers = (steps) => steps.filter((step) => step.kind === 'answer' && !step.isRehearsal);
+const rehearsalsIn = (steps) => steps.filter(({ isRehearsal }) => isRehearsal);
+const withoutRehearsals = (steps) => steps.filter(({ isRehearsal }) => !isRehearsal);
 const namesIn = (steps) => steps.map(({ kind, slug, question }) => slug ?? question ?? kind);
 const withoutCards = (steps) => steps.filter(({ kind }) => kind !== 'cards');
 const anchorsOf = (slug, isMeant = (_) => true) =>
@@ -95,6 +97,20 @@ describe('any plan', () => {
         expect(keysReadIn(steps.slice(0, at)), JSON.stringify(life)).toEqual(expect.arrayContaining(needed));
       }
     }
+  });
+
+  test('asks a question again only on a later evening, and before any reading of its chapter', () => {
+    forEachEvening(({ plan: { tonight }, progress: { questions, today } }, _, name) => {
+      for (const step of rehearsalsIn(tonight)) {
+        const earlier = namesIn(tonight.slice(0, tonight.indexOf(step)).filter(({ kind }) => kind === 'lesson'));
+        expect(questions.find(({ id }) => id === step.question).said.on < today.date, name).toBe(true);
+        expect(
+          tonight.filter(({ question }) => question === step.question),
+          name,
+        ).toHaveLength(1);
+        expect(earlier, name).not.toContain(chapters.find(({ question }) => question === step.question)?.lesson);
+      }
+    });
   });
 
   test('has an exercise only after its passage', () => {
@@ -195,8 +211,10 @@ describe.each(depths)('12 evenings of 25 minutes at %s level', (level) => {
       { kind: 'lesson', slug: lesson, passages: anchorsOf(lesson), minutes: expect.any(Number) },
       { kind: 'answer', question, minutes: expect.any(Number) },
     ]);
-    expect(evenings.slice(0, 10)).toEqual(expected);
-    expect(lived.evenings[0].plan.later.slice(0, 9).map(({ steps }) => steps)).toEqual(expected.slice(1));
+    expect(evenings.slice(0, 10).map(withoutRehearsals)).toEqual(expected);
+    expect(lived.evenings[0].plan.later.slice(0, 9).map(({ steps }) => withoutRehearsals(steps))).toEqual(
+      expected.slice(1),
+    );
   });
 
   test('teach every point up to senior level before its question', () => {
@@ -207,7 +225,7 @@ describe.each(depths)('12 evenings of 25 minutes at %s level', (level) => {
   });
 
   test('practise on the eleventh, and have their only mock on the last', () => {
-    expect(evenings[10].map(({ kind }) => kind)).toEqual(['cards', 'answer', 'wizard', 'exercise', 'puzzle']);
+    expect(evenings[10].map(({ kind }) => kind)).toEqual(['cards', 'answer', 'answer', 'wizard', 'exercise', 'puzzle']);
     expect(evenings.flatMap((steps, at) => (namesIn(steps).includes('mock') ? at : []))).toEqual([11]);
   });
 });
@@ -221,7 +239,7 @@ test('12 evenings of 25 minutes still hold chapters of 1,800 words', () => {
   const settings = { interview: addDays(progress.today.date, 12), minutes: 25, level: 'staff' } as const;
   const { tonight, later } = planFor({ ...progress, chapters: longer }, settings);
   const evenings = [tonight, ...later.slice(0, 9).map(({ steps }) => steps)];
-  expect(evenings.map(withoutCards)).toMatchObject(
+  expect(evenings.map(withoutCards).map(withoutRehearsals)).toMatchObject(
     chapters.map(({ lesson, question }) => [{ passages: anchorsOf(lesson) }, { question }]),
   );
 });
@@ -235,20 +253,24 @@ describe.each(minutesOffered.flatMap((minutes) => depths.map((level) => ({ minut
     test('teach every core, ask every chapter’s question, and never report that something is left out', () => {
       expect(keysReadIn(steps)).toEqual(expect.arrayContaining(allCores));
       expect(namesIn(firstAnswers(steps))).toEqual(expect.arrayContaining(chapterQuestions));
-      expect(namesIn(steps)).toContain('wizard');
+      if (settings.minutes >= 25) expect(namesIn(steps)).toContain('wizard');
       expect(lived.evenings.flatMap(({ plan }) => Object.values(plan.leftOut).flat())).toEqual([]);
     });
 
-    test('have an answer on the first evening, in full unless the evening is too short', () => {
-      const answer = lived.evenings[0].plan.tonight[1];
-      expect(answer).toMatchObject({ kind: 'answer', question: 'booking' });
-      if (settings.minutes >= 25) expect(answer.isRehearsal).toBeUndefined();
-      expect(answer.minutes, 'with time for the probes, the attack and the strong answer').toBeGreaterThanOrEqual(7);
+    test('have an answer on the first evening, with time for its repair', () => {
+      expect(lived.evenings[0].plan.tonight[1]).toEqual({ kind: 'answer', question: 'booking', minutes: 7 });
     });
 
-    test('end with a mock, whose minutes count the code review unless the evening is too short for it', () => {
-      expect(steps.at(-1)).toEqual({ kind: 'mock', minutes: settings.minutes === 15 ? 15 : 18 });
+    test('end with a mock', () => {
+      expect(steps.at(-1)).toEqual({ kind: 'mock', minutes: 12 });
     });
+
+    if (settings.minutes >= 25)
+      test('ask every chapter’s question a second time, as foreseen', () => {
+        const foreseen = lived.evenings[0].plan.later.flatMap((evening) => evening.steps);
+        for (const all of [steps, foreseen])
+          expect(namesIn(rehearsalsIn(all))).toEqual(expect.arrayContaining(chapterQuestions));
+      });
 
     test('let the learner recall nine in ten of the cards that they read', () => {
       const cards = cardsReadIn(lived.evenings[0].progress, steps);
@@ -266,7 +288,7 @@ describe.each(minutesOffered.flatMap((minutes) => depths.map((level) => ({ minut
 
 test('evenings of 15 minutes stop at the break, and go on with the rest and the answer', () => {
   const { evenings } = live({ days: 24, minutes: 15, level: 'senior' });
-  const taught = evenings.map(({ plan }) => withoutCards(plan.tonight).filter(({ weakness }) => !weakness));
+  const taught = evenings.map(({ plan }) => withoutRehearsals(withoutCards(plan.tonight)));
   expect(taught.slice(0, 20)).toMatchObject(
     chapters.flatMap(({ lesson: slug, question }) => [
       [{ slug, passages: anchorsOf(slug, ({ isBeforeBreak }) => isBeforeBreak) }],
@@ -328,6 +350,7 @@ test.each(sittingsOffered)('a sitting of %i minutes on the last of 12 evenings k
   const settings = { interview: addDays(date, 1), minutes, level: 'senior' } as const;
   const { tonight } = planFor({ ...progress, startedOn: date }, settings);
   expect(namesIn(tonight)).toEqual(expect.arrayContaining(['sheet', 'mock']));
+  expect(namesIn(tonight)[0], 'the last second answer, before the sheet shows it').toBe('lock-service');
   expect(minutesOf(tonight)).toBeLessThanOrEqual(minutes);
   expect(namesIn(planFor({ ...progress, startedOn: date, lastMock: date }, settings).tonight)).not.toContain('mock');
 });

@@ -1,9 +1,9 @@
 // An interview in a data file. Its screens trust what is stored, so this checks all that they rely on.
 import { z } from 'zod';
 import { designSchema } from '#lib/practice/attack/design-schema.ts';
-import { maxFollowUps } from '#lib/practice/interview/gaps.ts';
-import { sources, stages } from '#lib/practice/interview/interview.ts';
-import { raceOutcomes, reviewOutcomes, topics } from '#lib/practice/interview/mock.ts';
+import { maxFollowUps, sources } from '#lib/practice/interview/former-format.ts';
+import { checkResults, stages } from '#lib/practice/interview/interview.ts';
+import { factSources, raceOutcomes, reviewOutcomes, topics } from '#lib/practice/interview/mock.ts';
 import { levels, maxAnswer } from '#lib/practice/rubric.ts';
 import { maxCondition } from '#lib/practice/ways/expression.ts';
 import { maxBatch } from '#lib/sync/operation.ts';
@@ -48,7 +48,10 @@ const way = z.object({
   condition: text(maxCondition).optional(),
   evidence: list(evidence),
 });
-const probe = z.object({ point: name, question: words, given: z.number(), right: z.number(), why: words });
+const probe = z
+  .object({ point: name, question: words, right: z.number(), why: words })
+  .partial()
+  .extend({ given: z.number() });
 
 const turn = z.object({
   text: words,
@@ -59,9 +62,12 @@ const turn = z.object({
     tooLittle: z.boolean(),
     claims: list(claim, 1000).optional(),
     ways: list(way).optional(),
+    // Only in older attempts.
     risks: byName(z.number()).optional(),
     hasLock: z.boolean().optional(),
   }),
+  checks: byName(z.object({ result: z.enum(checkResults), words: list(words, 2 * maxAnswer) })).optional(),
+  objections: byName(words).optional(),
   corrections: byName(z.boolean()),
   picks: byName(count(20)).optional(),
   notes: list(note).optional(),
@@ -73,12 +79,15 @@ const mock = z
   .object({
     setting: name,
     prompt: words,
+    questions: list(z.object({ text: words, reply: words, isPicked: z.boolean().optional() })).optional(),
     facts: list(
       z.object({
         topic: z.enum(topics),
         text: words,
         isDeciding: z.boolean(),
         found: z.enum(['asked', 'hinted', 'no']),
+        isStated: z.boolean().optional(),
+        claimed: z.object({ source: z.enum(factSources), text: words }).optional(),
       }),
       topics.length,
     ),
@@ -101,6 +110,7 @@ const mock = z
 
 export const interviewSchema = z
   .object({
+    format: z.literal(2).optional(),
     version: count(1_000_000),
     moveIds: list(name, maxBatch.operations).optional(),
     stage: z.enum(stages),
@@ -108,10 +118,14 @@ export const interviewSchema = z
     untaught: list(name).optional(),
     seed: z.int32().optional(),
     answer: turn,
-    followUps: list(z.object({ gap: name, reply: turn.nullable() }), maxFollowUps),
+    followUps: list(z.object({ gap: name, question: words.optional(), reply: turn.nullable() }), maxFollowUps),
+    repair: turn.optional(),
     rounds: list(z.object({ source: z.enum(sources), design: designSchema, text: words, threat: name.nullable() })),
     isBroken: z.boolean().optional(),
     cards: list(name).nullable(),
     mock: mock.optional(),
   })
-  .refine(({ stage, rounds, mock }) => (stage === 'attack' ? rounds.length > 0 : stage !== 'change' || mock));
+  .refine(({ format, stage, followUps, repair }) => {
+    if (!format) return !repair;
+    return stage === 'follow-up' ? followUps.length > 0 : ['findings', repair ? 'end' : 'repair'].includes(stage);
+  });

@@ -16,7 +16,7 @@ import { maxDays } from '#lib/plan/settings.ts';
 import { stepSchema } from '#lib/plan/step-schema.ts';
 import { outcomes } from '#lib/plan/types.ts';
 import { maxAnswer } from '#lib/practice/rubric.ts';
-import { maxNotes } from '#lib/practice/template/blanks-url.ts';
+import { formerNames, maxBlankText } from '#lib/practice/template/address.ts';
 import { interviewSchema } from './interview.ts';
 import { asJson, count, name, orNull, text } from './values.ts';
 
@@ -41,8 +41,8 @@ const steps = z
   .max(101)
   .refine((all) => all.every(({ minutes }) => minutes <= 24 * 60));
 
-const blankNames = ['useCase', 'lock', 'reason', 'ttl', 'heartbeat', 'fencing', 'notes', 'cost', 'check', 'outage'];
-const blank = z.union([text(maxNotes), z.number(), z.null()]).optional();
+const blankNames = ['level', 'choices', ...formerNames];
+const blank = z.union([text(maxBlankText), z.number(), z.null()]).optional();
 
 /** A time is refused, not clamped, because a second import must find the same time. Clocks may differ by a day. */
 export function rowSchemas(now: number) {

@@ -2,8 +2,6 @@
 // same after the template changes.
 import type { Interview } from '#lib/practice/interview/interview.ts';
 import type { Score } from '#lib/practice/interview/score.ts';
-import { parseBlanks } from '#lib/practice/template/blanks-url.ts';
-import type { Blanks } from '#lib/practice/template/template.ts';
 import { connect, type Owner, type Transaction } from './database.ts';
 import type { Attempt as AttemptRow } from './generated/client.ts';
 import { byDialect, inMs, storedTime } from './sql.ts';
@@ -13,9 +11,12 @@ export type DatedScore = Score & { readonly questionId: string; readonly at: Dat
 /** Older ones have no level. */
 type StoredInterview = Omit<Interview, 'level'> & Partial<Pick<Interview, 'level'>>;
 
+/** A template's `level`, and its `choices` as a query. An older one has a key for each of its blanks. */
+type StoredBlanks = Readonly<Record<string, unknown>>;
+
 export type Attempt = DatedScore & {
   readonly id: string;
-  readonly blanks: Blanks;
+  readonly blanks: StoredBlanks;
   readonly paragraph: string;
   readonly seconds: number;
   /** Given in free words, and not in the template. */
@@ -25,40 +26,13 @@ export type Attempt = DatedScore & {
 
 export const isUnfinished = (attempt: Attempt): boolean => attempt.isSpoken && attempt.interview?.stage !== 'end';
 
-/** The stored blanks of a spoken answer. The template always stores the names of its blanks. */
+/** The stored blanks of a spoken answer. */
 const noBlanks = '{}';
-
-function toJson(blanks: Blanks): string {
-  const { useCase, cost, check, outage, lock, reason, ttlSeconds, heartbeatSeconds, fencing, notes } = blanks;
-  // The same names as in the address, so that one parser reads both; always in this order, so that equal answers are
-  // equal text.
-  return JSON.stringify({
-    useCase,
-    lock,
-    reason,
-    ttl: ttlSeconds,
-    heartbeat: heartbeatSeconds,
-    fencing,
-    notes,
-    cost,
-    check,
-    outage,
-  });
-}
-
-function fromJson(text: string): Blanks {
-  const kept = JSON.parse(text) as Record<string, unknown>;
-  return parseBlanks(
-    Object.fromEntries(
-      Object.entries(kept).map(([name, value]) => [name, typeof value === 'number' ? String(value) : value]),
-    ),
-  );
-}
 
 function fromRow({ userId: _, blanks, ticked, createdAt, interview, ...row }: AttemptRow): Attempt {
   return {
     ...row,
-    blanks: fromJson(blanks),
+    blanks: JSON.parse(blanks) as StoredBlanks,
     ticked: JSON.parse(ticked) as number[],
     at: createdAt,
     isSpoken: blanks === noBlanks,
@@ -87,9 +61,10 @@ export async function listAttemptsSince(owner: Owner, since: number): Promise<re
 }
 
 export type ListedScore = DatedScore &
-  Pick<Attempt, 'isSpoken'> & { readonly untaught: readonly string[]; readonly isMock: boolean };
+  Pick<Attempt, 'id' | 'isSpoken'> & { readonly untaught: readonly string[]; readonly isMock: boolean };
 
 type ScoreRow = [
+  id: string,
   questionId: string,
   ticked: string,
   mistakes: number | null,
@@ -106,7 +81,7 @@ type ScoreRow = [
 const field = (name: string): string =>
   `(${byDialect('interview', `replace(interview, '\\u', '\\n')::json`)} ->> '${name}')`;
 const isMock = `${field('mock')} IS NOT NULL`;
-const selectScores = `SELECT questionId, ticked, mistakes, ${inMs('createdAt')},
+const selectScores = `SELECT id, questionId, ticked, mistakes, ${inMs('createdAt')},
   ${field('untaught')}, ${isMock}, blanks = '${noBlanks}'
   FROM Attempt WHERE userId = :userId ORDER BY createdAt, id`;
 
@@ -114,7 +89,8 @@ const selectScores = `SELECT questionId, ticked, mistakes, ${inMs('createdAt')},
 export async function listScores(owner: Owner): Promise<readonly ListedScore[]> {
   const { query, userId } = await connect(owner);
   return (await query<ScoreRow>(selectScores, { userId })).map(
-    ([questionId, ticked, mistakes, at, untaught, mock, spoken]) => ({
+    ([id, questionId, ticked, mistakes, at, untaught, mock, spoken]) => ({
+      id,
       questionId,
       at: new Date(at),
       ticked: JSON.parse(ticked) as number[],
@@ -144,7 +120,7 @@ export async function findMockBefore(owner: Owner, before: Date): Promise<Attemp
 }
 
 /** `blanks` is null for a spoken answer. */
-type NewAttempt = Omit<Attempt, 'isSpoken' | 'blanks'> & { readonly blanks: Blanks | null };
+type NewAttempt = Omit<Attempt, 'isSpoken' | 'blanks'> & { readonly blanks: StoredBlanks | null };
 
 /** Adding an id again changes nothing. False if the id belongs to another answer. */
 export async function addAttempt(
@@ -154,13 +130,13 @@ export async function addAttempt(
   const create = {
     ...attempt,
     userId,
-    blanks: blanks ? toJson(blanks) : noBlanks,
+    blanks: blanks ? JSON.stringify(blanks) : noBlanks,
     ticked: JSON.stringify(attempt.ticked),
     interview: attempt.interview && JSON.stringify(attempt.interview),
     createdAt: at,
   };
   const row = await prisma.attempt.upsert({ where: { id: attempt.id }, create, update: {} });
-  const isSame = blanks ? toJson(fromJson(row.blanks)) === create.blanks : row.paragraph === attempt.paragraph;
+  const isSame = blanks ? row.blanks === create.blanks : row.paragraph === attempt.paragraph;
   return isSame && row.userId === userId && row.questionId === attempt.questionId;
 }
 

@@ -4,8 +4,9 @@ import type { Answer, ChapterRow } from './readiness.ts';
 
 const named = (id: string) => ({ id, title: id });
 
-function answer(id: string, points: number, more: Partial<Answer> = {}): Answer {
-  return { question: named(id), canAnswer: points === 5, points, of: 5, flaw: null, correction: null, ...more };
+function answer(id: string, points: number, more: Partial<Answer['last']> = {}): Answer {
+  const last = { heading: '', basis: '', isMet: points === 5, share: points / 5, correction: null, ...more };
+  return { question: named(id), state: last.isMet ? 'ready' : 'once', isToday: false, last };
 }
 
 /** A chapter that is read and known, unless `more` says otherwise. */
@@ -43,6 +44,11 @@ test('the order is a mistake, an unread chapter, a weak answer, fading cards, th
     ['/practice/c?', '/review?lesson=d'],
     ['/review?lesson=d', '/lessons/e'],
   ]);
+});
+
+test('a good first answer is asked for again, but not on its own day', () => {
+  const once = (isToday: boolean) => links([row('a', { answer: { ...answer('a?', 5), state: 'once', isToday } })]);
+  expect([once(true), once(false)]).toEqual([[], ['/practice/a?']]);
 });
 
 test('a mistake counts in any question, and is shown by its correction', () => {

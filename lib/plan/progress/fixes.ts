@@ -6,10 +6,6 @@ export type NextFix = { readonly action: string; readonly why: string; readonly 
 /** When the plan reads more of a chapter. A chapter that it has no time for is missing. */
 export type PlannedReading = ReadonlyMap<string, 'tonight' | 'later'>;
 
-/** `3 of 5 points, 1 mistake`. */
-export const answerInWords = ({ points, of, flaw }: Answer): string =>
-  `${points} of ${of} points${flaw ? `, ${flaw}` : ''}`;
-
 function readingFix({ id, title, reading }: ChapterRow, planned: PlannedReading): NextFix {
   const action = `${reading === 'core' ? 'Finish' : 'Read'} “${title}”`;
   if (planned.get(id) === 'tonight') return { action, why: 'It is in tonight’s plan.', href: '/' };
@@ -17,11 +13,22 @@ function readingFix({ id, title, reading }: ChapterRow, planned: PlannedReading)
   return { action, why, href: `/lessons/${id}` };
 }
 
+function whyAnswer(answer: Answer | null): string {
+  if (!answer) return 'Say it in your own words, after its chapter.';
+  if (answer.last)
+    return answer.last.isMet ? 'Say it all without looking, and it is ready.' : `${answer.last.heading}.`;
+  return answer.state === 'template' ? 'Now say it in your own words.' : 'Your last answer is not finished.';
+}
+
 const answerFix = ({ question, answer }: ChapterRow): NextFix => ({
-  action: `Answer “${question.title}”${answer ? ' again' : ''}`,
-  why: answer ? `Last time: ${answerInWords(answer)}.` : 'Say it in your own words, after its chapter.',
+  action: `Answer “${question.title}”${answer?.last ? ' again' : ''}`,
+  why: whyAnswer(answer),
   href: `/practice/${question.id}`,
 });
+
+/** A mistake has its own fix, and an answer that met its bar today must wait for a later day. */
+const needsAnswer = (answer: Answer | null): boolean =>
+  !answer?.last || !(answer.state === 'ready' || answer.last.correction || (answer.isToday && answer.last.isMet));
 
 const cardsFix = ({ id, title, fading }: ChapterRow): NextFix => ({
   action: `Review the cards of “${title}”`,
@@ -30,7 +37,7 @@ const cardsFix = ({ id, title, fading }: ChapterRow): NextFix => ({
 });
 
 /** A question without an answer has no points. */
-const shareOf = ({ answer }: ChapterRow): number => (answer ? answer.points / answer.of : 0);
+const shareOf = ({ answer }: ChapterRow): number => answer?.last?.share ?? 0;
 
 /**
  * The kinds are in the order of their harm in an interview: saying something wrong, never having met a subject, a weak
@@ -49,14 +56,16 @@ export function fixesFor(
     Number(asked.includes(two.question.id)) - Number(asked.includes(one.question.id));
   const mistakes = answers
     .toSorted(askedFirst)
-    .flatMap(({ question: { id, title }, correction }) =>
-      correction ? { action: `Correct your answer to “${title}”`, why: correction, href: `/practice/${id}` } : [],
+    .flatMap(({ question: { id, title }, last }) =>
+      last?.correction
+        ? { action: `Correct your answer to “${title}”`, why: last.correction, href: `/practice/${id}` }
+        : [],
     );
   const open = rows.filter(({ id }) => planned.get(id) !== 'later');
   const unread = open.filter(({ reading }) => reading === 'unread');
   const next = unread.find(({ id }) => planned.has(id)) ?? unread[0];
   const weak = rows
-    .filter(({ reading, answer }) => reading !== 'unread' && !answer?.canAnswer && !answer?.correction)
+    .filter(({ reading, answer }) => reading !== 'unread' && needsAnswer(answer))
     .sort((one, two) => askedFirst(one, two) || shareOf(one) - shareOf(two));
   const fading = rows.filter((row) => row.fading > 0).sort((one, two) => two.fading - one.fading);
   const kinds = [

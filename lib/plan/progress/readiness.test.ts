@@ -28,13 +28,11 @@ const core: readonly CoreChapter[] = ['race', 'sql', 'redis', 'fencing'].map((id
 const nothing: WorkDone = { cards: new Map(), read: new Map(), answers: [] };
 const cardsDone = (one: () => CardDone) => new Map(core[0]!.cards.map((id) => [id, one()]));
 const at = (done: Partial<WorkDone>, when = now) => readiness(core, { ...nothing, ...done }, { day: today, now, when });
-const answerTo = (question: Answer['question'], canAnswer: boolean): Answer => ({
+const answerTo = (question: Answer['question'], isReady: boolean): Answer => ({
   question,
-  canAnswer,
-  points: 4,
-  of: 5,
-  flaw: null,
-  correction: null,
+  state: isReady ? 'ready' : 'unfinished',
+  isToday: false,
+  last: null,
 });
 
 describe('readiness', () => {
@@ -77,7 +75,7 @@ describe('readiness', () => {
   test('missing evenings never lowers a total or raises a share', () => {
     const evening = fc.record({
       grades: fc.array(fc.constantFrom<GradeNumber>(1, 2, 3, 4), { minLength: 4, maxLength: 4 }),
-      canAnswer: fc.boolean(),
+      isReady: fc.boolean(),
       isMissed: fc.boolean(),
     });
     const evenings = fc.array(evening, { minLength: core.length, maxLength: core.length });
@@ -93,7 +91,7 @@ describe('readiness', () => {
               return [cards[place]!, card] as const;
             }),
           );
-          const answers = done.map(({ question, canAnswer }) => answerTo(question, canAnswer));
+          const answers = done.map(({ question, isReady }) => answerTo(question, isReady));
           const { rows, ...total } = at({ cards: new Map(cards), answers }, when);
           const posts = done.map(({ day }) => postOf({ date: addDays(startedOn, day), steps: [] }, {}, true));
           const fence = fenceOf(posts, startedOn, today.date);
@@ -101,7 +99,7 @@ describe('readiness', () => {
             totals: [fence.length, rows.length, ...[total, ...rows].map((row) => row.cards)],
             shares: [
               fence.filter(({ state }) => state === 'done').length / fence.length,
-              total.answered / rows.length,
+              total.ready / rows.length,
               ...[total, ...rows].flatMap((row) => [row.expected, row.recalled / row.cards]),
             ],
           };

@@ -19,17 +19,24 @@ export type CardDone = {
   readonly aside: boolean;
 };
 
-/** The last answer to a practice question. */
+/** Where the learner stands with a practice question. */
 export type Answer = {
   readonly question: Named;
-  readonly canAnswer: boolean;
-  /** Of the points that the learner's level needs, taught yet or not. */
-  readonly points: number;
-  readonly of: number;
-  /** What else keeps it from the bar, such as `1 mistake`. */
-  readonly flaw: string | null;
-  /** The correction of the gravest mistake that stands. */
-  readonly correction: string | null;
+  /** `once` and `again` say how often it was answered in own words without being ready. */
+  readonly state: 'template' | 'unfinished' | 'once' | 'again' | 'ready';
+  /** After an attempt today, only a later day can make it ready. */
+  readonly isToday: boolean;
+  /** The last verdict on own words, as the learner saw it. */
+  readonly last: {
+    readonly heading: string;
+    /** Who checked. */
+    readonly basis: string;
+    readonly isMet: boolean;
+    /** Of the points that the level needs, taught yet or not. */
+    readonly share: number;
+    /** The correction of the gravest mistake that stands. */
+    readonly correction: string | null;
+  } | null;
 };
 
 /** How much of a chapter was read: not all of its core, its core, or all. */
@@ -59,8 +66,9 @@ export type ChapterRow = Named & {
 
 export type Readiness = Pick<ChapterRow, 'cards' | 'recalled' | 'expected'> & {
   readonly rows: readonly ChapterRow[];
-  /** How many of the chapters' questions the learner can answer. */
+  /** How many of the chapters' questions have a verdict on own words, and how many of those are ready. */
   readonly answered: number;
+  readonly ready: number;
 };
 
 /** A little below the chance at which a card comes due, so a card that is reviewed on time never counts as fading. */
@@ -106,6 +114,7 @@ export function readiness(
     cards,
     recalled: sum(rows.map(({ recalled }) => recalled)),
     expected: sum(rows.map((row) => row.expected * row.cards)) / Math.max(1, cards),
-    answered: rows.filter(({ answer }) => answer?.canAnswer).length,
+    answered: rows.filter(({ answer }) => answer?.last).length,
+    ready: rows.filter(({ answer }) => answer?.state === 'ready').length,
   };
 }

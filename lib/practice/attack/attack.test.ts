@@ -1,11 +1,8 @@
-import fc from 'fast-check';
 import { assert, describe, expect, test } from 'vitest';
-import { targetOf, targets } from '#content/attacks.ts';
-import { designIn } from '#lib/node/course/practice/grader.fixture.ts';
-import { layoutFaults } from '#lib/story/story.fixture.ts';
+import { targetOf } from '#content/attacks.ts';
 import { attacked } from './attack.fixture.ts';
 import { attack } from './attack.ts';
-import { checks, type Design, emptyDesign, isLeased, locks } from './design.ts';
+import { type Design, emptyDesign, isLeased, locks } from './design.ts';
 import type { Broken } from './result.ts';
 
 function broken(question: string, design: Partial<Design>): Broken {
@@ -52,7 +49,7 @@ test('a token is useless where the resource cannot check it', () => {
   });
   const result = attacked('payments', { lock: 'etcd', check: 'token' });
   expect(result.kind).toBe('broken');
-  expect(result.notes[0]).toContain('the provider does not check one');
+  expect(result.ran).toContain('the provider does not check one');
 });
 
 test.each(locks.filter(isLeased))('a fenced %s breaks if it is renewed only when its lease ends', (lock) => {
@@ -88,17 +85,21 @@ test.each<[string, Partial<Design>, string]>([
   ['booking', { check: 'conditional' }, 'A’s late sale was refused: its condition no longer held.'],
   ['cron', { check: 'unique' }, 'A’s late run was refused: the key was taken.'],
   ['payments', { check: 'idempotency-key' }, 'A’s late charge had the same key, so it had no effect.'],
-  ['redis-lock', { lock: 'redis', check: 'owner' }, 'A’s release changed nothing: the key has B’s value now.'],
+  [
+    'redis-lock',
+    { lock: 'redis', check: 'owner' },
+    'A’s release changed nothing: the lock is B’s now. The pause still costs a second render, which is harmless here.',
+  ],
   ['transfer', { lock: 'sql' }, 'B waited for A, and then saw A’s debit.'],
   ['rate-limit', { check: 'atomic' }, 'A’s late write added to B’s, so both count.'],
   ['cache-stampede', { lock: 'redis' }, 'A’s lock expired after 30 seconds, and B rebuilds in its place.'],
 ])('the win of %s with %j is replayed: %s', (question, design, happened) => {
-  expect(attacked(question, design)).toMatchObject({ kind: 'holds', defence: { happened } });
+  expect(attacked(question, design)).toMatchObject({ kind: 'holds', safeRun: { happened } });
 });
 
 test('tokens are drawn where they are checked, in a win and in a loss', () => {
   const texts = ({ story }) => story.labels.map(({ text }) => text);
-  expect(texts(attacked('leader', { lock: 'etcd', check: 'token' }).defence)).toEqual(
+  expect(texts(attacked('leader', { lock: 'etcd', check: 'token' }).safeRun)).toEqual(
     expect.arrayContaining(['A, token 2', 'B, token 3', 'refused: 2 < 3']),
   );
   expect(texts(broken('leader', { lock: 'redis', check: 'token' }))).toEqual(
@@ -121,32 +122,6 @@ test('a search that reaches its limit does not count as holding', () => {
   expect(value).toMatchObject({ kind: 'unknown' });
 });
 
-const designs: fc.Arbitrary<Design> = fc.record({
-  lock: fc.constantFrom(...locks),
-  leaseSeconds: fc.constantFrom(null, 'forever' as const, 0.05, 7, 86_400),
-  renews: fc.boolean(),
-  check: fc.constantFrom(...checks),
-  said: fc.constant(null),
-});
-
-test.each(Object.keys(targets))('in %s, any design holds after at most three fixes, chosen or said', (question) => {
-  const mends = fc.property(designs, fc.boolean(), (first, isSaid) => {
-    let design = first;
-    let result = attacked(question, design);
-    for (let round = 0; round < 3 && result.kind === 'broken'; round += 1) {
-      const { fix, story } = result;
-      expect(story.ending.isBroken).toBe(true);
-      expect(story.labels.map(({ text }) => text)).not.toContain('a guarantee breaks');
-      expect(layoutFaults(story)).toEqual([]);
-      design = isSaid ? designIn(question, fix.words, design) : fix.design;
-      result = attacked(question, design);
-    }
-    expect(result.kind).toBe('holds');
-    expect(result.defence?.story.ending.isBroken).not.toBe(true);
-  });
-  fc.assert(mends, { seed: 15, numRuns: 6, examples: [[emptyDesign, true]] });
-});
-
 describe('a lock is attacked as its real library behaves', () => {
   test('a pause outlasts the two TTLs of a Consul session', () => {
     expect(attacked('leader', { lock: 'consul', leaseSeconds: 15 })).toMatchObject({ threat: 'pause' });
@@ -166,8 +141,8 @@ describe('a lock is attacked as its real library behaves', () => {
 });
 
 test('the replayed win of an owner check draws the release that it speaks of', () => {
-  const { defence } = attacked('redis-lock', { lock: 'redis', check: 'owner' });
-  expect(defence.story.labels.map(({ text }) => text)).toEqual(
+  const { safeRun } = attacked('redis-lock', { lock: 'redis', check: 'owner' });
+  expect(safeRun.story.labels.map(({ text }) => text)).toEqual(
     expect.arrayContaining(['A tries to release', 'B keeps its lock']),
   );
 });
@@ -181,8 +156,7 @@ describe('a design that holds is attacked again without its lock', () => {
     ['booking', { lock: 'redis', leaseSeconds: 600, check: 'conditional' }, 'away during checkout'],
     ['file', { lock: 'redis', check: 'conditional' }, 'it saves minutes of work'],
     ['transfer', { lock: 'sql' }, 'needs its lock: in a run without it, one debit vanished'],
-    ['cache-stampede', { lock: 'redis' }, 'needs its lock'],
-    ['redis-lock', { lock: 'redis', check: 'owner' }, 'needs its lock'],
+    ['redis-lock', { lock: 'redis', check: 'owner' }, 'makes a second render rare'],
   ])('%s with %j: %s', (question, design, words) => {
     expect(attacked(question, design)).toMatchObject({ kind: 'holds', withoutLock: expect.stringContaining(words) });
   });
@@ -197,6 +171,20 @@ describe('a design that holds is attacked again without its lock', () => {
   });
 });
 
-test('one background writer is counted in the singular', () => {
-  expect(attacked('cache-stampede', { lock: 'background-writer' })).toMatchObject({ bounds: '1 client alone' });
+test.each<Partial<Design>>([{ lock: 'background-writer' }, { lock: 'single-flight' }, { check: 'token' }])(
+  '%j is not attacked as something safer',
+  (design) => {
+    expect(attacked('booking', design).kind).toBe('unknown');
+  },
+);
+
+test.each(['booking', 'leader', 'file'])('in %s, a token holds only if it is stored before reading', (question) => {
+  const lease = { lock: 'etcd', leaseSeconds: 30, renews: true, renewSeconds: 10 } as const;
+  const told = ({ story }) => story.captions.map(({ words }) => words).join(' ');
+  const lost = broken(question, { ...lease, check: 'write-token' });
+  expect(lost.happened).toContain('B had only read, so A’s old token still passed');
+  expect(told(lost)).toMatch(/B reads\. A \w+, token 2\. B \w+, token 3\.$/);
+  const won = attacked(question, { ...lease, check: 'token' });
+  expect(won.ran).toBe('etcd lock, 30 s, renewed every 10 s, fencing token, stored before reading.');
+  expect(told(won.safeRun)).toMatch(/B reads, token 3\. A \w+, token 2, but is refused/);
 });

@@ -10,14 +10,13 @@ import {
   type Scenario,
   type Verdict,
 } from '#lib/lock/index.ts';
-import { defenceOf } from './defence.ts';
-import { type Design, emptyDesign, isLock } from './design.ts';
-import { fixFor } from './fix.ts';
-import { lockWorth } from './lock-worth.ts';
+import { type Design, emptyDesign, isCacheRefresh, isLock, isToken, lacksLock } from './design.ts';
+import { lockPurposeOf } from './lock-purpose.ts';
 import { type AttackModel, modelOf } from './model.ts';
 import type { AttackResult, Broken } from './result.ts';
+import { safeRunOf } from './safe-run.ts';
 import { storyOfAttack } from './story.ts';
-import { accepts, type Target, type ThreatId, threatsTo } from './target.ts';
+import { type Target, type ThreatId, threatsTo } from './target.ts';
 import { threats } from './threats.ts';
 import { type AttackFinding, happenedIn, questionAbout } from './wording.ts';
 
@@ -54,20 +53,21 @@ function* tryThreats(model: AttackModel): Generator<Search, Outcome, Verdict> {
 function* tryWithoutLock(model: AttackModel): Generator<Search, string | null, Verdict> {
   const { target, design, check } = model;
   // A token has nothing to count without its lock.
-  if (!isLock(design.lock) || accepts(['token'], check)) return null;
+  if (!isLock(design.lock) || isToken(check)) return null;
   const { kind } = yield* tryThreats(modelOf(target, { ...emptyDesign, check }));
-  return kind === 'unknown' ? null : lockWorth(model, kind === 'holds');
+  return kind === 'unknown' ? null : lockPurposeOf(model, kind === 'holds');
 }
 
 export function* attack(target: Target, design: Design): Generator<Search, AttackResult, Verdict> {
   const model = modelOf(target, design);
-  const about = { guarantee: target.guarantee, notes: model.notes };
+  const about = { ran: model.ran, guarantee: target.guarantee, notes: model.notes };
+  if (lacksLock(design)) return { ...about, kind: 'unknown', why: 'Not attacked: this check needs a lock.' };
+  if (isCacheRefresh(design.lock)) return { ...about, kind: 'unknown', why: 'Not attacked: the engine has no cache.' };
   const outcome = yield* tryThreats(model);
   if (outcome.kind === 'broken') return { ...about, ...explain(model, outcome.threat, outcome.scenario, outcome.run) };
   if (outcome.kind === 'unknown') return { ...about, ...outcome };
-  const alone = model.checked.clients === 1 ? '' : 'Each fault is tried alone. ';
-  const notes = [...model.notes, `${alone}Not tested: ${target.leavesOut}.`];
-  return { ...about, ...outcome, notes, defence: defenceOf(model), withoutLock: yield* tryWithoutLock(model) };
+  const notes = [...model.notes, `Each fault is tried alone. Not tested: ${target.leavesOut}.`];
+  return { ...about, ...outcome, notes, safeRun: safeRunOf(model), withoutLock: yield* tryWithoutLock(model) };
 }
 
 /** Runs the searches here and now. */
@@ -92,7 +92,6 @@ function explain(model: AttackModel, threat: ThreatId, scenario: Scenario, run: 
     threat,
     question: questionAbout(finding),
     happened: happenedIn(finding),
-    fix: fixFor(model, threat),
     story: storyOfAttack(finding, trace, Object.keys(scenario.clients)),
     run,
   };

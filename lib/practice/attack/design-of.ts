@@ -1,27 +1,31 @@
 // Builds the design to attack from the claims of an answer. It reads no text, so it cannot disagree with the findings.
 import { amountIn, type Claim, isRenewedInTime, reversed, secondsOf, thresholds, timesIn } from '../claim.ts';
 import type { Rubric } from '../rubric.ts';
-import { type Check, type Design, emptyDesign, isLeased, maxServers, withinLeaseLimits } from './design.ts';
-import { settled } from './enclosures.ts';
+import { resolveCriticalSection } from './critical-section.ts';
+import { type Check, type Design, emptyDesign, isLeased, isToken, maxServers, withinLeaseLimits } from './design.ts';
 import { lockOf } from './lock-of.ts';
 import { meanings } from './meanings.ts';
 import { accepts, type Target } from './target.ts';
-import { type CorrectedClaims, confidenceOf, likely, minDoubt, type Used, usedIn } from './used.ts';
+import {
+  type CorrectedClaims,
+  confidenceOf,
+  likely,
+  minDoubt,
+  type UsedIdea,
+  usedIdeasOf,
+  usesOf,
+} from './used-ideas.ts';
 
-function checkOf(used: readonly Used[], target: Target, before: Design): Pick<Used, 'check' | 'quote'> | undefined {
-  const has = (check: Check) => used.some((one) => one.check === check) || before.check === check;
+function checkOf(used: readonly UsedIdea[], target: Target): Check {
+  const named = used.flatMap(({ check }) => (check && check !== 'none' ? check : []));
   // A counter gives tokens, and protects nothing unless they are checked.
-  const isCounted = has('store-token') && (has('token') || before.check === 'store-token');
-  const checks = [...used, { check: before.check, quote: null }]
-    .filter(({ check }) => check && check !== 'none' && (check !== 'store-token' || isCounted))
-    .filter(({ check }) => check !== 'token' || !isCounted);
-  const effective = target.accepts.flatMap((wanted) => checks.filter(({ check }) => accepts([wanted], check!)));
-  // A token is only as good as its lock, so it does not push out a check that stands alone, and gives way to one.
-  const standsAlone = accepts(target.accepts, before.check) && effective.find(({ check }) => check !== 'token');
-  return standsAlone || (effective[0] ?? checks[0]);
+  const isCounted = named.includes('store-token') && named.includes('token');
+  const checks = named.filter((check) => check !== (isCounted ? 'token' : 'store-token'));
+  const effective = target.accepts.flatMap((wanted) => checks.filter((check) => accepts([wanted], check)));
+  return effective[0] ?? checks[0] ?? 'none';
 }
 
-function timingOf({ claims }: CorrectedClaims, used: readonly Used[], before: Design): Partial<Design> {
+function timingOf({ claims }: CorrectedClaims, used: readonly UsedIdea[]): Partial<Design> {
   const seconds = (role: 'lease' | 'renewal' | 'work') => {
     const value = role === 'work' ? amountIn(claims, role) : secondsOf(timesIn(claims)[role]);
     return value === undefined ? undefined : withinLeaseLimits(value);
@@ -31,34 +35,22 @@ function timingOf({ claims }: CorrectedClaims, used: readonly Used[], before: De
   );
   const isEndless =
     used.some(({ leaseSeconds }) => leaseSeconds === 'forever') ||
-    // In a reply, “no TTL” is more often about the data than about a lease that the design already has.
     (!hasExpiry &&
-      !isLeased(before.lock) &&
       seconds('lease') === undefined &&
       claims.some(
         ({ idea, isNamed, stance }) =>
           idea === 'no-expiry' && isNamed && stance === 'used' && !used.some((one) => one.idea === 'serve-stale'),
       ));
-  const kept = before.leaseSeconds === 'forever' && hasExpiry ? null : before.leaseSeconds;
-  const renewals = claims.filter(({ idea }) => idea === 'renewal').map(({ stance }) => stance);
-  const renewSeconds = seconds('renewal') ?? before.renewSeconds;
-  // “Renewal does not help here” keeps it. A new length in its place does not.
-  const isReplaced = renewals.includes('rejected') && seconds('lease') !== undefined;
-  const isSaid = renewals.includes('used') || (before.renews && !isReplaced);
+  const isSaid = claims.some(({ idea, stance }) => idea === 'renewal' && stance === 'used');
   const renews = seconds('renewal') !== undefined || (used.find((one) => one.renews !== undefined)?.renews ?? isSaid);
   const needs = amountIn(claims, 'quorum');
   const of = amountIn(claims, 'servers');
   return {
-    leaseSeconds: isEndless ? 'forever' : (seconds('lease') ?? kept),
+    leaseSeconds: isEndless ? 'forever' : (seconds('lease') ?? null),
     renews,
-    renewSeconds: renews ? renewSeconds : undefined,
-    workSeconds: seconds('work') ?? before.workSeconds,
-    quorum:
-      needs && of && of <= maxServers
-        ? { needs, of }
-        : used.some(({ idea }) => idea === 'majority-log')
-          ? undefined
-          : before.quorum,
+    renewSeconds: seconds('renewal'),
+    workSeconds: seconds('work'),
+    quorum: needs && of && of <= maxServers ? { needs, of } : undefined,
   };
 }
 
@@ -68,7 +60,7 @@ const isGuard = (target: Target, idea: string): boolean =>
   accepts(target.accepts, (target.means[idea] ?? meanings[idea])?.check ?? 'none');
 
 /** The answer may have a guard, and nothing that speaks against it is clear enough to call the design broken. */
-function mayHaveGuard(rubric: Rubric, target: Target, said: CorrectedClaims, used: readonly Used[]): boolean {
+function mayHaveGuard(rubric: Rubric, target: Target, said: CorrectedClaims, used: readonly UsedIdea[]): boolean {
   const worst = Math.max(0, ...rubric.mistakes.map((mistake) => confidenceOf(said, mistake)));
   const guards = said.claims.filter(
     ({ idea, stance, confidence }) => isGuard(target, idea) && (stance === 'used' || confidence >= thresholds.doubtful),
@@ -89,7 +81,7 @@ function mayHaveGuard(rubric: Rubric, target: Target, said: CorrectedClaims, use
 }
 
 /** The answer writes without protection, and does not just leave its design out. */
-function lacksGuard(rubric: Rubric, target: Target, said: CorrectedClaims, used: readonly Used[]): boolean {
+function lacksGuard(rubric: Rubric, target: Target, said: CorrectedClaims, used: readonly UsedIdea[]): boolean {
   return (
     used.some(({ check }) => check === 'none') ||
     said.claims.some(
@@ -102,44 +94,28 @@ function lacksGuard(rubric: Rubric, target: Target, said: CorrectedClaims, used:
   );
 }
 
-/** What the text does not change stays as it was `before`. Null if no design can be read or modelled. */
-export function designOf(
-  rubric: Rubric,
-  target: Target,
-  heard: CorrectedClaims,
-  before: Design | null = null,
-): Design | null {
-  const said = settled(heard, rubric, target);
+/** A cache entry, a counter and a reservation expire too, so an expiry alone leaves it open whether there is a lock. */
+function speaksOfLock(said: CorrectedClaims, check: Check): boolean {
+  const names = (idea: string): boolean => usesOf(said, idea).some(({ isNamed }) => isNamed);
+  return ['any-lock', 'distributed-lock', 'renewal'].some(names) || isToken(check) || check === 'owner';
+}
+
+/** Null if no design can be read or modelled. */
+export function designOf(rubric: Rubric, target: Target, heard: CorrectedClaims): Design | null {
+  const said = resolveCriticalSection(heard, rubric, target);
   if (!said) return null;
-  // A suspicion about a reply is too little to change a design that stands.
-  const used = usedIn(said, rubric, target, before ? thresholds.sure : likely);
-  const start = before ?? emptyDesign;
-  const check = checkOf(used, target, start);
-  // A stated lease or quorum is a lock, whatever the question.
+  const used = usedIdeasOf(said, rubric, target);
+  const check = checkOf(used, target);
+  // A renewed lease or a quorum is a lock, whatever the question.
   const has = (role: 'lease' | 'renewal' | 'quorum') => amountIn(said.claims, role) !== undefined;
-  const timed: Used[] =
-    (has('lease') && has('renewal')) || has('quorum')
-      ? [{ idea: 'lease', lock: 'lease', isMistake: false, quote: null }]
-      : [];
-  const found = lockOf(said.claims, [...used, ...timed], target, check?.check ?? 'none', start);
-  const lapses = isRenewedInTime(said.claims) === false;
-  const lock = lapses && !isLeased(found?.lock ?? 'none') ? { lock: target.usualLock ?? 'lease', quote: null } : found;
-  const flaw = used.find(({ isMistake, check }) => isMistake || check === 'none');
-  if (!before && !check && !lock && !lacksGuard(rubric, target, said, used)) return null;
-  const isGuarded = accepts(target.accepts, check?.check ?? 'none');
-  if (!before && !isGuarded && mayHaveGuard(rubric, target, said, used)) return null;
+  const isTimed = (has('lease') && has('renewal')) || has('quorum');
+  const found = lockOf(used, target, check) ?? (isTimed ? 'lease' : undefined);
+  const lock = isRenewedInTime(said.claims) === false && !isLeased(found ?? 'none') ? 'lease' : found;
+  if (lock === 'lease' && !isTimed && !speaksOfLock(said, check)) return null;
+  if (check === 'none' && !lock && !lacksGuard(rubric, target, said, used)) return null;
+  const isGuarded = accepts(target.accepts, check);
+  if (!isGuarded && mayHaveGuard(rubric, target, said, used)) return null;
   const couldHold = isGuarded || target.accepts.length === 0;
   if (couldHold && used.some(({ isUnmodelled }) => isUnmodelled) && !has('quorum')) return null;
-  return {
-    ...emptyDesign,
-    ...(isLeased(lock?.lock ?? 'none') && timingOf(said, used, start)),
-    lock: lock?.lock ?? 'none',
-    check: check?.check ?? 'none',
-    said:
-      ((lock?.lock ?? 'none') === start.lock ? check?.quote : null) ??
-      lock?.quote ??
-      check?.quote ??
-      flaw?.quote ??
-      null,
-  };
+  return { ...emptyDesign, ...(lock && isLeased(lock) && timingOf(said, used)), lock: lock ?? 'none', check };
 }

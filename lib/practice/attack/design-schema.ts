@@ -1,6 +1,6 @@
 // Apart from design.ts, so that pages do not load zod.
 import { z } from 'zod';
-import { checks, type Design, locks, maxLeaseSeconds, maxQuote, maxServers, minLeaseSeconds } from './design.ts';
+import { checks, type Design, locks, maxLeaseSeconds, maxServers, minLeaseSeconds } from './design.ts';
 
 const seconds = z.number().min(minLeaseSeconds).max(maxLeaseSeconds);
 const servers = z.int().min(1).max(maxServers);
@@ -16,5 +16,6 @@ export const designSchema: z.ZodType<Design, Design> = z.object({
     .refine(({ needs, of }) => needs <= of)
     .optional(),
   check: z.enum(checks),
-  said: z.string().max(maxQuote).nullable(),
+  // Older attempts quote the learner's words here.
+  said: z.string().max(200).nullish(),
 });

@@ -33,6 +33,7 @@ export const checkNames = {
   none: 'no check',
   client: 'check in the client only',
   token: 'fencing token',
+  'write-token': 'token on writes only',
   'store-token': 'token from a counter in the store',
   conditional: 'conditional write',
   unique: 'unique key',
@@ -53,25 +54,32 @@ export type Design = {
   readonly workSeconds?: number | undefined;
   readonly quorum?: { readonly needs: number; readonly of: number } | undefined;
   readonly check: Check;
-  /** The learner's words that the design was heard in, if there are any. */
-  readonly said: string | null;
 };
 
-export const emptyDesign: Design = { lock: 'none', leaseSeconds: null, renews: false, check: 'none', said: null };
+export const emptyDesign: Design = { lock: 'none', leaseSeconds: null, renews: false, check: 'none' };
 
 export const minLeaseSeconds = 0.05;
 export const maxLeaseSeconds = 86_400;
-export const maxQuote = 200;
 export const maxServers = 15;
+
+export const takesTokenFromLock = (check: Check): boolean => check === 'token' || check === 'write-token';
+export const isToken = (check: Check): boolean => takesTokenFromLock(check) || check === 'store-token';
+
+/** Its check needs a lock. An attack that supplied one would praise a design that the learner did not give. */
+export const lacksLock = ({ lock, check }: Design): boolean =>
+  lock === 'none' && (takesTokenFromLock(check) || check === 'owner');
 
 export function isTransaction(lock: Lock): boolean {
   return ['sql', 'open-transaction', 'advisory', 'serializable', 'spanner'].includes(lock);
 }
 
+/** These spare a cache's database and protect no write. The engine has no model of them. */
+export const isCacheRefresh = (lock: Lock): boolean =>
+  ['background-writer', 'single-flight', 'early-refresh'].includes(lock);
+
 /** The others keep requests apart in a way that their user would not call a lock. */
 export function isLock(lock: Lock): boolean {
-  const refreshers = ['background-writer', 'single-flight', 'early-refresh'];
-  return !['none', 'serializable', 'spanner', 'queue', 'owner', ...refreshers].includes(lock);
+  return !['none', 'serializable', 'spanner', 'queue', 'owner'].includes(lock) && !isCacheRefresh(lock);
 }
 
 export function isLeased(lock: Lock): boolean {

@@ -4,19 +4,23 @@ import {
   type Check,
   checkNames,
   type Design,
+  describeDesign,
   emptyDesign,
   isLeased,
+  isToken,
   isTransaction,
   type Lock,
   lacksMajority,
   lapses,
   lockNames,
+  takesTokenFromLock,
 } from './design.ts';
 import { accepts, type Target } from './target.ts';
 
 export type AttackModel = {
   readonly design: Design;
   readonly target: Target;
+  readonly ran: string;
   /** The check of the design, if it has an effect here. */
   readonly check: Check;
   /** Faults are sized by this length, also if nothing expires. */
@@ -37,9 +41,6 @@ const standIns: { readonly [lock in Lock]?: Lock } = {
   'lease-row': 'etcd',
   'lock-file': 'redis',
   serializable: 'sql',
-  'background-writer': 'none',
-  'single-flight': 'mutex',
-  'early-refresh': 'none',
 };
 
 /** These checks are backends that hold the data, so the engine cannot put a lock in front of them. */
@@ -51,17 +52,6 @@ const checkingBackends: { readonly [check in Check]?: string } = {
   atomic: 'idempotency-key',
 };
 
-/** Designs that keep requests apart without a shared lock. */
-const alone: { readonly [lock in Lock]?: Partial<Choices> } = {
-  'background-writer': { clients: 1 },
-  'single-flight': { options: { replicas: 1 } },
-  'early-refresh': { clients: 1 },
-};
-const aloneNotes: { readonly [lock in Lock]?: string } = {
-  'background-writer': 'Assumes that requests only read, and that one job writes, so no crash was tried.',
-  'single-flight': 'Tests two requests in one server. Each server still sends a query of its own.',
-  'early-refresh': 'Assumes that chance picks one request in time. It can pick a few, or none if traffic is low.',
-};
 /** Faster renewals only make the search longer. */
 const maxRenewals = 12;
 
@@ -71,59 +61,58 @@ export function modelOf(target: Target, design: Design): AttackModel {
   const useless = whyUseless(target, design);
   const check = useless ? 'none' : design.check;
   const lock = nearestLock(target, { ...design, check });
-  const plain = lockChoices(target, { ...(isLeased(design.lock) ? design : emptyDesign), lock, check }, lease);
-  const locked = { ...plain, ...alone[design.lock] };
+  const locked = lockChoices(target, { ...(isLeased(design.lock) ? design : emptyDesign), lock, check }, lease);
   // Any lock whose tokens never go back will do for a counter.
-  const needsCounter = check === 'store-token' || (check === 'token' && lock === 'none');
+  const needsCounter = check === 'store-token';
   const counted = { ...design, lock: 'etcd', leaseSeconds: stated } as const;
   const checked = withCheck(target, needsCounter ? lockChoices(target, counted, lease) : locked, check);
   const notes = [
-    useless,
     design.lock === 'redis' &&
       locked.ttl >= FOREVER &&
       'An expiry that is set in a second step counts as none, because a crash can come first.',
     lock === 'redlock' && 'Redlock runs on three servers here.',
-    aloneNotes[design.lock] ??
-      (lock !== design.lock &&
-        `The engine’s ${lockNames[lock]} stands in for your ${lockNames[design.lock].replace(/^one /, '')}.`),
+    lock !== design.lock &&
+      `The engine’s ${lockNames[lock]} stands in for your ${lockNames[design.lock].replace(/^one /, '')}.`,
     check === 'store-token' && 'The engine’s etcd counter stands in for your counter in the store.',
-    check === 'token' && needsCounter && 'You name no lock, so this assumes one with rising tokens.',
     lacksMajority(design) && 'A primary that waits for its replicas stands in for your servers at the failover.',
     lapses(design) && 'A renewal that comes after the lease has ended counts as none.',
     isLeased(lock) && stated === null && locked.ttl < FOREVER && `Assumes a lease of ${usualLeaseSeconds} s.`,
     isTransaction(lock) &&
       !target.transactional &&
       `Assumes that a session ends after ${usualLeaseSeconds} s of silence.`,
-    checked.fence === 'reads-and-writes' && 'Assumes that a new holder stores its token before it reads.',
     lock !== 'none' &&
       !needsCounter &&
       checked.lock !== locked.lock &&
       `The ${checkNames[check]} and the lock are tested separately.`,
   ].filter((note) => typeof note === 'string');
-  return { design, target, check, lease, locked, checked, notes };
+  // A token holds only if it is stored first, and an ignored check explains a break, so neither is left to the notes.
+  const storedFirst = checked.fence === 'reads-and-writes' ? ', stored before reading' : '';
+  const ran = `${describeDesign(design)}${storedFirst}. ${useless ?? ''}`.trimEnd();
+  return { design, target, ran, check, lease, locked, checked, notes };
 }
 
 function whyUseless({ accepts: accepted, store }: Target, { lock, check }: Design): string | null {
   if (check === 'none' || check === 'client') return null;
   if (!accepts(accepted, check)) {
-    return accepts(['token'], check)
+    return isToken(check)
       ? `Your token is left out, because ${store} does not check one.`
       : `Your ${checkNames[check]} is left out, because it does not make ${store} refuse the second request.`;
   }
-  if (check !== 'token') return null;
+  if (!takesTokenFromLock(check)) return null;
   if (lock === 'redlock') return 'Your token is left out, because Redlock gives no rising tokens.';
   return lock === 'mutex' ? 'Your token is left out, because no shared lock gives one.' : null;
 }
 
-function nearestLock({ transactional, threats }: Target, { lock, check, leaseSeconds }: Design): Lock {
+function nearestLock({ transactional, threats, usualLock }: Target, { lock, check, leaseSeconds }: Design): Lock {
   // A session cannot be endless, but a key can.
   if (isLeased(lock) && leaseSeconds === 'forever') return 'redis';
   // Each server of Redlock releases in the same way as a single one.
   if (lock === 'redlock' && threats.includes('late-release')) return 'redis';
   // A consumer owns its partition through a session, as a holder owns its lock.
-  if (lock === 'queue' || lock === 'owner') return transactional && check !== 'token' ? 'queue' : 'zookeeper';
+  if (lock === 'queue' || lock === 'owner') return transactional && !takesTokenFromLock(check) ? 'queue' : 'zookeeper';
   if (lock === 'spanner' && !transactional) return 'sql';
-  return standIns[lock] ?? lock;
+  const named = lock === 'lease' ? (usualLock ?? lock) : lock;
+  return standIns[named] ?? named;
 }
 
 function lockChoices(target: Target, design: Design, lease: Ms): Choices {
@@ -159,11 +148,15 @@ function lockOptions({ transactional }: Target, lock: Lock, lease: Ms, period: M
   return transactional ? { rowLock } : { rowLock, data: 'outside', token: 'counter' };
 }
 
+/** The lock's own server keeps the data, so no further check comes into play. */
+export const keepsData = ({ transactional }: Target, { lock }: Choices): boolean =>
+  transactional === true && ['sql', 'spanner', 'queue'].includes(lock);
+
 function withCheck(target: Target, locked: Choices, check: Check): Choices {
-  const holdsData = target.transactional && ['sql', 'spanner', 'queue'].includes(locked.lock);
-  if (holdsData) return locked;
+  if (keepsData(target, locked)) return locked;
   const lock = checkingBackends[check];
   if (lock) return { ...locked, lock, ttl: USUAL.ttl, renew: 'none', options: {} };
   if (check === 'conditional') return { ...locked, fence: 'compare' };
-  return accepts(['token'], check) ? { ...locked, fence: 'reads-and-writes' } : locked;
+  if (check === 'write-token') return { ...locked, fence: 'writes' };
+  return isToken(check) ? { ...locked, fence: 'reads-and-writes' } : locked;
 }

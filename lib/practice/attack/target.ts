@@ -1,6 +1,6 @@
 // What one question gives to an attack: its words, what must hold, what can go wrong, and what its rubric says about a
 // design.
-import type { Check, Design, Lock } from './design.ts';
+import { type Check, isToken, type Lock } from './design.ts';
 import type { Meaning } from './meanings.ts';
 
 /** See threats.ts. */
@@ -19,9 +19,9 @@ export type ThreatId =
   | 'lost-reply'
   | 'failover';
 
-export type Remedy = { readonly words: string; readonly change: Partial<Design> };
-
 export type Target = {
+  /** The engine has a model of what matters in this question. Otherwise no screen attacks or draws a design for it. */
+  readonly isModelled: boolean;
   /** "server", "seat 14A", "the seats table". */
   readonly actor: string;
   readonly resource: string;
@@ -38,14 +38,15 @@ export type Target = {
   /** The checks that can protect the resource, the most fitting first. */
   readonly accepts: readonly Check[];
   /** Is the resource in the database, where a transaction covers it? */
-  readonly transactional?: true;
-  /** The lock of an answer that relies on one without naming it. */
+  readonly transactional?: true | undefined;
+  /** It stands in for a lock whose product the answer does not name. */
   readonly usualLock?: Lock;
   /** How long the work can take, if it is long. */
   readonly workSeconds?: number;
   /** What a lock is good for here, even if a check keeps the resource safe. It follows "it". */
   readonly lockIsFor?: string;
-  readonly remedy: Remedy;
+  /** The back of a card that was made from a lost attack. */
+  readonly remedy: string;
   /** The parts of the problem that the engine cannot model. */
   readonly leavesOut: string;
   /** Ideas that mean something else for the design here than in meanings.ts. */
@@ -56,6 +57,6 @@ export type Target = {
 
 /** A token is a token, wherever it comes from. */
 export const accepts = (accepted: readonly Check[], check: Check): boolean =>
-  accepted.includes(check === 'store-token' ? 'token' : check);
+  accepted.includes(isToken(check) ? 'token' : check);
 
 export const threatsTo = ({ threats }: Target): readonly ThreatId[] => ['slow-renewal', 'minority', ...threats];

@@ -1,7 +1,7 @@
 // What can go wrong, each as one small search. Both clients run the same program, so faults strike only A.
 import { backends, type Choices, FOREVER, type Ms, type PropertyId } from '#lib/lock/index.ts';
 import { shortDuration } from '#lib/units.ts';
-import { isLeased, lacksMajority, lapses } from './design.ts';
+import { isLeased, isToken, lacksMajority, lapses } from './design.ts';
 import type { AttackModel } from './model.ts';
 import type { ThreatId } from './target.ts';
 
@@ -25,6 +25,9 @@ function beyond(lease: Ms): Ms {
   const unit = [3_600_000, 60_000, 1000].find((size) => lease >= 3 * size) ?? (lease >= 1000 ? 100 : 10);
   return Math.ceil((4 * lease) / 3 / unit) * unit;
 }
+
+/** Within the lease, but so long that B is still working when A wakes up. */
+const slowWork = (lease: Ms): Ms => Math.floor(0.7 * lease);
 
 function withPause(choices: Choices, lease: Ms): ThreatTrial {
   const lasts = beyond(lease * (backends[choices.lock]?.ttlsUntilExpiry ?? 1));
@@ -76,10 +79,7 @@ export const threats: Readonly<Record<ThreatId, (model: AttackModel) => ThreatTr
     };
   },
 
-  race: ({ checked }) => ({
-    choices: checked,
-    bound: checked.clients === 1 ? '1 client alone' : `${checked.clients} clients at once`,
-  }),
+  race: ({ checked }) => ({ choices: checked, bound: `${checked.clients} clients at once` }),
 
   overrun({ checked, lease, design, target }) {
     const work = Math.round(1000 * (design.workSeconds ?? target.workSeconds ?? 0));
@@ -108,14 +108,15 @@ export const threats: Readonly<Record<ThreatId, (model: AttackModel) => ThreatTr
     return { choices: { ...checked, task, stagger: clockLag }, bound: `1 clock ${length(clockLag)} behind` };
   },
 
-  pause: ({ checked, lease }) => withPause(checked, lease),
+  // The hard case for a token is a late write between the next holder's read and its write.
+  pause: ({ checked, lease, check }) =>
+    withPause(isToken(check) ? { ...checked, hold: slowWork(lease) } : checked, lease),
 
   'late-release'(model) {
     const { locked, lease, check } = model;
     if (!sharesLock(model)) return null;
     const release = check !== 'owner' && locked.lock === 'redis' ? 'blind' : 'safe';
-    // B must still be working when A wakes up.
-    const hold = Math.floor(0.7 * lease);
+    const hold = slowWork(lease);
     return { ...withPause({ ...locked, release, hold, task: 'add' }, lease), property: 'only-owner-releases' };
   },
 

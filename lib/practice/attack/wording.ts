@@ -10,6 +10,7 @@ import {
 } from '#lib/lock/index.ts';
 import { sayDuration } from '../clock.ts';
 import { type Design, titled } from './design.ts';
+import { keepsData } from './model.ts';
 import type { Target, ThreatId } from './target.ts';
 
 export type AttackFinding = {
@@ -63,7 +64,9 @@ function challengeOf(finding: AttackFinding): string {
   if (property === 'nobody-stuck') return `How long does the next ${target.actor} wait?`;
   if (property === 'one-believer') return `What keeps a second ${target.actor} out?`;
   if (property === 'only-owner-releases') return 'Whose lock does it release?';
-  return `What stops ${story.pauses[0]?.who === lastActor(finding) ? 'its' : 'the second'} ${target.write}?`;
+  const isLate =
+    finding.choices.fence === 'writes' ? story.pauses.length > 0 : story.pauses[0]?.who === lastActor(finding);
+  return `What stops ${isLate ? 'its' : 'the second'} ${target.write}?`;
 }
 
 export function happenedIn(finding: AttackFinding): string {
@@ -86,6 +89,7 @@ function causeOf({ choices, story, threat, target: { write } }: AttackFinding, w
   if (threat === 'restart') return `The retry looked like a new ${write}`;
   if (threat === 'slow-clock') return `Nothing told ${who} that the job had run`;
   if (story.failovers.length > 0) return `Both got the lock${choices.fence === 'none' ? '' : ' and the same token'}`;
+  if (choices.fence === 'writes') return `${who} had only read, so ${other(who)}’s old token still passed`;
   if (story.pauses[0]?.who !== who) return `${who} acted on what it read before ${other(who)}’s ${write}`;
   return choices.recheck ? `${who} froze after its check` : `${who}’s late ${write} went through`;
 }
@@ -111,20 +115,26 @@ export function meetsOtherHolder({ failures, leases }: Chronicle): boolean {
 export const checksTokens = ({ fence }: Choices): boolean => fence === 'writes' || fence === 'reads-and-writes';
 
 /** Why a run with a fault did no harm. */
-export function defendedIn({ target: { store, write, writes }, design, choices, story }: AttackFinding): string {
+export function whySafe({ target, design, choices, story }: AttackFinding): string {
+  const { store, write, writes } = target;
   const refusal = refusalIn(story);
   if (refusal && 'op' in refusal) {
-    const why = meetsOtherHolder(story) ? `has ${other(refusal.who)}’s value now` : 'had expired';
-    return `${refusal.who}’s release changed nothing: the key ${why}.`;
+    const why = meetsOtherHolder(story) ? `the lock is ${other(refusal.who)}’s now` : 'its lock had ended';
+    const writers = story.accesses.filter(({ what, accepted }) => what === 'write' && accepted);
+    const duplicate = writers.length > 1 ? ` The pause still costs a second ${write}, which is harmless here.` : '';
+    return `${refusal.who}’s release changed nothing: ${why}.${duplicate}`;
   }
   if (refusal) {
     const late = `${refusal.who}’s late ${write}`;
+    if (choices.lock === 'queue') return `${late} was refused: it came after ${other(refusal.who)}’s in the queue.`;
+    if (keepsData(target, choices)) return `${late} was refused: its transaction had been aborted.`;
     if (checksTokens(choices))
       return `${titled(store)} refused ${late}: token ${refusal.fence} is lower than ${refusal.seen}.`;
     if (design.check === 'idempotency-key') return `${late} had the same key, so it had no effect.`;
     return `${late} was refused: ${design.check === 'unique' ? 'the key was taken' : 'its condition no longer held'}.`;
   }
   if (story.crashes.length > 0) return `A’s lock expired after ${spoken(choices.ttl)}, and B ${writes} in its place.`;
-  if (design.check === 'atomic' && story.leases.length === 0) return `A’s late ${write} added to B’s, so both count.`;
+  if (choices.lock === 'queue' || (design.check === 'atomic' && story.leases.length === 0))
+    return `A’s late ${write} added to B’s, so both count.`;
   return `B waited for A, and then saw A’s ${write}.`;
 }

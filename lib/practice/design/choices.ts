@@ -5,8 +5,9 @@ import {
   checkNames,
   checks,
   type Design,
+  isCacheRefresh,
   isLeased,
-  type Lock,
+  lacksLock,
   leaseName,
   lockNames,
   locks,
@@ -29,23 +30,19 @@ export type DesignChoice<State> = {
   readonly value: string;
   /** It needs only half a row. */
   readonly isNarrow?: boolean;
-  /** Its options are sentences, one to a row. */
-  readonly isList?: boolean;
-  /** The learner's words that it asks about. */
-  readonly quote?: string | undefined;
   readonly options: readonly DesignOption<State>[];
 };
 
 type Labels = Readonly<Record<string, string>>;
 
 /** `common` has the short labels of the options that are always in view. */
-function choiceOf<Value, State>(
+function choiceOf<Value>(
   asked: { readonly name: string; readonly question: string; readonly common: Labels },
   chosen: Value,
   among: readonly Value[],
   labelOf: (value: Value) => string,
-  leadsTo: (value: Value) => State,
-): DesignChoice<State> {
+  leadsTo: (value: Value) => Design,
+): DesignChoice<Design> {
   const { name, question, common } = asked;
   const options = [...new Set([...among, chosen])].map((one) => {
     const value = String(one);
@@ -54,40 +51,18 @@ function choiceOf<Value, State>(
   return { name, question, value: String(chosen), options };
 }
 
-export function lockChoice<Value, State>(
-  chosen: Value,
-  among: readonly Value[],
-  labelOf: (value: Value) => string,
-  leadsTo: (value: Value) => State,
-): DesignChoice<State> {
-  const common = { none: 'No lock', redis: 'Redis', etcd: 'etcd' };
-  return choiceOf({ name: 'lock', question: 'Who goes first?', common }, chosen, among, labelOf, leadsTo);
-}
-
-export function checkChoice<Value, State>(
-  { writes }: Pick<DesignWords, 'writes'>,
-  chosen: Value,
-  among: readonly Value[],
-  labelOf: (value: Value) => string,
-  leadsTo: (value: Value) => State,
-): DesignChoice<State> {
-  const conditional = writes === 'sells' || writes === 'books' ? 'Still free' : 'Unchanged';
-  const common = { none: 'Nothing', conditional, token: 'Token' };
-  return choiceOf({ name: 'store', question: 'What does the store check?', common }, chosen, among, labelOf, leadsTo);
-}
-
 const lengths: readonly number[] = [1, 5, 10, 15, 30, 60, 300, 600, 1800, 3600];
 
 function numberChoices(design: Design): DesignChoice<Design>[] {
   const { leaseSeconds, renews, renewSeconds, quorum } = design;
-  const lease = choiceOf<Design['leaseSeconds'], Design>(
+  const lease = choiceOf<Design['leaseSeconds']>(
     { name: 'ttl', question: 'TTL', common: { 10: '10 s', 30: '30 s' } },
     leaseSeconds,
     [null, ...lengths, 'forever'],
     (length) => (length === null ? 'not said' : leaseName(length)),
     (length) => ({ ...design, leaseSeconds: length }),
   );
-  const renewal = choiceOf<boolean | number, Design>(
+  const renewal = choiceOf<boolean | number>(
     { name: 'heartbeat', question: 'Heartbeat', common: { false: 'No', true: 'Yes' } },
     renews && (renewSeconds ?? true),
     [false, true, ...lengths],
@@ -107,17 +82,22 @@ function numberChoices(design: Design): DesignChoice<Design>[] {
   return [...timing, servers];
 }
 
-export function choicesOfDesign(heard: Design, words: DesignWords): readonly DesignChoice<Design>[] {
-  const design = { ...heard, said: null };
+export function choicesOfDesign(design: Design, { writes }: DesignWords): readonly DesignChoice<Design>[] {
+  const conditional = writes === 'sells' ? 'Still free' : 'Condition';
   return [
-    lockChoice<Lock, Design>(
+    choiceOf(
+      { name: 'lock', question: 'Who goes first?', common: { none: 'No lock', redis: 'Redis', etcd: 'etcd' } },
       design.lock,
-      locks,
+      locks.filter((lock) => !isCacheRefresh(lock)),
       (lock) => lockNames[lock],
       (lock) => ({ ...design, lock }),
     ),
-    checkChoice<Check, Design>(
-      words,
+    choiceOf<Check>(
+      {
+        name: 'store',
+        question: 'What does the store check?',
+        common: { none: 'Nothing', conditional, token: 'Token' },
+      },
       design.check,
       ['none', 'conditional', ...checks],
       (check) => checkNames[check],
@@ -127,7 +107,6 @@ export function choicesOfDesign(heard: Design, words: DesignWords): readonly Des
   ];
 }
 
-/** The attack would supply the missing lock, and so praise a design that the learner did not choose. */
-export function obstacleOf({ lock, check }: Design): string | null {
-  return lock === 'none' && check === 'token' ? 'A token comes from a lock. Choose a lock, or another check.' : null;
+export function obstacleOf(design: Design): string | null {
+  return lacksLock(design) ? 'This check needs a lock. Choose a lock, or another check.' : null;
 }

@@ -28,7 +28,7 @@ function isRelated({ prompt }: ReadingContext, { claims, parsed }: Reading): boo
 /** `replyTo` is the point or mistake whose follow-up the text answers. */
 export function hear(model: GraderModel, context: ReadingContext, text: string, replyTo?: Gap): Hearing {
   const reading = read(model, context, text, replyTo);
-  const { claims, score, parsed, risks } = reading;
+  const { claims, score, parsed } = reading;
   const surest = ({ idea }: Gap): Claim | undefined =>
     claims.filter((claim) => claim.idea === idea).sort((one, two) => two.confidence - one.confidence)[0];
   const heard = (gap: Gap): Heard[] => {
@@ -43,7 +43,7 @@ export function hear(model: GraderModel, context: ReadingContext, text: string, 
   const mistakes = context.mistakes.flatMap(heard);
   return withWays(
     context,
-    { score, points, mistakes, tooLittle: false, risks },
+    { score, points, mistakes, tooLittle: false },
     { text, parsed, claims },
     replyTo !== undefined,
   );

@@ -1,4 +1,4 @@
-// Lets the rules decide over the model: a way that was read earns its point, and a flaw takes it away.
+// Lets the rules decide over the model: a way that was read makes its point heard, and a flaw takes it away.
 import { type Evidence, reversed, thresholds } from '../claim.ts';
 import { spanOf } from '../language/clauses.ts';
 import { quoteOf } from '../language/quote.ts';
@@ -7,10 +7,10 @@ import { wordsIn } from '../reading/signs.ts';
 import type { Heard, Hearing, Point, Rubric } from '../rubric.ts';
 import { hasAny, type ReadText, readWay } from '../ways/read-ways.ts';
 
-/** Too low to ask about, and still a reason to probe. */
+/** Too low to count as a suspicion. */
 const faint = thresholds.doubtful - 0.01;
 
-/** Patterns are blind to much that a denial does, so beside one, the model must agree or the learner is asked. */
+/** Patterns are blind to much that a denial does, so beside one, the model must agree or the point is doubtful. */
 function isBesideDenial({ parsed, claims }: ReadText, { idea }: Point, [evidence]: readonly Evidence[]): boolean {
   const { from, to } = wordsIn(parsed, { evidence: evidence! });
   const own = parsed.clauses.filter((clause) => clause.from < to && from < clause.to);

@@ -1,58 +1,51 @@
-// The designs that an interview attacks.
-import { type Design, describeDesign, isLock } from '../attack/design.ts';
+// The outline of an answer that the engine can attack: its lock, its check and its numbers, as the grader reads them.
+import { type Design, emptyDesign, isLeased, isLock, lacksLock } from '../attack/design.ts';
 import { designOf } from '../attack/design-of.ts';
-import { canReplace } from '../attack/lock-of.ts';
-import { closersOf, type Gap, gapById, type Rubric } from '../rubric.ts';
-import { closes, openGaps } from './gaps.ts';
-import { type Interview, type Subject, saidIn, type Turn } from './interview.ts';
-import { shapedByWays } from './ways.ts';
+import type { HeardWay, Point, Rubric, Way } from '../rubric.ts';
+import { type Subject, saidIn, type Turn } from './interview.ts';
 
-/** With `before`, the turn mends that design. Null if no design can be read. */
-export function designOfTurn({ rubric, target }: Subject, turn: Turn, before: Design | null = null): Design | null {
-  // A learner who replaces a long transaction, say by a hold that expires, rarely adds “and I drop the lock”.
-  const commits =
-    before?.lock === 'open-transaction' &&
-    rubric.mistakes.some((mistake) => mistake.idea === 'long-transaction' && closes(rubric, turn, mistake));
-  const flawed = (turn.hearing.ways ?? []).flatMap(({ point, flaw }) => (flaw ? [[point, false]] : []));
-  const said = {
-    claims: turn.hearing.claims ?? [],
-    corrections: { ...Object.fromEntries(flawed), ...turn.corrections },
-  };
-  const read = designOf(rubric, target, said, commits ? { ...before, lock: 'sql' } : before);
-  const shaped = shapedByWays(rubric, turn, read ?? before);
-  if (!before || !shaped) return shaped;
-  // A way in a reply does not push out the lock that it only stands beside.
-  const { lock } = read ?? before;
-  return canReplace(target, shaped.lock, lock) ? shaped : { ...shaped, lock };
+/** A condition in the learner's own words counts as the listed way of its kind. */
+function listedWay({ ways }: Point, heard: HeardWay): Way | undefined {
+  const similar = heard.flaw ? ways.find(({ flaw, condition }) => flaw && condition) : ways[0];
+  return ways.find(({ id }) => id === heard.id) ?? similar;
+}
+
+/** The heaviest point has the last word, and a flaw goes before all. A right way does not hide a central mistake. */
+function shapedByWays(rubric: Rubric, turn: Turn, design: Design | null): Design | null {
+  const { points, mistakes } = saidIn(rubric, turn);
+  const isMistaken = rubric.mistakes.some(({ id, central }) => central && mistakes.includes(id));
+  const parts = rubric.points
+    .toSorted((one, two) => one.weight - two.weight)
+    .flatMap((point) => {
+      const heard = turn.hearing.ways?.find((way) => way.point === point.id);
+      const counts = heard && (heard.flaw || (!isMistaken && points.includes(point.id)));
+      return (counts && listedWay(point, heard)) || [];
+    })
+    .toSorted((one, two) => Number(Boolean(one.flaw)) - Number(Boolean(two.flaw)))
+    .flatMap((way) => way.design ?? []);
+  return parts.length === 0 ? design : Object.assign({ ...(design ?? emptyDesign) }, ...parts);
+}
+
+function heardDesignOf({ rubric, target }: Subject, turn: Turn): Design | null {
+  const { claims = [], ways = [] } = turn.hearing;
+  const flawed = Object.fromEntries(ways.flatMap(({ point, flaw }) => (flaw ? [[point, false]] : [])));
+  return shapedByWays(rubric, turn, designOf(rubric, target, { claims, corrections: flawed }));
+}
+
+/** Null if no design can be read, or if it would break for lack of a part that the grader may only have missed. */
+export function designOfTurn(subject: Subject, turn: Turn): Design | null {
+  const design = heardDesignOf(subject, turn);
+  if (!design || lacksLock(design)) return null;
+  const { points, mistakes, ways = [] } = turn.hearing;
+  const isUnchecked = isLeased(design.lock) && design.check === 'none' && subject.target.accepts.length > 0;
+  const seemsSound = points.length > 0 && mistakes.length === 0 && !ways.some(({ flaw }) => flaw);
+  return isUnchecked && seemsSound ? null : design;
 }
 
 /** Whether the turn's design has a lock. Undefined if it has no design, or neither a lock nor a safeguard. */
 export function hasLock(subject: Subject, turn: Turn): boolean | undefined {
-  const design = designOfTurn(subject, turn);
-  return !design || (design.lock === 'none' && design.check === 'none') ? undefined : isLock(design.lock);
-}
-
-export const isSameDesign = (one: Design, other: Design): boolean => describeDesign(one) === describeDesign(other);
-
-/** A reply can miss its question and still make another point, which the attack must not ignore. */
-function isGoodReply(rubric: Rubric, reply: Turn, gap: Gap): boolean {
-  const { points, mistakes } = saidIn(rubric, reply);
-  return closes(rubric, reply, gap) || (points.some((id) => !closersOf(gap).includes(id)) && mistakes.length === 0);
-}
-
-/** The first answer without the mistakes that were fixed since, mended by each good reply. */
-export function designSoFar(subject: Subject, interview: Interview): Design | null {
-  const { rubric } = subject;
-  const { answer, followUps } = interview;
-  const open = openGaps(rubric, interview).map(({ id }) => id);
-  const fixed = rubric.mistakes.map(({ id }) => id).filter((id) => !open.includes(id));
-  const corrections = { ...answer.corrections, ...Object.fromEntries(fixed.map((id) => [id, false])) };
-  let design = designOfTurn(subject, { ...answer, corrections });
-  for (const { gap: id, reply } of followUps) {
-    const gap = gapById(rubric, id);
-    const mended = reply && gap && isGoodReply(rubric, reply, gap) && designOfTurn(subject, reply, design);
-    if (mended) design = { ...mended, said: mended.said ?? design?.said ?? null };
-  }
-  // The learner completes the design after the follow-ups.
-  return shapedByWays(rubric, { ...answer, hearing: { ...answer.hearing, ways: [] }, corrections }, design);
+  const design = heardDesignOf(subject, turn);
+  return !design || lacksLock(design) || (design.lock === 'none' && design.check === 'none')
+    ? undefined
+    : isLock(design.lock);
 }

@@ -1,33 +1,47 @@
 // Interviews about booking a seat, with a hearing that the test dictates.
-import { targetOf } from '#content/attacks.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
-import { gapById, type Hearing } from '../rubric.ts';
-import { beginInterview, type Interview, type Subject, subjectOf } from './interview.ts';
-import { advance, type HeardMove } from './moves.ts';
+import type { Hearing, Rubric } from '../rubric.ts';
+import { findingsOf, isOpen } from './findings.ts';
+import { type CheckResult, type Interview, turnOf } from './interview.ts';
+import { advance, beginInterview, type HeardMove } from './moves.ts';
 
 export const rubric = rubricOf('booking');
-export const subject: Subject = subjectOf(rubric, targetOf('booking'));
 
-/** An id that ends with a question mark is doubtful. */
+const sentenceOn = (id: string): string => `On ${id.replace('?', '')}.`;
+export const textOn = (...ids: string[]): string => ids.map(sentenceOn).join(' ') || 'Nothing.';
+
+/** Of `textOn(...ids)`. An id that ends with a question mark is doubtful, and an unknown one is not heard. */
 export function hearing(...ids: string[]): Hearing {
-  const heard = ids.map((id) => ({ id: id.replace('?', ''), sure: !id.endsWith('?'), evidence: [] }));
-  const among = (entries: readonly { id: string }[]) => heard.filter(({ id }) => entries.some((one) => one.id === id));
-  const evidence = { start: 0, end: 0, text: '' };
-  const claims = heard.map(({ id, sure }) => {
-    const { idea } = gapById(rubric, id);
-    return { idea, stance: 'used', confidence: sure ? 1 : 0.3, isNamed: false, about: [], amounts: [], evidence };
+  const heard = ids.map((id) => {
+    const text = sentenceOn(id);
+    const start = textOn(...ids).indexOf(text);
+    return { id: id.replace('?', ''), sure: !id.endsWith('?'), evidence: [{ start, end: start + text.length, text }] };
   });
-  return { score: 0, tooLittle: false, points: among(rubric.points), mistakes: among(rubric.mistakes), claims };
+  const among = (entries: readonly { id: string }[]) => heard.filter(({ id }) => entries.some((one) => one.id === id));
+  return { score: 0, tooLittle: false, points: among(rubric.points), mistakes: among(rubric.mistakes), claims: [] };
 }
 
-export const begin = (...ids: string[]): Interview => beginInterview('an answer', hearing(...ids), 'senior');
+export const begin = (...ids: string[]): Interview =>
+  beginInterview(rubric, turnOf(textOn(...ids), hearing(...ids)), 'senior');
+
 export const next: HeardMove = { kind: 'next' };
-export const say = (...ids: string[]): HeardMove => ({
-  kind: 'say',
-  text: 'a reply',
-  threat: null,
-  hearing: hearing(...ids),
+export const keep: HeardMove = { kind: 'keep' };
+export const say = (...ids: string[]): HeardMove => ({ kind: 'say', text: textOn(...ids), hearing: hearing(...ids) });
+export const repair = (...ids: string[]): HeardMove => ({ ...say(...ids), kind: 'repair' });
+export const check = (id: string, result: CheckResult = 'yes', sentence?: number): HeardMove => ({
+  kind: 'check',
+  id,
+  result,
+  sentence,
 });
-export const pick = (id: string, option: number): HeardMove => ({ kind: 'pick', id, option });
+
 export const play = (start: Interview, ...moves: HeardMove[]): Interview =>
-  moves.reduce((now, move) => advance(subject, now, move) ?? now, start);
+  moves.reduce((now, move) => advance(rubric, now, move) ?? now, start);
+
+/** For any question: skips the what-ifs, says “Yes” to each heard point without a result, and keeps the answer. */
+export function finish(own: Rubric, start: Interview, results: Record<string, CheckResult> = {}): Interview {
+  if (start.stage === 'end') return start;
+  const id = findingsOf(own, start).find(isOpen)?.point.id ?? '';
+  const moves = [next, check(id, results[id]), check(id, 'missing'), keep];
+  return finish(own, moves.map((move) => advance(own, start, move)).find(Boolean), results);
+}

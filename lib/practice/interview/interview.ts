@@ -1,66 +1,36 @@
-// One attempt at a question, from the first answer to the strong one. Attempts store it as JSON, so these names are
-// permanent.
-import type { Design } from '../attack/design.ts';
+// One attempt at a question, from the first answer to the one that is kept. Attempts store it as JSON, so these names
+// are permanent.
 import type { Target } from '../attack/target.ts';
-import type { Evidence } from '../claim.ts';
-import type { Heard, Hearing, Level, Rubric } from '../rubric.ts';
+import type { Heard, Hearing, Level, Point, Rubric } from '../rubric.ts';
+import { type FormerInterviewParts, type FormerTurnParts, formerStages } from './former-format.ts';
 import type { Mock } from './mock.ts';
 
-/** What a rule finds: in the choices of the template, in the way that meets a `point`, or in a reply to a probe. */
-export type InterviewNote = {
-  readonly id: string;
-  readonly severity: 'wrong' | 'weak' | 'good';
-  /** One sentence about this answer. */
-  readonly finding: string;
-  readonly why: string;
-  /** Slug of the lesson that explains it. */
-  readonly lesson: string;
-  readonly evidence: readonly Evidence[];
-  readonly point?: string;
-};
+/** `missing`: the learner did not say the point. `no-lock`: it is about a lock, and their design has none. */
+export const checkResults = ['yes', 'no', 'unsure', 'missing', 'no-lock'] as const;
+export type CheckResult = (typeof checkResults)[number];
 
-/** A concrete case that the interviewer tried on the design, with the `given` reply and the `right` one. */
-export type AnsweredProbe = {
-  readonly point: string;
-  readonly question: string;
-  readonly given: number;
-  readonly right: number;
-  readonly why: string;
-};
+/** The learner's result for one point's test, and the sentences that it rests on. */
+export type SelfCheck = { readonly result: CheckResult; readonly words: readonly string[] };
 
-/** An answer or a reply. Its hearing is stored, so it reads the same after the grader changes. */
-export type Turn = {
+/** An answer, a reply or a repair. Its hearing is stored, so it reads the same after the grader changes. */
+export type Turn = FormerTurnParts & {
   readonly text: string;
   readonly hearing: Hearing;
-  /** Whether a point or a mistake counts as said, whatever was heard. */
-  readonly corrections: Readonly<Record<string, boolean>>;
-  /** The option that the learner picked when a point or a mistake was tested. 0 is the right one. */
-  readonly picks?: Readonly<Record<string, number>>;
-  readonly notes?: readonly InterviewNote[];
-  /** By point: the way that the learner chose on the design screen. */
-  readonly ways?: Readonly<Record<string, string>>;
-  readonly probes?: readonly AnsweredProbe[];
+  /** By point. Those of the first answer also cover its replies. */
+  readonly checks?: Readonly<Record<string, SelfCheck>>;
+  /** Only in a repair, by a fault's gap: why the learner thinks that it was misread. */
+  readonly objections?: Readonly<Record<string, string>> | undefined;
 };
 
 /** `gap` is the id of a point or a mistake. `reply` is null until there is one, and after a skip. */
-export type FollowUp = { readonly gap: string; readonly reply: Turn | null };
+export type FollowUp = { readonly gap: string; readonly question?: string; readonly reply: Turn | null };
 
-export const sources = ['heard', 'chosen', 'mended', 'shown', 'unread'] as const;
-
-/** A design to attack, and where it came from. An `unread` one is not attacked: the learner picks another. */
-export type AttackRound = {
-  readonly source: (typeof sources)[number];
-  readonly design: Design;
-  readonly text: string;
-  /** The threat that broke the design before this one, if this round answers it. */
-  readonly threat: string | null;
-};
-
-/** Only a mock has `change` and `code`. */
-export const stages = ['findings', 'follow-up', 'reply', 'change', 'design', 'attack', 'code', 'end'] as const;
+export const stages = ['follow-up', 'findings', 'repair', 'end', ...formerStages] as const;
 export type InterviewStage = (typeof stages)[number];
 
-export type Interview = {
+export type Interview = FormerInterviewParts & {
+  /** Without it, the site judged this attempt alone: see former-format.ts. */
+  readonly format?: 2;
   /** The number of moves so far. */
   readonly version: number;
   /** The ids of the latest moves, so that a repeated one is known. Older attempts have none. */
@@ -70,63 +40,65 @@ export type Interview = {
   readonly level: Level;
   /** The ids of the points that the learner had not been taught then. They do not count. */
   readonly untaught?: readonly string[];
-  /** It draws the numbers of the probes. An attempt from before the probes has none, and keeps its verdict. */
-  readonly seed?: number;
   readonly answer: Turn;
   readonly followUps: readonly FollowUp[];
-  readonly rounds: readonly AttackRound[];
-  /** The learner left the attack while it broke their design. */
-  readonly isBroken?: boolean;
+  /** The whole answer that the learner keeps. */
+  readonly repair?: Turn | undefined;
   /** The ids of the points that became cards; null until the cards are made. */
   readonly cards: readonly string[] | null;
   readonly mock?: Mock;
 };
 
-/** What the interview needs to know about its question. */
+export type InterviewVerdict = {
+  readonly level: Level;
+  readonly isMet: boolean;
+  readonly isUnchecked: boolean;
+  /** It is met only thanks to the repair. */
+  readonly isRepaired: boolean;
+  readonly expected: readonly Point[];
+  readonly earned: readonly Point[];
+  /** The points of the level that the learner had not been taught, and did not make. */
+  readonly unlearnt: readonly Point[];
+  /** The faults that rules have read. */
+  readonly mistakes: number;
+  readonly heading: string;
+  /** Who checked. */
+  readonly basis: string;
+};
+
+/** What the attack needs to know about a question. */
 export type Subject = { readonly rubric: Rubric; readonly target: Target };
+export const subjectOf = (rubric: Rubric, target: Target): Subject => ({ rubric, target });
+
+export const isFormer = ({ format }: Pick<Interview, 'format'>): boolean => format === undefined;
+
+export const turnOf = (text: string, hearing: Hearing): Turn => ({ text, hearing, corrections: {} });
 
 export type HeardIds = { readonly points: readonly string[]; readonly mistakes: readonly string[] };
 
-export function beginInterview(text: string, hearing: Hearing, level: Level): Interview {
-  const answer: Turn = { text, hearing, corrections: {} };
-  return { version: 0, stage: 'findings', level, answer, followUps: [], rounds: [], cards: null };
-}
-
-export const maxProbes = 3;
-
-/** One fewer after several completed details, which are questions too. A guess passes less than 1 time in 20. */
-export const probeCountAfter = (completed: number): number => (completed > 1 ? maxProbes - 1 : maxProbes);
-
-export const probeCountOf = ({ ways = {} }: Turn): number => probeCountAfter(Object.keys(ways).length);
-
-/** What counts in a turn: a correction, or else what the grader is sure of. */
+/** What the grader is sure that a turn addresses. That does not make it right. */
 export function saidIn(rubric: Rubric, { hearing, corrections }: Turn): HeardIds {
-  const among = (entries: readonly { id: string }[], heard: readonly Heard[]) =>
+  const among = (entries: readonly { id: string }[], heard: readonly Heard[]): string[] =>
     entries.map(({ id }) => id).filter((id) => corrections[id] ?? heard.some((one) => one.id === id && one.sure));
   return { points: among(rubric.points, hearing.points), mistakes: among(rubric.mistakes, hearing.mistakes) };
-}
-
-/** What the grader is unsure of, and the learner has not settled. */
-export function doubtsIn({ hearing, corrections }: Turn): HeardIds {
-  const open = (heard: readonly Heard[]) =>
-    heard.filter(({ id, sure }) => !sure && corrections[id] === undefined).map(({ id }) => id);
-  return { points: open(hearing.points), mistakes: open(hearing.mistakes) };
 }
 
 export function repliesOf({ followUps }: Pick<Interview, 'followUps'>): readonly Turn[] {
   return followUps.flatMap(({ reply }) => reply ?? []);
 }
 
-export function turnsOf(interview: Pick<Interview, 'answer' | 'followUps'>): readonly Turn[] {
-  return [interview.answer, ...repliesOf(interview)];
+/** The words that count now: the repaired answer, or before it the first one with its replies. */
+export function turnsOf(interview: Pick<Interview, 'answer' | 'followUps' | 'repair'>): readonly Turn[] {
+  return interview.repair ? [interview.repair] : [interview.answer, ...repliesOf(interview)];
 }
+
+export const latestAnswerOf = ({ repair, answer }: Interview): Turn => repair ?? answer;
+
+export const beforeRepair = (interview: Interview): Interview => ({ ...interview, repair: undefined });
 
 /** The finished part, from 0 to 1. */
-export function progressOf({ stage, followUps }: Interview): number {
-  if (stage === 'end') return 0.95;
-  if (stage === 'code') return 0.85;
-  if (stage === 'change' || stage === 'design') return 0.75;
-  return stage === 'attack' ? 0.8 : 0.4 + 0.1 * followUps.length;
+export function progressOf({ stage, followUps, repair }: Interview): number {
+  if (stage === 'follow-up') return 0.15 + 0.15 * followUps.length;
+  if (stage === 'findings' && !repair) return 0.6;
+  return stage === 'end' ? 0.95 : 0.8;
 }
-
-export const subjectOf = (rubric: Rubric, target: Target): Subject => ({ rubric, target });

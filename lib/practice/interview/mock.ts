@@ -5,16 +5,27 @@ export type MockTopic = (typeof topics)[number];
 
 export type Fact = { readonly topic: MockTopic; readonly text: string };
 
+/** `isPicked`: the learner picked a topic, so the text is the site's. */
+export type MockQuestion = { readonly text: string; readonly reply: string; readonly isPicked?: boolean };
+
+export const factSources = ['question', 'design', 'repair'] as const;
+
+/** The question or sentence that, according to the learner, asks for a fact or states it. */
+export type FactClaim = { readonly source: (typeof factSources)[number]; readonly text: string };
+
 export type MockFact = Fact & {
   /** The design depends on it. */
   readonly isDeciding: boolean;
   /** `hinted`: the learner picked or named the topic without a question. */
   readonly found: 'asked' | 'hinted' | 'no';
+  /** The grader heard it in the first design. */
+  readonly isStated?: boolean;
+  readonly claimed?: FactClaim;
 };
 
 export type ChangeOption = { readonly title: string; readonly why: string };
 
-/** The changed constraint. The first option is the right one. */
+/** The changed constraint. The first option is the right one, and only former mocks have others. */
 export type MockChange = {
   readonly suppose: string;
   readonly options: readonly ChangeOption[];
@@ -40,7 +51,7 @@ export type ReviewOutcome = (typeof reviewOutcomes)[number];
 export const raceOutcomes = ['asked', 'designed', 'missed'] as const;
 export type RaceOutcome = (typeof raceOutcomes)[number];
 
-/** The exercise at the end of a mock. */
+/** The exercise at the end of a former mock. */
 export type MockCode = {
   readonly exercise: string;
   /** Of the first review in this mock. */
@@ -52,6 +63,8 @@ export type MockCode = {
 export type Mock = {
   readonly setting: string;
   readonly prompt: string;
+  /** Older mocks have none. */
+  readonly questions?: readonly MockQuestion[];
   readonly facts: readonly MockFact[];
   readonly change: MockChange;
   /** The wizard's advice for the first facts. */
@@ -61,13 +74,9 @@ export type Mock = {
   /** Only if the prompt hid its race. */
   readonly race?: RaceOutcome;
   readonly misfit?: MockMisfit;
-  /** The option that the learner picked for the change. */
+  /** This and the rest are only in former mocks. The option that the learner picked for the change. */
   readonly picked?: number;
   /** The attack ran to its end, and the last design held. */
   readonly hasHeld?: boolean;
-  /** Older mocks have none. */
   readonly code?: MockCode;
 };
-
-/** The id under which the change is picked. */
-export const changeId = 'change';

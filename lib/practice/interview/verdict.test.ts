@@ -1,84 +1,148 @@
+// The conversation's rules, with a hearing that each test dictates.
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { emptyDesign } from '../attack/design.ts';
-import { gapById } from '../rubric.ts';
-import { begin, next, pick, play, rubric, say, subject } from './interview.fixture.ts';
-import type { Interview } from './interview.ts';
+import { interviewSchema } from '#lib/node/data-file/interview.ts';
+import { faultsOf, findingsOf, isOpen } from './findings.ts';
+import { begin, check, finish, keep, next, play, repair, rubric, say, textOn } from './interview.fixture.ts';
+import { checkResults } from './interview.ts';
+import { keptAnswerOf } from './kept.ts';
 import { advance } from './moves.ts';
-import { optionsOf } from './options.ts';
-import { verdictOf } from './verdict.ts';
-import { describeVerdict, headingOf } from './wording.ts';
+import { draftOf } from './repair.ts';
+import { countedPoints, missedIn, scoreOf } from './score.ts';
+import { canAnswer, verdictOf } from './verdict.ts';
 
-const mid = ['no-lock-first', 'conditional-update', 'unique-constraint'];
-const senior = [...mid, 'expiring-hold', 'payment-order'];
-const except = (id: string) => senior.filter((one) => one !== id);
+const all = countedPoints(rubric, 'senior').map(({ id }) => id);
+const last = all.at(-1);
+const others = all.slice(0, -1);
+const yesTo = (ids: string[]) => ids.map((id) => check(id));
+const said = (interview) => keptAnswerOf(rubric, interview)?.verdict;
+const openIn = (interview) =>
+  findingsOf(rubric, interview)
+    .filter(isOpen)
+    .map(({ point }) => point.id);
+const passed = finish(rubric, begin(...all));
 
-function verdict(interview: Interview): string {
-  const found = verdictOf(rubric, interview);
-  return `${headingOf(found, true)}: ${describeVerdict(found)}`;
-}
-
-test('the bar is the learner’s own, and points above it are extras', () => {
-  expect(verdict(begin(...senior))).toBe('Senior bar met on your own: 5 of 5 points');
-  expect(verdict({ ...begin(...senior), level: 'mid' })).toBe('Mid-level bar met on your own: 3 of 3 points, 2 extras');
-  expect(verdict({ ...begin(...senior), level: 'staff' })).toBe('Staff bar not met: 5 of 6 points');
+test('hearing every point earns none, and the learner’s checks earn all', () => {
+  const heard = play(begin(...all), say(...all), say(...all));
+  expect(verdictOf(rubric, heard)).toMatchObject({ isMet: false, earned: [], heading: 'Not checked yet' });
+  expect(scoreOf(rubric, heard)).toEqual({ ticked: [], mistakes: null });
+  expect(missedIn(rubric, heard)).toEqual([]);
+  expect(said(passed)).toBe('All five points for a senior. You checked the details yourself.');
+  expect(canAnswer(rubric, passed)).toBe(true);
 });
 
-test('a follow-up earns its point and counts as a prompt, unless it is about an extra', () => {
-  const replied = play(begin(...except('unique-constraint')), next, say('unique-constraint'));
-  expect(verdict(replied)).toBe('Senior bar met, with one prompt: 5 of 5 points');
-  expect(verdict(play(replied, next, say('lock-optional')))).toBe(
-    'Senior bar met, with one prompt: 5 of 5 points, 1 extra',
+test.each(['no', 'unsure', 'missing'])('“%s” costs the point, and can be taken back even at the end', (result) => {
+  const slipped = finish(rubric, begin(...all), { [last]: result });
+  expect(said(slipped)).toMatch(/^4 of 5 points for a senior/);
+  expect(keptAnswerOf(rubric, slipped).toFix).toHaveLength(1);
+  expect(canAnswer(rubric, play(slipped, check(last)))).toBe(true);
+});
+
+test('a point that was not heard is claimed with a sentence', () => {
+  const asked = play(begin(...others, 'unusual'), next, next, ...yesTo(others));
+  for (const sentence of [undefined, 99]) expect(advance(rubric, asked, check(last, 'yes', sentence))).toBeNull();
+  expect(said(play(asked, check(last, 'yes', 4), keep))).toMatch(/^All five/);
+});
+
+test('a point from a reply goes into the repair, and counts only while the kept answer has it', () => {
+  const checked = play(begin(...others), say(last), next, ...yesTo(all));
+  expect(draftOf(checked)).toBe(`${textOn(...others)}\n${textOn(last)}`);
+  expect(canAnswer(rubric, play(checked, repair(...all)))).toBe(true);
+  expect(openIn(play(checked, keep))).toEqual([last]);
+});
+
+test('a repair earns a point only after its check, and cards still go by the first answer', () => {
+  const repaired = play(finish(rubric, begin(...others)), repair(...all));
+  expect([openIn(repaired), said(repaired)]).toEqual([[last], undefined]);
+  const done = play(repaired, check(last));
+  expect(said(done)).toMatch(/^All five points for a senior, after your repair/);
+  expect(canAnswer(rubric, done)).toBe(false);
+  expect(missedIn(rubric, done)).toMatchObject([{ id: last }]);
+});
+
+test('words that change after their check are checked again', () => {
+  expect(openIn(play(passed, repair(...others, 'reworded')))).toEqual([last]);
+  expect(openIn(play(passed, repair(...all, 'unusual')))).toEqual(all);
+  expect(openIn(play(passed, repair(...all.toReversed())))).toEqual([]);
+});
+
+test('no tap clears a fault that a rule has read, and taking its words out does', () => {
+  const faulty = play(finish(rubric, begin(...all, 'lock-alone')), ...yesTo(all));
+  expect(said(faulty)).toBe('4 of 5 points for a senior. The site found one mistake. You checked the rest yourself.');
+  expect(said(finish(rubric, play(faulty, repair(...all))))).toMatch(/after your repair/);
+});
+
+test('a misread answer passes by an objection and its test, and the verdict still names the finding', () => {
+  const faulty = finish(rubric, begin(...all, 'lock-alone'));
+  const objection = { kind: 'object', id: 'lock-alone', text: 'The lock only spares the database.' };
+  for (const bad of [{ text: ' ' }, { id: last }]) expect(advance(rubric, faulty, { ...objection, ...bad })).toBeNull();
+  expect(openIn(play(faulty, objection))).toHaveLength(1);
+  const done = interviewSchema.parse(play(finish(rubric, play(faulty, objection)), keep));
+  expect(said(done)).toMatch(/^All five points for a senior, if the site misread you.*You disagree with the finding/);
+  expect(canAnswer(rubric, done)).toBe(false);
+});
+
+test('an objection ends with the words that it defended', () => {
+  const objected = play(finish(rubric, begin(...all, 'lock-alone')), { kind: 'object', id: 'lock-alone', text: 'No.' });
+  expect(faultsOf(rubric, play(finish(rubric, objected), repair(...all, 'more', 'lock-alone')))).toHaveLength(1);
+});
+
+test('a fault in a reply stands until the answer is rewritten', () => {
+  const kept = finish(rubric, play(begin(...all), say('lock-alone')));
+  expect(said(kept)).toContain('The site found one mistake');
+  expect(said(finish(rubric, play(kept, repair(...all, 'mended'))))).toMatch(/after your repair/);
+});
+
+test('a change to an unmarked sentence reopens the point before it', () => {
+  const [first, ...rest] = others;
+  const kept = finish(rubric, begin(first, 'detail', ...rest));
+  expect(openIn(play(kept, repair(first, 'another', ...rest)))).toEqual([first, last]);
+});
+
+test('a suspicion accuses nobody', () => {
+  expect(said(finish(rubric, begin(...all, 'lock-alone?')))).toBe(said(passed));
+});
+
+test('a point that was not taught is not asked, unless the learner brings it up', () => {
+  const early = (ids) => finish(rubric, { ...begin(...ids), untaught: [last] });
+  expect(verdictOf(rubric, early(others))).toMatchObject({ isMet: false, heading: 'All four points taught so far' });
+  expect(canAnswer(rubric, early(all))).toBe(true);
+});
+
+test('only the learner can say that a point about a lock does not apply, and one tap covers all of them', () => {
+  const locked = { ...rubric, points: rubric.points.map((one, at) => (at > 2 ? { ...one, onlyWith: 'lock' } : one)) };
+  const answer = begin(...all.slice(0, 3));
+  expect(verdictOf(locked, finish(locked, answer)).isMet).toBe(false);
+  expect(verdictOf(locked, finish(locked, answer, { [all[3]]: 'no-lock' })).heading).toMatch(/^All three/);
+  expect(advance(rubric, passed, check(last, 'no-lock'))).toBeNull();
+  const withLock = play(begin(...all), next, next);
+  withLock.answer.hearing.hasLock = true;
+  expect(advance(locked, withLock, check(last, 'no-lock'))).toBeNull();
+});
+
+test('after any moves, a met verdict rests on checked words, a repair can still win, and the attempt imports', () => {
+  const ids = fc.subarray([...all, 'lock-alone', 'unusual']);
+  const checks = fc.tuple(fc.constantFrom(...all), fc.constantFrom(...checkResults), fc.nat(7));
+  const moves = fc.oneof(
+    fc.constantFrom(
+      [next],
+      [keep],
+      all.map((id) => check(id, 'yes', 0)),
+    ),
+    ids.map((some) => [say(...some), repair(...some)]),
+    checks.map((given) => [check(...given)]),
   );
-});
-
-test('one mistake fails a complete answer until a reply mends it, and so does a mistake in a reply', () => {
-  const start = begin(...senior, 'coarse-lock');
-  expect(verdict(start)).toBe('Senior bar not met: 5 of 5 points, 1 mistake');
-  expect(verdict(play(start, next, say('conditional-update')))).toMatch(/^Senior bar met, with one prompt/);
-  expect(verdict(play(begin(...senior), next, say('lock-alone')))).toMatch(/not met.*1 mistake/);
-});
-
-test('a doubtful point is earned only by the right option, at the first try', () => {
-  const start = begin(...except('payment-order'), 'payment-order?');
-  expect(verdict(start)).toBe('Senior bar not met: 4 of 5 points');
-  expect(verdict(play(start, pick('payment-order', 0)))).toBe('Senior bar met, with one prompt: 5 of 5 points');
-  const failed = play(start, pick('payment-order', 1));
-  expect(verdict(failed)).toBe(verdict(start));
-  expect(advance(subject, failed, pick('payment-order', 0))).toBeNull();
-  expect(play(failed, next).followUps.map(({ gap }) => gap)).not.toContain('payment-order');
-  expect(advance(subject, start, pick('payment-order', 3))).toBeNull();
-  // The end shows the strong answer.
-  expect(advance(subject, play(start, { kind: 'finish' }), pick('payment-order', 0))).toBeNull();
-});
-
-test('a suspected mistake keeps the bar open: it is tested, or else asked about', () => {
-  const start = begin(...senior, 'lock-alone?');
-  expect(verdict(start)).toBe('Senior bar not met: 5 of 5 points, 1 suspected mistake');
-  expect(verdict(play(start, pick('lock-alone', 0)))).toBe('Senior bar met on your own: 5 of 5 points');
-  expect(verdict(play(start, pick('lock-alone', 2)))).toBe('Senior bar not met: 5 of 5 points, 1 mistake');
-  expect(play(start, next).followUps[0]?.gap).toBe('lock-alone');
-});
-
-test('a doubtful reply is settled by its test, and a reply that misses gets none', () => {
-  const asked = play(begin(...except('expiring-hold')), next);
-  expect(verdict(play(asked, say('expiring-hold?'), pick('expiring-hold', 0)))).toMatch(/met, with one prompt/);
-  expect(verdict(play(asked, say('expiring-hold?'), pick('expiring-hold', 1)))).toMatch(/not met/);
-  expect(advance(subject, play(asked, say()), pick('expiring-hold', 0))).toBeNull();
-});
-
-test('a design that stays broken, or is mended by “Show me”, does not meet the bar', () => {
-  const attacked = play(begin(...senior, 'lock-optional'), next);
-  const round = (source) =>
-    ({ kind: 'attack', round: { source, design: emptyDesign, text: 'x', threat: 'pause' } }) as const;
-  expect(verdict(play(attacked, { kind: 'finish', isBroken: true }))).toMatch(/not met.*broken by the attack/);
-  expect(verdict(play(attacked, round('shown')))).toMatch(/not met/);
-  expect(verdict(play(attacked, round('mended'), round('mended')))).toMatch(/met, with one prompt/);
-});
-
-test('the right option is in each place about equally often', () => {
-  const gap = gapById(rubric, 'lock-alone');
-  const places = Array.from({ length: 600 }, (_, at) =>
-    optionsOf(gap, `attempt ${at}`).findIndex(({ value }) => value === 0),
+  fc.assert(
+    fc.property(ids, fc.array(moves, { maxLength: 20, size: 'max' }), (first, made) => {
+      const interview = play(begin(...first), ...made.flat());
+      expect(interviewSchema.parse(interview)).toEqual(interview);
+      const done = finish(rubric, interview);
+      if (verdictOf(rubric, done).isMet) {
+        expect(faultsOf(rubric, done)).toEqual([]);
+        for (const id of all) expect(done.repair.text).toContain(done.repair.checks[id].words[0]);
+      }
+      expect(said(play(done, repair(...all, 'mended'), ...yesTo(all)))).toMatch(/^All five/);
+    }),
+    { seed: 1 },
   );
-  for (const place of [0, 1, 2]) expect(places.filter((one) => one === place).length).toBeGreaterThan(150);
 });

@@ -1,106 +1,59 @@
-// Whether an interview meets the bar of the learner's level: every point up to that level that the design needs, no
-// mistake that stands, the probes passed, and a design that was not left broken. A point that was not taught yet is
-// not expected, but the bar still needs it.
-import { gapById, isAbove, isMistake, type Level, type Mistake, type Point, type Rubric } from '../rubric.ts';
-import { closes, openGaps } from './gaps.ts';
-import { doubtsIn, type Interview, probeCountOf, repliesOf, saidIn, turnsOf } from './interview.ts';
-import { rightOption } from './options.ts';
-import { countedPoints } from './score.ts';
-import { needlessIn, notesIn } from './ways.ts';
+// The verdict on an answer in the learner's own words. It needs a “Yes” for every point up to their level, and no
+// fault that a rule has read. The grader's hearing earns nothing.
+import { isAbove, type Rubric } from '../rubric.ts';
+import { faultsOf, findingsOf, isOpen, namedFaultsOf, objectionTo } from './findings.ts';
+import { formerVerdictOf } from './former-verdict.ts';
+import { beforeRepair, type Interview, type InterviewVerdict, isFormer } from './interview.ts';
+import { inWords, pointsHeading } from './wording.ts';
 
-export type InterviewVerdict = {
-  readonly level: Level;
-  readonly isMet: boolean;
-  /** Only the probes are missing. */
-  readonly isUnchecked: boolean;
-  /** How often the interviewer had to ask, for the learner to get this far. */
-  readonly prompts: number;
-  /** How many details the learner picked from options, and did not say in words that a rule could read. */
-  readonly picked: number;
-  readonly expected: readonly Point[];
-  /** The points of the level that were neither taught nor earned. */
-  readonly unlearnt: readonly Point[];
-  /** In the first answer or since, extras included. */
-  readonly earned: readonly Point[];
-  readonly mistakes: number;
-  /** Suspected mistakes that the learner has not answered. */
-  readonly doubts: number;
-  readonly isBroken: boolean;
-};
+type Counts = Omit<InterviewVerdict, 'heading' | 'basis'>;
 
-/** A mistake in a reply stands until a later reply mends it. */
-function mistakesInReplies(rubric: Rubric, interview: Interview): Mistake[] {
-  const replies = repliesOf(interview);
-  return rubric.mistakes.filter((mistake) => {
-    const last = replies.findLastIndex((reply) => saidIn(rubric, reply).mistakes.includes(mistake.id));
-    return last >= 0 && !replies.slice(last + 1).some((reply) => closes(rubric, reply, mistake));
-  });
+function countsOf(rubric: Rubric, interview: Interview): Counts {
+  const { level, repair } = interview;
+  const ofLevel = rubric.points.filter((point) => !isAbove(point.level, level));
+  const findings = findingsOf(rubric, interview).filter(({ point }) => ofLevel.includes(point));
+  const expected = findings.flatMap(({ point, state }) => (state === 'no-lock' ? [] : point));
+  const earned = findings.flatMap(({ point, state }) => (state === 'yes' ? point : []));
+  const unlearnt = ofLevel.filter((point) => !findings.some((one) => one.point === point));
+  const mistakes = faultsOf(rubric, interview).length;
+  const isMet = earned.length === expected.length && unlearnt.length + mistakes === 0;
+  const isRepaired = isMet && repair !== undefined && !countsOf(rubric, beforeRepair(interview)).isMet;
+  return { level, isMet, isUnchecked: findings.some(isOpen), isRepaired, expected, earned, unlearnt, mistakes };
 }
 
-/** Asking about an extra, or about a suspicion that was unfounded, is no prompt. */
-function promptsIn(rubric: Rubric, interview: Interview): number {
-  const { level, answer, followUps, rounds } = interview;
-  const isNeeded = (id: string): boolean => {
-    const gap = gapById(rubric, id);
-    if (!gap || !isMistake(gap)) return gap !== undefined && !isAbove(gap.level, level);
-    return answer.hearing.mistakes.some((one) => one.id === id && one.sure);
-  };
-  const said = saidIn(rubric, answer).points;
-  const addsPoint = (points: readonly string[]) => points.some((id) => isNeeded(id) && !said.includes(id));
-  const tests = Object.entries(answer.picks ?? {}).filter(([id, option]) => option === rightOption && isNeeded(id));
-  const asked = followUps.filter(
-    ({ gap, reply }) => reply && (isNeeded(gap) || addsPoint(saidIn(rubric, reply).points)),
-  );
-  const threats = new Set(rounds.flatMap(({ threat }) => threat ?? []));
-  // Completing a detail is no prompt. Supplying a whole point is one, and so is taking back a flaw.
-  const wasHeard = (id: string): boolean =>
-    turnsOf(interview).some(({ hearing, picks = {} }) => id in picks || hearing.points.some((one) => one.id === id));
-  const supplied = Object.keys(answer.ways ?? {}).filter((id) => isNeeded(id) && !wasHeard(id));
-  return tests.length + asked.length + threats.size + supplied.length;
+function headingOf(
+  { level, isUnchecked, isRepaired, expected, earned, unlearnt, mistakes }: Counts,
+  isDisputed: boolean,
+): string {
+  if (isUnchecked) return 'Not checked yet';
+  if (mistakes > 0 && earned.length === expected.length) return 'A mistake is still in your answer';
+  if (expected.length === 0) return 'This question is new to you';
+  const points = pointsHeading(earned.length, expected.length, unlearnt.length > 0 ? null : level);
+  if (isDisputed) return `${points}, if the site misread you`;
+  return isRepaired ? `${points}, after your repair` : points;
 }
 
-/** Without the suspected ones. Those of the first answer come first, gravest first. */
-export function standingMistakes(rubric: Rubric, interview: Interview): readonly Mistake[] {
-  const suspected = doubtsIn(interview.answer).mistakes;
-  const open = openGaps(rubric, interview).filter(isMistake);
-  return [...new Set([...open.filter(({ id }) => !suspected.includes(id)), ...mistakesInReplies(rubric, interview)])];
+function basisOf({ isUnchecked, expected, mistakes }: Counts): string {
+  const isChecked = !isUnchecked && expected.length > 0;
+  if (mistakes === 0) return isChecked ? 'You checked the details yourself.' : 'The details are not checked.';
+  return `The site found ${inWords(mistakes, 'mistake')}.${isChecked ? ' You checked the rest yourself.' : ''}`;
 }
 
 export function verdictOf(rubric: Rubric, interview: Interview): InterviewVerdict {
-  const { level, answer, rounds } = interview;
-  const open = openGaps(rubric, interview);
-  const suspected = doubtsIn(answer).mistakes;
-  const mistakes =
-    standingMistakes(rubric, interview).length +
-    notesIn(rubric, interview).filter(({ severity }) => severity === 'wrong').length;
-  const doubts = open.filter(({ id }) => suspected.includes(id)).length;
-  const needless = needlessIn(rubric, interview);
-  const earned = rubric.points.filter((point) => !open.includes(point) && !needless.includes(point.id));
-  const isBroken = interview.isBroken === true || rounds.some(({ source }) => source === 'shown');
-  const missing = countedPoints(rubric, level, needless).filter((point) => !earned.includes(point));
-  const isComplete = mistakes + doubts + missing.length === 0 && !isBroken;
-  // An answer that has every point of its level shows that none was new.
-  const expected = countedPoints(rubric, level, [...needless, ...((!isComplete && interview.untaught) || [])]);
-  const unlearnt = missing.filter((point) => !expected.includes(point));
-  const isMet = isComplete && (interview.seed === undefined || answer.probes?.length === probeCountOf(answer));
-  const prompts = promptsIn(rubric, interview);
-  return {
-    level,
-    isMet,
-    isUnchecked: isComplete && !isMet,
-    prompts,
-    picked: Object.keys(answer.ways ?? {}).length,
-    expected,
-    unlearnt,
-    earned,
-    mistakes,
-    doubts,
-    isBroken,
-  };
+  if (isFormer(interview)) return formerVerdictOf(rubric, interview);
+  const counts = countsOf(rubric, interview);
+  const disputed = namedFaultsOf(rubric, interview).filter((fault) => objectionTo(interview, fault));
+  const hasNoLock = findingsOf(rubric, interview).some(({ state }) => state === 'no-lock');
+  const basis = [
+    basisOf(counts),
+    ...(hasNoLock ? ['You said that you use no lock or lease.'] : []),
+    ...disputed.map(({ label }) => `You disagree with the finding “${label}”`),
+  ].join(' ');
+  return { ...counts, heading: headingOf(counts, counts.isMet && disputed.length > 0), basis };
 }
 
-/** Whether it is true to tell the learner that they can now answer this question. */
+/** Whether the learner had every point before they saw a test or a right way. */
 export function canAnswer(rubric: Rubric, interview: Interview): boolean {
-  const { isMet, prompts } = verdictOf(rubric, interview);
-  return isMet && prompts <= 1;
+  const { isMet, isRepaired } = verdictOf(rubric, interview);
+  return isMet && !isRepaired;
 }

@@ -65,8 +65,8 @@ function fitNetworks(read: readonly HeldOut[]): Networks {
   return { ...networks, reply: fitNetwork(replies, 4), score: fitNetwork(scores, 4) };
 }
 
-export function train(course: LabelledCourse, seal: string): GraderModel {
+export function train(course: LabelledCourse, checksum: string): GraderModel {
   const samples = prepare(course);
   const learnFrom = lexiconLearner(samples);
-  return { ...learnFrom(), networks: fitNetworks(heldOut(samples, learnFrom)), seal };
+  return { ...learnFrom(), networks: fitNetworks(heldOut(samples, learnFrom)), checksum };
 }

@@ -8,12 +8,12 @@ export type CaseChange = {
   readonly suppose: string;
   /** The answers that change or are new. */
   readonly answers: WizardAnswers;
-  /** Two of the wizard's candidates that the changed answers rule out. */
-  readonly wrong: readonly [string, string];
 };
 
 export type WizardCase = {
   readonly answers: WizardAnswers;
+  /** The id of the code exercise that is nearest to this question. */
+  readonly puzzle: string;
   readonly changes: readonly [CaseChange, CaseChange];
   /** The wizard neither builds a lock service nor handles an incident. It sends such facts to this other question. */
   readonly sendsTo?: string;
@@ -27,6 +27,8 @@ export type PairedCase = {
   /** For the twin's report: “Had `had`, the design would be `design`.” */
   readonly had: string;
   readonly design: string;
+  /** By topic: an idea that a design cannot use without stating the fact. */
+  readonly statedBy?: Readonly<Partial<Record<MockTopic, string>>>;
 };
 
 export type CasePair = {
@@ -36,6 +38,8 @@ export type CasePair = {
   readonly hidesRace?: true;
   /** The design depends on these facts. */
   readonly deciding: readonly MockTopic[];
+  /** A design that names a length of the work in this range states the fact on `duration`. */
+  readonly workSeconds?: { readonly min: number; readonly max: number };
   readonly cases: readonly [PairedCase, PairedCase];
 } & {
   [Topic in MockTopic]: {
@@ -45,7 +49,12 @@ export type CasePair = {
 }[MockTopic];
 
 /** The facts of one case, as an interviewer would give them when asked. */
-export type MockCase = { readonly facts: Readonly<Record<MockTopic, string>>; readonly deciding: readonly MockTopic[] };
+export type MockCase = {
+  readonly facts: Readonly<Record<MockTopic, string>>;
+  readonly deciding: readonly MockTopic[];
+  readonly statedBy: PairedCase['statedBy'];
+  readonly workSeconds: CasePair['workSeconds'];
+};
 
 export const factsOf = ({ facts, differs }: CasePair, { fact }: PairedCase): MockCase['facts'] =>
   ({ ...facts, [differs]: fact }) as MockCase['facts'];

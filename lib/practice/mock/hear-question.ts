@@ -1,7 +1,7 @@
 // Finds the topics that a learner asks about. A wrong fact misleads, so an unsure guess is only offered.
 import { type MockTopic, topics } from '../interview/mock.ts';
 import { type Word, wordsOf } from '../language/words.ts';
-import type { HeardQuestion } from './facts.ts';
+import type { HeardQuestion } from './asking.ts';
 import { isQuestion, itemsOf, questionsOf, sentencesOf } from './question-parts.ts';
 import { guessLabels, type LabelGuess, type TopicModel } from './topic-model.ts';
 import { topicWords } from './wording.ts';
@@ -39,17 +39,14 @@ export function hearQuestion(model: TopicModel, text: string): HeardQuestion {
   const whole = guessLabels(model, words);
   const apart = [...new Set(questions.flatMap(topicsIn))];
   const found = apart.length > 0 ? apart : topicsAmong(whole, isQuestion(words) ? needs.alone : needs.unasked);
-  if (found.length > 0) {
-    const isCrowded = found.length > maxAtOnce;
-    return { kind: isCrowded ? 'crowded' : 'asked', topics: isCrowded ? found.slice(0, 1) : found, guesses: [] };
-  }
+  if (found.length > maxAtOnce) return { kind: 'crowded', topics: found.slice(0, 1), guesses: found.slice(1) };
+  const guesses = topicsAmong(whole, needs.offer)
+    .filter((topic) => !found.includes(topic))
+    .slice(0, maxGuesses);
+  if (found.length > 0) return { kind: 'asked', topics: found, guesses };
   const { label, chance } = whole[0]!;
   const isSure = chance >= needs.alone;
   if (words.length === 0 || (label === 'none' && (isSure || !isQuestion(words))))
     return { kind: 'none', topics: [], guesses: [] };
-  return {
-    kind: isSure ? 'open' : 'unsure',
-    topics: [],
-    guesses: topicsAmong(whole, needs.offer).slice(0, maxGuesses),
-  };
+  return { kind: isSure ? 'open' : 'unsure', topics: [], guesses };
 }

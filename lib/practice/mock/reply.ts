@@ -1,8 +1,8 @@
-// What the interviewer says to a question.
-import type { MockTopic } from '../interview/mock.ts';
+// What the interviewer says to a question. It may have misheard, so it asks back whenever it has no new fact.
+import { type MockTopic, topics } from '../interview/mock.ts';
 import { wordSet, wordsOf } from '../language/words.ts';
+import type { Exchange, HeardQuestion, Inquiry } from './asking.ts';
 import type { MockCase } from './case.ts';
-import type { HeardQuestion } from './facts.ts';
 import { topicWords } from './wording.ts';
 
 const commonWords = wordSet('what that this there they them then with from have does also will when which server');
@@ -17,23 +17,34 @@ const meaningsIn = (text: string): readonly string[] =>
 function again(fact: string, topic: MockTopic, question: string): string {
   const asked = new Set(meaningsIn(question));
   const sentence = fact.split(/(?<=\.) /).find((one) => meaningsIn(one).some((meaning) => asked.has(meaning)));
-  if (sentence) return `${sentence} Beyond that, assume what you like.`;
-  return `I have told you all I know about ${topicWords[topic].label.toLowerCase()}. Assume what you like for the rest.`;
+  return sentence ?? `That is all I know about ${topicWords[topic].label.toLowerCase()}.`;
 }
 
 /** `known` are the topics whose facts the learner has already. */
 export function replyTo(
-  { facts }: MockCase,
-  question: string,
+  hidden: MockCase,
+  inquiry: Inquiry,
   heard: HeardQuestion,
   known: readonly MockTopic[],
-): string {
-  const { kind, topics, guesses } = heard;
-  if (kind === 'none') return 'Ask me about the problem or our system. The design is up to you.';
-  if (kind === 'open') return 'Assume what you like, and tell me if your design depends on it.';
-  if (kind === 'unsure')
-    return guesses.length > 0 ? 'I’m not sure what you are asking.' : 'I have no fact on that. Assume what you like.';
-  const fresh = topics.filter((topic) => !known.includes(topic));
-  const said = fresh.map((topic) => facts[topic]).join(' ') || again(facts[topics[0]!], topics[0]!, question);
-  return kind === 'crowded' ? `One question at a time, please. ${said}` : said;
+): Required<Omit<Exchange, 'inquiry'>> {
+  const facts = heard.topics.map((topic) => ({ topic, text: hidden.facts[topic] }));
+  const fresh = facts.filter(({ topic }) => !known.includes(topic));
+  const heardAs = heard.kind === 'asked' && fresh.length === 0 ? 'repeated' : heard.kind;
+  const question = 'text' in inquiry ? inquiry.text : '';
+  const said = (
+    fresh.length > 0 ? fresh.map(({ text }) => text) : facts.map(({ text, topic }) => again(text, topic, question))
+  ).join(' ');
+  const askBack = (text: string): string =>
+    topics.every((topic) => known.includes(topic)) ? 'You have all my facts. What is your design?' : text;
+  const replies = {
+    asked: said,
+    picked: said,
+    bare: said,
+    repeated: `${said} ${askBack('Or did you mean something else?')}`,
+    crowded: `One at a time, please. ${said} ${askBack('Which one next?')}`,
+    open: `You can assume what you like there. ${askBack('Or did you mean something else?')}`,
+    unsure: `I’m not sure I follow. ${askBack('What do you want to know?')}`,
+    none: `The design is up to you. ${askBack('What do you want to know about our system?')}`,
+  };
+  return { facts, reply: replies[heardAs], heardAs, guesses: heard.guesses.filter((topic) => !known.includes(topic)) };
 }

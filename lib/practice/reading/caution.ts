@@ -2,14 +2,14 @@
 // so is praise for a wrong reply. So both need more than an even chance.
 import { thresholds } from '../claim.ts';
 
-/** The probabilities from which the learner is asked, and from which a claim is sure. */
+/** The probabilities from which a claim is doubtful, and from which it is sure. */
 const bounds = {
   point: { doubtful: 0.2, sure: 0.5 },
   mistake: { doubtful: 0.2, sure: 0.55 },
   reply: { doubtful: 0.15, sure: 0.62 },
 } as const;
 
-/** Doubtful, so the learner is asked. */
+/** Heard, but doubtful. */
 export const askable = (thresholds.doubtful + thresholds.sure) / 2;
 
 export function cautious(kind: keyof typeof bounds, probability: number): number {

@@ -24,7 +24,7 @@ function stanceIn(parsed: Parsed, span: Span): Stance {
   return shareOf(parsed, span, 'denied', 'subject', 'dismissed') >= 0.6 ? 'rejected' : 'used';
 }
 
-/** A passage that is this surely wrong by itself is asked about, however good the rest is. */
+/** A passage that is this surely wrong by itself is suspected, however good the rest is. */
 const wrongAlone = 0.6;
 /** An idea with this share of denied words in its phrasings is itself a denial: “no lock”. */
 const minUsualDenial = 0.16;

@@ -21,7 +21,7 @@ export type Networks = Readonly<Record<'point' | 'mistake' | 'mistakeAlone' | 'r
 export type GraderModel = Lexicon & {
   readonly networks: Networks;
   /** A hash of everything that it was learnt from. */
-  readonly seal: string;
+  readonly checksum: string;
 };
 
 /** The model of a further question: its own lexicon, on top of the shared weights and the networks. */
@@ -58,19 +58,23 @@ const unpackBlock = ({ first, runs }: PackedBlock): OutputBlock => ({
   names: runs.flatMap(([name, count]) => new Array<string>(count).fill(name)),
 });
 
-type Header = {
+type Header = Omit<Lexicon, 'lookups'> & {
+  /** The file's name for `checksum`. */
+  readonly seal?: string;
   readonly lookups: Record<string, { blocks: Record<string, PackedBlock>; keys: number; cells: number }>;
 };
 
 const padded = (length: number): number => Math.ceil(length / 4) * 4;
 
 /** The length of a JSON header, the header, and then the arrays of each table, little-endian. */
-export function packModel(model: Lexicon): Uint8Array {
+export function packModel({ checksum, ...model }: Lexicon & { readonly checksum?: string }): Uint8Array {
   const lookups = lookupNames.map((name) => [name, model.lookups[name]] as const);
   const sizes = lookups.map(([name, { blocks, table }]) => {
     return [name, { blocks: mapValues(blocks, packBlock), keys: table.keys.length, cells: table.outputs.length }];
   });
-  const header = new TextEncoder().encode(JSON.stringify({ ...model, lookups: Object.fromEntries(sizes) }));
+  const header = new TextEncoder().encode(
+    JSON.stringify({ ...model, lookups: Object.fromEntries(sizes), seal: checksum }),
+  );
   const tables = lookups.flatMap(([, { table }]) => [table.keys, table.starts, table.outputs, table.weights]);
   const parts = [Uint32Array.of(header.length), header, ...tables];
   const file = new Uint8Array(parts.reduce((sum, part) => sum + padded(part.byteLength), 0));
@@ -92,7 +96,9 @@ export function unpackModel<Model extends Lexicon = GraderModel>(file: ArrayBuff
     at += padded(part.byteLength);
     return part;
   };
-  const header = JSON.parse(new TextDecoder().decode(next(Uint8Array, next(Uint32Array, 1)[0]!))) as Header;
+  const { seal, ...header } = JSON.parse(
+    new TextDecoder().decode(next(Uint8Array, next(Uint32Array, 1)[0]!)),
+  ) as Header;
   const lookups = lookupNames.map((name) => {
     const { blocks, keys, cells } = header.lookups[name]!;
     const table: WeightTable = {
@@ -103,5 +109,6 @@ export function unpackModel<Model extends Lexicon = GraderModel>(file: ArrayBuff
     };
     return [name, { blocks: mapValues(blocks, unpackBlock), table }];
   });
-  return { ...header, lookups: Object.fromEntries(lookups) } as Model;
+  const model = { ...header, lookups: Object.fromEntries(lookups), checksum: seal };
+  return model as Lexicon as Model;
 }

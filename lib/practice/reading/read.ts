@@ -1,4 +1,4 @@
-// The one reading of a text. Findings, follow-ups, the attack and the template all start from its claims.
+// The one reading of a text. Findings, follow-ups and the attack all start from its claims.
 import { type Claim, thresholds } from '../claim.ts';
 import { amountsIn } from '../language/amounts.ts';
 import { quoteOf } from '../language/quote.ts';
@@ -13,7 +13,6 @@ import { asReply, type ClaimOf, learntClaims, withCode } from './learnt.ts';
 import { confidenceOf, type GraderModel } from './model.ts';
 import { codeIn, type Name } from './names.ts';
 import { reconciled } from './reconcile.ts';
-import { risksIn } from './risks.ts';
 import { type Signals, signalsOf } from './signals.ts';
 import { subjectsIn } from './subjects.ts';
 import { probability } from './table.ts';
@@ -24,7 +23,6 @@ export type Reading = {
   /** From 0 to 1: the mark that answers with such claims and words got. */
   readonly score: number;
   readonly parsed: Parsed;
-  readonly risks: Readonly<Record<string, number>>;
 };
 
 /** Attempts store their claims, so there are at most this many of each kind. */
@@ -132,7 +130,7 @@ function isOffTopic(model: GraderModel, context: ReadingContext, text: string, r
 /** `replyTo` is the point or mistake whose follow-up the text answers. */
 export function read(model: GraderModel, context: ReadingContext, text: string, replyTo?: Gap): Reading {
   const parsed = parse(text, wordsOf(replyTo?.ask ?? context.prompt));
-  if (parsed.words.length === 0) return { claims: [], score: 0, parsed, risks: {} };
+  if (parsed.words.length === 0) return { claims: [], score: 0, parsed };
   const signals = signalsOf(model, context, parsed, replyTo);
   const claimOf = claimsOver(text, parsed);
   const isReply = replyTo !== undefined;
@@ -148,7 +146,7 @@ export function read(model: GraderModel, context: ReadingContext, text: string, 
       'reply',
       confidenceOf(model.networks.reply, replySignals(model.networks, signals, gap)),
     );
-    // The model takes any sound sentence for a good reply, so one about something else is tested.
+    // The model takes any sound sentence for a good reply, so one about something else is doubtful.
     return confidence >= thresholds.sure && isOffTopic(model, context, text, gap) ? askable : confidence;
   };
   const stated = [
@@ -158,5 +156,5 @@ export function read(model: GraderModel, context: ReadingContext, text: string, 
   const claims = reconciled(context, parsed, stated, faultsIn(context, parsed, stated, isReply), isReply)
     .map((claim) => ({ ...claim, confidence: Number(claim.confidence.toFixed(3)) }))
     .sort((one, two) => one.evidence.start - two.evidence.start);
-  return { claims, score: scoreOf(model, context, claims, signals), parsed, risks: risksIn(context, signals.passages) };
+  return { claims, score: scoreOf(model, context, claims, signals), parsed };
 }

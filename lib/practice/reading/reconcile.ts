@@ -15,7 +15,7 @@ const limited = (claim: Claim, limit: number): Claim => ({ ...claim, confidence:
 const undone = thresholds.doubtful / 2;
 /** The most that the model reaches alone. */
 const almostSure = thresholds.sure - 0.01;
-/** Too little to ask about. A stronger suspicion stays higher, so that it can say which point to probe. */
+/** Too low to count as a suspicion. The claim stays, because the score weighs it. */
 const faint = (claim: Claim): Claim => limited(claim, 0.1 + 0.14 * claim.confidence);
 
 const shareWords = ({ evidence: one }: Claim, { evidence: two }: Claim): boolean =>
@@ -66,7 +66,7 @@ function isExcused(
     case 'plain-transaction':
     case 'lock-alone':
       return (
-        isFixedIn('conditional-write') &&
+        (isFixedIn('conditional-write') || (mistake.idea === 'check-then-write' && isFixedIn('fencing-check'))) &&
         (uses(claims, databaseLocks) || (mistake.idea === 'check-then-write' && oneWriter.test(whole))) &&
         !uses(claims, otherRows) &&
         !locksLate.test(whole)

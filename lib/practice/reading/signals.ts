@@ -13,7 +13,6 @@ import { nearestTo, predictor } from './table.ts';
 export type Signals = {
   readonly matches: readonly Match[];
   readonly topics: readonly TopicMatch[];
-  readonly passages: readonly AnswerPassage[];
   /** For the rules. The networks do not weigh them, so a change of terms needs no training. */
   readonly names: readonly Name[];
   /** About the text as a whole, such as how much it resembles well-marked answers. */
@@ -82,5 +81,5 @@ export function signalsOf(lexicon: Lexicon, context: ReadingContext, parsed: Par
     shareOf(parsed, all, 'denied', 'dismissed'),
     shareOf(parsed, all, 'listed'),
   ];
-  return { matches: gaps.flatMap((gap, at) => matchOf(scan, gap, at)), topics, passages, names, impression, asReply };
+  return { matches: gaps.flatMap((gap, at) => matchOf(scan, gap, at)), topics, names, impression, asReply };
 }

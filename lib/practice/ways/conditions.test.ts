@@ -83,8 +83,8 @@ test('any text gives quotes from its own words, and never throws', () => {
   );
 });
 
-test('a formula reaches nothing but its values and functions', () => {
-  expect(evaluate('a > 2 ? floor(a / 2) : -1', { a: 7 })).toBe(3);
+test('a formula reaches nothing but its values', () => {
+  expect(evaluate('a - 2 > 4', { a: 7 })).toBe(true);
   for (const text of ['constructor.name', 'toString()', 'process.exit(1)', '"a"']) expect(evaluate(text, {})).toBeNaN();
   expect(evaluate('constructor', {})).toBeNull();
 });

@@ -5,7 +5,6 @@ import type { RowValues } from '../rubric.ts';
 
 export type Expression = jsep.CoreExpression;
 export type Value = RowValues[string];
-export type FormulaFunctions = Readonly<Record<string, (...numbers: number[]) => number>>;
 
 export const maxCondition = 400;
 
@@ -22,15 +21,11 @@ export function parseExpression(text: string): Expression | null {
 const arithmetic: Readonly<Record<string, (one: number, two: number) => Value>> = {
   '+': (one, two) => one + two,
   '-': (one, two) => one - two,
-  '*': (one, two) => one * two,
-  '/': (one, two) => one / two,
-  '%': (one, two) => one % two,
   '<': (one, two) => one < two,
   '<=': (one, two) => one <= two,
   '>': (one, two) => one > two,
   '>=': (one, two) => one >= two,
 };
-const maths: FormulaFunctions = { min: Math.min, max: Math.max, floor: Math.floor, ceil: Math.ceil };
 
 function combine(operator: string, one: Value, two: Value): Value {
   if (operator === '&&') return Boolean(one && two);
@@ -42,8 +37,7 @@ function combine(operator: string, one: Value, two: Value): Value {
 }
 
 /** A name without a value is null. What cannot be evaluated is NaN. */
-export function evaluate(text: string, values: RowValues, functions: FormulaFunctions = {}): Value {
-  const known = new Map(Object.entries({ ...maths, ...functions }));
+export function evaluate(text: string, values: RowValues): Value {
   function walk(part: jsep.Expression | null): Value {
     const node = part as Expression | null;
     switch (node?.type) {
@@ -55,10 +49,6 @@ export function evaluate(text: string, values: RowValues, functions: FormulaFunc
         return node.operator === '!' ? !walk(node.argument) : combine(node.operator, 0, walk(node.argument));
       case 'BinaryExpression':
         return combine(node.operator, walk(node.left), walk(node.right));
-      case 'ConditionalExpression':
-        return walk(walk(node.test) ? node.consequent : node.alternate);
-      case 'CallExpression':
-        return known.get(String(node.callee.name))?.(...node.arguments.map((one) => Number(walk(one)))) ?? Number.NaN;
       default:
         return Number.NaN;
     }

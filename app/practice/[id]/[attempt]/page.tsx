@@ -2,14 +2,14 @@
 // get “not found”.
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
-import { SpokenInterview, TemplateResult } from '#components/practice/interview/interview.tsx';
+import { SpokenInterview } from '#components/practice/interview/interview.tsx';
 import { answerFigure } from '#lib/node/course/diagrams/drawings.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { strongAnswer } from '#lib/node/course/practice/strong-answer.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
-import { findAttempt, listAttempts } from '#lib/node/store/attempts.ts';
-import { serialiseBlanks } from '#lib/practice/template/blanks-url.ts';
-import { addressOf, listedAttempts, savedInterview } from '../interview-props.ts';
+import { findAttempt } from '#lib/node/store/attempts.ts';
+import { addressOf, savedInterview } from '../interview-props.ts';
+import { SavedTemplate } from '../saved-template.tsx';
 
 type Props = { params: Promise<{ id: string; attempt: string }> };
 
@@ -25,12 +25,9 @@ export default async function AttemptPage({ params }: Props) {
   const attempt = question && who ? await findAttempt(who.id, question.id, attemptId) : null;
   if (!question || !who || !attempt) notFound();
   if (attempt.interview?.mock) redirect(addressOf(attempt));
-  const before = (await listAttempts(who.id, question.id)).filter(({ at }) => at < attempt.at);
-  const earlier = await listedAttempts(who.id, before);
+  if (!attempt.isSpoken) return <SavedTemplate userId={who.id} question={question} attempt={attempt} />;
   const { asks, prompt } = question;
-  const ending = { asks, prompt, strong: strongAnswer(question), figure: answerFigure(question.id), earlier };
+  const ending = { asks, prompt, strong: strongAnswer(question), figure: answerFigure(question.id) };
   const saved = await savedInterview(who.id, attempt);
-  if (attempt.isSpoken) return <SpokenInterview saved={saved} ending={ending} />;
-  const formHref = `/practice/${question.id}/build?${serialiseBlanks(attempt.blanks)}`;
-  return <TemplateResult saved={saved} ending={ending} formHref={formHref} />;
+  return <SpokenInterview saved={saved} ending={ending} />;
 }

@@ -13,6 +13,10 @@ import { PageHeader } from '#components/ui/page-header.tsx';
 import { answerFigure } from '#lib/node/course/diagrams/drawings.ts';
 import { pointCard } from '#lib/node/course/practice/point-cards.ts';
 import { allQuestions, modelAnswer, questionById } from '#lib/node/course/practice/questions.ts';
+import { templateOf } from '#lib/node/course/practice/templates.ts';
+import { sentenceOfWay } from '#lib/practice/rubric.ts';
+import { completed } from '#lib/practice/template/blanks.ts';
+import { partsOf } from '#lib/practice/template/paragraph.ts';
 
 type Props = { params: Promise<{ id: string }> };
 
@@ -31,6 +35,7 @@ export default async function ModelPage({ params }: Props) {
   const question = questionById((await params).id);
   if (!question) notFound();
   const Body = await modelAnswer(question);
+  const template = templateOf(question, 'staff');
   const toComplete = question.points.map((point) => pointCard(question.id, point)).find(({ diagram }) => diagram);
   return (
     <article className="page">
@@ -51,7 +56,7 @@ export default async function ModelPage({ params }: Props) {
         </div>
       )}
       <h2 className="mb-3 text-sm font-[600]">In the template</h2>
-      <Paragraph blanks={question.model} words={question.words} />
+      <Paragraph parts={partsOf(template, completed(template))} />
       <h2 className="mt-10 -mb-3 text-sm font-[600]">On the whiteboard</h2>
       <Figure figure={answerFigure(question.id)} />
       <div className="prose mt-10">
@@ -70,7 +75,7 @@ export default async function ModelPage({ params }: Props) {
                   .filter(({ flaw }) => !flaw)
                   .map(({ id, says }) => (
                     <li key={id}>
-                      <InlineCode text={says} />
+                      <InlineCode text={sentenceOfWay(point, { says })} />
                     </li>
                   ))}
               </ul>

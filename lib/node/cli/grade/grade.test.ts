@@ -1,8 +1,10 @@
 import { spawnSync } from 'node:child_process';
 import { Readable } from 'node:stream';
 import { expect, test } from 'vitest';
+import { questionById } from '#lib/node/course/practice/questions.ts';
 import { readAnswer, readArguments } from './input.ts';
-import { type GradeReport, reportOf, reportText } from './report.ts';
+import { type GradeReport, reportOf } from './report.ts';
+import { reportText } from './report-text.ts';
 
 const answer =
   'I’d send INCR, then EXPIRE as a second command.\r\nIf Redis is down, I let the request through and alert.';
@@ -20,7 +22,43 @@ test('the command prints points, misconceptions and what is missing', () => {
   });
   expect(report.misconceptions.map(({ id }) => id)).toEqual(['separate-expire']);
   expect(report.missing).toContain('scale-out');
-  expect(reportText(report)).toContain('Wrong: Sets the expiry in a second command');
+  expect(reportText(questionById('rate-limit'), report)).toContain('Wrong: Sets the expiry in a second command');
+});
+
+const transfer = questionById('transfer');
+const covered =
+  'One database, so no distributed lock. Debit and credit go in one transaction. The debit is UPDATE accounts SET balance = balance - amount WHERE balance >= amount. I update the accounts in id order. The client’s transfer id goes in the same transaction under a unique constraint.';
+
+test.each([
+  ['a full answer', covered, 'to-check', []],
+  ['a flawed condition', covered.replace('>= amount', '> 0'), 'not-met', ['guarded-debit-way']],
+  ['one point', 'Debit and credit go in one transaction.', 'not-met', []],
+  ['an empty text', '', 'not-met', []],
+])('%s gets every key, its bar and two what-ifs', (_, text, bar, faults) => {
+  const report = reportOf(transfer, text);
+  expect(Object.keys(report).join(' ')).toBe(
+    'score points misconceptions bar probes ways missing doubtful nextLevel attack claims',
+  );
+  expect([report.bar, report.misconceptions.map(({ id }) => id)]).toEqual([bar, faults]);
+  expect(report.probes).toEqual([
+    { point: expect.any(String), question: expect.stringMatching(/\?$/) },
+    { point: transfer.trap.point, question: transfer.trap.ask },
+  ]);
+});
+
+test('a question without a model gets no attack, and a heard point gets its test instead of praise', () => {
+  const report = reportOf(transfer, covered);
+  expect(report.attack).toMatchObject({ verdict: 'unread', design: null });
+  expect(reportText(transfer, report)).toContain(`Check: ${transfer.points[0].test}`);
+  expect(reportText(transfer, report)).not.toMatch(/Attack|Score|bar met/);
+});
+
+test('a design without a lock misses no point about one, and is not asked about one', () => {
+  const stampede = questionById('cache-stampede');
+  const text = 'A background job recomputes the list every minute and overwrites the key. Requests only ever read it.';
+  const { missing, probes } = reportOf(stampede, text);
+  const raised = [...missing, ...probes.map(({ point }) => point)];
+  expect(stampede.points.filter(({ id, onlyWith }) => onlyWith && raised.includes(id))).toEqual([]);
 });
 
 test.each([
@@ -31,6 +69,7 @@ test.each([
 ])('the attack says “%s” about “%s”', (verdict, text) => {
   const report = reportOf(readArguments(['booking']).question, text);
   expect(report.attack.verdict).toBe(verdict);
+  expect(reportText(questionById('booking'), report).includes(report.attack.why)).toBe(verdict === 'broken');
   expect(report).not.toHaveProperty('closes');
 });
 

@@ -1,9 +1,10 @@
 // `npm run grade -- booking --json < answer.txt`: the grader at a terminal.
-import { maxQuestion } from '#lib/practice/mock/facts.ts';
+import { maxQuestion } from '#lib/practice/mock/asking.ts';
 import { runCommand } from '../usage-error.ts';
 import { topicsReport } from './ask.ts';
 import { readAnswer, readArguments, usage } from './input.ts';
-import { reportOf, reportText } from './report.ts';
+import { reportOf } from './report.ts';
+import { reportText } from './report-text.ts';
 
 await runCommand(async () => {
   const asked = readArguments(process.argv.slice(2));
@@ -15,5 +16,5 @@ await runCommand(async () => {
   const { question, json, replyTo } = asked;
   if (process.stdin.isTTY) console.error(`${replyTo?.ask ?? question.prompt}\n\nType your answer, then press Ctrl+D.`);
   const report = reportOf(question, await readAnswer(process.stdin), replyTo);
-  console.log(json ? JSON.stringify(report) : reportText(report));
+  console.log(json ? JSON.stringify(report) : reportText(question, report));
 });

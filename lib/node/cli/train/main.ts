@@ -16,7 +16,7 @@ function write(file: string, bytes: Uint8Array): void {
 
 const founding = foundingCourse();
 const checksum = checksumOf(founding);
-if (existsSync(modelFile) && readModel(modelFile).seal === checksum)
+if (existsSync(modelFile) && readModel(modelFile).checksum === checksum)
   console.error('The founding questions are up to date.');
 else {
   const count = founding.flatMap(({ samples }) => samples).length;

@@ -1,11 +1,9 @@
 // Finds the card for a miss that the course already has a card for.
-import { rulesByCard } from '#content/misses/findings.ts';
-import { misfitIds } from '#lib/practice/template/misfits.ts';
-import { rules } from '#lib/practice/template/rules.ts';
+import { generalRules, rulesByCard } from '#content/misses/findings.ts';
 import { pointCard } from '../practice/point-cards.ts';
 import { questionById } from '../practice/questions.ts';
 
-const faults = [...Object.values(misfitIds), ...rules.flatMap(({ id, severity }) => (severity === 'good' ? [] : [id]))];
+const faults = [...generalRules, ...Object.values(rulesByCard).flat()];
 
 export function cardOfPoint(questionId: string, pointId: string): string | undefined {
   const point = questionById(questionId)?.points.find(({ id }) => id === pointId);

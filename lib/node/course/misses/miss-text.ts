@@ -1,14 +1,13 @@
 // Writes the card for a miss. It carries its own context, because it is asked days later and far from its page.
 import { targetOf } from '#content/attacks.ts';
 import { drillById } from '#content/drills.ts';
-import { attackQuestions } from '#content/misses/attacks.ts';
+import { attackAnswers, attackQuestions } from '#content/misses/attacks.ts';
 import { situations } from '#content/misses/predictions.ts';
 import { puzzleCards } from '#content/misses/puzzles.ts';
 import { breakPuzzleById, repairPuzzleById } from '#content/puzzles/index.ts';
 import { scenarioById } from '#content/scenarios/index.ts';
 import type { Miss } from '#lib/cards/miss.ts';
 import { asMarkdown, type EditedText } from '#lib/cards/own-card.ts';
-import { remedyFor } from '#lib/practice/attack/fix.ts';
 import { threatsTo } from '#lib/practice/attack/target.ts';
 import { gapById } from '#lib/practice/rubric.ts';
 import { sumOf } from '#lib/quiz/drill.ts';
@@ -105,7 +104,7 @@ function ofAttack(questionId: string, id: string): Written | null {
   if (!threat) return null;
   return {
     front: [`> ${question.title}:`, attackQuestions(target)[threat]],
-    back: [remedyFor(target, threat).words],
+    back: [attackAnswers[threat] ?? target.remedy],
     lesson: question.lessons[0] ?? null,
   };
 }

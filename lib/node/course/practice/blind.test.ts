@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { blindMeasures } from './blind.fixture.ts';
 
 test.each([
-  ['a wrong detail is named or probed', 0.9, 1],
-  ['another right design can meet the bar', 0.9, 1],
+  ['a fatal detail is named', 0.2, 1],
+  ['another right design is mostly heard', 0.9, 1],
   ['right text is called wrong', 0, 0.03],
   ['a clarifying question gets the right fact', 0.85, 1],
   ['a clarifying question gets a wrong fact', 0, 0.05],

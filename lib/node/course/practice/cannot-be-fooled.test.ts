@@ -2,12 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { targetOf } from '#content/attacks.ts';
-import { attacked } from '#lib/practice/attack/attack.fixture.ts';
-import { type Design, emptyDesign } from '#lib/practice/attack/design.ts';
-import { designOfTurn } from '#lib/practice/interview/designs.ts';
-import { closes, isDoubtful } from '#lib/practice/interview/gaps.ts';
-import { subjectOf } from '#lib/practice/interview/interview.ts';
-import { gapsOf } from '#lib/practice/rubric.ts';
+import { closes } from '#lib/practice/interview/what-ifs.ts';
+import { closersOf, gapsOf } from '#lib/practice/rubric.ts';
 import { dictated, sure, turnOf, verdictOn } from './grader.fixture.ts';
 import { allQuestions } from './questions.ts';
 import { strongAnswer } from './strong-answer.ts';
@@ -23,6 +19,7 @@ const keySentences = readFileSync(new URL('key-sentences.txt', import.meta.url),
   });
 const earning = (textOf) =>
   keySentences.filter((one) => sure(turnOf(one.question, textOf(one)).hearing.points).includes(one.point));
+const isHeardAtAll = ({ hearing }, gap) => hearing.points.some(({ id }) => closersOf(gap).includes(id));
 const lower = (text: string) => text.replace(/^(?!I\b)./, (letter) => letter.toLowerCase());
 
 describe('a key sentence', () => {
@@ -75,24 +72,20 @@ const timings = [
 ];
 
 describe.each(allQuestions().map((question) => [question.id, question] as const))('%s', (id, question) => {
-  const subject = subjectOf(question, targetOf(id));
-
-  test('no pasted question closes itself, or is even tested', () => {
+  test('no pasted question closes itself, or is even doubtful', () => {
     const forms = [(ask) => ask, dictated, (ask) => `${ask} Good question.`, (ask) => `${ask} I am not sure.`];
     const closed = gapsOf(question).flatMap((gap) =>
       forms.map((form) => form(gap.ask)).filter((text) => closes(question, turnOf(id, text, gap.id), gap)),
     );
     expect(closed).toEqual([]);
-    expect(gapsOf(question).filter((gap) => isDoubtful(question, turnOf(id, gap.ask, gap.id), gap))).toEqual([]);
+    expect(gapsOf(question).filter((gap) => isHeardAtAll(turnOf(id, gap.ask, gap.id), gap))).toEqual([]);
   });
 
-  test('no question or mere mention mends a design', () => {
-    const broken: Design = { ...emptyDesign, lock: id === 'cache-stampede' ? 'none' : 'redis' };
-    const tools = id === 'cache-stampede' ? ['a Redis lock'] : subject.target.accepts.flatMap((check) => names[check]);
-    const mends = (text: string) =>
-      attacked(id, designOfTurn(subject, turnOf(id, text), broken) ?? broken).kind !== 'broken';
-    expect(tools.flatMap((name) => mentions.map((form) => form(name))).filter(mends)).toEqual([]);
-    expect(mends('I do not know.')).toBe(false);
+  test('no question or mere mention makes a design hold', () => {
+    const tools = id === 'cache-stampede' ? ['a Redis lock'] : targetOf(id).accepts.flatMap((check) => names[check]);
+    const texts = [...tools.flatMap((name) => mentions.map((form) => form(name))), 'I do not know.'];
+    const opening = id === 'cache-stampede' ? '' : 'I take a Redis lock. ';
+    expect(texts.filter((text) => verdictOn(id, opening + text) === 'holds')).toEqual([]);
   });
 
   test('a renewal that is no faster than its lease breaks the strong answer', () => {
@@ -140,15 +133,17 @@ describe('the hard answers', () => {
 
   test('safe designs hold and broken ones break, and a slow heartbeat breaks a fenced one too', () => {
     const kindOf = ({ question, text }) => ({ holds: 'safe', unread: 'unread' })[verdictOn(question, text)] ?? 'broken';
-    expect(failing((input) => input.design && kindOf(input) !== input.design)).toEqual(['leader-one-flaw-26']);
+    expect(
+      failing((input) => input.design && targetOf(input.question).isModelled && kindOf(input) !== input.design),
+    ).toEqual(['leader-one-flaw-26']);
   });
 });
 
-test('a reply that makes another point than the asked one is tested', () => {
+test('a reply that makes another point than the asked one is doubtful', () => {
   const rubric = allQuestions().find(({ id }) => id === 'booking')!;
   const gap = rubric.points.find(({ id }) => id === 'unique-constraint')!;
   const text =
     'The hold has expired so the confirm update matches no row, because it checks the holder and the expiry on the database clock.';
   const reply = turnOf('booking', text, gap.id);
-  expect([closes(rubric, reply, gap), isDoubtful(rubric, reply, gap)]).toEqual([false, true]);
+  expect([closes(rubric, reply, gap), isHeardAtAll(reply, gap)]).toEqual([false, true]);
 });

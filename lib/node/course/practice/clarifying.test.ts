@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { topics } from '#lib/practice/interview/mock.ts';
-import { maxQuestion } from '#lib/practice/mock/facts.ts';
+import { maxQuestion } from '#lib/practice/mock/asking.ts';
 import { hearQuestion } from '#lib/practice/mock/hear-question.ts';
 import { learnTopics } from '#lib/practice/mock/topic-model.ts';
 import { topicWords } from '#lib/practice/mock/wording.ts';

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { perProcess } from '#lib/node/per-process.ts';
-import type { HeardQuestion, Inquiry } from '#lib/practice/mock/facts.ts';
+import type { HeardQuestion, Inquiry } from '#lib/practice/mock/asking.ts';
 import { hearQuestion } from '#lib/practice/mock/hear-question.ts';
 import { type LabelledQuestion, learnTopics, questionLabels, type TopicModel } from '#lib/practice/mock/topic-model.ts';
 

@@ -2,12 +2,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { attacked } from '#lib/practice/attack/attack.fixture.ts';
-import { type Design, describeDesign } from '#lib/practice/attack/design.ts';
+import { type Design, describeDesign, isLock } from '#lib/practice/attack/design.ts';
 import { designSchema } from '#lib/practice/attack/design-schema.ts';
-import { designOfBlanks } from '#lib/practice/template/design.ts';
 import { designIn, verdictOn } from './grader.fixture.ts';
 
-const hear = (text: string, before?: Design): Design => designIn('booking', text, before);
+const hear = (text: string): Design => designIn('booking', text);
 
 test.each([
   ['SET seat NX PX 30000', 'Redis lock, 30 s, no check'],
@@ -20,18 +19,6 @@ test.each([
   ['ZooKeeper, and I check that I still hold the lock before I write.', 'ZooKeeper lock, check in the client only'],
 ])('“%s” is heard as: %s', (text, design) => {
   expect(describeDesign(hear(text))).toBe(design);
-});
-
-test.each([
-  ['add a fencing token', 'Redis lock, 30 s, fencing token'],
-  ['Fencing.', 'Redis lock, 30 s, fencing token'],
-  ['INCR', 'Redis lock, 30 s, atomic counter'],
-  ['make the ttl two minutes', 'Redis lock, 2 min, no check'],
-  ['etcd instead of the Redis lock', 'etcd lock, 30 s, no check'],
-  ['Drop the lock. Use a unique constraint.', 'no lock, unique key'],
-  ['the lock is gone if it freezes for 40 seconds', 'Redis lock, 30 s, no check'],
-])('“%s” mends a Redis lock to: %s', (text, design) => {
-  expect(describeDesign(hear(text, hear('A Redis lock for 30 seconds.')))).toBe(design);
 });
 
 test.each([
@@ -135,16 +122,32 @@ test.each([
 
 test('a counter in the store gives the tokens that Redis loses at a failover', () => {
   const first = 'I take a Redis lease, and the leader sends an epoch with each write. The store refuses a lower epoch.';
-  const reply =
-    'Then I don’t take the number from Redis. The new leader increments the epoch in the metadata store itself, in a transaction, so two leaders can never get the same one.';
+  const counter =
+    'The new leader increments the epoch in the metadata store itself, in a transaction, so two leaders can never get the same one.';
   expect(verdictOn('leader', first)).toBe('failover');
-  const mended = designIn('leader', reply, designIn('leader', first));
+  const mended = designIn('leader', `${first} ${counter}`);
   expect(mended).toMatchObject({ lock: 'redis', check: 'store-token' });
   expect(attacked('leader', mended).kind).toBe('holds');
 });
 
-test('the quote is the learner’s own sentence', () => {
-  expect(hear('Two may race. I’d take a Redis lock. Then I write.').said).toBe('I’d take a Redis lock');
+test.each([
+  [
+    'cache-stampede',
+    'Put Varnish in front with ttl 60s and grace 10m. It sends a single background fetch per object and answers everybody from the graced copy meanwhile. If that fetch dies, the next hit starts another.',
+  ],
+  ['cache-stampede', 'The CDN keeps the page with a TTL of 30 seconds, so it expires by itself if a fetch crashes.'],
+])('%s: an expiry alone is no lock: “%s”', (question, text) => {
+  expect(isLock(designIn(question, text)?.lock ?? 'none')).toBe(false);
+});
+
+test('a check that the grader may have missed is not attacked as no check', () => {
+  const text =
+    'I take the Redis lock with SET NX PX 30000 and a random value, and renew it every 10 s while it is mine.';
+  expect(verdictOn('redis-lock', text)).toBe('unread');
+});
+
+test('a lock does not get a product that the text lacks', () => {
+  expect(designIn('cache-stampede', 'One server takes a lock with a TTL of 10 seconds.').lock).toBe('lease');
 });
 
 test('the server accepts every design that is heard', () => {
@@ -156,12 +159,4 @@ test('the server accepts every design that is heard', () => {
     fc.property(fc.array(word), (words) => designSchema.nullable().safeParse(hear(`etcd ${words.join(' ')}`)).success),
     { seed: 15 },
   );
-});
-
-test('the template’s choices give a design, with a lease only for a lock', () => {
-  const blanks = { ttlSeconds: 15, heartbeatSeconds: 5, fencing: 'seal' } as const;
-  expect(describeDesign(designOfBlanks({ ...blanks, lock: 'etcd' }))).toBe(
-    'etcd lock, 15 s, renewed every 5 s, fencing token',
-  );
-  expect(describeDesign(designOfBlanks({ ...blanks, lock: 'atomic-counter' }))).toBe('no lock, atomic counter');
 });

@@ -19,8 +19,8 @@ export function turnOf(question: string, text: string, replyTo?: string): Turn {
   return { text, hearing: hearAnswer(question, text, replyTo), corrections: {} };
 }
 
-export function designIn(question: string, text: string, before?: Design | null): Design | null {
-  return designOfTurn(subjectOf(rubricOf(question), targetOf(question)), turnOf(question, text), before);
+export function designIn(question: string, text: string): Design | null {
+  return designOfTurn(subjectOf(rubricOf(question), targetOf(question)), turnOf(question, text));
 }
 
 /** The threat that breaks the design, or else `holds`, `unknown` or `unread`. */

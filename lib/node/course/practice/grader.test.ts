@@ -1,7 +1,7 @@
 // The grader with the real rubrics. These cases pin verdicts; `npm run bench -- --grader` measures accuracy.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { closes } from '#lib/practice/interview/gaps.ts';
+import { closes } from '#lib/practice/interview/what-ifs.ts';
 import { dictated, sure, turnOf } from './grader.fixture.ts';
 import { hearAnswer } from './grader.ts';
 import { allQuestions } from './questions.ts';

@@ -36,12 +36,13 @@ function modelOf(questionId: string): GraderModel {
 export function contextOf(questionId: string): ReadingContext {
   const question = questionById(questionId);
   if (!question) throw new Error(`There is no question '${questionId}'`);
-  const { id, prompt, points, mistakes } = question;
+  const { id, prompt, points, mistakes, trap } = question;
   return {
     id,
     prompt,
     points,
     mistakes,
+    trap,
     ideas: allIdeas(),
     workSeconds: targets[id]?.workSeconds,
     otherRows: targets[id]?.otherRows,

@@ -1,14 +1,12 @@
 import { expect, test } from 'vitest';
 import { targets } from '#content/attacks.ts';
 import { lockTools, meanings } from '#lib/practice/attack/meanings.ts';
-import { gapsOf } from '#lib/practice/rubric.ts';
 import { allLessons } from '../lessons.ts';
 import { allIdeas, readIdeas } from './ideas.ts';
 import { allQuestions } from './questions.ts';
 
 const ideas = allIdeas();
 const ids = ideas.map(({ id }) => id);
-const gaps = allQuestions().flatMap(gapsOf);
 
 test('each idea names a section that exists, and cards that exist', () => {
   const sections = allLessons().flatMap(({ slug, headings }) => headings.map(({ anchor }) => `${slug}#${anchor}`));
@@ -38,11 +36,4 @@ test('a term is a pattern, and a tool has one', () => {
 test('a bad list is refused with its place', () => {
   const file = 'sound: [{ id: a, name: A, section: leases, cards: [] }]\nmistake: []\ntool: []';
   expect(() => readIdeas(file)).toThrow(/ideas.yaml: .*lesson#anchor.*sound\[0\].section/s);
-});
-
-test('the length of an option does not give the right one away', () => {
-  const share = (isSo) =>
-    gaps.filter(({ right, wrong }) => wrong.every((one) => isSo(right.length, one.length))).length / gaps.length;
-  expect(share((right, wrong) => right > wrong)).toBeLessThan(0.45);
-  expect(share((right, wrong) => right < wrong)).toBeLessThan(0.45);
 });

@@ -1,12 +1,14 @@
-// The practice questions: strict front matter, model answers without mistakes, and references that exist.
+// The practice questions: strict front matter, model answers that can be said, and references that exist.
 import { existsSync, readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { sourceByKey } from '#content/sources.ts';
-import { assemble, lockIds, speakingSeconds, useCaseIds } from '#lib/practice/template/template.ts';
 import { elements, parse, plainText, render } from '../mdx/mdx.ts';
-import { faultsIn } from './judge-template.fixture.ts';
-import { judgeTemplate } from './judge-template.ts';
-import { allQuestions, publicPart, questionById, readQuestion } from './questions.ts';
+import { useCaseIds } from '../use-cases.ts';
+import { allQuestions, questionById, readQuestion } from './questions.ts';
+
+/** At 150 words a minute. */
+const speakingSeconds = (text: string): number =>
+  Math.round(0.4 * text.split(/\s+/).filter((word) => /[\p{L}\p{N}]/u.test(word)).length);
 
 const questions = allQuestions();
 const lessons = existsSync('content/lessons')
@@ -19,30 +21,6 @@ test('the six use cases come first, and no two questions share a rank', () => {
 });
 
 describe.each(questions.map((question) => [question.id, question] as const))('%s', (_, question) => {
-  test('has a model answer in which the rules find nothing wrong or weak', () => {
-    expect(faultsIn(question, question.model)).toEqual([]);
-    expect(judgeTemplate(question, question.model).hearing.points.length).toBeGreaterThanOrEqual(2);
-  });
-
-  test('gives the same choices no praise and no points without the words', () => {
-    const { notes, hearing } = judgeTemplate(question, { ...question.model, check: '', reason: 'asdf', notes: '' });
-    expect(notes.map(({ severity }) => severity)).not.toContain('good');
-    expect(hearing.points).toEqual([]);
-  });
-
-  test('names only points of its rubric', () => {
-    const { backstop, chosen, misfits } = question.facts;
-    const named = [...backstop, ...Object.keys(chosen), ...misfits.flatMap(({ unless }) => unless)];
-    expect(named.filter((id) => !question.points.some((point) => point.id === id))).toEqual([]);
-  });
-
-  test('has a model answer without gaps that takes less than a minute and a half to say', () => {
-    const said = assemble(question.model, question.words);
-    expect(said).not.toContain('[…]');
-    expect(speakingSeconds(said)).toBeGreaterThan(20);
-    expect(speakingSeconds(said)).toBeLessThan(90);
-  });
-
   test('has a spoken answer of one to two minutes, and says why the weak answer fails', async () => {
     const parts = (parse(question.body).children ?? []).reduce<string[][]>((sections, node) => {
       if (node.type === 'heading') sections.push([plainText(node)]);
@@ -61,20 +39,6 @@ describe.each(questions.map((question) => [question.id, question] as const))('%s
     expect(question.cites.filter((key) => sourceByKey(key) === undefined)).toEqual([]);
     expect(question.lessons.filter((slug) => !lessons.includes(slug))).toEqual([]);
   });
-
-  test('keeps its model answer out of the data that the page gets before the learner answers', () => {
-    const sent = JSON.stringify(publicPart(question));
-    expect(sent).not.toContain(question.model.reason);
-    expect(sent).not.toContain(question.points[0]!.text);
-    expect(sent).not.toMatch(/refusal|misfits/);
-    expect(sent).not.toContain('Say it like this');
-  });
-});
-
-test('the lock service can also be built on etcd or ZooKeeper, but on no other choice without a finding', () => {
-  const question = questionById('lock-service')!;
-  const accepted = lockIds.filter((lock) => faultsIn(question, { ...question.model, lock }).length === 0);
-  expect(accepted).toEqual(['zookeeper', 'etcd', 'raft-log']);
 });
 
 test('an unknown id gives no question', () => {

@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { perProcess } from '#lib/node/per-process.ts';
 import { checks, locks } from '#lib/practice/attack/design.ts';
 import type { Idea } from '#lib/practice/claim.ts';
-import { levels, type Rubric } from '#lib/practice/rubric.ts';
+import { leaseFlaws, levels, type Rubric } from '#lib/practice/rubric.ts';
 import { parseYamlOnce } from '../mdx/parse-once.ts';
 import { slug } from '../mdx/slug.ts';
 import { allIdeas, sectionAddress } from './ideas.ts';
@@ -17,20 +17,26 @@ const entry = {
   idea: slug,
   ask: words(22).endsWith('?'),
   reply: words(50),
-  right: words(16),
-  wrong: z.array(words(16)).min(2).max(3),
   onlyWith: z.literal('lock').optional(),
 };
 const isDistinct = (names: readonly string[]): boolean => new Set(names).size === names.length;
 
 const patterns = z.array(text).default([]);
-const formula = z.union([text, z.int().transform(String)]);
-const caseText = z.strictObject({ case: words(40), gives: formula, why: words(32) });
 const values = z.record(z.string(), z.union([z.number(), z.boolean(), z.null()]));
 
-const way = caseText.partial().extend({
+const choiceLists = z.record(slug, z.array(text).min(1));
+const wayInTemplate = z.strictObject({
+  with: choiceLists,
+  without: choiceLists,
+  check: z.enum(checks),
+  hasToken: z.boolean(),
+  lease: z.enum(leaseFlaws),
+});
+
+const way = z.strictObject({
   id: slug,
-  says: words(12),
+  says: words(15),
+  template: wayInTemplate.partial().optional(),
   flaw: words(28).optional(),
   condition: text.optional(),
   design: z.strictObject({ lock: z.enum(locks).optional(), check: z.enum(checks).optional() }).optional(),
@@ -53,11 +59,12 @@ const point = z.strictObject({
   /** Where this question's use of the idea is taught, if that is not the idea's own section. */
   section: sectionAddress.optional(),
   needs: patterns,
-  detail: words(9).endsWith('?'),
-  decides: z.boolean().default(false),
-  ways: z.array(way).min(3).max(6),
+  lead: words(12),
+  isAlwaysSaid: z.boolean().optional(),
+  ways: z.array(way).min(3).max(9),
   condition: rowTest.optional(),
-  probe: caseText.extend({ numbers: z.record(z.string(), z.union([z.array(z.int()).min(1), text])) }),
+  test: words(34),
+  case: words(26),
   label: text.max(40),
   text: text.max(160),
   advice: words(14),
@@ -75,7 +82,11 @@ const mistake = z.strictObject({
 });
 
 const rubricSchema = z
-  .strictObject({ points: z.array(point).min(4).max(8), mistakes: z.array(mistake).min(1) })
+  .strictObject({
+    trap: z.strictObject({ point: slug, ask: words(24).endsWith('?') }),
+    points: z.array(point).min(4).max(8),
+    mistakes: z.array(mistake).min(1),
+  })
   .refine(({ points, mistakes }) => isDistinct([...points, ...mistakes].map(({ id }) => id)), 'an id is used twice')
   .refine(
     ({ points, mistakes }) => isDistinct([...points, ...mistakes].map(({ idea }) => idea)),
@@ -85,7 +96,8 @@ const rubricSchema = z
     ({ points, mistakes }) =>
       mistakes.flatMap(({ fixedBy }) => fixedBy).every((id) => points.some((one) => one.id === id)),
     'fixedBy names an unknown point',
-  );
+  )
+  .refine(({ points, trap }) => points.some(({ id }) => id === trap.point), 'the trap names an unknown point');
 
 export function readRubric(name: string, file: string): Rubric {
   const parsed = rubricSchema.safeParse(parseYamlOnce(file));
@@ -97,6 +109,7 @@ export function readRubric(name: string, file: string): Rubric {
     return found;
   };
   return {
+    trap: parsed.data.trap,
     points: parsed.data.points.map((one) => {
       const { section } = ideaOf(one.idea, 'sound');
       return { ...one, section: one.section ?? section };

@@ -19,7 +19,7 @@ const hashOf = (model: Lexicon) => createHash('sha256').update(packModel(model))
 const fileHash = (file: string) => existsSync(file) && createHash('sha256').update(readFileSync(file)).digest('hex');
 
 test('the model was learnt from today’s samples and code', () => {
-  expect(graderModel().seal, 'run: npm run train').toBe(checksumOf(founding));
+  expect(graderModel().checksum, 'run: npm run train').toBe(checksumOf(founding));
 });
 
 test('each further question was learnt from today’s samples', { timeout: 300_000 }, () => {
@@ -45,7 +45,7 @@ describe('a slice of the samples', { timeout: 60_000 }, () => {
   });
 
   test('is all that training sees: the rest of a rubric may change', () => {
-    const wording = { label: 'x', ask: 'x?', reply: 'x', right: 'x', wrong: ['x'] };
+    const wording = { label: 'x', ask: 'x?', reply: 'x', test: 'x?' };
     const points = rubric.points.map((point) => ({ ...point, ...wording, weight: 1 }));
     const edited = {
       ...rubric,

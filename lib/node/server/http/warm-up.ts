@@ -5,7 +5,7 @@ import http from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { topicModel } from '#lib/node/course/practice/clarifying.ts';
 import { allPointCards } from '#lib/node/course/practice/point-cards.ts';
-import { setGrader } from '../practice/grading.ts';
+import { setReader } from '../practice/grading.ts';
 
 /** Next loads its renderer with the first page, the engine with the first demo, and a route even to refuse a GET. */
 const firstPages = ['/', '/demos/seat-14a', '/api/auth/providers', '/api/me', '/api/deck', '/api/reviews'];
@@ -28,7 +28,7 @@ async function renderFirstPages(site: http.RequestListener): Promise<void> {
 /** Call it before the server listens. If a step fails, the first request that needs it reports why. */
 export async function warmUp(site: http.RequestListener): Promise<void> {
   const grader = (await import('../practice/grader-thread.ts')).graderThread();
-  setGrader(grader.run);
+  setReader(grader.run);
   const started = grader.start().catch(() => {});
   for (const step of [async () => topicModel(), async () => allPointCards(), () => renderFirstPages(site)])
     await step().catch(() => {});

@@ -8,9 +8,12 @@ import { dayAt } from '#lib/day.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { listAttempts } from '#lib/node/store/attempts.ts';
 import { findWeights } from '#lib/node/store/fits.ts';
-import { designSoFar } from '#lib/practice/interview/designs.ts';
+import { designOfTurn } from '#lib/practice/interview/designs.ts';
 import { subjectOf } from '#lib/practice/interview/interview.ts';
-import { fixFirst } from '#lib/practice/mock/report.ts';
+import { keptAnswerOf } from '#lib/practice/interview/kept.ts';
+import { transcriptOf } from '#lib/practice/interview/transcript.ts';
+import { verdictOf } from '#lib/practice/interview/verdict.ts';
+import { levelReached } from '#lib/practice/mock/report.ts';
 import { deckCards } from '../cards/deck.ts';
 import { loadStatistics } from '../cards/stats/stats.ts';
 import { now } from '../export/export.fixture.ts';
@@ -126,10 +129,10 @@ async function openPages(userId: string): Promise<void> {
     for (const { after } of memory ? preview(card.id, memory, now, weights) : []) expect(after.due).toBeGreaterThan(0);
   }
   for (const attempt of await listAttempts(userId)) {
-    const subject = subjectOf(rubricOf(attempt.questionId), targetOf(attempt.questionId));
-    const interview = await openInterview(subject, attempt, 'senior');
-    designSoFar(subject, interview);
-    if (interview.mock) fixFirst(subject.rubric, interview, interview.mock);
+    const rubric = rubricOf(attempt.questionId);
+    const interview = openInterview(attempt, 'senior');
+    designOfTurn(subjectOf(rubric, targetOf(attempt.questionId)), interview.answer);
+    for (const show of [transcriptOf, verdictOf, keptAnswerOf, levelReached]) show(rubric, interview);
   }
 }
 

@@ -14,7 +14,6 @@ import { transact } from '#lib/node/store/database.ts';
 import { saveEvening } from '#lib/node/store/evenings.ts';
 import { saveCodeDraft, saveFirstReview } from '#lib/node/store/exercise-work.ts';
 import { hearing } from '#lib/practice/interview/interview.fixture.ts';
-import { emptyBlanks } from '#lib/practice/template/template.ts';
 import type { ImportTarget } from '../cards/import/import.ts';
 import { storeNote } from '../cards/notes.ts';
 import { storeFit } from '../cards/stats/store.ts';
@@ -55,8 +54,11 @@ export async function wholeLearner(site: Site): Promise<string> {
   await storePrediction(userId, { id: randomUUID(), demo, question, given: 'x', sureness: 3, correct: false }, now);
   await storePuzzle(userId, 'open-seat', 15, now);
   await startInterview(userId, { id: randomUUID(), ...spoken }, now);
-  const blanks = { ...emptyBlanks, lock: 'etcd', ttlSeconds: 15 } as const;
-  await storeAttempt(userId, { id: randomUUID(), questionId: 'leader', blanks, seconds: 0 }, now + 1);
+  await storeAttempt(
+    userId,
+    { id: randomUUID(), questionId: 'leader', level: 'senior' as const, choices: { lock: 'etcd' }, seconds: 0 },
+    now + 1,
+  );
   await transact(userId, async (tx) => {
     const steps = [
       { kind: 'lesson', slug: 'seat-14a', passages: ['intro'], minutes: 5, outcome: 'done' },

@@ -2,12 +2,13 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { addDays, dayAt } from '#lib/day.ts';
+import { answeredBefore } from '#lib/plan/question-choice.ts';
 import { defaultSettings } from '#lib/plan/settings.ts';
 import type { PlanSettings } from '#lib/plan/types.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
-import { loadPlan, storeSettings } from './plan.ts';
+import { loadPlan, loadProgress, storeSettings } from './plan.ts';
 
-const timeOn = (day: number) => Date.UTC(2026, 2, 2 + day, 19);
+const timeOn = (day: number) => Date.UTC(2026, 2, 2, 19) + day * 86_400_000;
 const first = dayAt(timeOn(0), 'UTC');
 const everyPoint = [0, 1, 2, 3, 4, 5];
 
@@ -28,7 +29,7 @@ async function answer(userId: string, day: number, points: readonly number[], mo
     id: randomUUID(),
     userId,
     questionId: 'cron',
-    blanks: '{"lock":""}',
+    blanks: '{}',
     paragraph: '',
     seconds: 60,
     mistakes: 0,
@@ -43,13 +44,46 @@ const weaknessOn = async (user: string, day: number) =>
   (await planOn(user, day)).tonight.find(({ question }) => question === 'cron')?.weakness;
 
 test.each<Partial<PlanSettings>>([{}, { interview: null }, { interview: addDays(first.date, 90), minutes: 15 }])(
-  'an answer with few points returns after three days: %o',
+  'a chapter’s question returns after two days: %o',
   async (settings) => {
     const user = await newLearner(settings);
     await answer(user, 0, [0]);
-    expect([await weaknessOn(user, 2), await weaknessOn(user, 3)]).toEqual([undefined, 'few-points']);
+    expect([await weaknessOn(user, 1), await weaknessOn(user, 2)]).toEqual([undefined, 'few-points']);
   },
 );
+
+const template = { blanks: '{"lock":""}' };
+const stepOn = async (user: string, day: number) =>
+  (await planOn(user, day)).tonight.find(({ question }) => question === 'cron');
+
+test('a strong answer returns until it was given again in own words, unseen, and checked', async () => {
+  const user = await newLearner();
+  const again = { kind: 'answer', question: 'cron', minutes: 5, isRehearsal: true };
+  await answer(user, 0, everyPoint);
+  await answer(user, 2, everyPoint, template);
+  await answer(user, 2.01, everyPoint);
+  expect(await stepOn(user, 4)).toEqual(again);
+  await answer(user, 4, [], { mistakes: null });
+  expect(await stepOn(user, 6), 'an unchecked answer is not weak').toEqual(again);
+  await answer(user, 6, everyPoint);
+  expect(await stepOn(user, 8)).toBeUndefined();
+});
+
+test('a question that is not ready after its second answer goes before a ready one that has waited longer', async () => {
+  const user = await newLearner();
+  for (const day of [0, 1]) await answer(user, day, everyPoint, { questionId: 'booking' });
+  for (const day of [6, 8]) await answer(user, day, [0, 1, 2]);
+  const today = dayAt(timeOn(10), 'UTC');
+  const { questions } = await loadProgress(user, timeOn(10), today);
+  expect(answeredBefore(questions, today.date).map(({ id }) => id)).toEqual(['cron', 'booking']);
+});
+
+test('a right template puts off a weak answer only for its own day', async () => {
+  const user = await newLearner();
+  await answer(user, 0, [0]);
+  await answer(user, 2, everyPoint, template);
+  expect([await weaknessOn(user, 2), await weaknessOn(user, 3)]).toEqual([undefined, 'few-points']);
+});
 
 test('a mistake brings back an answer with every point, and a strong answer ends that', async () => {
   const user = await newLearner();
@@ -79,5 +113,5 @@ test('an answer that came before its lesson is not weak, and the question is ask
   await answer(user, 0, [], { interview: JSON.stringify({ untaught: ['run-key'] }) });
   expect(await weaknessOn(user, 3)).toBeUndefined();
   const steps = (await planOn(user, 1)).later.flatMap((evening) => evening.steps);
-  expect(steps).toContainEqual({ kind: 'answer', question: 'cron', minutes: 9 });
+  expect(steps).toContainEqual({ kind: 'answer', question: 'cron', minutes: 7 });
 });

@@ -2,51 +2,66 @@
 import 'server-only';
 import type { Depth } from '#lib/cards/card.ts';
 import { isBeyond } from '#lib/cards/depth.ts';
-import { dateAt } from '#lib/day.ts';
-import { allQuestions, questionById } from '#lib/node/course/practice/questions.ts';
-import type { Attempt, listScores } from '#lib/node/store/attempts.ts';
-import { weaknessOf } from '#lib/plan/question-choice.ts';
+import { dateAt, type LocalDay } from '#lib/day.ts';
+import { allQuestions } from '#lib/node/course/practice/questions.ts';
+import type { ListedScore } from '#lib/node/store/attempts.ts';
+import { assumedShare, weaknessOf } from '#lib/plan/question-choice.ts';
 import type { LastAnswer, Strength } from '#lib/plan/types.ts';
-import type { Score } from '#lib/practice/interview/score.ts';
-import { canAnswer } from '#lib/practice/interview/verdict.ts';
+import { isScored, type Score } from '#lib/practice/interview/score.ts';
 import type { Rubric } from '#lib/practice/rubric.ts';
 
-type Scores = Awaited<ReturnType<typeof listScores>>;
-
-export function strengthOf({ points }: Rubric, { ticked, mistakes }: Score, level: Depth): Strength {
+function strengthOf({ points }: Rubric, { ticked, mistakes }: Score, level: Depth): Strength {
   const weights = points.map((point) => (isBeyond(point.level, level) ? 0 : point.weight));
   const expected = weights.reduce((sum, weight) => sum + weight, 0);
   const said = ticked.reduce((sum, at) => sum + (weights[at] ?? 0), 0);
   return { share: said / Math.max(1, expected), hasMistake: (mistakes ?? 0) > 0 };
 }
 
-/** `answers` are oldest first. */
-function lastOf(answers: readonly LastAnswer[]): LastAnswer | null {
-  const last = answers.at(-1);
-  const weak = answers.slice(answers.findLastIndex((answer) => !weaknessOf(answer)) + 1);
-  return last ? { ...last, weakDays: new Set(weak.map(({ on }) => on)).size } : null;
+const fallsShort = ({ share, hasMistake = false }: Strength): boolean => share < 1 || hasMistake;
+
+/** `scores` are oldest first. Only checked ones show a strength, and a template only while there are no own words. */
+function lastStrength(
+  rubric: Rubric,
+  scores: readonly ListedScore[],
+  level: Depth,
+  zone: string,
+): Omit<LastAnswer, 'on'> {
+  const checked = scores.filter(isScored);
+  const spoken = checked.filter(({ isSpoken }) => isSpoken);
+  const answers = spoken.length > 0 ? spoken : checked;
+  const strengths = answers.map((score) => strengthOf(rubric, score, level));
+  const weak = answers.slice(strengths.findLastIndex((strength) => !weaknessOf(strength)) + 1);
+  const weakDays = new Set(weak.map(({ at }) => dateAt(at.getTime(), zone))).size;
+  return { ...(strengths.at(-1) ?? { share: assumedShare }), weakDays };
 }
 
-/** An answer that lacked points which were not taught yet does not count, so the plan asks again after the lesson. */
-export function lastAnswers(scores: Scores, level: Depth, zone: string): ReadonlyMap<string, LastAnswer> {
+/**
+ * An answer that lacked points which were not taught yet does not count, so the plan asks again after the lesson.
+ * `unseen` has the ids of the attempts that came from memory.
+ */
+export function lastAnswers(
+  scores: readonly ListedScore[],
+  unseen: ReadonlySet<string>,
+  level: Depth,
+  { date, zone }: LocalDay,
+): ReadonlyMap<string, LastAnswer> {
   return new Map(
     allQuestions().flatMap((question) => {
-      const wasEarly = ({ untaught, ticked }: Scores[number]): boolean =>
+      const wasEarly = ({ untaught, ticked }: ListedScore): boolean =>
         question.points.some(
           (point, at) => untaught.includes(point.id) && !ticked.includes(at) && !isBeyond(point.level, level),
         );
-      const last = lastOf(
-        scores
-          .filter((row) => row.questionId === question.id && !wasEarly(row))
-          .map((row) => ({ on: dateAt(row.at.getTime(), zone), ...strengthOf(question, row, level) })),
-      );
-      return last ? [[question.id, last] as const] : [];
+      const own = scores.filter((row) => row.questionId === question.id && !wasEarly(row));
+      const last = own.at(-1);
+      if (!last) return [];
+      // A template puts off the question's return only for its own day.
+      const isToday = dateAt(last.at.getTime(), zone) === date;
+      const on = isToday ? date : dateAt((own.findLast(({ isSpoken }) => isSpoken) ?? last).at.getTime(), zone);
+      const checked = own.filter((row) => row.isSpoken && isScored(row));
+      const lastShort = checked.findLastIndex((row) => fallsShort(strengthOf(question, row, level)));
+      const isReady = checked.slice(lastShort + 1).some(({ id }) => unseen.has(id));
+      const isRepeated = checked.some(({ id }) => unseen.has(id));
+      return [[question.id, { ...lastStrength(question, own, level, zone), on, isRepeated, isReady }] as const];
     }),
   );
-}
-
-/** Whether this attempt shows that the learner can answer its question at this level, in their own words. */
-export function meetsBar({ questionId, isSpoken, interview }: Attempt, level: Depth): boolean {
-  const question = questionById(questionId);
-  return question !== undefined && isSpoken && interview !== null && canAnswer(question, { ...interview, level });
 }

@@ -1,18 +1,14 @@
 // The first try and the end of an evening, on a real database.
-import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type Day, dayAt } from '#lib/day.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
-import { hearAnswer } from '#lib/node/course/practice/grader.ts';
-import { playOut } from '#lib/node/course/practice/play.fixture.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
-import { updateAttempt } from '#lib/node/store/attempts.ts';
-import { transact } from '#lib/node/store/database.ts';
 import { listEvenings } from '#lib/node/store/evenings.ts';
 import type { Step } from '#lib/plan/types.ts';
+import { begin as unchecked } from '#lib/practice/interview/interview.fixture.ts';
 import { mergeGuest } from '../account/merge-guest.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
-import { startInterview } from '../practice/interviews.ts';
+import { fullAnswer, storeAnswer, storeInterview } from '../practice/answers.fixture.ts';
 import { startSession } from '../session/session.ts';
 import { loadEnding } from './ending.ts';
 import { beginEvening, endStep, eveningNow, replaceOpenSteps } from './evenings.ts';
@@ -45,20 +41,7 @@ async function end(user: string, day: Day, ...outcomes: ('done' | 'moved')[]): P
   for (const [at, outcome] of outcomes.entries()) await endStep(user, { date: day.date, at, outcome }, day.start);
 }
 
-async function say(user: string, day: Day, questionId: string, text?: string): Promise<void> {
-  const said =
-    text ??
-    questionById(questionId)!
-      .points.map(({ reply }) => reply)
-      .join(' ');
-  const hearing = hearAnswer(questionId, said);
-  const id = await startInterview(
-    user,
-    { id: randomUUID(), questionId, text: said, seconds: 60, hearing },
-    day.start + 1,
-  );
-  await transact(user, (tx) => updateAttempt(tx, id, { interview: playOut(questionId, said).interview }));
-}
+const say = (user: string, day: Day, id: string, text?: string) => storeAnswer(user, id, day.start + 1, text);
 
 test('the first try stays, also when the evening is planned again or gets more steps', async () => {
   const user = await begin([chapter('seat-14a')]);
@@ -86,28 +69,38 @@ test('a split chapter praises nothing at its break, and ends on the answer besid
   await end(user, today, 'done');
   const rest = [chapter('seat-14a'), answer('booking')];
   expect(await loadEnding(user, today, rest)).toMatchObject({
-    results: [{ firstTry, takeaway: null, sayThis: undefined }],
+    results: [{ firstTry, kept: null, sayThis: undefined }],
     tomorrow: { isSame: true },
   });
   await beginEvening(user, tomorrow, rest, tomorrow.start);
   await say(user, tomorrow, 'booking');
   await end(user, tomorrow, 'done', 'done');
   expect(await loadEnding(user, tomorrow, [answer('cron'), chapter('sql')])).toMatchObject({
-    results: [{ firstTry, takeaway: { missing: null }, sayThis: undefined }],
+    results: [{ firstTry, kept: { text: fullAnswer('booking'), isMet: true, toFix: [] }, sayThis: undefined }],
     tomorrow: { question: lessonBySlug('sql')!.question, isSame: false },
   });
 });
 
-test.each([null, 'I read the seat, and if it is free I mark it as sold.'])(
-  'the answer %j gets the chapter’s sentence, and no praise',
-  async (text) => {
+test.each(['skipped', 'unchecked'])(
+  'an answer that is %s gets the chapter’s sentence, and is not quoted',
+  async (how) => {
     const user = await begin([chapter('seat-14a'), answer('booking')]);
-    if (text) await say(user, today, 'booking', text);
+    if (how === 'unchecked') await storeInterview(user, 'booking', today.start + 1, unchecked());
     await end(user, today, 'done', 'moved');
     const { results } = await loadEnding(user, today, []);
-    expect(results).toMatchObject([{ takeaway: null, sayThis: expect.stringContaining('conditional update') }]);
+    expect(results).toMatchObject([{ kept: null, sayThis: expect.stringContaining('conditional update') }]);
   },
 );
+
+test('a faulty answer ends the evening whole, with what is to fix, also after an abandoned second try', async () => {
+  const user = await begin([answer('booking')]);
+  const text = 'I take a Redis lock on the seat. The lock guarantees that only one server can sell it.';
+  await say(user, today, 'booking', text);
+  await storeInterview(user, 'booking', today.start + 2, unchecked());
+  const { correction } = questionById('booking').mistakes.find(({ id }) => id === 'lock-alone');
+  const { results } = await loadEnding(user, today, []);
+  expect(results).toMatchObject([{ kept: { text, isMet: false, toFix: expect.arrayContaining([correction]) } }]);
+});
 
 test.each([
   ['the-argument-in-one-minute', 'Redlock fixes'],
@@ -126,7 +119,7 @@ test('a chapter whose answer has no time ends on its sentence, beside the first 
   await tryFirst(firstTry);
   await end(user, today, 'done');
   const { results } = await loadEnding(user, today, [chapter('redis')]);
-  expect(results).toMatchObject([{ firstTry, takeaway: null, sayThis: expect.stringContaining('conditional update') }]);
+  expect(results).toMatchObject([{ firstTry, kept: null, sayThis: expect.stringContaining('conditional update') }]);
 });
 
 test('a chapter that was put off gives nothing away', async () => {

@@ -1,4 +1,4 @@
-// What the end of an evening says: what tonight's answers have shown, and the question of the next evening.
+// What the end of an evening says: the answers that the learner keeps, and the question of the next evening.
 import 'server-only';
 import { chapters } from '#content/path.ts';
 import type { Depth } from '#lib/cards/card.ts';
@@ -10,12 +10,8 @@ import { type Attempt, listAttemptsSince } from '#lib/node/store/attempts.ts';
 import { firstTryIn } from '#lib/node/store/evenings.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
 import { intro, passageKey, type Step } from '#lib/plan/types.ts';
-import {
-  type AnswerTakeaway,
-  type EveningEnding,
-  type Takeaway,
-  takeawayOf,
-} from '#lib/practice/interview/takeaway.ts';
+import type { EveningEnding, QuestionResult } from '#lib/practice/interview/evening-ending.ts';
+import { type KeptAnswer, keptAnswerOf } from '#lib/practice/interview/kept.ts';
 import { readEvenings } from '../request/reads.ts';
 import { eveningNow, type StepNow } from './evenings.ts';
 import { passagesRead } from './taught.ts';
@@ -41,10 +37,9 @@ function sayThisIn(slug: string, passages: ReadonlySet<string>): string | undefi
   return box && plainText(box).trim();
 }
 
-function takeawayIn(attempt: Attempt | undefined, level: Depth): Takeaway | null {
-  const question = attempt && questionById(attempt.questionId);
-  const takeaway = question && attempt.interview && takeawayOf(question, { ...attempt.interview, level });
-  return takeaway && (takeaway.points.length > 0 || !takeaway.missing) ? takeaway : null;
+function keptIn({ questionId, interview }: Attempt, level: Depth): KeptAnswer | null {
+  const question = questionById(questionId);
+  return question && interview ? keptAnswerOf(question, { level, ...interview }) : null;
 }
 
 /** A chapter's question comes first, because a rehearsal is nothing to wonder about. */
@@ -70,17 +65,17 @@ export async function loadEnding(userId: string, day: Day, tomorrow: readonly St
   const unread = slugsIn(stepsIn(steps, 'moved'));
   const asked = questionsIn(steps.map(({ step }) => step));
 
-  function resultOf(id: string): readonly AnswerTakeaway[] {
+  function resultOf(id: string): readonly QuestionResult[] {
     const slug = chapterOf(id);
-    const attempt = attempts.findLast(({ questionId }) => questionId === id);
-    const takeaway = takeawayIn(attempt, level);
-    const wasAsked = attempt !== undefined || (asked.includes(id) && !unread.includes(slug));
+    const own = attempts.filter(({ questionId }) => questionId === id);
+    const kept = own.flatMap((attempt) => keptIn(attempt, level) ?? []).at(-1) ?? null;
+    const wasAsked = own.length > 0 || (asked.includes(id) && !unread.includes(slug));
     // Where a plan has no time for the answer, a wrong first try must not be the evening's last word.
     const isOver = wasAsked || (read.includes(slug) && !slugsIn(tomorrow).includes(slug));
-    const sayThis = !takeaway && isOver ? sayThisIn(slug, passages) : undefined;
+    const sayThis = !kept && isOver ? sayThisIn(slug, passages) : undefined;
     const firstTry = firstTryIn(everyStep, slug);
     const question = (wasAsked ? questionById(id)?.asks : lessonBySlug(slug)?.question) ?? '';
-    return takeaway || sayThis || firstTry ? [{ question, firstTry, takeaway, sayThis }] : [];
+    return kept || sayThis || firstTry ? [{ question, firstTry, kept, sayThis }] : [];
   }
 
   const mocks = attempts.flatMap(({ questionId, interview }) => (interview?.mock ? questionId : []));

@@ -28,6 +28,7 @@ import { readEvenings, readExerciseResults, readPuzzlesWon, readScores, readSett
 import { lastAnswers } from './answer-strength.ts';
 import { type Candidates, loadCandidates } from './candidates.ts';
 import { knownIdeas, passagesKnown, passagesRead } from './taught.ts';
+import { unseenAttempts } from './unseen.ts';
 
 type Choices = Pick<StoredSettings, keyof PlanSettings | 'zone' | 'kept'>;
 
@@ -102,7 +103,7 @@ export async function loadProgress(userId: string, now: number, today: LocalDay,
   const path = openPath({
     taught: new Set([...read, ...passagesKnown(known)]),
     begun: new Set(entries.flatMap((entry) => (entry.aside || !isNew(entry) ? entry.card.id : []))),
-    said: lastAnswers(scores, level, today.zone),
+    said: lastAnswers(scores, await unseenAttempts(userId, today.zone), level, today),
     played: new Set(
       (['puzzle', 'wizard'] as const).filter(
         (kind) => settledOn(evenings, (step) => step.kind === kind) || (kind === 'puzzle' && won.length > 0),

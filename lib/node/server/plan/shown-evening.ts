@@ -7,7 +7,6 @@ import type { Day } from '#lib/day.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { slugNow } from '#lib/node/course/moved.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
-import { codeReviewMinutes, mockMinutes } from '#lib/plan/dates.ts';
 import type { ShownEvening, ShownStep } from '#lib/plan/shown.ts';
 import { intro, type Step, type Weakness } from '#lib/plan/types.ts';
 import { puzzleListHref } from '#lib/puzzles/listed.ts';
@@ -28,6 +27,7 @@ const pages = {
     title: 'Walk the wizard',
     about: 'Find the right tool for a system you know.',
   },
+  mock: { name: 'Mock interview', href: '/practice/mock', title: 'Mock interview', about: 'Ask first, then design.' },
   sheet: { name: 'Cheat sheet', href: '/cheat-sheet', title: 'Read your cheat sheet', about: '' },
 } as const;
 
@@ -89,14 +89,6 @@ function wordsOf({ step, state, cardsLeft }: StepNow): Words {
         about: exercise?.title ?? '',
         href: exercise ? `/practice/code/${exercise.id}` : puzzleListHref,
       };
-    }
-    case 'mock': {
-      const name = 'Mock interview';
-      const about =
-        step.minutes < mockMinutes
-          ? `Ask, then design. Finding a bug adds ${codeReviewMinutes} minutes if you want it.`
-          : 'Ask, design, then find a bug in code.';
-      return { id: '', title: name, name, about, href: '/practice/mock' };
     }
     case 'lesson':
       return lessonWords(step, isDone);

@@ -138,12 +138,12 @@ describe('the plan of release 00ed069', () => {
     return user;
   }
 
-  test('keeps the cores that it taught or tested, and deals the other chapters whole', async () => {
+  test('keeps the cores that it taught or tested, and deals the other chapters, the most asked ones whole', async () => {
     const user = await upgraded();
     const keys = await planned(user, next);
     expect(keys.filter((key) => [...coreOf('seat-14a'), ...coreOf('redis')].includes(key))).toEqual([]);
-    const whole = ['sql', 'idempotency', 'fencing', 'redlock', 'leader-election'].flatMap(keysOf);
-    expect(keys).toEqual(expect.arrayContaining([...whole, ...['sagas', 'scale', 'decide'].flatMap(coreOf)]));
+    const whole = ['idempotency', 'fencing', 'redlock', 'leader-election'].flatMap(keysOf);
+    expect(keys).toEqual(expect.arrayContaining([...whole, ...['sql', 'sagas', 'scale', 'decide'].flatMap(coreOf)]));
   });
 
   test('shows its open evening with today’s text, and does not deal it again', async () => {

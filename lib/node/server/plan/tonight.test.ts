@@ -9,7 +9,6 @@ import { listEvenings } from '#lib/node/store/evenings.ts';
 import { saveFirstPass, saveFirstReview } from '#lib/node/store/exercise-work.ts';
 import { findSettings } from '#lib/node/store/plans.ts';
 import { currentStep, minutesLeft, type ShownEvening } from '#lib/plan/shown.ts';
-import { emptyBlanks } from '#lib/practice/template/template.ts';
 import { mergeGuest } from '../account/merge-guest.ts';
 import { appendEvent } from '../cards/reviews.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
@@ -208,7 +207,13 @@ describe('an evening', () => {
       if (id !== first) await appendEvent(user, { ...easy, id: randomUUID(), cardId: id }, now + 20_000);
     for (const step of begun.steps) {
       if (step.kind === 'lesson') await storeLessonRead(user, step.id, now + 30_000);
-      const attempt = { id: randomUUID(), questionId: step.id, blanks: { ...emptyBlanks, reason: 'So.' }, seconds: 60 };
+      const attempt = {
+        id: randomUUID(),
+        questionId: step.id,
+        level: 'senior' as const,
+        choices: { lock: 'etcd' },
+        seconds: 60,
+      };
       if (step.kind === 'answer') await storeAttempt(user, attempt, now + 40_000);
     }
     const { evening: over } = await loadTonight(user, now + 50_000, today);

@@ -1,14 +1,10 @@
 // Attempts in a real SQLite file: each id is saved once, and no learner reads another's answers.
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { targetOf } from '#content/attacks.ts';
-import { questionById } from '#lib/node/course/practice/questions.ts';
+import { rowSchemas } from '#lib/node/data-file/schemas.ts';
 import { findAttempt, listAttempts } from '#lib/node/store/attempts.ts';
-import { subjectOf } from '#lib/practice/interview/interview.ts';
-import { assemble, type Blanks, emptyBlanks } from '#lib/practice/template/template.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { resultsByQuestion, storeAttempt, storeTicks } from './attempts.ts';
-import { openInterview } from './open-attempt.ts';
 
 let site: Site;
 beforeAll(async () => {
@@ -18,53 +14,46 @@ afterAll(() => site.close());
 
 const newUser = () => site.newUser();
 
-const blanks: Blanks = {
-  ...emptyBlanks,
-  useCase: 'selling each seat once',
-  lock: 'redis',
-  reason: 'it is fast;\nand we have it',
-  ttlSeconds: 30,
-  heartbeatSeconds: 0,
-  fencing: 'none',
+const choices = {
+  lock: 'none',
+  'no-lock-first': 'database',
+  'conditional-update': 'if-free',
+  'unique-constraint': 'flight-and-seat',
+  'expiring-hold': 'any-hold',
+  'payment-order': 'refund',
 };
-const answer = (more: Partial<{ id: string; questionId: string; blanks: Blanks; seconds: number }> = {}) => ({
+type Filled = Parameters<typeof storeAttempt>[1];
+const answer = (more: Partial<Filled> = {}): Filled => ({
   id: randomUUID(),
   questionId: 'booking',
-  blanks,
+  level: 'senior',
+  choices,
   seconds: 61,
   ...more,
 });
 
-test('an attempt is read back unchanged, with its paragraph', async () => {
-  const user = await newUser();
-  const input = answer();
-  expect(await storeAttempt(user, input, 1_000)).toEqual({ kind: 'saved', id: input.id, questionId: 'booking' });
-  expect(await findAttempt(user, 'booking', input.id)).toMatchObject({
-    isSpoken: false,
-    interview: null,
-    id: input.id,
-    questionId: 'booking',
-    blanks,
-    paragraph: assemble(blanks, { resource: 'the seats table' }),
-    seconds: 61,
-    ticked: [],
-    at: new Date(1_000),
-  });
-});
-
-test('heard points start ticked, and missed points become cards once', async () => {
+test('an attempt is stored with its paragraph and score, and its missed point becomes a card once', async () => {
   const userId = await newUser();
-  const check = 'I update the seat only if it is still free, and check whether a row changed';
-  const input = answer({ blanks: { ...emptyBlanks, cost: 'harm', check, outage: 'stop' } });
-  await storeAttempt(userId, input, 1);
-  await storeAttempt(userId, input, 2);
+  const input = answer({ choices: { ...choices, unknown: 'dropped' } });
+  for (const now of [1, 2]) expect(await storeAttempt(userId, input, now)).toMatchObject({ kind: 'saved' });
   expect(await findAttempt(userId, 'booking', input.id)).toMatchObject({
-    blanks: input.blanks,
-    ticked: expect.arrayContaining([1]),
+    isSpoken: false,
+    blanks: { level: 'senior', choices: String(new URLSearchParams(choices)) },
+    paragraph: expect.stringMatching(/^For selling each seat once, I’d use no lock/),
+    seconds: 61,
+    ticked: [0, 1, 2, 4],
+    mistakes: 1,
+    at: new Date(1),
   });
   const cards = (await site.db.reviewLog.findMany({ where: { userId } })).map(({ cardId }) => cardId);
-  expect(cards.filter((id) => id.endsWith('expiring-hold'))).toHaveLength(1);
-  expect(cards.join()).not.toContain('conditional-update');
+  expect(cards).toEqual(['practice-booking-expiring-hold']);
+});
+
+test('an import keeps the level and the choices', async () => {
+  const userId = await newUser();
+  await storeAttempt(userId, answer(), 1);
+  const { blanks } = await site.db.attempt.findFirstOrThrow({ where: { userId } });
+  expect(rowSchemas(1).Attempt.shape.blanks.parse(JSON.parse(blanks))).toBe(blanks);
 });
 
 test('saving the same id twice, even at the same moment, keeps one attempt with its first text', async () => {
@@ -72,11 +61,11 @@ test('saving the same id twice, even at the same moment, keeps one attempt with 
   const input = answer();
   const results = await Promise.all([1, 2, 3].map((now) => storeAttempt(user, input, now)));
   expect(results.map((result) => result.kind)).toEqual(['saved', 'saved', 'saved']);
-  const other = { ...input, blanks: { ...blanks, reason: 'something else' } };
+  const other = { ...input, choices: { ...choices, 'expiring-hold': 'stored' } };
   expect(await storeAttempt(user, other, 9)).toEqual({ kind: 'id-taken' });
   const kept = await listAttempts(user, 'booking');
   expect(kept).toHaveLength(1);
-  expect(kept[0]?.blanks.reason).toBe(blanks.reason);
+  expect(kept[0]?.mistakes).toBe(1);
 });
 
 test('other users can neither read, tick nor overwrite an attempt', async () => {
@@ -91,7 +80,7 @@ test('other users can neither read, tick nor overwrite an attempt', async () => 
   });
   expect(await storeAttempt(stranger, input, 2)).toEqual({ kind: 'id-taken' });
   expect(await resultsByQuestion(stranger)).toEqual({});
-  expect((await findAttempt(owner, 'booking', input.id))?.ticked).toEqual([]);
+  expect((await findAttempt(owner, 'booking', input.id))?.ticked).toEqual([0, 1, 2, 4]);
 });
 
 test('an attempt is found only under its own question, and an unknown question saves nothing', async () => {
@@ -123,7 +112,7 @@ test('the result counts attempts and takes the best and the latest', async () =>
   const second = answer();
   await storeAttempt(user, first, 1_000);
   await storeAttempt(user, second, 2_000);
-  await storeAttempt(user, answer({ questionId: 'leader' }), 500);
+  await storeAttempt(user, answer({ questionId: 'leader', level: 'mid' }), 500);
   await storeTicks(user, { id: first.id, questionId: 'booking', ticked: [0, 1, 2] }, Date.now());
   await storeTicks(user, { id: second.id, questionId: 'booking', ticked: [5] }, Date.now());
   expect(await resultsByQuestion(user)).toEqual({
@@ -131,23 +120,4 @@ test('the result counts attempts and takes the best and the latest', async () =>
     leader: { attempts: 1, best: null, last: new Date(500), help: 'template', isWeak: true },
   });
   expect((await listAttempts(user, 'booking')).map((one) => one.id)).toEqual([second.id, first.id]);
-});
-
-async function firstRound(given: Partial<Blanks>, beside = 'none') {
-  const user = await newUser();
-  const saved = { ...answer({ blanks: { ...blanks, ...given } }), beside };
-  await storeAttempt(user, saved, 1000);
-  const subject = subjectOf(questionById('booking'), targetOf('booking'));
-  return (await openInterview(subject, await findAttempt(user, 'booking', saved.id), 'senior')).rounds[0];
-}
-
-test('a saved answer is attacked with the check that was chosen beside its lock', async () => {
-  expect(await firstRound({ fencing: 'not-needed' }, 'conditional')).toMatchObject({
-    source: 'chosen',
-    design: { lock: 'redis', check: 'conditional' },
-  });
-});
-
-test('a token without a lock is not attacked, since the attack would supply the lock', async () => {
-  expect(await firstRound({ lock: 'none', fencing: 'writes' })).toMatchObject({ source: 'unread' });
 });

@@ -1,19 +1,19 @@
 // Saves answers that were built with the template, and sums up a learner's attempts.
 import 'server-only';
-import { targetOf } from '#content/attacks.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
+import { templateOf } from '#lib/node/course/practice/templates.ts';
 import { addAttempt, findAttempt, type ListedScore, listScores, updateAttempt } from '#lib/node/store/attempts.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
-import type { Check } from '#lib/practice/attack/design.ts';
 import type { Tried } from '#lib/practice/interview/help.ts';
-import { subjectOf } from '#lib/practice/interview/interview.ts';
-import { countedPoints, scoreOf } from '#lib/practice/interview/score.ts';
+import { countedPoints } from '#lib/practice/interview/score.ts';
 import { isAbove, type Level } from '#lib/practice/rubric.ts';
-import type { Blanks } from '#lib/practice/template/template.ts';
+import { queryOfChoices } from '#lib/practice/template/address.ts';
+import { blanksOf, choicesIn } from '#lib/practice/template/blanks.ts';
+import { paragraphOf } from '#lib/practice/template/paragraph.ts';
+import type { TemplateChoices } from '#lib/practice/template/template.ts';
+import { verdictOfBlanks } from '#lib/practice/template/verdict.ts';
 import { untaughtPoints } from '../plan/taught.ts';
-import { grade } from './grading.ts';
-import { openInterview } from './open-attempt.ts';
 import { bringPointCards } from './point-cards.ts';
 
 type SaveResult =
@@ -25,45 +25,37 @@ type SaveResult =
 type TickResult = { readonly kind: 'saved' } | { readonly kind: 'no-such-attempt' };
 
 /** A learner's results at one question. `best` counts the points of their level; null until there is one. */
-export type QuestionResult = Tried & { readonly best: number | null };
+export type PracticeResult = Tried & { readonly best: number | null };
+
+type FilledTemplate = { id: string; questionId: string; level: Level; choices: TemplateChoices; seconds: number };
 
 /** Saves a filled template, and makes cards of its missed points. The client makes the `id`, so a repeat is safe. */
-export async function storeAttempt(
-  userId: string,
-  input: { id: string; questionId: string; blanks: Blanks; seconds: number; beside?: Check },
-  now: number,
-): Promise<SaveResult> {
-  const question = questionById(input.questionId);
+export async function storeAttempt(userId: string, input: FilledTemplate, now: number): Promise<SaveResult> {
+  const { id, questionId, level, choices, seconds } = input;
+  const question = questionById(questionId);
   if (!question) return { kind: 'no-such-question' };
-  const { id, blanks, seconds, beside = 'none' } = input;
-  const answer = await grade('template', question.id, blanks);
-  const score = scoreOf(question, answer);
+  const template = templateOf(question, level);
+  const blanks = blanksOf(template, choices);
+  const { missed, flawed } = verdictOfBlanks(blanks);
+  // A point that the design does not need is ticked, so that neither the plan nor a card asks for it.
+  const ticked = countedPoints(question, level, missed).map((point) => question.points.indexOf(point));
   const attempt = {
     id,
-    questionId: question.id,
-    blanks,
+    questionId,
+    blanks: { level, choices: queryOfChoices(choicesIn(blanks)) },
+    paragraph: paragraphOf(template, blanks),
     seconds,
+    ticked,
+    mistakes: flawed.length,
     interview: null,
     at: new Date(now),
-    paragraph: answer.text,
-    ...score,
   };
-  const missed = question.points.filter((_, at) => !score.ticked.includes(at)).map(({ id }) => id);
-  const untaught = (await untaughtPoints(userId)).get(question.id) ?? [];
-  const subject = subjectOf(question, targetOf(question.id));
-  // Only an interview has a place for the untaught points, and for a check beside the lock.
-  const interview =
-    untaught.length > 0 || beside !== 'none'
-      ? {
-          ...(await openInterview(subject, { ...attempt, isSpoken: false }, await findDepth(userId), beside)),
-          untaught,
-        }
-      : null;
+  const untaught = (await untaughtPoints(userId)).get(questionId) ?? [];
   const forgotten = missed.filter((point) => !untaught.includes(point));
   return transact(userId, async (tx) => {
-    if (!(await addAttempt(tx, { ...attempt, interview }))) return { kind: 'id-taken' };
-    await bringPointCards(tx, question.id, forgotten, id, now);
-    return { kind: 'saved', id, questionId: question.id };
+    if (!(await addAttempt(tx, attempt))) return { kind: 'id-taken' };
+    await bringPointCards(tx, questionId, forgotten, id, now);
+    return { kind: 'saved', id, questionId };
   });
 }
 
@@ -75,8 +67,8 @@ function isWeak({ questionId, ticked, mistakes, untaught }: ListedScore, level: 
   return (mistakes ?? 0) > 0 || said.length < counted.length / 2;
 }
 
-export function resultsOf(scores: readonly ListedScore[], level: Level): Readonly<Record<string, QuestionResult>> {
-  const found: Record<string, QuestionResult> = {};
+export function resultsOf(scores: readonly ListedScore[], level: Level): Readonly<Record<string, PracticeResult>> {
+  const found: Record<string, PracticeResult> = {};
   for (const score of scores) {
     const { questionId, ticked, at, isMock, isSpoken } = score;
     const points = questionById(questionId)?.points ?? [];
@@ -93,7 +85,7 @@ export function resultsOf(scores: readonly ListedScore[], level: Level): Readonl
   return found;
 }
 
-export async function resultsByQuestion(userId: string): Promise<Readonly<Record<string, QuestionResult>>> {
+export async function resultsByQuestion(userId: string): Promise<Readonly<Record<string, PracticeResult>>> {
   return resultsOf(await listScores(userId), await findDepth(userId));
 }
 

@@ -1,16 +1,17 @@
-// Runs the grader's jobs in a thread, one at a time. The thread runs this same file, so load it with `import()`, which
+// Reads answers in a thread, one at a time. The thread runs this same file, so load it with `import()`, which
 // gives it a file of its own in the bundle.
 import 'server-only';
 import { once } from 'node:events';
 import { type MessagePort, parentPort, Worker, workerData } from 'node:worker_threads';
 import { warmUpGrader } from '#lib/node/course/practice/grader.ts';
 import { makeMutex } from '#lib/node/mutex.ts';
-import { type GraderJob, runJob } from './grading.ts';
+import type { Hearing } from '#lib/practice/rubric.ts';
+import { type AnswerReader, type AnswerToRead, readInPlace } from './grading.ts';
 
 type GraderThread = {
   /** Resolves when the grader has read its files. */
   start(): Promise<unknown>;
-  run(job: GraderJob): Promise<unknown>;
+  run: AnswerReader;
   stop(): Promise<unknown>;
 };
 
@@ -29,10 +30,10 @@ export function graderThread(): GraderThread {
     return worker;
   }
 
-  async function run(job: GraderJob): Promise<unknown> {
+  async function run(job: AnswerToRead): Promise<Hearing> {
     const running = await start();
     running.postMessage(job);
-    const [result] = (await once(running, 'message')) as [PromiseSettledResult<unknown>];
+    const [result] = (await once(running, 'message')) as [PromiseSettledResult<Hearing>];
     if (result.status === 'rejected') throw result.reason;
     return result.value;
   }
@@ -48,7 +49,7 @@ export function graderThread(): GraderThread {
 
 async function answerJobs(port: MessagePort): Promise<void> {
   await warmUpGrader();
-  port.on('message', async (job: GraderJob) => port.postMessage((await Promise.allSettled([runJob(job)]))[0]));
+  port.on('message', async (job: AnswerToRead) => port.postMessage((await Promise.allSettled([readInPlace(job)]))[0]));
   port.postMessage('ready');
 }
 

@@ -1,38 +1,29 @@
-// The server's only way to the grader. A long answer takes it over 200 ms, so a built site runs it in a thread of its
-// own (grader-thread.ts). In development it runs in place, so that an edit takes effect at once.
+// The one place where the server has a learner's words read. A long answer takes the grader over 200 ms, so a built
+// site runs it in a thread (grader-thread.ts). In development it runs in place, so that an edit takes effect at once.
 import 'server-only';
 import { hearAnswer } from '#lib/node/course/practice/grader.ts';
-import { heardCheckOf, judgeTemplate } from '#lib/node/course/practice/judge-template.ts';
-import { questionById } from '#lib/node/course/practice/questions.ts';
 import { perProcess } from '#lib/node/per-process.ts';
-import type { Check } from '#lib/practice/attack/design.ts';
-import type { Turn } from '#lib/practice/interview/interview.ts';
-import type { Blanks } from '#lib/practice/template/template.ts';
+import type { Hearing } from '#lib/practice/rubric.ts';
 
-/** Arguments and results are copied between threads, so they must be plain data. */
-const jobs = {
-  answer: hearAnswer,
-  template: (questionId: string, blanks: Blanks, paragraph?: string): Turn =>
-    judgeTemplate(questionById(questionId)!, blanks, paragraph),
-  check: (questionId: string, blanks: Blanks): Check => heardCheckOf(questionById(questionId)!, blanks),
+/** `replyTo` is the point or mistake whose “what if” the text answers. */
+export type AnswerToRead = {
+  readonly questionId: string;
+  readonly text: string;
+  readonly replyTo?: string | undefined;
 };
+export type AnswerReader = (answer: AnswerToRead) => Promise<Hearing>;
 
-type Jobs = typeof jobs;
-export type GraderJob = { readonly name: keyof Jobs; readonly args: readonly unknown[] };
+export const readInPlace: AnswerReader = async ({ questionId, text, replyTo }) => hearAnswer(questionId, text, replyTo);
 
-export const runJob = async ({ name, args }: GraderJob): Promise<unknown> => Reflect.apply(jobs[name], null, args);
+const slot = perProcess<{ read?: AnswerReader }>('grading', () => ({}));
 
-const slot = perProcess<{ run?: typeof runJob }>('grading', () => ({}));
-
-/** Says where jobs run from now on. */
-export function setGrader(run: typeof runJob): void {
-  slot.run = run;
+export function setReader(read: AnswerReader): void {
+  slot.read = read;
 }
 
-/** Never call it inside `transact`: on SQLite, all other saves would wait for it. */
-export function grade<Name extends keyof Jobs>(
-  name: Name,
-  ...args: Parameters<Jobs[Name]>
-): Promise<ReturnType<Jobs[Name]>> {
-  return (slot.run ?? runJob)({ name, args }) as Promise<ReturnType<Jobs[Name]>>;
-}
+/**
+ * The result is stored with the attempt, so no text is read twice. Never call this inside `transact`: on SQLite, all
+ * other saves would wait for it.
+ */
+export const readAnswer: AnswerReader = ({ questionId, text, replyTo }) =>
+  (slot.read ?? readInPlace)({ questionId, text, replyTo });

@@ -1,12 +1,11 @@
 // Checks and saves the moves of an interview and the ticks of a rubric.
 import 'server-only';
 import { z } from 'zod';
-import { targetOf } from '#content/attacks.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
-import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { designSchema } from '#lib/practice/attack/design-schema.ts';
-import { sources, subjectOf } from '#lib/practice/interview/interview.ts';
-import { reviewOutcomes } from '#lib/practice/interview/mock.ts';
+import { sources } from '#lib/practice/interview/former-format.ts';
+import { checkResults } from '#lib/practice/interview/interview.ts';
+import { factSources, reviewOutcomes, topics } from '#lib/practice/interview/mock.ts';
 import { maxAnswer } from '#lib/practice/rubric.ts';
 import { action } from '../session/action.ts';
 import { storeTicks } from './attempts.ts';
@@ -30,17 +29,31 @@ const round = z.strictObject({
 });
 const attackEnd = { isBroken: z.boolean().optional(), hasHeld: z.boolean().optional() };
 const move = z.discriminatedUnion('kind', [
+  z.strictObject({ kind: z.literal('say'), text: textSchema, threat: threat.optional() }),
+  z.strictObject({ kind: z.literal('object'), id: name, text: textSchema }),
+  z.strictObject({ kind: z.literal('repair'), text: textSchema }),
+  z.strictObject({
+    kind: z.literal('check'),
+    id: name,
+    result: z.enum(checkResults),
+    sentence: z.int().min(0).optional(),
+  }),
+  z.strictObject({
+    kind: z.literal('claim-fact'),
+    topic: z.enum(topics),
+    claimed: z.strictObject({ source: z.enum(factSources), text: textSchema }).nullable(),
+  }),
+  z.strictObject({ kind: z.literal(['next', 'keep', 'resume']) }),
+  // The rest, and a reply's `threat`, can still wait in a browser.
   z.strictObject({ kind: z.literal('correct'), id: name, said: z.boolean() }),
-  z.strictObject({ kind: z.literal('pick'), id: name, option: z.int().min(0) }),
+  z.strictObject({ kind: z.literal('pick'), id: name, option: z.int().min(0).max(20) }),
   z.strictObject({ kind: z.literal('way'), id: name, way: name }),
   z.strictObject({ kind: z.literal('probe'), given: z.number() }),
-  z.strictObject({ kind: z.literal('next') }),
   z.strictObject({ kind: z.literal('finish'), ...attackEnd }),
   z.strictObject({ kind: z.literal('open-code'), ...attackEnd }),
   z.strictObject({ kind: z.literal('review-code'), outcome: z.enum(reviewOutcomes) }),
   z.strictObject({ kind: z.literal('pass-code') }),
   z.strictObject({ kind: z.literal('attack'), round }),
-  z.strictObject({ kind: z.literal('say'), text: textSchema, threat }),
 ]);
 
 /** A visitor has no attempts, and must not become a guest here. */
@@ -55,7 +68,7 @@ export const saveMove = action(
     version: z.int().min(0),
     move,
   }),
-  ({ id }, sent) => storeMove(id, subjectOf(rubricOf(sent.questionId), targetOf(sent.questionId)), sent, Date.now()),
+  ({ id }, sent) => storeMove(id, sent, Date.now()),
   refuseVisitors,
 );
 

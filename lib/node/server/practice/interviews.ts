@@ -9,23 +9,24 @@ import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { type Attempt, addAttempt, findAttempt, listAttempts, updateAttempt } from '#lib/node/store/attempts.ts';
 import { type Transaction, transact } from '#lib/node/store/database.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
-import { beginInterview, type Interview, type Subject } from '#lib/practice/interview/interview.ts';
+import { advanceFormer, type FormerPress } from '#lib/practice/interview/former-moves.ts';
+import { type Interview, isFormer, turnOf } from '#lib/practice/interview/interview.ts';
 import type { Mock } from '#lib/practice/interview/mock.ts';
 import {
   type AddressedMove,
   advance,
-  awaitsSpeech,
+  awaits,
+  beginInterview,
   type HeardMove,
   type InterviewMove,
+  isSpeech,
   type MoveResult,
-  opened,
 } from '#lib/practice/interview/moves.ts';
-import { scoreOf } from '#lib/practice/interview/score.ts';
+import { missedIn, scoreOf } from '#lib/practice/interview/score.ts';
 import type { Hearing } from '#lib/practice/rubric.ts';
-import { hashOf } from '#lib/seeded-random.ts';
 import { maxBatch } from '#lib/sync/operation.ts';
 import { untaughtPoints } from '../plan/taught.ts';
-import { grade } from './grading.ts';
+import { readAnswer } from './grading.ts';
 import { openInterview } from './open-attempt.ts';
 import { bringPointCards } from './point-cards.ts';
 
@@ -43,13 +44,11 @@ export async function startInterview(userId: string, answer: SpokenAnswer, now: 
   const { questionId, text, seconds, hearing, mock } = answer;
   const untaught = (await untaughtPoints(userId)).get(questionId) ?? [];
   const rubric = rubricOf(questionId);
-  const interview = opened(rubric, {
-    ...beginInterview(text, hearing, await findDepth(userId)),
+  const interview = beginInterview(rubric, turnOf(text, hearing), await findDepth(userId), {
     untaught,
-    seed: hashOf(answer.id),
     ...(mock && { mock }),
   });
-  const score = scoreOf(rubric, interview.answer);
+  const score = scoreOf(rubric, interview);
   const attempt = { questionId, seconds, blanks: null, paragraph: text, interview, ...score, at: new Date(now) };
   return transact(userId, async (tx) => {
     let { id } = answer;
@@ -59,60 +58,59 @@ export async function startInterview(userId: string, answer: SpokenAnswer, now: 
   });
 }
 
-/** Checks and grades without the lock. If the attempt has changed meanwhile, the move is checked again. */
-export async function storeMove(
-  userId: string,
-  subject: Subject,
-  sent: AddressedMove,
-  now: number,
-): Promise<MoveResult> {
+type ReceivedMove = Omit<AddressedMove, 'move'> & { readonly move: InterviewMove | FormerPress };
+
+/** Checks and reads without the lock. If the attempt has changed meanwhile, the move is checked again. */
+export async function storeMove(userId: string, sent: ReceivedMove, now: number): Promise<MoveResult> {
   const attempt = await findAttempt(userId, sent.questionId, sent.attemptId);
   if (!attempt) return { kind: 'no-such-attempt' };
-  const before = await openInterview(subject, attempt, await findDepth(userId));
+  const before = openInterview(attempt, await findDepth(userId));
   const { moveIds = [] } = before;
   if (moveIds.includes(sent.id)) return { kind: 'saved', interview: before };
   const isCurrent = before.version === sent.version && (!sent.follows || sent.follows === moveIds.at(-1));
   if (!isCurrent) return { kind: 'stale', interview: before };
-  if (sent.move.kind === 'say' && !awaitsSpeech(before)) return { kind: 'bad-input' };
+  const isWaitingWork = isFormer(before) && sent.move.kind !== 'resume';
+  const fits = attempt.isSpoken && (!isSpeech(sent.move) || awaits(before, sent.move.kind));
+  if (!isWaitingWork && !fits) return { kind: 'bad-input' };
   const move = await withHearing(attempt.questionId, before, sent.move);
-  // To an attack, “nothing” is a whole reply.
-  if (move.kind === 'say' && move.hearing.tooLittle && before.stage !== 'attack') return { kind: 'too-little' };
-  const after = advance(subject, before, move);
-  if (!after || (!attempt.isSpoken && after.stage !== 'attack')) return { kind: 'bad-input' };
-  const score = (attempt.isSpoken || move.kind === 'pick') && scoreOf(subject.rubric, after.answer);
-  const isSettled = after.stage !== 'findings' && after.stage !== 'design';
+  if (!isWaitingWork && 'hearing' in move && move.hearing.tooLittle) return { kind: 'too-little' };
+  const rubric = rubricOf(attempt.questionId);
+  // `advance` refuses a move that it does not know.
+  const after = isWaitingWork ? advanceFormer(rubric, before, move) : advance(rubric, before, move as HeardMove);
+  if (!after) return { kind: 'bad-input' };
+  const score = attempt.isSpoken && scoreOf(rubric, after);
   const saved = await transact(userId, async (tx) => {
     if (!isDeepStrictEqual(await findAttempt(tx, sent.questionId, sent.attemptId), attempt)) return null;
-    const cards = after.cards ?? (isSettled ? await bringMissed(tx, { ...attempt, ...score }, now) : null);
+    const cards =
+      after.cards ?? (after.stage === 'end' ? await bringMissed(tx, { ...attempt, interview: after }, now) : null);
     const interview = { ...after, cards, moveIds: [...moveIds, sent.id].slice(-maxBatch.operations) };
     await updateAttempt(tx, attempt.id, { interview, ...score });
     return interview;
   });
-  return saved ? { kind: 'saved', interview: saved } : storeMove(userId, subject, sent, now);
+  return saved ? { kind: 'saved', interview: saved } : storeMove(userId, sent, now);
 }
 
 async function withHearing(
   questionId: string,
   { stage, followUps }: Interview,
-  move: InterviewMove,
-): Promise<HeardMove> {
-  if (move.kind !== 'say') return move;
+  move: ReceivedMove['move'],
+): Promise<HeardMove | FormerPress> {
+  if (!isSpeech(move)) return move;
   const replyTo = stage === 'follow-up' ? followUps.at(-1)?.gap : undefined;
-  return { ...move, hearing: await grade('answer', questionId, move.text, replyTo) };
+  return { ...move, hearing: await readAnswer({ questionId, text: move.text, replyTo }) };
 }
 
 /** Returns the ids of the missed points that became cards. */
 async function bringMissed(tx: Transaction, attempt: Attempt, now: number): Promise<string[]> {
-  const { id, questionId, ticked, interview } = attempt;
-  const missed = (questionById(questionId)?.points ?? []).filter(
-    (point, at) => !ticked.includes(at) && !interview?.untaught?.includes(point.id),
-  );
+  const { id, questionId } = attempt;
+  const question = questionById(questionId);
+  const missed = question ? missedIn(question, openInterview(attempt, await findDepth(tx))) : [];
   const missedIds = missed.map((point) => point.id);
   const cardIds = (await bringPointCards(tx, questionId, missedIds, id, now)).map((card) => card.id);
   return missed.filter((point) => cardIds.includes(pointCard(questionId, point).id)).map((point) => point.id);
 }
 
-/** Makes the cards of answers that the learner left at the findings. Call it when they move on to something else. */
+/** Makes the cards of answers that the learner left unfinished. Call it when they move on to something else. */
 export async function addMissedPointCards(tx: Transaction, now: number, exceptId?: string): Promise<void> {
   for (const attempt of await listAttempts(tx)) {
     if (attempt.interview?.cards !== null || attempt.id === exceptId) continue;

@@ -1,20 +1,20 @@
-// The cases of the mock interview agree with the wizard, the rubrics and the attack.
+// The cases of the mock interview agree with the wizard, the rubrics and the puzzles.
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
-import { targetOf } from '#content/attacks.ts';
 import { pairs } from '#content/mock.ts';
 import { cases } from '#content/mock-cases.ts';
+import { exerciseById } from '#content/puzzles/exercises.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
-import { hearInquiry } from '#lib/node/course/practice/clarifying.ts';
 import { hearAnswer } from '#lib/node/course/practice/grader.ts';
 import { allQuestions, questionById } from '#lib/node/course/practice/questions.ts';
 import { strongAnswer } from '#lib/node/course/practice/strong-answer.ts';
-import { attacked } from '#lib/practice/attack/attack.fixture.ts';
-import { designSoFar } from '#lib/practice/interview/designs.ts';
-import { nextGap } from '#lib/practice/interview/gaps.ts';
-import { beginInterview, subjectOf } from '#lib/practice/interview/interview.ts';
+import { finish } from '#lib/practice/interview/interview.fixture.ts';
+import { turnOf } from '#lib/practice/interview/interview.ts';
 import { topics } from '#lib/practice/interview/mock.ts';
-import { allCases, caseByKey, changeOf, mockOf, outcomeOf } from './mocks.ts';
+import { beginInterview } from '#lib/practice/interview/moves.ts';
+import { levelReached } from '#lib/practice/mock/report.ts';
+import { topicWords } from '#lib/practice/mock/wording.ts';
+import { allCases, caseByKey, changeOf, mockOf, outcomeOf, replayAsking } from './mocks.ts';
 
 test('every question is in a pair, and keys are distinct', () => {
   expect(new Set(allCases.map(({ questionId }) => questionId))).toEqual(new Set(Object.keys(cases)));
@@ -61,10 +61,10 @@ test.each([
   ['asked', 'What if two customers pick the same seat?', 'A page lists the seats, and we save the booking.'],
   ['designed', 'What do you sell?', answerTo('booking')],
   ['missed', 'What do you sell?', 'An API lists the seats. The customer pays, and we save the booking in PostgreSQL.'],
-])('a hidden race is %s after “%s”', (race, question, text) => {
+])('a hidden race is %s after “%s”', async (race, question, text) => {
   const hidden = allCases.find(({ questionId, hidesRace }) => questionId === 'booking' && hidesRace);
   const design = { id: '', text, hearing: hearAnswer('booking', text) };
-  expect(mockOf(hidden, [hearInquiry({ text: question })], design).race).toBe(race);
+  expect(mockOf(hidden, await replayAsking(hidden, [{ text: question }]), design).race).toBe(race);
   expect(mockOf({ ...hidden, hidesRace: false }, [], design)).not.toHaveProperty('race');
 });
 
@@ -86,22 +86,24 @@ describe.each(Object.entries(cases))('%s', (id, one) => {
   test(`the wizard sends these facts to ${question}`, () => expect(first.practice?.question).toBe(question));
 
   test.each(one.changes)('$suppose', (change) => {
-    const { candidate, rejections } = outcomeOf({ ...one.answers, ...change.answers });
+    const { candidate } = outcomeOf({ ...one.answers, ...change.answers });
     expect(candidate.id).not.toBe(first.candidate.id);
-    const former = rejections.find((other) => other.candidate.id === first.candidate.id);
-    if (former?.grade === 'no') expect(change.wrong).toContain(first.candidate.id);
-    const { options, lesson } = changeOf(one, change);
-    expect(new Set(options.map(({ title }) => title)).size).toBe(3);
+    const { lesson } = changeOf(one, change);
     expect(allLessons().map(({ slug }) => slug)).toContain(lesson.split('#')[0]);
   });
 
-  test('the strong answer needs no follow-up and holds in the attack, so every level can be reached', () => {
-    const question = questionById(id)!;
-    const text = strongAnswer(question).join('\n');
-    const interview = beginInterview(text, hearAnswer(id, text), 'staff');
-    expect(nextGap(question, interview)).toBeUndefined();
-    const design = designSoFar(subjectOf(question, targetOf(id)), interview);
-    expect(design && attacked(id, design).kind).toBe('holds');
+  test('its puzzle has a bug to find', () => expect(exerciseById(one.puzzle).review.lines).not.toEqual([]));
+
+  test('the key questions and the strong answer reach staff level', async () => {
+    const rubric = questionById(id);
+    const hidden = allCases.find(({ questionId }) => questionId === id);
+    const asked = await replayAsking(
+      hidden,
+      hidden.deciding.map((topic) => ({ text: topicWords[topic].question })),
+    );
+    const answer = turnOf(answerTo(id), hearAnswer(id, answerTo(id)));
+    const mock = mockOf(hidden, asked, { ...answer, id });
+    expect(levelReached(rubric, finish(rubric, beginInterview(rubric, answer, 'senior', { mock })))).toBe('staff');
   });
 
   test.each([

@@ -2,21 +2,23 @@
 // case only by a key that tells nothing.
 import 'server-only';
 import { createHash, randomUUID } from 'node:crypto';
-import { targetOf } from '#content/attacks.ts';
 import { formerCases, pairs } from '#content/mock.ts';
 import { cases } from '#content/mock-cases.ts';
 import { wizard } from '#content/wizard.ts';
 import { defaultDepth } from '#lib/cards/depth.ts';
+import { hearInquiry } from '#lib/node/course/practice/clarifying.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
+import { givingWay } from '#lib/node/give-way.ts';
 import { listScores } from '#lib/node/store/attempts.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
-import { designOfTurn } from '#lib/practice/interview/designs.ts';
-import { subjectOf, type Turn } from '#lib/practice/interview/interview.ts';
+import type { Turn } from '#lib/practice/interview/interview.ts';
 import type { Mock, MockChange, MockFact, RaceOutcome } from '#lib/practice/interview/mock.ts';
 import { countedPoints } from '#lib/practice/interview/score.ts';
+import { type Exchange, type Inquiry, knownFactsOf, questionOf } from '#lib/practice/mock/asking.ts';
 import { type CaseChange, factsOf, type MockCase, type WizardCase } from '#lib/practice/mock/case.ts';
 import { chooseCase } from '#lib/practice/mock/choose.ts';
-import { factsAfter, type HeardQuestion } from '#lib/practice/mock/facts.ts';
+import { factsAfter } from '#lib/practice/mock/facts.ts';
+import { replyTo } from '#lib/practice/mock/reply.ts';
 import { drawnBy } from '#lib/seeded-random.ts';
 import { wizardHref } from '#lib/wizard/address.ts';
 import type { Answers } from '#lib/wizard/tree.ts';
@@ -30,17 +32,11 @@ export function outcomeOf(answers: Answers): Recommendation {
   return step;
 }
 
-/**
- * Asks the wizard which design fits a case after a change, and why the others do not. The browser gets only the result.
- */
+/** Asks the wizard which design fits a case after a change. */
 export function changeOf({ answers }: WizardCase, change: CaseChange): MockChange {
-  const { candidate, rejections } = outcomeOf({ ...answers, ...change.answers });
-  const wrong = rejections
-    .filter((one) => one.grade === 'no' && change.wrong.includes(one.candidate.id))
-    // In the wizard, the learner chooses what runs. Here the interviewer does.
-    .map((one) => ({ title: one.candidate.title, why: one.why.replace('you did not choose', 'we do not run') }));
+  const { candidate } = outcomeOf({ ...answers, ...change.answers });
   const right = { title: candidate.title, why: candidate.because };
-  return { suppose: change.suppose, options: [right, ...wrong], lesson: candidate.lesson };
+  return { suppose: change.suppose, options: [right], lesson: candidate.lesson };
 }
 
 export type HiddenCase = MockCase & {
@@ -55,12 +51,13 @@ const keyOf = (setting: string, questionId: string): string =>
 
 export const allCases: readonly HiddenCase[] = pairs.flatMap((pair) =>
   pair.cases.map((one, at) => {
-    const { id: setting, prompt, hidesRace = false, deciding } = pair;
+    const { id: setting, prompt, hidesRace = false, deciding, workSeconds } = pair;
     const { had, design } = pair.cases[1 - at]!;
     const twin = `Had ${had}, the design would be ${design}.`;
     const stored = { setting, prompt, twin };
-    const key = keyOf(setting, one.question);
-    return { key, questionId: one.question, facts: factsOf(pair, one), deciding, hidesRace, stored };
+    const { question: questionId, statedBy } = one;
+    const key = keyOf(setting, questionId);
+    return { key, questionId, facts: factsOf(pair, one), deciding, statedBy, workSeconds, hidesRace, stored };
   }),
 );
 
@@ -98,23 +95,33 @@ export async function nextMock(userId: string | null, chosen?: string): Promise<
   return { key: chooseCase(candidates, mocks.at(-1)?.questionId, seed).key, number: mocks.length + 1 };
 }
 
+/** The browser sends only the questions, so the interviewer replies to them again. */
+export async function replayAsking(hidden: MockCase, inquiries: readonly Inquiry[]): Promise<readonly Exchange[]> {
+  const exchanges: Exchange[] = [];
+  for await (const inquiry of givingWay(inquiries)) {
+    const known = knownFactsOf(exchanges).map(({ topic }) => topic);
+    exchanges.push({ inquiry, ...replyTo(hidden, inquiry, hearInquiry(inquiry), known) });
+  }
+  return exchanges;
+}
+
 type FirstDesign = Pick<Turn, 'text' | 'hearing'> & { readonly id: string };
 
 /** A lock or a check in the first design shows that the learner saw the race, even if it does not stop it. */
-function raceOutcome(questionId: string, facts: readonly MockFact[], answer: FirstDesign): RaceOutcome {
-  if (facts.some(({ topic, found }) => topic === 'harm' && found === 'asked')) return 'asked';
-  const design = designOfTurn(subjectOf(rubricOf(questionId), targetOf(questionId)), { ...answer, corrections: {} });
-  return design && (design.lock !== 'none' || design.check !== 'none') ? 'designed' : 'missed';
+function raceOutcome(facts: readonly MockFact[], answer: FirstDesign): RaceOutcome {
+  if (facts.some(({ topic, found, claimed }) => topic === 'harm' && (found === 'asked' || claimed))) return 'asked';
+  return answer.hearing.hasLock === undefined ? 'missed' : 'designed';
 }
 
-export function mockOf(hidden: HiddenCase, heard: readonly HeardQuestion[], answer: FirstDesign): Mock {
+export function mockOf(hidden: HiddenCase, exchanges: readonly Exchange[], answer: FirstDesign): Mock {
   const one = cases[hidden.questionId]!;
-  const facts = factsAfter(hidden, heard);
+  const facts = factsAfter(hidden, exchanges, answer.hearing.claims ?? []);
   return {
     ...hidden.stored,
+    questions: exchanges.map(questionOf),
     facts,
     change: changeOf(one, drawnBy(answer.id, one.changes)),
     wizardHref: wizardHref(wizard, one.answers),
-    ...(hidden.hidesRace && { race: raceOutcome(hidden.questionId, facts, answer) }),
+    ...(hidden.hidesRace && { race: raceOutcome(facts, answer) }),
   };
 }

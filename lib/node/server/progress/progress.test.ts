@@ -5,7 +5,6 @@ import { dayAt } from '#lib/day.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { findAttempt, listAttempts } from '#lib/node/store/attempts.ts';
-import { emptyBlanks } from '#lib/practice/template/template.ts';
 import type { Quiz, QuizKind, QuizResponse } from '#lib/quiz/quiz.ts';
 import { appendEvent } from '../cards/reviews.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
@@ -156,7 +155,11 @@ test('an account counts each question answered once, every attempt, and what is 
   const quiz = ofKind('single');
   for (const given of [wrong(quiz), right(quiz)]) await storeAnswer(user, answer(quiz, given), now);
   for (const id of [randomUUID(), randomUUID()]) {
-    await storeAttempt(user, { id, questionId: 'booking', blanks: { ...emptyBlanks, reason: 'So.' }, seconds: 1 }, now);
+    await storeAttempt(
+      user,
+      { id, questionId: 'booking', level: 'senior' as const, choices: { lock: 'etcd' }, seconds: 1 },
+      now,
+    );
   }
   await storeLessonRead(user, 'seat-14a', now);
   const { length } = allCards().filter((card) => card.lesson === 'seat-14a' && card.core);
@@ -201,8 +204,13 @@ describe('two users', () => {
     await storeLessonRead(user, card!.lesson, now);
     await appendEvent(user, { id: reviewId, cardId: card!.id, seenVersion: 0, kind: 'grade', grade: 1 }, now);
     await storeAnswer(user, { id: answerId, quizId: quiz.id, given: wrong(quiz) }, now);
-    const blanks = { ...emptyBlanks, reason: 'a private thought' };
-    const attempt = { id: attemptId, questionId: 'booking', blanks, seconds: 60 };
+    const attempt = {
+      id: attemptId,
+      questionId: 'booking',
+      level: 'senior' as const,
+      choices: { lock: 'etcd' },
+      seconds: 60,
+    };
     expect(await storeAttempt(user, attempt, now)).toMatchObject({ kind: 'saved' });
     await storeTicks(user, { id: attemptId, questionId: 'booking', ticked: [0] }, Date.now());
     return { reviewId, answerId, attemptId };
@@ -215,7 +223,7 @@ describe('two users', () => {
     await live(one);
     expect(await readAll(two)).toEqual(nothing);
     const ofOne = await readAll(one);
-    expect(JSON.stringify(ofOne)).toContain('a private thought');
+    expect(JSON.stringify(ofOne)).toContain('an etcd lock');
     await live(two);
     expect(await readAll(one)).toEqual(ofOne);
   });
@@ -231,8 +239,13 @@ describe('two users', () => {
       kind: 'no-such-attempt',
     });
     expect(await findAttempt(two, 'booking', attemptId)).toBeNull();
-    const blanks = { ...emptyBlanks, reason: 'taken over' };
-    const attempt = { id: attemptId, questionId: 'booking', blanks, seconds: 1 };
+    const attempt = {
+      id: attemptId,
+      questionId: 'booking',
+      level: 'senior' as const,
+      choices: { lock: 'etcd' },
+      seconds: 1,
+    };
     expect((await storeAttempt(two, attempt, now)).kind).not.toBe('saved');
     expect(await site.everything()).toEqual(before);
   });

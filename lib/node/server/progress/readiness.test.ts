@@ -4,21 +4,16 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { addDays, dayAt } from '#lib/day.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { pathLessons } from '#lib/node/course/path.ts';
-import { hearAnswer } from '#lib/node/course/practice/grader.ts';
-import { playOut } from '#lib/node/course/practice/play.fixture.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
-import { updateAttempt } from '#lib/node/store/attempts.ts';
-import { transact } from '#lib/node/store/database.ts';
 import { findSettings } from '#lib/node/store/plans.ts';
 import { fenceOf, postOf, postsInWords } from '#lib/plan/posts.ts';
-import { countedPoints } from '#lib/practice/interview/score.ts';
 import { appendEvent } from '../cards/reviews.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { storeLessonRead } from '../lessons/reading.ts';
 import { endStep } from '../plan/evenings.ts';
 import { storeSettings } from '../plan/plan.ts';
 import { loadTonight, startTonight, wholePlan } from '../plan/tonight.ts';
-import { startInterview } from '../practice/interviews.ts';
+import { fullAnswer, storeAnswer } from '../practice/answers.fixture.ts';
 import { loadReadiness } from './readiness.ts';
 
 const day = 86_400_000;
@@ -37,12 +32,7 @@ afterAll(() => site.close());
 const grade = (user: string, cardId: string, given: 1 | 3, time = now) =>
   appendEvent(user, { id: randomUUID(), cardId, seenVersion: 'any', kind: 'grade', grade: given }, time);
 
-async function answer(user: string, text: string, time: number, untaught: readonly string[] = []): Promise<void> {
-  const said = { id: randomUUID(), questionId: 'booking', text, seconds: 60, hearing: hearAnswer('booking', text) };
-  const id = await startInterview(user, said, time);
-  const interview = { ...playOut('booking', text).interview, untaught };
-  await transact(user, (tx) => updateAttempt(tx, id, { interview }));
-}
+const answer = (user: string, text: string, time: number) => storeAnswer(user, 'booking', time, text);
 
 describe('loadReadiness', () => {
   test('distinguishes known cards from unknown ones, also after an undo', async () => {
@@ -57,17 +47,8 @@ describe('loadReadiness', () => {
     expect((await at(user, now + 2 * day)).rows[0]).toMatchObject({ recalled: 2, age: 2 });
   });
 
-  test('measures the last answer against all points of the level, and leads with a mistake that stands', async () => {
+  test('leads with a mistake that stands, and counts answered and ready questions apart', async () => {
     const user = await site.newUser();
-    const [first, ...others] = countedPoints(booking, 'senior');
-    await answer(
-      user,
-      first!.reply,
-      now,
-      others.map(({ id }) => id),
-    );
-    expect((await at(user)).rows[0]?.answer).toMatchObject({ canAnswer: false, of: others.length + 1 });
-
     await answer(
       user,
       'I take a Redis lock on the seat. The lock guarantees that only one server can sell it.',
@@ -79,10 +60,12 @@ describe('loadReadiness', () => {
       href: '/practice/booking',
     });
 
-    await answer(user, [first!, ...others].map(({ reply }) => reply).join(' '), now + 2);
-    const { answered, fixes } = await at(user);
-    expect(answered).toBe(1);
+    await answer(user, fullAnswer('booking'), now + 2);
+    const { answered, ready, fixes } = await at(user);
+    expect([answered, ready]).toEqual([1, 0]);
     expect(fixes.map(({ href }) => href)).not.toContain('/practice/booking');
+    await answer(user, fullAnswer('booking'), now + day);
+    expect(await at(user, now + day)).toMatchObject({ answered: 1, ready: 1 });
   });
 
   test('moves on to the next chapter once one is read', async () => {

@@ -57,7 +57,7 @@ export async function loadReadiness(
   const [cards, taught, answers] = await Promise.all([
     cardsDone(userId),
     passagesTaught(userId, level),
-    loadAnswers(userId, level),
+    loadAnswers(userId, level, day),
   ]);
   const morning = interviewMorning(interview, day, now);
   const done = { cards, read: chaptersRead(taught), answers };

@@ -1,47 +1,75 @@
-// How a learner's last answers went, at the level that they prepare for.
+// Where a learner stands with each question. It is ready once an unseen answer had every point of their level before
+// any repair, and until they finish one that does not.
 import 'server-only';
 import type { Depth } from '#lib/cards/card.ts';
 import { depthNames } from '#lib/cards/depth.ts';
+import { dateAt, type LocalDay } from '#lib/day.ts';
 import { allQuestions, type CourseQuestion, questionById } from '#lib/node/course/practice/questions.ts';
-import { type Attempt, findMockBefore, listAttempts } from '#lib/node/store/attempts.ts';
+import { findMockBefore, type ListedScore } from '#lib/node/store/attempts.ts';
 import type { Answer } from '#lib/plan/progress/readiness.ts';
-import { countedPoints } from '#lib/practice/interview/score.ts';
-import { type InterviewVerdict, standingMistakes, verdictOf } from '#lib/practice/interview/verdict.ts';
+import { faultsOf } from '#lib/practice/interview/findings.ts';
+import { formerMistakesOf } from '#lib/practice/interview/former-verdict.ts';
+import { beforeRepair, type Interview, isFormer } from '#lib/practice/interview/interview.ts';
+import { isScored } from '#lib/practice/interview/score.ts';
+import { canAnswer, verdictOf } from '#lib/practice/interview/verdict.ts';
 import { levelReached } from '#lib/practice/mock/report.ts';
-import { meetsBar } from '../plan/answer-strength.ts';
+import type { Rubric } from '#lib/practice/rubric.ts';
+import { unseenAttempts } from '../plan/unseen.ts';
 import { readScores } from '../request/reads.ts';
+import { checkedAnswers } from './checked-answers.ts';
 
-function flawOf({ isSpoken, mistakes }: Attempt, verdict: InterviewVerdict | null): string | null {
-  const wrong = verdict?.mistakes ?? mistakes ?? 0;
-  if (wrong > 0) return wrong === 1 ? '1 mistake' : `${wrong} mistakes`;
-  if (verdict?.isBroken) return 'broken by the attack';
-  if (!isSpoken || !verdict) return 'not in your own words';
-  if (verdict.isUnchecked || verdict.doubts > 0) return 'not finished';
-  return verdict.prompts > 1 ? `needed ${verdict.prompts} prompts` : null;
+type AnswerHistory = {
+  readonly userId: string;
+  readonly level: Depth;
+  readonly day: LocalDay;
+  readonly unseen: ReadonlySet<string>;
+};
+
+/** An answer that was left before its end counts only if it needed no repair. */
+function countedPartOf(rubric: Rubric, interview: Interview): Interview | null {
+  if (isFormer(interview)) return verdictOf(rubric, interview).isUnchecked ? null : interview;
+  if (interview.stage === 'end') return interview;
+  const first = beforeRepair(interview);
+  return canAnswer(rubric, first) ? first : null;
 }
 
-function answerOf(question: CourseQuestion, attempt: Attempt, level: Depth): Answer {
-  const interview = attempt.interview && { ...attempt.interview, level };
-  const verdict = interview && verdictOf(question, interview);
-  const earned = verdict?.earned ?? attempt.ticked.map((at) => question.points[at]);
-  const needed = countedPoints(question, level);
-  return {
-    question: { id: question.id, title: question.title },
-    canAnswer: meetsBar(attempt, level),
-    points: needed.filter((point) => earned.includes(point)).length,
-    of: needed.length,
-    flaw: flawOf(attempt, verdict),
-    correction: (interview && standingMistakes(question, interview)[0]?.correction) ?? null,
-  };
+function resultOf(rubric: Rubric, interview: Interview): Answer['last'] {
+  const { heading, basis, isMet, expected, earned, unlearnt } = verdictOf(rubric, interview);
+  const share =
+    expected.filter((point) => earned.includes(point)).length / Math.max(1, expected.length + unlearnt.length);
+  const correction = isFormer(interview)
+    ? formerMistakesOf(rubric, interview)[0]
+    : faultsOf(rubric, interview)[0]?.correction;
+  return { heading, basis, isMet, share, correction: correction ?? null };
 }
 
-/** The last answer to each practice question, also to those of no chapter. */
-export async function loadAnswers(userId: string, level: Depth): Promise<readonly Answer[]> {
-  const answered = new Set((await readScores(userId)).map(({ questionId }) => questionId));
+async function loadAnswer(
+  question: CourseQuestion,
+  scores: readonly ListedScore[],
+  { userId, level, day, unseen }: AnswerHistory,
+): Promise<Answer> {
+  const dateOf = ({ at }: ListedScore): string => dateAt(at.getTime(), day.zone);
+  const common = { question: { id: question.id, title: question.title }, isToday: dateOf(scores.at(-1)!) === day.date };
+  let last: Answer['last'] = null;
+  for await (const { id, interview } of checkedAnswers(userId, scores, level)) {
+    const counted = countedPartOf(question, interview);
+    if (!counted) continue;
+    last ??= resultOf(question, counted);
+    if (!canAnswer(question, { ...counted, level })) break;
+    if (unseen.has(id)) return { ...common, last, state: 'ready' };
+  }
+  const spoken = scores.filter(({ isSpoken }) => isSpoken);
+  if (!last) return { ...common, last, state: spoken.length > 0 ? 'unfinished' : 'template' };
+  return { ...common, last, state: spoken.filter(isScored).length > 1 ? 'again' : 'once' };
+}
+
+/** For each practice question with an attempt, also for those of no chapter. */
+export async function loadAnswers(userId: string, level: Depth, day: LocalDay): Promise<readonly Answer[]> {
+  const [scores, unseen] = await Promise.all([readScores(userId), unseenAttempts(userId, day.zone)]);
   const answers: Answer[] = [];
-  for (const question of allQuestions().filter(({ id }) => answered.has(id))) {
-    const [attempt] = await listAttempts(userId, question.id, 1);
-    if (attempt) answers.push(answerOf(question, attempt, level));
+  for (const question of allQuestions()) {
+    const own = scores.filter(({ questionId }) => questionId === question.id);
+    if (own.length > 0) answers.push(await loadAnswer(question, own, { userId, level, day, unseen }));
   }
   return answers;
 }

@@ -18,6 +18,7 @@ import { endStep } from '../plan/evenings.ts';
 import { saveFirstTry } from '../plan/first-try.ts';
 import { saveMove, saveTicks } from '../practice/inputs.ts';
 import { addMissedPointCards } from '../practice/interviews.ts';
+import { templateSaver } from '../practice/save-template.ts';
 import { saveBreak, saveClaim, saveRepair } from '../puzzles/puzzles.ts';
 import { storePrediction } from '../quiz/predictions.ts';
 import { answerFault, storeAnswer } from '../quiz/save-answer.ts';
@@ -57,6 +58,7 @@ export function saversFor(operationId: string, at: number, waited: boolean): Sav
     note: saveNote,
     'first-try': saveFirstTry,
     move: saveMove,
+    template: templateSaver(at),
     ticks: saveTicks,
     break: saveBreak,
     claim: saveClaim,

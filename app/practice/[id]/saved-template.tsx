@@ -1,0 +1,56 @@
+// A saved template. One that today's template would word differently shows its stored paragraph and score.
+import type { ReactNode } from 'react';
+import { paragraphClass } from '#components/practice/template/paragraph.tsx';
+import { Actions, Heading, MainLink } from '#components/ui/screen.tsx';
+import type { CourseQuestion } from '#lib/node/course/practice/questions.ts';
+import { templateOf } from '#lib/node/course/practice/templates.ts';
+import type { Attempt } from '#lib/node/store/attempts.ts';
+import { findDepth } from '#lib/node/store/plans.ts';
+import { describeDesign } from '#lib/practice/attack/design.ts';
+import { describeScore, isScored } from '#lib/practice/interview/score.ts';
+import { levelNames } from '#lib/practice/interview/wording.ts';
+import { choicesOfQuery, parseChoices, queryOfChoices } from '#lib/practice/template/address.ts';
+import { blanksOf } from '#lib/practice/template/blanks.ts';
+import { paragraphOf } from '#lib/practice/template/paragraph.ts';
+import { levelOf, listedAttempts } from './interview-props.ts';
+import { TemplatePage } from './template-form.tsx';
+
+type Props = { readonly userId: string; readonly question: CourseQuestion; readonly attempt: Attempt };
+
+export async function SavedTemplate({ userId, question, attempt }: Props): Promise<ReactNode> {
+  const { blanks, paragraph, ticked, interview } = attempt;
+  const choices = typeof blanks.choices === 'string' ? choicesOfQuery(blanks.choices) : parseChoices(blanks);
+  const level = levelOf(attempt);
+  const template = level && templateOf(question, level);
+  if (template && paragraphOf(template, blanksOf(template, choices)) === paragraph)
+    return <TemplatePage question={question} query={choices} savedLevel={level} />;
+  const { expected } = (await listedAttempts(userId, [attempt]))[0]!;
+  const bar = levelNames[level ?? (await findDepth(userId))];
+  const isMissed = isScored(attempt) && (!!attempt.mistakes || expected.some((at) => !ticked.includes(at)));
+  // Before a template was judged by its choices, it could not meet a bar.
+  const best = blanks.choices ? 'met' : 'not checked';
+  const attacked = interview?.rounds?.at(-1)?.design;
+  const statusOf = (id: string, at: number): string | null => {
+    if (ticked.includes(at)) return 'Said';
+    if (interview?.untaught?.includes(id)) return 'New to you';
+    return isScored(attempt) && expected.includes(at) ? 'Missing' : null;
+  };
+  return (
+    <article className="page">
+      <Heading>{`${bar} bar ${isMissed ? 'not met' : best}`}</Heading>
+      {isScored(attempt) && <p className="mt-2 text-lg">{describeScore(attempt, expected)}</p>}
+      <p className="mt-2 text-muted">{question.asks} You answered in an earlier template.</p>
+      <p className={`mt-5 ${paragraphClass}`}>{paragraph}</p>
+      {attacked && <p className="mt-2 text-sm text-muted">Last design: {describeDesign(attacked)}</p>}
+      <ul className="mt-5">
+        {question.points.map(({ id, label }, at) => {
+          const status = statusOf(id, at);
+          return status && <li key={id} className="border-t border-line py-2">{`${status}: ${label}`}</li>;
+        })}
+      </ul>
+      <Actions>
+        <MainLink href={`/practice/${question.id}/build?${queryOfChoices(choices)}`}>Build it again</MainLink>
+      </Actions>
+    </article>
+  );
+}

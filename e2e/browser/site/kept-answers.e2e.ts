@@ -1,0 +1,45 @@
+// The learner's own answers on the cheat sheet, on a phone over plain HTTP.
+import { expect } from '@playwright/test';
+import { objectionsInBothThemes } from '../../support/axe.ts';
+import { hydrated } from '../../support/scripts.ts';
+import { insecureHost } from '../../support/settings.ts';
+import { finishConversation } from '../../support/site/conversation.ts';
+import { test } from '../../support/test.ts';
+
+test.use({ viewport: { width: 390, height: 844 } });
+
+test('a kept answer is printed and copied with what is to fix, and only its owner sees it', async ({
+  page,
+  baseURL,
+}) => {
+  const site = `http://${insecureHost}:${new URL(baseURL).port}`;
+  const text = `I take a <b>Redis</b> lock with a \`TTL\`, so only one server can sell the seat.\n${'x'.repeat(90)}`;
+  await page.goto(`${site}/practice/booking`);
+  await hydrated(page.getByRole('textbox'));
+  await page.getByRole('textbox').fill(text);
+  await page.getByRole('button', { name: /^Done/ }).click();
+  await finishConversation(page);
+
+  const response = await page.goto(`${site}/cheat-sheet`);
+  expect(response.headers()['cache-control']).toContain('no-store');
+  expect(await objectionsInBothThemes(page)).toEqual([]);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+  const answers = page.getByRole('region', { name: 'Your answers' });
+  const copy = answers.getByRole('button', { name: 'Copy my answers' });
+  await hydrated(copy);
+  await copy.press('Enter');
+  await expect(answers.getByRole('status')).toHaveText('Copied.');
+  await page.emulateMedia({ media: 'print' });
+  await expect(answers.getByText('Still to fix')).toBeVisible();
+  await expect(copy).toBeHidden();
+  await page.emulateMedia({ media: 'screen' });
+
+  await page.goto(`${site}/practice/transfer`);
+  await hydrated(page.getByRole('textbox'));
+  await page.getByRole('textbox').press('ControlOrMeta+v');
+  await expect(page.getByRole('textbox')).toHaveValue(/^Sell each seat once\n.*Still to fix:\n/s);
+  expect(await page.getByRole('textbox').inputValue()).toContain(text);
+
+  await page.context().clearCookies();
+  expect(await (await page.goto(`${site}/cheat-sheet`)).text()).not.toContain('x'.repeat(90));
+});

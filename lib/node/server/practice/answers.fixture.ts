@@ -1,0 +1,39 @@
+// Stores attempts as the site does, for the tests of what reads them.
+import { randomUUID } from 'node:crypto';
+import { hearAnswer } from '#lib/node/course/practice/grader.ts';
+import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
+import { addAttempt } from '#lib/node/store/attempts.ts';
+import { transact } from '#lib/node/store/database.ts';
+import { finish } from '#lib/practice/interview/interview.fixture.ts';
+import { type Interview, turnOf } from '#lib/practice/interview/interview.ts';
+import { beginInterview } from '#lib/practice/interview/moves.ts';
+import { scoreOf } from '#lib/practice/interview/score.ts';
+
+export const fullAnswer = (questionId: string): string =>
+  rubricOf(questionId)
+    .points.map(({ reply }) => reply)
+    .join(' ');
+
+export async function storeInterview(
+  user: string,
+  questionId: string,
+  time: number,
+  interview: Interview,
+): Promise<void> {
+  const attempt = { id: randomUUID(), questionId, at: new Date(time), seconds: 60, paragraph: interview.answer.text };
+  await transact(user, (tx) =>
+    addAttempt(tx, { ...attempt, blanks: null, interview, ...scoreOf(rubricOf(questionId), interview) }),
+  );
+}
+
+/** The learner says “Yes” to each point that was heard, and keeps the text. */
+export function storeAnswer(
+  user: string,
+  questionId: string,
+  time: number,
+  text = fullAnswer(questionId),
+): Promise<void> {
+  const rubric = rubricOf(questionId);
+  const begun = beginInterview(rubric, turnOf(text, hearAnswer(questionId, text)), 'senior');
+  return storeInterview(user, questionId, time, finish(rubric, begun));
+}

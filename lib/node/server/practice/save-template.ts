@@ -1,0 +1,32 @@
+// Checks and saves a filled template. The server judges its choices again.
+import 'server-only';
+import { z } from 'zod';
+import { questionById } from '#lib/node/course/practice/questions.ts';
+import { templateOf } from '#lib/node/course/practice/templates.ts';
+import { levels } from '#lib/practice/rubric.ts';
+import { choicesOfQuery, maxBlankText } from '#lib/practice/template/address.ts';
+import { blanksOf, firstOpen } from '#lib/practice/template/blanks.ts';
+import type { WorkInputs } from '#lib/sync/operation.ts';
+import { action } from '../session/action.ts';
+import { storeAttempt } from './attempts.ts';
+
+export const filledTemplate = z.object({
+  id: z.uuid(),
+  questionId: z.string().min(1).max(80),
+  level: z.enum(levels),
+  choices: z.string().max(maxBlankText),
+  seconds: z.int().min(0).max(86_400).catch(0),
+});
+
+export function templateSaver(at: number): (input: WorkInputs['template']) => Promise<{ readonly kind: string }> {
+  return action(
+    filledTemplate,
+    (viewer, input) => storeAttempt(viewer.id, { ...input, choices: choicesOfQuery(input.choices) }, at),
+    ({ questionId, level, choices }) => {
+      const question = questionById(questionId);
+      if (!question) return { kind: 'no-such-question' } as const;
+      const open = firstOpen(blanksOf(templateOf(question, level), choicesOfQuery(choices)));
+      return open ? ({ kind: 'open-blank' } as const) : null;
+    },
+  );
+}

@@ -1,0 +1,18 @@
+// The end of an evening, as the home page shows it.
+import type { KeptAnswer } from './kept.ts';
+
+export type QuestionResult = {
+  readonly question: string;
+  /** From the start of the question's chapter, tonight or earlier. */
+  readonly firstTry: string | undefined;
+  /** Null unless an answer was finished tonight. */
+  readonly kept: KeptAnswer | null;
+  /** The chapter's own sentence, in place of a kept answer. Absent if the chapter goes on tomorrow. */
+  readonly sayThis: string | undefined;
+};
+
+export type EveningEnding = {
+  readonly results: readonly QuestionResult[];
+  /** `isSame`: tomorrow goes on with tonight's chapter. Null if tomorrow has no question. */
+  readonly tomorrow: { readonly question: string; readonly isSame: boolean } | null;
+};

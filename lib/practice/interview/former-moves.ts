@@ -1,0 +1,132 @@
+// Saves the moves of a former attempt that still waited in a browser. No screen sends them.
+import { emptyDesign } from '../attack/design.ts';
+import { closersOf, type Gap, gapById, isAbove, isMistake, levels, type Rubric } from '../rubric.ts';
+import { type AttackRound, maxFollowUps } from './former-format.ts';
+import { formerGapsOf, hadLock, probeCountOf } from './former-verdict.ts';
+import { type Interview, repliesOf, saidIn, type Turn, turnOf } from './interview.ts';
+import type { ReviewOutcome } from './mock.ts';
+import { type HeardMove, withReply } from './moves.ts';
+
+export type FormerPress =
+  | { readonly kind: 'pick'; readonly id: string; readonly option: number }
+  | { readonly kind: 'correct'; readonly id: string; readonly said: boolean }
+  | { readonly kind: 'way'; readonly id: string; readonly way: string }
+  | { readonly kind: 'probe'; readonly given: number }
+  | {
+      readonly kind: 'finish' | 'open-code';
+      readonly isBroken?: boolean | undefined;
+      readonly hasHeld?: boolean | undefined;
+    }
+  | { readonly kind: 'review-code'; readonly outcome: ReviewOutcome }
+  | { readonly kind: 'pass-code' }
+  | { readonly kind: 'attack'; readonly round: AttackRound };
+
+type Move = (FormerPress | HeardMove) & { readonly threat?: string | null };
+type Change = Partial<Interview> | null;
+
+/** Older rounds are dropped, so that an attempt cannot grow without limit. */
+const maxRounds = 20;
+
+/** Null if the move does not fit. */
+export function advanceFormer(rubric: Rubric, interview: Interview, move: Move): Interview | null {
+  const change = changeBy(rubric, interview, move);
+  return change && { ...interview, ...change, version: interview.version + 1 };
+}
+
+function changeBy(rubric: Rubric, interview: Interview, move: Move): Change {
+  const { stage, answer, rounds, mock } = interview;
+  const withRound = (round: AttackRound): Change =>
+    stage === 'end' ? null : { stage: 'attack', rounds: [...rounds, round].slice(-maxRounds) };
+  switch (move.kind) {
+    case 'pick':
+    case 'correct':
+      return pick(rubric, interview, move);
+    case 'way':
+      return pickWay(rubric, interview, move.id, move.way);
+    case 'probe': {
+      const probes = [...(answer.probes ?? []), { given: move.given }];
+      return probes.length > probeCountOf(answer) ? null : { answer: { ...answer, probes } };
+    }
+    case 'say': {
+      const { text, hearing, threat = null } = move;
+      if (stage === 'follow-up') return { ...withReply(interview, turnOf(text, hearing)), stage: 'reply' };
+      return withRound({ source: 'mended', design: rounds.at(-1)?.design ?? emptyDesign, text, threat });
+    }
+    case 'attack':
+      return withRound(move.round);
+    case 'next':
+      return next(rubric, interview);
+    case 'finish':
+    case 'open-code':
+      return {
+        stage: move.kind === 'finish' ? 'end' : 'code',
+        ...(move.isBroken && { isBroken: true }),
+        ...(move.hasHeld && mock && { mock: { ...mock, hasHeld: true } }),
+      };
+    case 'review-code':
+      return mock?.code ? { mock: { ...mock, code: { outcome: move.outcome, ...mock.code } } } : null;
+    case 'pass-code':
+      return mock?.code ? { mock: { ...mock, code: { ...mock.code, isPassed: true } } } : null;
+    default:
+      return null;
+  }
+}
+
+const corrected = (turn: Turn, id: string, said: boolean): Turn => ({
+  ...turn,
+  corrections: { ...turn.corrections, [id]: said },
+});
+
+function pick(rubric: Rubric, interview: Interview, move: FormerPress & { kind: 'pick' | 'correct' }): Change {
+  const { stage, answer, followUps, mock } = interview;
+  if (move.kind === 'pick' && move.id === 'change')
+    return mock?.change.options[move.option] ? { mock: { picked: move.option, ...mock } } : null;
+  const gap = gapById(rubric, move.id);
+  if (!gap) return null;
+  const reply = stage === 'reply' && followUps.at(-1)?.reply;
+  const turn = reply || answer;
+  const withTurn = (changed: Turn): Change => (reply ? withReply(interview, changed) : { answer: changed });
+  if (move.kind === 'correct') return withTurn(corrected(turn, gap.id, move.said));
+  const isRight = move.option === 0;
+  const [id, said] = reply ? [closersOf(gap)[0]!, isRight] : [gap.id, isMistake(gap) !== isRight];
+  return withTurn({ ...corrected(turn, id, said), picks: { ...turn.picks, [gap.id]: move.option } });
+}
+
+function pickWay(rubric: Rubric, interview: Interview, id: string, wayId: string): Change {
+  const { answer } = interview;
+  const heard = [answer, ...repliesOf(interview)].flatMap(({ hearing }) => hearing.ways ?? []);
+  const listed = rubric.points.find((point) => point.id === id)?.ways ?? [];
+  const way = [...heard.filter(({ point }) => point === id), ...listed].findLast((one) => one.id === wayId);
+  if (!way) return null;
+  const isFromReply = repliesOf(interview).some((reply) => saidIn(rubric, reply).points.includes(id));
+  return {
+    answer: { ...(isFromReply ? answer : corrected(answer, id, !way.flaw)), ways: { ...answer.ways, [id]: wayId } },
+  };
+}
+
+/** The follow-up that the browser showed, so that a waiting reply stands under its own question. */
+function nextGap(rubric: Rubric, interview: Interview): Gap | undefined {
+  const { followUps, answer, level, seed, mock, untaught = [] } = interview;
+  if (followUps.length >= maxFollowUps || answer.probes) return undefined;
+  const { open, flawed } = formerGapsOf(rubric, interview);
+  const asked = followUps.flatMap(({ gap }) => gapById(rubric, gap) ?? []).flatMap(closersOf);
+  const isExtra = (gap: Gap): boolean => !isMistake(gap) && isAbove(gap.level, level);
+  const gravityOf = (gap: Gap): number => {
+    if (isMistake(gap)) return gap.central ? 4 : 2.5;
+    return gap.weight - levels.indexOf(gap.level) / 10 - (isExtra(gap) ? 3 : 0);
+  };
+  return open
+    .filter(({ id }) => !(id in (answer.picks ?? {})) && !untaught.includes(id))
+    .filter((gap) => seed === undefined || mock || followUps.length === 0 || !isExtra(gap) || flawed.includes(gap))
+    .filter((gap) => seed === undefined || !gap.onlyWith || hadLock(rubric, interview))
+    .sort((one, two) => gravityOf(two) - gravityOf(one))
+    .find((gap) => !closersOf(gap).some((id) => asked.includes(id)));
+}
+
+function next(rubric: Rubric, interview: Interview): Change {
+  const { stage, followUps } = interview;
+  if (stage === 'end') return null;
+  if (stage === 'follow-up') return { stage: 'reply' };
+  const gap = (stage === 'findings' || stage === 'reply') && nextGap(rubric, interview);
+  return gap ? { stage: 'follow-up', followUps: [...followUps, { gap: gap.id, reply: null }] } : { stage: 'design' };
+}

@@ -1,0 +1,50 @@
+// The repair of an answer: the text that it starts from, and which checks still hold for the new text.
+import { maxAnswer, type Rubric } from '../rubric.ts';
+import { findingsOf, ownSentences, type PointFinding, sentencesOn } from './findings.ts';
+import { type Interview, latestAnswerOf, type Turn } from './interview.ts';
+import { isAmong, sentencesIn, textsOf } from './sentences.ts';
+
+/** The answer, and after it the checked points that only a reply has. */
+export function draftOf(interview: Interview): string {
+  const { text, checks = {} } = latestAnswerOf(interview);
+  const isChecked = isAmong(Object.values(checks).flatMap(({ result, words }) => (result === 'yes' ? words : [])));
+  const isInAnswer = isAmong(textsOf(sentencesIn(text)));
+  const added = textsOf(ownSentences(interview)).filter((one) => isChecked(one) && !isInAnswer(one));
+  const draft = [text, ...new Set(added)].join('\n');
+  return draft.length > maxAnswer ? text : draft;
+}
+
+/** A “Yes” holds while the words of its point stay as they are. Any change reopens the points that failed. */
+export function withChecksKept(rubric: Rubric, interview: Interview, repair: Turn): Turn {
+  const { checks = {} } = latestAnswerOf(interview);
+  const after = { ...interview, repair };
+  const draft = textsOf(sentencesIn(draftOf(interview)));
+  const now = textsOf(ownSentences(after));
+  const isKept = isAmong(now);
+  const isChanged = !now.every(isAmong(draft)) || !draft.every(isKept);
+  const wasSaid = isAmong(textsOf(ownSentences(interview)));
+
+  const isMarked = isAmong(Object.values(checks).flatMap(({ words }) => words));
+  // A sentence that no check rests on often gives the detail of the one before it: “I send a key. It is the order id.”
+  let marked = draft.find(isMarked) ?? '';
+  const lostDetail = isAmong(
+    draft.flatMap((sentence) => {
+      if (isMarked(sentence)) marked = sentence;
+      return isKept(sentence) ? [] : marked;
+    }),
+  );
+
+  function holds({ point, state }: PointFinding): boolean {
+    if (state !== 'yes' && state !== 'no-lock') return !isChanged;
+    const isIntact = checks[point.id]!.words.every((one) => isKept(one) && !lostDetail(one));
+    return isIntact && textsOf(sentencesOn(rubric, after, point)).every(wasSaid);
+  }
+
+  const held = findingsOf(rubric, interview).filter((one) => checks[one.point.id] && holds(one));
+  const kept = { ...repair, checks: Object.fromEntries(held.map(({ point: { id } }) => [id, checks[id]!])) };
+  // A new sentence that belongs to no known point could spoil any of them.
+  const hasUnseenWords =
+    !now.every(wasSaid) &&
+    !findingsOf(rubric, { ...after, repair: kept }).some(({ state }) => state === 'open' || state === 'wrong');
+  return hasUnseenWords ? { ...repair, checks: {} } : kept;
+}

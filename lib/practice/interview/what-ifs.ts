@@ -1,0 +1,48 @@
+// Chooses the two “what if” questions of an answer: its most important gap, and then the question's usual trap.
+import { closersOf, type Gap, gapById, isAbove, type Mistake, type Point, type Rubric } from '../rubric.ts';
+import { faultsIn, isSurelyHeard } from './findings.ts';
+import { type Interview, saidIn, type Turn } from './interview.ts';
+
+export type WhatIf = { readonly gap: string; readonly point: string; readonly question: string };
+type FirstAnswer = Pick<Interview, 'answer' | 'level' | 'untaught'>;
+
+export const whatIfCount = 2;
+
+/** In falling order of importance. A good answer is asked about its heaviest point whose way no rule has read. */
+function urgencyOf({ mistakes }: Rubric, { answer, level, untaught }: FirstAnswer, point: Point): number {
+  const { hearing } = answer;
+  const reasons = [
+    !point.onlyWith || hearing.hasLock === true,
+    !isAbove(point.level, level),
+    !untaught?.includes(point.id),
+    !isSurelyHeard(answer, point),
+    mistakes.some(({ id, fixedBy }) => fixedBy[0] === point.id && hearing.mistakes.some((one) => one.id === id)),
+    point.weight > 2,
+    point.weight > 1,
+    !hearing.ways?.some((way) => way.point === point.id),
+  ];
+  return reasons.reduce((sum, isTrue) => 2 * sum + Number(isTrue), 0);
+}
+
+/** The two are about different points. So if the trap is the most important gap, the next one comes with it. */
+export function whatIfsOf(rubric: Rubric, first: FirstAnswer): readonly WhatIf[] {
+  const { trap, points } = rubric;
+  const fault = faultsIn(rubric, first.answer).find(({ point }) => point !== trap.point);
+  const [weakest] = points
+    .filter(({ id }) => id !== trap.point)
+    .sort((one, two) => urgencyOf(rubric, first, two) - urgencyOf(rubric, first, one));
+  const gap = (fault && gapById(rubric, fault.gap)) ?? weakest!;
+  return [
+    { gap: gap.id, point: closersOf(gap)[0]!, question: gap.ask },
+    { gap: trap.point, point: trap.point, question: trap.ask },
+  ];
+}
+
+/** Whether a reply addresses the gap without a mistake that a rule can read. It may still be wrong. */
+export function closes(rubric: Rubric, reply: Turn, gap: Gap): boolean {
+  const { points, mistakes } = saidIn(rubric, reply);
+  const spoils = ({ id, fixedBy }: Mistake): boolean =>
+    id === gap.id || fixedBy.some((one) => closersOf(gap).includes(one));
+  const isSpoilt = rubric.mistakes.some((mistake) => mistakes.includes(mistake.id) && spoils(mistake));
+  return !isSpoilt && closersOf(gap).some((id) => points.includes(id));
+}
