@@ -18,7 +18,9 @@ function enter(step: HTMLElement): void {
   // A fault, or the case behind a “No”, that has just appeared above this step comes first.
   const unseen = [...document.querySelectorAll('[data-failed]')].filter((one) => !seen.has(one));
   for (const one of unseen) seen.add(one);
-  (unseen.length === 1 ? unseen[0] : heading)?.scrollIntoView({ block: 'nearest' });
+  // More are new only after a reload. A verdict must not be missed, since its button leaves the page.
+  const isNews = unseen.length <= 2 && !step.querySelector('[data-verdict]');
+  ((isNews && unseen[0]) || heading)?.scrollIntoView({ block: 'nearest' });
 }
 
 export function CurrentStep({ title, lead, isQuiet = false, children }: Props): ReactNode {

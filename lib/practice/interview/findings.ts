@@ -46,7 +46,8 @@ export function faultsIn({ points, mistakes }: Rubric, { hearing }: Turn): reado
 
 /** A fault is named as long as its words stand. One in a reply stands until the answer is rewritten. */
 export function namedFaultsOf(rubric: Rubric, interview: Interview): readonly ReadFault[] {
-  const unanswered = interview.repair && !isRewritten(interview) ? repliesOf(interview) : [];
+  const faulty = repliesOf(interview).filter((reply) => faultsIn(rubric, reply).length > 0);
+  const unanswered = faulty.length > 0 && !isRewritten(interview) ? faulty : [];
   return [...turnsOf(interview), ...unanswered]
     .flatMap((turn) => faultsIn(rubric, turn))
     .filter(({ gap }, at, all) => all.findIndex((one) => one.gap === gap) === at);

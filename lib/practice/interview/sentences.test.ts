@@ -29,6 +29,10 @@ test('the sentences of any text join to it, each at its own place', () => {
   );
 });
 
+test('thousands of lines give a list that is short enough to show', () => {
+  expect(cut('a\n'.repeat(3000)).length).toBeLessThan(250);
+});
+
 test('tidying makes no other sentence, but one more word or sign does', () => {
   const tries = ['Where  balance > amount. ', 'where balance >= amount', 'where balance > amount or not'];
   expect(tries.map(isAmong(['where balance > amount']))).toEqual([true, false, false]);

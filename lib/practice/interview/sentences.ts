@@ -7,14 +7,18 @@ const maxSentence = 200;
 const pause = /.{100}\S*\s+(?=.{40})/gs;
 
 function cutAfter(pattern: RegExp, { start, text }: Pick<Evidence, 'start' | 'text'>): Evidence[] {
-  const ends = [...text.matchAll(pattern)].map((match) => match.index + match[0].length);
+  const ends: number[] = [];
+  for (const match of text.matchAll(pattern)) if (ends.push(match.index + match[0].length) === maxSentences) break;
   return [0, ...ends].flatMap((from, at) => {
     const to = ends[at] ?? text.length;
     return from < to ? { start: start + from, end: start + to, text: text.slice(from, to) } : [];
   });
 }
 
-/** They join to the whole text. */
+/** Thousands of short lines would be slow to compare and to show. */
+const maxSentences = 150;
+
+/** They join to the whole text. Past the limit, the rest is cut like speech. */
 export function sentencesIn(text: string): readonly Evidence[] {
   return cutAfter(sentenceEnd, { start: 0, text }).flatMap((sentence) =>
     sentence.text.length > maxSentence ? cutAfter(pause, sentence) : sentence,
