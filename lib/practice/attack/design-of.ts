@@ -111,7 +111,7 @@ export function designOf(rubric: Rubric, target: Target, heard: CorrectedClaims)
   const isTimed = (has('lease') && has('renewal')) || has('quorum');
   const found = lockOf(used, target, check) ?? (isTimed ? 'lease' : undefined);
   const lock = isRenewedInTime(said.claims) === false && !isLeased(found ?? 'none') ? 'lease' : found;
-  if (lock === 'lease' && !isTimed && !speaksOfLock(said, check)) return null;
+  if (lock === 'lease' && !isTimed && !used.some(({ renews }) => renews) && !speaksOfLock(said, check)) return null;
   if (check === 'none' && !lock && !lacksGuard(rubric, target, said, used)) return null;
   const isGuarded = accepts(target.accepts, check);
   if (!isGuarded && mayHaveGuard(rubric, target, said, used)) return null;
