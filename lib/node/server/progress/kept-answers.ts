@@ -1,4 +1,4 @@
-// The answers that open a learner's cheat sheet: the latest that they kept for each question.
+// The answers that open a learner's cheat sheet: one for each question.
 import 'server-only';
 import { chapters } from '#content/path.ts';
 import type { Depth } from '#lib/cards/card.ts';
@@ -11,13 +11,20 @@ import { checkedAnswers } from './checked-answers.ts';
 
 export type SheetAnswer = { readonly title: string; readonly href: string; readonly kept: KeptAnswer };
 
-/** Editing an answer reopens its checks. Without a finished one it stays on the sheet, marked as not checked. */
+/** So many weaker answers in a row replace a full one. */
+const maxWeaker = 5;
+
+/**
+ * A hurried answer does not replace a full one. But its checks may have found a flaw that both have, so its fixes come
+ * along. Editing an answer reopens its checks. Without a finished one it stays on the sheet, marked as not checked.
+ */
 async function latestKept(
   userId: string,
   question: CourseQuestion,
   scores: readonly ListedScore[],
   level: Depth,
 ): Promise<SheetAnswer | null> {
+  const weaker: SheetAnswer[] = [];
   let edited: SheetAnswer | null = null;
   for await (const { id, interview } of checkedAnswers(userId, scores, level)) {
     const kept = keptAnswerOf(question, { ...interview, stage: 'end' });
@@ -26,10 +33,15 @@ async function latestKept(
       href: `/practice/${interview.mock ? 'mock' : question.id}/${id}`,
       kept,
     };
-    if (answer && interview.stage === 'end') return answer;
-    edited ??= answer;
+    if (!answer || interview.stage !== 'end') edited ??= answer;
+    else if (answer.kept.isMet) return weaker[0] ? withFixesOf(weaker[0], answer) : answer;
+    else if (weaker.push(answer) === maxWeaker) break;
   }
-  return edited;
+  return weaker[0] ?? edited;
+}
+
+function withFixesOf({ kept: { toFix } }: SheetAnswer, full: SheetAnswer): SheetAnswer {
+  return { ...full, kept: { ...full.kept, toFix, verdict: `${full.kept.verdict} A later answer fell short.` } };
 }
 
 /** The chapters' questions come first, in the order of the course. */

@@ -98,7 +98,11 @@ test('a higher level needs a new answer, and the verdict stays as the learner sa
 test.each([
   ['template unchecked abandoned', []],
   ['weak | repaired | template unchecked abandoned edited', [{ text: textOn(...all), isMet: true }]],
-  ['good | weak', [{ isMet: false, toFix: [rubric.points[0].advice] }]],
+  [
+    'good | weak',
+    [{ isMet: true, verdict: expect.stringContaining('later answer fell short'), toFix: [rubric.points[0].advice] }],
+  ],
+  ['weak | weak', [{ isMet: false, toFix: [rubric.points[0].advice] }]],
   ['edited', [{ isMet: false, verdict: expect.stringContaining('Not checked') }]],
 ])('after “%s” the sheet has the latest kept answer', async (history, expected) => {
   expect((await loadKeptAnswers(await learnerAfter(history))).map(({ kept }) => kept)).toMatchObject(expected);
