@@ -42,7 +42,7 @@ points:
     text: A repeated call never charges the card again, and a second real order does.
     advice: Send the provider the same idempotency key with every retry.
     test: List what your key is made of. Is every part the same when another server retries tomorrow? Does each order’s own key always go to the same provider? Never calling twice also counts.
-    case: A retry with a changed key, or none, charges the card again. A key that two orders share leaves the second unpaid.
+    case: A changed key, or a provider that never saw it, charges the card again. A key that two orders share leaves the second unpaid.
     level: mid
     weight: 3
     ask: The request to charge order 42 reaches the provider twice. What stops the second charge?
