@@ -8,7 +8,7 @@ import { keyOf } from '#components/ui/shortcut.ts';
 import { useRetry } from '#components/ui/use-retry.ts';
 import { useDraft } from '#lib/browser/drafts.ts';
 import { clock } from '#lib/practice/clock.ts';
-import { isAmong, sentencesIn } from '#lib/practice/interview/sentences.ts';
+import { isAmong, sentencesIn, sentenceTextsIn } from '#lib/practice/interview/sentences.ts';
 import { refusalOf, refusals } from '#lib/practice/interview/wording.ts';
 import { useStopwatch } from '../stopwatch.ts';
 import { type Dictation, useSpeech } from './use-speech.ts';
@@ -174,7 +174,7 @@ function submitByKey(event: KeyboardEvent<HTMLFormElement>): void {
 type RepliesProps = { replies: readonly string[]; text: string; onChange: (text: string) => void };
 
 function Replies({ replies, text, onChange }: RepliesProps): ReactNode {
-  const isInText = isAmong(sentencesIn(text).map((one) => one.text));
+  const isInText = isAmong(sentenceTextsIn(text));
   return replies.map((reply, at) => {
     const rest = sentencesIn(reply)
       .flatMap((one) => (isInText(one.text) ? [] : one.text))

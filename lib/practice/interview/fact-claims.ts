@@ -1,18 +1,16 @@
 // In a mock, the learner can claim a key fact with one of their own questions or sentences, and take that back.
 import type { Interview } from './interview.ts';
 import type { FactClaim, MockFact, MockTopic } from './mock.ts';
-import { isAmong, sentencesIn } from './sentences.ts';
+import { isAmong, sentenceTextsIn } from './sentences.ts';
 
 export type FactPress = { readonly kind: 'claim-fact'; readonly topic: MockTopic; readonly claimed: FactClaim | null };
-
-const textsIn = (text = ''): readonly string[] => sentencesIn(text).map((sentence) => sentence.text.trim());
 
 export function possibleClaimsOf({ mock, answer, repair }: Interview): readonly FactClaim[] {
   const from = (source: FactClaim['source'], texts: readonly string[] = []): FactClaim[] =>
     [...new Set(texts)].filter(Boolean).map((text) => ({ source, text }));
-  const design = textsIn(answer.text);
+  const design = sentenceTextsIn(answer.text);
   const isInDesign = isAmong(design);
-  const added = textsIn(repair?.text).filter((text) => !isInDesign(text));
+  const added = sentenceTextsIn(repair?.text).filter((text) => !isInDesign(text));
   const typed = mock?.questions?.flatMap(({ text, isPicked }) => (isPicked ? [] : text));
   return [...from('question', typed), ...from('design', design), ...from('repair', added)];
 }

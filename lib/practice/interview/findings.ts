@@ -11,7 +11,7 @@ import {
   type Turn,
   turnsOf,
 } from './interview.ts';
-import { isAmong, sentencesIn, textsOf } from './sentences.ts';
+import { isAmong, sentencesIn, sentenceTextsIn, textsOf } from './sentences.ts';
 
 /** A mistake or a flawed way that a rule has read. `gap` is the id of the mistake, or of the way's point. */
 export type ReadFault = {
@@ -114,5 +114,5 @@ export function sentencesOn(
 export function isRewritten(interview: Interview): boolean {
   const now = textsOf(ownSentences(interview));
   const wasSaid = isAmong(textsOf(ownSentences(beforeRepair(interview))));
-  return !now.every(wasSaid) || !textsOf(sentencesIn(interview.answer.text)).every(isAmong(now));
+  return !now.every(wasSaid) || !sentenceTextsIn(interview.answer.text).every(isAmong(now));
 }

@@ -2,13 +2,13 @@
 import { maxAnswer, type Rubric } from '../rubric.ts';
 import { findingsOf, ownSentences, type PointFinding, sentencesOn } from './findings.ts';
 import { type Interview, latestAnswerOf, type Turn } from './interview.ts';
-import { isAmong, sentencesIn, textsOf } from './sentences.ts';
+import { isAmong, sentenceTextsIn, textsOf } from './sentences.ts';
 
 /** The answer, and after it the checked points that only a reply has. */
 export function draftOf(interview: Interview): string {
   const { text, checks = {} } = latestAnswerOf(interview);
   const isChecked = isAmong(Object.values(checks).flatMap(({ result, words }) => (result === 'yes' ? words : [])));
-  const isInAnswer = isAmong(textsOf(sentencesIn(text)));
+  const isInAnswer = isAmong(sentenceTextsIn(text));
   const added = textsOf(ownSentences(interview)).filter((one) => isChecked(one) && !isInAnswer(one));
   const draft = [text, ...new Set(added)].join('\n');
   return draft.length > maxAnswer ? text : draft;
@@ -18,7 +18,7 @@ export function draftOf(interview: Interview): string {
 export function withChecksKept(rubric: Rubric, interview: Interview, repair: Turn): Turn {
   const { checks = {} } = latestAnswerOf(interview);
   const after = { ...interview, repair };
-  const draft = textsOf(sentencesIn(draftOf(interview)));
+  const draft = sentenceTextsIn(draftOf(interview));
   const now = textsOf(ownSentences(after));
   const isKept = isAmong(now);
   const isChanged = !now.every(isAmong(draft)) || !draft.every(isKept);

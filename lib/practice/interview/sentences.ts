@@ -27,6 +27,8 @@ export function sentencesIn(text: string): readonly Evidence[] {
 
 export const textsOf = (sentences: readonly { text: string }[]): string[] => sentences.map(({ text }) => text.trim());
 
+export const sentenceTextsIn = (text = ''): readonly string[] => textsOf(sentencesIn(text));
+
 const plain = (sentence: string): string => sentence.toLowerCase().replace(/\s+/g, ' ').trim().replace(/\.$/, '');
 
 /** Letter case, spaces and a full stop make no other sentence. */
