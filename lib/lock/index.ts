@@ -31,7 +31,7 @@ export {
 export { byClient } from './code/one-process.ts';
 export { MAX_RELEASE_TICKS } from './code/released.ts';
 export { ALL_PROPERTIES, type CodeSettings, codeSystem } from './code/system.ts';
-export { check, countStates } from './experiment/check.ts';
+export { check, countStates, toTheEnd } from './experiment/check.ts';
 export { FENCES, LIMITS, RELEASES, readChoices, settingTexts, writeChoices } from './experiment/choices-text.ts';
 export { type Choices, type Experiment, experiment, optionsFor, USUAL } from './experiment/experiment.ts';
 export { asReleased } from './experiment/experiment-defaults.ts';
@@ -93,3 +93,8 @@ export { NeedsClock, type RedisReply, type RedisValue, type RunScript } from './
 export type * as redis from './servers/redis-commands.ts';
 export type * as zookeeper from './servers/zookeeper.ts';
 export type * from './types/index.ts';
+export { chargeSystem } from './workloads/charge.ts';
+export { type DelayOf, withDelays } from './workloads/delays.ts';
+export { afterTurn, idleLoad, type SaleState, saleSystem } from './workloads/hot-row.ts';
+export { orderSystem } from './workloads/order.ts';
+export { neverEndsIn, UNLISTED } from './workloads/workload.ts';
