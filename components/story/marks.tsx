@@ -1,5 +1,5 @@
 // What a story draws on its lanes: bars, arrows, messages in flight, faults and the sign of its ending.
-import type { ReactNode } from 'react';
+import { memo, type ReactNode } from 'react';
 import { ink, soft } from '#lib/story/hues.ts';
 import { refusedBar } from '#lib/story/shapes.ts';
 import { type Bar, barHeight, type StoryArrow, type StoryFlight } from '#lib/story/story.ts';
@@ -26,19 +26,51 @@ export function Hatch({ id }: { id: string }): ReactNode {
   );
 }
 
-export function BarShape({ bar, hatch }: { bar: Bar; hatch: string }): ReactNode {
+export const isBelief = ({ kind }: Bar): boolean => kind === 'believed';
+/** For a layer that is drawn up to a place, or from it. */
+export const clipped = 'absolute transition-[clip-path] ease-linear';
+
+/** Memoized, since a clock only uncovers them. */
+export const Bars = memo(function Bars({ bars, hatch = '' }: { bars: readonly Bar[]; hatch?: string }): ReactNode {
+  const ordered = [...bars.filter((bar) => !isBelief(bar)), ...bars.filter(isBelief)];
+  return ordered.map((bar, at) => <BarShape key={at} bar={bar} hatch={hatch} />);
+});
+
+function BarShape({ bar, hatch }: { bar: Bar; hatch: string }): ReactNode {
   const { kind, from, to, y, hue, left } = bar;
+  const levels =
+    bar.levels ??
+    (left === null
+      ? null
+      : ([
+          [0, 1],
+          [1, left],
+        ] as const));
   const height = kind === 'believed' ? 7 : bar.height;
   const box = { x: percent(from), width: percent(to - from), y: y - height / 2, height };
   const colour = colourOf(hue);
   if (kind === 'believed') return <rect {...box} fill={colour} opacity={0.55} />;
-  if (kind === 'held') {
+  if (kind === 'both') return <rect {...box} fill="var(--broken-soft)" />;
+  if (kind === 'harmed') return <rect {...box} data-store="harmed" fill="var(--broken)" stroke="var(--broken)" />;
+  if (kind === 'state')
+    return <rect {...box} fill={hue === null ? 'var(--raised)' : soft(hue)} stroke="var(--muted)" />;
+  if (kind === 'held' || kind === 'rest' || kind === 'level') {
+    const outline = levels?.map(([along, level]) => `L${along.toFixed(3)} ${(1 - level).toFixed(2)}`).join('');
     return (
       <g>
-        <rect {...box} fill={soft(hue ?? 0)} stroke={colour} strokeWidth={1.5} />
-        {left !== null && (
+        {kind !== 'level' && (
+          <rect {...box} fill={kind === 'held' ? soft(hue ?? 0) : 'none'} stroke={colour} strokeWidth={1.5} />
+        )}
+        {outline && (
           <svg {...box} viewBox="0 0 1 1" preserveAspectRatio="none" aria-hidden="true">
-            <path d={`M0 0L1 ${(1 - left).toFixed(2)}V1H0Z`} fill={colour} opacity={0.18} />
+            <path
+              d={`M0 1${outline}V1Z`}
+              fill={colour}
+              fillOpacity={kind === 'held' ? 0.18 : 0.7}
+              stroke={bar.levels && colour}
+              strokeOpacity={0.45}
+              vectorEffect="non-scaling-stroke"
+            />
           </svg>
         )}
       </g>

@@ -9,9 +9,11 @@ import {
   type StoryLabel,
   type StoryLane,
 } from '#lib/story/story.ts';
+import { ClockLayers, toneClass } from './clock-layers.tsx';
 import {
   ArrowShape,
-  BarShape,
+  Bars,
+  clipped,
   colourOf,
   type EndingKind,
   EndingShape,
@@ -19,6 +21,7 @@ import {
   FaultShape,
   FlightShape,
   Hatch,
+  isBelief,
   percent,
   verdictColours,
 } from './marks.tsx';
@@ -32,10 +35,18 @@ type Props = {
   readonly asks?: boolean;
   /** By default, the story in words. */
   readonly label?: string;
+  /** How long the picture takes to reach a new place. */
+  readonly glideMs?: number;
 };
 
-export function StoryPicture({ story, until = 1, asks = false, label }: Props): ReactNode {
-  const { height, lanes, bars, arrows, faults, ending, captions, cursor } = story;
+export function StoryPicture({
+  story,
+  until = story.clock?.now ?? 1,
+  asks = false,
+  label,
+  glideMs = 700,
+}: Props): ReactNode {
+  const { height, lanes, bars, arrows, faults, ending, captions, cursor, clock } = story;
   const hatch = useId();
   const labels = story.labels.filter(({ since, isEnding }) => since <= until && until > 0 && !(isEnding && asks));
   const verdict: EndingKind = asks ? 'open' : ending.isBroken ? 'broken' : 'held';
@@ -45,16 +56,18 @@ export function StoryPicture({ story, until = 1, asks = false, label }: Props): 
   const isRefusal = arrows.some(({ kind, to }) => kind === 'refused' && to.x === ending.x && to.y === ending.y);
   const hasMark = asks ? until >= ending.x : result && !ending.isAtStore && (ending.isBroken || !isRefusal);
   const words = [...captions.map((one) => one.words), ...(result ? [`The result: ${result.text}.`] : [])];
-  const draw = (bar: Bar, at: number): ReactNode => <BarShape key={at} bar={bar} hatch={hatch} />;
+  const glide = { transitionDuration: `${glideMs}ms` };
+  const arrowShapes = arrows.map((arrow, at) => <ArrowShape key={at} arrow={arrow} />);
+  const faultShapes = faults.map((fault, at) => <FaultShape key={at} {...fault} />);
   return (
-    <div role="img" aria-label={label ?? words.join(' ')} data-story="" className="@container max-w-[44rem] font-sans">
+    <div role="img" aria-label={label ?? words.join(' ')} data-story="" className="@container font-sans">
       <div
-        className="relative leading-none font-medium whitespace-nowrap"
+        className="relative leading-none font-medium whitespace-nowrap @min-[52rem]:[zoom:1.35]"
         style={{ height, fontSize: `min(${fontPx}px, ${((100 * fontPx) / minWidth).toFixed(2)}cqw)` }}
       >
         <svg width="100%" height={height} aria-hidden="true" className="absolute">
           {lanes.map(({ y }) => (
-            <line key={y} x2="100%" y1={y} y2={y} stroke="var(--line)" />
+            <line key={y} x1={percent(clock?.origin.x ?? 0)} x2="100%" y1={y} y2={y} stroke="var(--line)" />
           ))}
           {cursor && <Cursor x={cursor.x} lanes={lanes} isNamed={labels.length + cursor.flights.length === 0} />}
         </svg>
@@ -62,28 +75,24 @@ export function StoryPicture({ story, until = 1, asks = false, label }: Props): 
           width="100%"
           height={height}
           aria-hidden="true"
-          className="absolute transition-[clip-path] duration-700 ease-linear"
-          style={{ clipPath: `inset(0 ${percent(1 - until)} 0 0)` }}
+          className={clipped}
+          style={{ ...glide, clipPath: `inset(0 ${percent(1 - until)} 0 0)` }}
         >
           <Hatch id={hatch} />
           {labels.map((one, at) => one.pointsTo !== null && <Leader key={at} label={one} to={one.pointsTo} />)}
           {cursor?.flights.map((flight, at) => (
             <FlightShape key={at} flight={flight} />
           ))}
-          {bars.filter((bar) => !isBelief(bar)).map(draw)}
-          {bars.filter(isBelief).map(draw)}
-          {arrows.map((arrow, at) => (
-            <ArrowShape key={at} arrow={arrow} />
-          ))}
-          {faults.map((fault, at) => (
-            <FaultShape key={at} {...fault} />
-          ))}
+          <Bars bars={bars} hatch={hatch} />
+          {!clock && arrowShapes}
+          {!clock && faultShapes}
           {hasMark && (
             <EndingShape x={ending.x} y={ending.y - (ending.isAtStore ? markAboveStore : 0)} verdict={verdict} />
           )}
         </svg>
+        {clock && <ClockLayers clock={clock} glide={glide} arrows={arrowShapes} faults={faultShapes} />}
         {lanes.map((lane) =>
-          lane.kind === 'store' ? (
+          lane.kind === 'store' && !clock ? (
             <Store key={lane.y} lane={lane} state={state} isHarmed={!asks && state?.isHarmed === true} />
           ) : (
             <LaneName key={lane.y} lane={lane} />
@@ -96,15 +105,13 @@ export function StoryPicture({ story, until = 1, asks = false, label }: Props): 
             className={`${text} -translate-x-1/2 ${one.isEnding ? 'font-bold' : ''}`}
             style={styleOf(one, one.isEnding ? verdictColours[verdict] : colourOf(one.hue))}
           >
-            <span
-              className={isOnColour(one, bars) ? undefined : `bg-paper py-px ${one.pointsTo === null ? 'px-1' : ''}`}
-            >
-              {one.text}
+            <span className={clock ? toneClass(one, lanes) : backingClass(one, bars)}>
+              {one.tone === 'chip' ? <span className="text-paper">{one.text}</span> : one.text}
             </span>
           </span>
         ))}
       </div>
-      <Legend story={story} />
+      {!clock && <Legend story={story} />}
       {cursor?.words && <InFlight words={cursor.words} />}
     </div>
   );
@@ -114,9 +121,11 @@ export function StoryPicture({ story, until = 1, asks = false, label }: Props): 
 const markAboveStore = 10;
 
 const text = 'absolute -translate-y-1/2';
-const isBelief = ({ kind }: Bar): boolean => kind === 'believed';
 const isOnColour = ({ x, y }: StoryLabel, bars: readonly Bar[]): boolean =>
   bars.some((bar) => (bar.kind === 'held' || bar.kind === 'down') && bar.y === y && bar.from < x && x < bar.to);
+
+const backingClass = (label: StoryLabel, bars: readonly Bar[]): string | undefined =>
+  isOnColour(label, bars) ? undefined : `bg-paper py-px ${label.pointsTo === null ? 'px-1' : ''}`;
 
 function styleOf({ x, y, width, shift }: StoryLabel, color: string): CSSProperties {
   return { left: `clamp(${width / 2}em, ${percent(x)} + ${shift}em, 100% - ${width / 2}em)`, top: y, color };

@@ -22,11 +22,12 @@ function nameOf({ kind, name, nameY }: StoryLane): Text {
   };
 }
 
-export function layoutFaults({ lanes, labels, bars, arrows, faults, states, ending, cursor, height }: Story): string[] {
+export function layoutFaults(story: Story, leastWidth: number = minWidth): string[] {
+  const { lanes, labels, bars, arrows, faults, states, ending, cursor, height } = story;
   const texts = [...lanes.filter(({ name }) => name !== '').map(nameOf), ...labels];
   const points = [...[...arrows, ...(cursor?.flights ?? [])].flatMap(({ from, to }) => [from, to]), ...faults, ending];
   const shares = [...bars.flatMap(({ from, to }) => [from, to]), ...[...points, ...labels].map(({ x }) => x)];
-  const overlaps = [minWidth, 2 * minWidth].flatMap((across) =>
+  const overlaps = [leastWidth, 2 * leastWidth].flatMap((across) =>
     texts.flatMap((one, at) =>
       texts.slice(0, at).flatMap((other) => {
         const [left, right] = edgesOf(one, across);

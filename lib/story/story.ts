@@ -1,8 +1,10 @@
-// The story of a run, ready to draw: the few moments that explain it, in their order and not to scale. Plain JSON, so
-// a page can show it without the engine. Places across are shares of the width; places down are pixels.
+// The story of a run, ready to draw: the few moments that explain it. Only a story with a clock is to scale. Plain
+// JSON, so a page can show it without the engine. Places across are shares of the width; places down are pixels.
 
 /** `held`: the lock's own record. `believed`: the client's view. The others are what a client does meanwhile. */
 export type BarKind = 'held' | 'believed' | 'frozen' | 'down' | 'cut off' | 'busy' | 'waiting';
+/** `both` marks two believers, `rest` the part of a lease that is still to come, and `level` a quantity over time. */
+export type ClockBarKind = 'both' | 'rest' | 'level' | 'state' | 'harmed';
 
 /** `hue` is the place of a client among the clients, and null for what belongs to none. */
 type Hued = { readonly hue: number | null };
@@ -19,13 +21,15 @@ export type StoryLane = Hued & {
   readonly nameY: number;
 };
 export type Bar = Hued & {
-  readonly kind: BarKind;
+  readonly kind: BarKind | ClockBarKind;
   readonly from: number;
   readonly to: number;
   readonly y: number;
   readonly height: number;
   /** The share of a lease that is left at the end of its bar. Null if the bar does not drain. */
   readonly left: number | null;
+  /** How full it is along its length, both as shares. It takes the place of `left`. */
+  readonly levels?: readonly (readonly [along: number, level: number])[];
 };
 export type StoryArrow = Hued & {
   readonly from: Point;
@@ -44,6 +48,8 @@ export type StoryLabel = Hued &
     /** It shows once the story has come this far. */
     readonly since: number;
     readonly isEnding: boolean;
+    /** A `chip` is what a client has in hand. `inverse` stands on a harmed store. */
+    readonly tone?: 'muted' | 'strong' | 'chip' | 'inverse' | 'broken' | 'held' | undefined;
   };
 export type Caption = { readonly at: number; readonly words: string };
 
@@ -60,6 +66,18 @@ export type StoryCursor = {
   readonly words: readonly string[] | null;
 };
 
+/** A story on a true time axis, at one moment. Its `bars` are drawn up to that moment. */
+export type StoryClock = {
+  /** Where the axis begins. */
+  readonly origin: Point;
+  readonly now: number;
+  /** What the stores hold. The latest bars reach the right edge. */
+  readonly states: readonly Bar[];
+  /** Drawn from the moment on. */
+  readonly ahead: readonly Bar[];
+  readonly flights: readonly StoryFlight[];
+};
+
 export type Story = {
   readonly height: number;
   readonly lanes: readonly StoryLane[];
@@ -72,6 +90,7 @@ export type Story = {
   /** Until a run has a verdict, no label is its ending. */
   readonly ending: Point & { readonly isBroken: boolean; readonly isAtStore: boolean };
   readonly cursor: StoryCursor | null;
+  readonly clock?: StoryClock;
   /** One sentence for each moment, without the ending's verdict. */
   readonly captions: readonly Caption[];
 };

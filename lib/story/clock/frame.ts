@@ -1,0 +1,101 @@
+// The story of a timeline at one moment.
+import type { Ms } from '#lib/lock/index.ts';
+import type { Bar, Story, StoryFlight } from '../story.ts';
+import { labelsAt } from './frame-labels.ts';
+import { type FrameSize, type Grid, gridOf } from './grid.ts';
+import { latestAt, type TimedArrow, type TimedSpan, type Timeline } from './timeline.ts';
+
+/** From the middle of a lane to the tip of an arrow that ends there. */
+const tipDistance = 18;
+
+/** Lays out what stays the same once, and returns how to get each moment. */
+export function framesOf(timeline: Timeline, size: FrameSize): (now: Ms) => Story {
+  const { length, spans, arrows, notes } = timeline;
+  const grid = gridOf(timeline, size);
+  const lanes = timeline.lanes.map(({ id }) => grid.lane(id));
+  const clientsBottom = lanes.findLast(({ kind }) => kind === 'client')?.y ?? 0;
+
+  function barOf(span: TimedSpan): Bar {
+    const { kind, hue, from } = span;
+    const to = Math.min(span.to, length);
+    const { y, height } = grid.lane(span.lane);
+    const bar = { kind, hue, from: grid.x(from), to: grid.x(to), y, height, left: null };
+    if (kind === 'both') return { ...bar, y: (y + clientsBottom) / 2, height: clientsBottom - y + height + 4 };
+    const levels = span.levels ?? drainOf({ ...span, to });
+    return levels ? { ...bar, levels: levels.map(({ at, level }) => [(at - from) / (to - from || 1), level]) } : bar;
+  }
+  const bars = spans.map(barOf);
+  const whole = arrows.map((arrow) => ({ ...flightOf(grid, arrow, arrow.at), kind: arrow.kind }));
+
+  return (now) => {
+    const states = statesAt(timeline, now);
+    const hasArrived = ({ at, lostAt }: TimedArrow): boolean => at <= now && lostAt === undefined;
+    const underWay = arrows.filter((arrow) => arrow.sentAt < now && !hasArrived(arrow));
+    const soFar = (arrow: TimedArrow): StoryFlight => flightOf(grid, arrow, Math.min(now, arrow.lostAt ?? now));
+    const isBroken = states.some(({ kind }) => kind === 'harmed');
+    const arrived = whole.filter((_, at) => hasArrived(arrows[at]!));
+    const faults = [
+      ...notes.flatMap(({ isFault, at, lane }) =>
+        isFault && at <= now ? { x: grid.x(at), y: edgeOf(grid, lane, grid.lane(lane).kind === 'lock' ? 1 : -1) } : [],
+      ),
+      ...underWay.flatMap((arrow) => (arrow.lostAt !== undefined && arrow.lostAt <= now ? soFar(arrow).to : [])),
+    ];
+    const tips = arrived.map(({ from, to }) => ({ x: to.x, y: to.y - Math.sign(to.y - from.y) * tipDistance }));
+    return {
+      height: size.height,
+      lanes,
+      bars,
+      arrows: arrived,
+      faults,
+      labels: labelsAt(timeline, { states, tips }, grid, now),
+      states: [],
+      ending: { x: grid.x(timeline.end), y: grid.axisY, isBroken, isAtStore: true },
+      cursor: null,
+      captions: [],
+      clock: {
+        origin: { x: grid.x(0), y: grid.axisY },
+        now: grid.x(now),
+        states: states.map(barOf),
+        ahead: spans.flatMap((span) => restOf(span, now) ?? []).map(barOf),
+        flights: underWay.map(soFar),
+      },
+    };
+  };
+}
+
+/** A lease is full after each renewal, and empty at the end of its term. */
+function drainOf({ terms, to }: TimedSpan): TimedSpan['levels'] {
+  return terms?.flatMap(({ at, until }, index) => {
+    const next = Math.min(to, terms[index + 1]?.at ?? to);
+    return [
+      { at, level: 1 },
+      { at: next, level: Math.max(0, (until - next) / (until - at || 1)) },
+    ];
+  });
+}
+
+/** A running lease as its server sees it now, whatever ends it later. */
+function restOf(span: TimedSpan, now: Ms): TimedSpan | undefined {
+  const term = now < span.to ? latestAt(span.terms ?? [], now) : undefined;
+  return term && { ...span, kind: 'rest', from: term.at, to: term.until, terms: [term] };
+}
+
+function statesAt({ states, length }: Timeline, now: Ms): readonly TimedSpan[] {
+  const past = states.filter(({ at }) => at <= now);
+  return past.map(({ lane, hue, at, labels, isHarmed }, index) => {
+    const to = past.slice(index + 1).find((next) => next.lane === lane)?.at ?? length;
+    return { kind: isHarmed ? 'harmed' : 'state', lane, hue, from: at, to, labels };
+  });
+}
+
+/** Words fill a server's lane, so marks sit on its lower edge, or its upper one if `down` is negative. */
+function edgeOf(grid: Grid, lane: string, down: number): number {
+  const { kind, y, height } = grid.lane(lane);
+  return kind === 'client' ? y : y + (Math.sign(down) * height) / 2;
+}
+
+function flightOf(grid: Grid, { lane, to, hue, sentAt, at }: TimedArrow, now: Ms): StoryFlight {
+  const share = at === sentAt ? 1 : (now - sentAt) / (at - sentAt);
+  const y = edgeOf(grid, lane, grid.lane(to).y - grid.lane(lane).y);
+  return { hue, from: { x: grid.x(sentAt), y }, to: { x: grid.x(now), y: y + share * (grid.lane(to).y - y) } };
+}
