@@ -1,0 +1,77 @@
+// Chapter 6: the nightly job. Redlock has three servers here, since five would not fit a phone.
+import type { LiveDemo } from '#lib/demo/live/live-demo.ts';
+import { workersDesign } from '#lib/demo/live/workers/workers-design.ts';
+import type { CodeLine } from '#lib/demo/live/workers/workers-scene.ts';
+import {
+  acquire,
+  freeze,
+  paidEachTime,
+  primaryAndReplica,
+  read,
+  refusedIn,
+  release,
+  slowWrites,
+  twoWorkers,
+  write,
+} from './parts.ts';
+
+const servers = [1, 2, 3].map((number) => ({ name: `Redis ${number}`, server: `redis${number}` }));
+
+export const invoices: LiveDemo = {
+  id: 'redlock',
+  goal: 'Can you send Ann two invoices?',
+  length: 62_000,
+  switches: [
+    { id: 'redlock', name: 'Redlock' },
+    { id: 'row', name: 'Unique row' },
+  ],
+  buttons: [{ id: 'kill', name: 'Kill a Redis', kind: 'failover', usualAt: 6000 }, freeze(8000, 44_000)],
+  safeWith: ['row'],
+  design({ redlock, row }) {
+    const code: CodeLine[] = [
+      [redlock ? '*lockOnMajority*(30)' : 'lock(30)', acquire(30_000)],
+      ['if (!isSent())', 2000, read, 'ifFree'],
+      [row ? '  *if (insert(night))* send()' : '  send()', 14_000, write],
+      ['unlock()', 1000, release],
+    ];
+    return workersDesign({
+      code,
+      system: twoWorkers(code, {
+        backend: redlock ? 'redlock' : 'redis-replica',
+        options: redlock ? { retry: [9990, 9990] } : {},
+        // Like a unique row, it takes a write only while there is none.
+        resource: row ? 'compare' : 'none',
+        harms: ['no-double-effect'],
+      }),
+      // Each of Redlock's servers is a little further away than the one before.
+      delayOf: (message) => (redlock && { redis2: 3, redis3: 5 }[message.to]) || slowWrites(message),
+      locks: redlock ? servers : primaryAndReplica,
+      store: { name: 'inbox' },
+      labels: {
+        write: 'sends',
+        refused: 'row exists',
+        state: ({ writers }) => [['empty'], ['1 invoice', '1'], ['2 invoices', 'two']][writers.length] ?? [],
+        hand: (_, { kept }) => (kept.length === 0 ? '€90' : undefined),
+      },
+      stake: paidEachTime('Ann’s invoices', 'sent', 90),
+      says: {
+        read: (who, { kept }) =>
+          kept.length === 0 ? `${who} finds nothing sent, and prepares the invoice.` : `${who} finds the invoice sent.`,
+        write: (who) => `${who} ${row ? 'inserts tonight’s row, and ' : ''}sends the invoice.`,
+        refused: (who) => `Tonight’s row exists, so ${who} sends nothing.`,
+        harm: (_, { events }) =>
+          events.leases.some(({ who, ended }) => who === 'A' && ended === 'expired')
+            ? 'A’s lock expired during its freeze, so Ann gets two invoices.'
+            : 'The replica never heard of A’s lock, so Ann gets two invoices.',
+        calm: 'A sent the invoice, and B found it sent. Now kill a Redis.',
+        noHarm(_, run) {
+          if (refusedIn(run)) return 'Both got the lock, but only one can insert tonight’s row and send.';
+          if (run.events.pauses.length > 0) return 'No harm this time. Freeze A before it sends, until B has read.';
+          return redlock
+            ? 'The two other servers still keep a second holder out. Now freeze A.'
+            : 'The replica had its copy. Kill the primary before the copy arrives.';
+        },
+      },
+    });
+  },
+};

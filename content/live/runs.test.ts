@@ -1,0 +1,105 @@
+// Pinned runs of the live demos, and their addresses.
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { afterPress, play } from '#lib/demo/live/play.ts';
+import { readSetting, withSwitch } from '#lib/demo/live/setting.ts';
+import { framesOf } from '#lib/story/clock/frame.ts';
+import { frameSizes } from '#lib/story/clock/grid.ts';
+import { liveDemoOf, liveDemos } from './index.ts';
+import { rushRuns } from './rush.ts';
+
+const runOf = (chapter, on, presses) => play(liveDemoOf(chapter), readSetting(liveDemoOf(chapter), on, presses));
+const lastFrame = ({ timeline }) => framesOf(timeline, frameSizes.narrow)(timeline.end);
+const fencing = liveDemoOf('fencing');
+
+test.each([
+  ['fencing', '', 'freeze@8-62', '€120', 'A saves its €120 over B’s €150. The payment of €50 is gone.'],
+  ['fencing', '', 'freeze@8-35', '€150', 'B saves its €150 over A’s €120. The payment of €20 is gone.'],
+  ['fencing', 'token', 'freeze@8-35', '€150', 'refused A’s old token'],
+  ['fencing', 'heartbeat', 'freeze@12-35', '€170', 'No harm this time.'],
+  ['fencing', 'check', 'freeze@8-62', '€150', 'A noticed in time.'],
+  ['sql', 'lock', 'start@3', '€100', 'The database aborts B.'],
+  ['sql', 'lock', 'start@7', '€50', 'only after A’s commit'],
+  ['redlock', '', 'kill@12', '€90', 'The replica had its copy.'],
+  ['redlock', 'redlock', 'kill@6', '€90', 'The two other servers'],
+  ['sagas', '', 'drop@7', '€600', 'Ann paid once'],
+  ['sagas', 'undo', 'fail@3,crash@11', '€600', 'has forgotten the order'],
+  ['sagas', 'undo,saved', 'fail@3,crash@13', '€0', 'her €600 back'],
+  ['scale', 'split', 'crowd@3', 'up', 'which is enough'],
+  ['scale', 'split', 'rush@3', 'down', 'time out'],
+  ['decide', 'token', 'kill@6', '€150', 'Both have token 34'],
+])('%s with “%s” and %s ends at %s', (chapter, on, presses, total, words) => {
+  const { statuses, timeline } = runOf(chapter, on, presses);
+  expect(statuses.at(-1).stake.rows.at(-1).value).toBe(total);
+  expect(timeline.sentences.at(-1).text).toContain(words);
+});
+
+test('a pause of 25 s is drawn five times as long as one of 5 s, and a lease of 30 s six times', () => {
+  const widthOf = (kind, presses) => {
+    const { from, to } = lastFrame(runOf('fencing', '', presses)).bars.find((bar) => bar.kind === kind);
+    return to - from;
+  };
+  const short = widthOf('frozen', 'freeze@8-13');
+  expect(widthOf('frozen', 'freeze@8-33') / short).toBeCloseTo(5);
+  expect(widthOf('held', 'freeze@8-33') / short).toBeCloseTo(6);
+});
+
+test('a crash comes at the chosen moment, and not at the move before it', () => {
+  expect(runOf('fencing', '', 'crash@13.3').timeline.spans.find(({ kind }) => kind === 'down').from).toBe(13_300);
+});
+
+test('a run with a frozen worker waits for the reader, and the same button wakes it', () => {
+  const frozen = runOf('fencing', '', 'freeze@8');
+  expect(frozen).toMatchObject({ outcome: 'waiting', timeline: { end: 62_000 } });
+  expect(afterPress(fencing, frozen, 'freeze', 62_000).run).toEqual(runOf('fencing', '', 'freeze@8-62'));
+});
+
+test('a press after A has finished goes back into its work', () => {
+  expect(afterPress(fencing, runOf('fencing', '', ''), 'crash', 30_000)).toEqual({
+    run: runOf('fencing', '', 'crash@8'),
+    now: 8000,
+  });
+});
+
+test('the home page sells 47 tickets, then one, two and one', () => {
+  expect(rushRuns().map(({ statuses }) => statuses.at(-1).stake.tickets)).toEqual([47, 1, 2, 1]);
+});
+
+test('a switch brings what it needs, and takes along what needs it', () => {
+  expect(withSwitch(liveDemoOf('sql'), [], 'order', true)).toEqual(['lock', 'order']);
+  expect(withSwitch(liveDemoOf('sql'), ['lock', 'order'], 'lock', false)).toEqual([]);
+  expect(withSwitch(liveDemoOf('sagas'), ['transaction'], 'undo', true)).toEqual(['undo']);
+});
+
+test('an address may have other letter case, spaces and order', () => {
+  expect(readSetting(fencing, 'Token, heartbeat', ' crash@20,,FREEZE@8-9.5')).toEqual(
+    readSetting(fencing, 'heartbeat,token', 'freeze@8-9.5,crash@20'),
+  );
+});
+
+test.each(['freeze', 'freeze@9-8', 'crash@8-9', 'drop@3', 'freeze@100', 'freeze@1.25', 'crash@1,'.repeat(7)])(
+  '%s is no run',
+  (presses) => {
+    expect(readSetting(fencing, '', presses)).toBeNull();
+  },
+);
+
+test('any address is refused, or gives a run that ends on its axis', () => {
+  const seconds = fc.nat(999).map((tenths) => tenths / 10);
+  const addresses = fc.constantFrom(...liveDemos).chain((demo) => {
+    const press = fc
+      .tuple(fc.constantFrom(...demo.buttons), seconds, fc.option(seconds))
+      .map(([{ id, kind }, at, until]) => `${id}@${at}${kind === 'pause' && until ? `-${until}` : ''}`);
+    const presses = fc.array(fc.oneof({ arbitrary: press, weight: 15 }, fc.string()), { maxLength: 4 });
+    return fc.tuple(fc.constant(demo), fc.subarray(demo.switches.map(({ id }) => id)), presses);
+  });
+  const property = fc.property(addresses, ([demo, on, presses]) => {
+    const setting = readSetting(demo, on.join(), presses.join());
+    fc.pre(setting !== null);
+    const { timeline, statuses } = play(demo, setting);
+    expect(timeline.end).toBeLessThan(timeline.length);
+    expect(timeline.length).toBeLessThan(200_000);
+    expect(statuses[0].at).toBe(0);
+  });
+  fc.assert(property, { seed: 9, numRuns: 300 });
+});

@@ -1,0 +1,86 @@
+// The runs of a live demo. Each press or switch computes one whole run; playing it only draws.
+import { chronicle, type Ms } from '#lib/lock/index.ts';
+import { makeMemo } from '#lib/memo.ts';
+import { grain, shownTime, type TimedSentence, type Timeline } from '#lib/story/clock/timeline.ts';
+import type { LiveDemo, LiveDesign, LivePress, LiveRun, LiveSetting, PressedRun } from './live-demo.ts';
+import { pressedRun } from './pressed-run.ts';
+import { maxPresses, pauseAt, withSwitch } from './setting.ts';
+
+const designs = makeMemo<LiveDesign>(100);
+
+export const designOf = (demo: LiveDemo, on: readonly string[]): LiveDesign =>
+  designs(`${demo.id} ${on}`, () => demo.design(Object.fromEntries(on.map((id) => [id, true]))));
+
+export const runOf = (demo: LiveDemo, { on, presses }: LiveSetting): PressedRun =>
+  pressedRun(demo, designOf(demo, on).system, presses);
+
+/** The share of the axis that stays free after a run, for the label of its last state. */
+const endRoom = 0.18;
+const tones = { harmed: 'broken', unharmed: 'held', waiting: null } as const;
+
+export function play(demo: LiveDemo, setting: LiveSetting, run: PressedRun = runOf(demo, setting)): LiveRun {
+  const { system, code, tell } = designOf(demo, setting.on);
+  const told = tell({ ...run, events: chronicle(run.trace, system) });
+  const end = shownTime(run.end);
+  const shown = <T extends { readonly at: Ms }>(list: readonly T[]): T[] =>
+    list
+      .filter(({ at }) => at <= run.end)
+      .sort((one, two) => one.at - two.at)
+      .map((one) => ({ ...one, at: shownTime(one.at) }));
+  const doomed = run.strikes.flatMap(({ press, at }): TimedSentence | [] =>
+    shownTime(at) > press.at ? { at: press.at + grain - 1, text: 'The next reply will be lost.', tone: null } : [],
+  );
+  const timeline: Timeline = {
+    length: Math.max(demo.length, Math.ceil(end / (1 - endRoom) / 1000) * 1000),
+    end,
+    lanes: told.lanes,
+    spans: told.spans
+      .map(({ from, to, terms, ...span }) => ({
+        ...span,
+        from: shownTime(from),
+        to: shownTime(to),
+        ...(terms && { terms: terms.map(({ at, until }) => ({ at: shownTime(at), until: shownTime(until) })) }),
+      }))
+      .filter(({ from, to }) => from < to),
+    arrows: told.arrows.map(({ sentAt, at, lostAt, ...arrow }) => ({
+      ...arrow,
+      sentAt: shownTime(sentAt),
+      at: shownTime(at),
+      ...(lostAt !== undefined && { lostAt: shownTime(lostAt) }),
+    })),
+    notes: shown(told.notes),
+    states: shown(told.states).filter(
+      ({ at, lane }, index, all) => all[index + 1]?.at !== at || all[index + 1]?.lane !== lane,
+    ),
+    hands: shown(told.hands),
+    sentences: shown([...told.sentences, ...doomed, { at: run.end, text: told.ending, tone: tones[run.outcome] }]),
+  };
+  const statuses = shown(told.statuses).filter(({ at }, index, all) => all[index + 1]?.at !== at);
+  const presses = setting.presses.filter((press) => press.at > end || hasStruck(run, press));
+  return { setting: { on: setting.on, presses }, outcome: run.outcome, code, timeline, statuses };
+}
+
+const hasStruck = ({ strikes }: PressedRun, press: LivePress): boolean => strikes.some((one) => one.press === press);
+
+/** The run after a press at `now`, and the moment from which it plays on. Later presses are forgotten. */
+export function afterPress(demo: LiveDemo, before: LiveRun, id: string, now: Ms): { run: LiveRun; now: Ms } {
+  const { on } = before.setting;
+  const button = demo.buttons.find((one) => one.id === id)!;
+  const earlier = before.setting.presses.filter(({ at }) => at <= now);
+  const isOver = now >= before.timeline.end && before.outcome !== 'waiting';
+  const pause = pauseAt(demo, earlier, now);
+  if (button.kind === 'pause' && pause && !isOver) {
+    const until = Math.max(now, pause.at + grain);
+    const presses = earlier.map((press) => (press === pause ? { ...pause, until } : press));
+    return { run: play(demo, { on, presses }), now: until };
+  }
+  const press = { id, at: now };
+  const setting = { on, presses: [...earlier, press] };
+  const run = isOver || earlier.length >= maxPresses ? null : runOf(demo, setting);
+  if (run?.strikes.length === setting.presses.length) return { run: play(demo, setting, run), now };
+  return { run: play(demo, { on, presses: [{ id, at: button.usualAt }] }), now: button.usualAt };
+}
+
+/** The switch without which the same presses do harm. */
+export const protectionOf = (demo: LiveDemo, { on, presses }: LiveSetting): string | undefined =>
+  on.findLast((id) => runOf(demo, { on: withSwitch(demo, on, id, false), presses }).outcome === 'harmed');

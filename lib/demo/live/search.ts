@@ -1,0 +1,44 @@
+// “Break it for me”: the engine searches all schedules with one press of each button. Its counterexample becomes
+// presses, so that a switch can replay it and an address can name it.
+import { explore, replay, type System, toTheEnd } from '#lib/lock/index.ts';
+import { grain, shownTime } from '#lib/story/clock/timeline.ts';
+import { worldBefore } from '../acts.ts';
+import { isMoveOf, withButtons } from './buttons.ts';
+import type { LiveDemo, LivePress } from './live-demo.ts';
+import { designOf, runOf } from './play.ts';
+
+export type LiveVerdict =
+  { readonly kind: 'violated'; readonly presses: readonly LivePress[] } | { readonly kind: 'holds' | 'unknown' };
+
+const bounds = { states: 300_000, depth: 2000, timing: 'corners' } as const;
+
+/** The search strikes at the very edge of a harmful stretch. Further inside it, the fault is easier to see. */
+const shifts = [3000, -3000, 1000, -1000, grain, 0, -grain];
+
+function pressesOf({ buttons }: LiveDemo, system: System, script: readonly string[]): readonly LivePress[] {
+  const { start, steps } = replay(system, script);
+  return steps.flatMap(({ move, at: { $at } }, index) => {
+    const button = buttons.find((one) => isMoveOf(one, move, system, worldBefore(start, steps, index)));
+    if (!button) return [];
+    return { id: button.id, at: shownTime($at), ...(button.kind === 'pause' && { until: button.wakeBy }) };
+  });
+}
+
+export function searchLive(demo: LiveDemo, on: readonly string[]): LiveVerdict {
+  const system = withButtons(designOf(demo, on).system, demo.buttons, 1);
+  let kind: 'holds' | 'unknown' = 'holds';
+  for (const { id } of system.properties) {
+    const verdict = toTheEnd(explore(system, id, bounds));
+    if (verdict.kind === 'holds') continue;
+    kind = 'unknown';
+    if (verdict.kind !== 'violated') continue;
+    const found = pressesOf(demo, system, verdict.script);
+    for (const shift of shifts) {
+      const presses = found.map((press) => ({ ...press, at: press.at + shift }));
+      const { outcome, strikes } = runOf(demo, { on, presses });
+      const isMade = outcome === 'harmed' && presses.every(({ at }) => at >= 0);
+      if (isMade) return { kind: 'violated', presses: strikes.map(({ press }) => press) };
+    }
+  }
+  return { kind };
+}

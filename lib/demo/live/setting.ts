@@ -1,0 +1,54 @@
+// The switches and presses of a live demo, and their address: `?on=heartbeat,token&do=freeze@8-62`, in seconds.
+import type { Ms } from '#lib/lock/index.ts';
+import type { LiveControls, LivePress, LiveSetting } from './live-demo.ts';
+
+export const maxPresses = 6;
+
+/** Also turns on what the switch needs, and turns off what no longer fits. */
+export function withSwitch({ switches }: LiveControls, on: readonly string[], id: string, isOn: boolean): string[] {
+  const turned = switches.find((one) => one.id === id);
+  return switches.flatMap((one) => {
+    if (one.id === id) return isOn ? id : [];
+    if (isOn && one.id === turned?.needs) return one.id;
+    const isExcluded = isOn ? one.forTry === 'alone' || turned?.forTry === 'alone' : one.needs === id;
+    return on.includes(one.id) && !isExcluded ? one.id : [];
+  });
+}
+
+/** The press that keeps a node frozen at this moment. A crash ends it. */
+export function pauseAt({ buttons }: LiveControls, presses: readonly LivePress[], now: Ms): LivePress | undefined {
+  const made = (kind: string): readonly LivePress[] =>
+    presses.filter(({ id, at }) => at <= now && buttons.some((one) => one.id === id && one.kind === kind));
+  return made('crash').length > 0 ? undefined : made('pause').find(({ until }) => until === undefined || now < until);
+}
+
+export function addressOf({ id }: LiveControls, { on, presses }: LiveSetting): string {
+  const texts = presses.map((one) => `${one.id}@${one.at / 1000}${one.until ? `-${one.until / 1000}` : ''}`);
+  return `/lessons/${id}?on=${on.join(',')}&do=${texts.join(',')}#demo`;
+}
+
+const msOf = (seconds: string): Ms => Math.round(1000 * Number(seconds));
+
+function readPress({ buttons }: LiveControls, text: string): LivePress | [] {
+  const [, id, from, to] = /^([a-z]+)@(\d{1,2}(?:\.\d)?)(?:-(\d{1,2}(?:\.\d)?))?$/.exec(text) ?? [];
+  const button = buttons.find((one) => one.id === id);
+  if (!button || from === undefined) return [];
+  const press = { id: button.id, at: msOf(from) };
+  if (to === undefined) return press;
+  return button.kind === 'pause' && msOf(to) > press.at ? { ...press, until: msOf(to) } : [];
+}
+
+/** From the values of `on` and `do`. Null if they name something that the demo does not have. */
+export function readSetting(controls: LiveControls, on: string, made: string): LiveSetting | null {
+  const partsOf = (list: string): string[] =>
+    list
+      .toLowerCase()
+      .split(/[,\s]+/)
+      .filter(Boolean);
+  const ids = partsOf(on);
+  const texts = partsOf(made);
+  if (texts.length > maxPresses || ids.length > controls.switches.length) return null;
+  const presses = texts.flatMap((text) => readPress(controls, text)).sort((one, two) => one.at - two.at);
+  const switched = ids.reduce<string[]>((sofar, id) => withSwitch(controls, sofar, id, true), []);
+  return presses.length === texts.length && ids.every((id) => switched.includes(id)) ? { on: switched, presses } : null;
+}

@@ -1,0 +1,118 @@
+// The lock's part of a live run: its leases, who gets it and why, and what happens to its servers.
+import { type Belief, FOREVER, type Lease } from '#lib/lock/index.ts';
+import type { TimedSentence } from '#lib/story/clock/timeline.ts';
+import { arrowOf, downSpans, type LiveMarks } from '../marks.ts';
+import { hueOf, otherThan, tokenWords, type WorkersRun, type WorkersScene } from './workers-scene.ts';
+
+export function lockMarks(scene: WorkersScene, run: WorkersRun): readonly LiveMarks[] {
+  const { leases, beliefs } = run.events;
+  const lanes = scene.locks.map(({ name, server, key }, at): LiveMarks => {
+    const lane = server ?? name;
+    const own = leases.filter((one) => (server ?? one.server) === one.server && (key ?? one.key) === one.key);
+    const isUnused = at === 0 && scene.system.backend.id === 'none';
+    return {
+      lanes: [{ id: lane, kind: 'lock', name, hue: null }],
+      spans: [...own.map((lease) => spanOf(scene, run, lease, lane)), ...downSpans(run.events, lane)],
+      notes: isUnused ? [{ lane, at: 0, hue: null, tone: 'muted', labels: ['no lock'] }] : [],
+      sentences: key
+        ? own.map(({ who, from }) => ({ at: from, tone: hueOf(who), text: `${who} locks ${name}’s row.` }))
+        : [],
+    };
+  });
+  const isOneLock = scene.locks.every(({ key }) => key === undefined);
+  const sentences = isOneLock ? beliefs.flatMap((belief) => holderSentences(scene, run, belief)) : [];
+  // A thin lane has no room for a token, so it stands at its worker.
+  const notes = (scene.token && lanes.length > 1 ? beliefs : []).map(({ who, from, fence }) => ({
+    lane: who,
+    hue: hueOf(who),
+    at: from,
+    labels: [tokenWords(scene, run, fence)],
+  }));
+  return [...lanes, { sentences, notes }, ...releaseMarks(scene, run), ...serverMarks(scene, run)];
+}
+
+function spanOf(scene: WorkersScene, run: WorkersRun, lease: Lease, lane: string) {
+  const { who, from, until, terms, fence } = lease;
+  const drains = terms.every((term) => term.until < FOREVER);
+  return {
+    kind: 'held',
+    lane,
+    hue: hueOf(who),
+    from,
+    to: until,
+    labels: [`${who}’s lock`, who],
+    token: tokenWords(scene, run, fence),
+    ...(drains && { terms }),
+  } as const;
+}
+
+function holderSentences(scene: WorkersScene, run: WorkersRun, { who, from, fence }: Belief): TimedSentence[] {
+  const { leases, crashes } = run.events;
+  const tone = hueOf(who);
+  const own = leases.findLast((lease) => lease.who === who);
+  const before = leases.findLast((lease) => lease.who !== who && lease.from < from);
+  const token = tokenWords(scene, run, fence);
+  const [first, renewal] = leases.find((lease) => lease.who === who)?.terms ?? [];
+  const prize = token ? `the lock and ${token}` : 'the lock';
+  const lasts = first && first.until < FOREVER ? ` for ${Math.round(first.lasts / 1000)} s` : ' with no time limit';
+  let text = `${who} takes the lock${lasts}${token && `, and gets ${token}`}.`;
+  if (before?.ended === 'expired') text = `${before.who}’s lock has expired, so ${who} gets ${prize}.`;
+  else if (before?.ended === 'forgotten') text = `The replica knows of no holder, so ${who} gets ${prize} too.`;
+  else if (before) text = `${before.who} unlocks, and ${who} gets ${prize}.`;
+  const sentences = [{ at: from, tone, text: scene.says.lock?.(who, { isFirst: !before, token }) ?? text }];
+  const isOfFailover = [...crashes, ...run.events.failovers].some(({ step }) => step === renewal?.step);
+  if (renewal && !before && !isOfFailover) {
+    sentences.push({ at: renewal.at, tone, text: `${who}’s heartbeat renews its lock.` });
+  }
+  if (own?.ended === 'expired') sentences.push({ at: own.until, tone, text: `${who}’s lock expires.` });
+  return sentences;
+}
+
+/** A release that meets the other worker's lock, on a lock with one lane. */
+function releaseMarks({ locks }: WorkersScene, { events: { leases, failures } }: WorkersRun): readonly LiveMarks[] {
+  const [lock, second] = locks;
+  if (!lock || second) return [];
+  return leases.flatMap(({ who: holder, from, until, ended }): LiveMarks | [] => {
+    const who = otherThan(holder);
+    const isDeleted = ended === 'deleted by another';
+    const refusal = failures.find((one) => one.who === who && one.op === 'release' && from < one.at && one.at < until);
+    const at = isDeleted ? until : refusal?.at;
+    if (at === undefined) return [];
+    const hue = hueOf(who);
+    const label = isDeleted ? `deletes ${holder}’s lock` : 'not its own';
+    const text = `${who} tries to unlock, but the lock is ${holder}’s now, so it stays.`;
+    return {
+      arrows: [{ kind: isDeleted ? 'write' : 'refused', lane: who, to: lock.server ?? lock.name, hue, sentAt: at, at }],
+      notes: [{ lane: who, hue, at, tone: isDeleted ? 'broken' : 'held', labels: [label] }],
+      sentences: isDeleted ? [] : [{ at, text, tone: hue }],
+    };
+  });
+}
+
+function serverMarks({ system, delayOf }: WorkersScene, { events }: WorkersRun): readonly LiveMarks[] {
+  const isServer = (node: string): boolean => system.servers.includes(node);
+  const death = [...events.failovers, ...events.crashes].find(({ who }) => isServer(who));
+  const copy = events.messages.find(({ from, to }) => isServer(from) && isServer(to));
+  const marks: LiveMarks[] = [];
+  let text = 'One server dies. The other two are still a majority.';
+  if (copy) {
+    const arrow = arrowOf(copy, delayOf(copy) ?? 0, 'read', null);
+    const isLost = death !== undefined && death.at < arrow.at;
+    const { at } = arrow;
+    text = isLost
+      ? 'The primary dies before the replica has a copy of A’s lock.'
+      : 'The primary dies, and the replica takes over with its copy.';
+    marks.push({
+      arrows: [{ ...arrow, lostAt: isLost ? death.at : undefined }],
+      notes: [{ lane: copy.from, hue: null, at: 0, labels: ['copies the lock'] }],
+      sentences: isLost ? [] : [{ at, tone: null, text: 'Only now does the replica have a copy of A’s lock.' }],
+    });
+  }
+  if (!death) return marks;
+  const { who, at } = death;
+  if (system.failover[who] === who) {
+    text = `${who} elects a new leader. A majority has stored every grant.`;
+    marks.push({ notes: [{ lane: who, hue: null, at, isFault: true, labels: [] }] });
+  }
+  return [...marks, { sentences: [{ at, text, tone: null }] }];
+}
