@@ -5,10 +5,9 @@ import { Tonight as TonightSteps } from '#components/home/tonight.tsx';
 import { Welcome } from '#components/home/welcome.tsx';
 import { CalendarLink } from '#components/plan/calendar-link.tsx';
 import { NewDay } from '#components/plan/new-day.tsx';
-import { scenarioById } from '#content/scenarios/index.ts';
+import { rushRuns } from '#content/live/rush.ts';
 import { cardsOf } from '#lib/cards/card.ts';
 import type { LocalDay } from '#lib/day.ts';
-import { storyOf } from '#lib/demo/story.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { namesOfCourse } from '#lib/node/course/plan-names.ts';
@@ -32,7 +31,6 @@ import { Setup } from './plan/setup.tsx';
 export const dynamic = 'force-dynamic';
 
 const firstCards = ['seat-14a-race', 'recall-ttl-too-short', 'recall-fencing-token'];
-const firstDemos = ['seat-14a', 'seat-14a-locked', 'seat-14a-paused', 'seat-14a-fenced'];
 
 /** A visitor who has just kept their first cards is still in the introduction, so the page must not change yet. */
 const firstVisitMs = 10 * 60_000;
@@ -133,6 +131,5 @@ function ChangedLessons({ changed }: { changed: Awaited<ReturnType<typeof change
 /** The server computes the runs, so that the page needs no engine. */
 function Newcomer() {
   const cards = firstCards.flatMap((id) => allCards().find((card) => card.id === id) ?? []);
-  const scenarios = firstDemos.flatMap((id) => scenarioById(id) ?? []);
-  return <Welcome cards={cards} stories={scenarios.map(storyOf)} />;
+  return <Welcome cards={cards} runs={rushRuns()} />;
 }

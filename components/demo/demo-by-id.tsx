@@ -2,21 +2,18 @@
 import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { moreClass } from '#components/story/story-figure.tsx';
+import { mainLessons } from '#content/path.ts';
 import { asToldIn } from '#content/scenarios/catalogue/scenes.ts';
 import { scenarioById } from '#content/scenarios/index.ts';
-import { sliders } from '#content/sliders/sliders.ts';
 import { storyOf, storyWithWrites } from '#lib/demo/story.ts';
 import { pose } from '#lib/quiz/prediction.ts';
 import { DemoStoryFigure } from './demo-story.tsx';
 import { AskFirst } from './prediction.tsx';
-import { SliderStory } from './slider-story.tsx';
 
 export type DemoProps = {
   readonly id: string;
   /** A question to ask first. `children` explain its answer. */
   readonly predict?: string | undefined;
-  /** Lets the reader drag a length of the run. */
-  readonly drag?: keyof typeof sliders | undefined;
   readonly children?: ReactNode;
 };
 
@@ -24,7 +21,6 @@ export type DemoProps = {
 export function Demo({
   id,
   predict,
-  drag,
   lesson,
   nth,
   children,
@@ -33,8 +29,8 @@ export function Demo({
   if (!demo) return <p>There is no demo called “{id}”.</p>;
   const scenario = asToldIn(lesson, demo);
   const story = predict === 'final-value' ? storyWithWrites(scenario) : storyOf(scenario);
-  const slider = drag && sliders[drag];
-  const more = (
+  // A chapter has its live demo instead.
+  const more = !mainLessons.includes(lesson) && (
     <Link href={`/demos/${id}`} prefetch={false} data-whole-lesson="" className={moreClass}>
       Step through it<span className="sr-only">: {scenario.title}</span>
     </Link>
@@ -42,12 +38,8 @@ export function Demo({
   const told = (
     <div className="*:not-first:mt-[1.1em] [&>.claim]:block">
       <div data-demo-story="" className="clear-right min-[70rem]:w-[44rem]">
-        <p className="mb-2 font-sans text-base font-semibold">{(slider ?? scenario).title}</p>
-        {slider ? (
-          <SliderStory slider={slider} more={more} />
-        ) : (
-          <DemoStoryFigure story={story} happened={scenario.point} more={more} />
-        )}
+        <p className="mb-2 font-sans text-base font-semibold">{scenario.title}</p>
+        <DemoStoryFigure story={story} happened={scenario.point} more={more} />
       </div>
       {children}
     </div>

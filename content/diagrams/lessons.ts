@@ -164,27 +164,10 @@ const split: Diagram = {
   ],
 };
 
-const orderStranded: Diagram = {
-  title: 'an order whose third step fails',
-  caption: 'Steps 1 and 2 have committed, and nothing undoes them.',
-  rows: ['order*3 .*3.3 stock*3.7', 'order*3 .*3.3 payment*3.7', 'order*3 .*3.3 shipping*3.7'],
-  boxes: {
-    order: { name: 'Order service', note: 'gives up', look: 'a' },
-    stock: { name: 'Stock service', note: 'the bicycle stays reserved' },
-    payment: { name: 'Payment service', note: 'keeps Ann’s €600' },
-    shipping: { name: 'Shipping service', note: 'sends nothing' },
-  },
-  arrows: [
-    { step: 1, from: 'order', to: 'stock', label: 'reserve' },
-    { step: 2, from: 'order', to: 'payment', label: 'charge' },
-    { step: 3, from: 'order', to: 'shipping', label: 'ship', fails: 'refused' },
-  ],
-};
-
 export const saga: Diagram = {
   title: 'a saga whose third step fails',
   caption: 'Step 3 fails, so steps 4 and 5 undo the first two in reverse order.',
-  rows: orderStranded.rows,
+  rows: ['order*3 .*3.3 stock*3.7', 'order*3 .*3.3 payment*3.7', 'order*3 .*3.3 shipping*3.7'],
   boxes: {
     order: { name: 'Order service', note: 'saves the order’s progress in a row', look: 'a' },
     stock: { name: 'Stock service', check: 'idempotency key' },
@@ -192,7 +175,9 @@ export const saga: Diagram = {
     shipping: { name: 'Shipping service', check: 'idempotency key' },
   },
   arrows: [
-    ...orderStranded.arrows,
+    { step: 1, from: 'order', to: 'stock', label: 'reserve' },
+    { step: 2, from: 'order', to: 'payment', label: 'charge' },
+    { step: 3, from: 'order', to: 'shipping', label: 'ship', fails: 'refused' },
     { step: 4, from: 'order', to: 'payment', label: 'refund', blank: 'arrow' },
     { step: 5, from: 'order', to: 'stock', label: 'release', blank: 'arrow' },
   ],
@@ -215,21 +200,6 @@ const outbox: Diagram = {
     { step: 1, from: 'service', to: 'outbox', label: 'inserts the event' },
     { step: 2, from: 'relay', to: 'outbox', label: 'reads the event' },
     { step: 3, from: 'relay', to: 'consumer', label: 'publishes at least once' },
-  ],
-};
-
-const hotRow: Diagram = {
-  title: 'a million buyers and one stock row',
-  caption: 'At 200 a second, a million buyers need over 80 minutes. More servers do not make the row faster.',
-  rows: ['buyers', 'servers', 'stock'],
-  boxes: {
-    buyers: { name: 'A million buyers', note: 'all at noon' },
-    servers: { name: 'Many app servers', note: 'every connection waits, and the site stops', look: 'a' },
-    stock: { name: 'One stock row', look: 'store', note: 'one buyer at a time: 200 a second' },
-  },
-  arrows: [
-    { from: 'buyers', to: 'servers', label: 'all get in' },
-    { from: 'servers', to: 'stock', label: 'all queue for the row' },
   ],
 };
 
@@ -316,7 +286,5 @@ export const lessonDiagrams: Readonly<Record<string, Diagram>> = {
   watches,
   majorities,
   'two-sides': twoSides,
-  'order-stranded': orderStranded,
-  'hot-row': hotRow,
   'waiting-room': waitingRoom,
 };

@@ -1,5 +1,7 @@
-// Searches schedules away from the page, for demos, puzzles and attacks. A scenario and a puzzle are plain data, so the
-// worker needs no registry. search-client.ts is the page's side.
+// Searches schedules away from the page, for demos, puzzles and attacks. A scenario and a puzzle are plain data, and a
+// live demo is named by its chapter. search-client.ts is the page's side.
+import { liveDemoOf } from '#content/live/index.ts';
+import { searchLive } from '#lib/demo/live/search.ts';
 import { firstTrace } from '#lib/demo/trace-of.ts';
 import {
   boundsOf,
@@ -62,6 +64,7 @@ const jobs = {
     if (verdict.kind === 'violated') return { kind: 'breaks' };
     return { kind: verdict.kind, words: verdictWords(verdict, 'always') };
   },
+  live: (chapter: string, on: readonly string[]) => searchLive(liveDemoOf(chapter), on),
   advice: adviceFor,
   repair: (puzzle: RepairPuzzle, picks: Picks) => judgeWith(searchAll, puzzle, picks),
 };

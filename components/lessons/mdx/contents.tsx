@@ -7,9 +7,9 @@ export function Contents({ headings }: { headings: readonly Heading[] }): ReactN
   return (
     <nav
       aria-label="Contents"
-      className="absolute inset-y-12 left-[1.125rem] w-56 [overflow-anchor:none] max-[70rem]:hidden print:hidden"
+      className="absolute inset-y-12 left-[1.125rem] w-56 focus-within:z-2 [overflow-anchor:none] max-[70rem]:hidden print:hidden"
     >
-      <ol className="sticky top-16 border-l border-line text-sm">
+      <ol className="sticky top-16 border-l border-line bg-paper text-sm">
         {sections.map(({ anchor, text }) => (
           <li key={anchor}>
             <a

@@ -1,27 +1,57 @@
 'use client';
-// A chapter's first try: the learner answers in a sentence, picks the closest of the usual answers, and sees what
-// happens to it. Nothing judges the sentence.
+// A chapter's first try: the learner answers in a sentence and picks the closest of the usual answers, which the live
+// demo then runs. Nothing judges the sentence.
+import dynamic from 'next/dynamic';
 import { type ReactNode, useId, useRef, useState } from 'react';
+import type { LiveFigureProps } from '#components/demo/live/live-figure.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { useTask } from '#components/ui/lesson-screen.ts';
 import { keyOf } from '#components/ui/shortcut.ts';
 import { saveFirstTry } from '#lib/browser/evening.ts';
+import type { LiveSetting } from '#lib/demo/live/live-demo.ts';
 import { maxFirstTry } from '#lib/plan/shown.ts';
 import { OnScreens, type ScreenSpan } from './on-screens.tsx';
 
-export type TryWay = { readonly says: string; readonly holds?: boolean; readonly children: ReactNode };
+/** Only chapters load it. */
+const LiveFigure = dynamic(() => import('#components/demo/live/live-figure.tsx').then((file) => file.LiveFigure));
 
-type Props = ScreenSpan & { readonly slug: string; readonly ways: readonly TryWay[] };
+type TryWay = { readonly says: string; readonly holds: boolean; readonly setting: LiveSetting };
 
-export function FirstTry({ slug, ways, first, last }: Props): ReactNode {
+type Props = ScreenSpan & LiveFigureProps & { readonly ways: readonly TryWay[] };
+
+export function FirstTry({ ways, first, last, ...demo }: Props): ReactNode {
   const [sentence, setSentence] = useState('');
+  const [chosen, setChosen] = useState<readonly TryWay[]>([]);
+  const figure = useRef<HTMLDivElement>(null);
+  const slug = demo.controls.id;
+  const second = String(Number(first) + 1);
+
+  function choose(way: TryWay): void {
+    if (chosen.length === 0) saveFirstTry(slug, sentence.trim() || way.says);
+    // A copy, so that the same choice plays again.
+    setChosen([...chosen, { ...way, setting: { ...way.setting } }]);
+    figure.current?.focus({ preventScroll: true });
+    figure.current?.scrollIntoView({ block: 'nearest' });
+  }
+
   return (
     <>
       <OnScreens first={first} last={first}>
         <Sentence text={sentence} type={setSentence} save={() => saveFirstTry(slug, sentence)} />
       </OnScreens>
+      <OnScreens first={second} last={second}>
+        <Ways ways={ways} seen={chosen.map(({ says }) => says)} choose={choose} />
+      </OnScreens>
       <OnScreens first={last} last={last}>
-        <Ways ways={ways} save={(says) => saveFirstTry(slug, sentence.trim() || says)} />
+        {/* On a laptop it passes over the table of contents. */}
+        <div
+          id="demo"
+          ref={figure}
+          tabIndex={-1}
+          className="relative clear-both mt-8 scroll-my-4 bg-paper outline-none not-print:min-[70rem]:-mx-[16.875rem] not-print:min-[70rem]:px-[3.625rem] min-[70rem]:py-2"
+        >
+          <LiveFigure {...demo} tried={chosen.at(-1)?.setting ?? null} />
+        </div>
       </OnScreens>
     </>
   );
@@ -57,28 +87,21 @@ function Sentence({ text, type, save }: SentenceProps): ReactNode {
   );
 }
 
-/** Each way is a fold, so it opens without script and prints. Folds of one name close each other. */
-function Ways({ ways, save }: { readonly ways: readonly TryWay[]; readonly save: (says: string) => void }): ReactNode {
+type WaysProps = { readonly ways: readonly TryWay[]; readonly seen: readonly string[]; choose(way: TryWay): void };
+
+function Ways({ ways, seen, choose }: WaysProps): ReactNode {
   const name = useId();
   const group = useRef<HTMLDivElement>(null);
-  const [seen, setSeen] = useState<readonly string[]>([]);
   const [isPrompting, setPrompting] = useState(false);
   const prompt = (): void => {
     setPrompting(true);
-    group.current?.querySelector('summary')?.focus();
+    group.current?.querySelector('button')?.focus();
   };
-  useTask(seen.length > 0 ? null : { words: 'Continue', press: prompt, skip: { words: 'Skip the question' } });
-
-  function choose(fold: HTMLDetailsElement, says: string): void {
-    if (seen.length === 0) save(says);
-    setSeen([...seen, says]);
-    // From here, Enter goes on instead of closing the way again.
-    fold.querySelector<HTMLElement>('[data-way]')?.focus({ preventScroll: true });
-    fold.scrollIntoView({ block: 'nearest' });
-  }
-
+  const screen = useTask(
+    seen.length > 0 ? null : { words: 'Continue', press: prompt, skip: { words: 'Skip the question' } },
+  );
   return (
-    <div ref={group} role="group" aria-labelledby={name}>
+    <div ref={group} role="group" aria-labelledby={name} data-early-press="">
       <p id={name} className="font-sans text-[1.0625rem] font-[560]">
         Which is closest to your answer?
       </p>
@@ -86,36 +109,31 @@ function Ways({ ways, save }: { readonly ways: readonly TryWay[]; readonly save:
         {isPrompting && seen.length === 0 ? (
           <span className="border-l-2 border-ink pl-2.5 font-medium text-ink">Choose an answer first.</span>
         ) : (
-          'Choose one to see what happens.'
+          'Choose one, and the demo runs it.'
         )}
       </p>
-      {ways.map(({ says, holds, children }) => (
-        <details
-          key={says}
-          name={name}
-          suppressHydrationWarning
-          onToggle={({ currentTarget, target }) => {
-            if (target === currentTarget && currentTarget.open) choose(currentTarget, says);
+      {ways.map((way) => (
+        <button
+          key={way.says}
+          type="button"
+          onClick={() => {
+            choose(way);
+            screen?.goOn();
           }}
-          className="group/way border-t border-line last:border-b"
+          className="flex min-h-14 w-full items-center gap-3 border-t border-line py-2 text-left font-sans text-base/normal last:border-b hover:bg-raised"
         >
-          <summary className="flex min-h-14 cursor-pointer list-none items-center gap-3 py-2 font-sans text-base/normal group-open/way:font-[560] [&::-webkit-details-marker]:hidden">
-            <span aria-hidden="true" className="text-xl text-accent group-open/way:rotate-90">
-              ›
-            </span>
-            <span>
-              <InlineCode text={says} />
-            </span>
-            <span
-              className={`ml-auto text-[0.9375rem] font-normal text-muted group-open/way:inline print:inline ${seen.includes(says) ? '' : 'hidden'}`}
-            >
-              {holds ? 'holds' : 'breaks'}
-            </span>
-          </summary>
-          <div data-way="" tabIndex={-1} className="blocks pb-4 outline-none *:first:mt-0!">
-            {children}
-          </div>
-        </details>
+          <span aria-hidden="true" className="text-xl text-accent">
+            ›
+          </span>
+          <span>
+            <InlineCode text={way.says} />
+          </span>{' '}
+          <span
+            className={`ml-auto text-[0.9375rem] text-muted noscript:inline print:inline ${seen.includes(way.says) ? '' : 'hidden'}`}
+          >
+            {way.holds ? 'holds' : 'breaks'}
+          </span>
+        </button>
       ))}
     </div>
   );

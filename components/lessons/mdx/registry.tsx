@@ -1,16 +1,16 @@
 // The components that an author may use in a lesson. Each lesson gets its own set, since cards, quizzes and sources are
 // looked up in its data.
-import { Children, type ComponentType, isValidElement, type ReactNode } from 'react';
+import { Children, type ComponentType, type ReactNode } from 'react';
 import { Demo, type DemoProps } from '#components/demo/demo-by-id.tsx';
 import { Figure } from '#components/diagram/figure.tsx';
 import { Cite, CiteNotes } from '#components/sources/cite.tsx';
 import { sourceByKey } from '#content/sources.ts';
 import type { Depth } from '#lib/cards/card.ts';
 import { lessonFigure } from '#lib/node/course/diagrams/drawings.ts';
+import { ChapterTry } from './chapter-try.tsx';
 import { Claim } from './claim.tsx';
 import { DepthPassage } from './depth-passage.tsx';
 import { type Exercises, LessonCard, LessonQuiz } from './exercises.tsx';
-import { FirstTry, type TryWay } from './first-try.tsx';
 import { SectionHead, Subheading } from './headings.tsx';
 import { Aside, DontSay, SayThis, SimpleLine, TakenApart } from './lines.tsx';
 import { OnScreens, type ScreenSpan } from './on-screens.tsx';
@@ -32,9 +32,6 @@ function DepthFold({ children, ...fold }: ScreenSpan & { level: Depth; children:
     </DepthPassage>
   );
 }
-
-const waysIn = (children: ReactNode): readonly TryWay[] =>
-  Children.toArray(children).flatMap((child) => (isValidElement<TryWay>(child) ? child.props : []));
 
 const nothing = () => null;
 
@@ -77,9 +74,7 @@ export function registry(parts: LessonParts): Record<string, ComponentType<never
     },
     // Part of a quiz question, which reads it from the syntax tree.
     Option: nothing,
-    Try: ({ children, ...span }: ScreenSpan & { children: ReactNode }) => (
-      <FirstTry {...span} slug={parts.slug} ways={waysIn(children)} />
-    ),
+    Try: (props: ScreenSpan & { children: ReactNode }) => <ChapterTry {...props} slug={parts.slug} />,
     // Part of a <Try>, which reads its properties.
     Way: nothing,
     OnScreens,

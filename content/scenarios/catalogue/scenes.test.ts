@@ -12,7 +12,7 @@ import { asToldIn, scenes } from './scenes.ts';
 function demosOf(slug) {
   const file = readdirSync('content/lessons').find((name) => name.slice(4) === `${slug}.mdx`);
   const text = read(`content/lessons/${file}`);
-  return [...new Set([...text.matchAll(/<Demo id="([\w-]+)"(?![^>]*drag=)/g)].map(([, id]) => id))];
+  return [...new Set([...text.matchAll(/<Demo id="([\w-]+)"/g)].map(([, id]) => id))];
 }
 
 function shown(slug, id) {
@@ -47,8 +47,8 @@ test.each(mainLessons.flatMap((slug) => demosOf(slug).map((id) => [slug, id])))(
   },
 );
 
-test.each(Object.entries(scenes))('%s shows every demo that it has a scene for', (slug, own) => {
-  expect(demosOf(slug)).toEqual(expect.arrayContaining(Object.keys(own)));
+test.each(Object.entries(scenes))('%s has scenes only for demos that exist', (_, own) => {
+  expect(Object.keys(own).filter((id) => !scenarioById(id))).toEqual([]);
 });
 
 test.each([

@@ -12,7 +12,6 @@ const charge: SceneWords = { writes: 'charges €60', tally: ['no charge', 'Ann 
 
 const worker: SceneWords = { client: 'worker' };
 
-/** The slider of the chapter uses these too. */
 export const statement: SceneWords = {
   ...worker,
   store: 'Ann’s statement',
@@ -74,6 +73,7 @@ export const scenes: Readonly<Record<string, Readonly<Record<string, Scene>>>> =
       words: worker,
     },
     'safe-delete': { words: worker },
+    'crash-holder': { words: worker },
   },
   fencing: {
     'pause-no-fence': {
@@ -122,7 +122,6 @@ export const scenes: Readonly<Record<string, Readonly<Record<string, Scene>>>> =
         earlierGrants: 33,
       },
     },
-    'charge-under-a-lock': { point: unrecordedCharge, words: charge },
   },
 };
 

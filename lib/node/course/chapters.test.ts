@@ -1,7 +1,9 @@
 // The ten chapters have one shape, are light enough for an evening, and use no word before they have explained it.
 import { describe, expect, test } from 'vitest';
+import { liveDemoOf } from '#content/live/index.ts';
 import { mainLessons } from '#content/path.ts';
-import { scenarioById } from '#content/scenarios/index.ts';
+import { play, protectionOf } from '#lib/demo/live/play.ts';
+import { readSetting } from '#lib/demo/live/setting.ts';
 import { type Lesson, lessonBySlug } from './lessons.ts';
 import { shownAt } from './mdx/folds.ts';
 import { attributes, elements, lineOf, type MdxNode, plainText } from './mdx/mdx.ts';
@@ -33,22 +35,30 @@ describe.each(chapters)('$slug', (chapter) => {
     expect(thirds.map(({ passage }) => passage)).toEqual([]);
   });
 
-  test('opens with a paragraph and a try of three ways, each with a picture', () => {
+  test('opens with a paragraph and a try of three ways', () => {
     expect(blocks.slice(0, 3).map(({ name, type }) => name ?? type)).toEqual(['paragraph', 'Try', 'heading']);
     expect(elements(chapter.tree, 'Way')).toHaveLength(3);
     expect(elements(chapter.tree, 'Depth')).toEqual([]);
   });
 
-  test('shows the way that holds with a picture of its own, in which the data is safe', () => {
-    const picturesOf = (holds: boolean) =>
-      elements(chapter.tree, 'Way')
-        .filter((way) => Boolean(attributes(way).holds) === holds)
-        .flatMap((way) => elements(way, 'Demo', 'Diagram').map((picture) => attributes(picture).id));
-    const [id] = picturesOf(true);
-    expect(picturesOf(false)).not.toContain(id);
-    // A check in the store does not stop two clients from believing that they hold the lock.
-    const { 'one-believer': _, ...guarantees } = scenarioById(id)?.expect ?? {};
-    expect(Object.values(guarantees)).not.toContain('violated');
+  const demo = liveDemoOf(chapter.slug);
+  const ways = elements(chapter.tree, 'Way')
+    .map(attributes)
+    .map((way) => readSetting(demo, way.on ?? '', way.do));
+  const right = ways.filter(({ on }) => demo.safeWith.every((id) => on.includes(id)));
+
+  test('runs a design of its own for each way, and only the safe one is unharmed', () => {
+    const runs = ways.map((way) => play(demo, way));
+    expect(new Set(runs.map(({ code }) => code.join())).size).toBe(3);
+    expect(right).toHaveLength(1);
+    expect(runs.map(({ outcome }) => outcome)).toEqual(ways.map((way) => (way === right[0] ? 'unharmed' : 'harmed')));
+  });
+
+  test('has a right way that meets a wrong way’s fault, survives those of both, and breaks without its protection', () => {
+    const faults = ways.filter((way) => way !== right[0]).map(({ presses }) => presses);
+    expect(faults).toContainEqual(right[0].presses);
+    for (const presses of faults) expect(play(demo, { on: right[0].on, presses }).outcome).toBe('unharmed');
+    expect(demo.safeWith).toContain(protectionOf(demo, right[0]));
   });
 
   test('marks its core and then its break, each between two sections', () => {
@@ -89,9 +99,9 @@ describe.each(chapters)('$slug', (chapter) => {
 
 test('the first evening has an answer and its attack within five minutes', () => {
   const screens = screensOf(chapters[0].tree);
-  const upToAttack = screens.slice(0, screens.findIndex(({ decision }) => decision === 'way') + 1);
+  const upToAttack = screens.slice(0, screens.findIndex(({ decision }) => decision === 'demo') + 1);
   const children = [...new Set(upToAttack.flatMap(({ nodes }) => nodes))];
-  expect(elements({ type: 'root', children }, 'Demo')).not.toEqual([]);
+  expect(elements({ type: 'root', children }, 'Try')).not.toEqual([]);
   expect(passagesOf({ type: 'root', children }).reduce((sum, { minutes }) => sum + minutes, 0)).toBeLessThan(5);
 });
 

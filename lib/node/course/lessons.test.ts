@@ -168,7 +168,7 @@ describe('the body is refused with file and line', () => {
   const long = (n: number) => 'x'.repeat(n);
   const option = '<Option why="No.">One</Option>\n<Option why="No.">Two</Option>';
   const right = '<Option correct why="Yes.">Right</Option>';
-  const way = '<Way says="Lock">\n<Demo id="a" />\n</Way>';
+  const way = '<Way says="Lock" do="crash@8" />';
   const tried = (first: string): string => `<Try>\n${first}\n${way}\n</Try>`;
   test.each([
     ['a card with a long question', card.replace('Who checks?', long(161)), '080-fencing.mdx:9 <Card>: q: '],
@@ -198,9 +198,8 @@ describe('the body is refused with file and line', () => {
     ['a citation of nothing', 'Said so.<Cite />', '080-fencing.mdx:9 <Cite>: of: '],
     ['a citation with a misspelt field', 'Said so.<Cite key="kleppmann" />', '080-fencing.mdx:9 <Cite>: of: '],
     ['a way without words', tried(way.replace(' says="Lock"', '')), '080-fencing.mdx:10 <Way>: says: '],
-    ['a way with a value for holds', tried(way.replace('>', ' holds="no">')), '080-fencing.mdx:10 <Way>: holds: '],
-    ['a way without a picture', tried('<Way says="Lock" />'), '080-fencing.mdx:10 <Way>: it needs a <Demo>'],
-    ['a way that asks', tried(way.replace('id="a"', 'id="a" predict="b"')), '080-fencing.mdx:10 <Way>: it holds no'],
+    ['a way without a fault', tried('<Way says="Lock" />'), '080-fencing.mdx:10 <Way>: do: '],
+    ['a way with text', tried(way.replace(' />', '>\nText.\n</Way>')), '080-fencing.mdx:10 <Way>: it holds nothing'],
     ['a way outside a try', way, '080-fencing.mdx:9 <Way>: it stands directly in a <Try>'],
     ['a try with one way', tried(''), '080-fencing.mdx:9 <Try>: it holds two or more <Way>'],
     ['a try with loose text', tried(`${way}\n\nText.\n`), '080-fencing.mdx:9 <Try>: it holds two or more <Way>'],

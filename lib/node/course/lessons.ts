@@ -106,9 +106,7 @@ function checkChapterElements(tree: MdxNode, where: Where): void {
   for (const way of elements(tree, 'Way')) {
     parseOrThrow(waySchema, attributes(way), where(way));
     if (!tries.some(({ children }) => children?.includes(way))) fail(way, 'it stands directly in a <Try>');
-    if (elements(way, 'Demo', 'Diagram').length === 0) fail(way, 'it needs a <Demo> or a <Diagram>');
-    const asks = elements(way, 'Card', 'Quiz', 'Demo').some((one) => one.name !== 'Demo' || attributes(one).predict);
-    if (asks) fail(way, 'it holds no card, question or prediction');
+    if (way.children?.length) fail(way, 'it holds nothing, since the live demo shows it');
   }
 }
 

@@ -4,7 +4,6 @@
 import { z } from 'zod';
 import { lessonDiagrams } from '#content/diagrams/lessons.ts';
 import { sqlExerciseById } from '#content/exercises/sql/index.ts';
-import { sliders } from '#content/sliders/sliders.ts';
 import { type Card, cardKinds, depths } from '#lib/cards/card.ts';
 import { type Quiz, traceAsks } from '#lib/quiz/quiz.ts';
 import { faceOf } from './card-faces.ts';
@@ -12,7 +11,6 @@ import { lessonCardSides } from './diagrams/drawings.ts';
 
 const permanentId = z.string().regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'an id is lower-case words joined by hyphens');
 const diagramId = z.string().refine((id) => Object.hasOwn(lessonDiagrams, id), 'content/diagrams/lessons.ts lacks it');
-const sliderId = z.string().refine((id) => Object.hasOwn(sliders, id), 'content/sliders/sliders.ts lacks it');
 const keys = z.string().transform((text) => text.split(/\s+/).filter(Boolean));
 
 /** A correction of substance: what the lesson says now, and what was wrong before. */
@@ -154,7 +152,6 @@ export const citeSchema = z.strictObject({ of: z.string().min(1) });
 export const demoSchema = z.strictObject({
   id: permanentId,
   predict: permanentId.optional(),
-  drag: sliderId.optional(),
 });
 
 export const diagramSchema = z.strictObject({ id: diagramId });
@@ -165,8 +162,8 @@ export const ordersSchema = z.strictObject({
   ask: z.string().min(1).max(200),
 });
 
-/** One of the three choices in a chapter's <Try>, around the picture of its attack. `holds` marks one that works. */
-export const waySchema = z.strictObject({ says: z.string().min(1).max(90), holds: z.literal(true).optional() });
+/** One of the three choices in a chapter's <Try>. `on` and `do` are its run of the live demo, as in an address. */
+export const waySchema = z.strictObject({ says: z.string().min(1).max(90), on: z.string().optional(), do: z.string() });
 
 /** For <Try>, <CoreEnd />, where a short plan stops, and <Break />, where an evening of 15 minutes stops. */
 export const noAttributes = z.strictObject({});

@@ -23,11 +23,11 @@ describe('the minutes of a text', () => {
     expect(minutes(quiz)[0]).toBeCloseTo(1 + 8 / 60);
   });
 
-  test('count the first try’s typing, and only its longest way', () => {
-    const way = (count: number): string => `<Way says="${words(5)}">\n\n${words(count)}\n\n</Way>`;
-    const [passage] = passagesOf(parse(`<Try>\n\n${way(30)}\n\n${way(80)}\n\n</Try>`));
-    expect(passage.words).toBe(100);
-    expect(passage.minutes).toBeCloseTo(0.5 + 38 / 60);
+  test('count the first try’s typing, its choice and its live demo', () => {
+    const way = `<Way says="${words(5)}" />`;
+    const [passage] = passagesOf(parse(`<Try>\n${way}\n${way}\n</Try>`));
+    expect(passage.words).toBe(40);
+    expect(passage.minutes).toBeCloseTo(0.2 + (30 + 8 + 40) / 60);
   });
 
   test('count a fold by itself, and only from its level on', () => {

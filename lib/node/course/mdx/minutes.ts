@@ -36,6 +36,8 @@ const decision = (...texts: readonly unknown[]): Effort => ({
 });
 const picture: Effort = { words: added.picture, seconds: seconds.picture };
 const prediction: Effort = { words: added.prediction, seconds: seconds.decision };
+/** The learner's own try, and one replay with a switch turned. Its sentences are read while it plays. */
+const liveDemo: Effort = { words: added.picture, seconds: 40 };
 const firstTry: Effort = { words: added.firstTry, seconds: (60 * wordsOfFirstTry) / typedPerMinute };
 
 function effortOf(node: MdxNode): Effort {
@@ -52,9 +54,8 @@ function effortOf(node: MdxNode): Effort {
       return decision(question, why, ...options.map(plainText), ...reasons);
     }
     case 'Try': {
-      // A reader follows one way, so the longest counts.
       const ways = elements(node, 'Way').map((way) => attributes(way).says);
-      return sumOf([firstTry, decision(...ways), ...inside.toSorted((one, two) => two.words - one.words).slice(0, 1)]);
+      return sumOf([firstTry, decision(...ways), liveDemo]);
     }
     case 'Demo':
     case 'Diagram':

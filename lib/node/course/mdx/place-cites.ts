@@ -25,7 +25,7 @@ export function placeCites() {
 /** Names each source once. A fold may be closed, so the text after it names the fold's sources again. */
 function addNotes(parent: Node, named: Set<string>): void {
   parent.children = (parent.children ?? []).flatMap((block) => {
-    if (['OnScreens', 'Depth', 'Demo', 'Try', 'Way'].includes(block.name ?? '')) {
+    if (['OnScreens', 'Depth', 'Demo'].includes(block.name ?? '')) {
       addNotes(block, block.name === 'OnScreens' ? named : new Set(named));
       return [block];
     }

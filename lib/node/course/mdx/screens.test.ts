@@ -54,7 +54,7 @@ test.each([
   ['a list has its lead-in', 'quote 16, paragraph 4, list 20', 'quote | paragraph list'],
   ['a colon leads into anything', 'quote 16, paragraph: 4, quote 20', 'quote | paragraph: quote'],
   ['a reply stays with its line', 'quote 16, quote 4, reply 20', 'quote | quote reply'],
-  ['a try has two screens', 'paragraph, try, heading, quote', 'paragraph try | try | heading quote'],
+  ['a try has three screens', 'paragraph, try, heading, quote', 'paragraph try | try | try | heading quote'],
   ['marks and extra cards have none', 'quote, extra, quote, break', 'quote quote'],
   ['a fold has its own', 'quote, fold, quote', 'quote | folded folded | folded | quote'],
 ])('%s', (_, blocks, screens) => {
@@ -72,7 +72,7 @@ test('the page gives each block its screens, and a heading those of its section'
     ...{ OnScreens: spanned, Try: spanned, Depth: spanned },
   };
   expect(renderToStaticMarkup(createElement(Body, { components })).replaceAll('\n', '')).toBe(
-    '0-0(text)0-1(way)2-5(heading)2-2(quote)3-3(card)2-2(quote)4-5(title4-4(text)5-5(card))',
+    '0-0(text)0-2(way)3-6(heading)3-3(quote)4-4(card)3-3(quote)5-6(title5-5(text)6-6(card))',
   );
 });
 

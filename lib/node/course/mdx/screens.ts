@@ -3,8 +3,8 @@ import { intro } from '#lib/plan/types.ts';
 import { shownAt } from './folds.ts';
 import { attributes, headingsOf, lineOf, type MdxNode, plainText } from './mdx.ts';
 
-/** `sentence` and `way` are the two screens of a <Try>. */
-export type ScreenDecision = 'sentence' | 'way' | 'prediction' | 'card' | 'question';
+/** `sentence`, `way` and `demo` are the three screens of a <Try>. */
+export type ScreenDecision = 'sentence' | 'way' | 'demo' | 'prediction' | 'card' | 'question';
 
 /** `reply` answers the block before it. `exhibit` is code, a table, a picture or a list. */
 type BlockKind = ScreenDecision | 'heading' | 'paragraph' | 'quote' | 'reply' | 'exhibit';
@@ -31,7 +31,7 @@ const lettersPerLine = 36;
 const linesPerPicture = 15;
 const linesPerOrders = 20;
 
-const decisions: readonly ScreenDecision[] = ['sentence', 'way', 'prediction', 'card', 'question'];
+const decisions: readonly ScreenDecision[] = ['sentence', 'way', 'demo', 'prediction', 'card', 'question'];
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0);
 const linesOf = (blocks: readonly Block[]): number => sum(blocks.map(({ lines }) => lines));
 
@@ -49,7 +49,7 @@ function linesIn(node: MdxNode): number {
 function kindsOf(block: MdxNode): readonly BlockKind[] {
   const node = block.type === 'paragraph' && block.children?.length === 1 ? block.children[0]! : block;
   if (node.name === 'CoreEnd' || node.name === 'Break') return [];
-  if (node.name === 'Try') return ['sentence', 'way'];
+  if (node.name === 'Try') return ['sentence', 'way', 'demo'];
   if (node.name === 'Card') return ['card'];
   if (node.name === 'Quiz' || node.name === 'Orders') return ['question'];
   if (node.name === 'Demo') return [attributes(node).predict ? 'prediction' : 'exhibit'];
@@ -77,7 +77,7 @@ function cutWhere<T>(items: readonly T[], isCut: (before: T, after: T) => boolea
   return starts.map((start, at) => items.slice(start, starts[at + 1]));
 }
 
-const isAlone = ({ kind }: Block): boolean => kind === 'card' || kind === 'question' || kind === 'way';
+const isAlone = ({ kind }: Block): boolean => ['card', 'question', 'way', 'demo'].includes(kind);
 const startsPart = (before: Block, after: Block): boolean =>
   after.kind === 'heading' || before.passage !== after.passage;
 

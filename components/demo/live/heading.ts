@@ -1,0 +1,31 @@
+// The line above a live demo, which says what to do next. Only a safe design is said to hold.
+import type { LiveControls } from '#lib/demo/live/live-demo.ts';
+import type { Live, LiveCause, LiveNotice } from './use-live.ts';
+
+const notices: Record<LiveNotice, string> = {
+  loading: 'Loading…',
+  searching: 'Searching for a harmful moment…',
+  failed: 'It did not load. Reload the page.',
+  'bad link': 'The run in this link cannot be read.',
+  Copied: 'Copied a link to this run.',
+  Selected: 'The link is in the address bar.',
+};
+
+const whilePlaying: Partial<Record<LiveCause, string>> = {
+  switch: 'The same fault, another design',
+  try: 'Your answer meets a fault',
+  link: 'The run from your link',
+  violated: 'The search found this run',
+};
+
+export function headingOf({ goal, safeWith }: LiveControls, { run, cause, notice, clock, protection }: Live): string {
+  if (notice) return notices[notice];
+  if (cause === 'holds') return 'The search finds no harm in these faults.';
+  if (cause === 'unknown') return 'The search could not decide.';
+  if (run.setting.presses.length === 0) return goal;
+  if (clock.now < run.timeline.end) return whilePlaying[cause] ?? goal;
+  if (run.outcome === 'harmed') return 'Broken. Which switch prevents it?';
+  if (!protection) return goal;
+  const isSafe = safeWith.every((id) => run.setting.on.includes(id));
+  return isSafe ? 'It holds. Now take its protection away.' : 'That helped. Can you still break it?';
+}

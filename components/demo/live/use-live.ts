@@ -1,0 +1,104 @@
+// The run of a live demo, and what changes it. The first run comes with the page and plays without the engine.
+import { useEffect, useMemo, useRef, useState } from 'react';
+import type { LiveControls, LiveDemo, LiveRun, LiveSetting } from '#lib/demo/live/live-demo.ts';
+import type { Ms } from '#lib/lock/index.ts';
+import { type Clock, replayStartOf, useClock } from './use-clock.ts';
+
+type Engine = typeof import('./engine.ts');
+
+/** What has led to the run on screen. The last three are verdicts of the search. */
+export type LiveCause = 'opening' | 'press' | 'switch' | 'try' | 'link' | 'violated' | 'holds' | 'unknown';
+export type LiveNotice = 'loading' | 'searching' | 'failed' | 'bad link' | 'Copied' | 'Selected';
+
+export type Live = {
+  readonly run: LiveRun;
+  readonly cause: LiveCause;
+  readonly notice: LiveNotice | null;
+  readonly clock: Clock;
+  /** Once an unharmed run is over: the switch that it owes that to. */
+  readonly protection: string | undefined;
+  notify(notice: LiveNotice): void;
+  show(setting: LiveSetting, cause: LiveCause): void;
+  press(id: string): void;
+  search(): void;
+};
+
+let engine: Engine | undefined;
+
+async function loadEngine(): Promise<Engine> {
+  engine ??= await import('./engine.ts');
+  return engine;
+}
+
+export function useLive({ id, buttons }: LiveControls, first: LiveRun): Live {
+  const [{ run, cause }, setShown] = useState<Pick<Live, 'run' | 'cause'>>({ run: first, cause: 'opening' });
+  const [notice, notify] = useState<LiveNotice | null>(null);
+  const { setting, timeline, outcome } = run;
+  const clock = useClock(timeline, (now) => {
+    if (setting.presses.length === 0) return now < timeline.length / 3 ? 'slow' : 'steady';
+    return cause === 'switch' ? 'fast' : 'steady';
+  });
+  const { now, isInSight, go } = clock;
+  const latest = useRef<AbortController>(null);
+  useEffect(() => () => latest.current?.abort(), []);
+
+  useEffect(() => {
+    if (!isInSight) return;
+    // A first run is slow, so it is made before the first press. That press reports a failure to load.
+    const warmUp = ({ afterPress, liveDemoOf }: Engine) =>
+      afterPress(liveDemoOf(id), first, buttons[0]!.id, first.timeline.end);
+    loadEngine().then(warmUp, () => null);
+  }, [isInSight, id, buttons, first]);
+
+  /** Replaces earlier work that still waits for the engine or the search. */
+  async function withEngine(
+    work: (loaded: Engine, demo: LiveDemo, signal: AbortSignal) => void | Promise<void>,
+  ): Promise<void> {
+    latest.current?.abort();
+    latest.current = new AbortController();
+    const { signal } = latest.current;
+    notify('loading');
+    go(now, false);
+    try {
+      const loaded = engine ?? (await loadEngine());
+      if (!signal.aborted) await work(loaded, loaded.liveDemoOf(id), signal);
+    } catch {
+      if (!signal.aborted) notify('failed');
+    }
+  }
+
+  function start(next: LiveRun, why: LiveCause, from?: Ms): void {
+    setShown({ run: next, cause: why });
+    notify(null);
+    go(from ?? (next.setting.presses.length > 0 ? replayStartOf(next.timeline) : 0), true);
+  }
+
+  const hasHeld = now >= timeline.end && outcome === 'unharmed' && setting.presses.length > 0;
+  const protection = useMemo(
+    () => (hasHeld ? engine?.protectionOf(engine.liveDemoOf(id), setting) : undefined),
+    [hasHeld, id, setting],
+  );
+
+  return {
+    run,
+    cause,
+    notice,
+    clock,
+    protection,
+    notify,
+    show: (next, why) => withEngine(({ play }, demo) => start(play(demo, next), why)),
+    press: (button) =>
+      withEngine(({ afterPress }, demo) => {
+        const next = afterPress(demo, run, button, now);
+        start(next.run, 'press', next.now);
+      }),
+    search: () =>
+      withEngine(async ({ withSearchWorker, play }, demo, signal) => {
+        if (notice === 'searching') return start(run, cause, now);
+        notify('searching');
+        const verdict = await withSearchWorker((ask) => ask('live', id, setting.on), signal);
+        if (verdict.kind === 'violated') start(play(demo, { ...setting, presses: verdict.presses }), verdict.kind);
+        else start(run, verdict.kind, now);
+      }),
+  };
+}

@@ -1,0 +1,23 @@
+// The server's part of a <Try>: the first run of the chapter's live demo, and the engine's verdict on each <Way>.
+import { Children, isValidElement, type ReactNode } from 'react';
+import { liveDemoOf } from '#content/live/index.ts';
+import { play, runOf } from '#lib/demo/live/play.ts';
+import { readSetting } from '#lib/demo/live/setting.ts';
+import { FirstTry } from './first-try.tsx';
+import type { ScreenSpan } from './on-screens.tsx';
+
+type WayProps = { readonly says: string; readonly on?: string; readonly do: string };
+
+export function ChapterTry({ slug, children, ...span }: ScreenSpan & { slug: string; children: ReactNode }): ReactNode {
+  const demo = liveDemoOf(slug);
+  const { id, goal, switches, buttons, safeWith, opensWith = [] } = demo;
+  const ways = Children.toArray(children).flatMap((child) => {
+    if (!isValidElement<WayProps>(child)) return [];
+    const { says, on = '', do: presses } = child.props;
+    const setting = readSetting(demo, on, presses);
+    if (!setting) throw new Error(`${slug}: the live demo cannot run the way “${says}”`);
+    return { says, setting, holds: runOf(demo, setting).outcome === 'unharmed' };
+  });
+  const opening = play(demo, { on: opensWith, presses: [] });
+  return <FirstTry {...span} ways={ways} controls={{ id, goal, switches, buttons, safeWith }} opening={opening} />;
+}
