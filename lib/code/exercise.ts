@@ -5,7 +5,7 @@ import type { Goal } from './question.ts';
 export type Repair = { readonly label: string; readonly source: string; readonly isRight: boolean };
 
 export type CodeReview = {
-  /** Each line that counts as the wrong one, from 1, the main one first. Empty if the program is right. */
+  /** All lines of the statements that count as wrong, from 1, the main one first. Empty if the program is right. */
   readonly lines: readonly number[];
   /** What breaks. Exactly one option is right, and the last is “Nothing breaks”. */
   readonly options: readonly { readonly text: string; readonly isRight: boolean }[];

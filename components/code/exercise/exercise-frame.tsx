@@ -1,4 +1,4 @@
-// The screens that all exercises share: pick the line, and predict. Each kind brings the screens after these.
+// The screens that all exercises share: pick the statement, and predict. Each kind brings the screens after these.
 import type { ReactNode } from 'react';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Heading, Screen } from '#components/ui/screen.tsx';
@@ -53,11 +53,12 @@ export function ExerciseFrame({ live, labels, onChecked, showsPass, children }: 
           <Heading isLong isOpening={live.isOpening}>
             {exercise.title}
           </Heading>
-          <p className="mt-2 max-w-[46rem] text-muted max-sm:text-sm">
+          <p className="mt-1 max-w-[46rem] text-muted max-sm:text-sm/[1.125rem] sm:mt-2">
             <InlineCode text={[exercise.task, labels.setting].join(' ').trim()} />
           </p>
         </div>
         <PickScreen
+          source={exercise.source}
           lines={exercise.lines}
           first={line}
           onPick={(picked) => setStage({ name: 'predict', line: picked })}

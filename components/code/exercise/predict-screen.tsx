@@ -1,4 +1,4 @@
-// The learner predicts what breaks. Only then are the line and the prediction judged, so neither gives the other away.
+// The learner predicts what breaks. Only then are the pick and the prediction judged, so neither gives the other away.
 import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'react';
 import { ChoiceAnswer } from '#components/quiz/choice-answer.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
@@ -7,13 +7,14 @@ import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Actions, Heading, headingId, mainButtonClass } from '#components/ui/screen.tsx';
 import { Verdict, verdictTint } from '#components/ui/verdict.tsx';
 import type { CodeReview, Exercise } from '#lib/code/exercise.ts';
+import { isInSpan, type LineSpan, spanNameOf, statementAt } from '#lib/code/statements.ts';
 import { isRightReview } from '#lib/practice/code/result.ts';
-import { Line, type LineMark, Listing, listingClass } from '../listing/listing.tsx';
+import { Excerpt, type LineMark, Listing, listingClass } from '../listing/listing.tsx';
 import type { Lines } from '../listing/tokens.ts';
 import { isContradictory, reviewVerdictOf } from './review-verdict.ts';
 
 type Props = {
-  readonly exercise: Pick<Exercise, 'id' | 'lesson'> & { readonly lines: Lines };
+  readonly exercise: Pick<Exercise, 'id' | 'lesson' | 'source'> & { readonly lines: Lines };
   readonly review: CodeReview;
   readonly line: number | null;
   /** The option that was checked. */
@@ -32,6 +33,8 @@ export function PredictScreen(props: Props): ReactNode {
   // The right half of an answer that contradicts itself earns no tick.
   const isLucky = isChecked && isContradictory(review, { line, option: checked }) && review.options[checked]?.isRight;
   const options = review.options.map(({ text, isRight }) => ({ text, correct: isRight, why: '' }));
+  const picked = line === null ? null : statementAt(exercise.source, line);
+  const bug = review.lines[0] === undefined ? null : statementAt(exercise.source, review.lines[0]);
 
   function submit(event: FormEvent<HTMLFormElement>): void {
     event.preventDefault();
@@ -41,8 +44,8 @@ export function PredictScreen(props: Props): ReactNode {
   }
 
   function markOf(number: number): LineMark | null {
-    const isBug = isChecked && number === review.lines[0];
-    if (number !== line) return isBug ? { words: 'the bug', className: bugClass } : null;
+    const isBug = isChecked && bug !== null && isInSpan(bug, number);
+    if (!picked || !isInSpan(picked, number)) return isBug ? { words: 'the bug', className: bugClass } : null;
     if (!isChecked) return { words: 'your pick', className: 'bg-accent-soft' };
     const isRight = isRightReview(review, { line, option: checked });
     const tint = isRight || !review.lines.includes(number) ? verdictTint(isRight) : 'bg-accent-soft';
@@ -57,8 +60,10 @@ export function PredictScreen(props: Props): ReactNode {
       <Heading isLong>What breaks?</Heading>
       <div className="mt-2 grid gap-x-12 gap-y-5 lg:grid-cols-2">
         <div className="min-w-0">
-          <p className="mb-2 text-muted">{line === null ? 'You say nothing is wrong.' : `You picked line ${line}.`}</p>
-          {line !== null && <QuotedLine lines={exercise.lines} number={line} />}
+          <p className="mb-2 text-muted">
+            {picked ? `You picked ${spanNameOf(picked)}.` : 'You say nothing is wrong.'}
+          </p>
+          {picked && <Quote lines={exercise.lines} span={picked} />}
           <ChoiceAnswer
             quiz={{ id: exercise.id, kind: 'single', options }}
             given={option === undefined || isLucky ? null : [option]}
@@ -95,11 +100,11 @@ export function PredictScreen(props: Props): ReactNode {
 
 const bugClass = 'shadow-[inset_4px_0_var(--ink)]';
 
-/** On a narrow screen the listing is below the fold, so a line that is named is shown too. */
-function QuotedLine({ lines, number }: { lines: Lines; number: number }): ReactNode {
+/** On a narrow screen the listing is below the fold, so a statement that is named is shown too. */
+function Quote({ lines, span }: { lines: Lines; span: LineSpan }): ReactNode {
   return (
-    <p data-quoted={number} className={`my-2 flex bg-raised py-1 lg:hidden ${listingClass}`}>
-      <Line number={number} tokens={lines[number - 1] ?? []} />
+    <p data-quoted={span[0]} className={`my-2 bg-raised py-1 lg:hidden ${listingClass}`}>
+      <Excerpt lines={lines} span={span} />
     </p>
   );
 }
@@ -107,7 +112,7 @@ function QuotedLine({ lines, number }: { lines: Lines; number: number }): ReactN
 type FeedbackProps = Pick<Props, 'exercise' | 'review' | 'line'> & { readonly option: number };
 
 /** It takes the focus, since the options are disabled now, and a screen reader then reads it. */
-function Feedback({ exercise: { lines, lesson }, review, line, option }: FeedbackProps): ReactNode {
+function Feedback({ exercise: { source, lines, lesson }, review, line, option }: FeedbackProps): ReactNode {
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
     box.current?.focus({ preventScroll: true });
@@ -118,9 +123,9 @@ function Feedback({ exercise: { lines, lesson }, review, line, option }: Feedbac
   return (
     <div ref={box} tabIndex={-1} data-feedback="" className="mt-4 outline-none">
       <p>
-        <Verdict right={isRight}>{reviewVerdictOf(review, { line, option })}</Verdict>
+        <Verdict right={isRight}>{reviewVerdictOf(source, review, { line, option })}</Verdict>
       </p>
-      {main !== undefined && <QuotedLine lines={lines} number={main} />}
+      {main !== undefined && <Quote lines={lines} span={statementAt(source, main)} />}
       <p className="mt-2 font-serif text-lg">
         <InlineCode text={review.why} />
       </p>

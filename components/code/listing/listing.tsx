@@ -1,5 +1,6 @@
 // Code with line numbers. A long line wraps, so that a phone never scrolls sideways.
 import type { CSSProperties, ReactNode } from 'react';
+import type { LineSpan } from '#lib/code/statements.ts';
 import { type CodeToken, type Lines, textOf } from './tokens.ts';
 
 /** On a phone the code takes the margins too, so that 44 characters fit. */
@@ -12,7 +13,7 @@ type LineProps = {
   readonly sign?: ReactNode;
 };
 
-export function Line({ number, tokens, sign }: LineProps): ReactNode {
+function Line({ number, tokens, sign }: LineProps): ReactNode {
   const hanging = `${Math.min(textOf(tokens).search(/\S|$/), 12) + 2}ch`;
   return (
     <>
@@ -31,6 +32,14 @@ export function Line({ number, tokens, sign }: LineProps): ReactNode {
       </code>
     </>
   );
+}
+
+export function Excerpt({ lines, span: [first, last] }: { lines: Lines; span: LineSpan }): ReactNode {
+  return lines.slice(first - 1, last).map((tokens, at) => (
+    <span key={at} className="flex">
+      <Line number={first + at} tokens={tokens} />
+    </span>
+  ));
 }
 
 /** `words` tell a screen reader what the look means. */

@@ -29,7 +29,7 @@ export const concertSeat: SqlExercise = {
         string_agg(fan, ' and ' ORDER BY fan)) AS sentence
     FROM tickets`,
   review: {
-    lines: wrongLinesOf(source, 'UPDATE seats', sell, issue, tickets, ...look),
+    lines: wrongLinesOf(source, 'UPDATE seats', sell),
     options: [
       { text: 'Both UPDATEs change the row, so both fans get a ticket', isRight: false },
       { text: 'The second UPDATE fails with an error', isRight: false },

@@ -4,6 +4,7 @@
 import { describe, expect, test } from 'vitest';
 import { type SqlSession, sourcesOf } from '#lib/code/sql/exercise.ts';
 import { countOrders, ordersOf, playOrder, type SqlRun, shortestBreakingOrder } from '#lib/code/sql/orders.ts';
+import { statementsOf } from '#lib/code/statements.ts';
 import { checksumOf } from './checksum.fixture.ts';
 import { sqlExerciseById, sqlExercises } from './index.ts';
 import { wrongLinesOf } from './listing.ts';
@@ -55,6 +56,12 @@ describe.each(sqlExercises)('$id', async (exercise) => {
   test('has one right option, which is “Nothing breaks” exactly if no line is wrong', () => {
     expect(review.options.filter((option) => option.isRight)).toHaveLength(1);
     expect(review.options.at(-1)).toEqual({ text: 'Nothing breaks', isRight: isRight[0] });
+  });
+
+  test('at most two statements count as the wrong one, and most do not', () => {
+    const statements = statementsOf(exercise.source);
+    const wrong = statements.filter(([first]) => review.lines.includes(first));
+    expect(wrong.length).toBeLessThan(Math.min(3, statements.length / 2));
   });
 
   test('a right program holds in every order, and a wrong one only in some', () => {

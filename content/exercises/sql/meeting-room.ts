@@ -29,7 +29,7 @@ export const meetingRoom: SqlExercise = {
         string_agg(who, ' and ' ORDER BY who)) AS sentence
     FROM bookings WHERE hour = 10`,
   review: {
-    lines: wrongLinesOf(source, 'FOR UPDATE', search, bookings, query(insert)),
+    lines: wrongLinesOf(source, 'FOR UPDATE', search, bookings),
     options: [
       { text: 'Both lock the free hour, and the INSERTs deadlock', isRight: false },
       { text: 'Neither SELECT waits, so both insert', isRight: true },

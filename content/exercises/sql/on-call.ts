@@ -26,7 +26,7 @@ export const onCall: SqlExercise = {
       coalesce(string_agg(name, ' and ') || ' is still on call.', 'Both doctors left, so no doctor is on call.') AS sentence
     FROM doctors WHERE on_call`,
   review: {
-    lines: wrongLinesOf(source, 'REPEATABLE READ', snapshot, read, 'onCall.length'),
+    lines: wrongLinesOf(source, 'REPEATABLE READ', snapshot, read),
     options: [
       { text: 'The two calls abort each other again and again', isRight: false },
       { text: 'One UPDATE overwrites the other', isRight: false },

@@ -30,7 +30,7 @@ export const walletPayment: SqlExercise = {
     FROM accounts, (SELECT 80 * count(*) AS spent FROM calls WHERE answer = 'paid') AS payments
     WHERE name = 'Ann'`,
   review: {
-    lines: wrongLinesOf(source, 'SET balance', read, check, write),
+    lines: wrongLinesOf(source, 'SET balance', read, write),
     options: [
       { text: 'Ann’s balance goes below zero', isRight: false },
       { text: 'Ann pays twice, but is charged once', isRight: true },

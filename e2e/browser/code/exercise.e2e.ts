@@ -32,7 +32,7 @@ test('by keyboard: pick the line, see the run, type the repair, pass', async ({ 
   await expect(heading(page)).toBeFocused();
   await chooseByArrows(page, option(page, prediction(true)));
   await expect(page.locator('[data-feedback]')).toBeFocused();
-  await expect(page.locator('[data-feedback]')).toContainText('Right line');
+  await expect(page.locator('[data-feedback]')).toContainText('Right statement');
   await page.keyboard.press('Enter');
 
   const sentence = page.locator('[data-frame]');
@@ -69,14 +69,15 @@ test.describe('on a phone', () => {
 
   test('by taps: a miss is called a miss, a wrong repair breaks, and a right one passes', async ({ page }) => {
     await page.goto(`/practice/code/${first.id}`);
-    await hydrated(line(page, 2));
-    expect((await line(page, 2).boundingBox())?.height).toBeGreaterThanOrEqual(44);
-    await line(page, 2).tap();
+    await hydrated(line(page, 1));
+    await expect(line(page, wrongLine)).toBeInViewport({ ratio: 1 });
+    expect((await line(page, wrongLine).locator('..').boundingBox())?.height).toBeGreaterThanOrEqual(32);
+    await line(page, 1).tap();
     await look(page);
-    await button(page, 'Line 2 is wrong').tap();
+    await button(page, 'This one is wrong').tap();
     await option(page, prediction(false)).tap();
     await button(page, 'Check').tap();
-    await expect(page.locator('[data-feedback]')).toContainText(/Wrong line.*back in your cards/);
+    await expect(page.locator('[data-feedback]')).toContainText(/Wrong statement.*back in your cards/);
     await expect(page.locator('[data-mark=tick]')).toHaveCount(0);
     await expect(page.locator(`[data-quoted="${wrongLine}"]`)).toBeInViewport();
     await look(page);
@@ -143,7 +144,7 @@ test('a program that is right passes only by a right review', async ({ page }) =
 test('Back and a reload return to the screen that was left', async ({ page }) => {
   await page.goto(`/practice/code/${first.id}`);
   await line(page, wrongLine).check();
-  await button(page, /^(Pick a line|Line)/).click();
+  await button(page, /^(Pick a statement|This one)/).click();
   await option(page, prediction(true)).check();
   await button(page, 'Check').click();
   await page.getByRole('link', { name: 'Read the lesson' }).click();
@@ -153,7 +154,7 @@ test('Back and a reload return to the screen that was left', async ({ page }) =>
   await page.reload();
   await expect(page.locator('[data-frame]')).toBeVisible();
   await page.goBack();
-  await expect(page.locator('[data-feedback]')).toContainText('Right line');
+  await expect(page.locator('[data-feedback]')).toContainText('Right statement');
   await page.goBack();
   await expect(heading(page)).toHaveText(first.title);
 });
@@ -170,7 +171,7 @@ test('on a slow network, a line can be picked before any script, and code typed 
   await page.goto(`/practice/code/${first.id}`, { waitUntil: 'commit' });
   await expect(page.getByText('withLock')).toBeVisible();
   await line(page, wrongLine).check();
-  await button(page, 'Pick a line').click();
+  await button(page, 'Pick a statement').click();
   releaseScripts();
   await expect(page.getByText(`You picked line ${wrongLine}.`)).toBeVisible();
   await option(page, prediction(true)).check();

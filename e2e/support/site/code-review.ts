@@ -1,6 +1,7 @@
 // Reviews the code of an exercise.
 import { expect, type Locator, type Page } from '@playwright/test';
 import { allExercises } from '#content/puzzles/exercises.ts';
+import { statementAt } from '#lib/code/statements.ts';
 import type { AnyExercise } from '#lib/practice/code/kinds.ts';
 import { byTouch, type InputMethod } from '../input-methods.ts';
 import { hydrated } from '../scripts.ts';
@@ -9,16 +10,16 @@ import { hydrated } from '../scripts.ts';
 const pick = (page: Page, press: InputMethod, radio: Locator): Promise<void> =>
   press === byTouch ? byTouch(page, radio) : radio.press(' ');
 
-/** Predicts what breaks, after the right line or after “Nothing is wrong”. Ends when the attack shows. */
-export async function reviewCode(page: Page, press: InputMethod, findsLine: boolean): Promise<AnyExercise> {
+/** Predicts what breaks, after the right statement or after “Nothing is wrong”. Ends when the attack shows. */
+export async function reviewCode(page: Page, press: InputMethod, findsBug: boolean): Promise<AnyExercise> {
   const button = (name: RegExp): Locator => page.getByRole('button', { name });
   await hydrated(button(/^Nothing is wrong/));
   const title = await page.getByRole('heading', { level: 1 }).innerText();
   const exercise = allExercises.find((one) => one.title === title)!;
   const { lines, options } = exercise.review!;
-  const line = findsLine ? lines[0] : undefined;
+  const line = findsBug && lines[0] && statementAt(exercise.source, lines[0])[0];
   if (line) await pick(page, press, page.locator(`input[name=line][value="${line}"]`));
-  await press(page, button(line ? /^Line \d+ is wrong/ : /^Nothing is wrong/));
+  await press(page, button(line ? /^This one is wrong/ : /^Nothing is wrong/));
   await pick(page, press, page.getByRole('radio', { name: options.find(({ isRight }) => isRight)!.text }));
   await press(page, button(/^Check/));
   await press(page, button(/^(See the attack|Pick the order)/));
