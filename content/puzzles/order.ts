@@ -17,7 +17,7 @@ export const puzzleGroups: readonly { readonly title: string; readonly ids: read
   },
   {
     title: 'In the database',
-    ids: ['flash-sale', 'concert-seat', 'export-queue', 'meeting-room', 'wallet-transfer', 'on-call'],
+    ids: ['flash-sale', 'concert-seat', 'export-queue', 'meeting-room', 'wallet-transfer', 'on-call', 'loyalty-points'],
   },
   {
     title: 'Late writes and late releases',

@@ -13,9 +13,9 @@ import { loadSqlRecord } from './load-record.ts';
 const play = async (id: string, order: string, program = 0): Promise<SqlRun> =>
   playOrder(await loadSqlRecord(id), program, [...order] as SqlSession[]);
 
-test('six have a bug, and one is right', () => {
+test('seven have a bug, and one is right', () => {
   expect(sqlExercises.map(({ id }) => sqlExerciseById(id))).toEqual(sqlExercises);
-  expect(sqlExercises.filter(({ review }) => review.lines.length > 0)).toHaveLength(6);
+  expect(sqlExercises.filter(({ review }) => review.lines.length > 0)).toHaveLength(7);
   expect(sqlExercises.filter(({ review }) => review.lines.length === 0)).toHaveLength(1);
 });
 
@@ -122,6 +122,16 @@ describe('the records show what the exercises teach', () => {
       { by: 'A', values: ['Ann', 20] },
       { by: 'A', values: ['Ben', 180] },
     ]);
+  });
+
+  test('an unlock before COMMIT lets the next holder read the old value, and an unlock after it does not', async () => {
+    const early = await play('loyalty-points', 'AAAABBAB');
+    expect(early.steps.slice(-3)).toMatchObject([
+      { sent: { result: 'waits for A' } },
+      { sent: { result: 'unlocked' }, woken: { result: 'locked' } },
+      { sent: { result: 'points = 100' } },
+    ]);
+    expect((await play('loyalty-points', 'AAAABBAAB', 3)).steps.at(-1)!.sent.result).toBe('points = 120');
   });
 
   test('after a serialization failure, the retry sees the other doctor’s change', async () => {

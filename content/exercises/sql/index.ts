@@ -3,6 +3,7 @@ import type { SqlExercise } from '#lib/code/sql/exercise.ts';
 import { concertSeat } from './concert-seat.ts';
 import { exportQueue } from './export-queue.ts';
 import { flashSale } from './flash-sale.ts';
+import { loyaltyPoints } from './loyalty-points.ts';
 import { meetingRoom } from './meeting-room.ts';
 import { onCall } from './on-call.ts';
 import { walletPayment } from './wallet-payment.ts';
@@ -16,6 +17,7 @@ export const sqlExercises: readonly SqlExercise[] = [
   exportQueue,
   walletTransfer,
   onCall,
+  loyaltyPoints,
 ];
 
 export const sqlExerciseById = (id: string): SqlExercise | undefined =>

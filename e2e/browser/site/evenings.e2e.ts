@@ -119,7 +119,7 @@ test('a learner on a phone follows a plan of twelve evenings, misses some, and e
   await byTouch(page, page.getByRole('link', { name: 'How ready am I?' }));
   await expect(page.getByRole('heading', { name: '1 of 10 questions ready, 9 more answered' })).toBeVisible();
   await expect(page.getByRole('row', { name: /^Seat 14A/ })).toContainText(/Ready.*You checked the details yourself/);
-  await expect(page.getByText(/Find the bug: 0 of 17/)).toBeVisible();
+  await expect(page.getByText(/Find the bug: 0 of 18/)).toBeVisible();
 
   await comeBack(page, at(13, 8));
   await expect(title(page)).toHaveText(/^This morning/);
