@@ -37,4 +37,4 @@ export const statementAt = (source: string, line: number): LineSpan =>
   statementsOf(source).find((span) => isInSpan(span, line)) ?? [line, line];
 
 export const spanNameOf = ([first, last]: LineSpan): string =>
-  first === last ? `line ${first}` : `lines ${first}–${last}`;
+  first === last ? `line ${first}` : `lines ${first} to ${last}`;

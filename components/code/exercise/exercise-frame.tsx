@@ -16,14 +16,15 @@ type Props = {
     /** Leads on from the prediction. */
     readonly next: string;
   };
-  readonly onChecked?: () => void;
+  readonly onChecked: (isRight: boolean) => void;
+  readonly onSkip: () => void;
   /** The screen has the way on in its own bar. */
   readonly showsPass: boolean;
   /** The screen of any stage after the review. */
   readonly children: ReactNode;
 };
 
-export function ExerciseFrame({ live, labels, onChecked, showsPass, children }: Props): ReactNode {
+export function ExerciseFrame({ live, labels, onChecked, onSkip, showsPass, children }: Props): ReactNode {
   const { exercise, stage, setStage } = live;
   const { review } = exercise;
 
@@ -39,10 +40,7 @@ export function ExerciseFrame({ live, labels, onChecked, showsPass, children }: 
           checked={stage.option}
           nextLabel={labels.next}
           onBack={() => setStage({ name: 'pick', line })}
-          onCheck={(option) => {
-            live.check({ line, option });
-            onChecked?.();
-          }}
+          onCheck={(option) => onChecked(live.check({ line, option }))}
           onNext={() => setStage({ name: 'result', source: exercise.source })}
         />
       );
@@ -75,7 +73,7 @@ export function ExerciseFrame({ live, labels, onChecked, showsPass, children }: 
           <p className="-mt-6 mb-1 flex h-5 items-center justify-end text-sm pointer-events-none">
             <button
               type="button"
-              onClick={live.mend}
+              onClick={onSkip}
               className="pointer-events-auto min-h-11 text-accent underline underline-offset-4"
             >
               {labels.skip}

@@ -2,6 +2,7 @@
 import { type ReactNode, useEffect, useEffectEvent, useMemo } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { Heading } from '#components/ui/screen.tsx';
+import { savePass } from '#lib/browser/code/results.ts';
 import type { Exercise } from '#lib/code/exercise.ts';
 import type { CheckOutcome } from '#lib/code/question.ts';
 import { AttackBar } from '../attack/attack-bar.tsx';
@@ -44,7 +45,14 @@ export function RedisPlay(props: PlayProps<Exercise>): ReactNode {
   }, [lacksAttack]);
 
   function notePass(outcome: CheckOutcome): void {
-    if (isPass(outcome, goals)) live.noteHeld();
+    if (!live.isSound && isPass(outcome, goals)) savePass(id);
+  }
+
+  function noteReview(isRight: boolean): void {
+    // Code that is right holds whatever the learner does, so only a right review passes it.
+    if (live.isSound && isRight) savePass(id);
+    // The search runs while the learner reads the explanation.
+    start();
   }
 
   const showRun = (): void => setStage({ name: 'result', source: source.text });
@@ -97,9 +105,8 @@ export function RedisPlay(props: PlayProps<Exercise>): ReactNode {
     );
   }
 
-  // The search starts with the check, so it runs while the learner reads the explanation.
   return (
-    <ExerciseFrame live={live} labels={labels} onChecked={start} showsPass={showsPass}>
+    <ExerciseFrame live={live} labels={labels} onChecked={noteReview} onSkip={mend} showsPass={showsPass}>
       {screen()}
     </ExerciseFrame>
   );

@@ -1,4 +1,4 @@
-// The end of an exercise whose code has held. Its children say what was tried.
+// The end of a Redis exercise whose code has held. Its children say what was tried.
 import type { ReactNode } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { Actions, Heading } from '#components/ui/screen.tsx';
@@ -6,16 +6,14 @@ import type { LiveExercise } from './use-exercise.ts';
 
 type Props = {
   readonly live: LiveExercise;
-  /** False if only an address has led here. */
-  readonly isEarned?: boolean;
   readonly children: ReactNode;
 };
 
-export function ResultScreen({ live, isEarned = true, children }: Props): ReactNode {
+export function ResultScreen({ live, children }: Props): ReactNode {
   const { isSound, result } = live;
   return (
     <div className="flex max-w-[46rem] grow flex-col">
-      <Heading isLong>{!isSound && isEarned ? 'Passed: nothing broke' : 'Nothing broke'}</Heading>
+      <Heading isLong>{isSound ? 'Nothing broke' : 'Passed: nothing broke'}</Heading>
       {isSound && !result.isPassed && (
         <p className="mt-2 text-muted">
           Only a right review passes this exercise.{' '}

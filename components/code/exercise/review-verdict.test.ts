@@ -17,7 +17,7 @@ test.each([
   [[6, 4], 6, bug, 'Right statement: the bug is in line 6.'],
   [[6, 4], 4, bug, 'Right statement: your pick is part of the bug in line 6.'],
   [[6, 4], 6, other, 'Wrong prediction, but the bug is in line 6.'],
-  [[8, 7], 7, bug, 'Right statement: the bug is in lines 7–8.'],
+  [[8, 7], 7, bug, 'Right statement: the bug is in lines 7 to 8.'],
   [[6, 4], 5, bug, 'Wrong statement: the bug is in line 6.'],
 ])('with wrong lines %j, line %s and option %s hear “%s”', (lines, line, option, words) => {
   const right = lines.length > 0 ? bug : nothing;

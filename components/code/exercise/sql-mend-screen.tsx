@@ -1,4 +1,4 @@
-// The learner picks a change to an SQL exercise, reads it, and has every order tried.
+// The learner picks a change to an SQL exercise, reads it, and runs it.
 import { type ReactNode, useEffect, useRef } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
@@ -56,7 +56,7 @@ export function SqlMendScreen({ exercise, program, lines, onPick, onTry }: Props
       </div>
       <Actions>
         <Button type="submit" variant="primary" data-enter="" className={mainButtonClass}>
-          Try all orders
+          Run it
         </Button>
       </Actions>
     </form>

@@ -1,6 +1,6 @@
-// What every exercise keeps track of, whatever its kind: the screen that it is on, the review and the pass.
+// What every exercise keeps track of, whatever its kind: the screen that it is on, and the review.
 import type { ReactNode } from 'react';
-import { savePass, saveReview, useExerciseResult } from '#lib/browser/code/results.ts';
+import { saveReview, useExerciseResult } from '#lib/browser/code/results.ts';
 import type { AnyExercise } from '#lib/practice/code/kinds.ts';
 import type { ExerciseResult, ReviewAnswer } from '#lib/practice/code/result.ts';
 import type { Lines } from '../listing/tokens.ts';
@@ -19,9 +19,8 @@ export type LiveExercise = PlayProps & {
   readonly isOpening: boolean;
   /** The given code is right. */
   readonly isSound: boolean;
-  readonly check: (answer: ReviewAnswer) => void;
-  /** Call it when the learner's repair has held. */
-  readonly noteHeld: () => void;
+  /** Returns whether the review was right. */
+  readonly check: (answer: ReviewAnswer) => boolean;
   readonly mend: () => void;
 };
 
@@ -29,7 +28,6 @@ export function useExercise(props: PlayProps): LiveExercise {
   const { exercise } = props;
   const [stage, setStage] = useStage(exercise);
   const result = useExerciseResult(exercise.id);
-  // Code that is right holds whatever the learner does, so only a right review passes it.
   const isSound = exercise.review?.lines.length === 0;
 
   return {
@@ -41,11 +39,7 @@ export function useExercise(props: PlayProps): LiveExercise {
     isOpening: stage === opening,
     check(answer) {
       setStage({ name: 'predict', ...answer });
-      const isRight = saveReview(exercise, answer);
-      if (isSound && isRight) savePass(exercise.id);
-    },
-    noteHeld() {
-      if (!isSound) savePass(exercise.id);
+      return saveReview(exercise, answer);
     },
     mend: () => setStage({ name: 'mend' }),
   };

@@ -6,28 +6,32 @@ export type ExerciseStage =
   | { readonly name: 'pick'; readonly line: number | null }
   /** It has an `option` once the prediction is checked. */
   | { readonly name: 'predict'; readonly line: number | null; readonly option?: number }
-  | { readonly name: 'mend' }
-  /** `program` is that of an SQL exercise whose orders were all tried: 0 as given, and 1 for the first repair. */
-  | { readonly name: 'result'; readonly source: string; readonly program?: number };
+  /** `turns` is the learner's run through the given SQL, from `turnsTextOf`. */
+  | { readonly name: 'mend'; readonly turns?: string }
+  /** `program` is the SQL on which that run is replayed: 0 as given, and 1 for the first repair. */
+  | { readonly name: 'result'; readonly source: string; readonly program?: number; readonly turns?: string };
 
 export const opening: ExerciseStage = { name: 'pick', line: null };
 
 function hashOf(stage: ExerciseStage, given: string): string {
   if (stage.name === 'pick') return '';
-  if (stage.name === 'mend') return '#mend';
-  if (stage.name === 'result' && stage.program !== undefined) return `#orders-${stage.program}`;
+  const turns = 'turns' in stage && stage.turns ? `-${stage.turns}` : '';
+  if (stage.name === 'mend') return `#mend${turns}`;
+  if (stage.name === 'result' && stage.program !== undefined) return `#orders-${stage.program}${turns}`;
   if (stage.name === 'result') return stage.source === given ? '#run' : '#attack';
   return `#predict-${stage.line ?? 0}${stage.option === undefined ? '' : `-${stage.option}`}`;
 }
 
 /** The address does not hold the learner's code, so an attack on it opens the editor. */
-export function stageAt(hash: string, exercise: AnyExercise): ExerciseStage {
+export function stageAt(fullHash: string, exercise: AnyExercise): ExerciseStage {
   const { source, review, repairs } = exercise;
   if (!review) return opening;
-  if (hash === '#mend' || hash === '#attack') return { name: 'mend' };
+  const [hash = '', turns] = fullHash.split(/-(?=[AB])/);
+  if (hash === '#mend' || hash === '#attack') return { name: 'mend', turns };
   if (hash === '#run') return { name: 'result', source };
   const program = Number(hash.match(/^#orders-(\d)$/)?.[1]);
-  if (exerciseKindOf(exercise) === 'sql' && program <= repairs.length) return { name: 'result', source, program };
+  if (exerciseKindOf(exercise) === 'sql' && program <= repairs.length)
+    return { name: 'result', source, program, turns };
   const [, number, option] = hash.match(/^#predict-(\d+)(?:-(\d))?$/) ?? [];
   if (!number || Number(number) > source.trimEnd().split('\n').length) return opening;
   const isChecked = option !== undefined && Number(option) < review.options.length;

@@ -4,6 +4,7 @@ import { type ReactNode, useEffect, useRef } from 'react';
 import { type SqlExercise, type SqlSession, sqlSessions } from '#lib/code/sql/exercise.ts';
 import type { SqlRun } from '#lib/code/sql/orders.ts';
 import type { SqlEvent } from '#lib/code/sql/record.ts';
+import { OutcomeChoice } from './outcome-choice.tsx';
 import { RowTable } from './row-table.tsx';
 import { SessionSign } from './session-sign.tsx';
 import { StatementLog, sqlClass } from './statement-log.tsx';
@@ -14,43 +15,57 @@ export const lastEventOf = ({ steps }: SqlRun, session: SqlSession): SqlEvent | 
 
 const hatched = 'bg-[repeating-linear-gradient(135deg,transparent_0_6px,var(--line)_6px_7px)]';
 
-function SessionButton({ order: { run, send }, session }: { order: LiveOrder; session: SqlSession }): ReactNode {
+function SessionButton({
+  order: { run, send, movable },
+  session,
+}: {
+  order: LiveOrder;
+  session: SqlSession;
+}): ReactNode {
   const next = run.next.find((one) => one.session === session);
   const last = lastEventOf(run, session);
   const isWaiting = last?.kind === 'waits';
   const ending = last?.answer === 'error' ? 'has failed' : `returned “${last?.answer}”`;
-  const look = next ? 'border-accent bg-accent-soft hover:border-ink active:bg-raised' : 'cursor-default! border-line';
+  const canSend = movable.includes(session);
+  const look = canSend
+    ? 'border-accent bg-accent-soft hover:border-ink active:bg-raised'
+    : 'cursor-default! border-line';
   return (
     <button
       type="button"
       data-session={session}
       // It stays a button, so that it keeps the focus.
-      aria-disabled={!next}
+      aria-disabled={!canSend}
       onClick={() => send(session)}
       className={`flex min-w-0 touch-manipulation flex-col overflow-hidden rounded-[3px] border px-2 py-1 text-left ${look} ${isWaiting ? hatched : ''}`}
     >
       <span className="flex items-center gap-1.5 text-sm font-medium">
-        <SessionSign session={session} /> {next ? 'sends' : isWaiting ? last.result : ending}
+        <SessionSign session={session} /> {canSend ? 'sends' : next ? 'sends later' : isWaiting ? last.result : ending}
       </span>{' '}
       {next && <code className={`line-clamp-3 ${sqlClass}`}>{next.sql}</code>}
     </button>
   );
 }
 
-export function OrderBoard({ order, calls }: { order: LiveOrder; calls: SqlExercise['calls'] }): ReactNode {
+/** `note` follows the verdict. */
+type Props = { readonly order: LiveOrder; readonly calls: SqlExercise['calls']; readonly note?: string };
+
+export function OrderBoard({ order, calls, note }: Props): ReactNode {
   const { steps, tables, verdict } = order.run;
   const foot = useRef<HTMLDivElement>(null);
-  const isOver = verdict !== null;
-  const wasOver = useRef(isOver);
-  // The verdict and the buttons replace each other, so the focus must not be left on what has gone.
+  const phase = verdict ? 'verdict' : order.question ? 'question' : 'buttons';
+  const lastPhase = useRef(phase);
+  // These three replace each other, so the focus must not be left on what has gone.
   useEffect(() => {
-    if (wasOver.current !== isOver && (isOver || document.activeElement === document.body))
-      foot.current?.querySelector<HTMLElement>('[data-order], [aria-disabled=false]')?.focus({ preventScroll: true });
-    wasOver.current = isOver;
-  }, [isOver]);
+    if (lastPhase.current !== phase && (phase !== 'buttons' || document.activeElement === document.body))
+      foot.current
+        ?.querySelector<HTMLElement>('[data-order], input, [aria-disabled=false]')
+        ?.focus({ preventScroll: true });
+    lastPhase.current = phase;
+  }, [phase]);
   return (
     <div className="flex min-w-0 grow flex-col font-sans">
-      <StatementLog steps={steps}>
+      <StatementLog order={order}>
         {sqlSessions.map((session) => (
           <p key={session} className="mt-1.5 flex items-center gap-1.5 text-[0.8125rem]/[1.125rem] text-muted">
             <SessionSign session={session} /> runs <code className={sqlClass}>{calls[session]}</code>
@@ -65,7 +80,7 @@ export function OrderBoard({ order, calls }: { order: LiveOrder; calls: SqlExerc
           <RowTable key={table.name} table={table} before={order.before[at]} />
         ))}
       </div>
-      <div ref={foot} className="mt-2 grid min-h-22 grid-cols-2 gap-2 sm:min-h-24">
+      <div ref={foot} className="mt-2 grid min-h-23 grid-cols-2 gap-2 sm:min-h-24">
         {verdict ? (
           <p
             tabIndex={-1}
@@ -76,7 +91,10 @@ export function OrderBoard({ order, calls }: { order: LiveOrder; calls: SqlExerc
               {verdict.holds ? 'Nothing broke in this order.' : 'This order breaks it.'}
             </b>{' '}
             {verdict.sentence} {verdict.holds && order.show && 'Another order breaks it. Try again, or see it.'}
+            {note && <b className="block font-semibold text-wrong">{note}</b>}
           </p>
+        ) : order.question ? (
+          <OutcomeChoice order={order} />
         ) : (
           sqlSessions.map((session) => <SessionButton key={session} order={order} session={session} />)
         )}

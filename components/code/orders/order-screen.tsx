@@ -1,4 +1,4 @@
-// The screen on which the learner picks an order, or steps through one that breaks the code.
+// The screen on which the learner picks an order, or steps through a replay.
 import { type ReactNode, useLayoutEffect } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
@@ -7,24 +7,26 @@ import { isShortcut, keyOf } from '#components/ui/shortcut.ts';
 import type { Cursor } from '#lib/code/question.ts';
 import { type SqlExercise, sqlSessions } from '#lib/code/sql/exercise.ts';
 import type { SqlRun } from '#lib/code/sql/orders.ts';
-import type { SqlRecord } from '#lib/code/sql/record.ts';
 import type { Lines } from '../listing/tokens.ts';
 import { RunningCode } from '../run/running-code.tsx';
 import { lastEventOf, OrderBoard } from './order-board.tsx';
 import { hueOf } from './session-sign.tsx';
-import { type LiveOrder, useOrder } from './use-order.ts';
+import type { LiveOrder } from './use-order.ts';
 
-type Press = { readonly label: string; readonly onClick: () => void };
+type Press = { readonly label: string; readonly onClick: () => void; readonly isHint?: boolean };
 
-type Props = {
-  readonly exercise: Pick<SqlExercise, 'calls'> & { readonly record: SqlRecord };
-  readonly program: number;
-  readonly lines: Lines;
+export type OrderWords = {
   readonly title: string;
   readonly text: string;
-  readonly opensBroken: boolean;
+  /** Follows the verdict. */
+  readonly note?: string;
+  /** The way on from the end of an order. */
   readonly leave: Press;
+  /** After a pass, it is the main button. */
+  readonly onward?: ReactNode;
 };
+
+type Props = OrderWords & { readonly order: LiveOrder; readonly calls: SqlExercise['calls']; readonly lines: Lines };
 
 /** A session stands on the statement that it sends next, or in which it waits. */
 function cursorsOf(run: SqlRun): readonly Cursor[] {
@@ -52,18 +54,25 @@ function useOrderKeys({ send, undo, guided }: LiveOrder): void {
   });
 }
 
-export function OrderScreen({ exercise, program, lines, title, text, opensBroken, leave }: Props): ReactNode {
-  const order = useOrder(exercise.record, program, opensBroken);
-  const { run, guided, show } = order;
+/** The next thing to press is on the board, so the main button only leads there. */
+const hintAt = (selector: string, label: string): Press => ({
+  label,
+  isHint: true,
+  onClick: () => document.querySelector<HTMLElement>(selector)?.focus(),
+});
+
+function mainPressOf({ question, check, guided, playOn, show, run }: LiveOrder, leave: Press): Press {
+  if (question?.guess !== undefined) return { label: 'Check', onClick: check };
+  if (question) return hintAt('[name=outcome]', 'Pick one');
+  if (guided) return { label: 'Play on', onClick: playOn };
+  if (!run.verdict) return hintAt('[data-session][aria-disabled=false]', 'Press A or B');
+  return show && run.verdict.holds ? { label: 'Show me one', onClick: show } : leave;
+}
+
+export function OrderScreen({ order, calls, lines, title, text, note, leave, onward }: Props): ReactNode {
+  const { run } = order;
   useOrderKeys(order);
-  const help: Press | null = guided
-    ? { label: 'Next', onClick: () => order.send(guided) }
-    : show && run.verdict?.holds
-      ? { label: 'Show me one', onClick: show }
-      : null;
-  const main = help ?? leave;
-  // While the learner picks, the sessions' buttons are the next thing to press.
-  const isPrimary = help !== null || run.verdict !== null;
+  const main = mainPressOf(order, leave);
   const isEmpty = run.steps.length === 0;
   return (
     <>
@@ -72,27 +81,37 @@ export function OrderScreen({ exercise, program, lines, title, text, opensBroken
         <InlineCode text={text} />
       </p>
       <div className="flex grow gap-x-12 sm:h-[clamp(22rem,100svh-20rem,34rem)] lg:grid lg:grid-cols-[7fr_5fr] lg:grid-rows-1">
-        <OrderBoard order={order} calls={exercise.calls} />
+        <OrderBoard order={order} calls={calls} note={note} />
         <div className="grid min-w-0 grid-rows-1 *:row-span-1! max-lg:hidden">
           <RunningCode lines={lines} frame={{ words: '', cursors: cursorsOf(run) }} />
         </div>
       </div>
-      <Actions>
-        <Button aria-disabled={isEmpty} className="min-h-13 max-sm:px-3" onClick={order.undo}>
-          Undo
-        </Button>
-        <Button aria-disabled={isEmpty} className="min-h-13 max-sm:px-3" onClick={order.restart}>
-          Start again
-        </Button>
-        <Button
-          variant={isPrimary ? 'primary' : 'quiet'}
-          data-enter={isPrimary ? '' : undefined}
-          className="min-h-13 max-sm:grow max-sm:px-2 sm:min-w-40"
-          onClick={main.onClick}
-        >
-          {main.label}
-        </Button>
-      </Actions>
+      {onward ? (
+        <Actions>
+          {onward}
+          <Button variant="plain" onClick={leave.onClick}>
+            {leave.label}
+          </Button>
+        </Actions>
+      ) : (
+        <Actions>
+          <Button aria-disabled={!order.canUndo} className="min-h-13 max-sm:px-3" onClick={order.undo}>
+            Undo
+          </Button>
+          <Button aria-disabled={isEmpty} className="min-h-13 max-sm:px-3" onClick={order.restart}>
+            Start again
+          </Button>
+          <Button
+            variant={main.isHint ? 'quiet' : 'primary'}
+            data-enter=""
+            className="min-h-13 max-sm:grow max-sm:px-2 sm:min-w-40"
+            // The second half of a double click must not skip the result of a prediction.
+            onClick={(event) => event.detail <= 1 && main.onClick()}
+          >
+            {main.label}
+          </Button>
+        </Actions>
+      )}
     </>
   );
 }

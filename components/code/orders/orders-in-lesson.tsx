@@ -13,7 +13,7 @@ import { useOrder } from './use-order.ts';
 type Props = Pick<SqlExercise, 'id' | 'title' | 'calls'> & { readonly ask: string; readonly record: SqlRecord };
 
 export function OrdersInLesson({ id, title, calls, ask, record }: Props): ReactNode {
-  const order = useOrder(record, 0);
+  const order = useOrder({ record, program: 0, deciding: [] });
   const { steps, verdict } = order.run;
   const show = verdict?.holds === false ? null : order.show;
   const isInBar = useTask(show && { words: 'Show me one', press: show, skip: { words: 'Skip the exercise' } }) !== null;

@@ -21,6 +21,7 @@ export const concertSeat: SqlExercise = {
   title: 'The concert seat',
   task: 'A seat must have only one ticket.',
   source,
+  deciding: ['UPDATE', 'INSERT'],
   calls: { A: "book('Ann', 'C7')", B: "book('Ben', 'C7')" },
   schema: 'CREATE TABLE seats (id text PRIMARY KEY, sold boolean)',
   rows: "INSERT INTO seats VALUES ('C7', false)",
@@ -60,6 +61,7 @@ export const concertSeat: SqlExercise = {
     {
       label: 'Stop if the UPDATE changed no row',
       isRight: true,
+      deciding: ['UPDATE'],
       why: 'Only one UPDATE can change the row, and only that fan gets a ticket.',
       source: listingOf(
         head,
@@ -70,6 +72,7 @@ export const concertSeat: SqlExercise = {
     {
       label: 'Lock the seat in the transaction',
       isRight: true,
+      deciding: ['SELECT'],
       why: 'The second fan’s SELECT waits for the first to commit, and then reads “sold”.',
       source: listingOf(
         head,

@@ -3,7 +3,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { type SqlSession, sourcesOf } from '#lib/code/sql/exercise.ts';
-import { countOrders, ordersOf, playOrder, type SqlRun, shortestBreakingOrder } from '#lib/code/sql/orders.ts';
+import { countOrders, eventsOf, playOrder, type SqlRun, shortestBreakingOrder } from '#lib/code/sql/orders.ts';
 import { statementsOf } from '#lib/code/statements.ts';
 import { checksumOf } from './checksum.fixture.ts';
 import { sqlExerciseById, sqlExercises } from './index.ts';
@@ -37,10 +37,6 @@ describe.each(sqlExercises)('$id', async (exercise) => {
   const sources = sourcesOf(exercise);
   const record = await loadSqlRecord(exercise.id);
   const isRight = [review.lines.length === 0, ...repairs.map((repair) => repair.isRight)];
-  const eventsOf = (program: number, order: readonly SqlSession[]) =>
-    playOrder(record, program, order).steps.flatMap(({ sent, woken }) => (woken ? [sent, woken] : [sent]));
-  const allEventsOf = (program: number) =>
-    new Set(ordersOf(record, program).flatMap(({ order }) => eventsOf(program, order)));
 
   test('has a record of exactly these programs', () => {
     expect(record.checksum, 'Run e2e/conformance/exercises with PUBLISH=1.').toBe(checksumOf(exercise));
@@ -71,13 +67,13 @@ describe.each(sqlExercises)('$id', async (exercise) => {
   });
 
   test('a right program never ends in an error', () => {
-    const events = sources.flatMap((_, program) => (isRight[program] ? [...allEventsOf(program)] : []));
+    const events = sources.flatMap((_, program) => (isRight[program] ? eventsOf(record, program) : []));
     expect(events.filter(({ answer }) => answer === 'error')).toEqual([]);
   });
 
   test('each recorded statement is in the lines that it names', () => {
     for (const [program, source] of sources.entries()) {
-      for (const { lines, sql } of allEventsOf(program)) {
+      for (const { lines, sql } of eventsOf(record, program)) {
         const code = source.split('\n').slice(lines[0] - 1, lines[1]);
         const shown = /^[^`]*sql`([^`]+)`;$/.exec(code.join(''))![1]!;
         const pattern = shown.replace(/\s/g, '').replace(/\$\{.+?\}|[()*+]/g, (it) => (it[1] ? '.+' : `\\${it}`));
@@ -89,7 +85,7 @@ describe.each(sqlExercises)('$id', async (exercise) => {
   if (!isRight[0]) {
     test('breaks in an order that runs the main wrong line', () => {
       const main = review.lines[0]!;
-      const events = eventsOf(0, shortestBreakingOrder(record, 0)!);
+      const events = playOrder(record, 0, shortestBreakingOrder(record, 0)!).steps.map(({ sent }) => sent);
       expect(events.some(({ lines }) => lines[0] <= main && main <= lines[1])).toBe(true);
     });
   }
@@ -128,7 +124,7 @@ describe('the records show what the exercises teach', () => {
     const early = await play('loyalty-points', 'AAAABBAB');
     expect(early.steps.slice(-3)).toMatchObject([
       { sent: { result: 'waits for A' } },
-      { sent: { result: 'unlocked' }, woken: { result: 'locked' } },
+      { sent: { result: 'unlocked' }, woken: { result: 'has the lock' } },
       { sent: { result: 'points = 100' } },
     ]);
     expect((await play('loyalty-points', 'AAAABBAAB', 3)).steps.at(-1)!.sent.result).toBe('points = 120');

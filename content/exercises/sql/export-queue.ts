@@ -24,6 +24,7 @@ export const exportQueue: SqlExercise = {
     query(`${update}\n   AND owner IS NULL`, '{ rowCount }'),
     'if (rowCount === 0) return claim(worker);',
   ),
+  deciding: ['SELECT', 'UPDATE'],
   calls: { A: "claim('A')", B: "claim('B')" },
   schema: 'CREATE TABLE jobs (id int PRIMARY KEY, owner text)',
   rows: 'INSERT INTO jobs VALUES (1, NULL), (2, NULL)',
@@ -59,12 +60,14 @@ export const exportQueue: SqlExercise = {
     {
       label: 'Use a transaction and SKIP LOCKED',
       isRight: true,
+      deciding: ['SELECT'],
       why: 'Job 1 stays locked until COMMIT, so the second worker skips it without waiting.',
       source: claimingInTransaction(`${select}\n   FOR UPDATE SKIP LOCKED`),
     },
     {
       label: 'Lock and claim in one statement',
       isRight: true,
+      deciding: ['UPDATE'],
       why: 'One statement is one transaction, so the lock lasts until the owner is written.',
       source: claiming(
         query(

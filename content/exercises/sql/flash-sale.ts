@@ -19,6 +19,7 @@ export const flashSale: SqlExercise = {
   title: 'The flash sale',
   task: 'The last lamp must be sold only once.',
   source,
+  deciding: ['SELECT'],
   calls: { A: "buy('lamp')", B: "buy('lamp')" },
   schema: 'CREATE TABLE products (name text PRIMARY KEY, stock int)',
   rows: "INSERT INTO products VALUES ('desk', 4), ('lamp', 1)",
@@ -54,12 +55,14 @@ export const flashSale: SqlExercise = {
     {
       label: 'Put both in one transaction',
       isRight: true,
+      deciding: ['SELECT'],
       why: 'The lock now lasts until COMMIT. The second buyer waits, and then reads a stock of 0.',
       source: buying([begin, read, rollbackIf('stock === 0', 'sold out'), write, commit]),
     },
     {
       label: 'Add a CHECK on the stock',
       isRight: true,
+      deciding: ['UPDATE products'],
       why: 'Both buyers can still read 1, but the database refuses the second UPDATE. The code catches that error.',
       source: buying(
         [read, check, catching('23514', [write], "return 'sold out';")],

@@ -18,6 +18,7 @@ export const loyaltyPoints: SqlExercise = {
   title: 'The loyalty points',
   task: 'The member must get the points for both purchases.',
   source,
+  deciding: ['SELECT points', 'UPDATE'],
   calls: { A: 'reward(7, 20)', B: 'reward(7, 30)' },
   schema: 'CREATE TABLE members (id int PRIMARY KEY, points int)',
   rows: 'INSERT INTO members VALUES (7, 100)',
@@ -59,12 +60,14 @@ export const loyaltyPoints: SqlExercise = {
     {
       label: 'Unlock after COMMIT',
       isRight: true,
+      deciding: ['pg_advisory_lock', 'SELECT points'],
       why: 'The next holder gets the lock after the commit, and reads the new points. In real code, unlock in `finally`.',
       source: rewarding(begin, lock, ...readAndWrite, commit, unlock),
     },
     {
       label: 'Use a transaction-level lock',
       isRight: true,
+      deciding: ['pg_advisory_xact_lock', 'SELECT points'],
       why: 'PostgreSQL releases this lock when the transaction ends, so the next holder reads the new points.',
       source: rewarding(begin, query('SELECT pg_advisory_xact_lock(:id)'), ...readAndWrite, commit),
     },

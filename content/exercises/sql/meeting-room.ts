@@ -21,6 +21,7 @@ export const meetingRoom: SqlExercise = {
   title: 'The meeting room',
   task: 'A room must have only one booking for each hour.',
   source,
+  deciding: ['SELECT', 'INSERT'],
   calls: { A: "reserve('Ann', 'Oak', 10)", B: "reserve('Ben', 'Oak', 10)" },
   schema: 'CREATE TABLE rooms (name text PRIMARY KEY)',
   rows: "INSERT INTO rooms VALUES ('Oak'); INSERT INTO bookings VALUES ('Eve', 'Oak', 9)",
@@ -62,13 +63,15 @@ SELECT :who, :room, :hour
     {
       label: 'Lock the room’s row first',
       isRight: true,
+      deciding: ['SELECT'],
       why: 'The room’s row exists, so the second session waits for it. Its search then finds the first booking.',
       source: booking([begin, query('SELECT name FROM rooms\n WHERE name = :room FOR UPDATE'), ...searchAndInsert]),
     },
     {
       label: 'Let a unique constraint decide',
       isRight: true,
-      why: 'The second INSERT waits for the first to commit, and then inserts no row.',
+      deciding: ['INSERT'],
+      why: 'The second INSERT inserts no row. If the first is not committed yet, it waits for that.',
       source: booking(
         [begin, ...insertOrRefuse(`${insert}\nON CONFLICT DO NOTHING`)],
         bookings.replace(');', ',\n  UNIQUE (room, hour));'),

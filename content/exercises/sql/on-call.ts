@@ -19,6 +19,7 @@ export const onCall: SqlExercise = {
   title: 'The night shift',
   task: 'At least one doctor must stay on call.',
   source,
+  deciding: ['UPDATE', 'COMMIT'],
   calls: { A: "leave('Ann')", B: "leave('Ben')" },
   schema: 'CREATE TABLE doctors (name text PRIMARY KEY, on_call boolean)',
   rows: "INSERT INTO doctors VALUES ('Ann', true), ('Ben', true), ('Eve', false)",
@@ -62,12 +63,14 @@ export const onCall: SqlExercise = {
     {
       label: 'Use SERIALIZABLE',
       isRight: true,
+      deciding: ['UPDATE', 'COMMIT'],
       why: 'PostgreSQL sees that each read what the other changed, and aborts one. The code retries, and that doctor stays.',
       source: leaving(beginAt('SERIALIZABLE'), read, ...checkAndWrite),
     },
     {
       label: 'Lock every row that you count',
       isRight: true,
+      deciding: ['SELECT'],
       why: 'The second SELECT waits, and fails because a row has changed. The code retries with a new snapshot.',
       source: leaving(snapshot, query(`${select}\n ORDER BY name FOR UPDATE`, 'onCall'), ...checkAndWrite),
     },

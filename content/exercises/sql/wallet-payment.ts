@@ -21,6 +21,7 @@ export const walletPayment: SqlExercise = {
   title: 'The wallet payment',
   task: 'Ann must not spend more than her €100.',
   source,
+  deciding: ['UPDATE'],
   calls: { A: "pay('Ann', 80)", B: "pay('Ann', 80)" },
   schema: 'CREATE TABLE accounts (name text PRIMARY KEY, balance int)',
   rows: "INSERT INTO accounts VALUES ('Ann', 100), ('Ben', 100)",
@@ -57,6 +58,7 @@ export const walletPayment: SqlExercise = {
     {
       label: 'Check and subtract in one UPDATE',
       isRight: true,
+      deciding: ['UPDATE'],
       why: 'The check and the write are one step. The second UPDATE changes no row, so that payment is refused.',
       source: paying(
         query(`${update('balance - :amount')}\n   AND balance >= :amount`, '{ rowCount }'),
@@ -66,6 +68,7 @@ export const walletPayment: SqlExercise = {
     {
       label: 'Add a transaction and FOR UPDATE',
       isRight: true,
+      deciding: ['SELECT'],
       why: 'The second SELECT waits until the first payment commits, and then reads €20.',
       source: paying(begin, query(`${select}\n   FOR UPDATE`, '[{ balance }]'), checkInTransaction, write, commit),
     },

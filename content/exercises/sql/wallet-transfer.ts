@@ -23,6 +23,7 @@ export const walletTransfer: SqlExercise = {
   title: 'The transfer',
   task: 'Both transfers must go through, and no money may be lost.',
   source,
+  deciding: ['UPDATE'],
   calls: { A: "send('Ann', 'Ben', 80)", B: "send('Ben', 'Ann', 30)" },
   schema: 'CREATE TABLE accounts (name text PRIMARY KEY, balance int)',
   rows: "INSERT INTO accounts VALUES ('Ann', 100), ('Ben', 100)",
@@ -59,12 +60,14 @@ export const walletTransfer: SqlExercise = {
     {
       label: 'Lock both rows, sorted by name',
       isRight: true,
+      deciding: ['SELECT'],
       why: 'Both transfers ask for Ann’s row first, so the second waits while it holds nothing.',
       source: locking('name IN (:from, :to)\n ORDER BY name'),
     },
     {
       label: 'Retry after a deadlock',
       isRight: true,
+      deciding: ['balance +'],
       why: 'It works, but PostgreSQL by default waits a second before it looks for a deadlock. A fixed order avoids that wait.',
       source: retryingListingOf('40P01', head, [begin, ...move]),
     },

@@ -2,10 +2,13 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { exportQueue } from '#content/exercises/sql/export-queue.ts';
 import { loadSqlRecord } from '#content/exercises/sql/load-record.ts';
+import { loyaltyPoints } from '#content/exercises/sql/loyalty-points.ts';
+import { walletPayment } from '#content/exercises/sql/wallet-payment.ts';
 import { walletTransfer } from '#content/exercises/sql/wallet-transfer.ts';
 import type { SqlExercise } from '#lib/code/sql/exercise.ts';
 import { countOrders } from '#lib/code/sql/orders.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
+import { byKeyboard } from '../../support/input-methods.ts';
 import { lessonBar } from '../../support/lesson-page.ts';
 import { collectErrors, hydrated } from '../../support/scripts.ts';
 import { reviewCode } from '../../support/site/code-review.ts';
@@ -34,11 +37,20 @@ async function tapOrder(page: Page, order: string): Promise<void> {
   expect(await page.evaluate(() => scrollY)).toBe(0);
 }
 
+/** Expects the verdict in view. The main button is clicked, since two quick taps on it count as one double tap. */
+async function predict(page: Page, outcome: string, words = /^Right/): Promise<void> {
+  await expect(page.locator('[data-statement=asked]')).toBeInViewport({ ratio: 0.9 });
+  await option(page, outcome).click();
+  await button(page, 'Check').click();
+  await expect(page.locator('[data-prediction]').last()).toHaveText(words);
+  await expect(page.locator('[data-prediction]').last()).toBeInViewport();
+}
+
 async function tryRepair(page: Page, { repairs }: SqlExercise, isRight: boolean): Promise<number> {
   const at = repairs.findIndex((one) => one.isRight === isRight);
   await option(page, repairs[at]!.label).check();
   await expect(page.locator('[data-marked=changed]').first()).toBeInViewport();
-  await button(page, 'Try all orders').click();
+  await button(page, 'Run it').click();
   return at + 1;
 }
 
@@ -60,39 +72,88 @@ test.describe('on a phone', () => {
     expect(html).not.toContain('doctors');
     await reviewCode(page, (_, target) => target.click(), true);
 
-    await tapOrder(page, 'AAAABBBB');
+    await tapOrder(page, 'AAAABB');
+    await look(page);
+    await predict(page, 'Changes one row');
+    await tapOrder(page, 'B');
+    await predict(page, 'Changes one row');
+    await tapOrder(page, 'B');
     await expect(verdict(page)).toContainText(/Nothing broke.*Ann has €50.*Try again/);
     await expect(button(page, 'Show me one')).toBeVisible();
     await button(page, 'Start again').tap();
-    await tapOrder(page, 'AABBA');
+    await tapOrder(page, 'AABB');
+    await predict(page, 'Changes one row');
+    await tapOrder(page, 'A');
     await expect(session(page, 'A')).toHaveText(/waits for B/);
     await expect(session(page, 'A')).toBeDisabled();
     await expect(row(page, 'Ann')).toContainText(/100 → 20.*A, not committed/);
     await look(page);
     await button(page, 'Undo').tap();
-    await tapOrder(page, 'ABA');
+    await tapOrder(page, 'AB');
+    await predict(page, 'Fails');
+    await tapOrder(page, 'A');
     await expect(page.locator('[data-statement=fails]')).toContainText('deadlock detected');
     await expect(verdict(page)).toContainText(/breaks it.*aborted B/);
     await expect(row(page, 'Ben')).toHaveText('Ben180');
 
-    await button(page, 'Mend it').tap();
+    await button(page, 'Mend it').click();
     await look(page);
     await tryRepair(page, walletTransfer, false);
     await expect(heading(page)).toHaveText(/^\d+ of \d+ orders break it/);
     await expect(verdict(page)).toHaveAttribute('data-order', 'breaks');
     await look(page);
     await button(page, 'Undo').tap();
-    await button(page, 'Next').tap();
-    await button(page, 'Mend it').tap();
+    await button(page, 'Play on').click();
+    await button(page, 'Mend it').click();
     const { all } = countOrders(await loadSqlRecord(walletTransfer.id), await tryRepair(page, walletTransfer, true));
-    await expect(heading(page)).toHaveText(/^Passed/);
     await page.reload();
-    await expect(page.getByText(`All ${all} orders hold on PostgreSQL`)).toBeVisible();
+    await expect(heading(page)).toHaveText('Your order, replayed');
+    await predict(page, 'Waits');
+    await expect(session(page, 'B')).toHaveText(/waits for A/);
+    await button(page, 'Play on').click();
+    await predict(page, 'Returns');
+    await button(page, 'Play on').click();
+    await expect(heading(page)).toHaveText(`Passed: all ${all} orders hold`);
+    await expect(row(page, 'Ben')).toHaveText('Ben150');
+    await look(page);
     await page.goBack();
     await expect(heading(page)).toHaveText('Mend the code');
     await expect(await markInList(page, walletTransfer)).toContainText('Solved');
     expect(requested.filter((url) => url.includes('/code-tools/'))).toEqual([]);
     expect(errors).toEqual([]);
+  });
+
+  test('a wrong prediction cannot be undone, and a right repair after it does not pass', async ({ page }) => {
+    await page.goto(`${addressOf(walletPayment)}#run`);
+    await tapOrder(page, 'ABAB');
+    await predict(page, 'Changes no row', /^Wrong. You predicted “Changes no row”/);
+    await expect(button(page, 'Undo')).toBeDisabled();
+    await look(page);
+    await button(page, 'Mend it').click();
+    await tryRepair(page, walletPayment, true);
+    await predict(page, 'Changes no row');
+    await expect(verdict(page)).toContainText('No pass');
+    await button(page, 'Try again').click();
+    await expect(heading(page)).toHaveText('Pick an order that breaks it');
+    await expect(await markInList(page, walletPayment)).not.toContainText('Solved');
+  });
+
+  test('the replay keeps the learner’s order: A waits for the later unlock, and reads B’s points', async ({ page }) => {
+    await page.goto(`${addressOf(loyaltyPoints)}#run`);
+    await tapOrder(page, 'BBBBBAAA');
+    await predict(page, 'points = 100');
+    await tapOrder(page, 'BA');
+    await predict(page, 'Changes one row');
+    await tapOrder(page, 'AA');
+    await button(page, 'Mend it').click();
+    await option(page, 'Unlock after COMMIT').check();
+    await button(page, 'Run it').tap();
+    await predict(page, 'Waits');
+    await expect(session(page, 'A')).toHaveText(/waits for B/);
+    await button(page, 'Play on').click();
+    await predict(page, 'points = 130');
+    await button(page, 'Play on').click();
+    await expect(heading(page)).toHaveText(/^Passed/);
   });
 
   test('the chapter has the learner block both transfers, or shows how', async ({ page }) => {
@@ -112,29 +173,30 @@ test.describe('on a phone', () => {
   });
 });
 
-test('by keyboard: the program that is right holds in every order, and only a right review passes it', async ({
-  page,
-}) => {
+test('by keyboard: the program that is right passes only by a right review and right predictions', async ({ page }) => {
+  async function play(): Promise<void> {
+    await expect(heading(page)).toHaveText('Pick the order');
+    for (const key of 'b ArrowLeft a b ArrowDown Enter a b ArrowDown ArrowDown Enter b b'.split(' '))
+      await page.keyboard.press(key);
+    await expect(page.locator('[data-prediction]')).toHaveText([/^Right/, /^Right/]);
+    await expect(verdict(page)).toBeFocused();
+  }
   await page.goto(`${addressOf(exportQueue)}#run`);
-  await expect(heading(page)).toHaveText('Pick the order');
-  for (const key of ['a', 'b', 'ArrowLeft', 'a', 'b', 'b']) await page.keyboard.press(key);
-  await expect(verdict(page)).toBeFocused();
-  await expect(verdict(page)).toHaveText('Nothing broke in this order. A runs job 1, and B runs job 2.');
+  await play();
+  await expect(verdict(page)).toHaveText(/A runs job 1, and B runs job 2.*need a right review/);
   await page.keyboard.press('Enter');
-  await expect(page.getByText(/^All \d+ orders hold on PostgreSQL/)).toBeVisible();
-  await button(page, 'Try a change').click();
-  await tryRepair(page, exportQueue, true);
-  await expect(heading(page)).toHaveText('Nothing broke');
-  await button(page, 'Review it again').click();
-  await reviewCode(page, (_, target) => target.click(), false);
+  await reviewCode(page, byKeyboard, false);
+  await play();
+  await expect(heading(page)).toHaveText(/^Passed/);
   await expect(await markInList(page, exportQueue)).toContainText('Solved');
 });
 
 test('the address of a right repair earns no pass', async ({ page }) => {
-  const program = walletTransfer.repairs.findIndex(({ isRight }) => isRight) + 1;
-  await page.goto(`${addressOf(walletTransfer)}#orders-${program}`);
-  await expect(heading(page)).toHaveText('Nothing broke');
-  const link = await markInList(page, walletTransfer);
+  const program = walletPayment.repairs.findIndex(({ isRight }) => isRight) + 1;
+  await page.goto(`${addressOf(walletPayment)}#orders-${program}`);
+  await predict(page, 'Changes no row');
+  await expect(heading(page)).toHaveText('All 2 orders hold');
+  const link = await markInList(page, walletPayment);
   await hydrated(link);
   await expect(link).not.toContainText('Solved');
 });

@@ -17,7 +17,7 @@ function resultOf(reply: Reply): string {
   if (reply instanceof pg.DatabaseError) return reply.message;
   const { command, rowCount, rows, fields } = reply;
   // These functions return no value, so their name is all that the reply says.
-  if (/^pg_advisory(_xact)?_lock$/.test(fields[0]?.name ?? '')) return 'locked';
+  if (/^pg_advisory(_xact)?_lock$/.test(fields[0]?.name ?? '')) return 'has the lock';
   if (rows[0]?.pg_advisory_unlock === true) return 'unlocked';
   if (rows.length > 0) {
     // Without ORDER BY, rows come as they lie on disk, which changes from one reset to the next.

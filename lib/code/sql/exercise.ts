@@ -5,8 +5,8 @@ export type SqlSession = 'A' | 'B';
 
 export const sqlSessions: readonly SqlSession[] = ['A', 'B'];
 
-/** `why` says in a sentence or two why it holds or breaks. */
-export type SqlRepair = Repair & { readonly why: string };
+/** `why` says in a sentence or two why it holds or breaks. A right repair has `deciding` statements of its own. */
+export type SqlRepair = Repair & { readonly why: string; readonly deciding?: readonly string[] };
 
 /**
  * `source` is JavaScript, and is run as it is shown. Its `sql` tag sends one statement on the session's own connection,
@@ -15,6 +15,8 @@ export type SqlRepair = Repair & { readonly why: string };
 export type SqlExercise = Pick<Exercise, 'id' | 'title' | 'task' | 'source' | 'lesson'> & {
   readonly review: CodeReview;
   readonly repairs: readonly SqlRepair[];
+  /** Words from each statement whose result the learner predicts, such as `UPDATE seats`. */
+  readonly deciding: readonly string[];
   /** What each session runs, such as `pay('gift', 80)`. */
   readonly calls: Readonly<Record<SqlSession, string>>;
   /** Creates the tables. The first column of each identifies a row. */

@@ -35,6 +35,19 @@ export function playOrder(record: SqlRecord, program: number, order: readonly Sq
   };
 }
 
+/** All that can happen in a program, in any order. */
+export function eventsOf(record: SqlRecord, program: number): readonly SqlEvent[] {
+  const states = new Set([record.starts[program]!]);
+  const events = new Set<number>();
+  for (const state of states) {
+    for (const [sent, next, woken = sent] of record.states[state]!.moves) {
+      states.add(next);
+      events.add(sent).add(woken);
+    }
+  }
+  return [...events].map((event) => record.events[event]!);
+}
+
 export type SqlOrder = { readonly order: readonly SqlSession[]; readonly holds: boolean };
 
 /** Every complete order. A program has a few hundred at most. */
