@@ -10,3 +10,11 @@ test('a client that gets the lock too late is drawn as blocked, for longer than 
   expect(run?.happened).toMatch(/^After 34 ms/);
   expect(run?.story.labels.find(({ isEnding }) => isEnding)?.text).toMatch(/^blocked for 35\sms$/);
 });
+
+test('a client that crashes with its request on the way is drawn with the lock first', () => {
+  const puzzle = repairPuzzleById('fix-dead-holder')!;
+  const picks = [1, 0, 1];
+  const { run } = reportOfRepair(puzzle, picks, judge(puzzle, picks), 0);
+  const told = run?.story.captions.map(({ words }) => words).filter((words) => words.startsWith('A '));
+  expect(told).toEqual(['A gets the lock.', 'A crashes.']);
+});

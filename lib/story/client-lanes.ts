@@ -44,7 +44,14 @@ export function withQuickMessages(run: StoryRun, holds: readonly Hold[]): StoryR
     const own = ending.outcome === 'deadlock' ? holds.findLast(({ who }) => who === ending.who) : undefined;
     return own?.untilStep ? { ...ending, at: own.until, step: own.untilStep } : ending;
   });
-  return { ...run, events: { ...run.events, beliefs, endings } };
+  // A request that is on its way when its client crashes is still granted, so the crash is drawn after that grant.
+  const crashes = run.events.crashes.map((crash) => {
+    const { who, at, step, restartedIn } = crash;
+    const whileDown = holds.filter(({ fromStep }) => step < fromStep && fromStep < (restartedIn ?? never));
+    const grant = whileDown.findLast((one) => one.who === who && isQuick(at, one.from));
+    return grant ? { ...crash, at: grant.from, step: grant.fromStep } : crash;
+  });
+  return { ...run, events: { ...run.events, beliefs, endings, crashes } };
 }
 
 export function beliefSpans({ events: { beliefs } }: StoryRun): StorySpan[] {
