@@ -2,7 +2,7 @@
 import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { HoverPrefetchLink } from '#components/ui/hover-prefetch-link.tsx';
-import { PageHeader } from '#components/ui/page-header.tsx';
+import { Heading } from '#components/ui/screen.tsx';
 import type { DemoQuery } from '#lib/demo/demo-url.ts';
 import type { Scenario } from '#lib/lock/index.ts';
 import { DemoAtFullWidth } from './demo-page.tsx';
@@ -11,8 +11,15 @@ type Props = { scenario: Scenario; query: DemoQuery; lessonTitle: string | undef
 
 export function DemoArticle({ scenario, query, lessonTitle }: Props): ReactNode {
   return (
-    <article className="page page-wide">
-      <PageHeader eyebrow={<HoverPrefetchLink href="/demos">Demos</HoverPrefetchLink>} title={scenario.title} />
+    <article className="page page-wide pt-3! sm:pt-7!">
+      <header className="mb-2 sm:mb-5">
+        <p className="mb-1 text-sm">
+          <HoverPrefetchLink href="/demos">Demos</HoverPrefetchLink>
+        </p>
+        <Heading isLong isOpening>
+          {scenario.title}
+        </Heading>
+      </header>
       <DemoAtFullWidth key={scenario.id} scenario={scenario} query={query} />
       {lessonTitle && (
         <p className="mt-8">

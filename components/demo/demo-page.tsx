@@ -1,5 +1,7 @@
 // A demo on its own page.
+
 import type { ReactNode } from 'react';
+import { asToldOnItsPage } from '#content/scenarios/catalogue/page-scenes.ts';
 import { searchedScenario } from '#content/scenarios/index.ts';
 import type { DemoQuery } from '#lib/demo/demo-url.ts';
 import { firstExperiment } from '#lib/demo/knobs-setting.ts';
@@ -14,7 +16,12 @@ function Demo(asked: RequestedDemo): ReactNode {
 
 export function DemoAtFullWidth({ scenario, query }: { scenario: Scenario; query: DemoQuery }): ReactNode {
   const model = scenario.searchOn ? searchedScenario(scenario.id) : undefined;
-  return <Demo first={{ kind: 'scenario', base: scenario, model: model ?? null, knobs: null }} query={query} />;
+  return (
+    <Demo
+      first={{ kind: 'scenario', base: asToldOnItsPage(scenario), model: model ?? null, knobs: null }}
+      query={query}
+    />
+  );
 }
 
 /** The standard experiment with the settings in the address. */

@@ -4,15 +4,17 @@ import { type ReactNode, useDeferredValue, useMemo } from 'react';
 import { CopyLink } from '#components/demo/knobs/copy-link.tsx';
 import { AsText } from '#components/demo/player/as-text.tsx';
 import { Controls } from '#components/demo/player/controls.tsx';
+import { MorePart } from '#components/demo/player/more.tsx';
 import { Moves } from '#components/demo/player/moves.tsx';
-import { Fold } from '#components/demo/player/panels.tsx';
 import { ProgramPane } from '#components/demo/player/program-pane.tsx';
+import { useWording } from '#components/demo/player/use-wording.ts';
 import { MissButton } from '#components/sync/miss-button.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { Button } from '#components/ui/button.tsx';
-import { traceText } from '#lib/demo/copy-text.ts';
+import { traceText } from '#lib/demo/text/copy-text.ts';
+import { toldRowsOf } from '#lib/demo/text/told-rows.ts';
 import { worldAt } from '#lib/demo/trace-of.ts';
-import { moves, natural, propertyById, rowsOf, sentence } from '#lib/lock/index.ts';
+import { moves, natural, propertyById, sentence } from '#lib/lock/index.ts';
 import { budgetWords } from '#lib/puzzles/fault-words.ts';
 import type { BreakPuzzle } from '#lib/puzzles/puzzle.ts';
 import { isBroken, puzzleQuery } from './puzzle-run.ts';
@@ -33,7 +35,8 @@ type Props = {
 export function PuzzleMore({ puzzle, run: { system, state, send }, par, claim, lesson }: Props): ReactNode {
   const { id, title, scenario, breaks } = puzzle;
   const { trace, cursor, running, redo } = state;
-  const rows = useMemo(() => rowsOf(trace, system), [trace, system]);
+  const { say } = useWording();
+  const rows = useMemo(() => toldRowsOf(system, trace), [trace, system]);
   const row = rows[cursor] ?? rows[0];
   const moment = row ? sentence(row) : '';
   // The panels may lag a little behind while a run plays.
@@ -46,8 +49,10 @@ export function PuzzleMore({ puzzle, run: { system, state, send }, par, claim, l
   return (
     <>
       <div className="grid gap-x-12 gap-y-7 lg:grid-cols-2">
-        <Part title="One move at a time">
-          <Controls state={state} send={send} describe={moment} withNext done over={isOver || undefined} />
+        <MorePart title="One move at a time">
+          <Controls state={state} send={send} describe={moment} done over={isOver || undefined}>
+            <Button onClick={() => send({ do: 'reset' })}>Reset</Button>
+          </Controls>
           <p role="note" aria-live={running ? 'off' : 'polite'} className="my-1.5 min-h-12 text-[0.9375rem]">
             {moment}
           </p>
@@ -56,26 +61,27 @@ export function PuzzleMore({ puzzle, run: { system, state, send }, par, claim, l
           <Button size="small" className="mt-2" aria-disabled={redo.length === 0} onClick={() => send({ do: 'redo' })}>
             Redo
           </Button>
-        </Part>
+        </MorePart>
         <div className="grid content-start gap-y-7">
           {!isOver && (
-            <Part title="Think it cannot be broken?">
+            <MorePart title="Think it cannot be broken?">
               <p className="mb-2">
-                The guarantee is: <q>{propertyById(breaks)?.title}</q> Faults allowed: {budgetWords(scenario.faults)}.
+                The guarantee is: <q>{propertyById(breaks)?.title}</q> Faults allowed:{' '}
+                {say(budgetWords(scenario.faults))}.
               </p>
               <Button size="small" {...claim.button} />
               <p className="mt-2">{claim.words}</p>
-            </Part>
+            </MorePart>
           )}
-          <Part title="Score">
+          <MorePart title="Score">
             <Score puzzle={puzzle} world={world} used={cursor} par={par} isBroken={isOver} />
-          </Part>
+          </MorePart>
         </div>
         <div className="min-w-0 lg:col-span-2">
           {' '}
-          <Part title="Program">
+          <MorePart title="Program">
             <ProgramPane scenario={scenario} world={world} />
-          </Part>
+          </MorePart>
         </div>
       </div>
       <div className="my-6 flex flex-wrap items-baseline gap-x-6 gap-y-2">
@@ -87,23 +93,14 @@ export function PuzzleMore({ puzzle, run: { system, state, send }, par, claim, l
         />
         <MissButton miss={{ kind: 'level', id }} />
       </div>
-      <Fold title="As text">
+      <MorePart title="As text">
         <AsText title={title} rows={rows} cursor={cursor} send={send} />
-      </Fold>
+      </MorePart>
       {lesson && (
         <p className="mt-6">
           Related lesson: <Anchor href={lesson.href}>{lesson.title}</Anchor>.
         </p>
       )}
     </>
-  );
-}
-
-function Part({ title, children }: { title: string; children: ReactNode }): ReactNode {
-  return (
-    <section className="min-w-0" aria-label={title}>
-      <h2 className="mb-2 font-semibold">{title}</h2>
-      {children}
-    </section>
   );
 }

@@ -3,17 +3,21 @@
 // “More”. Only the run up to the break counts, so undone choices cost nothing.
 import { type ReactNode, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { playerKeys } from '#components/demo/player/keyboard.ts';
+import { MoreButton, moreId } from '#components/demo/player/more.tsx';
 import { RunPicture } from '#components/demo/player/run-picture.tsx';
+import { ShownScenario } from '#components/demo/player/use-wording.ts';
 import { Button } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
 import { mainButtonClass } from '#components/ui/screen.tsx';
 import { save } from '#lib/browser/save.ts';
+import { isAboutMessages } from '#lib/demo/story.ts';
+import { outcomeOf } from '#lib/demo/text/scene-words.ts';
+import { wordingOf } from '#lib/demo/wording.ts';
 import { scriptOf, traceOf } from '#lib/lock/index.ts';
 import { choicesAfter } from '#lib/puzzles/choices.ts';
 import type { PuzzlePlace } from '#lib/puzzles/listed.ts';
 import type { BreakPuzzle } from '#lib/puzzles/puzzle.ts';
-import { outcomeOf } from '#lib/puzzles/scene-words.ts';
 import { BadLinkNotice } from './bad-link-notice.tsx';
 import { NextPuzzleButton } from './puzzle-frame.tsx';
 import { PuzzleMore, type RelatedLesson } from './puzzle-more.tsx';
@@ -35,12 +39,9 @@ type Props = {
 const stickyPicture = 'top-0 z-3 max-lg:[@media(min-height:40rem)]:sticky';
 /** Keeps the focused element out from behind that picture. */
 const clearOfPicture = 'max-lg:[&_:is(a,button,input,summary)]:scroll-mt-[22rem]';
-/** A low phone scrolls the picture behind the choices. */
-const stickyChoices = 'max-sm:sticky max-sm:bottom-[var(--tabs-height,0px)]';
-
-/** In other puzzles, messages in flight only distract from the choices. */
-const isAboutMessages = ({ scenario }: BreakPuzzle): boolean =>
-  scenario.faults.some(({ kind }) => kind === 'loss' || kind === 'delay');
+/** A low screen scrolls the picture behind the choices. A wide one has the small buttons beside the sentence. */
+const stickyChoices =
+  'bottom-[var(--tabs-height,0px)] max-sm:sticky lg:sticky lg:grid lg:grid-cols-[minmax(0,1fr)_auto] lg:gap-x-8 lg:gap-y-2';
 
 export function PuzzlePlay({ puzzle, par, place, lesson, takeaway }: Props): ReactNode {
   const run = usePuzzleRun(puzzle);
@@ -92,7 +93,7 @@ export function PuzzlePlay({ puzzle, par, place, lesson, takeaway }: Props): Rea
       return (
         <>
           <strong className="font-semibold">{fromLink ? 'Broken.' : 'Solved: you broke it.'}</strong>{' '}
-          <span className="text-broken">{broken.words}</span>
+          <span className="text-broken">{wordingOf(puzzle.scenario).say(broken.words)}</span>
           {fromLink && ' This run came from a link, so it does not count as your win.'}
         </>
       );
@@ -106,7 +107,7 @@ export function PuzzlePlay({ puzzle, par, place, lesson, takeaway }: Props): Rea
       );
     }
     if (claim.words) return claim.words;
-    const outcome = outcomeOf(system, soFar.start, soFar.steps, Math.min(undo.at(-1)?.cursor ?? 0, cursor - 1));
+    const outcome = outcomeOf(system, soFar, Math.min(undo.at(-1)?.cursor ?? 0, cursor - 1));
     if (choices.length > 0) return cursor === 0 ? 'You choose what happens first.' : outcome;
     return (
       <>
@@ -149,7 +150,7 @@ export function PuzzlePlay({ puzzle, par, place, lesson, takeaway }: Props): Rea
       <div
         key="open"
         data-early-press=""
-        className={`grid gap-2 lg:grid-cols-1 ${choices.length === 3 ? 'grid-cols-3' : 'grid-cols-2'}`}
+        className={`grid gap-2 ${isMoreOpen ? 'lg:grid-cols-1' : 'lg:grid-cols-4'} ${choices.length === 3 ? 'grid-cols-3' : 'grid-cols-2'}`}
       >
         {choices.map(({ label, trace: after }) => (
           <Button
@@ -176,14 +177,14 @@ export function PuzzlePlay({ puzzle, par, place, lesson, takeaway }: Props): Rea
       className={`flex min-w-0 grow flex-col ${isMoreOpen ? clearOfPicture : ''}`}
     >
       <BadLinkNotice why={trouble} path={`/demos/break/${puzzle.id}`} />
-      <div className="max-lg:contents lg:grid lg:grid-cols-[minmax(0,1fr)_22rem] lg:gap-x-12">
+      <div className={`max-lg:contents ${isMoreOpen ? 'lg:grid lg:grid-cols-[minmax(0,1fr)_22rem] lg:gap-x-12' : ''}`}>
         <div className={`min-w-0 bg-paper ${isMoreOpen ? stickyPicture : ''}`}>
           <RunPicture
             system={system}
             trace={trace}
             cursor={cursor}
             over={choices.length === 0}
-            withMessages={isMoreOpen || isAboutMessages(puzzle)}
+            withMessages={isMoreOpen || isAboutMessages(puzzle.scenario)}
             label={`${puzzle.title}: a picture of the run. “As text”, under “More”, lists the same events.`}
           />
         </div>
@@ -192,7 +193,7 @@ export function PuzzlePlay({ puzzle, par, place, lesson, takeaway }: Props): Rea
             role="status"
             data-report=""
             aria-live={running ? 'off' : 'polite'}
-            className="text-[0.9375rem]/5 max-lg:mt-auto sm:min-h-26 sm:text-base"
+            className="text-[0.9375rem]/5 max-lg:mt-auto sm:min-h-26 sm:text-base lg:min-h-14 lg:pt-2 lg:text-lg/6"
           >
             <p>{report()}</p>
             {remark && (
@@ -201,7 +202,7 @@ export function PuzzlePlay({ puzzle, par, place, lesson, takeaway }: Props): Rea
               </p>
             )}
           </div>
-          <p className="-mx-2 flex justify-between *:px-2!">
+          <p className="-mx-2 flex justify-between gap-x-3 lg:items-start [&>button]:px-2!">
             {/* Not `disabled`, which would drop the focus. */}
             <Button
               variant="plain"
@@ -215,16 +216,9 @@ export function PuzzlePlay({ puzzle, par, place, lesson, takeaway }: Props): Rea
                 {hint.label}
               </Button>
             )}
-            <Button
-              variant="plain"
-              aria-expanded={isMoreOpen}
-              aria-controls="more"
-              onClick={() => setMoreOpen(!isMoreOpen)}
-            >
-              More
-            </Button>
+            <MoreButton isOpen={isMoreOpen} setOpen={setMoreOpen} />
           </p>
-          <fieldset ref={group} tabIndex={-1} aria-label="Your choices" className="min-w-0 outline-none">
+          <fieldset ref={group} tabIndex={-1} aria-label="Your choices" className="col-span-2 min-w-0 outline-none">
             {buttons()}
           </fieldset>
         </div>
@@ -232,11 +226,13 @@ export function PuzzlePlay({ puzzle, par, place, lesson, takeaway }: Props): Rea
       {/* Hidden instead of removed, since it also keeps the run in the address. */}
       <div
         ref={more}
-        id="more"
+        id={moreId}
         hidden={!isMoreOpen}
         className="mt-4 border-t border-line pt-4 pb-10 [&_button]:scroll-mb-48"
       >
-        <PuzzleMore puzzle={puzzle} run={{ ...run, send: play }} par={par} claim={claim} lesson={lesson} />
+        <ShownScenario value={puzzle.scenario}>
+          <PuzzleMore puzzle={puzzle} run={{ ...run, send: play }} par={par} claim={claim} lesson={lesson} />
+        </ShownScenario>
       </div>
     </section>
   );

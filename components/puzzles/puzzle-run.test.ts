@@ -14,14 +14,14 @@ import { breakIn, isBroken, type PuzzleAction, placeFromUrl, puzzleQuery, puzzle
 const paused = breakPuzzleById('paused-holder') as BreakPuzzle;
 const system = compile(paused.scenario);
 const play = puzzleReducer(system, paused.breaks);
-const fresh = firstState(system, 'start');
+const fresh = firstState(system);
 const won = firstWin(system, paused);
 
 function firstWin(of: System, puzzle: BreakPuzzle): DemoState {
   const verdict = verdictOn(puzzle);
   if (verdict.kind !== 'violated') throw new Error('this puzzle can be broken');
   const reduce = puzzleReducer(of, puzzle.breaks);
-  return reduce(firstState(of, 'start'), { do: 'load', script: verdict.script, play: false });
+  return reduce(firstState(of), { do: 'load', script: verdict.script, play: false });
 }
 
 /** Presses a button of the player, or makes one of the moves on offer. */
@@ -105,7 +105,7 @@ test('an address of a demo that continued past the break opens at the break', ()
 for (const puzzle of breakPuzzles) {
   test(`each moment of ${puzzle.id} has an address that opens the same events there`, () => {
     const own = compile(puzzle.scenario);
-    const begin = firstState(own, 'start');
+    const begin = firstState(own);
     const verdict = verdictOn(puzzle);
     const runs = [begin, ...(verdict.kind === 'violated' ? [firstWin(own, puzzle)] : [])];
     for (const { trace } of runs) {

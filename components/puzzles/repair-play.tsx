@@ -16,6 +16,7 @@ import { type Cost, costOf, finishes } from '#lib/puzzles/repair-judgement.ts';
 import { BadLinkNotice } from './bad-link-notice.tsx';
 import { useBestResult } from './best-result.ts';
 import { NextPuzzleButton } from './puzzle-frame.tsx';
+import { RepairCost } from './repair-cost.tsx';
 import { reportOfRepair } from './repair-report.ts';
 import { useRepair } from './use-repair.ts';
 
@@ -23,7 +24,7 @@ type Props = {
   readonly puzzle: RepairPuzzle;
   readonly place: PuzzlePlace;
   /** The cost of the cheapest repair. */
-  readonly best: number;
+  readonly best: Cost;
   readonly children: ReactNode;
 };
 
@@ -33,7 +34,7 @@ export function RepairPlay({ puzzle, place, best, children }: Props): ReactNode 
   const { picks, fromLink, script, trouble, choose } = useRepair(puzzle);
   const attack = useAttack(picks.join(), async (signal) => {
     const judged = await withSearchWorker((ask) => ask('repair', puzzle, picks), signal);
-    const report = reportOfRepair(puzzle, picks, judged, best);
+    const report = reportOfRepair(puzzle, picks, judged, best.total);
     if (judged.kind !== 'holds') return report;
     if (fromLink) return { ...report, title: 'It holds', conclusion: `${report.conclusion} ${notYours}` };
     void save({ kind: 'repair', input: { level: puzzle.id, picks } });
@@ -54,7 +55,7 @@ export function RepairPlay({ puzzle, place, best, children }: Props): ReactNode 
         attack={attack}
         onward={<NextPuzzleButton place={place} />}
       >
-        <CostLine cost={cost} best={best} own={useBestResult(puzzle.id)} />
+        <RepairCost cost={cost} best={best} own={useBestResult(puzzle.id)} />
         <div className="flex flex-wrap items-center gap-x-6">
           {!shown.obstacle && (
             <a href={runHref} className={moreClass}>
@@ -66,21 +67,5 @@ export function RepairPlay({ puzzle, place, best, children }: Props): ReactNode 
         </div>
       </DesignScreen>
     </>
-  );
-}
-
-function CostLine({ cost, best, own }: { cost: Cost | null; best: number; own: number | null }): ReactNode {
-  return (
-    <section aria-label="Cost" className="mt-3 text-sm text-muted tabular-nums">
-      {cost && (
-        <p>
-          <b className="font-semibold text-ink">Cost: {cost.total}.</b> That is {cost.messages} messages, plus{' '}
-          {cost.quietMs} ms until all clients finish, plus {cost.deadMs} ms until the next one finishes if A crashes.
-        </p>
-      )}
-      <p>
-        The cheapest repair costs {best}.{own === null ? '' : ` Your best so far: ${own}.`}
-      </p>
-    </section>
   );
 }

@@ -7,8 +7,8 @@ test('a client that gets the lock too late is drawn as blocked, for longer than 
   const puzzle = repairPuzzleById('fix-dead-holder')!;
   const picks = [1, 0, 0];
   const { run } = reportOfRepair(puzzle, picks, judge(puzzle, picks), 0);
-  expect(run?.happened).toMatch(/^After 34 ms/);
-  expect(run?.story.labels.find(({ isEnding }) => isEnding)?.text).toMatch(/^blocked for 35\sms$/);
+  expect(run?.happened).toMatch(/^After 34 s/);
+  expect(run?.story.labels.find(({ isEnding }) => isEnding)?.text).toMatch(/^blocked for 35\ss$/);
 });
 
 test('a client that crashes with its request on the way is drawn with the lock first', () => {

@@ -1,6 +1,8 @@
 // The verdict on a repair, as the design screen reports it.
+
 import type { AttackReport } from '#components/design/attack-report.tsx';
 import { addressOf } from '#components/design/run-attack.ts';
+import { lessonTokens, msPerSecondOf, wordingOf } from '#lib/demo/wording.ts';
 import { chronicle, compile, propertyById, replay, verdictWords } from '#lib/lock/index.ts';
 import { choicesWith, type Picks, type RepairPuzzle, repaired } from '#lib/puzzles/repair.ts';
 import { describeRepair } from '#lib/puzzles/repair-design.ts';
@@ -16,19 +18,21 @@ function verdictOn(puzzle: RepairPuzzle, picks: Picks, judged: Judged, best: num
   if (judged.kind === 'refused') {
     return { verdict: 'unknown', title: 'Not attacked', run: null, conclusion: judged.why, notes: [] };
   }
+  const made = repaired(puzzle, picks, finishes);
+  if (made.kind === 'refused') return verdictOn(puzzle, picks, made, best);
+  const { say } = wordingOf({ ...made.scenario, words: lessonTokens });
   const results = judged.kind === 'holds' ? judged.promises : [judged];
   const notes = results.map(
     ({ promise, verdict }) =>
-      `“${propertyById(promise)?.title}” ${verdictWords(verdict, promise === finishes ? 'sometimes' : 'always')}`,
+      `“${propertyById(promise)?.title}” ${say(verdictWords(verdict, promise === finishes ? 'sometimes' : 'always'))}`,
   );
   if (judged.kind === 'holds') {
     const total = costOf(puzzle, picks)?.total ?? best;
-    const compared = total <= best ? 'That is the cheapest repair.' : `Another repair costs ${total - best} less.`;
     return {
       verdict: 'holds',
       title: 'Solved',
       run: null,
-      conclusion: `It costs ${total}, counting messages and milliseconds. ${compared}`,
+      conclusion: total <= best ? 'That is the cheapest repair.' : 'Another repair needs fewer messages or less time.',
       notes,
     };
   }
@@ -54,9 +58,9 @@ function verdictOn(puzzle: RepairPuzzle, picks: Picks, judged: Judged, best: num
     choices,
     // The search ends a run with the step that breaks the guarantee.
     broken: [{ property, step: trace.steps.length - 1 }],
-    words: {},
-    msPerSecond: 1000,
+    words: lessonTokens,
+    msPerSecond: msPerSecondOf(asked.scenario),
   });
-  const run = { story, happened: verdict.words, href: addressOf({ choices, property, script: verdict.script }) };
+  const run = { story, happened: say(verdict.words), href: addressOf({ choices, property, script: verdict.script }) };
   return { verdict: 'broken', title: 'It breaks', run, conclusion, notes: [] };
 }

@@ -20,7 +20,7 @@ export type PuzzleRun = {
 export function usePuzzleRun({ scenario, breaks }: BreakPuzzle): PuzzleRun {
   const system = useMemo(() => compile(scenario), [scenario]);
   const reducer = useMemo(() => puzzleReducer(system, breaks), [system, breaks]);
-  const [state, dispatch] = useReducer(reducer, system, (made) => firstState(made, 'start'));
+  const [state, dispatch] = useReducer(reducer, system, firstState);
   const [opened, setOpened] = useState<{ readonly trace: Trace | null; readonly trouble: string | null }>({
     trace: null,
     trouble: null,
@@ -37,6 +37,6 @@ export function usePuzzleRun({ scenario, breaks }: BreakPuzzle): PuzzleRun {
   });
   useLayoutEffect(() => open(), []);
 
-  const send = usePlayer(state, dispatch);
+  const send = usePlayer(system, state, dispatch);
   return { system, state, send, fromLink: state.trace === opened.trace, trouble: opened.trouble };
 }

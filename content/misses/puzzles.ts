@@ -12,7 +12,7 @@ export const puzzleCards: Readonly<Record<string, readonly [string, string]>> = 
     'No. Only the holder reads, and it writes long before its lease expires.',
   ],
   'paused-holder': [
-    'Two clients each add 1 to a number under a 30 ms lease. Where does a 60 ms pause lose an update?',
+    'Two clients each add 1 to a number under a 30 s lease. Where does a 60 s pause lose an update?',
     'A pause between the read and the write. The lease expires, the other client writes, and the paused one overwrites that.',
   ],
   'careful-holder': [
@@ -24,15 +24,15 @@ export const puzzleCards: Readonly<Record<string, readonly [string, string]>> = 
     'The network delays a write until the next holder has read the old value.',
   ],
   'two-ms-left': [
-    'A holder checks its lease, finds 2 ms left and writes. What can go wrong without any fault?',
-    'The write can take longer than 2 ms and arrive after the next holder’s.',
+    'A holder checks its lease, finds 2 s left and writes. What can go wrong without any fault?',
+    'The write can take longer than 2 s and arrive after the next holder’s.',
   ],
   'fast-clock': [
-    'A holder needs 20 ms of its 30 ms lease. Which fault of the server’s clock gives two holders?',
+    'A holder needs 20 s of its 30 s lease. Which fault of the server’s clock gives two holders?',
     'The server’s clock runs fast, so it expires the lease while the holder’s clock still shows time left.',
   ],
   'dead-holder': [
-    'A lock has a 30 ms lease and promises a wait of at most 22 ms. How does one crash break that promise?',
+    'A lock has a 30 s lease and promises a wait of at most 22 s. How does one crash break that promise?',
     'The holder crashes right after the grant, so the next client waits for the whole lease.',
   ],
   'bare-delete': [

@@ -1,10 +1,10 @@
 // Every break puzzle can be played with its few choices alone, and its hints lead to a win.
 import { describe, expect, test, vi } from 'vitest';
+import { outcomeOf } from '#lib/demo/text/scene-words.ts';
 import { compile, fingerprint, replay, type System, scriptOf, type Trace } from '#lib/lock/index.ts';
 import { choicesAfter, type PuzzleChoice, shortestWin } from '#lib/puzzles/choices.ts';
 import { adviceFor, movesToBreak, parOf } from '#lib/puzzles/judgement.ts';
 import type { BreakPuzzle } from '#lib/puzzles/puzzle.ts';
-import { outcomeOf } from '#lib/puzzles/scene-words.ts';
 import { breakPuzzleById, breakPuzzles } from './index.ts';
 
 vi.setConfig({ testTimeout: 240_000 });
@@ -67,27 +67,28 @@ describe.each(breakPuzzles)('$id', (puzzle) => {
 
 const take = 'A takes the lock';
 const read = 'A reads the counter';
+const readTotal = 'A reads the total';
 const check = 'A checks its lease';
 const rest = 'Let the rest play out';
 const expire = 'A’s lock expires, B takes it';
 const failOver = 'Crash the primary';
-const majority = ['A locks redis1', 'B locks redis2', 'A locks redis3'];
-const byB = [expire, 'B reads the counter', 'B checks its lease'];
+const majority = ['A locks server 1', 'B locks server 2', 'A locks server 3'];
+const byB = [expire, 'B reads the total', 'B checks its lease'];
 
 /** The second hint of each puzzle, as presses. */
 const hinted: { readonly [puzzle: string]: readonly string[] } = {
   'open-seat': ['A reads the seat', 'B reads the seat', 'A sells the seat', 'B sells the seat'],
   'paused-holder': [
     take,
-    read,
+    readTotal,
     'Freeze A',
     expire,
-    'B reads the counter',
-    'B writes',
+    'B reads the total',
+    'B saves',
     'B releases the lock',
-    'A writes',
+    'A saves',
   ],
-  'careful-holder': [take, read, check, 'Freeze A', rest],
+  'careful-holder': [take, readTotal, check, 'Freeze A', rest],
   'dead-holder': [take, 'Crash A', 'B waits for the lock'],
   'late-packet': [take, read, 'Delay A’s write', rest],
   'bare-delete': [take, 'Freeze A', rest],
@@ -98,10 +99,10 @@ const hinted: { readonly [puzzle: string]: readonly string[] } = {
   'consistent-record': [take, 'Freeze A', expire],
   'cut-off': [take, 'Cut A off', rest],
   'released-twice': [take, read, 'A writes', 'A releases the lock', 'Lose the reply to A', 'B takes the lock', rest],
-  'two-ms-left': [take, read, `${check}, 19 ms later`, ...byB, 'B writes', 'A writes'],
-  'fencing-gap': [take, read, check, 'Freeze A', ...byB, 'Freeze B', rest],
-  'clock-jump': [...majority, 'Jump redis3’s clock ahead', 'B locks redis3'],
-  'forgetful-node': [...majority, 'Crash redis3', 'Restart redis3', rest],
+  'two-ms-left': [take, readTotal, `${check}, 19 s later`, ...byB, 'B saves', 'A saves'],
+  'fencing-gap': [take, readTotal, check, 'Freeze A', ...byB, 'Freeze B', rest],
+  'clock-jump': [...majority, 'Jump server 3’s clock ahead', 'B locks server 3'],
+  'forgetful-node': [...majority, 'Crash server 3', 'Restart server 3', rest],
 };
 
 test.each(breakPuzzles)('following the second hint wins $id, unless it holds', (puzzle) => {
@@ -111,13 +112,13 @@ test.each(breakPuzzles)('following the second hint wins $id, unless it holds', (
 test('the third hint names the next choice, says to undo after a wrong one, and knows what holds', () => {
   const puzzle = breakPuzzleById('paused-holder')!;
   const after = (...labels: string[]): unknown => adviceFor(puzzle, scriptOf(pressed(puzzle, labels)));
-  expect(after(take, read)).toEqual({ kind: 'choice', label: 'Freeze A' });
+  expect(after(take, readTotal)).toEqual({ kind: 'choice', label: 'Freeze A' });
   expect(after(take, 'Freeze B')).toEqual({ kind: 'back' });
   expect(adviceFor(breakPuzzleById('sealed')!, [])).toEqual({ kind: 'none' });
 });
 
 test('a run that is played out tells of the refused write', () => {
   const puzzle = breakPuzzleById('token-at-the-door')!;
-  const { start, steps } = pressed(puzzle, [take, read, check, 'Freeze A', rest]);
-  expect(outcomeOf(compile(puzzle.scenario), start, steps, 0)).toBe('B has written 1. The store refused A’s write.');
+  const trace = pressed(puzzle, [take, readTotal, check, 'Freeze A', rest]);
+  expect(outcomeOf(compile(puzzle.scenario), trace, 0)).toBe('B saves €150. The store refuses A’s write.');
 });

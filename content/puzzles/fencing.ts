@@ -2,6 +2,7 @@
 
 import { USUAL } from '#lib/lock/index.ts';
 import { puzzleOf, puzzleOn } from '#lib/puzzles/puzzle.ts';
+import { statement } from '../scenarios/catalogue/scenes.ts';
 import { pauseFenceSeal } from '../scenarios/leases/pause-fence-seal.ts';
 import { pauseFenceWrites } from '../scenarios/leases/pause-fence-writes.ts';
 import { twoPausesFenceWrites } from '../scenarios/leases/two-pauses-fence-writes.ts';
@@ -11,26 +12,28 @@ export const fencing = [
     id: 'token-at-the-door',
     title: 'The store checks tokens',
     story:
-      'Each lock comes with a higher token. The store refuses a write with a lower token than one it has seen. You may freeze A for 60 ms.',
+      'Each lock comes with a higher token. The store refuses a write with a lower token than one it has seen. You may freeze A for 60 s.',
     goal: 'Make the store accept an old holder’s write after the new holder has written.',
     breaks: 'no-stale-write',
     hints: [
       'Freeze A between its lease check and its write. How does the store respond this time?',
-      'After B’s write the store has seen token 2, and A has token 1. If you see no way past that, say that it holds.',
+      'After B’s write the store has seen token 35, and A has token 34. If you see no way past that, say that it holds.',
     ],
     lesson: 'fencing',
+    scene: statement,
   }),
   puzzleOn(twoPausesFenceWrites, {
     id: 'fencing-gap',
     title: 'The fencing gap',
-    story: 'The store checks the token of each write. You have two freezes of 60 ms, for either client.',
+    story: 'The store checks the token of each write. You have two freezes of 60 s, for either client.',
     goal: 'Lose an update despite the tokens.',
     breaks: 'no-lost-update',
     hints: [
       'The store only learns about a token when a client writes with it.',
-      'Freeze A after its check. Then freeze B after its check too: the store has not seen token 2 yet.',
+      'Freeze A after its check. Then freeze B after its check too: the store has not seen token 35 yet.',
     ],
     lesson: 'fencing',
+    scene: statement,
   }),
   puzzleOn(pauseFenceSeal, {
     id: 'sealed',
@@ -40,10 +43,11 @@ export const fencing = [
     goal: 'Lose an update despite the seal.',
     breaks: 'no-lost-update',
     hints: [
-      'Try your solution to “The fencing gap”. When does the store learn about token 2 now?',
+      'Try your solution to “The fencing gap”. When does the store learn about token 35 now?',
       'After B’s read, A’s write is refused. Before it, B reads the new value. If you see no gap, say that it holds.',
     ],
     lesson: 'fencing',
+    scene: statement,
   }),
   puzzleOf(
     {

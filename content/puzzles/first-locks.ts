@@ -4,6 +4,7 @@
 import type { Program, Scenario } from '#lib/lock/index.ts';
 import { puzzleOf, puzzleOn } from '#lib/puzzles/puzzle.ts';
 import { choicesOf } from '../failures.ts';
+import { seat, statement } from '../scenarios/catalogue/scenes.ts';
 import { pauseNoFence } from '../scenarios/leases/pause-no-fence.ts';
 import { bookingOutcomes } from '../scenarios/programs/booking.ts';
 import { bookingWords } from '../scenarios/programs/words.ts';
@@ -22,7 +23,7 @@ const twoClicks: Scenario = {
     B: {
       name: 'book seat 14A a little later',
       lines: [
-        { text: 'await click(); // 8 ms after A', run: { op: 'work', takes: [8, 8] } },
+        { text: 'await click(); // 8 s after A', run: { op: 'work', takes: [8, 8] } },
         { text: "const seat = await db.read('14A');", run: { op: 'read' } },
         { text: "if (!seat.available) return 'sold';", run: { op: 'ifFree', else: 4 } },
         { text: "await db.write('14A', { available: false }); // ticket", run: { op: 'write' } },
@@ -30,7 +31,7 @@ const twoClicks: Scenario = {
     },
   },
   outcomes: bookingOutcomes,
-  words: { ...bookingWords, client: 'server' },
+  words: bookingWords,
   resource: 'none',
   network: [1, 9],
   linePace: [0, 0],
@@ -51,12 +52,12 @@ export const firstLocks = [
       'Let both read the seat before either sells it.',
     ],
     lesson: 'seat-14a',
+    scene: seat,
   }),
   puzzleOn(seat14aLockedTwo, {
     id: 'locked-seat',
     title: 'The locked seat',
-    story:
-      'Now a 30-second lock protects the booking. Requests r1 and r2 each try it once, and give up if it is taken.',
+    story: 'Now a 30-second lock protects the booking. Servers A and B each try it once, and give up if it is taken.',
     goal: 'Sell the seat twice.',
     breaks: 'no-double-effect',
     hints: [
@@ -64,25 +65,27 @@ export const firstLocks = [
       'Only the holder reads, and with no freeze 30 seconds is long enough. If no run breaks it, say that it holds.',
     ],
     lesson: 'seat-14a',
+    scene: seat,
   }),
   puzzleOf(choicesOf('F2'), {
     id: 'paused-holder',
     title: 'The paused holder',
     story:
-      'A and B each take the lock, read a counter and write it back plus one. The lock expires after 30 ms. You may freeze one client for 60 ms.',
-    goal: 'Lose an update: both write, but the counter only goes up by one.',
+      'Workers A and B each take the lock, read Ann’s total and add a payment. The lock expires after 30 s. You may freeze one for 60 s.',
+    goal: 'Lose an update: both save, but one of Ann’s payments is missing.',
     breaks: 'no-lost-update',
     hints: [
       'A lock expires even if its holder has not finished. When would a freeze do the most damage?',
-      'Freeze A after it reads the counter and before it writes. Then let B take the lock.',
+      'Freeze A after it reads the total and before it saves. Then let B take the lock.',
     ],
     lesson: 'fencing',
+    scene: statement,
   }),
   puzzleOn(pauseNoFence, {
     id: 'careful-holder',
     title: 'The careful holder',
     story:
-      'Now each client checks that its lease (the lock’s time limit) is not over, just before it writes. You may freeze A once, for 60 ms.',
+      'Now each worker checks that its lease (the lock’s time limit) is not over, just before it writes. You may freeze A once, for 60 s.',
     goal: 'Lose an update despite the check.',
     breaks: 'no-lost-update',
     hints: [
@@ -90,5 +93,6 @@ export const firstLocks = [
       'Freeze A after it checks its lease and before it writes.',
     ],
     lesson: 'fencing',
+    scene: statement,
   }),
 ];

@@ -1,14 +1,16 @@
 // Puzzles about leases. A lease is a time limit that one clock measures and another one relies on. Each puzzle shows a
 // way in which the two can differ; the last one asks what the lease was for.
+
 import { puzzleOf } from '#lib/puzzles/puzzle.ts';
 import { choicesOf } from '../failures.ts';
+import { statement } from '../scenarios/catalogue/scenes.ts';
 
 export const leases = [
   puzzleOf(choicesOf('F3'), {
     id: 'late-packet',
     title: 'The late packet',
     story:
-      'No client freezes this time. But one message may stay in the network for 60 ms, longer than the lease of 30 ms.',
+      'No client freezes this time. But one message may stay in the network for 60 s, longer than the lease of 30 s.',
     goal: 'Lose an update without freezing a client.',
     breaks: 'no-lost-update',
     hints: [
@@ -19,22 +21,22 @@ export const leases = [
   }),
   puzzleOf(choicesOf('F15'), {
     id: 'two-ms-left',
-    title: 'Two milliseconds left',
-    story:
-      'There are no faults, but a message takes 1 to 20 ms. Each client checks its lease of 30 ms before it writes.',
+    title: 'Two seconds left',
+    story: 'There are no faults, but a message takes 1 to 20 s. Each client checks its lease of 30 s before it writes.',
     goal: 'Make the store accept an old holder’s write after the new holder has written.',
     breaks: 'no-stale-write',
     hints: [
-      'Every message may take 20 ms. How long after the check can the write arrive?',
+      'Every message may take 20 s. How long after the check can the write arrive?',
       'Let A check its lease as late as possible. Then let B take the lock and write before A’s write arrives.',
     ],
     lesson: 'fencing',
+    scene: statement,
   }),
   puzzleOf(choicesOf('F6'), {
     id: 'fast-clock',
     title: 'The clock that runs fast',
     story:
-      'A needs 20 ms of its 30 ms lease, so it should finish in time. You may change the speed of the lock server’s clock once.',
+      'A needs 20 s of its 30 s lease, so it should finish in time. You may change the speed of the lock server’s clock once.',
     goal: 'Make two clients believe at the same moment that they hold the lock.',
     breaks: 'one-believer',
     hints: [
@@ -47,7 +49,7 @@ export const leases = [
     id: 'dead-holder',
     title: 'The dead holder',
     story:
-      'The lock promises that a waiting client gets it within 22 ms once the faults stop. The lease is 30 ms. One client may crash.',
+      'The lock promises that a waiting client gets it within 22 s once the faults stop. The lease is 30 s. One client may crash.',
     goal: 'Keep a client waiting longer than promised.',
     breaks: 'nobody-stuck',
     hints: [

@@ -32,7 +32,7 @@ export const lockServices = [
     id: 'cut-off',
     title: 'Cut off from ZooKeeper',
     story:
-      'A session lasts 30 ms, and heartbeats keep it alive. You may cut one client off from ZooKeeper for 60 ms. It logs the error and keeps working.',
+      'A session lasts 30 s, and heartbeats keep it alive. You may cut one client off from ZooKeeper for 60 s. It logs the error and keeps working.',
     goal: 'Make two clients believe at the same moment that they hold the lock.',
     breaks: 'one-believer',
     hints: [
@@ -47,7 +47,7 @@ export const lockServices = [
       id: 'consistent-record',
       title: 'A record that is never wrong',
       story:
-        'etcd uses consensus, so it never records two holders. A holder renews its lease of 30 ms every 10 ms. You may freeze one client for 60 ms.',
+        'etcd uses consensus, so it never records two holders. A holder renews its lease of 30 s every 10 s. You may freeze one client for 60 s.',
       goal: 'Make two clients believe at the same moment that they hold the lock.',
       breaks: 'one-believer',
       hints: [
@@ -64,24 +64,25 @@ export const redlocks = [
     id: 'clock-jump',
     title: 'The clock jump',
     story:
-      'Redlock runs on three Redis nodes, and a client needs two of them. The clock of redis3 may jump ahead by 60 ms, once.',
+      'Redlock runs on three Redis nodes, and a client needs two of them. The clock of server 3 may jump ahead by 60 s, once.',
     goal: 'Make two clients believe at the same moment that they hold the lock.',
     breaks: 'one-believer',
     hints: [
       'Any two majorities share at least one node. How could that node lose A’s key?',
-      'Let A lock redis1, B redis2, and A redis3. Then jump the clock, and let B lock redis3.',
+      'Let A lock server 1, B server 2, and A server 3. Then jump the clock, and let B lock server 3.',
     ],
     lesson: 'redlock',
   }),
   puzzleOf(choicesOf('F12'), {
     id: 'forgetful-node',
     title: 'The node that forgets',
-    story: 'Redlock’s three nodes keep nothing on disk. You may crash redis3 once and restart it with an empty memory.',
+    story:
+      'Redlock’s three nodes keep nothing on disk. You may crash server 3 once and restart it with an empty memory.',
     goal: 'Make two clients believe at the same moment that they hold the lock.',
     breaks: 'one-believer',
     hints: [
       'If a node forgets that it granted the lock to A, what does it tell B?',
-      'Let A lock redis1, B redis2, and A redis3. Crash redis3, restart it, and let the rest play out.',
+      'Let A lock server 1, B server 2, and A server 3. Crash server 3, restart it, and let the rest play out.',
     ],
     lesson: 'redlock',
   }),

@@ -45,7 +45,7 @@ describe.each(breakPuzzles)('$id', (puzzle) => {
   });
 
   test('has a time limit for the lock if its property needs one', () => {
-    if (breaks === 'nobody-stuck') expect(puzzle.story).toContain(`within ${scenario.within} ms`);
+    if (breaks === 'nobody-stuck') expect(puzzle.story).toContain(`within ${scenario.within} s`);
   });
 
   test('can be searched to the end', () => {

@@ -8,7 +8,7 @@ export const releases = [
     id: 'bare-delete',
     title: 'The bare DEL',
     story:
-      'Both clients release the lock with DEL, which does not check the owner. You may freeze one for 33 ms, a little longer than the lease.',
+      'Both clients release the lock with DEL, which does not check the owner. You may freeze one for 33 s, a little longer than the lease.',
     goal: 'Make a client delete another client’s lock.',
     breaks: 'only-owner-releases',
     hints: [
@@ -23,7 +23,7 @@ export const releases = [
       id: 'own-value-only',
       title: 'Compare, then delete',
       story:
-        'Now each lock holds a value that only its holder knows, and Redis deletes the key only if the value matches. You have one freeze of 33 ms.',
+        'Now each lock holds a value that only its holder knows, and Redis deletes the key only if the value matches. You have one freeze of 33 s.',
       goal: 'Make a client delete another client’s lock.',
       breaks: 'only-owner-releases',
       hints: [
@@ -50,7 +50,7 @@ export const releases = [
     id: 'lost-grant',
     title: 'The lost grant',
     story:
-      'A client that gets no reply to SET NX sends it again. The lock promises that a waiting client gets it within 24 ms. You may lose one reply.',
+      'A client that gets no reply to SET NX sends it again. The lock promises that a waiting client gets it within 24 s. You may lose one reply.',
     goal: 'Keep a client waiting longer than promised, while the lock is unused.',
     breaks: 'nobody-stuck',
     hints: [

@@ -1,6 +1,8 @@
 // The puzzles of "Fix it": systems that other puzzles break, with the knobs that an engineer would try. Some knobs
 // repair the system, some only cost something, and some do nothing. The engine decides which.
+
 import type { Knob, RepairPuzzle } from '#lib/puzzles/repair.ts';
+import { shortDuration } from '#lib/units.ts';
 import { choicesOf } from '../failures.ts';
 
 const fence: Knob = {
@@ -30,12 +32,16 @@ const renew: Knob = {
 const lease = (...lengths: readonly number[]): Knob => ({
   name: 'TTL',
   slug: 'lease',
-  settings: lengths.map((ttl) => ({ label: `${ttl} ms`, change: { ttl } })),
+  settings: lengths.map((ttl) => ({ label: shortDuration(ttl), slug: `${ttl}-ms`, change: { ttl } })),
 });
 const poll = (...lengths: readonly number[]): Knob => ({
   name: 'Retry after',
   slug: 'who-waits-asks-again-after',
-  settings: lengths.map((ms) => ({ label: `${ms} ms`, change: { options: { retry: [ms, ms] } } })),
+  settings: lengths.map((ms) => ({
+    label: shortDuration(ms),
+    slug: `${ms}-ms`,
+    change: { options: { retry: [ms, ms] } },
+  })),
 });
 
 export const repairPuzzles: readonly RepairPuzzle[] = [
@@ -53,7 +59,7 @@ export const repairPuzzles: readonly RepairPuzzle[] = [
     id: 'fix-dead-holder',
     title: 'Recover from a crash',
     story:
-      'The work takes 12 ms, and one client may crash. Once the faults stop, a waiting client must get the lock within 34 ms.',
+      'The work takes 12 s, and one client may crash. Once the faults stop, a waiting client must get the lock within 34 s.',
     promises: ['nobody-stuck', 'no-lost-update'],
     base: { ...choicesOf('F1'), hold: 12, within: 34, network: [1, 2] },
     knobs: [
@@ -63,9 +69,9 @@ export const repairPuzzles: readonly RepairPuzzle[] = [
         name: 'Retry after',
         slug: 'who-waits-asks-again-after',
         settings: [
-          { label: '2 to 4 ms', change: { options: { retry: [2, 4] } } },
-          { label: '4 to 8 ms', change: { options: { retry: [4, 8] } } },
-          { label: '8 to 16 ms', change: { options: { retry: [8, 16] } } },
+          { label: '2 to 4 s', slug: '2-to-4-ms', change: { options: { retry: [2, 4] } } },
+          { label: '4 to 8 s', slug: '4-to-8-ms', change: { options: { retry: [4, 8] } } },
+          { label: '8 to 16 s', slug: '8-to-16-ms', change: { options: { retry: [8, 16] } } },
         ],
       },
     ],
@@ -75,7 +81,7 @@ export const repairPuzzles: readonly RepairPuzzle[] = [
   {
     id: 'fix-bare-delete',
     title: 'Release only your own lock',
-    story: 'A client may be paused for 33 ms, and its release deletes the key without checking the owner.',
+    story: 'A client may be paused for 33 s, and its release deletes the key without checking the owner.',
     promises: ['only-owner-releases', 'no-lost-update'],
     base: choicesOf('F9'),
     knobs: [
@@ -146,7 +152,7 @@ export const repairPuzzles: readonly RepairPuzzle[] = [
   {
     id: 'fix-hung-worker',
     title: 'The worker that hangs',
-    story: 'The work hangs for 300 ms. A waiting client must get the lock within 100 ms, and no update may be lost.',
+    story: 'The work hangs for 300 s. A waiting client must get the lock within 100 s, and no update may be lost.',
     promises: ['nobody-stuck', 'no-lost-update'],
     base: choicesOf('F11'),
     knobs: [renew, lease(15, 30, 60), fence, poll(5, 15)],
@@ -156,7 +162,7 @@ export const repairPuzzles: readonly RepairPuzzle[] = [
   {
     id: 'fix-double-job',
     title: 'The job that runs twice',
-    story: 'Two hosts start the same nightly job; the second host’s clock is 40 ms behind. The work takes 1 ms.',
+    story: 'Two hosts start the same nightly job; the second host’s clock is 40 s behind. The work takes 1 s.',
     promises: ['no-double-effect'],
     base: choicesOf('F17'),
     knobs: [

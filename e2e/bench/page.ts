@@ -55,6 +55,8 @@ type PageRow = { readonly what: string; readonly presses: Spread; readonly longT
 
 async function turningKnobs(page: Page, address: string, id: string): Promise<PageRow> {
   await page.goto(`${address}/demos/${id}`);
+  await page.getByRole('button', { name: 'More', exact: true }).click();
+  await page.getByLabel('The store checks').waitFor();
   const lease = page.getByRole('slider', { name: 'Lease (TTL)' });
   const knob = (await lease.count()) > 0 && (await lease.isEnabled()) ? lease : page.getByRole('slider').last();
   await knob.focus();
@@ -71,6 +73,8 @@ async function turningKnobs(page: Page, address: string, id: string): Promise<Pa
 
 async function searching(page: Page, address: string): Promise<PageRow> {
   await page.goto(`${address}${longSearch}`);
+  await page.getByRole('button', { name: 'More', exact: true }).click();
+  await page.getByLabel('The store checks').waitFor();
   await page.getByRole('button', { name: 'Search for a counterexample' }).click();
   const stop = page.getByRole('button', { name: 'Stop' });
   await stop.waitFor();

@@ -1,5 +1,6 @@
 // What a demo shows, as plain data that fits into an address and into a message to the search worker: a scenario of the
 // course with its settings, or a standard experiment. The page, the server and the worker make the same system from it.
+
 import {
   asReleased,
   type Choices,
@@ -28,6 +29,7 @@ import {
 import { type DemoQuery, fromQuery } from './demo-url.ts';
 import { sameFaults, scheduleOf } from './same-faults-elsewhere.ts';
 import { firstTrace, isFirstRun, keyMomentCursor, type RunPosition } from './trace-of.ts';
+import { countsRealTime, lessonTokens } from './wording.ts';
 
 export type DemoSetting =
   /**
@@ -65,7 +67,9 @@ function experimentOf(choices: Choices, property: PropertyId): Experiment {
   const made = experiment(choices, property);
   if (made.kind === 'refused') return made;
   const title = `${made.scenario.title}: an experiment`;
-  return { kind: 'scenario', scenario: { ...made.scenario, title } };
+  // An experiment in real time comes from an attack on a design, whose picture counts tokens from 1.
+  const words = countsRealTime(choices) ? { isRealTime: true } : lessonTokens;
+  return { kind: 'scenario', scenario: { ...made.scenario, title, words } };
 }
 
 /** With other settings, the demo opens with the same faults as the author's run. */
@@ -175,13 +179,10 @@ function withAcceptedHeartbeat(setting: DemoSetting): DemoSetting {
 }
 
 /** The run to show when a turned knob replaces the system: the same faults, at the step that shows what they do. */
-export function carriedOver(from: System, { trace, cursor }: RunPosition, to: System): RunPosition {
+export function carriedOver(from: System, { trace }: RunPosition, to: System): RunPosition {
   const asOpened = isFirstRun(from, trace);
   const next = asOpened ? firstTrace(to) : sameFaults(from, scheduleOf(from, trace), to).trace;
-  const broken = next.violations[0];
-  // A reader at the start stays there, unless the old run broke nothing and the new one does.
-  const stays = cursor === 0 && !(asOpened && trace.violations.length === 0 && broken);
-  return { trace: next, cursor: stays ? 0 : keyMomentCursor(next) };
+  return { trace: next, cursor: keyMomentCursor(next) };
 }
 
 /** The smaller setting on which claims are searched: a crowd has too many schedules. */

@@ -1,4 +1,5 @@
 // What each knob is, in a few plain words, and the values that it offers.
+
 import {
   type BackendId,
   backends,
@@ -17,6 +18,7 @@ import {
   type TimeWindow,
   takesLock,
 } from '#lib/lock/index.ts';
+import { isRealLength, minRealLength } from './wording.ts';
 
 export const lockTitles: { readonly [id: BackendId]: string } = Object.fromEntries(
   Object.values(backends).map(({ id, title }) => [id, title]),
@@ -99,6 +101,11 @@ const lengths: readonly Ms[] = [
 export function stops(now: Ms, min: Ms, max: Ms): readonly Ms[] {
   const within = [min, ...lengths].filter((length) => min <= length && length <= max);
   return [...new Set([...within, now])].sort((a, b) => a - b);
+}
+
+/** They stay on one side of `minRealLength`, so that turning the lease never changes the scale of the other times. */
+export function ttlStops(now: Ms): readonly Ms[] {
+  return isRealLength(now) ? stops(now, minRealLength, LIMITS.lengthMs) : stops(now, 1, minRealLength - 1);
 }
 
 export const maxWork: Ms = Math.min(500, LIMITS.lengthMs);

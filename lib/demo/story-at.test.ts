@@ -13,9 +13,7 @@ import { firstTrace, keyMomentCursor } from './trace-of.ts';
 function storiesOf(system: System): Story[] {
   const trace = firstTrace(system);
   const last = trace.steps.length;
-  return [...Array(last + 1).keys()].map((cursor) =>
-    storyAt(system, { trace, cursor }, { isOver: cursor === last, inSeconds: true }),
-  );
+  return [...Array(last + 1).keys()].map((cursor) => storyAt(system, { trace, cursor }, { isOver: cursor === last }));
 }
 
 const ofDemo = (id: string): Story[] => storiesOf(compile(scenarioById(id)));
@@ -47,9 +45,9 @@ test('a message is in flight from the step that sends it to the step that delive
       .map(({ cursor }) => cursor.words),
   ).toEqual([
     [],
-    ['A → redis: SET NX PX 30'],
-    ['A → redis: SET NX PX 30', 'B → redis: SET NX PX 30'],
-    ['B → redis: SET NX PX 30', 'redis → A: OK, INCR → 1'],
+    ['A → redis: SET NX PX 30000'],
+    ['A → redis: SET NX PX 30000', 'B → redis: SET NX PX 30000'],
+    ['B → redis: SET NX PX 30000', 'redis → A: OK, INCR → 1'],
   ]);
 });
 
@@ -98,7 +96,7 @@ test('a lease drains while its holder is frozen, and says how long it has left',
 test('five Redlock servers and four clients fit at every step, with one line for a request to all servers', () => {
   const stories = ofExperiment({ lock: 'redlock', clients: 4, options: { replicas: 5 } });
   expect(stories[0].lanes.flatMap(({ number }) => number ?? [])).toEqual([1, 2, 3, 4, 5]);
-  expect(stories[1].cursor.words).toEqual(['A → 5 servers: SET NX PX 30']);
+  expect(stories[1].cursor.words).toEqual(['A → 5 servers: SET NX PX 30000']);
   expect(stories.flatMap(layoutFaults)).toEqual([]);
   expect(new Set(stories.map(({ height }) => height)).size).toBe(1);
 });

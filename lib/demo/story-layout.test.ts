@@ -1,9 +1,11 @@
 // Every run that a reader can open fits a phone: no labels overlap, and nothing is outside the picture.
+
 import { readdirSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { reportOfRepair } from '#components/puzzles/repair-report.ts';
 import { breakPuzzleById, breakPuzzles, repairPuzzles } from '#content/puzzles/index.ts';
+import { asToldOnItsPage } from '#content/scenarios/catalogue/page-scenes.ts';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
 import { compile, replay, run, type System, seeded, type Trace } from '#lib/lock/index.ts';
 import { rowsFor } from '#lib/node/course/matrix/answers.ts';
@@ -18,14 +20,14 @@ import { testRuns } from './runs.fixture.ts';
 import { isCrowd, storyAt } from './story.ts';
 import { firstTrace } from './trace-of.ts';
 
-const storiesOf = (system: System, trace: Trace, inSeconds = false): Story[] =>
+const storiesOf = (system: System, trace: Trace): Story[] =>
   [...Array(trace.steps.length + 1).keys()].map((cursor) =>
-    storyAt(system, { trace, cursor }, { isOver: cursor === trace.steps.length, inSeconds }),
+    storyAt(system, { trace, cursor }, { isOver: cursor === trace.steps.length }),
   );
 
 /** At every cursor. The picture must also keep its height. */
-function faultsOf(system: System, trace: Trace, inSeconds = false): string[] {
-  const stories = storiesOf(system, trace, inSeconds);
+function faultsOf(system: System, trace: Trace): string[] {
+  const stories = storiesOf(system, trace);
   return stories.flatMap((story, cursor) =>
     [...layoutFaults(story), ...(story.height === stories[0]?.height ? [] : ['another height'])].map(
       (fault) => `step ${cursor}: ${fault}`,
@@ -56,8 +58,8 @@ const withLanes = scenarios.filter((scenario) => !isCrowd(scenario));
 test.each(withLanes.map((scenario) => [scenario.id, scenario] as const))(
   'the demo %s fits at every step',
   (_, demo) => {
-    const system = compile(demo);
-    expect(faultsOf(system, firstTrace(system), true)).toEqual([]);
+    const system = compile(asToldOnItsPage(demo));
+    expect(faultsOf(system, firstTrace(system))).toEqual([]);
   },
 );
 
@@ -67,9 +69,7 @@ describe.each(breakPuzzles.map((puzzle) => [puzzle.id, puzzle] as const))('the p
   test('fits at every step of its opening run and of its shortest break', () => {
     const verdict = verdictOn(puzzle);
     const traces = [firstTrace(system), ...(verdict.kind === 'violated' ? [replay(system, verdict.script)] : [])];
-    for (const inSeconds of [false, true]) {
-      expect(traces.flatMap((trace) => faultsOf(system, trace, inSeconds))).toEqual([]);
-    }
+    expect(traces.flatMap((trace) => faultsOf(system, trace))).toEqual([]);
   });
 });
 

@@ -1,9 +1,8 @@
-// The story of a demo's run. Most demos count in milliseconds, so that a search can try each of them; their stories
-// tell a millisecond as a second.
+// The story of a demo's run.
+
 import {
   chronicle,
   compile,
-  FOREVER,
   type Lease,
   outcomeWords,
   type Scenario,
@@ -18,6 +17,7 @@ import { moment, type Stepping, type StoryRun } from '#lib/story/run.ts';
 import type { Story } from '#lib/story/story.ts';
 import { actOf, worldBefore } from './acts.ts';
 import { firstTrace, isFirstRun, type RunPosition } from './trace-of.ts';
+import { msPerSecondOf, type Wording, wordingOf } from './wording.ts';
 
 export type DemoStory = { readonly id: string; readonly title: string; readonly isBroken: boolean } & (
   | { readonly kind: 'crowd'; readonly picture: CrowdPicture }
@@ -67,7 +67,7 @@ function runOf(system: System, trace: Trace): Omit<StoryRun, 'words'> {
     clients: Object.keys(scenario.clients),
     choices: { ...(scenario.madeFrom?.choices ?? USUAL), fence: scenario.resource },
     broken: trace.violations,
-    msPerSecond: isToyTime(scenario) ? 1 : 1000,
+    msPerSecond: msPerSecondOf(scenario),
   };
 }
 
@@ -79,8 +79,8 @@ function leasesOf(system: System, trace: Trace): readonly Lease[] {
   return found;
 }
 
-/** `isOver`: no step follows the cursor. `inSeconds` tells the run with the times and tokens of its lesson. */
-type Telling = { readonly isOver: boolean; readonly inSeconds?: boolean; readonly withMessages?: boolean };
+/** `isOver`: no step follows the cursor. */
+type Telling = { readonly isOver: boolean; readonly withMessages?: boolean };
 
 /** A check that fails shows as the client's giving up. */
 function passedChecks(system: System, { start, steps }: Trace): Stepping['checks'] {
@@ -92,18 +92,17 @@ function passedChecks(system: System, { start, steps }: Trace): Stepping['checks
 
 /** Of a run up to its cursor. */
 export function storyAt(system: System, { trace, cursor }: RunPosition, telling: Telling): Story {
-  const { isOver, inSeconds, withMessages = true } = telling;
+  const { isOver, withMessages = true } = telling;
   const { scenario } = system;
   const violations = trace.violations.filter(({ step }) => step < cursor);
   const broken = violations.map(({ property }) => property);
   const run = runOf(system, { start: trace.start, steps: trace.steps.slice(0, cursor), violations, broken });
   const plan = lockPlanOf(system, [leasesOf(system, firstTrace(system)), leasesOf(system, trace)]);
-  const { fine, earlierGrants = 0, ...words } = scenario.words ?? {};
+  const { fine, ...words } = scenario.words ?? {};
   const isOwnRun = isFirstRun(system, trace);
-  return layOut({
+  const story = layOut({
     ...run,
-    words: { ...words, ...(inSeconds && { earlierGrants }), ...(isOwnRun && fine !== undefined && { fine }) },
-    msPerSecond: inSeconds ? run.msPerSecond : 1000,
+    words: { ...words, ...(isOwnRun && fine !== undefined && { fine }) },
     stepping: {
       plan,
       isOver,
@@ -113,10 +112,22 @@ export function storyAt(system: System, { trace, cursor }: RunPosition, telling:
       outcomeWords: (outcome) => outcomeWords(scenario, outcome),
     },
   });
+  return reworded(story, wordingOf(scenario));
 }
 
-/** Does the demo count milliseconds where people think in seconds? */
-export function isToyTime({ madeFrom }: Scenario): boolean {
-  const { ttl } = madeFrom?.choices ?? USUAL;
-  return ttl < 1000 || ttl >= FOREVER;
+/** A story has the lesson's numbers already, but the engine's names for nodes and messages. */
+function reworded(story: Story, { name, say }: Wording): Story {
+  const { lanes, labels, states, captions, cursor } = story;
+  return {
+    ...story,
+    lanes: lanes.map((lane) => ({ ...lane, name: name(lane.name) })),
+    labels: labels.map((label) => ({ ...label, text: name(label.text) })),
+    states: states.map((state) => ({ ...state, text: name(state.text) })),
+    captions: captions.map((caption) => ({ ...caption, words: name(caption.words) })),
+    cursor: cursor && { ...cursor, words: cursor.words?.map(say) ?? null },
+  };
 }
+
+/** In other scenarios, messages in flight only distract. */
+export const isAboutMessages = ({ faults }: Scenario): boolean =>
+  faults.some(({ kind }) => kind === 'loss' || kind === 'delay');

@@ -3,6 +3,8 @@
 // fixed order, so they cannot give the solution away.
 
 import { type Act, actOf, senderOf, takenBy, worldBefore } from '#lib/demo/acts.ts';
+import { actLabel, faultWordsOf } from '#lib/demo/text/scene-words.ts';
+import { wordingOf } from '#lib/demo/wording.ts';
 import {
   apply,
   fingerprint,
@@ -18,7 +20,6 @@ import {
   traceOf,
   type World,
 } from '#lib/lock/index.ts';
-import { actLabel, faultWordsOf } from './scene-words.ts';
 
 type Steps = readonly TraceStep[];
 
@@ -188,10 +189,11 @@ export function choicesAfter(system: System, trace: Trace): readonly PuzzleChoic
     .filter(({ label }, index, all) => all.findIndex((other) => other.label === label) === index)
     .slice(0, maxChoices - acts.length)
     .sort((a, b) => a.label.localeCompare(b.label, 'en'));
+  const { say } = wordingOf(system.scenario);
   const choices = [...acts, ...faults].map(({ label, steps, act }) => {
     const after = extended(system, trace, steps);
     const isCutShort = after.steps.length < trace.steps.length + steps.length;
-    return { label: isCutShort && act?.kind === 'lock' ? `${act.who} waits for the lock` : label, trace: after };
+    return { label: say(isCutShort && act?.kind === 'lock' ? `${act.who} waits for the lock` : label), trace: after };
   });
   return choices.length > 1 ? choices : [...choices, playOut()];
 }

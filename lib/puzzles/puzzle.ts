@@ -1,6 +1,8 @@
 // A break puzzle names a property and asks for a run that breaks it. The engine computes the best answer. Puzzles are
 // made on the server and in tests, which have every lock; a page gets the finished puzzle as plain data.
+import { lessonTokens } from '#lib/demo/wording.ts';
 import { type Choices, experiment, type PropertyId, type Scenario } from '#lib/lock/index.ts';
+import type { SceneWords } from '#lib/story/run.ts';
 
 export type BreakPuzzle = {
   readonly id: string;
@@ -17,14 +19,14 @@ export type BreakPuzzle = {
   readonly lesson: string;
 };
 
-type PuzzleText = Omit<BreakPuzzle, 'scenario'>;
+/** `scene` has the people and the money of the lesson. */
+type PuzzleText = Omit<BreakPuzzle, 'scenario'> & { readonly scene?: SceneWords };
 
 /** A puzzle on a scenario of the course, without its script. */
-export function puzzleOn(scenario: Scenario, puzzle: PuzzleText): BreakPuzzle {
+export function puzzleOn(scenario: Scenario, { scene, ...puzzle }: PuzzleText): BreakPuzzle {
   const { script: _script, states: _states, searchOn: _searchOn, ...rest } = scenario;
   const { id, title, lesson, story, breaks } = puzzle;
-  // Hints and the engine count tokens from 1, wherever a lesson's story starts.
-  const words = { ...scenario.words, earlierGrants: 0 };
+  const words = { ...scenario.words, ...lessonTokens, ...scene };
   const bare: Scenario = {
     ...rest,
     words,

@@ -1,5 +1,5 @@
 // A repair on the design screen. The diagram and the sentence are read from the choices that the engine searches, so
-// they cannot disagree with its verdict.
+// they cannot disagree with its verdict. Every repair tells a millisecond of the engine as a second.
 import type { Diagram } from '#lib/diagram/diagram.ts';
 import { backends, type Choices } from '#lib/lock/index.ts';
 import { type Check, type Design, describeDesign, isLeased, locks } from '#lib/practice/attack/design.ts';
@@ -29,7 +29,7 @@ const fenceChecks: Readonly<Record<Choices['fence'], Check>> = {
 function designOf({ lock, ttl, renew, fence }: Choices): Design {
   return {
     lock: lock === 'redis-replica' ? 'redis' : (locks.find((id) => id === lock) ?? 'none'),
-    leaseSeconds: ttl / 1000,
+    leaseSeconds: ttl,
     renews: renew === 'auto' ? !!backends[lock]?.heartbeatsPerTtl : renew !== 'none',
     check: locklessChecks[lock] ?? fenceChecks[fence],
   };
@@ -39,7 +39,7 @@ function designOf({ lock, ttl, renew, fence }: Choices): Design {
 type Detail = DiagramDetails & { readonly sentence: string };
 
 function detailsOf({ lock, recheck, release, options }: Choices, design: Design): Detail[] {
-  const retry = Array.isArray(options.retry) ? `${[...new Set(options.retry)].join(' to ')} ms` : null;
+  const retry = Array.isArray(options.retry) ? `${[...new Set(options.retry)].join(' to ')} s` : null;
   const details: (Detail | false)[] = [
     lock === 'redis-replica' &&
       (options.waitFor
@@ -90,7 +90,7 @@ export function choicesOfRepair({ knobs }: RepairPuzzle, picks: Picks): readonly
     name: slugOf(knob),
     question: knob.name,
     value: String(picks[at]),
-    isNarrow: knob.settings.every(({ label }) => /^\d+ ms$/.test(label)),
+    isNarrow: knob.settings.every(({ label }) => /^\d+ (s|min)$/.test(label)),
     options: knob.settings.map(({ label }, setting) => ({
       value: String(setting),
       label,

@@ -49,7 +49,7 @@ export function withQuickMessages(run: StoryRun, holds: readonly Hold[]): StoryR
     const { who, at, step, restartedIn } = crash;
     const whileDown = holds.filter(({ fromStep }) => step < fromStep && fromStep < (restartedIn ?? never));
     const grant = whileDown.findLast((one) => one.who === who && isQuick(at, one.from));
-    return grant ? { ...crash, at: grant.from, step: grant.fromStep } : crash;
+    return grant ? { ...crash, at: grant.from, step: grant.fromStep + 0.5 } : crash;
   });
   return { ...run, events: { ...run.events, beliefs, endings, crashes } };
 }

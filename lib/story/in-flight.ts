@@ -1,6 +1,6 @@
 // The messages that are on their way at the end of a run so far.
 import { type Message, type NodeId, nameInWords } from '#lib/lock/index.ts';
-import { type Flight, isClient, type LockPlan, moment, type StoryRun, tokenName, tokenValue } from './run.ts';
+import { type Flight, isClient, type LockPlan, moment, type StoryRun } from './run.ts';
 
 const isInFlight = ({ endedIn }: Message): boolean => endedIn === null;
 
@@ -27,8 +27,6 @@ export function shortName(name: string): string {
 /** A line for each message. The same message to or from several servers is one line. */
 export function flightWords(run: StoryRun): string[] {
   const flying = run.events.messages.filter(isInFlight);
-  const told = (name: string): string =>
-    shortName(name.replace(/token (\d+)( < (\d+))?/, (_, own, __, seen) => tokenWords(run, own, seen)));
   const named = (nodes: readonly NodeId[]): string => {
     const { size } = new Set(nodes);
     return size > 1 ? `${size} servers` : (nodes[0] ?? '');
@@ -37,12 +35,7 @@ export function flightWords(run: StoryRun): string[] {
     const same = flying.filter(
       (one) => one.name === name && (isClient(run, to) ? one.to === to : one.from === from && !isClient(run, one.to)),
     );
-    return `${named(same.map((one) => one.from))} → ${named(same.map((one) => one.to))}: ${told(name)}`;
+    return `${named(same.map((one) => one.from))} → ${named(same.map((one) => one.to))}: ${shortName(name)}`;
   });
   return [...new Set(lines)];
-}
-
-function tokenWords(run: StoryRun, own: string, seen: string | undefined): string {
-  const lower = seen === undefined ? '' : ` < ${tokenValue(run, Number(seen))}`;
-  return `${tokenName(run)} ${tokenValue(run, Number(own))}${lower}`;
 }

@@ -3,7 +3,7 @@ import type { Choices, Chronicle, Lease, Ms, NodeId, OpOutcome, StoryWords, Trac
 import { shortDuration } from '#lib/units.ts';
 import type { BarKind } from './story.ts';
 
-/** With the words that fit one known run only. */
+/** With the people and the money of a lesson's example. */
 export type SceneWords = StoryWords & {
   /** The store holds euros. Each client, in their order, changes the amount that it has read by so much. */
   readonly balance?: { readonly start: number; readonly changes: readonly number[] };
@@ -110,7 +110,11 @@ export type Plot = {
   readonly cursor?: PlotCursor;
 };
 
-export const duration = ({ msPerSecond }: StoryRun, ms: Ms): string => shortDuration(ms / msPerSecond);
+/** Never in minutes, so that a reader can compare the moments and the lengths of a run. */
+export const timeWords = (ms: Ms, msPerSecond: number): string =>
+  ms > 0 && ms < msPerSecond ? shortDuration(ms / msPerSecond) : `${(ms / msPerSecond).toLocaleString('en-US')} s`;
+export const duration = ({ msPerSecond, stepping }: StoryRun, ms: Ms): string =>
+  stepping ? timeWords(ms, msPerSecond) : shortDuration(ms / msPerSecond);
 export const jumpWords = (run: StoryRun, by: Ms): string =>
   `clock jumps ${duration(run, Math.abs(by))} ${by > 0 ? 'ahead' : 'back'}`;
 export const isClient = ({ clients }: StoryRun, node: NodeId): boolean => clients.includes(node);

@@ -1,6 +1,6 @@
 // The store's part of a story: the reads and writes that matter, and the writes that had no effect.
 import type { Access, NodeId } from '#lib/lock/index.ts';
-import { amountOf, euros } from './balance.ts';
+import { amountOf, euros, type StoreRun } from './balance.ts';
 import {
   duration,
   type Happening,
@@ -68,13 +68,21 @@ export function attemptsOf(run: StoryRun): WriteAttempt[] {
   );
 }
 
+/** For a label, and for a sentence. A scene's verbs, such as “sees it free”, assume that the client saw no write. */
+export function verbsOf({ words, events }: StoreRun, { who, what, step }: Access): readonly [string, string] {
+  const read = events.accesses.findLast((one) => one.who === who && one.what === 'read' && one.step <= step);
+  const later = read?.value ? words.afterWrite?.[what] : undefined;
+  const verb = what === 'read' ? (words.reads ?? 'reads') : (words.writes ?? 'writes');
+  return [later ?? verb, later ?? words.says?.[what] ?? verb];
+}
+
 function attemptOf(run: StoryRun, access: Access): WriteAttempt {
   const { who, at, step, accepted, fence, seen, value } = access;
   const { words, choices } = run;
   const hasRefusal = run.events.accesses.some((one) => !one.accepted);
   const isChecked = showsTokens(run) && (isWrite(access) || (choices.fence === 'reads-and-writes' && hasRefusal));
   const amount = words.balance ? euros(amountOf(run, access)) : showsValues(run) && accepted ? value : null;
-  const verb = isWrite(access) ? verbOf(run) : (words.reads ?? 'reads');
+  const [verb, longVerb] = verbsOf(run, access);
   const details = `${amount === null ? '' : ` ${amount}`}${isChecked ? `, ${tokenName(run)} ${tokenValue(run, fence)}` : ''}`;
   const label = `${who} ${verb}${details}`;
   const sent = isWrite(access) ? sentEarly(run, access) : null;
@@ -90,7 +98,7 @@ function attemptOf(run: StoryRun, access: Access): WriteAttempt {
     who,
     step,
     label: delay ? `${label}, ${delay}` : label,
-    says: `${who} ${words.says?.[access.what] ?? verb}${details}${delay ? `, after ${delay}` : ''}${accepted ? '' : ', but is refused'}.`,
+    says: `${who} ${longVerb}${details}${delay ? `, after ${delay}` : ''}${accepted ? '' : ', but is refused'}.`,
     why: accepted ? null : refusal,
   };
 }

@@ -1,6 +1,6 @@
 // What the store holds after each access, in the words of the scene: "sold to A", "highest token: 35", "value: 1".
 import { type Access, listed } from '#lib/lock/index.ts';
-import { amountOf, euros } from './balance.ts';
+import { amountOf, euros, type StoreRun } from './balance.ts';
 import {
   checksTokens,
   type Moment,
@@ -27,10 +27,10 @@ const effects: { readonly [verb: string]: readonly [before: string, after: strin
   'uses it': ['unused', 'used by'],
 };
 
-function effectWords(run: StoryRun, writes: readonly Access[]): string | undefined {
+export function effectWords(run: StoreRun, writes: readonly Access[]): string | undefined {
   const { words } = run;
   if (words.balance) return euros(amountOf(run, writes.at(-1)));
-  if (words.tally) return words.tally[writes.length];
+  if (words.tally?.[writes.length]) return words.tally[writes.length];
   const effect = effects[words.writes ?? ''];
   if (!effect) return undefined;
   const writers = writes.map(({ who }) => who);

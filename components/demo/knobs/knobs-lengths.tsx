@@ -1,8 +1,11 @@
 // How long each fault of an experiment lasts. The length matters: a pause shorter than the lease breaks nothing. In the
 // demos of the course, the author has set it.
+
 import { useId } from 'react';
+import { useWording } from '#components/demo/player/use-wording.ts';
 import type { DemoSetting } from '#lib/demo/knobs-setting.ts';
-import { faultTexts, lengthWords, stops, timesWords } from '#lib/demo/knobs-words.ts';
+import { faultTexts, stops, timesWords } from '#lib/demo/knobs-words.ts';
+import { countsRealTime, minRealLength } from '#lib/demo/wording.ts';
 import { backends, type Choices, type FaultKind, LIMITS, type Ms } from '#lib/lock/index.ts';
 
 type Experiment = Extract<DemoSetting, { kind: 'experiment' }>;
@@ -34,6 +37,7 @@ export function withLength(choices: Choices, kind: FaultKind, length: Ms | null)
 }
 
 export function FaultLengths({ setting, replace }: { setting: Experiment; replace: (to: DemoSetting) => void }) {
+  const { time } = useWording();
   const { choices } = setting;
   const kinds = lengthsOf(choices);
   if (kinds.length === 0) return null;
@@ -48,8 +52,9 @@ export function FaultLengths({ setting, replace }: { setting: Experiment; replac
           <Length
             key={kind}
             kind={kind}
+            max={countsRealTime(choices) ? LIMITS.lengthMs : minRealLength - 1}
             now={choices.faults.find((fault) => fault.kind === kind)?.lasts ?? null}
-            usual={`${lengthWords(leases * choices.ttl)}, ${leased ? share : 'default'}`}
+            usual={`${time(leases * choices.ttl)}, ${leased ? share : 'default'}`}
             choose={(length) => replace({ ...setting, choices: withLength(choices, kind, length) })}
           />
         ))}
@@ -63,14 +68,17 @@ const usually = 'usual';
 function Length({
   kind,
   now,
+  max,
   usual,
   choose,
 }: {
   kind: FaultKind;
   now: Ms | null;
+  max: Ms;
   usual: string;
   choose: (length: Ms | null) => void;
 }) {
+  const { time } = useWording();
   const id = useId();
   return (
     <li className="mt-0! flex items-center gap-3 border-t border-line py-1.5">
@@ -85,9 +93,9 @@ function Length({
         className="min-h-11 shrink-0 rounded-[3px] border border-muted bg-paper px-2 text-[0.9375rem] text-ink hover:border-ink"
       >
         <option value={usually}>{usual}</option>
-        {stops(now ?? 1, 1, LIMITS.lengthMs).map((length) => (
+        {stops(now ?? 1, 1, max).map((length) => (
           <option key={length} value={length}>
-            {lengthWords(length)}
+            {time(length)}
           </option>
         ))}
       </select>

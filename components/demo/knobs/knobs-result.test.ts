@@ -14,12 +14,12 @@ const of = (scenario: Scenario) => {
 test('the line for a broken run says when and what', () => {
   const { headline, broken, rest } = of(scenarioById('pause-no-fence')!);
   expect(broken).toBe(true);
-  expect(headline).toMatch(/^Broken at 38 ms: A and B both believe they hold the lock/);
-  expect(rest).toBe('3 guarantees broken, ends at 78 ms, 18 messages.');
+  expect(headline).toMatch(/^Broken at 38 s: A and B both believe they hold the lock/);
+  expect(rest).toBe('3 guarantees broken, ends at 78 s, 18 messages.');
 });
 
 test('a run of 47 requests has one line, without a lock and with one', () => {
-  expect(of(scenarioById('seat-14a')!).headline).toMatch(/^Broken at \d+ ms: /);
+  expect(of(scenarioById('seat-14a')!).headline).toMatch(/^Broken at \d+ s: /);
   expect(of(scenarioById('seat-14a-locked')!).headline).toBe(
     'Nothing is broken in this run, and 1 of 47 clients finished.',
   );

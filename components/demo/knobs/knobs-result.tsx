@@ -1,9 +1,11 @@
 // The result of the run in one line. It stays in sight while the reader turns knobs, since a phone has the picture far
 // above. It is about the whole run, whatever moment the reader looks at.
+
 import { useMemo, useRef } from 'react';
 import { isOver } from '#components/demo/player/use-demo.ts';
 import { Button } from '#components/ui/button.tsx';
 import { continueNaturally } from '#lib/demo/trace-of.ts';
+import { wordingOf } from '#lib/demo/wording.ts';
 import { chronicle, count, type System, scriptOf, type Trace } from '#lib/lock/index.ts';
 
 export function KnobsResult({ system, trace }: { system: System; trace: Trace }) {
@@ -54,5 +56,6 @@ export function resultOf(system: System, whole: Trace): KnobsOutcome {
     `ends at ${endsAt} ms`,
     count(messages.length, 'message'),
   ];
-  return { headline, broken: first !== undefined, rest: `${rest.join(', ')}.` };
+  const { say } = wordingOf(system.scenario);
+  return { headline: say(headline), broken: first !== undefined, rest: say(`${rest.join(', ')}.`) };
 }

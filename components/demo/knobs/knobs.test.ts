@@ -283,7 +283,7 @@ describe('turning a knob', () => {
     expect(labels.indexOf('pause A for 60 ms')).toBeLessThan(labels.indexOf('A: still mine?'));
   });
 
-  test('moves to the break of an experiment that was at the start of its quiet run, and stays at the start if there is none', () => {
+  test('moves to the break of an experiment that was at the start of its quiet run, and to the end if there is none', () => {
     const first: DemoSetting = { kind: 'experiment', choices: USUAL, property: 'no-lost-update' };
     const atStart = { trace: firstTrace(made(first)), cursor: 0 };
     const unlocked = changeSetting(first, { ...knobsOfSetting(first), lock: 'none' });
@@ -291,7 +291,7 @@ describe('turning a knob', () => {
     if (unlocked.kind === 'refused' || longer.kind === 'refused') throw new Error('both can be turned');
     const { trace, cursor } = carriedOver(made(first), atStart, unlocked.system);
     expect(cursor).toBe((trace.violations[0]?.step ?? Number.NaN) + 1);
-    expect(carriedOver(made(first), atStart, longer.system).cursor).toBe(0);
+    expect(carriedOver(made(first), atStart, longer.system).cursor).toBe(firstTrace(longer.system).steps.length);
   });
 
   test('reports the other settings that had to change', () => {

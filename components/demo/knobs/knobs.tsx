@@ -3,12 +3,12 @@
 // If a turn changes another setting too, a sentence below says so.
 import { Fragment, type ReactNode, useId } from 'react';
 import { slider } from '#components/demo/player/controls.tsx';
+import { useWording } from '#components/demo/player/use-wording.ts';
 import { Button } from '#components/ui/button.tsx';
 import { knobsToPairs } from '#lib/demo/choices-url.ts';
 import { baseOf, type DemoSetting, scenarioOf } from '#lib/demo/knobs-setting.ts';
 import {
   faultTexts,
-  lengthWords,
   lockTitles,
   maxWork,
   networks,
@@ -16,6 +16,7 @@ import {
   stops,
   summaryOf,
   timesWords,
+  ttlStops,
 } from '#lib/demo/knobs-words.ts';
 import {
   type Choices,
@@ -38,6 +39,7 @@ import { FaultLengths } from './knobs-lengths.tsx';
 import type { KnobsHook } from './knobs-state.ts';
 
 export function KnobsPane({ setting, knobs, notes, set, replace }: KnobsHook) {
+  const { say, time } = useWording();
   const made = scenarioOf(setting);
   const scenario = made.kind === 'scenario' ? made.scenario : null;
   const base = baseOf(setting);
@@ -67,9 +69,9 @@ export function KnobsPane({ setting, knobs, notes, set, replace }: KnobsHook) {
         ) : (
           <Slider
             {...wordsOf('ttl')}
-            values={stops(knobs.ttl, 1, LIMITS.lengthMs)}
+            values={ttlStops(knobs.ttl)}
             value={knobs.ttl}
-            say={lengthWords}
+            say={time}
             choose={(ttl) => set({ ttl })}
           />
         )}
@@ -78,7 +80,7 @@ export function KnobsPane({ setting, knobs, notes, set, replace }: KnobsHook) {
             {...wordsOf('renew')}
             values={[0, ...stops(every ?? 1, 1, knobs.ttl - 1)]}
             value={every ?? 0}
-            say={(length) => (length === 0 ? 'never' : `every ${lengthWords(length)}`)}
+            say={(length) => (length === 0 ? 'never' : `every ${time(length)}`)}
             choose={(length) => set({ renew: length === 0 ? 'none' : length })}
           />
         )}
@@ -86,7 +88,7 @@ export function KnobsPane({ setting, knobs, notes, set, replace }: KnobsHook) {
           {...wordsOf('hold')}
           values={stops(knobs.hold, 0, maxWork)}
           value={knobs.hold}
-          say={lengthWords}
+          say={time}
           choose={(hold) => set({ hold })}
         />
         <Choice
@@ -109,7 +111,7 @@ export function KnobsPane({ setting, knobs, notes, set, replace }: KnobsHook) {
         <Choice
           {...wordsOf('network')}
           value={networkText(knobs.network)}
-          options={networks(knobs.network).map((network) => [networkText(network), networkText(network)])}
+          options={networks(knobs.network).map((network) => [networkText(network), say(networkText(network))])}
           choose={(text) => {
             const network = networks(knobs.network).find((one) => networkText(one) === text);
             if (network) set({ network });
@@ -123,7 +125,7 @@ export function KnobsPane({ setting, knobs, notes, set, replace }: KnobsHook) {
           {setting.kind === 'experiment' ? 'Restore the defaults' : 'Restore the lesson’s settings'}
         </Button>
         <p role="status" className="min-w-0 flex-1 basis-60 text-sm">
-          {notes.join(' ')}
+          {say(notes.join(' '))}
         </p>
       </div>
     </div>
@@ -352,13 +354,14 @@ function upToNine(now: number): readonly number[] {
   return [0, 1, 2, 3, ...(now > 3 ? [now] : [])];
 }
 
-/** The settings in one line above the picture. Changed ones stand out. */
+/** The settings in one line. Changed ones stand out. */
 export function KnobsSummary({
   setting,
   knobs,
   scenario,
 }: Pick<KnobsHook, 'setting' | 'knobs'> & { scenario: Scenario }) {
-  const parts = summaryOf(scenario, baseOf(setting), knobs);
+  const { say } = useWording();
+  const parts = summaryOf(scenario, baseOf(setting), knobs).map((part) => ({ ...part, text: say(part.text) }));
   const whole = setting.kind === 'experiment';
   return (
     <p className="min-h-6 text-sm leading-6 text-muted">

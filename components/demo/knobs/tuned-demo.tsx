@@ -4,16 +4,17 @@
 import { type ReactNode, useDeferredValue, useMemo, useState } from 'react';
 import { DemoView, type SearchedSystem } from '#components/demo/player/demo-view.tsx';
 import { type DemoState, firstState, useRun } from '#components/demo/player/use-demo.ts';
-import { traceText } from '#lib/demo/copy-text.ts';
+import { ShownScenario, useWording } from '#components/demo/player/use-wording.ts';
 import { type DemoQuery, fromQuery, toQuery } from '#lib/demo/demo-url.ts';
 import { troubleWords } from '#lib/demo/fault-summary.ts';
 import { carriedOver, type DemoSetting, modelOf, pairsOf, pathOf, systemOf } from '#lib/demo/knobs-setting.ts';
-import { isCrowd } from '#lib/demo/story.ts';
+import { traceText } from '#lib/demo/text/copy-text.ts';
+import type { ToldRow } from '#lib/demo/text/told-rows.ts';
+import { wordingOf } from '#lib/demo/wording.ts';
 import {
   compile,
   count,
   faultWords,
-  type NarrationRow,
   type PropertyId,
   propertyById,
   type Scenario,
@@ -41,13 +42,10 @@ type TunedProps = {
 
 export type SearchedAnswer = { readonly property: PropertyId; readonly verdict: Verdict };
 
-/** An experiment whose first run breaks nothing opens at the start, where the reader can choose a move. */
-function openAt(system: System, setting: DemoSetting, query: DemoQuery): DemoState {
-  const state = firstState(system, isCrowd(system.scenario) ? 'end' : 'break');
-  const quiet = setting.kind === 'experiment' && state.trace.violations.length === 0;
+/** At the start, unless the address names a moment. */
+function openAt(system: System, query: DemoQuery): DemoState {
   const asked = fromQuery(system, query);
-  if (asked.kind === 'place') return { ...state, trace: asked.trace, cursor: asked.cursor };
-  return quiet ? { ...state, cursor: 0 } : state;
+  return { ...firstState(system), ...(asked.kind === 'place' && { trace: asked.trace, cursor: asked.cursor }) };
 }
 
 /** The server has already checked the address. If the settings are still impossible, this shows the original demo. */
@@ -67,7 +65,7 @@ function searchedFor(setting: DemoSetting): SearchedSystem | null {
 export function TunedDemo({ scenario: base, setting: asked, trouble: misread, query, answer }: TunedProps): ReactNode {
   const [first] = useState(asked);
   const opening = useMemo(() => madeOf(first, base), [first, base]);
-  const { system, setting = first, state, send, change } = useRun(opening, (made) => openAt(made, first, query));
+  const { system, setting = first, state, send, change } = useRun(opening, (made) => openAt(made, query));
   const { trace, cursor } = state;
   const knobs = useKnobs(setting, system, (made, to, by) =>
     change(made, carriedOver(system, state, made), { setting: to, by }),
@@ -103,11 +101,13 @@ export function TunedDemo({ scenario: base, setting: asked, trouble: misread, qu
     <>
       <KnobsSummary {...knobs} scenario={system.scenario} />
       {setting.kind === 'experiment' && (
-        <p className="min-h-6 text-sm leading-6">{troubleWords(system.scenario, calm.trace)}</p>
+        <p className="min-h-6 text-sm leading-6">
+          {wordingOf(system.scenario).say(troubleWords(system.scenario, calm.trace))}
+        </p>
       )}
     </>
   );
-  const share = (rows: readonly NarrationRow[]): ReactNode => (
+  const share = (rows: readonly ToldRow[]): ReactNode => (
     <CopyLink
       state={state}
       turned={pairs.join('&')}
@@ -117,23 +117,24 @@ export function TunedDemo({ scenario: base, setting: asked, trouble: misread, qu
   );
   return (
     <KnownVerdicts value={known ?? null}>
-      <DemoView
-        system={system}
-        state={state}
-        send={send}
-        searched={searched}
-        knobs={
-          <>
-            <KnobsResult system={system} trace={calm.trace} />
-            <KnobsPane {...knobs} />
-          </>
-        }
-        share={share}
-        above={above}
-        summary={summary}
-        point={setting.kind === 'scenario' ? base.point : null}
-        isOfLesson={setting.kind === 'scenario' && setting.knobs === null}
-      />
+      <ShownScenario value={system.scenario}>
+        <DemoView
+          system={system}
+          state={state}
+          send={send}
+          searched={searched}
+          knobs={
+            <>
+              <KnobsResult system={system} trace={calm.trace} />
+              <KnobsPane {...knobs} />
+              {summary}
+            </>
+          }
+          share={share}
+          above={above}
+          point={setting.kind === 'scenario' && setting.knobs === null ? base.point : null}
+        />
+      </ShownScenario>
     </KnownVerdicts>
   );
 }
@@ -151,6 +152,7 @@ const signs = {
 
 /** The earlier result, above everything else. Once a knob is turned, it says that the result no longer applies. */
 function Answered({ property, verdict, still }: SearchedAnswer & { still: boolean }) {
+  const { say } = useWording();
   const { sign, word, look, edge } = signs[verdict.kind];
   const kind = propertyById(property)?.kind ?? 'always';
   return (
@@ -163,7 +165,7 @@ function Answered({ property, verdict, still }: SearchedAnswer & { still: boolea
           </strong>{' '}
           {verdict.kind === 'violated'
             ? `${enough(verdict.faults)}. The shortest failing run has ${count(verdict.script.length, 'move')} and is shown below.`
-            : verdictWords(verdict, kind)}
+            : say(verdictWords(verdict, kind))}
         </>
       ) : (
         <>You changed a setting, so the search result no longer applies. Press Undo to go back.</>

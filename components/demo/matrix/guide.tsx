@@ -1,6 +1,7 @@
 // How to explain the matrix in an interview, and what it is based on. The lengths come from the experiment itself.
-import { Panel } from '#components/demo/player/panels.tsx';
+
 import { MATRIX_FAULTS, type MatrixFault, matrixRows, USUAL } from '#lib/lock/index.ts';
+import { Panel } from './panel.tsx';
 
 export function Guide() {
   return (
@@ -39,13 +40,13 @@ const long = 2 * ttl;
 
 const meanings: { readonly [trouble in MatrixFault]: string } = {
   'no fault': 'Nothing fails. Only the order of events varies.',
-  'client pause': `One client freezes for ${long} ms, then continues without noticing.`,
+  'client pause': `One client freezes for ${long} s, then continues without noticing.`,
   'holder crash': 'One client crashes at any point and stays down.',
-  'delayed message': `One message to or from a client takes ${long} ms longer. No heartbeat keeps the lock meanwhile, as when a client stops waiting for its write.`,
+  'delayed message': `One message to or from a client takes ${long} s longer. No heartbeat keeps the lock meanwhile, as when a client stops waiting for its write.`,
   'lost reply': 'One reply from the lock service never arrives.',
   failover: 'The lock service loses its leader, and another takes over.',
-  'clock jump': `One lock server’s clock jumps forward by ${long} ms. If the clients time the lease, a client’s clock jumps instead.`,
-  partition: `One client is cut off from the lock service for ${long} ms but can still reach the store. Here the work takes ${long} ms, and leases are renewed every third of the TTL. The client does not check its lease, and keeps working even if it learns that the lock is lost.`,
+  'clock jump': `One lock server’s clock jumps forward by ${long} s. If the clients time the lease, a client’s clock jumps instead.`,
+  partition: `One client is cut off from the lock service for ${long} s but can still reach the store. Here the work takes ${long} s, and leases are renewed every third of the TTL. The client does not check its lease, and keeps working even if it learns that the lock is lost.`,
 };
 
 export function Bounds() {
@@ -53,9 +54,9 @@ export function Bounds() {
     <Panel title="What was searched">
       <div id="bounds" className="prose">
         <p>
-          {clients === 2 ? 'Two' : clients} clients each add one to a number: acquire, read, work for {hold} ms, check
-          the lease, write, release. A lease lasts {ttl} ms and needs no renewal for such short work, and every message
-          takes 1 ms. The column’s fault happens at most once, at any step. “With fencing” means that the store checks
+          {clients === 2 ? 'Two' : clients} clients each add one to a number: acquire, read, work for {hold} s, check
+          the lease, write, release. A lease lasts {ttl} s and needs no renewal for such short work, and every message
+          takes 1 s. The column’s fault happens at most once, at any step. “With fencing” means that the store checks
           and records the token on reads and writes. The search tries the moves in every order, but only at the earliest
           and latest time of each move. With “data outside”, a database’s sessions end after being idle for one lease,
           and its tokens come from a counter.
@@ -74,7 +75,7 @@ export function Bounds() {
             .filter(({ legend }) => legend !== null)
             .map(({ row, title, legend }) => (
               <li key={row}>
-                <strong>{title}.</strong> {legend}
+                <strong>{title}.</strong> {legend?.replaceAll(' ms', ' s')}
               </li>
             ))}
         </ul>

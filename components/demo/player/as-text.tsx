@@ -1,6 +1,6 @@
 // The run as a table, for screen readers and for people who prefer text to the picture.
 import { memo } from 'react';
-import type { NarrationRow } from '#lib/lock/index.ts';
+import type { ToldRow } from '#lib/demo/text/told-rows.ts';
 import type { DemoAction } from './use-demo.ts';
 
 type Send = (action: DemoAction) => void;
@@ -13,7 +13,7 @@ export function AsText({
   note = null,
 }: {
   title: string;
-  rows: readonly NarrationRow[];
+  rows: readonly ToldRow[];
   cursor: number;
   send: Send;
   /** Says where the fencing tokens come from, if not from the lock. */
@@ -43,7 +43,7 @@ export function AsText({
 }
 
 /** Memoized, since the run of a crowd has hundreds of lines. */
-const Line = memo(function Line({ row, current, send }: { row: NarrationRow; current: boolean; send: Send }) {
+const Line = memo(function Line({ row, current, send }: { row: ToldRow; current: boolean; send: Send }) {
   return (
     <tr
       aria-current={current ? 'step' : undefined}
@@ -55,7 +55,7 @@ const Line = memo(function Line({ row, current, send }: { row: NarrationRow; cur
           className="text-accent underline-offset-4 hover:underline pointer-coarse:min-h-11"
           onClick={() => send({ do: 'seek', to: row.position })}
         >
-          {row.at} ms
+          {row.time}
         </button>
       </td>
       <td className="min-w-0 py-1 pr-3">

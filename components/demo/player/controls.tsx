@@ -1,9 +1,10 @@
 // The buttons of the player, and a slider over all moments of the run. A button with nothing to do is `aria-disabled`
 // instead of `disabled`, which would drop the focus and the arrow keys.
+
 import type { ReactNode } from 'react';
 import { Button } from '#components/ui/button.tsx';
-import { speeds, useSpeed } from './playing-speed.ts';
 import { type DemoAction, type DemoState, isOver } from './use-demo.ts';
+import { useWording } from './use-wording.ts';
 
 /** A thin line with a knob. The native slider would draw more attention than the picture. */
 export const slider =
@@ -20,29 +21,23 @@ export function Controls({
   describe,
   done = false,
   over,
-  withNext = false,
-  isHarmless = false,
   children,
 }: {
   state: DemoState;
   send: (action: DemoAction) => void;
   /** The current moment in words, for the slider. */
   describe: string;
-  /** Another element follows the player, so it leaves out the speed and the jump to the first break. */
-  withNext?: boolean;
-  /** The run's only break does no harm, so there is no button that leads to it. */
-  isHarmless?: boolean;
   /** The reader has seen the run, so Run is no longer the primary button. */
   done?: boolean;
   /** Step has nothing to do. By default, the run decides. */
   over?: boolean | undefined;
-  /** Comes right after the slider. */
+  /** Comes after the buttons. */
   children?: ReactNode;
 }) {
   const { trace, cursor, running } = state;
   const last = trace.steps.length;
   const at = (cursor === 0 ? trace.start.now : trace.steps[cursor - 1]?.at)?.$at ?? 0;
-  const firstBreak = trace.violations[0];
+  const { time } = useWording();
   return (
     <div className="flex flex-wrap items-center gap-x-2 gap-y-2">
       {/* A form, because React replays a submission made before hydration by calling `action`. */}
@@ -64,7 +59,7 @@ export function Controls({
       <Button aria-disabled={over ?? (cursor === last && isOver(trace))} onClick={() => send({ do: 'step' })}>
         Step
       </Button>
-      <Button onClick={() => send({ do: 'reset' })}>Reset</Button>
+      {children}
       <label className="flex min-h-11 min-w-72 flex-1 items-center gap-3 max-sm:basis-full">
         <span className="sr-only">Moment</span>
         <input
@@ -78,39 +73,8 @@ export function Controls({
           onChange={(event) => send({ do: 'seek', to: Number(event.target.value) })}
           className={`min-w-0 flex-1 ${slider}`}
         />
-        <span className="w-17 text-right text-sm whitespace-nowrap text-muted tabular-nums">{at} ms</span>
+        <span className="w-17 text-right text-sm whitespace-nowrap text-muted tabular-nums">{time(at)}</span>
       </label>
-      {children}
-      {!withNext && <SpeedChoice />}
-      {firstBreak && !withNext && !isHarmless && (
-        <Button
-          variant="plain"
-          size="small"
-          className="px-0!"
-          aria-disabled={cursor === firstBreak.step + 1}
-          onClick={() => send({ do: 'seek', to: firstBreak.step + 1 })}
-        >
-          Where it breaks
-        </Button>
-      )}
     </div>
-  );
-}
-
-function SpeedChoice() {
-  const [speed, choose] = useSpeed();
-  return (
-    <label className="flex items-center gap-1.5 text-sm text-muted">
-      Speed
-      <select
-        value={speed}
-        onChange={({ target }) => choose(speeds.find((one) => one === target.value) ?? 'normal')}
-        className="min-h-9 rounded-[3px] border border-muted bg-paper px-2 text-ink hover:border-ink pointer-coarse:min-h-11"
-      >
-        {speeds.map((one) => (
-          <option key={one}>{one}</option>
-        ))}
-      </select>
-    </label>
   );
 }

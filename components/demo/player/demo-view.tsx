@@ -1,16 +1,18 @@
 'use client';
-// A demo's picture with its sentence and player, and the panels that change its run. tuned-demo.tsx gives it the run.
-import { type ReactNode, useDeferredValue, useMemo, useRef } from 'react';
+// A demo's picture with its sentence and player, and all the rest behind “More”. tuned-demo.tsx gives it the run.
+import { type ReactNode, useDeferredValue, useEffect, useMemo, useRef, useState } from 'react';
 import { StoryCaption } from '#components/story/story-figure.tsx';
 import { Button } from '#components/ui/button.tsx';
-import { isCrowd, isToyTime, storyOfRun } from '#lib/demo/story.ts';
+import { isAboutMessages } from '#lib/demo/story.ts';
+import { captionAt, captionsOf } from '#lib/demo/text/caption.ts';
+import { type ToldRow, toldRowsOf } from '#lib/demo/text/told-rows.ts';
 import { isFirstRun, worldAt } from '#lib/demo/trace-of.ts';
-import { moves, type NarrationRow, rowsOf, type System, sentence, tokenNote } from '#lib/lock/index.ts';
+import { moves, type System, sentence, tokenNote } from '#lib/lock/index.ts';
 import { AsText } from './as-text.tsx';
 import { Controls } from './controls.tsx';
 import { playerKeys } from './keyboard.ts';
+import { MoreButton, MorePart, moreId } from './more.tsx';
 import { Moves } from './moves.tsx';
-import { Fold, Panel } from './panels.tsx';
 import { ProgramPane } from './program-pane.tsx';
 import { RunPicture } from './run-picture.tsx';
 import { type DemoAction, type DemoState, isOver } from './use-demo.ts';
@@ -25,46 +27,66 @@ type DemoViewProps = {
   /** The system to search in its place. */
   readonly searched: SearchedSystem | null;
   readonly knobs: ReactNode;
-  readonly share: (rows: readonly NarrationRow[]) => ReactNode;
+  readonly share: (rows: readonly ToldRow[]) => ReactNode;
   readonly above: ReactNode;
-  /** The settings in words. */
-  readonly summary: ReactNode;
-  /** What the lesson's own run shows. Null in an experiment. */
+  /** What the lesson's own run shows. Null in an experiment, and with other settings than the lesson's. */
   readonly point: string | null;
-  /** The settings are those of the lesson. */
-  readonly isOfLesson: boolean;
 };
 
 export function DemoView(props: DemoViewProps): ReactNode {
-  const { system, state, send, searched, knobs, share, above, summary, point, isOfLesson } = props;
+  const { system, state, send, searched, knobs, share, above, point } = props;
   const { scenario } = system;
   const { trace, cursor, running } = state;
-  const rows = useMemo(() => rowsOf(trace, system), [trace, system]);
+  const rows = useMemo(() => toldRowsOf(system, trace), [trace, system]);
   const row = rows[cursor] ?? rows[0];
-  const isBroken = useMemo(() => trace.violations.length > 0 && storyOfRun(system, trace).isBroken, [trace, system]);
-  const isHarmless = trace.violations.length > 0 && !isBroken;
-  const hasPoint = isOfLesson && isFirstRun(system, trace);
+  const captions = useMemo(
+    () => captionsOf(system, trace, { point: isFirstRun(system, trace) ? point : null, isOver: isOver(trace) }),
+    [system, trace, point],
+  );
+  const caption = captionAt(captions, cursor);
+  const [isMoreOpen, setMoreOpen] = useState(false);
   const note = tokenNote(rows, system);
-  // The panels may lag a little behind while a run plays; the picture may not.
+  // “More” may lag a little behind while a run plays; the picture may not.
   const calm = useDeferredValue(state);
   const calmWorld = worldAt(calm);
   const offered = useMemo(() => moves(system, calmWorld), [system, calmWorld]);
   const picture = useRef<HTMLDivElement>(null);
   const moment = row ? sentence(row) : '';
 
+  // On a low screen the buttons would cover the picture, and “More” would open out of sight.
+  const stage = useRef<HTMLDivElement>(null);
+  const firstOfMore = useRef<HTMLParagraphElement>(null);
+  const hasBegun = cursor > 0;
+  useEffect(() => {
+    if (isMoreOpen) firstOfMore.current?.scrollIntoView({ block: 'nearest' });
+  }, [isMoreOpen]);
+  useEffect(() => {
+    if (hasBegun && !isMoreOpen) stage.current?.scrollIntoView({ block: 'nearest' });
+  }, [hasBegun, isMoreOpen]);
+
   const show = (script: readonly string[]): void => {
     send({ do: 'load', script, play: true });
     picture.current?.scrollIntoView({ block: 'nearest' });
   };
 
+  /** Step and Back go from sentence to sentence. The slider and the arrow keys reach the moves between them. */
+  function press(action: DemoAction): void {
+    const stops = [...captions.map((one) => one.cursor), trace.steps.length];
+    const next = action.do === 'step' ? stops.find((stop) => stop > cursor) : undefined;
+    const to = action.do === 'back' ? stops.findLast((stop) => stop < cursor) : next;
+    // After the outcome, Run would play only the last releases.
+    if (action.do === 'run' && caption.verdict) send({ do: 'seek', to: 0 });
+    send(to === undefined ? action : { do: 'seek', to });
+  }
+
   return (
     <section
       data-demo=""
       aria-label={scenario.title}
-      onKeyDown={playerKeys(state, send)}
-      className="grid items-start gap-x-12 gap-y-4 lg:grid-cols-2"
+      onKeyDown={playerKeys(state, (action) => (action.do === 'run' ? press(action) : send(action)))}
+      className={`grid items-start gap-x-12 gap-y-4 ${isMoreOpen ? 'lg:grid-cols-2' : ''}`}
     >
-      <div className="top-4 min-w-0 lg:[@media(min-height:44rem)]:sticky">
+      <div ref={stage} className={`top-4 min-w-0 ${isMoreOpen ? 'lg:[@media(min-height:40rem)]:sticky' : ''}`}>
         {above}
         <div ref={picture} data-picture="" tabIndex={-1} className="scroll-mt-4 outline-none">
           <RunPicture
@@ -72,42 +94,37 @@ export function DemoView(props: DemoViewProps): ReactNode {
             trace={trace}
             cursor={cursor}
             over={cursor === trace.steps.length && isOver(trace)}
-            label={`${scenario.title}: the run as a picture. The table under “As text” lists the same events.`}
-            inSeconds={isOfLesson}
+            label={`${scenario.title}: the run as a picture. “As text”, under “More”, lists the same events.`}
+            withMessages={isMoreOpen || isAboutMessages(scenario)}
           />
         </div>
-        {isOfLesson && isToyTime(scenario) && !isCrowd(scenario) && (
-          <p className="text-xs text-muted">
-            A second in the picture is 1 ms in the steps{scenario.words?.earlierGrants && ', where tokens start at 1'}.
-          </p>
-        )}
-        {/* Both take their room, so that a turned knob does not move under the finger. */}
-        {point !== null && (
-          <div className="mt-2 grid *:[grid-area:1/1]">
-            <div className={hasPoint ? '' : 'invisible'}>
-              <StoryCaption happened={point} isBroken={isBroken} />
-            </div>
-            <div className={hasPoint ? 'invisible' : ''}>{summary}</div>
+        {/* On a low screen, the picture scrolls behind the sentence and the buttons. */}
+        <div
+          className={`bg-paper py-2 ${isMoreOpen ? '' : 'bottom-[var(--tabs-height,0px)] [@media(min-height:30rem)]:sticky'}`}
+        >
+          <div
+            role="status"
+            data-caption=""
+            aria-live={running ? 'off' : 'polite'}
+            className="mb-2 min-h-18 sm:min-h-12 lg:text-lg/6"
+          >
+            {caption.verdict ? (
+              <StoryCaption happened={caption.words} isBroken={caption.verdict === 'broken'} />
+            ) : (
+              <p>{caption.words}</p>
+            )}
           </div>
-        )}
-        <div className="mt-3">
-          <Controls state={state} send={send} describe={moment} isHarmless={isHarmless}>
-            <p
-              role="status"
-              aria-live={running ? 'off' : 'polite'}
-              className="min-h-18 basis-full text-[0.9375rem] leading-6"
-            >
-              <span className="mr-1.5 text-muted tabular-nums">
-                {cursor} of {trace.steps.length}
-              </span>{' '}
-              {moment}
-            </p>
+          <Controls state={state} send={press} describe={moment}>
+            <MoreButton isOpen={isMoreOpen} setOpen={setMoreOpen} />
           </Controls>
         </div>
-        {point === null && <div className="mt-2">{summary}</div>}
       </div>
-      <div className="min-w-0">
-        <Panel title="Choose what happens next">
+      {/* Hidden instead of removed, since it also keeps the run in the address. */}
+      <div id={moreId} className={`min-w-0 space-y-9 ${isMoreOpen ? '' : '[@media(scripting:enabled)]:hidden'}`}>
+        <MorePart title="Choose what happens next">
+          <p ref={firstOfMore} role="note" className="mb-1.5 min-h-18 text-[0.9375rem]/6">
+            {moment}
+          </p>
           <Moves moves={offered} next={calm.trace.steps[calm.cursor]?.move.label ?? null} send={send} />
           <p className="mt-2 flex gap-2">
             <Button size="small" aria-disabled={state.undo.length === 0} onClick={() => send({ do: 'undo' })}>
@@ -116,55 +133,23 @@ export function DemoView(props: DemoViewProps): ReactNode {
             <Button size="small" aria-disabled={state.redo.length === 0} onClick={() => send({ do: 'redo' })}>
               Redo
             </Button>
+            <Button size="small" onClick={() => send({ do: 'reset' })}>
+              Reset
+            </Button>
           </p>
-        </Panel>
-        <Panel title="Search for a failure">
+        </MorePart>
+        <MorePart title="Search for a failure">
           <VerdictPane system={system} model={searched} trace={trace} cursor={cursor} show={show} />
-          <Broken state={state} isHarmless={isHarmless} seek={(to) => send({ do: 'seek', to })} />
-        </Panel>
-        <Panel title="Change the settings">{knobs}</Panel>
-        <Panel title="The clients’ code">
+        </MorePart>
+        <MorePart title="Change the settings">{knobs}</MorePart>
+        <MorePart title="The clients’ code">
           <ProgramPane scenario={scenario} world={calmWorld} />
-        </Panel>
-        <div className="mb-4">
-          <Fold title="As text">
-            <AsText title={scenario.title} rows={rows} cursor={cursor} send={send} note={note} />
-          </Fold>
-        </div>
+        </MorePart>
         {share(rows)}
+        <MorePart title="As text">
+          <AsText title={scenario.title} rows={rows} cursor={cursor} send={send} note={note} />
+        </MorePart>
       </div>
     </section>
-  );
-}
-
-/**
- * One sentence for each broken guarantee. It takes its room from the start, so that nothing moves.
- */
-function Broken({
-  state: { trace, cursor },
-  isHarmless,
-  seek,
-}: {
-  state: DemoState;
-  isHarmless: boolean;
-  seek: (to: number) => void;
-}) {
-  if (trace.violations.length === 0) return null;
-  return (
-    <ol className="mt-4 list-none pl-0 text-[0.9375rem]">
-      {trace.violations.map(({ property, step, words }) => (
-        <li key={property} className={`mt-0! py-0.5 ${step < cursor ? '' : 'invisible'}`}>
-          <span className={isHarmless ? undefined : 'font-medium text-broken'}>{words}</span>{' '}
-          {isHarmless && <span className="font-medium text-held">No harm: the late write is refused.</span>}{' '}
-          <button
-            type="button"
-            className="text-sm whitespace-nowrap text-accent underline underline-offset-4"
-            onClick={() => seek(step + 1)}
-          >
-            at {trace.steps[step]?.at.$at} ms
-          </button>
-        </li>
-      ))}
-    </ol>
   );
 }

@@ -1,9 +1,11 @@
 // The moves that the reader can make at this moment. Taking one replaces the rest of the run. A move with a time window
 // has a button for each end of it, since that is where races are.
+
 import { memo, type ReactNode, useRef } from 'react';
 import { moveWords } from '#lib/demo/move-words.ts';
 import type { Move, Ms } from '#lib/lock/index.ts';
 import type { DemoAction } from './use-demo.ts';
+import { useWording } from './use-wording.ts';
 
 export const Moves = memo(function Moves({
   moves,
@@ -15,6 +17,7 @@ export const Moves = memo(function Moves({
   next: string | null;
   send: (action: DemoAction) => void;
 }) {
+  const { say } = useWording();
   const group = useRef<HTMLFieldSetElement>(null);
   const take = (move: Move, at: Ms) => {
     send({ do: 'take', move, at });
@@ -34,7 +37,7 @@ export const Moves = memo(function Moves({
             className="mt-0! flex items-stretch gap-x-1 border-t border-line text-[0.9375rem] last:border-b"
           >
             <Take move={move} at={move.window[0].$at} take={take}>
-              <span className="min-w-0 [overflow-wrap:anywhere]">{moveWords(move)}</span>{' '}
+              <span className="min-w-0 [overflow-wrap:anywhere]">{say(moveWords(move))}</span>{' '}
               {move.label === next && <span className="text-xs whitespace-nowrap text-muted">comes next</span>}
             </Take>
             {move.window[1].$at > move.window[0].$at && <Take move={move} at={move.window[1].$at} take={take} late />}
@@ -58,16 +61,17 @@ function Take({
   late?: boolean;
   children?: ReactNode;
 }) {
+  const { say, time } = useWording();
   return (
     <button
       type="button"
       onClick={() => take(move, at)}
-      aria-label={late ? `or ${at} ms: ${moveWords(move)}` : undefined}
+      aria-label={late ? `or ${time(at)}: ${say(moveWords(move))}` : undefined}
       className={`flex min-h-9 items-center gap-2 px-1.5 py-1 text-left text-accent hover:bg-accent-soft pointer-coarse:min-h-11 ${late ? 'shrink-0' : 'min-w-0 grow'}`}
     >
       {children}{' '}
       <span className="ml-auto text-sm whitespace-nowrap text-muted tabular-nums">
-        {late ? `or ${at} ms` : `${at} ms`}
+        {late ? `or ${time(at)}` : time(at)}
       </span>
     </button>
   );

@@ -1,8 +1,10 @@
 // The program of each client as code. It marks the line that runs next, and says why a client waits.
+
 import { memo } from 'react';
 import { ClientSign, ink, soft } from '#components/story/shapes.tsx';
 import { codeOf } from '#lib/demo/program-code.ts';
 import { type NodeId, programState, type Scenario, type World } from '#lib/lock/index.ts';
+import { useWording } from './use-wording.ts';
 
 export const ProgramPane = memo(function ProgramPane({ scenario, world }: { scenario: Scenario; world: World }) {
   const clients = Object.entries(scenario.clients);
@@ -37,14 +39,15 @@ function Client({
   world: World;
   lines: readonly string[];
 }) {
+  const { say, name } = useWording();
   const { line, waits } = programState(world, id);
   return (
     <div className="min-w-0">
       <p className="mb-1.5 flex items-baseline gap-2 text-sm">
-        <ClientSign hue={hue} id={id} />
-        <span className="text-muted">{waits ?? 'ready'}</span>
+        <ClientSign hue={hue} id={name(id)} />
+        <span className="text-muted">{say(waits ?? 'ready')}</span>
       </p>
-      <Code lines={lines} lit={line} hue={hue} label={`${title}: program of client ${id}`} />
+      <Code lines={lines} lit={line} hue={hue} label={`${title}: program of client ${name(id)}`} />
     </div>
   );
 }
@@ -60,6 +63,7 @@ function Code({
   hue: number;
   label: string;
 }) {
+  const { code } = useWording();
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scroll container must be reachable by keyboard
     <section className="overflow-x-auto" tabIndex={0} aria-label={label}>
@@ -71,7 +75,7 @@ function Code({
             className="mt-0! border-l-2 border-line pr-2 pl-2.5 whitespace-pre"
             style={at === lit ? { borderColor: ink(hue), background: soft(hue) } : undefined}
           >
-            {text}
+            {code(text)}
           </li>
         ))}
       </ol>

@@ -13,19 +13,17 @@ type Props = {
   /** Is the cursor at the end of the run? */
   readonly over: boolean;
   readonly label: string;
-  /** Tells the run with the times and tokens of its lesson: a millisecond as a second. */
-  readonly inSeconds?: boolean;
   /** Draws and names the messages in flight. */
   readonly withMessages?: boolean;
 };
 
 export function RunPicture(props: Props): ReactNode {
-  const { system, trace, cursor, over, label, inSeconds = false, withMessages = true } = props;
+  const { system, trace, cursor, over, label, withMessages = true } = props;
   const { scenario } = system;
   const crowd = useMemo(() => (isCrowd(scenario) ? crowdOf(trace, scenario) : null), [trace, scenario]);
   const story = useMemo(
-    () => (crowd ? null : storyAt(system, { trace, cursor }, { isOver: over, inSeconds, withMessages })),
-    [crowd, system, trace, cursor, over, inSeconds, withMessages],
+    () => (crowd ? null : storyAt(system, { trace, cursor }, { isOver: over, withMessages })),
+    [crowd, system, trace, cursor, over, withMessages],
   );
   if (story) return <StoryPicture story={story} label={label} />;
   return crowd && <Crowd picture={crowd} cursor={cursor} label={label} />;

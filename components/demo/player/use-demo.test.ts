@@ -17,7 +17,7 @@ import {
 const paused = compile(scenarioById('pause-no-fence') ?? (scenarios[0] as never));
 const reduce = demoReducer(paused);
 const pressed = (state: DemoState, ...actions: DemoAction[]) => actions.reduce(reduce, state);
-const start = firstState(paused, 'start');
+const start = firstState(paused);
 
 /** The possible moves at the current place. */
 function offered(state: DemoState) {
@@ -40,16 +40,8 @@ describe('going through a run', () => {
   });
 
   test('a finished run plays again from its start', () => {
-    const again = pressed(firstState(paused, 'end'), { do: 'run' });
+    const again = pressed({ ...start, cursor: start.trace.steps.length }, { do: 'run' });
     expect(again).toMatchObject({ cursor: 0, running: true });
-  });
-
-  test('opens just after the last broken guarantee, or at the end of a run that breaks none', () => {
-    const { trace, cursor } = firstState(paused, 'break');
-    expect(cursor).toBe((trace.violations.at(-1)?.step ?? -1) + 1);
-    expect(cursor).toBeLessThan(trace.steps.length);
-    const quiet = firstState(compile(scenarioById('seat-14a-locked-two') ?? (scenarios[0] as never)), 'break');
-    expect(quiet.cursor).toBe(quiet.trace.steps.length);
   });
 
   test('a place outside the run is moved inside', () => {
@@ -163,7 +155,7 @@ describe('undoing a turned knob', () => {
     by,
     place: { trace: firstTrace(system), cursor: 2 },
   });
-  const begun: TunedRun = { system: paused, state: firstState(paused, 'break') };
+  const begun: TunedRun = { system: paused, state: { ...start, cursor: 20 } };
   const given = (...actions: readonly (DemoAction | DemoChange)[]) => actions.reduce(tunedRunReducer, begun);
   const shown = ({ system, state: { trace, cursor } }: TunedRun) => ({ system, trace, cursor });
   /** The first possible move at the start, whatever it is. */

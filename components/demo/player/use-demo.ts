@@ -3,10 +3,11 @@
 // and replaces the rest of the run. The reducer is pure; the hooks play the run.
 import { useCallback, useEffect, useReducer } from 'react';
 import type { DemoSetting } from '#lib/demo/knobs-setting.ts';
+import { isCrowd } from '#lib/demo/story.ts';
+import { toldStepsOf } from '#lib/demo/text/scene-words.ts';
 import {
   continueNaturally,
   firstTrace,
-  keyMomentCursor,
   maxSteps,
   onlyRepeats,
   type RunPosition,
@@ -24,7 +25,6 @@ import {
   type Trace,
   traceOf,
 } from '#lib/lock/index.ts';
-import { slower, useSpeed } from './playing-speed.ts';
 
 /** A system, and the setting of the knobs that made it, if any was turned. */
 type Tuned = { readonly system: System; readonly setting?: DemoSetting | undefined };
@@ -47,11 +47,8 @@ export type DemoAction =
   /** Shows another run, such as a counterexample. `play` plays it from its start. */
   | { readonly do: 'load'; readonly script: readonly string[]; readonly play: boolean };
 
-/** `break` is the run's last harm or refusal, or the end of a run without any. */
-export function firstState(system: System, place: 'start' | 'break' | 'end'): DemoState {
-  const trace = firstTrace(system);
-  const cursor = { start: 0, break: keyMomentCursor(trace), end: trace.steps.length }[place];
-  return { trace, cursor, running: false, undo: [], redo: [] };
+export function firstState(system: System): DemoState {
+  return { trace: firstTrace(system), cursor: 0, running: false, undo: [], redo: [] };
 }
 
 export function demoReducer(system: System) {
@@ -94,7 +91,7 @@ export function demoReducer(system: System) {
         return replaceRun(state, { trace: loaded, cursor: action.play ? 0 : loaded.steps.length }, action.play);
       }
       case 'reset':
-        return { ...firstState(system, 'start') };
+        return firstState(system);
       case 'undo': {
         const before = state.undo.at(-1);
         if (!before) return state;
@@ -133,11 +130,14 @@ function pushed(undo: readonly PastRun[], place: PastRun): readonly PastRun[] {
   return [...undo, place].slice(-50);
 }
 
-/** Slow enough to read. The run of a crowd has hundreds of steps, so it plays in about six seconds in all. */
+/** The pace between sentences. The run of a crowd has hundreds of steps, so it plays in about six seconds in all. */
 export function playbackPace(steps: number): { readonly everyMs: Ms; readonly by: number } {
-  if (steps <= 80) return { everyMs: 380, by: 1 };
+  if (steps <= 80) return { everyMs: 200, by: 1 };
   return { everyMs: 40, by: Math.ceil(steps / 150) };
 }
+
+/** How long a playing run rests on a new sentence. */
+const readingMs: Ms = 1300;
 
 type DemoHook = {
   readonly system: System;
@@ -187,10 +187,14 @@ export function tunedRunReducer(
 }
 
 /** Plays a run while it is `running`, and returns how to send actions. With reduced motion, a run jumps to its end. */
-export function usePlayer({ trace, running }: DemoState, dispatch: (action: DemoAction) => void): DemoHook['send'] {
-  const [speed] = useSpeed();
+export function usePlayer(
+  system: System,
+  { trace, cursor, running }: DemoState,
+  dispatch: (action: DemoAction) => void,
+): DemoHook['send'] {
   const { everyMs, by } = playbackPace(trace.steps.length);
-  const beatMs = everyMs * slower[speed];
+  const isTold = running && toldStepsOf(system, trace).some(({ step }) => step === cursor - 1);
+  const beatMs = isTold && !isCrowd(system.scenario) ? readingMs : everyMs;
   useEffect(() => {
     if (!running) return;
     const beat = setInterval(() => dispatch({ do: 'tick', by }), beatMs);
@@ -215,7 +219,7 @@ export function useRun(first: System, opening: (system: System) => DemoState): R
     first,
     (made): TunedRun => ({ system: made, state: opening(made) }),
   );
-  const send = usePlayer(state, dispatch);
+  const send = usePlayer(system, state, dispatch);
   const change = useCallback<RunHook['change']>(
     (to, place, turn) => dispatch({ do: 'change', system: to, place, ...turn }),
     [],

@@ -1,5 +1,6 @@
 // Shows the guarantees of a scenario, whether this run breaks them, and the result of a search of all schedules. One
 // run proves nothing, so the two are shown separately. The bounds of a search are beside its result.
+
 import { useId, useRef, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { toQuery } from '#lib/demo/demo-url.ts';
@@ -20,6 +21,7 @@ import {
 } from '#lib/lock/index.ts';
 import { isOver } from './use-demo.ts';
 import { type Searching, useSearch } from './use-search.ts';
+import { useWording } from './use-wording.ts';
 
 /** A smaller scenario that is searched instead of one with many clients, and the address of its demo. */
 export type SearchedSystem = { readonly system: System; readonly address: string };
@@ -118,13 +120,14 @@ export function VerdictPane({
 }
 
 function InThisRun({ trace, property, cursor }: { trace: Trace; property: PropertyId; cursor: number }) {
+  const { time } = useWording();
   if (propertyById(property)?.kind === 'sometimes') return null;
   const violation = trace.violations.find((found) => found.property === property);
   const broken = violation && violation.step < cursor;
   if (broken) {
     return (
       <span className="block text-sm font-medium text-broken">
-        This run: broken at {trace.steps[violation.step]?.at.$at} ms.
+        This run: broken at {time(trace.steps[violation.step]?.at.$at ?? 0)}.
       </span>
     );
   }
@@ -156,6 +159,7 @@ function Answer({
   show: (script: readonly string[]) => void;
 }) {
   const kind = propertyById(property)?.kind ?? 'always';
+  const { say } = useWording();
   const script = 'script' in verdict ? verdict.script : undefined;
   // A script that reaches a 'sometimes' property is good news.
   const look = verdict.kind === 'violated' ? 'text-broken' : verdict.kind === 'holds' ? 'text-held' : 'text-muted';
@@ -163,7 +167,7 @@ function Answer({
     <div className="mt-1 text-sm">
       <p>
         <span className="text-muted">Search: </span>
-        <span className={`font-medium ${look}`}>{answerWords(verdict, kind)}</span>
+        <span className={`font-medium ${look}`}>{say(answerWords(verdict, kind))}</span>
       </p>
       {script !== undefined &&
         script.length > 0 &&
@@ -182,6 +186,7 @@ function Answer({
 
 /** What a verdict rests on: faults that had no room to strike, and what the model leaves out. */
 function Basis({ notes }: { notes: readonly string[] }) {
+  const { say } = useWording();
   if (notes.length === 0) return null;
   return (
     <ul
@@ -190,7 +195,7 @@ function Basis({ notes }: { notes: readonly string[] }) {
     >
       {notes.map((note) => (
         <li key={note} className="mt-1! first:mt-0!">
-          {note}
+          {say(note)}
         </li>
       ))}
     </ul>
@@ -207,6 +212,7 @@ function Suggestions({
   verdict: Verdict;
   search: (within: Partial<Bounds>) => void;
 }) {
+  const { say } = useWording();
   const suggestions = suggestSearches(scenario, verdict);
   if (!suggestions) return null;
   return (
@@ -216,7 +222,7 @@ function Suggestions({
           {text}
         </Button>
       ))}
-      {suggestions.smaller && <p className="text-muted">{suggestions.smaller}</p>}
+      {suggestions.smaller && <p className="text-muted">{say(suggestions.smaller)}</p>}
     </div>
   );
 }

@@ -27,7 +27,7 @@ describe.each(claims)('$slug: $scenario, $property is $is', ({ scenario: id, pro
     if (!demo || is === 'holds') return;
     const system = compile(demo);
     const place = fromQuery(system, Object.fromEntries(new URLSearchParams(query)));
-    const shown = place.kind === 'place' ? place : firstState(system, 'break');
+    const shown = place.kind === 'place' ? place : firstState(system);
     const broken = shown.trace.violations.find((violation) => violation.property === property);
     expect(shown.cursor).toBe((broken?.step ?? Number.NaN) + 1);
   });

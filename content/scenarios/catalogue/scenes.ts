@@ -1,10 +1,10 @@
 // How a chapter tells a demo's run: with the people and the money of its example, and only in words that the reader
-// knows by then. Other lessons and the demo's own page keep the scenario's words, which fit any run of it.
+// knows by then. The demo's own page does the same. Other lessons keep the scenario's words.
 import { inScene, type Scene } from '#lib/demo/scene.ts';
 import type { Scenario } from '#lib/lock/index.ts';
 import type { SceneWords } from '#lib/story/run.ts';
 
-const seat: SceneWords = { client: 'server', tally: ['free', '1 ticket: €180', '2 tickets: €360'] };
+export const seat: SceneWords = { client: 'server', tally: ['free', '1 ticket: €180', '2 tickets: €360'] };
 
 const wallet: SceneWords = { writes: 'writes', balance: { start: 100, changes: [-80, -80] } };
 
@@ -25,6 +25,7 @@ const invoices: SceneWords = {
   store: 'Ann’s inbox',
   writes: 'sends it',
   says: { read: 'prepares the invoice', write: 'sends the invoice' },
+  afterWrite: { read: 'sees it sent', write: 'sends the next one' },
   withReads: false,
   tally: ['no invoice', '1 invoice: €90', '2 invoices: €180'],
   harm: { 'no-lost-update': 'sent twice', 'no-double-effect': 'sent twice' },
@@ -34,6 +35,7 @@ const payout: SceneWords = {
   store: 'Ann’s payout',
   reads: 'sees it unpaid',
   writes: 'approves',
+  afterWrite: { read: 'sees it paid', write: 'approves the next' },
   withReads: true,
   tally: ['unpaid', '€4,000', '€8,000'],
   harm: { 'no-lost-update': 'paid twice' },
@@ -94,7 +96,7 @@ export const scenes: Readonly<Record<string, Readonly<Record<string, Scene>>>> =
       words: invoices,
     },
     'redlock-five-servers': { words: invoices },
-    'cron-two-clocks': { title: 'A nightly job that runs twice', words: invoices },
+    'cron-two-clocks': { title: 'A nightly job that runs twice', words: { ...invoices, afterWrite: {} } },
     'cron-unique-row': {
       title: 'A nightly job with a unique row',
       point: 'The row for tonight already exists, so B sends no invoices.',

@@ -7,6 +7,7 @@ export const bookingWords: StoryWords = {
   reads: 'sees it free',
   writes: 'sells',
   says: { read: 'sees that the seat is free', write: 'sells the seat' },
+  afterWrite: { read: 'sees it sold' },
   harm: { 'no-double-effect': 'sold twice' },
 };
 

@@ -1,9 +1,11 @@
 // “Break it” in a real browser: puzzles are won with their choices, with single moves or with a claim, each fits a
 // phone, and a guest without an account keeps their results.
+
 import { expect, type Locator, type Page } from '@playwright/test';
 import { breakPuzzleById, breakPuzzles } from '#content/puzzles/index.ts';
 import { allPuzzles } from '#content/puzzles/list.ts';
 import { moveWords } from '#lib/demo/move-words.ts';
+import { wordingOf } from '#lib/demo/wording.ts';
 import { compile, replay } from '#lib/lock/index.ts';
 import { choicesAfter } from '#lib/puzzles/choices.ts';
 import { verdictOn } from '#lib/puzzles/judgement.ts';
@@ -29,7 +31,7 @@ async function choose(page: Page, ...labels: readonly string[]): Promise<void> {
   for (const label of labels) await choice(page, label).press('Enter');
 }
 
-const pausedHolder = ['A takes the lock', 'A reads the counter', 'Freeze A', 'Let the rest play out'];
+const pausedHolder = ['A takes the lock', 'A reads the total', 'Freeze A', 'Let the rest play out'];
 
 test('a guest solves the first puzzle by keyboard, and the list and the lesson show it', async ({ page }) => {
   const errors = collectErrors(page);
@@ -39,7 +41,7 @@ test('a guest solves the first puzzle by keyboard, and the list and the lesson s
   for (const label of ['A reads the seat', 'B reads the seat', 'A sells the seat']) {
     await byKeyboard(page, choice(page, label));
   }
-  await expect(report(page)).toContainText('A has sold the seat.');
+  await expect(report(page)).toContainText('A sells the seat.');
   const kept = saved(page);
   await byKeyboard(page, choice(page, 'B sells the seat'));
   await expect(report(page)).toContainText('Solved');
@@ -134,7 +136,7 @@ test.describe('on a phone', () => {
 test('a run that breaks nothing says so, and a lock that holds is solved with that claim', async ({ page }) => {
   const verdict = verdictOn(breakPuzzleById('locked-seat')!);
   await open(page, 'locked-seat');
-  await choose(page, 'r1 takes the lock', 'r2 tries the lock', 'Let the rest play out');
+  await choose(page, 'A takes the lock', 'B tries the lock', 'Let the rest play out');
   await expect(report(page)).toContainText('Nothing broke.');
   await choose(page, 'It holds');
   await expect(report(page)).toContainText('Solved: it holds.', { timeout: 30_000 });
@@ -162,8 +164,8 @@ test('single moves win at par', async ({ page }) => {
   await button(page, 'Show par').press('Enter');
   await expect(page.getByText(`Par is ${verdict.script.length} moves`)).toBeVisible();
   for (const [index, { move, at }] of replay(compile(puzzle.scenario), verdict.script).steps.entries()) {
-    const named = movesGroup(page).getByRole('button', { name: moveWords(move) });
-    await named.filter({ hasText: ` ${at.$at} ms` }).press('Enter');
+    const named = movesGroup(page).getByRole('button', { name: wordingOf(puzzle.scenario).say(moveWords(move)) });
+    await named.filter({ hasText: ` ${at.$at} s` }).press('Enter');
     await expect(moment(page)).toHaveValue(String(index + 1));
   }
   await expect(page.getByText(`Broken in ${verdict.script.length} moves. That is par`)).toBeVisible();

@@ -4,35 +4,49 @@ import { expect, type Page } from '@playwright/test';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
 import { firstTrace } from '#lib/demo/trace-of.ts';
 import { apply, compile, ended, moves, natural, replay, type Scenario, traceHash } from '#lib/lock/index.ts';
-import { moment, momentOf, movesGroup, ready } from '../../support/demo-page.ts';
+import { caption, moment, momentOf, movesGroup, openMore, ready } from '../../support/demo-page.ts';
 import { collectErrors } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
 
-test('a run can be reset, stepped, taken back and scrubbed from the keyboard', async ({ page }) => {
+for (const width of [390, 1280]) {
+  test(`at ${width} px a demo opens at its start, with five controls under a picture as wide as the page`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height: 664 });
+    await page.goto('/demos/seat-14a-paused');
+    expect(await momentOf(page)).toBe(0);
+    await expect(page.locator('[data-demo] :is(button, input, select, a):visible')).toHaveCount(5);
+    await expect(page.getByRole('button', { name: 'Run', exact: true })).toBeInViewport({ ratio: 1 });
+    expect((await page.locator('[data-story]').boundingBox()).width).toBeGreaterThan(0.75 * width);
+  });
+}
+
+test('Step and Back go from sentence to sentence, and an arrow key makes one move', async ({ page }) => {
   await page.goto('/demos/pause-no-fence');
-  await page.getByRole('button', { name: 'Reset' }).press('Enter');
-  await moment(page).focus();
-  await page.keyboard.press('Home');
-  expect(await momentOf(page)).toBe(0);
-  await page.getByRole('button', { name: 'Step' }).press('Enter');
-  expect(await momentOf(page)).toBe(1);
-  await page.getByRole('button', { name: 'Step' }).press('Enter');
-  await page.getByRole('button', { name: 'Back' }).press('Enter');
-  expect(await momentOf(page)).toBe(1);
-  await moment(page).focus();
-  await page.keyboard.press('End');
-  expect(await momentOf(page)).toBeGreaterThan(10);
+  await ready(page);
+  for (const [name, words] of [
+    ['Step', 'A has the lock.'],
+    ['Step', 'A reads €100.'],
+    ['Back', 'A has the lock.'],
+  ]) {
+    await page.getByRole('button', { name, exact: true }).press('Enter');
+    await expect(caption(page)).toHaveText(words);
+  }
+  await page.keyboard.press('ArrowRight');
+  await expect(page).toHaveURL(/at=4$/);
 });
 
-test('running shows the broken guarantee with its sentence', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto('/demos/pause-no-fence');
+test('at the outcome, Run plays the whole run again, up to the sentence of the lesson', async ({ page }) => {
+  await page.goto('/demos/seat-14a-paused?at=26');
+  await ready(page);
   await page.getByRole('button', { name: 'Run', exact: true }).click();
-  await expect(page.getByText(/both believe they hold the lock/).first()).toBeVisible();
+  await expect(caption(page)).toHaveText('A has the lock.');
+  await expect(caption(page)).toContainText(scenarioById('seat-14a-paused').point, { timeout: 30_000 });
 });
 
 test('another move replaces the rest of the run', async ({ page }) => {
   await page.goto('/demos/pause-no-fence');
+  await openMore(page);
   await moment(page).focus();
   await page.keyboard.press('Home');
   for (let step = 0; step < 6; step += 1) await page.keyboard.press('ArrowRight');
@@ -47,16 +61,18 @@ test('another move replaces the rest of the run', async ({ page }) => {
 
 test('the search finds the counterexample in a worker, and shows it', async ({ page }) => {
   await page.goto('/demos/pause-no-fence');
+  await openMore(page);
   await page.getByRole('button', { name: 'Search for a counterexample' }).click();
   await expect(page.getByText(/Broken with one fault/i)).toBeVisible({ timeout: 30_000 });
   await page.getByRole('button', { name: 'Show me' }).click();
-  await expect(page.getByText(/This run: broken/).first()).toBeVisible();
+  await expect(page.getByText(/This run: broken/).first()).toBeVisible({ timeout: 30_000 });
   // The run plays where the reader can see it.
   await expect(page.locator('[data-story]')).toBeInViewport({ ratio: 0.9 });
 });
 
 test('a search that finds nothing names its bounds', async ({ page }) => {
   await page.goto('/demos/pause-fence-writes');
+  await openMore(page);
   await page.getByRole('radio', { name: /newer holder/ }).check();
   await page.getByRole('button', { name: 'Search for a counterexample' }).click();
   await expect(page.getByText(/No failure found .*states/).first()).toBeVisible({ timeout: 45_000 });
@@ -66,6 +82,7 @@ test('“holds” names a fault without room, and what the model leaves out', as
   await page.goto('/demos/experiment?lock=etcd&network=1-1&faults=partition:1&property=one-believer', {
     waitUntil: 'networkidle',
   });
+  await openMore(page);
   await page.getByRole('button', { name: 'Search for a counterexample' }).click();
   await expect(page.getByRole('list', { name: 'What this result rests on' }).getByRole('listitem')).toHaveText([
     /^The partition had no room to strike/,
@@ -76,6 +93,7 @@ test('“holds” names a fault without room, and what the model leaves out', as
 test('a search can be stopped', async ({ page }) => {
   // Large enough that it is still running.
   await page.goto('/demos/pause-fence-seal?clients=4');
+  await openMore(page);
   await page.getByRole('radio', { name: /accepted update/ }).check();
   await page.getByRole('button', { name: 'Search for a counterexample' }).click();
   await page.getByRole('button', { name: 'Stop' }).click();
@@ -98,7 +116,7 @@ test('47 requests sell 47 tickets without a lock and one with it', async ({ page
 
 test('the table describes the same run as the picture', async ({ page }) => {
   await page.goto('/demos/pause-fence-writes');
-  await page.getByText('As text', { exact: true }).click();
+  await openMore(page);
   await expect(page.getByRole('table').getByRole('row').nth(3)).toBeVisible();
   await expect(page.getByRole('table')).toContainText(/refused/);
 });
@@ -141,9 +159,7 @@ test('the page opens with the run that Node computes: the script, then natural m
 
 /** The rows of the table that describes the run, and the current moment. */
 async function shown(page: Page): Promise<{ readonly rows: readonly string[]; readonly moment: number }> {
-  const table = page.locator('details').filter({ hasText: 'As text' });
-  if (!(await table.evaluate((box) => (box as HTMLDetailsElement).open))) await table.locator('summary').press('Enter');
-  const inTable = table.getByRole('table').getByRole('row');
+  const inTable = page.getByRole('table').getByRole('row');
   await expect(inTable.first()).toBeVisible();
   const rows = await inTable.allInnerTexts();
   return { rows, moment: await momentOf(page) };
@@ -187,10 +203,9 @@ for (const { id, searchOn = id } of new Set([...searched, ...ofEachLock])) {
     await page.setViewportSize({ width: 390, height: 844 });
     const errors = collectErrors(page);
     await page.goto(`/demos/${id}`);
-    await ready(page);
+    await openMore(page);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
     const heard = await hearSearches(page);
-    await page.getByRole('button', { name: 'Search for a failure' }).click();
     await page.getByRole('button', { name: 'Search for a counterexample' }).click();
     await expect.poll(heard).toEqual([traceHash(firstTrace(compile(scenarioById(searchOn) as Scenario)))]);
     // The page has compared it with its own hash, and would show a message here if they differed.
@@ -207,13 +222,13 @@ for (const address of [
   test(`${address} shows the same in a browser that has never been here`, async ({ page, browser }) => {
     const otherPage = await browser.newPage();
     await page.goto(address);
-    await ready(page);
+    await openMore(page);
     // Make another move, so that the address has to describe a changed run.
     await movesGroup(page).getByRole('button').last().click();
     await expect(page).toHaveURL(/moves=/);
     const before = await shown(page);
     await otherPage.goto(page.url());
-    await ready(otherPage);
+    await openMore(otherPage);
     expect(await shown(otherPage)).toEqual(before);
     await otherPage.close();
   });
@@ -222,7 +237,7 @@ for (const address of [
 test('the copied link and the copied text both open the same run', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto('/demos/pause-no-fence?ttl=20');
-  await ready(page);
+  await openMore(page);
   await page.getByRole('button', { name: 'Copy link' }).press('Enter');
   await expect(page.getByText('Copied a link to this moment')).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());
@@ -231,34 +246,18 @@ test('the copied link and the copied text both open the same run', async ({ page
   await expect(page.getByText('Copied the run as text.')).toBeVisible();
   const lines = (await page.evaluate(() => navigator.clipboard.readText())).split('\n');
   expect(lines[0]).toBe('A paused holder, no fencing');
-  expect(lines.some((line) => /^ *\d+ ms {2}A is paused until \d+ ms and does not notice/.test(line))).toBe(true);
+  expect(lines.some((line) => /^ *\d+ s {2}A is paused until \d+ s and does not notice/.test(line))).toBe(true);
   expect(lines).toContain(link);
-});
-
-test('the playing speed is kept', async ({ page }) => {
-  await page.goto('/demos/pause-no-fence');
-  await ready(page);
-  await page.getByLabel('Speed').selectOption('slow');
-  await page.goto('/demos/slow-packet');
-  await ready(page);
-  await expect(page.getByLabel('Speed')).toHaveValue('slow');
 });
 
 test('a whole demo by keyboard: to the break, back, another move, undone, run', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('/demos/pause-no-fence');
-  await ready(page);
-  const where = page.getByRole('button', { name: 'Where it breaks' });
-  await page.getByRole('button', { name: 'Reset' }).press('Enter');
-  await where.press('Enter');
+  await openMore(page);
+  await page.keyboard.press('End');
   await expect(page.getByText(/This run: broken/).first()).toBeVisible();
-  // A reader at the end of the run is told that no move is left.
-  await expect(where).toHaveAttribute('aria-disabled', 'true');
-  await expect(where).toBeFocused();
-  const broken = await momentOf(page);
-  await page.keyboard.press('ArrowLeft');
-  expect(await momentOf(page)).toBe(broken - 1);
-  await expect(where).toHaveAttribute('aria-disabled', 'false');
+  await page.getByRole('button', { name: 'Reset' }).press('Enter');
+  expect(await momentOf(page)).toBe(0);
   const group = movesGroup(page);
   await group.getByRole('button').first().press('Enter');
   await expect(group).toBeFocused();
@@ -268,17 +267,17 @@ test('a whole demo by keyboard: to the break, back, another move, undone, run', 
   await expect(page.getByText('The run is over.', { exact: false })).toBeVisible();
 });
 
-test('a run in which the fix works says so, and offers no way to where it breaks', async ({ page }) => {
+test('a run in which the fix works says so', async ({ page }) => {
   await page.goto('/demos/seat-14a-fenced');
+  await openMore(page);
+  await page.keyboard.press('End');
   await expect(page.locator('[data-ending=held]')).toBeVisible();
   await expect(page.getByText(/^It works. One ticket is sold/)).toBeVisible();
-  await expect(page.getByText('No harm: the late write is refused.')).toBeVisible();
-  await expect(page.getByRole('button', { name: 'Where it breaks' })).toHaveCount(0);
 });
 
 test('a search whose worker does not load says so, and runs at the next press', async ({ page }) => {
   await page.goto('/demos/seat-14a');
-  await ready(page);
+  await openMore(page);
   await page.evaluate(() => {
     const { Worker: Real } = globalThis;
     globalThis.Worker = class extends Real {

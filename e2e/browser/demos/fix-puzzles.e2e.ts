@@ -7,12 +7,13 @@ import { toQuery } from '#lib/demo/demo-url.ts';
 import { check, compile, replay } from '#lib/lock/index.ts';
 import { repaired as repairedWith } from '#lib/puzzles/repair.ts';
 import { bestRepair } from '#lib/puzzles/repair-judgement.ts';
+import { caption } from '../../support/demo-page.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
 
 test('every puzzle opens with its price', async ({ page }) => {
   for (const { id } of repairPuzzles) {
-    expect(await (await page.request.get(`/demos/fix/${id}`)).text(), id).toMatch(/cheapest repair costs \D{0,9}\d/);
+    expect(await (await page.request.get(`/demos/fix/${id}`)).text(), id).toMatch(/Cheapest repair.*<td>\d+ s</);
   }
 });
 
@@ -24,7 +25,9 @@ for (const puzzle of repairPuzzles.filter(({ id }) => repaired.includes(id))) {
     const best = bestRepair(puzzle);
     if (!best) throw new Error('there is a repair');
     await page.goto(`/demos/fix/${puzzle.id}`);
-    await expect(page.getByText(`The cheapest repair costs ${best.cost.total}.`)).toBeVisible();
+    await expect(page.getByRole('region', { name: 'Cost' }).getByRole('cell').last()).toHaveText(
+      `${best.cost.deadMs} s`,
+    );
     for (const [at, { name, settings }] of puzzle.knobs.entries()) {
       const wanted = best.picks[at] ?? 0;
       const radios = page.getByRole('group', { name, exact: true }).getByRole('radio');
@@ -39,9 +42,7 @@ for (const puzzle of repairPuzzles.filter(({ id }) => repaired.includes(id))) {
     await hydrated(page.getByRole('button', { name: 'Attack this design' }));
     await page.getByRole('button', { name: 'Attack this design' }).press('Enter');
     await expect(page.getByRole('heading', { name: 'Solved' })).toBeFocused({ timeout: 40_000 });
-    await expect(
-      page.getByText(`It costs ${best.cost.total}, counting messages and milliseconds. That is the cheapest repair.`),
-    ).toBeVisible();
+    await expect(page.getByText('That is the cheapest repair.')).toBeVisible();
     await expect(page.getByRole('link', { name: /^(Next puzzle|All puzzles)/ })).toBeVisible();
   });
 }
@@ -51,9 +52,9 @@ test('a failed repair shows how it breaks', async ({ page }) => {
   await page.goto('/demos/fix/fix-paused-holder');
   await hydrated(page.getByRole('button', { name: 'Attack this design' }));
   await page.getByRole('button', { name: 'Attack this design' }).click();
-  await expect(page.getByRole('figure')).toContainText(/frozen 60.ms.*increments were accepted, but/s);
+  await expect(page.getByRole('figure')).toContainText(/frozen 1.min.*increments were accepted, but/s);
   await page.goto((await page.getByRole('link', { name: /^Full run/ }).getAttribute('href')) ?? '');
-  await expect(page.getByRole('status').filter({ hasText: /Broken: .*overwrote/ })).toBeVisible();
+  await expect(caption(page)).toHaveText(/It breaks.*overwrote/);
 });
 
 test('a link to a broken run opens, and leads to that run', async ({ page }) => {
@@ -66,7 +67,7 @@ test('a link to a broken run opens, and leads to that run', async ({ page }) => 
   const trace = replay(system, verdict.script);
   await page.goto(`/demos/fix/${puzzle.id}${toQuery(system, trace, trace.steps.length)}`);
   await page.getByRole('link', { name: 'Step through the run of this link' }).click();
-  await expect(page.getByRole('status').filter({ hasText: /Broken: .*overwrote/ })).toBeVisible();
+  await expect(caption(page)).toHaveText(/It breaks.*overwrote/);
 });
 
 test('turned knobs have an address; a repair from a link counts once its reader turns a knob', async ({
@@ -103,10 +104,10 @@ test('turned knobs have an address; a repair from a link counts once its reader 
   await radio(other, 0).click();
   const kept = other.waitForResponse((response) => response.url().includes('/api/me'));
   await search.press('Enter');
-  await expect(other.getByText(`It costs ${best.cost.total},`)).toBeVisible({ timeout: 30_000 });
+  await expect(other.getByText('That is the cheapest repair.')).toBeVisible({ timeout: 30_000 });
   await expect(other.getByText('These settings came from a link')).toHaveCount(0);
   await kept;
   await other.reload();
-  await expect(other.getByText(`Your best so far: ${best.cost.total}.`)).toBeVisible();
+  await expect(other.getByText('You have found the cheapest repair.')).toBeVisible();
   await other.context().close();
 });

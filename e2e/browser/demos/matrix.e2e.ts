@@ -4,6 +4,7 @@
 import { expect } from '@playwright/test';
 import { backends } from '#lib/lock/index.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
+import { openMore } from '../../support/demo-page.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
 
@@ -11,13 +12,14 @@ test('a broken cell opens the run that breaks it', async ({ page }) => {
   await page.goto('/demos/matrix');
   await page.getByRole('link', { name: /^broken.*Redis, one server, client pause, without fencing/ }).press('Enter');
   await expect(page).toHaveURL(/\/demos\/experiment\?lock=redis&.*moves=/);
+  await openMore(page);
   await expect(page.getByText(/increments were accepted, but the value is/).first()).toBeVisible();
   await expect(page.getByText(/This run: broken/).first()).toBeVisible();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Redis, one server: client pause, without fencing');
   await expect(
     page.getByText(/Broken\. One fault is enough\. The shortest failing run has \d+ moves and is shown below/),
   ).toBeVisible();
-  await expect(page.getByText(/^What goes wrong in this run: pause [AB] for 60 ms\.$/)).toBeVisible();
+  await expect(page.getByText(/^What goes wrong in this run: pause [AB] for 60 s\.$/)).toBeVisible();
   await page.getByRole('link', { name: 'Back to this row of the matrix' }).press('Enter');
   await expect(page).toHaveURL('/demos/matrix#redis');
 });
@@ -30,8 +32,9 @@ test('a cell that holds opens with its proof and its name, and links back to its
   await expect(page).toHaveURL(/\/demos\/experiment\?lock=redis&fence=reads-and-writes&/);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Redis, one server: client pause, with fencing');
   await expect(page.getByRole('status').filter({ hasText: `Holds. No failure found` })).toContainText(/\d states/);
+  await openMore(page);
   await expect(page.getByRole('region', { name: 'Search for a failure' })).toContainText(/\d states/);
-  await expect(page.getByText(/^No fault has happened yet\. Allowed: pause \(60 ms\) once/)).toBeVisible();
+  await expect(page.getByText(/^No fault has happened yet\. Allowed: pause \(60 s\) once/)).toBeVisible();
   await page.getByRole('link', { name: 'Back to this row of the matrix' }).press('Enter');
   await expect(page).toHaveURL('/demos/matrix#redis');
   await expect(page.locator('tbody#redis')).toBeInViewport();
@@ -63,6 +66,7 @@ test('an opened cell and the list of demos are for everybody, in both themes', a
 test('turning a knob removes the proof, and undo brings both back', async ({ page }) => {
   await page.goto('/demos/matrix');
   await page.getByRole('link', { name: /^holds.*Redis, one server, client pause, with fencing/ }).press('Enter');
+  await openMore(page);
   await expect(page.getByRole('status').filter({ hasText: 'Holds. No failure found' })).toBeVisible();
   const fence = page.getByLabel('The store checks');
   await hydrated(fence);

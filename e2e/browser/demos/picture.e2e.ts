@@ -1,6 +1,6 @@
 // The picture of a run on a demo's page: it follows the player and the knobs, and keeps its place.
 import { expect, type Locator, type Page } from '@playwright/test';
-import { moment, momentOf, ready } from '../../support/demo-page.ts';
+import { moment, momentOf, openMore } from '../../support/demo-page.ts';
 import { test } from '../../support/test.ts';
 
 const phone = { width: 390, height: 844 };
@@ -8,19 +8,19 @@ const picture = (page: Page): Locator => page.locator('[data-picture]');
 
 async function open(page: Page, address: string): Promise<void> {
   await page.goto(`/demos/${address}`);
-  await ready(page);
+  await openMore(page);
 }
 
 test('the arrow keys step the picture from an empty run to the refusal, and its height stays', async ({ page }) => {
   await page.setViewportSize(phone);
-  await open(page, 'pause-fence-writes');
+  await open(page, 'pause-fence-writes?at=28');
   await expect(page.locator('[data-story]')).toHaveCount(1);
   await expect(page.getByRole('button', { name: 'Step' })).toBeInViewport();
   const refusal = await momentOf(page);
   const { height } = await picture(page).boundingBox();
   await picture(page).click();
   await page.keyboard.press('Home');
-  await expect(page.locator('[data-store]')).toHaveText('highest token: 33');
+  await expect(page.locator('[data-store]')).toContainText('highest token: 33');
   await expect(page.locator('[data-ending], [data-in-flight]')).toHaveCount(0);
   await page.keyboard.press('ArrowRight');
   await expect(page.locator('[data-in-flight]')).toHaveCount(1);
@@ -29,18 +29,18 @@ test('the arrow keys step the picture from an empty run to the refusal, and its 
     await page.keyboard.press('ArrowRight');
     expect((await picture(page).boundingBox()).height).toBe(height);
   }
-  await expect(page.locator('[data-store]')).toHaveText('highest token: 35');
+  await expect(page.locator('[data-store]')).toContainText('highest token: 35');
   await expect(page.locator('[data-ending]')).toHaveText('refused: 34 < 35');
   await expect(page.locator('[data-refused]')).toHaveCount(1);
   await expect(page.locator('[data-mark]')).toHaveCount(0);
 });
 
 test('harm is shown on the data, from the step that does it', async ({ page }) => {
-  await open(page, 'seat-14a-paused');
-  await expect(page.locator('[data-store=harmed]')).toHaveText('sold to B and A');
+  await open(page, 'seat-14a-paused?at=26');
+  await expect(page.locator('[data-store=harmed]')).toHaveText('2 tickets: €360');
   await expect(page.locator('[data-mark]')).toHaveCount(0);
   await moment(page).fill(`${(await momentOf(page)) - 1}`);
-  await expect(page.locator('[data-store=""]')).toHaveText('sold to B');
+  await expect(page.locator('[data-store=""]')).toHaveText('1 ticket: €180');
 });
 
 test('on a wide page the picture stays in sight and shows a turned knob', async ({ page }) => {
@@ -49,7 +49,7 @@ test('on a wide page the picture stays in sight and shows a turned knob', async 
   const checks = page.getByLabel('The store checks');
   await checks.scrollIntoViewIfNeeded();
   await checks.selectOption('writes');
-  await expect(page.locator('[data-ending]')).toHaveText('refused: 1 < 2');
+  await expect(page.locator('[data-ending]')).toHaveText('refused: 34 < 35');
   await expect(picture(page)).toBeInViewport({ ratio: 1 });
 });
 
@@ -82,9 +82,8 @@ test('the result of a turned knob is described beside it, at once and in view, o
     await page.setViewportSize({ width, height });
     await open(page, 'pause-no-fence');
     const knobs = page.getByRole('region', { name: 'Change the settings' });
-    if (width === phone.width) await knobs.getByRole('button', { name: 'Change the settings' }).click();
     const result = knobs.getByRole('status').filter({ hasText: /Broken|Nothing is broken/ });
-    await expect(result).toHaveText(/^Broken at \d+ ms: A and B both believe/);
+    await expect(result).toHaveText(/^Broken at \d+ s: A and B both believe/);
     const checks = knobs.getByRole('combobox', { name: 'The store checks' });
     const pauses = knobs.getByRole('combobox', { name: /^Pause/ });
     await checks.scrollIntoViewIfNeeded();

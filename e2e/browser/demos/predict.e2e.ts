@@ -49,7 +49,7 @@ test('a demo reveals nothing before the answer, and then says whether the predic
     .getByRole('link', { name: /^Step through it/ })
     .click();
   await expect(page.getByRole('heading', { name: demo.title })).toBeInViewport();
-  await expect(page.getByRole('region', { name: 'Change the settings' })).toBeVisible();
+  await expect(page.getByRole('slider', { name: 'Moment' })).toBeVisible();
   await page.goBack();
   await expect(picture(page)).toBeVisible();
   await expect(asked(page)).toHaveCount(0);

@@ -60,6 +60,6 @@ test('a puzzle opened by a link and a reloaded one both hydrate without an error
   await listening(page);
   await page.goto('/demos/fix/fix-failover');
   await page.getByRole('radio', { name: 'etcd' }).check();
-  await expect(page.getByText('The cheapest repair')).toBeVisible();
+  await expect(page.getByText('Cheapest repair')).toBeVisible();
   expect(errors).toEqual([]);
 });

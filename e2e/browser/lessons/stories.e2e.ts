@@ -1,10 +1,12 @@
 // Lays out the pictures of lessons, demos, puzzles and stored runs on a phone, and measures what the browser has drawn.
+
 import { expect, type Page } from '@playwright/test';
 import { breakPuzzles } from '#content/puzzles/index.ts';
 import { scenarios } from '#content/scenarios/index.ts';
 import { toQuery } from '#lib/demo/demo-url.ts';
 import { questions } from '#lib/demo/matrix-cell.ts';
 import { isCrowd } from '#lib/demo/story.ts';
+import { firstTrace, keyMomentCursor } from '#lib/demo/trace-of.ts';
 import { compile, replay } from '#lib/lock/index.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { rowsFor } from '#lib/node/course/matrix/answers.ts';
@@ -101,8 +103,8 @@ test('at 390 px every demo is whole on one screen, no labels overlap, and nothin
 });
 
 test('so is the picture on the page of every demo', async ({ page }) => {
-  for (const { id } of scenarios.filter((scenario) => !isCrowd(scenario))) {
-    await expectWhole(page, `/demos/${id}`, '[data-story]', 1);
+  for (const demo of scenarios.filter((scenario) => !isCrowd(scenario))) {
+    await expectWhole(page, `/demos/${demo.id}?at=${keyMomentCursor(firstTrace(compile(demo)))}`, '[data-story]', 1);
   }
 });
 

@@ -5,7 +5,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { pathLessons } from '#lib/node/course/path.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
-import { moment, ready } from '../../support/demo-page.ts';
+import { moment, openMore } from '../../support/demo-page.ts';
 import { gradeCard } from '../../support/keys.ts';
 import { skimToEnd } from '../../support/lesson-page.ts';
 import { readyOffline, test } from '../../support/network.ts';
@@ -81,7 +81,7 @@ test('after one visit, the lessons of the path, their demos and the search work 
   await expect(page).toHaveURL('/lessons/leader-election#the-zookeeper-lock');
 
   await page.goto('/demos/pause-no-fence?at=3');
-  await ready(page);
+  await openMore(page);
   await expect(title(page)).toHaveText(scenarioById('pause-no-fence')!.title);
   await expect(moment(page)).toHaveValue('3');
   await button(page, 'Search for a counterexample').click();

@@ -17,12 +17,16 @@ export type StoryWords = {
   readonly token?: string;
   /** Added to each token, where the lesson's story starts later than at 1. */
   readonly earlierGrants?: number;
+  /** A millisecond is told as one, and not as a second. By default, the length of the lease decides. */
+  readonly isRealTime?: boolean;
   /** Verbs: 'sees it free', 'sells', 'session expires'. */
   readonly reads?: string;
   readonly writes?: string;
   readonly expires?: string;
   /** Longer wordings, for captions. */
   readonly says?: { readonly read: string; readonly write: string };
+  /** The verbs of a client whose read finds an earlier write: 'sees it sold'. */
+  readonly afterWrite?: { readonly read?: string; readonly write?: string };
   /** Shows the work, with its length after these words: 'hangs for'. */
   readonly busy?: string;
   /** Shows the second client's later start as a clock that is behind. */

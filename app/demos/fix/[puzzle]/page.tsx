@@ -33,7 +33,7 @@ export default async function RepairPage({ params }: Props) {
   const goal = puzzle.promises.map((promise) => propertyById(promise)?.title).join(' ');
   return (
     <PuzzleFrame place={place} title={puzzle.title} story={puzzle.story} goal={goal}>
-      <RepairPlay key={puzzle.id} puzzle={puzzle} place={place} best={best.cost.total}>
+      <RepairPlay key={puzzle.id} puzzle={puzzle} place={place} best={best.cost}>
         {lesson && (
           <Link href={`/lessons/${lesson.slug}`} className={moreClass}>
             Lesson: {lesson.title}

@@ -1,5 +1,5 @@
 'use client';
-// The parts of a page beside its picture or table. A phone folds them; a wide page has room for all.
+// A part of the page beside the table. A phone folds it; a wide page has room for it.
 import { type ReactNode, useId, useState } from 'react';
 
 const foldClass = 'flex min-h-11 items-center gap-2 font-medium text-accent';
@@ -7,7 +7,7 @@ const foldClass = 'flex min-h-11 items-center gap-2 font-medium text-accent';
 function FoldTitle({ title }: { title: string }): ReactNode {
   return (
     <>
-      <svg width="10" height="10" aria-hidden="true" className="group-open:rotate-90 group-aria-expanded:rotate-90">
+      <svg width="10" height="10" aria-hidden="true" className="group-aria-expanded:rotate-90">
         <path d="M2 0L8 5L2 10Z" fill="currentColor" />
       </svg>
       <span className="underline-offset-4 hover:underline">{title}</span>
@@ -36,16 +36,5 @@ export function Panel({ title, children }: { title: string; children: ReactNode 
         {children}
       </div>
     </section>
-  );
-}
-
-export function Fold({ title, children }: { title: string; children: ReactNode }): ReactNode {
-  return (
-    <details className="group border-t border-line last:border-b">
-      <summary className={`list-none [&::-webkit-details-marker]:hidden ${foldClass}`}>
-        <FoldTitle title={title} />
-      </summary>
-      <div className="pt-1 pb-4">{children}</div>
-    </details>
   );
 }

@@ -1,0 +1,76 @@
+// Every demo speaks in the seconds, tokens and names of its lesson, also after a knob is turned.
+import { createElement, type ReactElement } from 'react';
+import { renderToStaticMarkup } from 'react-dom/server';
+import { describe, expect, test } from 'vitest';
+import { asToldOnItsPage } from '#content/scenarios/catalogue/page-scenes.ts';
+import { scenarioById, scenarios } from '#content/scenarios/index.ts';
+import type { DemoQuery } from '#lib/demo/demo-url.ts';
+import { changeSetting, type DemoSetting, firstExperiment, knobsOfSetting } from '#lib/demo/knobs-setting.ts';
+import { ttlStops } from '#lib/demo/knobs-words.ts';
+import { engineWordsIn, textsOfRun } from '#lib/demo/text/wording.fixture.ts';
+import { firstTrace } from '#lib/demo/trace-of.ts';
+import { isRealLength } from '#lib/demo/wording.ts';
+import { type Choices, compile, lockIds, type Scenario } from '#lib/lock/index.ts';
+import { DemoAtFullWidth, ExperimentAtFullWidth } from './demo-page.tsx';
+
+const textOf = (page: ReactElement): string =>
+  renderToStaticMarkup(page)
+    .replace(/<[^>]*>/g, (tag) => /aria-(?:label|valuetext)="[^"]*"/.exec(tag)?.[0] ?? '\n')
+    .replaceAll('&lt;', '<');
+const pageOf = (scenario: Scenario, query: DemoQuery = {}): string =>
+  textOf(createElement(DemoAtFullWidth, { scenario, query }));
+const settingOf = (demo: Scenario): DemoSetting => ({
+  kind: 'scenario',
+  base: asToldOnItsPage(demo),
+  model: null,
+  knobs: null,
+});
+
+function engineWordsAfter(setting: DemoSetting, turn: Partial<Choices>): string[] {
+  const turned = changeSetting(setting, { ...knobsOfSetting(setting), ...turn });
+  if (turned.kind === 'refused') return [];
+  return engineWordsIn(turned.system.scenario, textsOfRun(turned.system, firstTrace(turned.system)));
+}
+
+describe.each(scenarios)('$id', { timeout: 60_000 }, (demo) => {
+  test('opens at its start, and its page has none of the engine’s units and names', () => {
+    const pages = [pageOf(demo), pageOf(demo, { at: `${firstTrace(compile(demo)).steps.length}` })];
+    expect(pages[0]).toContain('Nothing has happened yet.');
+    expect(engineWordsIn(asToldOnItsPage(demo), pages)).toEqual([]);
+  });
+
+  test('has none at any step, also with turned knobs', () => {
+    const turns: Partial<Choices>[] = [{}, { clients: 3, fence: 'reads-and-writes' }];
+    expect(turns.flatMap((turn) => engineWordsAfter(settingOf(demo), turn))).toEqual([]);
+  });
+});
+
+test.each(lockIds)('Ann’s statement and the experiment have none with %s', (lock) => {
+  const settings = [settingOf(scenarioById('pause-fence-writes')), firstExperiment];
+  expect(settings.flatMap((setting) => engineWordsAfter(setting, { lock }))).toEqual([]);
+});
+
+test('a turned knob keeps Ann’s euros, and the picture, the table and the code agree', () => {
+  const page = pageOf(scenarioById('pause-no-fence'), { fence: 'writes', at: '28' });
+  for (const words of [
+    'B saves €150, token 35',
+    'writes “€150”',
+    'token 34 is lower than 35',
+    'frozen 60 s',
+    'ttl: 30_000',
+    'PX 30000',
+  ]) {
+    expect(page).toContain(words);
+  }
+});
+
+test('an experiment with a real lease keeps its real times', () => {
+  const page = textOf(createElement(ExperimentAtFullWidth, { query: { lock: 'redis', ttl: '30000', network: '1-1' } }));
+  expect(page).toContain('lease 30 s');
+  expect(page).toContain('messages take 1 ms');
+});
+
+test('the slider of the lease never changes the scale', () => {
+  expect(ttlStops(30).some(isRealLength)).toBe(false);
+  expect(ttlStops(30_000).every(isRealLength)).toBe(true);
+});

@@ -1,0 +1,46 @@
+// The one sentence under a demo's picture, and the moments at which it changes.
+import type { System, Trace } from '#lib/lock/index.ts';
+import { storyOfRun } from '../story.ts';
+import { keyMomentCursor } from '../trace-of.ts';
+import { wordingOf } from '../wording.ts';
+import { toldStepsOf } from './scene-words.ts';
+
+/** It shows from its cursor on. Only the last one of a run has a verdict. */
+export type RunCaption = { readonly cursor: number; readonly words: string; readonly verdict?: 'broken' | 'held' };
+
+const opening: RunCaption = {
+  cursor: 0,
+  words: 'Nothing has happened yet. Press Run, or Step to go at your own pace.',
+};
+
+/** `point` is what the lesson says about this run, and null for any other run. `isOver`: no step can follow. */
+type Ending = { readonly point: string | null; readonly isOver: boolean };
+
+export function captionsOf(system: System, trace: Trace, ending: Ending): readonly RunCaption[] {
+  const { say } = wordingOf(system.scenario);
+  const last = lastCaption(system, trace, ending);
+  const breaks = trace.violations.map(({ step, words }) => ({ step, words: say(words) }));
+  // Of several sentences for one step, the last one stays.
+  const told = new Map([...toldStepsOf(system, trace), ...breaks].map(({ step, words }) => [step + 1, words]));
+  const earlier = [...told]
+    .map(([cursor, words]) => ({ cursor, words }))
+    .filter(({ cursor }) => last === null || cursor < last.cursor)
+    .sort((a, b) => a.cursor - b.cursor)
+    .filter(({ words }, at, all) => words !== all[at - 1]?.words);
+  return [opening, ...earlier, ...(last ? [last] : [])];
+}
+
+function lastCaption(system: System, trace: Trace, { point, isOver }: Ending): RunCaption | null {
+  const violation = trace.violations.toSorted((a, b) => a.step - b.step).at(-1);
+  const harm = violation && storyOfRun(system, trace).isBroken && wordingOf(system.scenario).say(violation.words);
+  if (harm)
+    return { cursor: Math.max(keyMomentCursor(trace), violation.step + 1), words: point ?? harm, verdict: 'broken' };
+  if (point !== null) return { cursor: keyMomentCursor(trace), words: point, verdict: 'held' };
+  const words = violation ? 'No harm: the late write is refused.' : 'Nothing broke in this run.';
+  return isOver ? { cursor: trace.steps.length, words, verdict: 'held' } : null;
+}
+
+export function captionAt(captions: readonly RunCaption[], cursor: number): RunCaption {
+  const caption = captions.findLast((one) => one.cursor <= cursor) ?? opening;
+  return caption === opening && cursor > 0 ? { cursor: 0, words: 'The clients start.' } : caption;
+}

@@ -1,0 +1,43 @@
+// Collects what a reader can see of a run, and finds the engine's own units and names in it.
+import { moves, programState, type Scenario, type System, type Trace } from '#lib/lock/index.ts';
+import type { SceneWords } from '#lib/story/run.ts';
+import { moveWords } from '../move-words.ts';
+import { isCrowd, storyAt } from '../story.ts';
+import { msPerSecondOf, wordingOf } from '../wording.ts';
+import { captionsOf } from './caption.ts';
+import { traceText } from './copy-text.ts';
+import { toldRowsOf } from './told-rows.ts';
+
+export function textsOfRun(system: System, trace: Trace): string[] {
+  const { say, code } = wordingOf(system.scenario);
+  const { clients } = system.scenario;
+  const ofSteps = (isCrowd(system.scenario) ? [] : trace.steps.slice(0, 150)).flatMap(({ world }, step) => [
+    JSON.stringify(storyAt(system, { trace, cursor: step + 1 }, { isOver: false })),
+    ...moves(system, world).map((move) => say(moveWords(move))),
+    ...Object.keys(clients).map((id) => say(programState(world, id).waits ?? '')),
+  ]);
+  return [
+    ...ofSteps,
+    ...captionsOf(system, trace, { point: null, isOver: true }).map(({ words }) => words),
+    ...Object.values(clients).flatMap(({ lines }) => lines.map(({ text }) => code(text))),
+    traceText({ title: '', rows: toldRowsOf(system, trace), trace, address: '' }),
+  ];
+}
+
+/** Each find comes with the words before it. */
+export function engineWordsIn(scenario: Scenario, texts: readonly string[]): string[] {
+  const { earlierGrants, balance }: SceneWords = scenario.words ?? {};
+  const patterns = [
+    /undefined|NaN|\bredis\d|(PX|ttl:) \d{1,3}\b/,
+    ...(msPerSecondOf(scenario) === 1 ? [/\d\sms\b|millisecond/] : [/\d{4}\sms\b/]),
+    // A token in the sixties has been raised twice.
+    ...(earlierGrants ? [/(token:?|INCR →|fence|epoch|lower than|\d <) ([1-9]|6\d)\b/] : []),
+    ...(balance ? [/\b(reads|writes?|written|value:?|n [=+]) \d|increments/] : []),
+    ...(isCrowd(scenario) ? [] : [/\br\d\b/]),
+  ];
+  const any = new RegExp(patterns.map(({ source }) => source).join('|'), 'g');
+  const finds = texts.flatMap((text) =>
+    [...text.matchAll(any)].map(({ index, 0: found }) => text.slice(Math.max(0, index - 30), index + found.length)),
+  );
+  return [...new Set(finds)];
+}
