@@ -1,8 +1,8 @@
-// The whole story of a demo's run, with lanes or as a crowd.
+// The whole story of a demo's run.
 import type { ReactNode } from 'react';
-import { Crowd } from '#components/story/crowd-picture.tsx';
 import { StoryFigure } from '#components/story/story-figure.tsx';
 import { StoryPicture } from '#components/story/story-picture.tsx';
+import { SoldTickets } from '#components/story/tickets.tsx';
 import type { DemoStory } from '#lib/demo/story.ts';
 
 type Props = { readonly story: DemoStory; readonly happened: string; readonly more?: ReactNode };
@@ -10,13 +10,8 @@ type Props = { readonly story: DemoStory; readonly happened: string; readonly mo
 export function DemoStoryFigure({ story, ...caption }: Props): ReactNode {
   return (
     <StoryFigure {...caption} isBroken={story.isBroken}>
-      {story.kind === 'lanes' ? (
-        <StoryPicture story={story.picture} />
-      ) : (
-        <div data-story="" className="mb-3">
-          <Crowd picture={story.picture} cursor={story.picture.steps} label={story.title} />
-        </div>
-      )}
+      {story.tickets && <SoldTickets {...story.tickets} />}
+      <StoryPicture story={story.picture} />
     </StoryFigure>
   );
 }

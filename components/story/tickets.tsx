@@ -73,3 +73,12 @@ export const SeatAndTickets = memo(function SeatAndTickets({
     </svg>
   );
 });
+
+export function SoldTickets(tickets: { sold: number; buyers: number }): ReactNode {
+  return (
+    <>
+      <TicketCount sold={tickets.sold} />
+      <SeatAndTickets {...tickets} />
+    </>
+  );
+}

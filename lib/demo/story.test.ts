@@ -10,7 +10,7 @@ import { firstTrace } from './trace-of.ts';
 const story = (id) => storyOf(scenarioById(id));
 const labels = ({ picture }) => picture.labels.map(({ text }) => text);
 const verdict = ({ picture }) => picture.labels.find(({ isEnding }) => isEnding).text;
-const withLanes = scenarios.filter(({ id }) => story(id).kind === 'lanes');
+const withLanes = scenarios.filter(({ id }) => !story(id).tickets);
 
 describe('every demo', () => {
   test.each(withLanes.map(({ id }) => id))('%s is told in at most ten labels, without milliseconds', (id) => {

@@ -10,19 +10,23 @@ import {
   type Trace,
   USUAL,
 } from '#lib/lock/index.ts';
-import { type CrowdPicture, crowdOf, maxLaneClients } from '#lib/story/crowd.ts';
 import { layOut } from '#lib/story/layout.ts';
 import { lockPlanOf } from '#lib/story/lock-plan.ts';
 import { moment, type Stepping, type StoryRun } from '#lib/story/run.ts';
+import { maxLaneClients, type Rush, rushAt } from '#lib/story/rush.ts';
 import type { Story } from '#lib/story/story.ts';
 import { actOf, worldBefore } from './acts.ts';
 import { firstTrace, isFirstRun, type RunPosition } from './trace-of.ts';
 import { msPerSecondOf, type Wording, wordingOf } from './wording.ts';
 
-export type DemoStory = { readonly id: string; readonly title: string; readonly isBroken: boolean } & (
-  | { readonly kind: 'crowd'; readonly picture: CrowdPicture }
-  | { readonly kind: 'lanes'; readonly picture: Story }
-);
+/** Only the story of a crowd has tickets. */
+export type DemoStory = {
+  readonly id: string;
+  readonly title: string;
+  readonly isBroken: boolean;
+  readonly picture: Story;
+  readonly tickets?: Rush['tickets'];
+};
 
 const stories = new WeakMap<Scenario, DemoStory>();
 
@@ -51,10 +55,10 @@ function tell(system: System, trace: Trace, options: Pick<StoryRun, 'words' | 'w
   const { scenario } = system;
   const { id, title } = scenario;
   if (isCrowd(scenario)) {
-    return { id, title, isBroken: trace.violations.length > 0, kind: 'crowd', picture: crowdOf(trace, scenario) };
+    return { id, title, isBroken: trace.violations.length > 0, ...rushAt(scenario, trace, trace.steps.length) };
   }
   const picture = layOut({ ...runOf(system, trace), ...options });
-  return { id, title, isBroken: picture.ending.isBroken, kind: 'lanes', picture };
+  return { id, title, isBroken: picture.ending.isBroken, picture };
 }
 
 export const isCrowd = ({ clients }: Scenario): boolean => Object.keys(clients).length > maxLaneClients;

@@ -1,8 +1,8 @@
 // Puts the engine's texts into the seconds, tokens and names of the lesson. The texts themselves cannot change, since
 // links and saved results contain them. Each text passes through here once, on its way to the page.
 import { type Choices, FOREVER, type Ms, type NodeId, type Scenario, USUAL } from '#lib/lock/index.ts';
-import { maxLaneClients } from '#lib/story/crowd.ts';
 import { type SceneWords, timeWords } from '#lib/story/run.ts';
+import { maxLaneClients } from '#lib/story/rush.ts';
 
 export type Wording = {
   /** A moment or a length: '30 s'. */

@@ -1,10 +1,10 @@
-// The picture of a run up to its cursor: a story, or a crowd if the clients are too many for lanes.
+// The picture of a run up to its cursor.
 import { type ReactNode, useMemo } from 'react';
-import { Crowd } from '#components/story/crowd-picture.tsx';
 import { StoryPicture } from '#components/story/story-picture.tsx';
+import { SoldTickets } from '#components/story/tickets.tsx';
 import { isCrowd, storyAt } from '#lib/demo/story.ts';
 import type { System, Trace } from '#lib/lock/index.ts';
-import { crowdOf } from '#lib/story/crowd.ts';
+import { rushAt } from '#lib/story/rush.ts';
 
 type Props = {
   readonly system: System;
@@ -19,12 +19,17 @@ type Props = {
 
 export function RunPicture(props: Props): ReactNode {
   const { system, trace, cursor, over, label, withMessages = true } = props;
-  const { scenario } = system;
-  const crowd = useMemo(() => (isCrowd(scenario) ? crowdOf(trace, scenario) : null), [trace, scenario]);
-  const story = useMemo(
-    () => (crowd ? null : storyAt(system, { trace, cursor }, { isOver: over, withMessages })),
-    [crowd, system, trace, cursor, over, withMessages],
+  const { picture, tickets } = useMemo(
+    () =>
+      isCrowd(system.scenario)
+        ? rushAt(system.scenario, trace, cursor)
+        : { picture: storyAt(system, { trace, cursor }, { isOver: over, withMessages }), tickets: null },
+    [system, trace, cursor, over, withMessages],
   );
-  if (story) return <StoryPicture story={story} label={label} />;
-  return crowd && <Crowd picture={crowd} cursor={cursor} label={label} />;
+  return (
+    <>
+      {tickets && <SoldTickets {...tickets} />}
+      <StoryPicture story={picture} label={label} />
+    </>
+  );
 }

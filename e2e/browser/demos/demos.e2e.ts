@@ -104,11 +104,11 @@ test('a search can be stopped', async ({ page }) => {
 test('47 requests sell 47 tickets without a lock and one with it', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   for (const [id, sold] of [
-    ['seat-14a', /47 tickets sold/],
-    ['seat-14a-locked', /1 ticket sold/],
+    ['seat-14a', /One seat, 47 tickets/],
+    ['seat-14a-locked', /One seat, one ticket/],
   ] as const) {
     await page.goto(`/demos/${id}?at=0`);
-    await expect(page.getByText('0 tickets sold')).toBeVisible();
+    await expect(page.getByText('One seat, no ticket')).toBeVisible();
     await page.getByRole('button', { name: 'Run', exact: true }).click();
     await expect(page.getByText(sold).first()).toBeVisible();
   }
