@@ -4,8 +4,9 @@ import type { Engine } from './engines/engine.ts';
 import { engines } from './engines/index.ts';
 import { type BenchQuestion, questions } from './engines/questions.ts';
 
-export const usage = `usage: npm run bench -- [--runs N] [--question ID]… [--engine ID]… [--json] [--page] [--recall] [--grader] [--exercises] [--review] [--request NAME]… [--load] [--help]
+export const usage = `usage: npm run bench -- [--runs N] [--question ID]… [--engine ID]… [--json] [--page] [--live] [--recall] [--grader] [--exercises] [--review] [--request NAME]… [--load] [--help]
 
+With --live, the presses and frames of each live demo, with the processor slowed fourfold. A whole run includes it.
 With --page, how a demo's page answers in Chromium while a knob is turned and while a search runs. With --recall, how much
 simulated learners recall on the morning of an interview, following the real plan (N learners, 20 unless told). With
 --grader, how well and how fast the grader judges inputs that it has not learnt from. With --exercises, the time to the
@@ -27,7 +28,7 @@ engines
 ${engines.map(({ id, title, about }) => `  ${id.padEnd(11)} ${title.padEnd(18)} ${about}`).join('\n')}`;
 
 type Asked = {
-  readonly what: 'help' | 'page' | 'recall' | 'grader' | 'exercises' | 'review' | 'load' | 'engines' | 'all';
+  readonly what: 'help' | 'page' | 'live' | 'recall' | 'grader' | 'exercises' | 'review' | 'load' | 'engines' | 'all';
   readonly runs: number;
   readonly json: boolean;
   readonly requests: readonly string[];
@@ -58,6 +59,7 @@ export function readArguments(args: readonly string[]): Asked {
       request: multiple,
       json: { type: 'boolean', default: false },
       page: { type: 'boolean', default: false },
+      live: { type: 'boolean', default: false },
       recall: { type: 'boolean', default: false },
       grader: { type: 'boolean', default: false },
       exercises: { type: 'boolean', default: false },
@@ -67,7 +69,7 @@ export function readArguments(args: readonly string[]): Asked {
     },
   });
   const { json, recall } = values;
-  const alone = (['help', 'page', 'recall', 'grader', 'exercises', 'review', 'load'] as const).find(
+  const alone = (['help', 'page', 'live', 'recall', 'grader', 'exercises', 'review', 'load'] as const).find(
     (name) => values[name],
   );
   const what = alone ?? (values.request ? 'review' : values.question || values.engine ? 'engines' : 'all');

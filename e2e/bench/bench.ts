@@ -54,6 +54,12 @@ if (what === 'exercises') {
   else for (const table of [rows, locks]) console.table(table);
   process.exit(0);
 }
+const live = what === 'live' || what === 'all' ? await (await import('./live.ts')).benchOfLiveDemos() : undefined;
+if (live && !json) console.table(live);
+if (what === 'live') {
+  if (json) console.log(JSON.stringify({ live }, null, 2));
+  process.exit(0);
+}
 const measured = chosen.engines.map((engine) => ({ engine, missing: engine.missing() }));
 const present = measured.flatMap(({ engine, missing }) => (missing === null ? [engine] : []));
 
@@ -109,7 +115,7 @@ async function loadFigures(): Promise<Load> {
 const load = what === 'all' || what === 'load' ? await loadFigures() : undefined;
 
 const rounded = (_: string, value: unknown) => (typeof value === 'number' ? Number(value.toPrecision(6)) : value);
-if (json) console.log(JSON.stringify({ machine, runs, rows, review, blocks, load }, rounded, 2));
+if (json) console.log(JSON.stringify({ machine, runs, rows, review, blocks, load, live }, rounded, 2));
 const split = disagreements(rows);
 for (const line of split) console.error(`bench: no agreement on ${line}`);
 process.exitCode = split.length > 0 ? 1 : 0;

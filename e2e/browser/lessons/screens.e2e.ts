@@ -19,8 +19,8 @@ const phone = { width: 390, height: 844 };
 const position = (page: Page): Locator => lessonBar(page).getByRole('status').first();
 const mainButton = (page: Page): Locator => lessonBar(page).getByRole('button').last();
 const text = (page: Page): Locator => page.locator('[data-lesson-text]');
-const way = (page: Page, holds: boolean): Locator =>
-  page.locator('details', { hasText: String(ways.find((one) => (one.holds === true) === holds)?.says) });
+const saying = (holds: boolean): string => String(ways.find(({ on }) => (on === 'token') === holds)?.says);
+const way = (page: Page, holds: boolean): Locator => page.getByRole('button', { name: saying(holds) });
 
 /** Begins an evening with these passages of the lesson, and cards after them. */
 async function beginEvening(page: Page, passages: readonly string[], { slug, title } = lesson): Promise<void> {
@@ -61,7 +61,7 @@ test('each screen is short and has one thing to do, and the last one leads to th
       await expect(text(page).locator('.recall-card details > p:focus')).toBeVisible();
       await expect(text(page).locator('.recall-card :is(a, button):visible')).toHaveCount(0);
       await page.keyboard.press('2');
-    } else if (decision && decision !== 'sentence') {
+    } else if (decision && decision !== 'sentence' && decision !== 'demo') {
       await expect(promptToAnswer(page)).toBeInViewport();
       await expect(position(page), 'the main button skips nothing').toHaveText(place);
       await lessonBar(page)
@@ -117,15 +117,16 @@ test('the first try keeps the sentence, and marks a way only once it is chosen',
     .getByText(/^(holds|breaks)$/)
     .filter({ visible: true });
   await expect(marks).toHaveCount(0);
-  await way(page, false).locator('> summary').click();
-  await expect(marks).toHaveText(['breaks']);
-  await expect(way(page, false).getByRole('img').first()).toBeInViewport();
-  expect(await objectionsInBothThemes(page)).toEqual([]);
-  await way(page, true).locator('> summary').click();
-  await expect(way(page, true).getByText('holds', { exact: true })).toBeVisible();
-  await expect(page.locator('[data-way]:visible')).toBeFocused();
-  await page.keyboard.press('Enter');
+  await way(page, false).click();
   await expect(position(page)).toHaveText(/^3 of/);
+  await expect(page.getByRole('switch', { name: 'Heartbeat' })).toBeChecked();
+  await lessonBar(page).getByRole('button', { name: 'Back' }).click();
+  await expect(marks).toHaveText(['breaks']);
+  expect(await objectionsInBothThemes(page)).toEqual([]);
+  await way(page, true).click();
+  await expect(page.getByRole('switch', { checked: true })).toHaveText(['Fencing token']);
+  await page.keyboard.press('Enter');
+  await expect(position(page)).toHaveText(/^4 of/);
 });
 
 test('without a sentence, the first chosen way is the first try', async ({ page }) => {
@@ -133,8 +134,8 @@ test('without a sentence, the first chosen way is the first try', async ({ page 
   await beginEvening(page, whole);
   await page.goto(address);
   await mainButton(page).click();
-  await way(page, true).locator('> summary').press('Enter');
-  await expect.poll(() => tries.map(({ input }) => input?.text)).toEqual([ways.find(({ holds }) => holds)?.says]);
+  await way(page, true).press('Enter');
+  await expect.poll(() => tries.map(({ input }) => input?.text)).toEqual([saying(true)]);
 });
 
 test('a card is graded once, without waiting for the network', async ({ page, context }) => {
@@ -231,12 +232,9 @@ test('a step with none of today’s passages shows the whole lesson, where a car
 test.describe('without script', () => {
   test.use({ javaScriptEnabled: false });
 
-  test('a way opens in place', async ({ page }) => {
-    const mark = way(page, true).getByText('holds', { exact: true });
+  test('each way shows its verdict', async ({ page }) => {
     await page.goto(address);
-    await expect(mark).toBeHidden();
-    await way(page, true).locator('> summary').click();
-    await expect(mark).toBeVisible();
-    await expect(way(page, true).getByRole('img').first()).toBeVisible();
+    await expect(way(page, true).getByText('holds', { exact: true })).toBeVisible();
+    await expect(way(page, false).getByText('breaks', { exact: true })).toBeVisible();
   });
 });

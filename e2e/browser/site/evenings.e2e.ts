@@ -25,7 +25,7 @@ test.describe.configure({ mode: 'serial' });
 /** From the first run on the home page to the plan's form. */
 async function firstVisit(page: Page, press: InputMethod): Promise<void> {
   await page.goto('/');
-  await expect(page.getByText('47 tickets sold')).toBeVisible();
+  await expect(page.getByText('One seat, 47 tickets')).toBeVisible();
   for (const next of stepsOfStory) {
     await press(page, button(page, next));
   }

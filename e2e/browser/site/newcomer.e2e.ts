@@ -12,16 +12,16 @@ async function runFirstMinute(page: Page) {
   await page.goto('/');
   const minute = page.getByRole('region', { name: 'The first minute' });
   const ended = { timeout: 20_000 };
-  await expect(minute.getByText('47 tickets sold')).toBeVisible();
+  await expect(minute.getByText('One seat, 47 tickets')).toBeVisible();
   // One run plays at its normal speed; the others jump to their end.
   await minute.getByRole('button', { name: 'Put a lock on it' }).click();
-  await expect(minute.getByText('Only one request got the lock.')).toBeVisible(ended);
-  await expect(minute.getByText('1 ticket sold')).toBeVisible();
+  await expect(minute.locator('[data-said]')).toHaveText(/only one buyer/, ended);
+  await expect(minute.getByText('One seat, one ticket')).toBeVisible();
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await minute.getByRole('button', { name: 'Now pause the lock’s holder' }).click();
-  await expect(minute.getByText('2 tickets sold')).toBeVisible(ended);
+  await minute.getByRole('button', { name: 'Now freeze the holder' }).click();
+  await expect(minute.getByText('One seat, two tickets')).toBeVisible(ended);
   await minute.getByRole('button', { name: 'Refuse the second ticket' }).click();
-  await expect(minute.getByText(/it refused token 1/)).toBeVisible(ended);
+  await expect(minute.getByText('34 < 35')).toBeVisible(ended);
   await minute.getByRole('button', { name: 'Remember it for the interview' }).click();
   // Each card asks first, and shows its answer only on request.
   await expect(minute.getByText(/A number that rises/)).toBeHidden();
@@ -131,9 +131,9 @@ test('on a phone a run plays in view, and its result is in view when it ends', a
   await page.goto('/');
   const minute = page.getByRole('region', { name: 'The first minute' });
   for (const next of stepsOfStory) {
-    await expect(minute.getByText(/tickets? sold/)).toBeInViewport({ ratio: 1 });
+    await expect(minute.getByText(/^One seat/)).toBeInViewport({ ratio: 1 });
     await expect(minute.getByRole('img')).toBeInViewport({ ratio: 1 });
-    await expect(minute.getByRole('status')).toBeInViewport({ ratio: 1 });
+    await expect(minute.locator('[data-said]')).toBeInViewport({ ratio: 1 });
     await minute.getByRole('button', { name: next }).click();
   }
 });

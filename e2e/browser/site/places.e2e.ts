@@ -15,7 +15,7 @@ test('the first screen of a phone says what this is, and each place is one press
   for (const part of [
     page.getByRole('heading', { level: 1, name: 'Learn distributed locks before your interview' }),
     page.getByRole('link', { name: 'Plan my evenings' }),
-    page.getByText('47 tickets sold'),
+    page.getByText('One seat, 47 tickets'),
     page.getByRole('main').getByRole('img'),
     page.getByRole('button', { name: 'Put a lock on it' }),
   ]) {

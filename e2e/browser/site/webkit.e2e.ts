@@ -1,5 +1,7 @@
 // Many learners have an iPhone, so one evening also runs in its engine.
+
 import { expect, test } from '@playwright/test';
+import { liveDemos } from '#content/live/index.ts';
 import { stepsOfStory } from '../../support/first-minute.ts';
 import { needs } from '../../support/programs.ts';
 import { openWebKit, type WebKit } from './webkit.ts';
@@ -76,6 +78,26 @@ test('in WebKit, a newcomer does the first evening, with its answer and attack',
     const body = await browser.run<string>('return location.href + document.body.innerText').catch(String);
     await test.info().attach('page', { body });
     throw error;
+  } finally {
+    await browser.close();
+  }
+});
+
+test('in WebKit, each live demo plays, takes a press, and is broken by the search', options, async ({ baseURL }) => {
+  test.setTimeout(420_000);
+  const browser = await openWebKit(test.info().outputDir);
+  const endKey = '\uE010';
+  try {
+    for (const { id, buttons } of liveDemos) {
+      await browser.open(`${baseURL}/lessons/${id}#demo`);
+      await browser.waitFor("//input[@aria-label = 'Time'][@aria-valuetext != '0 seconds']");
+      await browser.press(button(buttons[0].name));
+      await browser.waitFor(button('Share'));
+      await browser.press(button('Break it for me'));
+      await browser.waitFor("//p[. = 'The search found this run']");
+      await browser.type("//input[@aria-label = 'Time']", endKey);
+      await browser.waitFor("//p[@data-said = 'broken']");
+    }
   } finally {
     await browser.close();
   }

@@ -1,0 +1,166 @@
+// The live demo of each chapter, on a small phone.
+import { expect } from '@playwright/test';
+import { liveDemos } from '#content/live/index.ts';
+import { intro } from '#lib/plan/types.ts';
+import { objectionsInBothThemes } from '../../support/axe.ts';
+import { lessonBar } from '../../support/lesson-page.ts';
+import { liveDemoOn } from '../../support/live-demo.ts';
+import { readyOffline, test as withNetwork } from '../../support/network.ts';
+import { collectErrors, holdScripts, hydrated } from '../../support/scripts.ts';
+import { beginEveningWith } from '../../support/site/shown-evening.ts';
+import { test } from '../../support/test.ts';
+
+const phone = { width: 390, height: 664 };
+const broken = 'Broken. Which switch prevents it?';
+const holds = 'It holds. Now take its protection away.';
+
+async function openDemo(page, address, reducedMotion = 'reduce') {
+  await page.setViewportSize(phone);
+  await page.emulateMedia({ reducedMotion });
+  await page.goto(`/lessons/${address}#demo`);
+  const parts = liveDemoOn(page);
+  await hydrated(parts.time);
+  return parts;
+}
+
+/** Texts that overlap each other, or reach beyond the evening's bars or the screen. */
+const misplacedIn = (demo) =>
+  demo.evaluate((section) => {
+    const bottom = document.querySelector('[data-bottom-bar]').getBoundingClientRect().top;
+    const boxes = [
+      ...section.querySelectorAll('[data-story] > div > span, section p > span:last-child, button, [data-said]'),
+    ].map((one) => ({
+      text: one.textContent,
+      isButton: one.matches('button'),
+      ...one.getBoundingClientRect().toJSON(),
+    }));
+    const meet = (a, b) => a.left + 1 < b.right && b.left + 1 < a.right && a.top + 1 < b.bottom && b.top + 1 < a.bottom;
+    const texts = boxes.filter(({ isButton }) => !isButton);
+    return [
+      ...boxes.filter((box) => box.top < 50 || box.bottom > bottom || box.right > innerWidth),
+      ...texts.filter((box) => texts.some((other) => other !== box && meet(box, other))),
+    ].map(({ text }) => text);
+  });
+
+for (const { id, buttons, switches, safeWith, opensWith = [] } of liveDemos) {
+  test(`${id}: in an evening, the keyboard breaks and cures it, and each try runs within the screen`, async ({
+    page,
+  }) => {
+    const errors = collectErrors(page);
+    await beginEveningWith(page, {
+      kind: 'lesson',
+      id,
+      title: 'Read',
+      name: id,
+      href: `/lessons/${id}`,
+      passages: [intro],
+    });
+    const { demo, heading, sentence, time, button, toggle } = await openDemo(page, id);
+    await expect(lessonBar(page)).toContainText('3 of 3');
+    await time.press('End');
+    await button(buttons[0].name).press('Enter');
+    await expect(button('Share')).toBeVisible();
+    if (buttons[0].kind === 'pause') {
+      await time.press('End');
+      await button('Wake A').press('Enter');
+    }
+    while (await button('Next').isVisible()) {
+      await button('Next').press('Enter');
+      expect(await misplacedIn(demo)).toEqual([]);
+    }
+    await expect(heading).toHaveText(broken);
+    await expect(sentence).toHaveAttribute('aria-live', 'polite');
+    await expect(demo.getByRole('listitem').last()).toContainText(await sentence.innerText());
+    expect(await objectionsInBothThemes(page, { within: '#demo' })).toEqual([]);
+    for (const one of switches.filter((some) => safeWith.includes(some.id) && !opensWith.includes(some.id))) {
+      await toggle(one.name).press('Space');
+    }
+    await expect(heading).toHaveText(holds);
+
+    const ways = page.getByRole('group', { name: /closest/, includeHidden: true }).locator('button');
+    for (const way of await ways.all()) {
+      await lessonBar(page).getByRole('button', { name: 'Back' }).press('Enter');
+      await way.press('Enter');
+      const isRight = (await way.textContent()).endsWith('holds');
+      await expect(heading).toHaveText(isRight ? holds : broken);
+      expect((await demo.locator('[data-store=harmed]').count()) === 0).toBe(isRight);
+      expect(await misplacedIn(demo)).toEqual([]);
+    }
+    expect(errors).toEqual([]);
+  });
+}
+
+test('it waits out of sight without the engine, plays from 0 in sight, and stops when it leaves', async ({ page }) => {
+  const scripts = [];
+  page.on('response', (response) => response.url().endsWith('.js') && scripts.push(response.text().catch(String)));
+  const hasEngine = async () => (await Promise.all(scripts)).some((text) => text.includes('only-owner-releases'));
+  await page.setViewportSize(phone);
+  await page.clock.install();
+  await page.goto('/lessons/fencing', { waitUntil: 'networkidle' });
+  const { demo, time, sentence } = liveDemoOn(page);
+  await hydrated(time);
+  await page.clock.runFor(3000);
+  await expect(time).toHaveValue('0');
+  expect(await hasEngine()).toBe(false);
+  await demo.scrollIntoViewIfNeeded();
+  await expect(sentence).toContainText('A reads €100');
+  await expect(sentence).toHaveAttribute('aria-live', 'off');
+  await expect.poll(hasEngine).toBe(true);
+  await page.evaluate(() => scrollTo(0, 0));
+  await expect(demo).not.toBeInViewport();
+  await expect.poll(() => page.evaluate(() => document.getAnimations().length)).toBe(0);
+  const left = await time.inputValue();
+  await page.clock.runFor(3000);
+  await expect(time).toHaveValue(left);
+  expect(Number(left)).toBeLessThan(30);
+});
+
+test('a shared link plays the reader’s own run from 0 to its harm', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  const { heading, sentence, time, button, toggle } = await openDemo(page, 'idempotency');
+  await toggle('Lock').click();
+  await expect(toggle('Lock')).toBeChecked();
+  await time.fill('6.5');
+  await button('Drop the reply').click();
+  await button('Share').click();
+  await expect(heading).toHaveText('Copied a link to this run.');
+  const link = await page.evaluate(() => navigator.clipboard.readText());
+  expect(link).toMatch(/^http.*\/lessons\/idempotency\?on=lock&do=drop@6.5#demo$/);
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.goto(link);
+  await expect(sentence).toContainText('A takes the lock');
+  await expect(sentence).toContainText('Ann pays €120', { timeout: 40_000 });
+  await expect(time).toHaveValue('15');
+});
+
+test('a link that cannot be read says so, and the search finds no harm in a safe design', async ({ page }) => {
+  const { heading, button, toggle } = await openDemo(page, 'fencing?do=%3Cb%3E');
+  await expect(heading).toHaveText('The run in this link cannot be read.');
+  await toggle('Fencing token').click();
+  await expect(toggle('Fencing token')).toBeChecked();
+  await button('Break it for me').click();
+  await expect(heading).toHaveText(/^The search finds no harm/);
+});
+
+test('the first frame shows before any script, and an early press counts', async ({ page }) => {
+  const release = await holdScripts(page);
+  await page.goto('/lessons/fencing#demo', { waitUntil: 'commit' });
+  const { demo, button } = liveDemoOn(page);
+  await expect(demo.getByText('A’s lock: 30 s left')).toBeVisible();
+  expect((await demo.boundingBox()).width).toBe(1000);
+  await button('Freeze A').click();
+  release();
+  await expect(button('Wake A')).toBeVisible();
+});
+
+withNetwork('offline, the search breaks every demo', async ({ page, network }) => {
+  withNetwork.setTimeout(180_000);
+  await page.goto('/lessons');
+  await readyOffline(page);
+  network.cut();
+  for (const { id } of liveDemos) {
+    const { heading, button } = await openDemo(page, `${id}?on=`);
+    await button('Break it for me').click();
+    await expect(heading, id).toHaveText(broken);
+  }
+});
