@@ -1,52 +1,62 @@
-// What a clock adds to the picture of a story: the axis, the present moment, and what reaches beyond it. CSS moves them
-// between two ticks, so a frame runs no script.
-import type { CSSProperties, ReactNode } from 'react';
-import type { StoryClock, StoryLabel, StoryLane } from '#lib/story/story.ts';
-import { Bars, clipped, FlightShape, percent } from './marks.tsx';
+// The marks of a story with a clock. All its bars are drawn, and a cover hides what is still to come. Between two ticks
+// the cover and the cursor only slide, which needs no script and no painting.
+import type { ReactNode } from 'react';
+import type { Story, StoryClock, StoryLabel, StoryLane } from '#lib/story/story.ts';
+import { ArrowShape, Bars, FaultShape, FlightShape, LaneLines, percent } from './marks.tsx';
+import { type Glide, Sliding } from './sliding.tsx';
 
+/** `children` move along with the present moment. */
 type Props = {
+  readonly story: Story;
   readonly clock: StoryClock;
-  readonly glide: CSSProperties;
-  readonly arrows: ReactNode;
-  readonly faults: ReactNode;
+  readonly glide: Glide | undefined;
+  readonly children: ReactNode;
 };
 
-export function ClockLayers({
-  clock: { origin, now, states, ahead, flights },
-  glide,
-  arrows,
-  faults,
-}: Props): ReactNode {
+export function ClockLayers({ story: { lanes, bars, arrows, faults }, clock, glide, children }: Props): ReactNode {
+  const { origin, now, states, ahead, flights } = clock;
+  const lines = <LaneLines lanes={lanes} from={origin.x} />;
   return (
-    <>
-      <svg
-        width="100%"
-        height="100%"
-        aria-hidden="true"
-        className={clipped}
-        style={{ ...glide, clipPath: `inset(0 0 0 ${percent(now)})` }}
-      >
-        <Bars bars={ahead} />
-      </svg>
-      <div className="absolute inset-0 overflow-hidden">
-        <div
-          className="h-full transition-transform ease-linear"
-          style={{ ...glide, transform: `translateX(${percent(now)})` }}
-        >
-          <div className="absolute top-[19px] w-px bg-muted" style={{ height: origin.y - 19 }} />
-          <div data-knob="" className="absolute -m-2 size-4 rounded-full bg-accent" style={{ top: origin.y }} />
-        </div>
-      </div>
-      <svg width="100%" height="100%" aria-hidden="true" className="absolute">
+    <div className="absolute inset-0 contain-strict">
+      <Layer>
+        {lines}
+        <Bars bars={bars} />
+      </Layer>
+      <Sliding from={now} glide={glide} className="overflow-hidden bg-paper [print-color-adjust:exact]">
+        <Sliding from={-now} glide={glide} isBackwards>
+          <Layer>
+            {lines}
+            <Bars bars={ahead} />
+          </Layer>
+        </Sliding>
+      </Sliding>
+      <Layer>
         <line x1={percent(origin.x)} x2="100%" y1={origin.y} y2={origin.y} stroke="var(--accent)" />
-        {arrows}
+        {arrows.map((arrow, at) => (
+          <ArrowShape key={at} arrow={arrow} />
+        ))}
         <Bars bars={states} />
         {flights.map((flight, at) => (
           <FlightShape key={at} flight={flight} />
         ))}
-        {faults}
-      </svg>
-    </>
+        {faults.map((fault, at) => (
+          <FaultShape key={at} {...fault} />
+        ))}
+      </Layer>
+      <Sliding from={0} glide={glide}>
+        <div className="absolute top-[19px] w-px bg-muted/50" style={{ left: percent(now), height: origin.y - 19 }} />
+        <div className="absolute -m-2 size-4 rounded-full bg-accent" style={{ left: percent(now), top: origin.y }} />
+        {children}
+      </Sliding>
+    </div>
+  );
+}
+
+function Layer({ children }: { children: ReactNode }): ReactNode {
+  return (
+    <svg width="100%" height="100%" aria-hidden="true" className="absolute">
+      {children}
+    </svg>
   );
 }
 

@@ -1,8 +1,8 @@
 // What a story draws on its lanes: bars, arrows, messages in flight, faults and the sign of its ending.
-import { memo, type ReactNode } from 'react';
+import { memo, type ReactNode, useId } from 'react';
 import { ink, soft } from '#lib/story/hues.ts';
 import { refusedBar } from '#lib/story/shapes.ts';
-import { type Bar, barHeight, type StoryArrow, type StoryFlight } from '#lib/story/story.ts';
+import { type Bar, barHeight, type StoryArrow, type StoryFlight, type StoryLane } from '#lib/story/story.ts';
 
 export const percent = (share: number): string => `${(100 * share).toFixed(1)}%`;
 export const colourOf = (hue: number | null): string => (hue === null ? 'var(--ink)' : ink(hue));
@@ -18,7 +18,7 @@ function At({ x, y, children }: Point & { children: ReactNode }): ReactNode {
 }
 
 /** The pattern of a frozen client. `id` must be unique on the page. */
-export function Hatch({ id }: { id: string }): ReactNode {
+function Hatch({ id }: { id: string }): ReactNode {
   return (
     <pattern id={id} width={6} height={6} patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
       <path d="M1 0V6" stroke="var(--muted)" strokeWidth={1.25} />
@@ -27,13 +27,29 @@ export function Hatch({ id }: { id: string }): ReactNode {
 }
 
 export const isBelief = ({ kind }: Bar): boolean => kind === 'believed';
-/** For a layer that is drawn up to a place, or from it. */
-export const clipped = 'absolute transition-[clip-path] ease-linear';
+
+export const LaneLines = memo(function LaneLines({
+  lanes,
+  from,
+}: {
+  lanes: readonly StoryLane[];
+  from: number;
+}): ReactNode {
+  return lanes.map(({ y }) => <line key={y} x1={percent(from)} x2="100%" y1={y} y2={y} stroke="var(--line)" />);
+});
 
 /** Memoized, since a clock only uncovers them. */
-export const Bars = memo(function Bars({ bars, hatch = '' }: { bars: readonly Bar[]; hatch?: string }): ReactNode {
+export const Bars = memo(function Bars({ bars }: { bars: readonly Bar[] }): ReactNode {
+  const hatch = useId();
   const ordered = [...bars.filter((bar) => !isBelief(bar)), ...bars.filter(isBelief)];
-  return ordered.map((bar, at) => <BarShape key={at} bar={bar} hatch={hatch} />);
+  return (
+    <>
+      {bars.some(({ kind }) => kind === 'frozen') && <Hatch id={hatch} />}
+      {ordered.map((bar, at) => (
+        <BarShape key={at} bar={bar} hatch={hatch} />
+      ))}
+    </>
+  );
 });
 
 function BarShape({ bar, hatch }: { bar: Bar; hatch: string }): ReactNode {
@@ -68,7 +84,7 @@ function BarShape({ bar, hatch }: { bar: Bar; hatch: string }): ReactNode {
               fill={colour}
               fillOpacity={kind === 'held' ? 0.18 : 0.7}
               stroke={bar.levels && colour}
-              strokeOpacity={0.45}
+              strokeOpacity={0.3}
               vectorEffect="non-scaling-stroke"
             />
           </svg>

@@ -1,5 +1,5 @@
 // Draws the story of any run. Places across are percentages, so the picture fits any width and its text keeps its size.
-import { type CSSProperties, type ReactNode, useId } from 'react';
+import { type CSSProperties, memo, type ReactNode } from 'react';
 import {
   type Bar,
   fontPx,
@@ -13,19 +13,19 @@ import { ClockLayers, toneClass } from './clock-layers.tsx';
 import {
   ArrowShape,
   Bars,
-  clipped,
   colourOf,
   type EndingKind,
   EndingShape,
   Envelope,
   FaultShape,
   FlightShape,
-  Hatch,
   isBelief,
+  LaneLines,
   percent,
   verdictColours,
 } from './marks.tsx';
 import { ClientSign, ServerShape } from './shapes.tsx';
+import type { Glide } from './sliding.tsx';
 
 type Props = {
   readonly story: Story;
@@ -35,19 +35,12 @@ type Props = {
   readonly asks?: boolean;
   /** By default, the story in words. */
   readonly label?: string;
-  /** How long the picture takes to reach a new place. */
-  readonly glideMs?: number;
+  /** While its clock runs. */
+  readonly glide?: Glide | undefined;
 };
 
-export function StoryPicture({
-  story,
-  until = story.clock?.now ?? 1,
-  asks = false,
-  label,
-  glideMs = 700,
-}: Props): ReactNode {
+export function StoryPicture({ story, until = 1, asks = false, label, glide }: Props): ReactNode {
   const { height, lanes, bars, arrows, faults, ending, captions, cursor, clock } = story;
-  const hatch = useId();
   const labels = story.labels.filter(({ since, isEnding }) => since <= until && until > 0 && !(isEnding && asks));
   const verdict: EndingKind = asks ? 'open' : ending.isBroken ? 'broken' : 'held';
   const result = labels.find(({ isEnding }) => isEnding);
@@ -56,41 +49,59 @@ export function StoryPicture({
   const isRefusal = arrows.some(({ kind, to }) => kind === 'refused' && to.x === ending.x && to.y === ending.y);
   const hasMark = asks ? until >= ending.x : result && !ending.isAtStore && (ending.isBroken || !isRefusal);
   const words = [...captions.map((one) => one.words), ...(result ? [`The result: ${result.text}.`] : [])];
-  const glide = { transitionDuration: `${glideMs}ms` };
-  const arrowShapes = arrows.map((arrow, at) => <ArrowShape key={at} arrow={arrow} />);
-  const faultShapes = faults.map((fault, at) => <FaultShape key={at} {...fault} />);
+  const draw = (one: StoryLabel, at: number): ReactNode => (
+    <Label
+      key={at}
+      {...one}
+      verdict={one.isEnding ? verdict : undefined}
+      look={clock ? toneClass(one, lanes) : backingClass(one, bars)}
+    />
+  );
   return (
-    <div role="img" aria-label={label ?? words.join(' ')} data-story="" className="@container font-sans">
+    <div
+      role="img"
+      aria-label={label ?? words.join(' ')}
+      data-story=""
+      className="@container font-sans @min-[52rem]:*:[zoom:1.35]"
+    >
       <div
-        className="relative leading-none font-medium whitespace-nowrap @min-[52rem]:[zoom:1.35]"
+        className="relative leading-none font-medium whitespace-nowrap"
         style={{ height, fontSize: `min(${fontPx}px, ${((100 * fontPx) / minWidth).toFixed(2)}cqw)` }}
       >
-        <svg width="100%" height={height} aria-hidden="true" className="absolute">
-          {lanes.map(({ y }) => (
-            <line key={y} x1={percent(clock?.origin.x ?? 0)} x2="100%" y1={y} y2={y} stroke="var(--line)" />
-          ))}
-          {cursor && <Cursor x={cursor.x} lanes={lanes} isNamed={labels.length + cursor.flights.length === 0} />}
-        </svg>
-        <svg
-          width="100%"
-          height={height}
-          aria-hidden="true"
-          className={clipped}
-          style={{ ...glide, clipPath: `inset(0 ${percent(1 - until)} 0 0)` }}
-        >
-          <Hatch id={hatch} />
-          {labels.map((one, at) => one.pointsTo !== null && <Leader key={at} label={one} to={one.pointsTo} />)}
-          {cursor?.flights.map((flight, at) => (
-            <FlightShape key={at} flight={flight} />
-          ))}
-          <Bars bars={bars} hatch={hatch} />
-          {!clock && arrowShapes}
-          {!clock && faultShapes}
-          {hasMark && (
-            <EndingShape x={ending.x} y={ending.y - (ending.isAtStore ? markAboveStore : 0)} verdict={verdict} />
-          )}
-        </svg>
-        {clock && <ClockLayers clock={clock} glide={glide} arrows={arrowShapes} faults={faultShapes} />}
+        {clock ? (
+          <ClockLayers story={story} clock={clock} glide={glide}>
+            {labels.filter(isChip).map(draw)}
+          </ClockLayers>
+        ) : (
+          <>
+            <svg width="100%" height={height} aria-hidden="true" className="absolute">
+              <LaneLines lanes={lanes} from={0} />
+              {cursor && <Cursor x={cursor.x} lanes={lanes} isNamed={labels.length + cursor.flights.length === 0} />}
+            </svg>
+            <svg
+              width="100%"
+              height={height}
+              aria-hidden="true"
+              className="absolute transition-[clip-path] duration-700 ease-linear"
+              style={{ clipPath: `inset(0 ${percent(1 - until)} 0 0)` }}
+            >
+              {labels.map((one, at) => one.pointsTo !== null && <Leader key={at} label={one} to={one.pointsTo} />)}
+              {cursor?.flights.map((flight, at) => (
+                <FlightShape key={at} flight={flight} />
+              ))}
+              <Bars bars={bars} />
+              {arrows.map((arrow, at) => (
+                <ArrowShape key={at} arrow={arrow} />
+              ))}
+              {faults.map((fault, at) => (
+                <FaultShape key={at} {...fault} />
+              ))}
+              {hasMark && (
+                <EndingShape x={ending.x} y={ending.y - (ending.isAtStore ? markAboveStore : 0)} verdict={verdict} />
+              )}
+            </svg>
+          </>
+        )}
         {lanes.map((lane) =>
           lane.kind === 'store' && !clock ? (
             <Store key={lane.y} lane={lane} state={state} isHarmed={!asks && state?.isHarmed === true} />
@@ -98,18 +109,7 @@ export function StoryPicture({
             <LaneName key={lane.y} lane={lane} />
           ),
         )}
-        {labels.map((one, at) => (
-          <span
-            key={at}
-            data-ending={one.isEnding ? verdict : undefined}
-            className={`${text} -translate-x-1/2 ${one.isEnding ? 'font-bold' : ''}`}
-            style={styleOf(one, one.isEnding ? verdictColours[verdict] : colourOf(one.hue))}
-          >
-            <span className={clock ? toneClass(one, lanes) : backingClass(one, bars)}>
-              {one.tone === 'chip' ? <span className="text-paper">{one.text}</span> : one.text}
-            </span>
-          </span>
-        ))}
+        {labels.filter((one) => !isChip(one)).map(draw)}
       </div>
       {!clock && <Legend story={story} />}
       {cursor?.words && <InFlight words={cursor.words} />}
@@ -130,6 +130,23 @@ const backingClass = (label: StoryLabel, bars: readonly Bar[]): string | undefin
 function styleOf({ x, y, width, shift }: StoryLabel, color: string): CSSProperties {
   return { left: `clamp(${width / 2}em, ${percent(x)} + ${shift}em, 100% - ${width / 2}em)`, top: y, color };
 }
+
+const isChip = ({ tone }: StoryLabel): boolean => tone === 'chip';
+
+type LabelProps = StoryLabel & { readonly verdict: EndingKind | undefined; readonly look: string | undefined };
+
+const Label = memo(function Label({ verdict, look, ...label }: LabelProps): ReactNode {
+  return (
+    <span
+      data-label=""
+      data-ending={verdict}
+      className={`${text} -translate-x-1/2 ${verdict ? 'font-bold' : ''}`}
+      style={styleOf(label, verdict ? verdictColours[verdict] : colourOf(label.hue))}
+    >
+      <span className={look}>{isChip(label) ? <span className="text-paper">{label.text}</span> : label.text}</span>
+    </span>
+  );
+});
 
 function Leader({ label: { x, y, hue }, to }: { label: StoryLabel; to: number }): ReactNode {
   return <line x1={percent(x)} x2={percent(x)} y1={y} y2={to} stroke={colourOf(hue)} opacity={0.4} />;

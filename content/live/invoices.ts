@@ -61,7 +61,7 @@ export const invoices: LiveDemo = {
         refused: (who) => `Tonight’s row exists, so ${who} sends nothing.`,
         harm: (_, { events }) =>
           events.leases.some(({ who, ended }) => who === 'A' && ended === 'expired')
-            ? 'A’s lock expired during its freeze, so Ann gets two invoices.'
+            ? 'The freeze made A outlast its lock, so Ann gets two invoices.'
             : 'The replica never heard of A’s lock, so Ann gets two invoices.',
         calm: 'A sent the invoice, and B found it sent. Now kill a Redis.',
         noHarm(_, run) {
@@ -69,7 +69,7 @@ export const invoices: LiveDemo = {
           if (run.events.pauses.length > 0) return 'No harm this time. Freeze A before it sends, until B has read.';
           return redlock
             ? 'The two other servers still keep a second holder out. Now freeze A.'
-            : 'The replica had its copy. Kill the primary before the copy arrives.';
+            : 'No harm this time. Kill the primary before A’s lock is copied.';
         },
       },
     });

@@ -1,7 +1,7 @@
 // Pinned runs of the live demos, and their addresses.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { afterPress, play } from '#lib/demo/live/play.ts';
+import { afterPress, play, protectionOf } from '#lib/demo/live/play.ts';
 import { readSetting, withSwitch } from '#lib/demo/live/setting.ts';
 import { framesOf } from '#lib/story/clock/frame.ts';
 import { frameSizes } from '#lib/story/clock/grid.ts';
@@ -20,7 +20,10 @@ test.each([
   ['fencing', 'check', 'freeze@8-62', '€150', 'A noticed in time.'],
   ['sql', 'lock', 'start@3', '€100', 'The database aborts B.'],
   ['sql', 'lock', 'start@7', '€50', 'only after A’s commit'],
-  ['redlock', '', 'kill@12', '€90', 'The replica had its copy.'],
+  ['redlock', '', 'kill@12', '€90', 'before A’s lock is copied'],
+  ['redlock', '', 'freeze@1-25', '€180', 'outlast its lock'],
+  ['seat-14a', 'lock', 'freeze@4-9.3', '€180', 'That was luck.'],
+  ['fencing', '', 'freeze@17-62', '€170', 'Freeze it sooner.'],
   ['redlock', 'redlock', 'kill@6', '€90', 'The two other servers'],
   ['sagas', '', 'drop@7', '€600', 'Ann paid once'],
   ['sagas', 'undo', 'fail@3,crash@11', '€600', 'has forgotten the order'],
@@ -59,6 +62,23 @@ test('a press after A has finished goes back into its work', () => {
     run: runOf('fencing', '', 'crash@8'),
     now: 8000,
   });
+});
+
+test('a press before the run has begun comes in the middle of the work', () => {
+  expect(afterPress(fencing, runOf('fencing', '', ''), 'freeze', 0).now).toBe(8000);
+});
+
+test('a failover names the grant that it loses, and a repeated token shows twice', () => {
+  const { sentences } = runOf('decide', 'token', 'kill@24.5').timeline;
+  expect(sentences.find(({ at }) => at === 24_500).text).toContain('before the replica has a copy of B’s lock');
+  expect(lastFrame(runOf('decide', 'token', 'kill@6')).labels.filter(({ text }) => text === 'token 34')).toHaveLength(
+    2,
+  );
+});
+
+test('of two switches that would each do, the safe one is the protection', () => {
+  expect(protectionOf(liveDemoOf('redlock'), runOf('redlock', 'redlock,row', 'kill@6').setting)).toBe('row');
+  expect(protectionOf(fencing, runOf('fencing', 'token', 'crash@6').setting)).toBeUndefined();
 });
 
 test('the home page sells 47 tickets, then one, two and one', () => {

@@ -64,11 +64,13 @@ export const seat: LiveDemo = {
         refused: (who) => `The seat is no longer free, so the database refuses ${who}’s sale.`,
         harm: () =>
           lock
-            ? 'The lock expired while A was frozen, so Ann and Ben both pay for 14A.'
+            ? 'The freeze made A outlast its lock, so Ann and Ben both pay for 14A.'
             : 'Both read “free” before either sold it, so Ann and Ben both pay for 14A.',
         calm: 'Ben came after Ann’s sale, and read “sold”. Now send him sooner.',
         noHarm(_, run) {
           if (refusedIn(run)) return 'The write itself checks that the seat is free, so the second sale is refused.';
+          if (run.events.leases[0]?.ended === 'expired')
+            return 'A’s lock expired, but the second read came after the sale. That was luck.';
           return lock
             ? 'They took turns. Now freeze A after its read, until B has read too.'
             : 'No harm this time. Send Ben between A’s read and its sale.';

@@ -58,7 +58,7 @@ export const tokens: LiveDemo = {
             return 'No harm this time. Freeze A between its read and its save, until B has read.';
           return etcd
             ? 'etcd stores each grant on a majority first, so the failover forgot nothing.'
-            : 'The replica had its copy. Fail over before the copy arrives.';
+            : 'No harm this time. Fail over before A’s lock is copied.';
         },
       },
     });

@@ -27,7 +27,7 @@ export const transfer: LiveDemo = {
           ]
         : ['BEGIN'],
       ['old = read(from, to)', 1000, read],
-      ['save(move(old, amount))', lock ? 3000 : 8000, write],
+      ['if (isEnough(old)) save()', lock ? 3000 : 8000, write],
       lock ? ['COMMIT', release] : ['COMMIT'],
     ];
     const code = codeOf(false);

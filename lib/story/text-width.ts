@@ -1,4 +1,5 @@
 // Estimates the width of a label in the site's font, since the server cannot measure text.
+import { makeMemo } from '#lib/memo.ts';
 import { fontPx } from './story.ts';
 
 function letterWidth(letter: string): number {
@@ -8,8 +9,10 @@ function letterWidth(letter: string): number {
   return letter === ' ' ? 0.28 : 0.57;
 }
 
+const widths = makeMemo<number>(2000);
+
 /** In pixels at the least width. The letters' widths are those of regular text, and labels are bolder. */
 export function widthOf(text: string, isBold = false): number {
-  const em = [...text].reduce((sum, letter) => sum + letterWidth(letter), 0);
+  const em = widths(text, () => [...text].reduce((sum, letter) => sum + letterWidth(letter), 0));
   return Math.ceil((isBold ? 1.12 : 1.05) * em * fontPx);
 }

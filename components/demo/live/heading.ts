@@ -7,8 +7,7 @@ const notices: Record<LiveNotice, string> = {
   searching: 'Searching for a harmful moment…',
   failed: 'It did not load. Reload the page.',
   'bad link': 'The run in this link cannot be read.',
-  Copied: 'Copied a link to this run.',
-  Selected: 'The link is in the address bar.',
+  'not copied': 'The link is in the address bar.',
 };
 
 const whilePlaying: Partial<Record<LiveCause, string>> = {

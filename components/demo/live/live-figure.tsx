@@ -65,7 +65,7 @@ export function LiveFigure({
         isAnnounced={isUsed || tried !== null}
         reset={presses.length > 0 ? () => live.show({ on, presses: [] }, 'opening') : undefined}
       />
-      <div className="grid gap-x-1.5 @min-[21.5rem]:grid-cols-[minmax(0,1fr)_7.125rem] @min-[52rem]:grid-cols-[minmax(0,1fr)_12.5rem_25.5rem] @min-[52rem]:gap-x-7">
+      <div className="grid gap-x-1.5 @min-[20rem]:grid-cols-[minmax(0,1fr)_7.125rem] @min-[52rem]:grid-cols-[minmax(0,1fr)_12.5rem_25.5rem] @min-[52rem]:gap-x-7">
         <CodePane code={run.code} lines={status.lines} />
         <StakePane stake={status.stake} />
         <div data-early-press="" className="flex flex-col justify-between @max-[52rem]:col-span-full print:hidden">
@@ -138,15 +138,22 @@ function Presses({ controls, live }: PartProps): ReactNode {
 function Share({ controls, live }: PartProps): ReactNode {
   const text = useRef<HTMLSpanElement>(null);
   const address = `${location.origin}${addressOf(controls, live.run.setting)}`;
+  const [copied, setCopied] = useState('');
   async function share(): Promise<void> {
     const result = await copyTextOf(text.current!);
-    if (result === 'Selected') history.replaceState(null, '', address);
-    live.notify(result);
+    if (result === 'Copied') return setCopied(address);
+    history.replaceState(null, '', address);
+    live.notify('not copied');
   }
   return (
     <>
-      <Button variant="plain" className="z-1 -my-3 min-w-11 justify-end! px-0! print:hidden" onClick={share}>
-        Share
+      <Button
+        variant="plain"
+        className="z-1 -my-3 min-w-11 justify-end! px-0! print:hidden"
+        aria-live="polite"
+        onClick={share}
+      >
+        {copied === address ? 'Copied' : 'Share'}
       </Button>
       <span ref={text} aria-hidden="true" className="sr-only">
         {address}

@@ -11,7 +11,7 @@ export const CodePane = memo(function CodePane({ code, lines }: CodeProps): Reac
   return (
     <section
       aria-label="The code"
-      className="h-22 font-mono text-xs/[1.375rem] tracking-[-0.04em] whitespace-pre @min-[52rem]:h-30 @min-[52rem]:text-base/[1.875rem] @min-[52rem]:tracking-normal"
+      className="h-22 font-mono text-xs/[1.375rem] tracking-[-0.04em] whitespace-pre @min-[20rem]:@max-[21.5rem]:text-[0.6875rem] @min-[52rem]:h-30 @min-[52rem]:text-base/[1.875rem] @min-[52rem]:tracking-normal"
     >
       {code.map((text, line) => (
         <p

@@ -31,28 +31,29 @@ const icons = {
 };
 
 export function Stage({ timeline, clock, size, isAnnounced, reset }: Props): ReactNode {
-  const { now, isPlaying, isStill, go } = clock;
+  const { now, tick, isPlaying, isStill, go } = clock;
   const frameAt = useMemo(() => framesOf(timeline, size), [timeline, size]);
+  const glide = useMemo(
+    () => (tick ? { by: ((1 - gutter) * (tick.at - now)) / timeline.length, ms: tick.after } : undefined),
+    [tick, now, timeline],
+  );
   const said = timeline.sentences.filter(({ at }) => at <= now);
   const { text = '', tone = null } = said.at(-1) ?? {};
   const atEnd = reset ? 'Reset' : 'Replay';
   const action = now >= timeline.end ? atEnd : isStill ? 'Next' : isPlaying ? 'Stop' : 'Play';
   const actions = {
     Play: () => go(now, true),
-    Stop: () => go(now, false),
+    Stop: () => go(clock.read(), false),
     Next: () => go(nextSentenceAt(timeline, now), false),
     Reset: reset,
     Replay: () => go(0, true),
   };
   return (
     <div className="@container relative">
-      <div
-        ref={clock.stage}
-        className="relative has-[input:focus-visible]:**:data-knob:outline-2 **:data-knob:outline-offset-2 **:data-knob:outline-accent"
-      >
+      <div ref={clock.stage} className="relative">
         <StoryPicture
           story={frameAt(now)}
-          glideMs={clock.glideMs}
+          glide={glide}
           label={`Over time: ${timeline.lanes.map(({ name }) => name).join(', ')}`}
         />
         <button
@@ -74,7 +75,7 @@ export function Stage({ timeline, clock, size, isAnnounced, reset }: Props): Rea
           step={0.5}
           value={Math.round(now / 500) / 2}
           onChange={({ target }) => go(1000 * target.valueAsNumber, false)}
-          className="absolute -right-2 bottom-0 h-11 cursor-ew-resize opacity-0"
+          className="absolute -right-2 bottom-0 h-11 cursor-ew-resize appearance-none bg-transparent -outline-offset-4 [&::-moz-range-thumb]:opacity-0 [&::-webkit-slider-thumb]:opacity-0"
           style={{ width: `calc(${percent(1 - gutter)} + 1rem)` }}
         />
       </div>
@@ -82,7 +83,7 @@ export function Stage({ timeline, clock, size, isAnnounced, reset }: Props): Rea
         aria-live={isAnnounced ? 'polite' : 'off'}
         aria-atomic="true"
         data-said={typeof tone === 'string' ? tone : ''}
-        className="my-1.5 flex min-h-11 items-center border-l-[3px] pl-2.5 font-serif text-base/[1.375rem] font-[620] @max-[21.5rem]:min-h-17 @min-[52rem]:my-4 @min-[52rem]:text-[1.375rem]"
+        className="my-1.5 flex min-h-11 items-center border-l-[3px] pl-2.5 font-serif text-base/[1.375rem] font-[620] @max-[21.5rem]:text-[0.9375rem] @max-[20rem]:min-h-17 @min-[52rem]:my-4 @min-[52rem]:text-[1.375rem]"
         style={{ borderColor: toneColour(tone) }}
       >
         {withUnits(text)}

@@ -1,19 +1,22 @@
 // Plays a timeline in ticks. Out of sight, in a hidden tab and with reduced motion, it sets no timer.
-import { type RefObject, useCallback, useEffect, useRef, useState } from 'react';
+import { type RefObject, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useMedia } from '#components/ui/use-media.ts';
 import type { Ms } from '#lib/lock/index.ts';
-import { nextTick, type Pace } from '#lib/story/clock/pace.ts';
-import type { Timeline } from '#lib/story/clock/timeline.ts';
+import { nextTick, type Pace, type Tick } from '#lib/story/clock/pace.ts';
+import { shownTime, type Timeline } from '#lib/story/clock/timeline.ts';
 
 export type Clock = {
   /** For the element that must be in sight. */
   readonly stage: RefObject<HTMLDivElement | null>;
+  /** The moment of the last tick, and the next tick while the clock runs. */
   readonly now: Ms;
-  readonly glideMs: Ms;
+  readonly tick: Tick | null;
   readonly isPlaying: boolean;
   readonly isInSight: boolean;
   /** The reader prefers reduced motion. */
   readonly isStill: boolean;
+  /** The moment under the cursor, also between two ticks. */
+  read(): Ms;
   go(to: Ms, plays: boolean): void;
 };
 
@@ -22,20 +25,23 @@ const reducedMotion = '(prefers-reduced-motion: reduce)';
 /** Where a replay begins. With reduced motion, that is its result. */
 export const replayStartOf = ({ end }: Timeline): Ms => (matchMedia(reducedMotion).matches ? end : 0);
 
-const maxGlide: Ms = 700;
-const minShareInSight = 0.7;
+/** A run starts by itself only when this much of it shows. It goes on while any of it does. */
+const mostOfIt = 0.7;
 
-function useSight(element: RefObject<Element | null>): boolean {
-  const [isInSight, setInSight] = useState(false);
+type Sight = 'none' | 'part' | 'most';
+
+function useSight(element: RefObject<Element | null>): Sight {
+  const [sight, setSight] = useState<Sight>('none');
   useEffect(() => {
-    let share = 0;
-    const update = (): void => setInSight(share >= minShareInSight && !document.hidden);
+    let shown: Sight = 'none';
+    const update = (): void => setSight(document.hidden ? 'none' : shown);
     const observer = new IntersectionObserver(
       (entries) => {
-        share = entries.at(-1)?.intersectionRatio ?? 0;
+        const { isIntersecting, intersectionRatio } = entries.at(-1)!;
+        shown = intersectionRatio >= mostOfIt ? 'most' : isIntersecting ? 'part' : 'none';
         update();
       },
-      { threshold: minShareInSight },
+      { threshold: [0, mostOfIt] },
     );
     if (element.current) observer.observe(element.current);
     document.addEventListener('visibilitychange', update);
@@ -44,25 +50,32 @@ function useSight(element: RefObject<Element | null>): boolean {
       document.removeEventListener('visibilitychange', update);
     };
   }, [element]);
-  return isInSight;
+  return sight;
 }
 
 export function useClock(timeline: Timeline, paceAt: (now: Ms) => Pace, opensAt: Ms = 0): Clock {
   const stage = useRef<HTMLDivElement>(null);
-  const [place, setPlace] = useState({ at: opensAt, plays: true, hasJumped: true });
-  const isInSight = useSight(stage);
+  const [opening] = useState({ at: opensAt, plays: true });
+  const [place, setPlace] = useState(opening);
+  const sight = useSight(stage);
+  const isInSight = sight !== 'none';
   const isStill = useMedia(reducedMotion);
   const now = Math.min(place.at, timeline.end);
   const isPlaying = place.plays && !isStill && now < timeline.end;
-  const { at, after } = nextTick(timeline, now, paceAt(now));
-  useEffect(() => {
-    if (!isPlaying || !isInSight) return;
-    const timer = setTimeout(
-      () => setPlace((last) => (last === place ? { at, plays: true, hasJumped: false } : last)),
-      after,
-    );
+  const pace = isPlaying && (place === opening ? sight === 'most' : isInSight) ? paceAt(now) : null;
+  const tick = useMemo(() => pace && nextTick(timeline, place.at, pace), [timeline, place, pace]);
+  const tickBegan = useRef(0);
+  useLayoutEffect(() => {
+    if (!tick) return;
+    tickBegan.current = performance.now();
+    const timer = setTimeout(() => setPlace({ at: tick.at, plays: true }), tick.after);
     return () => clearTimeout(timer);
-  }, [isPlaying, isInSight, place, at, after]);
-  const go = useCallback((to: Ms, plays: boolean) => setPlace({ at: to, plays, hasJumped: true }), []);
-  return { stage, now, glideMs: place.hasJumped ? 0 : Math.min(after, maxGlide), isPlaying, isInSight, isStill, go };
+  }, [tick]);
+
+  function read(): Ms {
+    if (!tick) return now;
+    const share = (performance.now() - tickBegan.current) / tick.after;
+    return shownTime(Math.min(now + share * (tick.at - now), tick.at - 1));
+  }
+  return { stage, now, tick, isPlaying, isInSight, isStill, read, go: (at, plays) => setPlace({ at, plays }) };
 }

@@ -8,7 +8,7 @@ type Engine = typeof import('./engine.ts');
 
 /** What has led to the run on screen. The last three are verdicts of the search. */
 export type LiveCause = 'opening' | 'press' | 'switch' | 'try' | 'link' | 'violated' | 'holds' | 'unknown';
-export type LiveNotice = 'loading' | 'searching' | 'failed' | 'bad link' | 'Copied' | 'Selected';
+export type LiveNotice = 'loading' | 'searching' | 'failed' | 'bad link' | 'not copied';
 
 export type Live = {
   readonly run: LiveRun;
@@ -52,16 +52,17 @@ export function useLive({ id, buttons }: LiveControls, first: LiveRun): Live {
 
   /** Replaces earlier work that still waits for the engine or the search. */
   async function withEngine(
-    work: (loaded: Engine, demo: LiveDemo, signal: AbortSignal) => void | Promise<void>,
+    work: (loaded: Engine, demo: LiveDemo, at: Ms, signal: AbortSignal) => void | Promise<void>,
   ): Promise<void> {
     latest.current?.abort();
     latest.current = new AbortController();
     const { signal } = latest.current;
     notify('loading');
-    go(now, false);
+    const at = clock.read();
+    go(at, false);
     try {
       const loaded = engine ?? (await loadEngine());
-      if (!signal.aborted) await work(loaded, loaded.liveDemoOf(id), signal);
+      if (!signal.aborted) await work(loaded, loaded.liveDemoOf(id), at, signal);
     } catch {
       if (!signal.aborted) notify('failed');
     }
@@ -88,17 +89,17 @@ export function useLive({ id, buttons }: LiveControls, first: LiveRun): Live {
     notify,
     show: (next, why) => withEngine(({ play }, demo) => start(play(demo, next), why)),
     press: (button) =>
-      withEngine(({ afterPress }, demo) => {
-        const next = afterPress(demo, run, button, now);
+      withEngine(({ afterPress }, demo, at) => {
+        const next = afterPress(demo, run, button, at);
         start(next.run, 'press', next.now);
       }),
     search: () =>
-      withEngine(async ({ withSearchWorker, play }, demo, signal) => {
-        if (notice === 'searching') return start(run, cause, now);
+      withEngine(async ({ withSearchWorker, play }, demo, at, signal) => {
+        if (notice === 'searching') return start(run, cause, at);
         notify('searching');
         const verdict = await withSearchWorker((ask) => ask('live', id, setting.on), signal);
         if (verdict.kind === 'violated') start(play(demo, { ...setting, presses: verdict.presses }), verdict.kind);
-        else start(run, verdict.kind, now);
+        else start(run, verdict.kind, at);
       }),
   };
 }

@@ -120,7 +120,7 @@ function Ways({ ways, seen, choose }: WaysProps): ReactNode {
             choose(way);
             screen?.goOn();
           }}
-          className="flex min-h-14 w-full items-center gap-3 border-t border-line py-2 text-left font-sans text-base/normal last:border-b hover:bg-raised"
+          className="flex min-h-14 w-full items-center gap-3 border-t border-line py-2 text-left font-sans text-base/normal last:border-b hover:bg-raised print:flex!"
         >
           <span aria-hidden="true" className="text-xl text-accent">
             ›

@@ -27,13 +27,13 @@ async function openDemo(page, address, reducedMotion = 'reduce') {
 const misplacedIn = (demo) =>
   demo.evaluate((section) => {
     const bottom = document.querySelector('[data-bottom-bar]').getBoundingClientRect().top;
-    const boxes = [
-      ...section.querySelectorAll('[data-story] > div > span, section p > span:last-child, button, [data-said]'),
-    ].map((one) => ({
-      text: one.textContent,
-      isButton: one.matches('button'),
-      ...one.getBoundingClientRect().toJSON(),
-    }));
+    const boxes = [...section.querySelectorAll('[data-label], section p > span:last-child, button, [data-said]')].map(
+      (one) => ({
+        text: one.textContent,
+        isButton: one.matches('button'),
+        ...one.getBoundingClientRect().toJSON(),
+      }),
+    );
     const meet = (a, b) => a.left + 1 < b.right && b.left + 1 < a.right && a.top + 1 < b.bottom && b.top + 1 < a.bottom;
     const texts = boxes.filter(({ isButton }) => !isButton);
     return [
@@ -117,13 +117,13 @@ test('it waits out of sight without the engine, plays from 0 in sight, and stops
 
 test('a shared link plays the reader’s own run from 0 to its harm', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  const { heading, sentence, time, button, toggle } = await openDemo(page, 'idempotency');
+  const { sentence, time, button, toggle } = await openDemo(page, 'idempotency');
   await toggle('Lock').click();
   await expect(toggle('Lock')).toBeChecked();
   await time.fill('6.5');
   await button('Drop the reply').click();
   await button('Share').click();
-  await expect(heading).toHaveText('Copied a link to this run.');
+  await expect(button('Copied')).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());
   expect(link).toMatch(/^http.*\/lessons\/idempotency\?on=lock&do=drop@6.5#demo$/);
   await page.emulateMedia({ reducedMotion: 'no-preference' });

@@ -11,7 +11,7 @@ export type LiveSwitch = {
   readonly forTry?: true | 'alone';
 };
 
-/** When a press can do nothing any more, the demo goes back and makes it at `usualAt`. */
+/** A press before the run has begun, or too late to do anything, is made at `usualAt` instead. */
 export type LiveButton = { readonly id: string; readonly name: string; readonly usualAt: Ms } & (
   | /** The run waits for the reader at `wakeBy`, if the node is still frozen. */
   { readonly kind: 'pause'; readonly node: NodeId; readonly wakeBy: Ms }

@@ -76,11 +76,14 @@ export function afterPress(demo: LiveDemo, before: LiveRun, id: string, now: Ms)
   }
   const press = { id, at: now };
   const setting = { on, presses: [...earlier, press] };
-  const run = isOver || earlier.length >= maxPresses ? null : runOf(demo, setting);
+  const run = now === 0 || isOver || earlier.length >= maxPresses ? null : runOf(demo, setting);
   if (run?.strikes.length === setting.presses.length) return { run: play(demo, setting, run), now };
   return { run: play(demo, { on, presses: [{ id, at: button.usualAt }] }), now: button.usualAt };
 }
 
-/** The switch without which the same presses do harm. */
-export const protectionOf = (demo: LiveDemo, { on, presses }: LiveSetting): string | undefined =>
-  on.findLast((id) => runOf(demo, { on: withSwitch(demo, on, id, false), presses }).outcome === 'harmed');
+/** The switch without which the same presses do harm. If either of two would do, it is the safe one. */
+export function protectionOf(demo: LiveDemo, { on, presses }: LiveSetting): string | undefined {
+  const isHarmedWith = (rest: readonly string[]): boolean => runOf(demo, { on: rest, presses }).outcome === 'harmed';
+  const needed = on.findLast((id) => isHarmedWith(withSwitch(demo, on, id, false)));
+  return needed ?? on.findLast((id) => demo.safeWith.includes(id) && isHarmedWith([]));
+}

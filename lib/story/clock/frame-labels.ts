@@ -76,10 +76,24 @@ function spanWishes(grid: Grid, span: TimedSpan, now: Ms): Wish[] {
   const to = Math.min(span.to, now);
   const within = inside(grid, span, to);
   const top: Spot = { x: grid.x(from), y: above(grid, lane), side: 1 };
-  if (kind === 'frozen') return [{ hue: null, labels: [`frozen ${Math.floor((to - from) / 1000)} s`], spots: [top] }];
+  if (kind === 'frozen')
+    return [
+      {
+        hue: null,
+        labels: [`frozen ${Math.floor((to - from) / 1000)} s`],
+        spots: [top, { ...top, x: grid.x(to), side: -1 }],
+      },
+    ];
   if (kind === 'both') {
     const spot: Spot = { x: grid.x((from + to) / 2), y: within.y + 21, side: 0 };
-    return [{ hue: null, tone: 'broken', labels, spots: [spot] }];
+    return [
+      {
+        hue: null,
+        tone: 'broken',
+        labels,
+        spots: [spot, { ...spot, x: grid.x(to) + 0.05, side: 1 }, { ...spot, x: grid.x(from), side: -1 }],
+      },
+    ];
   }
   if (kind === 'believed') return [{ hue, labels, spots: [top] }];
   if (kind === 'waiting')

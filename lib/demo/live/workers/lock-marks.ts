@@ -1,11 +1,13 @@
 // The lock's part of a live run: its leases, who gets it and why, and what happens to its servers.
-import { type Belief, FOREVER, type Lease } from '#lib/lock/index.ts';
-import type { TimedSentence } from '#lib/story/clock/timeline.ts';
-import { arrowOf, downSpans, type LiveMarks } from '../marks.ts';
+import { type Belief, FOREVER, type Lease, type Ms } from '#lib/lock/index.ts';
+import { shownTime, type TimedNote, type TimedSentence, type TimedSpan } from '#lib/story/clock/timeline.ts';
+import { downSpans, type LiveMarks } from '../marks.ts';
 import { hueOf, otherThan, tokenWords, type WorkersRun, type WorkersScene } from './workers-scene.ts';
 
 export function lockMarks(scene: WorkersScene, run: WorkersRun): readonly LiveMarks[] {
-  const { leases, beliefs } = run.events;
+  const { beliefs } = run.events;
+  // A deadlock is shown as it stands, without the grant that its abort makes possible.
+  const leases = run.events.leases.filter(({ from }) => run.outcome !== 'harmed' || from < shownTime(run.end));
   const lanes = scene.locks.map(({ name, server, key }, at): LiveMarks => {
     const lane = server ?? name;
     const own = leases.filter((one) => (server ?? one.server) === one.server && (key ?? one.key) === one.key);
@@ -22,16 +24,19 @@ export function lockMarks(scene: WorkersScene, run: WorkersRun): readonly LiveMa
   const isOneLock = scene.locks.every(({ key }) => key === undefined);
   const sentences = isOneLock ? beliefs.flatMap((belief) => holderSentences(scene, run, belief)) : [];
   // A thin lane has no room for a token, so it stands at its worker.
-  const notes = (scene.token && lanes.length > 1 ? beliefs : []).map(({ who, from, fence }) => ({
-    lane: who,
-    hue: hueOf(who),
-    at: from,
-    labels: [tokenWords(scene, run, fence)],
-  }));
+  const notes = (scene.token && lanes.length > 1 ? beliefs : []).map(
+    ({ who, from, fence }): TimedNote => ({
+      tone: 'strong',
+      lane: who,
+      hue: hueOf(who),
+      at: from,
+      labels: [tokenWords(scene, run, fence)],
+    }),
+  );
   return [...lanes, { sentences, notes }, ...releaseMarks(scene, run), ...serverMarks(scene, run)];
 }
 
-function spanOf(scene: WorkersScene, run: WorkersRun, lease: Lease, lane: string) {
+function spanOf(scene: WorkersScene, run: WorkersRun, lease: Lease, lane: string): TimedSpan {
   const { who, from, until, terms, fence } = lease;
   const drains = terms.every((term) => term.until < FOREVER);
   return {
@@ -43,7 +48,7 @@ function spanOf(scene: WorkersScene, run: WorkersRun, lease: Lease, lane: string
     labels: [`${who}’s lock`, who],
     token: tokenWords(scene, run, fence),
     ...(drains && { terms }),
-  } as const;
+  };
 }
 
 function holderSentences(scene: WorkersScene, run: WorkersRun, { who, from, fence }: Belief): TimedSentence[] {
@@ -89,30 +94,41 @@ function releaseMarks({ locks }: WorkersScene, { events: { leases, failures } }:
   });
 }
 
-function serverMarks({ system, delayOf }: WorkersScene, { events }: WorkersRun): readonly LiveMarks[] {
-  const isServer = (node: string): boolean => system.servers.includes(node);
-  const death = [...events.failovers, ...events.crashes].find(({ who }) => isServer(who));
-  const copy = events.messages.find(({ from, to }) => isServer(from) && isServer(to));
-  const marks: LiveMarks[] = [];
-  let text = 'One server dies. The other two are still a majority.';
-  if (copy) {
-    const arrow = arrowOf(copy, delayOf(copy) ?? 0, 'read', null);
-    const isLost = death !== undefined && death.at < arrow.at;
-    const { at } = arrow;
-    text = isLost
-      ? 'The primary dies before the replica has a copy of A’s lock.'
-      : 'The primary dies, and the replica takes over with its copy.';
-    marks.push({
-      arrows: [{ ...arrow, lostAt: isLost ? death.at : undefined }],
-      notes: [{ lane: copy.from, hue: null, at: 0, labels: ['copies the lock'] }],
-      sentences: isLost ? [] : [{ at, tone: null, text: 'Only now does the replica have a copy of A’s lock.' }],
-    });
+function serverMarks(scene: WorkersScene, { events }: WorkersRun): readonly LiveMarks[] {
+  const { servers, failover } = scene.system;
+  const [primary = ''] = servers;
+  const successor = failover[primary];
+  const diesAt = [...events.failovers, ...events.crashes].find(({ who }) => who === primary)?.at ?? FOREVER;
+  const say = (text: string): LiveMarks => ({ sentences: [{ at: diesAt, text, tone: null }] });
+  if (successor === undefined) return [say('One server dies. The other two are still a majority.')];
+  if (successor === primary) {
+    const notes = [{ lane: primary, hue: null, at: diesAt, isFault: true, labels: [] }];
+    return [{ notes }, say(`${primary} elects a new leader. A majority has stored every grant.`)];
   }
-  if (!death) return marks;
-  const { who, at } = death;
-  if (system.failover[who] === who) {
-    text = `${who} elects a new leader. A majority has stored every grant.`;
-    marks.push({ notes: [{ lane: who, hue: null, at, isFault: true, labels: [] }] });
-  }
-  return [...marks, { sentences: [{ at, text, tone: null }] }];
+  const lag = scene.delayOf({ from: primary, to: successor, name: 'copy' }) ?? 0;
+  const grants = events.leases.filter(({ server }) => server === primary);
+  const lost = grants.find(({ from, ended }) => ended === 'forgotten' && diesAt < from + lag);
+  return [
+    {
+      notes: [{ lane: primary, hue: null, at: 0, tone: 'muted', labels: [`the replica lags ${lag / 1000} s behind`] }],
+    },
+    ...grants.map((grant) => copyMarks(grant, successor, grant.from + lag)),
+    say(
+      lost
+        ? `The primary dies before the replica has a copy of ${lost.who}’s lock.`
+        : 'The primary dies, and the replica takes over.',
+    ),
+  ];
+}
+
+function copyMarks({ who, from, until }: Lease, lane: string, arrivesAt: Ms): LiveMarks {
+  const hue = hueOf(who);
+  const text = `Only now does the replica have a copy of ${who}’s lock.`;
+  return {
+    spans: [
+      { kind: 'waiting', lane, hue, from, to: Math.min(arrivesAt, until), labels: ['no copy', 'lag'] },
+      { kind: 'held', lane, hue, from: arrivesAt, to: until, labels: ['copy'] },
+    ],
+    sentences: arrivesAt <= until ? [{ at: arrivesAt, tone: null, text }] : [],
+  };
 }

@@ -3,6 +3,7 @@ import type { Access, Message, NodeId } from '#lib/lock/index.ts';
 import { arrowOf, type LiveMarks, lostReply } from '../marks.ts';
 import {
   hueOf,
+  isWriteOf,
   type Ledger,
   tokenNumber,
   tokenWords,
@@ -10,8 +11,6 @@ import {
   type WorkersScene,
   workers,
 } from './workers-scene.ts';
-
-const isWriteOf = (who: NodeId, { from, name }: Message): boolean => from === who && name.startsWith('write');
 
 /** After this step of the run. */
 export function ledgerAt({ events, trace }: WorkersRun, step: number): Ledger {

@@ -1,15 +1,23 @@
 // The workers' part of a live run: when each works, waits, freezes or crashes.
-import { FOREVER, type Ms, type NodeId, type Pause } from '#lib/lock/index.ts';
+import { FOREVER, type Ms, type NodeId, type Pause, type TraceStep } from '#lib/lock/index.ts';
 import { grain, type TimedSentence, type TimedSpan } from '#lib/story/clock/timeline.ts';
 import { actOf, takenBy, worldBefore } from '../../acts.ts';
 import { downSpans, type LiveMarks } from '../marks.ts';
-import { hueOf, otherThan, type WorkersRun, type WorkersScene } from './workers-scene.ts';
+import { hueOf, isWriteOf, otherThan, type WorkersRun, type WorkersScene } from './workers-scene.ts';
 
 /** The step in which a worker runs its first visible line. Its line before that only waits for its start. */
 export function firstStepOf({ trace: { start, steps } }: WorkersRun, who: NodeId): number {
-  const own = [...steps.keys()].filter((index) => takenBy(steps[index]!, worldBefore(start, steps, index))?.to === who);
-  return own[1] ?? steps.length;
+  const isOwn = (step: TraceStep, index: number): boolean =>
+    takenBy(step, worldBefore(start, steps, index))?.to === who;
+  const waits = steps.findIndex(isOwn);
+  const first = steps.findIndex((step, index) => index > waits && isOwn(step, index));
+  return first < 0 ? steps.length : first;
 }
+
+const isSavingAt = ({ delayOf }: WorkersScene, { events }: WorkersRun, who: NodeId, at: Ms): boolean =>
+  events.messages.some((one) => isWriteOf(who, one) && one.sentAt <= at && at < one.sentAt + (delayOf(one) ?? 0));
+
+const tooLate = 'but its write is already on its way';
 
 export function workerMarks(scene: WorkersScene, run: WorkersRun, who: NodeId): readonly LiveMarks[] {
   const { events, trace } = run;
@@ -29,11 +37,10 @@ export function workerMarks(scene: WorkersScene, run: WorkersRun, who: NodeId): 
     span('believed', start, waits[at]?.[0] ?? to, at === 0 && scene.labels.work ? [scene.labels.work(who)] : []),
   );
   const pauses = events.pauses.filter((one) => one.who === who);
-  const isSaving = events.messages.some(
-    (one) => one.from === who && one.sentAt + (scene.delayOf(one) ?? 0) > to + grain,
-  );
+  const isSaving = isSavingAt(scene, run, who, to);
   const deadlock = events.endings.find(({ outcome }) => outcome === 'deadlock');
-  const stop = isSaving ? 'but its write is already on its way' : 'and stops';
+  const stop = isSaving ? tooLate : 'and stops';
+  const afterCrash = isSaving ? `, ${tooLate}` : leaseAt(run, who, to) ? ', but the lock stays taken' : '';
   return [
     {
       lanes,
@@ -58,7 +65,7 @@ export function workerMarks(scene: WorkersScene, run: WorkersRun, who: NodeId): 
           ...say(pause.from, freezeWords(scene, run, pause)),
           ...(pause.until <= to ? say(pause.until, wakeWords(run, pause)) : []),
         ]),
-        ...say(to, crash && `${who} crashes${leaseAt(run, who, to) ? ', but the lock stays taken' : ''}.`),
+        ...say(to, crash && `${who} crashes${afterCrash}.`),
         ...say(to, ending?.outcome === 'lost' ? `${who} learns that its lock is gone, ${stop}.` : undefined),
       ],
     },
@@ -79,16 +86,17 @@ function waitsOf({ delayOf }: WorkersScene, { events }: WorkersRun, who: NodeId,
 const leaseAt = ({ events }: WorkersRun, who: NodeId, at: Ms) =>
   events.leases.find((lease) => lease.who === who && lease.from <= at && at < lease.until);
 
-function freezeWords({ system }: WorkersScene, run: WorkersRun, { who, from }: Pause): string {
+function freezeWords(scene: WorkersScene, run: WorkersRun, { who, from }: Pause): string {
+  if (isSavingAt(scene, run, who, from)) return `${who} freezes, ${tooLate}.`;
   const drains = (leaseAt(run, who, from)?.terms[0]?.until ?? FOREVER) < FOREVER;
   if (!drains) return `${who} freezes.`;
-  const renews = system.scenario.clients[who]?.lines.some((line) => 'renew' in line.run);
-  return `${who} freezes, ${renews ? 'and its heartbeat freezes with it' : 'but its lock’s time keeps running out'}.`;
+  const renews = scene.system.scenario.clients[who]?.lines.some((line) => 'renew' in line.run);
+  return `${who} freezes, ${renews ? 'and its heartbeat freezes with it' : 'but its lock keeps draining'}.`;
 }
 
 function wakeWords(run: WorkersRun, { who, until }: Pause): string {
   if (run.events.leases.length === 0) return `${who} wakes up and goes on.`;
-  return `${who} wakes up ${leaseAt(run, who, until) ? 'in time: the lock is still its own' : 'without the lock, and goes on'}.`;
+  return `${who} wakes up ${leaseAt(run, who, until) ? 'while the lock is still its own' : 'without the lock, and goes on'}.`;
 }
 
 function checkMarks({ system, code }: WorkersScene, { trace: { start, steps } }: WorkersRun, who: NodeId): LiveMarks[] {

@@ -1,11 +1,11 @@
 // Makes a live demo's design from a scene with two workers.
-import { programState, withDelays } from '#lib/lock/index.ts';
+import { FOREVER, programState, withDelays } from '#lib/lock/index.ts';
 import type { LiveDesign, LiveStatus } from '../live-demo.ts';
 import { merged } from '../marks.ts';
 import { lockMarks } from './lock-marks.ts';
 import { ledgerAt, storeMarks } from './store-marks.ts';
 import { firstStepOf, twoBelievers, workerMarks } from './worker-marks.ts';
-import { type WorkersRun, type WorkersScene, workers } from './workers-scene.ts';
+import { isWriteOf, type WorkersRun, type WorkersScene, workers } from './workers-scene.ts';
 
 export function workersDesign(scene: WorkersScene): LiveDesign {
   const cast = workers.filter((who) => who in scene.system.scenario.clients);
@@ -29,19 +29,28 @@ function statusesOf(scene: WorkersScene, run: WorkersRun): readonly LiveStatus[]
   const { steps } = run.trace;
   const firstSteps = workers.map((who) => firstStepOf(run, who));
   const codeLines = [null, ...scene.code.flatMap(([, ...runs], at) => runs.map(() => at))];
-  return steps.flatMap(({ at, world, move, events }, step) => {
-    const isIdle = events.length === 0 && !workers.some((who) => move.label.startsWith(who));
-    if (isIdle && step < steps.length - 1) return [];
+  const statuses: LiveStatus[] = [];
+  for (const [step, { at, world, events }] of steps.entries()) {
     const lines = workers.map((who, index) =>
       step < firstSteps[index]! ? null : (codeLines[programState(world, who).line ?? 0] ?? null),
     );
-    return { at: at.$at, lines, stake: scene.stake(ledgerAt(run, step)) };
-  });
+    const last = statuses.at(-1);
+    const hasNews =
+      step === steps.length - 1 || events.some(({ kind }) => ['accessed', 'crashed', 'finished'].includes(kind));
+    if (!last || hasNews) statuses.push({ at: at.$at, lines, stake: scene.stake(ledgerAt(run, step)) });
+    else if (lines.some((line, index) => line !== last.lines[index])) statuses.push({ ...last, at: at.$at, lines });
+  }
+  return statuses;
 }
 
 function endingOf({ says }: WorkersScene, run: WorkersRun): string {
   const ledger = ledgerAt(run, run.trace.steps.length);
   if (run.outcome === 'harmed') return says.harm(ledger, run);
   if (run.outcome === 'waiting') return 'A is still frozen, and has noticed nothing. Wake it.';
-  return run.strikes.length === 0 ? says.calm : says.noHarm(ledger, run);
+  if (run.strikes.length === 0) return says.calm;
+  const sentAt = run.events.messages.find((message) => isWriteOf('A', message))?.sentAt ?? FOREVER;
+  const latePauses = run.events.pauses.filter(({ from }) => from >= sentAt);
+  return latePauses.length === run.strikes.length
+    ? 'A had already sent its write. Freeze it sooner.'
+    : says.noHarm(ledger, run);
 }

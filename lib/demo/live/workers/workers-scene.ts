@@ -3,6 +3,7 @@ import type {
   Chronicle,
   DelayOf,
   Instruction,
+  Message,
   Ms,
   NodeId,
   Program,
@@ -78,6 +79,7 @@ export function programOf(code: readonly CodeLine[], startsIn: TimeWindow): Prog
 
 export const workers: readonly NodeId[] = ['A', 'B'];
 export const hueOf = (node: NodeId): number | null => (workers.includes(node) ? workers.indexOf(node) : null);
+export const isWriteOf = (who: NodeId, { from, name }: Message): boolean => from === who && name.startsWith('write');
 export const otherThan = (who: NodeId): NodeId => (who === 'A' ? 'B' : 'A');
 
 export const tokenNumber = ({ token }: WorkersScene, { events }: WorkersRun, fence: number): number =>
