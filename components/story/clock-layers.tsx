@@ -1,4 +1,4 @@
-// The marks of a story with a clock. All its bars are drawn, and a cover hides what is still to come. Between two ticks
+// The marks of a story with a clock. Its bars are drawn whole, and a cover hides what is still to come. Between two ticks
 // the cover and the cursor only slide, which needs no script and no painting.
 import type { ReactNode } from 'react';
 import type { Story, StoryClock, StoryLabel, StoryLane } from '#lib/story/story.ts';
@@ -20,7 +20,7 @@ export function ClockLayers({ story: { lanes, bars, arrows, faults }, clock, gli
     <div className="absolute inset-0 contain-strict">
       <Layer>
         {lines}
-        <Bars bars={bars} />
+        <Bars bars={bars.filter(({ from }) => from <= now + (glide?.by ?? 0))} />
       </Layer>
       <Sliding from={now} glide={glide} className="overflow-hidden bg-paper [print-color-adjust:exact]">
         <Sliding from={-now} glide={glide} isBackwards>
@@ -65,7 +65,7 @@ const toneClasses = {
   strong: 'font-semibold',
   chip: 'rounded-[3px] bg-current px-1 py-0.5 font-semibold',
   inverse: 'bg-broken font-semibold text-paper',
-  broken: 'font-semibold text-broken',
+  broken: 'font-semibold text-broken [paint-order:stroke] [-webkit-text-stroke:3px_var(--paper)]',
   held: 'font-semibold text-held',
 } as const;
 

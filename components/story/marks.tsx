@@ -38,21 +38,20 @@ export const LaneLines = memo(function LaneLines({
   return lanes.map(({ y }) => <line key={y} x1={percent(from)} x2="100%" y1={y} y2={y} stroke="var(--line)" />);
 });
 
-/** Memoized, since a clock only uncovers them. */
-export const Bars = memo(function Bars({ bars }: { bars: readonly Bar[] }): ReactNode {
+export function Bars({ bars }: { bars: readonly Bar[] }): ReactNode {
   const hatch = useId();
-  const ordered = [...bars.filter((bar) => !isBelief(bar)), ...bars.filter(isBelief)];
+  const draw = (bar: Bar, at: number): ReactNode => <BarShape key={at} bar={bar} hatch={hatch} />;
   return (
     <>
       {bars.some(({ kind }) => kind === 'frozen') && <Hatch id={hatch} />}
-      {ordered.map((bar, at) => (
-        <BarShape key={at} bar={bar} hatch={hatch} />
-      ))}
+      {bars.filter((bar) => !isBelief(bar)).map(draw)}
+      {bars.filter(isBelief).map(draw)}
     </>
   );
-});
+}
 
-function BarShape({ bar, hatch }: { bar: Bar; hatch: string }): ReactNode {
+/** Memoized, since a clock only uncovers it. */
+const BarShape = memo(function BarShape({ bar, hatch }: { bar: Bar; hatch: string }): ReactNode {
   const { kind, from, to, y, hue, left } = bar;
   const levels =
     bar.levels ??
@@ -100,7 +99,7 @@ function BarShape({ bar, hatch }: { bar: Bar; hatch: string }): ReactNode {
       <rect {...box} fill={fills[kind]} stroke="var(--muted)" strokeDasharray={isDashed ? '3 3' : undefined} />
     </g>
   );
-}
+});
 
 function Trail({ from, to, hue, dashes }: StoryFlight & { dashes: string | undefined }): ReactNode {
   const ends = { x1: percent(from.x), y1: from.y, x2: percent(to.x), y2: to.y };
@@ -113,7 +112,11 @@ function Trail({ from, to, hue, dashes }: StoryFlight & { dashes: string | undef
 }
 
 /** A read is dotted and ends in a ring. A write ends in a point, and a refused one stops at a bar. */
-export function ArrowShape({ arrow: { from, to, hue, kind } }: { arrow: StoryArrow }): ReactNode {
+export const ArrowShape = memo(function ArrowShape({
+  arrow: { from, to, hue, kind },
+}: {
+  arrow: StoryArrow;
+}): ReactNode {
   const colour = colourOf(hue);
   const down = Math.sign(to.y - from.y);
   const tip = { x: to.x, y: to.y - down * (barHeight / 2 + { read: 4, write: 2, refused: 6 }[kind]) };
@@ -128,7 +131,7 @@ export function ArrowShape({ arrow: { from, to, hue, kind } }: { arrow: StoryArr
       <At {...tip}>{ends[kind]}</At>
     </g>
   );
-}
+});
 
 export function Envelope({ colour }: { colour: string }): ReactNode {
   return <path d="M-6 -4.5H6V4.5H-6ZM-6 -4.5L0 1L6 -4.5" fill="var(--paper)" stroke={colour} strokeWidth={1.25} />;

@@ -19,7 +19,7 @@ export function balance(title: string, changes: Readonly<Record<NodeId, number>>
   function rowOf(who: NodeId, { kept, writers, failed }: Ledger): StakeRow {
     const value = `${changeBy(who) < 0 ? '−' : '+'}${amountOf(who)}`;
     if (kept.includes(who)) return { name: `${who} saved`, value, tone: hueOf(who) };
-    if (writers.includes(who)) return { name: 'lost', value, tone: 'broken' };
+    if (writers.includes(who)) return { name: 'erased', value, tone: 'broken' };
     return { name: `${who} ${failed.includes(who) ? 'failed' : 'pending'}`, value };
   }
 

@@ -51,6 +51,11 @@ export const fencing: LiveDemo = {
       token: token ? { name: 'token', first: 34 } : undefined,
       says: {
         ...statement.says,
+        harm(ledger) {
+          if (!check && !heartbeat) return statement.says.harm(ledger);
+          const why = check ? 'The lock ran out after A’s check' : 'The heartbeat froze with A';
+          return `${why}, so one save erases the other: ${statement.lost(ledger)} is gone.`;
+        },
         calm: 'They took turns, and Ann has her €170. Now freeze A.',
         noHarm({ failed }, run) {
           if (refusedIn(run)) return 'The database refused A’s old token. Ann’s €50 is safe, and A must retry.';

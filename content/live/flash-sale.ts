@@ -8,8 +8,6 @@ const poolSize = 20;
 const timeoutSeconds = 3;
 const buyers = 100;
 const surges = { crowd: 1000, rush: 9000 };
-/** The queue that fills its lane. */
-const longQueue = 5000;
 
 type Sample = SaleState & { readonly at: Ms; readonly busy: number; readonly isDown: boolean };
 
@@ -37,7 +35,7 @@ function levelLane(
   { id, hue, full, unit }: Gauge,
   countOf: (sample: Sample) => number,
 ): LiveMarks {
-  const levels = samples.map((sample) => ({ at: sample.at, level: Math.min(1, countOf(sample) / full) }));
+  const levels = samples.map((sample) => ({ at: sample.at, level: countOf(sample) / full }));
   return {
     lanes: [{ id, kind: 'store', name: id, hue: null }],
     spans: [{ kind: 'level', lane: id, hue, from: 0, to: samples.at(-1)?.at ?? 0, labels: [], levels }],
@@ -82,7 +80,7 @@ export const flashSale: LiveDemo = {
     const rows = split ? 10 : 1;
     const turnsPerSecond = lock ? 160 : 200;
     const admits = room ? 150 * rows : null;
-    const serves = `${split ? 'Ten rows serve' : lock ? 'The lock serves' : 'The row serves'} ${digits(rows * turnsPerSecond)} buyers a second`;
+    const serves = `${split ? 'Ten rows serve' : lock ? 'The lock serves' : 'The stock row serves'} ${digits(rows * turnsPerSecond)} buyers a second`;
     function sentenceOf({ coming, inRoom, load }: Sample, before: Sample | undefined): string | undefined {
       if (coming !== before?.coming) return `${serves}, and ${digits(coming)} come.`;
       if (inRoom > 0 && before.inRoom === 0) return `The waiting room lets in only ${digits(admits ?? 0)} a second.`;
@@ -95,7 +93,7 @@ export const flashSale: LiveDemo = {
     return {
       system: saleSystem({ rows, poolSize, turnsPerSecond, admits, buyers, surges, timeoutSeconds, seconds: 8 }),
       code: [
-        ...(room ? [`*waitingRoom(${admits})*`] : []),
+        ...(room ? [`*admitPerSecond(${admits})*`] : []),
         'db = pool.connect()',
         lock ? '*locked*(() => db.sell(row))' : `db.sell(${split ? '*oneOfTenRows*' : 'row'})`,
         'db.release()',
@@ -106,6 +104,7 @@ export const flashSale: LiveDemo = {
           const text = sentenceOf(sample, samples[index - 1]);
           return text ? { at: sample.at, text, tone: null } : [];
         });
+        const longest = Math.max(poolSize, ...samples.flatMap(({ inRoom, load }) => [inRoom, load.queued]));
         let ending = `${serves}, which is enough. Now send more.`;
         if (samples.some(({ inRoom }) => inRoom > 0))
           ending = 'The crowd waits outside and holds no connections, so the shop stays up.';
@@ -113,9 +112,9 @@ export const flashSale: LiveDemo = {
         const marks = merged([
           stateLane(samples, 'buyers', ({ coming }) => [`${digits(coming)} a second`, digits(coming)]),
           room
-            ? levelLane(samples, { id: 'room', hue: 0, full: longQueue, unit: 'outside' }, ({ inRoom }) => inRoom)
+            ? levelLane(samples, { id: 'room', hue: 0, full: longest, unit: 'outside' }, ({ inRoom }) => inRoom)
             : {},
-          levelLane(samples, { id: 'queue', hue: 1, full: longQueue, unit: 'wait' }, ({ load }) => load.queued),
+          levelLane(samples, { id: 'queue', hue: 1, full: longest, unit: 'wait' }, ({ load }) => load.queued),
           levelLane(samples, { id: 'pool', hue: 1, full: poolSize, unit: `of ${poolSize} in use` }, ({ busy }) => busy),
           stateLane(samples, 'site', ({ isDown, load }) => [isDown ? 'down' : load.pages.length > 0 ? 'slow' : 'up']),
         ]);

@@ -60,7 +60,7 @@ export const leader: LiveDemo = {
         read: (who, { kept }, token) =>
           `${who} ${token && `records ${token}, and `}finds Ann’s shop ${kept.length === 0 ? 'unpaid' : 'paid'}.`,
         write: (who) => `${who} approves the €4,000.`,
-        harm: () => 'The old leader and the new one both approve it. Ann’s shop gets €8,000.',
+        harm: () => 'The freeze outlasted A’s lease, so two leaders approve. Ann’s shop gets €8,000.',
         calm: 'One leader at a time, and one payout. Now freeze A.',
         noHarm(_, run) {
           if (refusedIn(run)) return 'The database has seen B’s higher epoch, so it refused the old leader.';

@@ -12,7 +12,7 @@ const timeout = 6000;
 
 /** `states` are those before the step, after it, and after its compensation. */
 const services = [
-  { id: 'stock', name: 'stock', states: ['free', 'reserved', 'free'] },
+  { id: 'stock', name: 'stock', states: ['in stock', 'reserved', 'in stock'] },
   { id: 'payment', name: 'card', states: ['€0', '€600', '€0'] },
   { id: 'shipping', name: 'parcel', states: ['none', 'sent'] },
 ] as const;
@@ -104,7 +104,9 @@ function endingOf(run: OrderRun, on: Readonly<Record<string, boolean>>): string 
   }
   if (hasCrashed && on.saved)
     return `A went on from its saved step, and Ann has her ${shipped ? 'bicycle' : '€600 back'}.`;
-  if (!shipped) return 'Shipping refused, so A undid both steps. Ann has her €600 back.';
+  if (!shipped) return `A undid both steps, so Ann has her €600 back.${on.saved ? '' : ' Now crash A halfway.'}`;
+  if (!hasCrashed && run.strikes.some(({ press }) => press.id === 'drop'))
+    return 'The retry had the same key, so Ann paid once and gets her bicycle.';
   return 'Ann paid once and gets her bicycle. Now fail shipping before its call.';
 }
 
@@ -126,7 +128,7 @@ export const order: LiveDemo = {
   safeWith: ['undo', 'saved'],
   design(on) {
     const { transaction, lock, undo = false, saved = false } = on;
-    const call = (name: string): string => (saved ? `*saveAndRun*(${name})` : `${name}()`);
+    const call = (name: string): string => (saved ? `*saveAndRun*(${name})` : `${name}(key)`);
     const around = transaction
       ? ['*BEGIN*', '*ok ? COMMIT : ROLLBACK*']
       : lock
@@ -136,7 +138,7 @@ export const order: LiveDemo = {
     return {
       system: orderSystem({ compensates: undo, savesSteps: saved, delay, timeout }),
       code: around
-        ? around.toSpliced(1, 0, 'reserve(); charge()', 'ok = ship()')
+        ? around.toSpliced(1, 0, 'reserve(key); charge(key)', 'ok = ship(key)')
         : [...steps, ...(undo ? [`*if (!ok)* ${saved ? call('undo') : '*undo()*'}`] : [])],
       tell(run) {
         const [down] = downSpans(run.events, 'A');

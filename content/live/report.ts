@@ -58,7 +58,8 @@ export const report: LiveDemo = {
           kept.length === 0 ? `${who} starts to render Ann’s report.` : `${who} finds the report ready.`,
         write: (who) => `${who} saves the report.`,
         harm({ harm, writers }) {
-          if (harm !== 'nobody-stuck') return 'A’s own lock has expired, so its plain DEL deletes B’s lock.';
+          if (harm !== 'nobody-stuck')
+            return 'A’s plain DEL deletes B’s lock, so a third worker could get in beside B.';
           return `Nothing will ever free A’s lock, so ${writers.length > 0 ? 'B waits forever' : 'Ann never gets her report'}.`;
         },
         calm: 'A rendered it, and B found it ready. Now crash A.',

@@ -30,7 +30,7 @@ test.each([
   ['sagas', 'undo,saved', 'fail@3,crash@13', '€0', 'her €600 back'],
   ['scale', 'split', 'crowd@3', 'up', 'which is enough'],
   ['scale', 'split', 'rush@3', 'down', 'time out'],
-  ['decide', 'token', 'kill@6', '€150', 'Both have token 34'],
+  ['decide', 'token', 'kill@6', '€150', 'token 34 again'],
 ])('%s with “%s” and %s ends at %s', (chapter, on, presses, total, words) => {
   const { statuses, timeline } = runOf(chapter, on, presses);
   expect(statuses.at(-1).stake.rows.at(-1).value).toBe(total);

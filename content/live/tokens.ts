@@ -24,7 +24,7 @@ export const tokens: LiveDemo = {
     { id: 'token', name: 'Fencing token' },
   ],
   opensWith: ['token'],
-  buttons: [{ id: 'kill', name: 'Fail the lock over', kind: 'failover', usualAt: 6000 }, freeze(8000, 44_000)],
+  buttons: [{ id: 'kill', name: 'Kill the primary', kind: 'failover', usualAt: 6000 }, freeze(8000, 44_000)],
   safeWith: ['etcd', 'token'],
   design({ etcd, token }) {
     const code: CodeLine[] = [
@@ -49,16 +49,16 @@ export const tokens: LiveDemo = {
         ...statement.says,
         harm: (ledger) =>
           token
-            ? `Both have token 34, so both writes pass. The payment of ${statement.lost(ledger)} is gone.`
+            ? `The replica gave out token 34 again, so both saves pass: ${statement.lost(ledger)} is gone.`
             : statement.says.harm(ledger),
-        calm: 'They took turns, and Ann has her €170. Now fail the lock over.',
+        calm: 'They took turns, and Ann has her €170. Now kill the lock’s primary.',
         noHarm(_, run) {
           if (refusedIn(run)) return 'B got a higher token, so the database refused A’s old one.';
           if (run.events.pauses.length > 0)
             return 'No harm this time. Freeze A between its read and its save, until B has read.';
           return etcd
             ? 'etcd stores each grant on a majority first, so the failover forgot nothing.'
-            : 'No harm this time. Fail over before A’s lock is copied.';
+            : 'No harm this time. Kill the primary before A’s lock is copied.';
         },
       },
     });

@@ -26,5 +26,6 @@ export function headingOf({ goal, safeWith }: LiveControls, { run, cause, notice
   if (run.outcome === 'harmed') return 'Broken. Which switch prevents it?';
   if (!protection) return goal;
   const isSafe = safeWith.every((id) => run.setting.on.includes(id));
-  return isSafe ? 'It holds. Now take its protection away.' : 'That helped. Can you still break it?';
+  if (!isSafe) return 'That helped. Can you still break it?';
+  return cause === 'switch' ? 'Cured. This design holds.' : 'It holds. Now take its protection away.';
 }

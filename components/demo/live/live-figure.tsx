@@ -27,7 +27,6 @@ export function LiveFigure({
   const { run, clock } = live;
   const { on, presses } = run.setting;
   const isWide = useMedia('(min-width: 70rem)');
-  const [isUsed, setUsed] = useState(false);
   const [asked, setAsked] = useState(opening.setting);
 
   const open = useEffectEvent((setting: LiveSetting | null, cause: 'try' | 'link') => {
@@ -44,11 +43,7 @@ export function LiveFigure({
 
   const status = latestAt(run.statuses, clock.now)!;
   return (
-    <section
-      aria-label="Live demo"
-      onClickCapture={() => setUsed(true)}
-      className="@container font-sans text-sm/5 break-inside-avoid"
-    >
+    <section aria-label="Live demo" className="@container font-sans text-sm/5 break-inside-avoid">
       <div className="relative flex items-center justify-between gap-2">
         <p
           role="status"
@@ -62,7 +57,7 @@ export function LiveFigure({
         timeline={run.timeline}
         clock={clock}
         size={frameSizes[isWide ? 'wide' : 'narrow']}
-        isAnnounced={isUsed || tried !== null}
+        isAnnounced={live.cause !== 'opening' || !clock.isPlaying}
         reset={presses.length > 0 ? () => live.show({ on, presses: [] }, 'opening') : undefined}
       />
       <div className="grid gap-x-1.5 @min-[20rem]:grid-cols-[minmax(0,1fr)_7.125rem] @min-[52rem]:grid-cols-[minmax(0,1fr)_12.5rem_25.5rem] @min-[52rem]:gap-x-7">
@@ -83,7 +78,8 @@ function Switches({ controls, live, asked }: PartProps & { readonly asked: LiveS
   const { on, presses } = live.run.setting;
   const shown = controls.switches.filter(({ id, forTry }) => !forTry || asked.on.includes(id));
   const isSafe = controls.safeWith.every((id) => on.includes(id));
-  const isNext = (id: string): boolean => (isBroken(live) ? !on.includes(id) : isSafe && id === live.protection);
+  const isNext = (id: string): boolean =>
+    isBroken(live) ? !on.includes(id) : isSafe && live.cause !== 'switch' && id === live.protection;
   return (
     <div
       className={`flex flex-wrap @min-[52rem]:text-[0.9375rem] ${shown.length > 2 ? 'justify-between text-[0.8125rem]' : 'gap-x-6'}`}
@@ -98,9 +94,9 @@ function Switches({ controls, live, asked }: PartProps & { readonly asked: LiveS
           className={`group/switch flex h-11 items-center gap-1.5 whitespace-nowrap ${isNext(id) ? 'text-accent' : ''}`}
         >
           <span
-            className={`flex w-8 rounded-full border border-accent p-0.5 group-aria-checked/switch:justify-end group-aria-checked/switch:bg-accent ${isNext(id) ? 'ring-3 ring-accent/35' : ''}`}
+            className={`flex w-8 rounded-full border border-muted p-0.5 group-aria-checked/switch:border-accent group-aria-checked/switch:justify-end group-aria-checked/switch:bg-accent ${isNext(id) ? 'ring-3 ring-accent/35' : ''}`}
           >
-            <span className="rounded-full border-6 border-accent group-aria-checked/switch:border-paper" />
+            <span className="rounded-full border-6 border-muted/60 group-aria-checked/switch:border-paper" />
           </span>
           {name}
         </button>

@@ -23,6 +23,9 @@ export type Live = {
   search(): void;
 };
 
+/** By then, the last press has been drawn. */
+const warmUpAfter: Ms = 500;
+
 let engine: Engine | undefined;
 
 async function loadEngine(): Promise<Engine> {
@@ -30,7 +33,7 @@ async function loadEngine(): Promise<Engine> {
   return engine;
 }
 
-export function useLive({ id, buttons }: LiveControls, first: LiveRun): Live {
+export function useLive({ id }: LiveControls, first: LiveRun): Live {
   const [{ run, cause }, setShown] = useState<Pick<Live, 'run' | 'cause'>>({ run: first, cause: 'opening' });
   const [notice, notify] = useState<LiveNotice | null>(null);
   const { setting, timeline, outcome } = run;
@@ -44,11 +47,14 @@ export function useLive({ id, buttons }: LiveControls, first: LiveRun): Live {
 
   useEffect(() => {
     if (!isInSight) return;
-    // A first run is slow, so it is made before the first press. That press reports a failure to load.
-    const warmUp = ({ afterPress, liveDemoOf }: Engine) =>
-      afterPress(liveDemoOf(id), first, buttons[0]!.id, first.timeline.end);
-    loadEngine().then(warmUp, () => null);
-  }, [isInSight, id, buttons, first]);
+    // The next press reports a failure to load.
+    const loading = loadEngine().catch(() => null);
+    const timer = setTimeout(
+      () => loading.then((loaded) => loaded?.warmUp(loaded.liveDemoOf(id), setting)),
+      warmUpAfter,
+    );
+    return () => clearTimeout(timer);
+  }, [isInSight, id, setting]);
 
   /** Replaces earlier work that still waits for the engine or the search. */
   async function withEngine(

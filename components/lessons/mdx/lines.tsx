@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 
 function line(name: string, look: string) {
   return ({ children }: { children: ReactNode }) => (
-    <div className={`border-l-2 pl-4 [&>*+*]:mt-[0.7em] ${look}`}>
+    <div className={`border-l-2 pl-4 [&>:where(:not(:first-child))]:mt-[0.7em] ${look}`}>
       <p className="font-sans text-[0.8125rem] font-[560] text-muted">{name}</p>
       {children}
     </div>

@@ -21,10 +21,16 @@ export function useFind(): readonly [isOpen: boolean, setOpen: (isOpen: boolean)
     };
     window.addEventListener('keydown', press);
     const savesData = (navigator as { connection?: { saveData?: boolean } }).connection?.saveData === true;
-    const timer = savesData ? undefined : setTimeout(preload, preloadMs);
+    // Building the index would make a playing demo stutter.
+    const preloadIfStill = (): void => {
+      if (document.getAnimations().length > 0) return;
+      clearInterval(timer);
+      preload();
+    };
+    const timer = savesData ? undefined : setInterval(preloadIfStill, preloadMs);
     return () => {
       window.removeEventListener('keydown', press);
-      clearTimeout(timer);
+      clearInterval(timer);
     };
   }, []);
   return [open, setOpen];

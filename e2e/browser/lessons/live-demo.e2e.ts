@@ -75,7 +75,7 @@ for (const { id, buttons, switches, safeWith, opensWith = [] } of liveDemos) {
     for (const one of switches.filter((some) => safeWith.includes(some.id) && !opensWith.includes(some.id))) {
       await toggle(one.name).press('Space');
     }
-    await expect(heading).toHaveText(holds);
+    await expect(heading).toHaveText('Cured. This design holds.');
 
     const ways = page.getByRole('group', { name: /closest/, includeHidden: true }).locator('button');
     for (const way of await ways.all()) {

@@ -4,7 +4,7 @@ import { makeMemo } from '#lib/memo.ts';
 import { grain, shownTime, type TimedSentence, type Timeline } from '#lib/story/clock/timeline.ts';
 import type { LiveDemo, LiveDesign, LivePress, LiveRun, LiveSetting, PressedRun } from './live-demo.ts';
 import { pressedRun } from './pressed-run.ts';
-import { maxPresses, pauseAt, withSwitch } from './setting.ts';
+import { addressOf, maxPresses, pauseAt, withSwitch } from './setting.ts';
 
 const designs = makeMemo<LiveDesign>(100);
 
@@ -18,7 +18,18 @@ export const runOf = (demo: LiveDemo, { on, presses }: LiveSetting): PressedRun 
 const endRoom = 0.18;
 const tones = { harmed: 'broken', unharmed: 'held', waiting: null } as const;
 
-export function play(demo: LiveDemo, setting: LiveSetting, run: PressedRun = runOf(demo, setting)): LiveRun {
+const runs = makeMemo<LiveRun>(20);
+
+export const play = (demo: LiveDemo, setting: LiveSetting): LiveRun =>
+  runs(addressOf(demo, setting), () => shownRun(demo, setting, runOf(demo, setting)));
+
+/** Computes what the reader may ask for next. On a slow phone, a run takes as long as drawing it. */
+export function warmUp(demo: LiveDemo, { on, presses }: LiveSetting): void {
+  for (const { id, usualAt } of demo.buttons) play(demo, { on, presses: [{ id, at: usualAt }] });
+  for (const { id } of demo.switches) play(demo, { on: withSwitch(demo, on, id, !on.includes(id)), presses });
+}
+
+function shownRun(demo: LiveDemo, setting: LiveSetting, run: PressedRun): LiveRun {
   const { system, code, tell } = designOf(demo, setting.on);
   const told = tell({ ...run, events: chronicle(run.trace, system) });
   const end = shownTime(run.end);
@@ -77,7 +88,7 @@ export function afterPress(demo: LiveDemo, before: LiveRun, id: string, now: Ms)
   const press = { id, at: now };
   const setting = { on, presses: [...earlier, press] };
   const run = now === 0 || isOver || earlier.length >= maxPresses ? null : runOf(demo, setting);
-  if (run?.strikes.length === setting.presses.length) return { run: play(demo, setting, run), now };
+  if (run?.strikes.length === setting.presses.length) return { run: shownRun(demo, setting, run), now };
   return { run: play(demo, { on, presses: [{ id, at: button.usualAt }] }), now: button.usualAt };
 }
 

@@ -13,7 +13,7 @@ export function lockMarks(scene: WorkersScene, run: WorkersRun): readonly LiveMa
     const own = leases.filter((one) => (server ?? one.server) === one.server && (key ?? one.key) === one.key);
     const isUnused = at === 0 && scene.system.backend.id === 'none';
     return {
-      lanes: [{ id: lane, kind: 'lock', name, hue: null }],
+      lanes: [{ id: lane, kind: 'lock', name: key ? `row ${name}` : name, hue: null }],
       spans: [...own.map((lease) => spanOf(scene, run, lease, lane)), ...downSpans(run.events, lane)],
       notes: isUnused ? [{ lane, at: 0, hue: null, tone: 'muted', labels: ['no lock'] }] : [],
       sentences: key

@@ -110,7 +110,7 @@ function messageMarks(scene: WorkersScene, run: WorkersRun, message: Message, sl
   if (before) {
     const text = `After ${Math.round((sentAt - before.sentAt) / 1000)} s without a reply, ${from} sends it again.`;
     marks.push({
-      notes: [{ lane: from, hue, at: sentAt, labels: ['retries'] }],
+      notes: [{ lane: from, hue, at: sentAt, tone: 'strong', labels: ['retries'] }],
       sentences: [{ at: sentAt, text, tone: hue }],
     });
   }
