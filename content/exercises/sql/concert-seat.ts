@@ -9,7 +9,8 @@ const select = `SELECT sold FROM seats
 const update = `UPDATE seats SET sold = true
  WHERE id = :seat AND NOT sold`;
 
-const look = [query(select, '[{ sold }]'), "if (sold) return 'taken';"];
+const read = query(select, '[{ sold }]');
+const look = [read, "if (sold) return 'taken';"];
 const sell = query(update);
 const issue = query(`INSERT INTO tickets (fan, seat)
 VALUES (:fan, :seat)`);
@@ -30,7 +31,7 @@ export const concertSeat: SqlExercise = {
         string_agg(fan, ' and ' ORDER BY fan)) AS sentence
     FROM tickets`,
   review: {
-    lines: wrongLinesOf(source, 'UPDATE seats', sell),
+    lines: wrongLinesOf(source, 'UPDATE seats', sell, issue, read),
     options: [
       { text: 'Both UPDATEs change the row, so both fans get a ticket', isRight: false },
       { text: 'The second UPDATE fails with an error', isRight: false },

@@ -54,10 +54,10 @@ describe.each(sqlExercises)('$id', async (exercise) => {
     expect(review.options.at(-1)).toEqual({ text: 'Nothing breaks', isRight: isRight[0] });
   });
 
-  test('at most two statements count as the wrong one, and most do not', () => {
+  test('at most three statements count as the wrong one, and at least half do not', () => {
     const statements = statementsOf(exercise.source);
     const wrong = statements.filter(([first]) => review.lines.includes(first));
-    expect(wrong.length).toBeLessThan(Math.min(3, statements.length / 2));
+    expect(wrong.length).toBeLessThanOrEqual(Math.min(3, statements.length / 2));
   });
 
   test('a right program holds in every order, and a wrong one only in some', () => {
@@ -135,4 +135,14 @@ describe('the records show what the exercises teach', () => {
     expect(steps[7]!.sent).toMatchObject({ sql: 'COMMIT', kind: 'fails', answer: null });
     expect(steps.at(-1)!.sent.answer).toBe('must stay');
   });
+});
+
+test.each([
+  ['concert-seat', 'SELECT sold'],
+  ['concert-seat', 'INSERT INTO'],
+  ['flash-sale', 'UPDATE products'],
+  ['loyalty-points', 'pg_advisory_lock'],
+])('in %s, “%s” is a right pick, since the bug can be repaired there', (id, code) => {
+  const { source, review } = sqlExerciseById(id)!;
+  expect(review.lines).toContain(source.split('\n').findIndex((line) => line.includes(code)) + 1);
 });

@@ -28,7 +28,7 @@ export const flashSale: SqlExercise = {
     FROM products, (SELECT count(*) AS sold FROM calls WHERE answer = 'sold') AS sales
     WHERE name = 'lamp'`,
   review: {
-    lines: wrongLinesOf(source, 'FOR UPDATE', read),
+    lines: wrongLinesOf(source, 'FOR UPDATE', read, write),
     options: [
       { text: 'The stock goes below zero', isRight: true },
       { text: 'The row stays locked after “sold out”', isRight: false },

@@ -26,7 +26,7 @@ export const loyaltyPoints: SqlExercise = {
       format('The member had 100 points, earned 20 and 30, and now has %s.', points) AS sentence
     FROM members`,
   review: {
-    lines: wrongLinesOf(source, 'pg_advisory_unlock', unlock, commit),
+    lines: wrongLinesOf(source, 'pg_advisory_unlock', unlock, commit, lock),
     options: [
       { text: 'Both sessions hold the advisory lock at once', isRight: false },
       { text: 'The advisory lock and the row lock deadlock', isRight: false },
