@@ -6,7 +6,7 @@ import { countOrders } from '#lib/code/sql/orders.ts';
 import type { ShownSqlExercise } from '#lib/node/course/code/shown-exercise.ts';
 import { OrderScreen, type OrderWords } from '../orders/order-screen.tsx';
 import { useOrder } from '../orders/use-order.ts';
-import { roundOf, type SqlShortfall, shortfallOf } from './sql-round.ts';
+import { replayNoteOf, roundOf, type SqlShortfall, shortfallOf } from './sql-round.ts';
 import type { LiveExercise } from './use-exercise.ts';
 
 type Props = {
@@ -63,8 +63,10 @@ export function SqlRoundScreen({ live, exercise, tried, turns, isReviewRight, on
       const note = order.hasMiss ? 'A prediction was wrong. To pass, start again.' : undefined;
       return { title: breaking > 0 ? 'Pick an order that breaks it' : 'Pick the order', text: task, note, leave };
     }
-    if (breaking > 0)
-      return { title: `${breaking} of ${all} orders ${breaking === 1 ? 'breaks' : 'break'} it`, text: why, leave };
+    if (breaking > 0) {
+      const title = `${breaking} of ${all} orders ${breaking === 1 ? 'breaks' : 'break'} it`;
+      return { title, text: why, note: replayNoteOf(round, order.order), leave };
+    }
     const title = round.isOwn ? 'Your order, replayed' : 'One order, replayed';
     return { title, text: repair ? `Your change: ${repair.label}.` : task, leave };
   }

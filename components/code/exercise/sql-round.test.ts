@@ -5,7 +5,7 @@ import { attemptOf, type SqlTurn, turnsOf, turnsTextOf } from '#lib/code/sql/att
 import type { SqlSession } from '#lib/code/sql/exercise.ts';
 import { ordersOf, playOrder } from '#lib/code/sql/orders.ts';
 import { questionOf, type SqlProgram, type SqlQuestion } from '#lib/code/sql/predictions.ts';
-import { roundOf, shortfallOf } from './sql-round.ts';
+import { replayNoteOf, roundOf, shortfallOf } from './sql-round.ts';
 
 type Learner = (question: SqlQuestion) => number;
 
@@ -91,4 +91,14 @@ test.each([
       .flatMap((one) => (one?.session === later ? one.result : []));
     expect(results.join().split('waits for')[1], order.join('')).toMatch(value);
   }
+});
+
+test.each([
+  ['ABAAAABBBB', 'This is your order, replayed.'],
+  ['ABABABAABB', 'Your order holds with this change, so this is another one.'],
+  ['', undefined],
+])('after the order “%s”, a wrong repair says whose order breaks it', async (turns, note) => {
+  const round = roundOf(await load('concert-seat'), 2, turnsOf(turns));
+  expect(replayNoteOf(round, round.replay)).toBe(note);
+  expect(replayNoteOf(round, round.replay.toReversed())).toBeUndefined();
 });

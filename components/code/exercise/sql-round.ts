@@ -42,6 +42,15 @@ export function roundOf(
   return { ...round, deciding: [], ...(survives && { replay: breaking, isOwn: false }) };
 }
 
+/** Says whose order breaks a wrong repair. Nothing if the learner brought no order, or has left the replay. */
+export function replayNoteOf(
+  { replay, isOwn, own, isSound }: SqlRound,
+  order: readonly SqlSession[],
+): string | undefined {
+  if (own.run.verdict?.holds !== isSound || order.join() !== replay.join()) return undefined;
+  return isOwn ? 'This is your order, replayed.' : 'Your order holds with this change, so this is another one.';
+}
+
 /** The earliest part that the learner must do again. */
 export type SqlShortfall = 'review' | 'order' | 'earlier-prediction' | 'prediction';
 
