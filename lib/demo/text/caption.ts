@@ -1,6 +1,6 @@
 // The one sentence under a demo's picture, and the moments at which it changes.
-import type { System, Trace } from '#lib/lock/index.ts';
-import { storyOfRun } from '../story.ts';
+import { chronicle, type System, type Trace } from '#lib/lock/index.ts';
+import { isCrowd, storyAt } from '../story.ts';
 import { keyMomentCursor } from '../trace-of.ts';
 import { wordingOf } from '../wording.ts';
 import { toldStepsOf } from './scene-words.ts';
@@ -30,13 +30,18 @@ export function captionsOf(system: System, trace: Trace, ending: Ending): readon
   return [opening, ...earlier, ...(last ? [last] : [])];
 }
 
+/** Of a run with a violation. It asks the picture above the sentence, since a finished story omits a refused read. */
+const showsHarm = (system: System, trace: Trace): boolean =>
+  isCrowd(system.scenario) || storyAt(system, { trace, cursor: trace.steps.length }, { isOver: true }).ending.isBroken;
+
 function lastCaption(system: System, trace: Trace, { point, isOver }: Ending): RunCaption | null {
   const violation = trace.violations.toSorted((a, b) => a.step - b.step).at(-1);
-  const harm = violation && storyOfRun(system, trace).isBroken && wordingOf(system.scenario).say(violation.words);
+  const harm = violation && showsHarm(system, trace) && wordingOf(system.scenario).say(violation.words);
   if (harm)
     return { cursor: Math.max(keyMomentCursor(trace), violation.step + 1), words: point ?? harm, verdict: 'broken' };
   if (point !== null) return { cursor: keyMomentCursor(trace), words: point, verdict: 'held' };
-  const words = violation ? 'No harm: the late write is refused.' : 'Nothing broke in this run.';
+  const refused = chronicle(trace, system).accesses.find(({ accepted }) => !accepted)?.what ?? 'write';
+  const words = violation ? `No harm: the late ${refused} is refused.` : 'Nothing broke in this run.';
   return isOver ? { cursor: trace.steps.length, words, verdict: 'held' } : null;
 }
 

@@ -168,14 +168,18 @@ export function toldStepsOf(system: System, trace: Trace): readonly ToldStep[] {
 
 /** By step, for the grants that “has the lock” would not fit: a renewal, and one lock of two. */
 function grantWordsOf(trace: Trace): ReadonlyMap<number, string> {
-  const { leases } = chronicle(trace);
+  const { leases, beliefs } = chronicle(trace);
   const hasKeys = new Set(leases.map(({ key }) => key)).size > 1;
   const told = trace.steps.flatMap(({ events }, step): [number, string][] => {
     const grant = events.find((event) => event.kind === 'granted');
     if (!grant || events.some(({ kind }) => kind === 'accessed')) return [];
     const isNew = leases.some(({ fromStep }) => fromStep === step);
     if (isNew) return hasKeys ? [[step, `${grant.who} has locked “${grant.key}”.`]] : [];
-    return [[step, `${grant.who}’s lease is renewed.`]];
+    // A service also extends the session of a client that is still asking for the lock.
+    const hasLock = beliefs.some(
+      ({ who, fromStep, untilStep }) => who === grant.who && fromStep < step && step < (untilStep ?? never),
+    );
+    return [[step, hasLock || hasKeys ? `${grant.who}’s lease is renewed.` : '']];
   });
   return new Map(told);
 }
