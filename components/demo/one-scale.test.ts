@@ -74,3 +74,11 @@ test('the slider of the lease never changes the scale', () => {
   expect(ttlStops(30).some(isRealLength)).toBe(false);
   expect(ttlStops(30_000).every(isRealLength)).toBe(true);
 });
+
+test.each(['seat-14a-paused', 'seat-14a-fenced', 'two-pauses-fence-writes', 'pause-fence-seal'])(
+  '%s has the chapter’s tokens and money',
+  (id) => {
+    const page = pageOf(scenarioById(id), { at: '26' });
+    for (const words of ['token 34', 'token 35', '€']) expect(page).toContain(words);
+  },
+);

@@ -29,10 +29,10 @@ describe('every demo', () => {
 test.each([
   ['cron-two-clocks', true, 'runs twice', ['A runs it', 'B runs it', 'clock 40 s behind']],
   ['seat-14a-paused', true, 'sold twice', ['frozen 1 min', 'expires after 30 s', 'B sells', 'A sells']],
-  ['seat-14a-fenced', false, 'refused: 1 < 2', ['B sells, token 2', 'A sells, token 1']],
+  ['seat-14a-fenced', false, 'refused: 34 < 35', ['B sells, token 35', 'A sells, token 34']],
   ['pause-fence-writes', false, 'refused: 34 < 35', ['A, token 34', 'B writes, token 35']],
-  ['pause-fence-seal', false, 'refused: 1 < 2', ['B reads, token 2']],
-  ['two-pauses-fence-writes', true, 'A’s write is lost', ['A writes, token 1']],
+  ['pause-fence-seal', false, 'refused: 34 < 35', ['B reads, token 35']],
+  ['two-pauses-fence-writes', true, 'A’s write is lost', ['A writes, token 34']],
   ['database-transaction', false, 'refused', ['idle: aborted', 'A commits']],
   ['deadlock-detected', false, 'B has both rows', ['deadlock: aborted']],
   ['blind-delete', true, 'B’s lock is deleted', ['A releases']],

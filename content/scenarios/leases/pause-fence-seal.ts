@@ -12,7 +12,8 @@ export const pauseFenceSeal: Scenario = standard(
     id: 'pause-fence-seal',
     title: 'Two pauses, tokens checked on reads and writes',
     lesson: 'fencing',
-    point: 'The store records token 2 when B reads, so it refuses A’s late write and no update is lost.',
+    point: 'The store records token 35 when B reads, so it refuses A’s late write and no update is lost.',
+    words: { earlierGrants: 33 },
     expect: { 'no-lost-update': 'holds', 'one-believer': 'violated' },
     states: 140_359,
     script: [

@@ -14,6 +14,7 @@ export const twoPausesFenceWrites: Scenario = standard(twoPauses, {
   title: 'Two pauses, tokens checked on writes',
   lesson: 'fencing',
   point: 'The store accepts A’s late write because B has only read so far, and then B overwrites it.',
+  words: { earlierGrants: 33 },
   expect: { 'no-lost-update': 'violated' },
   states: 143_492,
   script: [
