@@ -22,6 +22,8 @@ type Props<State> = {
   readonly attack: AttackControl<AttackReport>;
   /** Why this design cannot be attacked. */
   readonly obstacle: string | null;
+  /** On a laptop, a run that breaks the design goes below both columns, at their full width. */
+  readonly hasWideRun?: boolean;
   /** A short button beside the main one. */
   readonly otherAction?: ReactNode;
   /** The main button once the design holds. */
@@ -39,6 +41,7 @@ const statusWords: Partial<Record<AttackControl<unknown>['status'], string>> = {
 export function DesignScreen<State>(props: Props<State>): ReactNode {
   const { diagram, choices, onChoose, sentence, attack, obstacle, otherAction, onward, children } = props;
   const { status, result, start, stop } = attack;
+  const isWide = props.hasWideRun && result?.run;
   const line = useRef<HTMLParagraphElement>(null);
   const words = obstacle ?? statusWords[status];
   const press = (): void => {
@@ -49,7 +52,9 @@ export function DesignScreen<State>(props: Props<State>): ReactNode {
   return (
     <div data-columns="" className="grid grid-cols-1 gap-x-14 font-sans lg:grid-cols-[minmax(0,26rem)_minmax(0,1fr)]">
       <EnterClicksMainButton />
-      <div className="flex max-w-[26rem] flex-wrap gap-x-3 gap-y-2 lg:sticky lg:top-4 lg:self-start">
+      <div
+        className={`flex max-w-[26rem] flex-wrap gap-x-3 gap-y-2 lg:self-start ${isWide ? '' : 'lg:sticky lg:top-4'}`}
+      >
         {/* Every design gets the same height, so that the choices stay under the thumb. */}
 
         <Picture
@@ -60,11 +65,16 @@ export function DesignScreen<State>(props: Props<State>): ReactNode {
           <Segments key={choice.name} choice={choice} onChoose={onChoose} />
         ))}
       </div>
-      <div className="max-lg:mt-3">
+      {isWide && (
+        <div className="mt-3 lg:order-last lg:col-span-2 lg:mt-6 lg:[&_figure]:max-w-none">
+          <Result report={result} />
+        </div>
+      )}
+      <div className={isWide ? '' : 'max-lg:mt-3'}>
         <p ref={line} role="status" className={words ? 'mb-3 border-l-2 border-ink pl-3' : ''}>
           {words}
         </p>
-        {result && <Result report={result} />}
+        {result && !isWide && <Result report={result} />}
         <section
           aria-label="Your design in words"
           className="font-serif text-[1.0625rem]/[1.45] wrap-anywhere lg:text-xl/[1.6]"

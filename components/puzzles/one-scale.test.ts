@@ -34,6 +34,6 @@ test.each(repairPuzzles)('$id has none in any design, or in the report of its br
     choicesOfRepair(puzzle, broken),
     reportOfRepair(puzzle, broken, judge(puzzle, broken), 0),
   ];
-  const scenario = { ...repaired(puzzle, broken, finishes).scenario, words: lessonTokens };
+  const scenario = { ...repaired(puzzle, broken, finishes).scenario, words: { ...lessonTokens, ...puzzle.scene } };
   expect(engineWordsIn(scenario, [JSON.stringify(shown)])).toEqual([]);
 });

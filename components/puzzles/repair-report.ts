@@ -20,7 +20,8 @@ function verdictOn(puzzle: RepairPuzzle, picks: Picks, judged: Judged, best: num
   }
   const made = repaired(puzzle, picks, finishes);
   if (made.kind === 'refused') return verdictOn(puzzle, picks, made, best);
-  const { say } = wordingOf({ ...made.scenario, words: lessonTokens });
+  const words = { ...lessonTokens, ...puzzle.scene };
+  const { say } = wordingOf({ ...made.scenario, words });
   const results = judged.kind === 'holds' ? judged.promises : [judged];
   const notes = results.map(
     ({ promise, verdict }) =>
@@ -58,7 +59,7 @@ function verdictOn(puzzle: RepairPuzzle, picks: Picks, judged: Judged, best: num
     choices,
     // The search ends a run with the step that breaks the guarantee.
     broken: [{ property, step: trace.steps.length - 1 }],
-    words: lessonTokens,
+    words,
     msPerSecond: msPerSecondOf(asked.scenario),
   });
   const run = { story, happened: say(verdict.words), href: addressOf({ choices, property, script: verdict.script }) };

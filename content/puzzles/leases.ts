@@ -22,7 +22,7 @@ export const leases = [
   puzzleOf(choicesOf('F15'), {
     id: 'two-ms-left',
     title: 'Two seconds left',
-    story: 'There are no faults, but a message takes 1 to 20 s. Each client checks its lease of 30 s before it writes.',
+    story: 'There are no faults, but a message takes 1 to 20 s. Each worker checks its lease of 30 s before it writes.',
     goal: 'Make the store accept an old holder’s write after the new holder has written.',
     breaks: 'no-stale-write',
     hints: [

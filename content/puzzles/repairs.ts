@@ -4,6 +4,7 @@
 import type { Knob, RepairPuzzle } from '#lib/puzzles/repair.ts';
 import { shortDuration } from '#lib/units.ts';
 import { choicesOf } from '../failures.ts';
+import { statement } from '../scenarios/catalogue/scenes.ts';
 
 const fence: Knob = {
   name: 'What does the store check?',
@@ -48,12 +49,13 @@ export const repairPuzzles: readonly RepairPuzzle[] = [
   {
     id: 'fix-paused-holder',
     title: 'Survive the pause',
-    story: 'One client may be paused for twice the length of its lease, however long you make the lease.',
+    story: 'One worker may be paused for twice the length of its lease, however long you make the lease.',
     promises: ['no-lost-update'],
     base: { ...choicesOf('F2'), faults: [{ kind: 'pause', atMost: 1 }] },
     knobs: [lease(15, 30, 60), recheck, fence, poll(5, 15)],
     broken: [1, 0, 0, 1],
     lesson: 'fencing',
+    scene: statement,
   },
   {
     id: 'fix-dead-holder',
@@ -208,5 +210,6 @@ export const repairPuzzles: readonly RepairPuzzle[] = [
     ],
     broken: [0, 1, 0],
     lesson: 'fencing',
+    scene: statement,
   },
 ];

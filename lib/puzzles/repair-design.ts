@@ -10,7 +10,7 @@ import { choicesWith, type Picks, type RepairPuzzle, repaired } from './repair.t
 import { finishes } from './repair-judgement.ts';
 import { slugOf } from './repair-url.ts';
 
-const words = { actor: 'client', store: 'the store', writes: 'writes' };
+const actorOf = ({ scene }: RepairPuzzle): string => scene?.client ?? 'client';
 
 /** The engine lists these checks among its locks. */
 const locklessChecks: Readonly<Record<string, Check>> = {
@@ -38,7 +38,7 @@ function designOf({ lock, ttl, renew, fence }: Choices): Design {
 /** What a puzzle's knobs can set and a design has no place for: its words in the diagram, and its sentence. */
 type Detail = DiagramDetails & { readonly sentence: string };
 
-function detailsOf({ lock, recheck, release, options }: Choices, design: Design): Detail[] {
+function detailsOf({ lock, recheck, release, options }: Choices, design: Design, actor: string): Detail[] {
   const retry = Array.isArray(options.retry) ? `${[...new Set(options.retry)].join(' to ')} s` : null;
   const details: (Detail | false)[] = [
     lock === 'redis-replica' &&
@@ -49,9 +49,9 @@ function detailsOf({ lock, recheck, release, options }: Choices, design: Design)
       lock: 'released by DEL',
       sentence: 'A release deletes the key without checking its owner.',
     },
-    recheck && { write: 'checks lease, then writes', sentence: 'A client checks its lease before it writes.' },
+    recheck && { write: 'checks lease, then writes', sentence: `A ${actor} checks its lease before it writes.` },
     isLeased(design.lock) &&
-      retry !== null && { acquire: `retries after ${retry}`, sentence: `A waiting client retries after ${retry}.` },
+      retry !== null && { acquire: `retries after ${retry}`, sentence: `A waiting ${actor} retries after ${retry}.` },
   ];
   return details.filter((detail) => detail !== false);
 }
@@ -66,7 +66,8 @@ type ShownRepair = {
 export function showRepair(puzzle: RepairPuzzle, picks: Picks): ShownRepair {
   const choices = choicesWith(puzzle, picks);
   const design = designOf(choices);
-  const details = detailsOf(choices, design);
+  const words = { actor: actorOf(puzzle), store: 'the store', writes: 'writes' };
+  const details = detailsOf(choices, design, words.actor);
   const isRefused = repaired(puzzle, picks, finishes).kind === 'refused';
   return {
     diagram: diagramOfDesign(design, words, Object.assign({}, ...details)),
@@ -80,7 +81,9 @@ export function showRepair(puzzle: RepairPuzzle, picks: Picks): ShownRepair {
 export function describeRepair(puzzle: RepairPuzzle, picks: Picks): string {
   const choices = choicesWith(puzzle, picks);
   const design = designOf(choices);
-  const details = detailsOf(choices, design).map(({ lock, acquire, write }) => lock ?? acquire ?? write);
+  const details = detailsOf(choices, design, actorOf(puzzle)).map(
+    ({ lock, acquire, write }) => lock ?? acquire ?? write,
+  );
   return `${[describeDesign(design), ...details].join(', ')}.`;
 }
 

@@ -2,6 +2,7 @@
 // settings each. A setting changes the choices of the experiment, so every combination is an experiment that the engine
 // can judge.
 import { type Choices, type Experiment, experiment, type PropertyId } from '#lib/lock/index.ts';
+import type { SceneWords } from '#lib/story/run.ts';
 
 /** The name in links, if it is not made from the label. Set it when you reword a label, to keep links working. */
 type Linked = { readonly slug?: string };
@@ -20,6 +21,8 @@ export type RepairPuzzle = {
   readonly broken: Picks;
   /** Slug of the lesson that explains it. */
   readonly lesson: string;
+  /** The people and the money of that lesson. */
+  readonly scene?: SceneWords;
 };
 
 /** The index of the chosen setting for each knob. */

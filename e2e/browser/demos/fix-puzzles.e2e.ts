@@ -52,9 +52,18 @@ test('a failed repair shows how it breaks', async ({ page }) => {
   await page.goto('/demos/fix/fix-paused-holder');
   await hydrated(page.getByRole('button', { name: 'Attack this design' }));
   await page.getByRole('button', { name: 'Attack this design' }).click();
-  await expect(page.getByRole('figure')).toContainText(/frozen 1.min.*increments were accepted, but/s);
+  await expect(page.getByRole('figure')).toContainText(/€50 is lost.*frozen 1.min.*A overwrote B/s);
   await page.goto((await page.getByRole('link', { name: /^Full run/ }).getAttribute('href')) ?? '');
   await expect(caption(page)).toHaveText(/It breaks.*overwrote/);
+});
+
+test('on a laptop, the run that breaks a repair fills the width, and comes into view', async ({ page }) => {
+  await page.goto('/demos/fix/fix-dead-holder');
+  await hydrated(page.getByRole('button', { name: 'Attack this design' }));
+  await page.getByRole('button', { name: 'Attack this design' }).click();
+  const picture = page.locator('[data-story]');
+  await expect(picture).toBeInViewport({ ratio: 0.99 });
+  expect((await picture.boundingBox())?.width).toBeGreaterThan(1000);
 });
 
 test('a link to a broken run opens, and leads to that run', async ({ page }) => {
