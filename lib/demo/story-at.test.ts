@@ -97,7 +97,7 @@ test('five Redlock servers and four clients fit at every step, with one line for
   const stories = ofExperiment({ lock: 'redlock', clients: 4, options: { replicas: 5 } });
   expect(stories[0].lanes.flatMap(({ number }) => number ?? [])).toEqual([1, 2, 3, 4, 5]);
   expect(stories[1].cursor.words).toEqual(['A → 5 servers: SET NX PX 30000']);
-  expect(stories.flatMap(layoutFaults)).toEqual([]);
+  expect(stories.flatMap((story) => layoutFaults(story))).toEqual([]);
   expect(new Set(stories.map(({ height }) => height)).size).toBe(1);
 });
 
@@ -110,7 +110,7 @@ test('a long run shows its latest steps', () => {
       .labels.map(({ text }) => text)
       .join(),
   ).toContain(`writes ${stateOf(stories.at(-1)).slice(7)}`);
-  expect(stories.flatMap(layoutFaults)).toEqual([]);
+  expect(stories.flatMap((story) => layoutFaults(story))).toEqual([]);
 });
 
 test('a check of the lease is drawn from its step on, and messages can be left out', () => {

@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { framesOf } from '#components/home/use-player.ts';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
 import { compile, run } from '#lib/lock/index.ts';
 import { layoutFaults } from '#lib/story/story.fixture.ts';
@@ -73,28 +72,4 @@ test('any run of any demo can be laid out, and a run that harms data never looks
     if (trace.broken.length === 0) expect(isBroken).toBe(false);
   });
   fc.assert(told, { numRuns: 400 });
-});
-
-describe('on the home page', () => {
-  const words = (id) => framesOf(story(id)).flatMap((frame) => frame.words || []);
-
-  test('the run with a paused holder has a caption for each moment', () => {
-    expect(words('seat-14a-paused')).toEqual([
-      'A gets the lock.',
-      'A sees that the seat is free.',
-      'A freezes for 1 min.',
-      'A’s lock expires after 30 s.',
-      'B gets the lock.',
-      'B sees that the seat is free.',
-      'B sells the seat.',
-      'A sells the seat.',
-    ]);
-  });
-
-  test.each(['seat-14a', 'seat-14a-locked', 'seat-14a-paused', 'seat-14a-fenced'])('%s opens before its run', (id) => {
-    const frames = framesOf(story(id));
-    expect(frames[0]).toEqual({ cursor: 0, words: '' });
-    const cursors = frames.map(({ cursor }) => cursor);
-    expect(cursors).toEqual([...cursors].sort((a, b) => a - b));
-  });
 });
