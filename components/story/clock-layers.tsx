@@ -1,5 +1,5 @@
-// The marks of a story with a clock. Its bars are drawn whole, and a cover hides what is still to come. Between two ticks
-// the cover and the cursor only slide, which needs no script and no painting.
+// The marks of a story with a clock. Its bars are drawn whole, and a cover hides what is still to come. Between two
+// ticks the cover and the cursor only slide, which needs no script and no painting.
 import type { ReactNode } from 'react';
 import type { Story, StoryClock, StoryLabel, StoryLane } from '#lib/story/story.ts';
 import { ArrowShape, Bars, FaultShape, FlightShape, LaneLines, percent } from './marks.tsx';

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
-import { compile, run } from '#lib/lock/index.ts';
+import { compile, run, scriptOf } from '#lib/lock/index.ts';
 import { layoutFaults } from '#lib/story/story.fixture.ts';
-import { storyOf, storyOfRun, storyWithWrites } from './story.ts';
-import { firstTrace } from './trace-of.ts';
+import { storyOf, storyWithWrites } from './story.ts';
+import { continueNaturally, firstTrace } from './trace-of.ts';
 
 const story = (id) => storyOf(scenarioById(id));
 const labels = ({ picture }) => picture.labels.map(({ text }) => text);
@@ -65,8 +65,10 @@ test('any run of any demo can be laid out, and a run that harms data never looks
       const move = moves[left.pop() % moves.length];
       return move ? { move, at: move.window[0] } : null;
     };
-    const trace = run(systems[index], { pick }, choices.length);
-    const { picture, isBroken } = storyOfRun(systems[index], trace);
+    const { scenario } = systems[index];
+    const script = scriptOf(run(systems[index], { pick }, choices.length));
+    const trace = continueNaturally(systems[index], script);
+    const { picture, isBroken } = storyOf({ ...scenario, script });
     expect(layoutFaults(picture)).toEqual([]);
     if (trace.broken.some((property) => property !== 'one-believer')) expect(isBroken).toBe(true);
     if (trace.broken.length === 0) expect(isBroken).toBe(false);

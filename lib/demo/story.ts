@@ -42,22 +42,12 @@ export const storyWithWrites = (scenario: Scenario): DemoStory => tellFirst(scen
 
 function tellFirst(scenario: Scenario, options: Pick<StoryRun, 'withWrites'>): DemoStory {
   const system = compile(scenario);
-  return tell(system, firstTrace(system), { ...options, words: scenario.words ?? {} });
-}
-
-/** Of any other run. The demo's words for a good ending are about its own run only. */
-export function storyOfRun(system: System, trace: Trace): DemoStory {
-  const { fine: _, ...words } = system.scenario.words ?? {};
-  return tell(system, trace, { words });
-}
-
-function tell(system: System, trace: Trace, options: Pick<StoryRun, 'words' | 'withWrites'>): DemoStory {
-  const { scenario } = system;
+  const trace = firstTrace(system);
   const { id, title } = scenario;
   if (isCrowd(scenario)) {
     return { id, title, isBroken: trace.violations.length > 0, ...rushAt(scenario, trace, trace.steps.length) };
   }
-  const picture = layOut({ ...runOf(system, trace), ...options });
+  const picture = layOut({ ...runOf(system, trace), ...options, words: scenario.words ?? {} });
   return { id, title, isBroken: picture.ending.isBroken, picture };
 }
 

@@ -13,7 +13,7 @@ import { expectVerdict } from '../../support/verdict.ts';
 
 const lesson = lessonBySlug('redis')!;
 const demo = scenarioById('crash-holder')!;
-const outcome = 'One worker runs at a time. After A’s crash, B waits 10 s';
+const outcome = demo.point;
 const question = /What happens to B\?/;
 const truth = /B gets it when A’s lease has run out/;
 const untruth = /B waits forever/;
@@ -45,11 +45,8 @@ test('a demo reveals nothing before the answer, and then says whether the predic
   await expectVerdict(page.getByText('Right.', { exact: true }), 'right');
   await expect(picture(page)).toBeInViewport({ ratio: 1 });
   await expect(explanation(page)).toBeVisible();
-  await block(page)
-    .getByRole('link', { name: /^Step through it/ })
-    .click();
-  await expect(page.getByRole('heading', { name: demo.title })).toBeInViewport();
-  await expect(page.getByRole('slider', { name: 'Moment' })).toBeVisible();
+  await page.getByRole('link', { name: /^Chapter 4/ }).click();
+  await expect(page).toHaveURL('/lessons');
   await page.goBack();
   await expect(picture(page)).toBeVisible();
   await expect(asked(page)).toHaveCount(0);

@@ -42,13 +42,13 @@ async function answer(page: Page, words: RegExp): Promise<void> {
 async function chooseWay(page: Page): Promise<void> {
   await pressThumb(page, /^Continue$/);
   await expect(promptToAnswer(page)).toBeInViewport();
-  await byTouch(page, page.locator('summary:focus'));
-  await expect(page.locator('[data-way]:visible')).toBeFocused();
+  await byTouch(page, page.locator('button:focus'));
+  await expect(page.getByRole('region', { name: 'Live demo' })).toBeVisible();
 }
 
 async function readLesson(page: Page, met: Set<string>): Promise<void> {
   const kinds = [
-    ['try', '[role=group]:has(> details > [data-way]):not(:has([open])):visible'],
+    ['try', '[role=group]:has-text("Which is closest"):visible'],
     ['question', '[data-question=open]:visible'],
     ['prediction', '[data-demo] form:visible'],
     ['card', '.recall-card > details:not([open]):visible'],

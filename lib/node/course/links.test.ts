@@ -1,6 +1,7 @@
 // Every link in the content leads to a page of this site or to an anchor on one. Other sites are cited as sources.
 import { existsSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { exerciseById } from '#content/puzzles/exercises.ts';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { allDecisions } from './decisions.ts';
 import { allLessons } from './lessons.ts';
@@ -26,12 +27,13 @@ const linksIn = (node: MdxNode): string[] => [
   ...(node.children ?? []).flatMap(linksIn),
 ];
 
-/** Pages with a name as the second segment of their address, and which names exist. */
+/** Pages with a name as the last segment of their address, and which names exist. */
 const named: Readonly<Record<string, (name: string) => boolean>> = {
   lessons: (name) => lessons.some(({ slug }) => slug === name),
   'use-cases': (name) => useCases.some(({ id }) => id === name),
   demos: (name) => scenarioById(name) !== undefined,
   practice: (name) => questions.some(({ id }) => id === name),
+  'practice/code': (name) => exerciseById(name) !== undefined,
   manual: (name) => topicPages().some(({ slug }) => slug === name),
   decisions: (name) => decisions.some(({ slug }) => slug === name),
 };
@@ -46,10 +48,10 @@ const anchors = new Map(
 /** Whether a link in this text leads to a page or anchor that exists. */
 function leads(link: string, from: string): boolean {
   const [, address = '', anchor] = /^(\/[^#]*)?(?:#(.+))?$/.exec(link) ?? [undefined, 'elsewhere'];
-  const [, place = '', name, ...further] = address.split('/');
+  const [, place = '', name] = /^\/(.+)\/([^/]+)$/.exec(address) ?? [];
   if (address !== '') {
     const isPage = /^(?:\/[a-z0-9-]+)+$/.test(address) && existsSync(`app${address}/page.tsx`);
-    const isNamed = name !== undefined && further.length === 0 && named[place]?.(name) === true;
+    const isNamed = name !== undefined && named[place]?.(name) === true;
     if (!isPage && !isNamed) return false;
   }
   if (anchor === undefined) return address !== '';

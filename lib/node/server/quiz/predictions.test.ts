@@ -96,7 +96,7 @@ describe('certain and wrong', () => {
   });
 
   test('brings only the core cards of a chapter', async () => {
-    const { cards, predictions } = asking.find(({ slug }) => slug === 'fencing')!;
+    const { cards, predictions } = asking.find(({ slug }) => slug === 'redis')!;
     const saved = await storePrediction(await site.newUser(), { ...wrong(), ...predictions[0]! }, now);
     expect(saved).toMatchObject({ brought: cards.filter(({ core }) => core).length });
     expect(cards.some(({ core }) => !core)).toBe(true);
