@@ -46,7 +46,7 @@ export function ReadMarker({ slug }: { slug: string }) {
           You have read this lesson. Now <Link href="/review">review its cards</Link>.
         </p>
       ) : (
-        <span data-silent-tonight="" className="flex flex-wrap items-center gap-x-4 gap-y-2">
+        <span data-silent-tonight="" data-early-press="" className="flex flex-wrap items-center gap-x-4 gap-y-2">
           <Button onClick={mark} disabled={state === 'saving'} variant="primary">
             Mark as read
           </Button>

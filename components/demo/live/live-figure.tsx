@@ -105,7 +105,7 @@ function Switches({ controls, live, asked }: PartProps & { readonly asked: LiveS
   );
 }
 
-const pressClass = 'flex-1 px-1! py-0! leading-4 @min-[52rem]:min-h-13 @min-[52rem]:text-[0.9375rem]';
+const pressClass = 'flex-1 -scroll-mb-6 px-1! py-0! leading-4 @min-[52rem]:min-h-13 @min-[52rem]:text-[0.9375rem]';
 
 function Presses({ controls, live }: PartProps): ReactNode {
   const { run, clock } = live;

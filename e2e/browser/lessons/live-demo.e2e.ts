@@ -47,6 +47,8 @@ for (const { id, buttons, switches, safeWith, opensWith = [] } of liveDemos) {
     page,
   }) => {
     const errors = collectErrors(page);
+    // The server does not know this made-up evening, and its refusal of the first try would show as a notice.
+    await page.route('**/api/reviews', (route) => route.fulfill({ json: { answers: [{ kind: 'saved' }] } }));
     await beginEveningWith(page, {
       kind: 'lesson',
       id,
@@ -151,6 +153,14 @@ test('the first frame shows before any script, and an early press counts', async
   await button('Freeze A').click();
   release();
   await expect(button('Wake A')).toBeVisible();
+});
+
+test('“Mark as read” counts while a chapter still waits for its scripts', async ({ page }) => {
+  const release = await holdScripts(page);
+  await page.goto('/lessons/fencing', { waitUntil: 'commit' });
+  await page.getByRole('button', { name: 'Mark as read' }).click();
+  release();
+  await expect(page.getByText('You have read this lesson.')).toBeVisible();
 });
 
 withNetwork('offline, the search breaks every demo', async ({ page, network }) => {
