@@ -85,7 +85,7 @@ function actOutcome(act: Act, access: AccessWords | undefined): string {
       return act.isAccepted && access ? access.words : `The store refuses ${who}’s ${act.kind}.`;
     case 'check':
       return act.isStillHolder
-        ? `${who} sees time left on its lease.`
+        ? `${who} checks, and finds that its lock has not expired.`
         : `${who} sees that its lease is over, and stops.`;
     case 'release':
       return `${who} has sent its release.`;

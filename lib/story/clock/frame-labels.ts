@@ -96,11 +96,11 @@ function spanWishes(grid: Grid, span: TimedSpan, now: Ms): Wish[] {
     ];
   }
   if (kind === 'believed') return [{ hue, labels, spots: [top] }];
-  if (kind === 'waiting')
-    return [{ hue: null, tone: 'muted', labels, spots: [{ ...within, x: grid.x((from + to) / 2), side: 0 }] }];
+  const middle: Spot = { ...within, x: grid.x((from + to) / 2), side: 0 };
+  if (kind === 'waiting') return [{ hue: null, tone: 'muted', labels, spots: [middle] }];
   if (kind !== 'held') return [{ hue: null, labels, spots: [within] }];
-  // Thin lanes lie too close for a label between them.
-  if (grid.lane(lane).height < 20) return [{ hue: null, labels, spots: [within] }];
+  // Thin lanes lie too close for a label between them. A long name of the lane takes the start of its first bar.
+  if (grid.lane(lane).height < 20) return [{ hue: null, labels, spots: [within, middle] }];
   const until = latestAt(terms ?? [], now)?.until;
   const left = until !== undefined && now < span.to ? [`${labels[0]}: ${Math.ceil((until - now) / 1000)} s left`] : [];
   const ended = until !== undefined && until <= to ? [`${labels[0]} ended`] : [];
