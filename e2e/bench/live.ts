@@ -1,20 +1,26 @@
 // `npm run bench -- --live`: each live demo on a phone's screen, with the processor slowed fourfold. A press lasts from
-// the input to the next painted frame (Event Timing), and a frame from one animation frame to the next.
+// the lifted finger to the next painted frame (Event Timing), and a frame from one animation frame to the next.
+
 import { type Browser, chromium, type Page } from '@playwright/test';
 import { liveDemos } from '#content/live/index.ts';
 import type { LiveDemo } from '#lib/demo/live/live-demo.ts';
 import { liveDemoOn } from '../support/live-demo.ts';
 import { findProgram } from '../support/programs.ts';
+import { saveData } from '../support/scripts.ts';
 import { buildSite, withServer } from './measure/server.ts';
 
 export type LiveRow = {
   readonly demo: string;
   /** Its first button, and then each switch. */
   readonly pressesMs: string;
+  /** A tap on the sentence, which does nothing: the browser's own share. */
+  readonly idleTapMs: number;
   readonly framesUnder17Percent: number;
   /** Scripts, styles and layout during two seconds, while a playing demo is scrolled away. */
   readonly outOfSightMs: number;
 };
+
+const fingerDownMs = 100;
 
 type Watched = { slowest: number; frames: number[]; isOver: boolean };
 
@@ -34,25 +40,32 @@ function watch(): Watched {
 }
 
 async function measure(page: Page, { id, buttons, switches }: LiveDemo): Promise<LiveRow> {
-  const { button, toggle } = liveDemoOn(page);
+  const { button, toggle, sentence } = liveDemoOn(page);
   const session = await page.context().newCDPSession(page);
   await session.send('Emulation.setCPUThrottlingRate', { rate: 4 });
+  async function tap({ x, y }: { x: number; y: number }): Promise<void> {
+    await session.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x: x + 20, y: y + 20 }] });
+    await page.waitForTimeout(fingerDownMs);
+    await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  }
+  // Otherwise the index of Find is built as soon as the demo rests, and would count as its work.
+  await saveData(page.context());
   await page.goto(`/lessons/${id}#demo`, { waitUntil: 'networkidle' });
   // Playwright looks for elements on the page's thread, so that is done before the measuring begins.
   const controls = [button(buttons[0]!.name), ...switches.flatMap(({ name, forTry }) => (forTry ? [] : toggle(name)))];
-  const boxes = await Promise.all(controls.map((control) => control.boundingBox()));
+  const boxes = await Promise.all([...controls, sentence].map((control) => control.boundingBox()));
   await page.waitForTimeout(2000);
   const watched = await page.evaluateHandle(watch);
   const presses: number[] = [];
   for (const box of boxes) {
-    await page.touchscreen.tap(box!.x + 20, box!.y + 20);
-    await page.waitForTimeout(5000);
+    await tap(box!);
+    await page.waitForTimeout(box === boxes.at(-1) ? 700 : 5000);
     presses.push(await watched.evaluate(({ slowest }) => slowest));
     await watched.evaluate((seen) => Object.assign(seen, { slowest: 0 }).slowest);
   }
   const frames = await watched.evaluate((seen) => Object.assign(seen, { isOver: true }).frames);
 
-  await page.touchscreen.tap(boxes[1]!.x + 20, boxes[1]!.y + 20);
+  await tap(boxes[1]!);
   await page.evaluate(() => scrollTo(0, 0));
   await page.waitForTimeout(1500);
   await session.send('Performance.enable');
@@ -61,7 +74,8 @@ async function measure(page: Page, { id, buttons, switches }: LiveDemo): Promise
   const work = metrics.filter(({ name }) => /^(Script|Layout|RecalcStyle)Duration$/.test(name));
   return {
     demo: id,
-    pressesMs: presses.join(', '),
+    pressesMs: presses.slice(0, -1).join(', '),
+    idleTapMs: presses.at(-1) ?? 0,
     framesUnder17Percent: Math.floor((1000 * frames.filter((ms) => ms < 17).length) / frames.length) / 10,
     outOfSightMs: Math.round(1000 * work.reduce((sum, { value }) => sum + value, 0)),
   };
