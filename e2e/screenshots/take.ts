@@ -1,13 +1,15 @@
-// `npm run screenshots`: takes the README's three pictures of a phone, on a new site with an empty database.
+// `npm run screenshots`: takes the README's moving picture and three of a phone, on a new, empty site.
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { chromium, expect, type Page } from '@playwright/test';
 import { buildSite, prepareCommand } from '#lib/node/install/prepare.mjs';
 import { passTemplate } from '../browser/practice/template.fixture.ts';
+import { findProgram } from '../support/programs.ts';
 import { hydrated } from '../support/scripts.ts';
 import { pressInStep } from '../support/site/conversation.ts';
 import { root, startSite } from '../support/site/own-site.ts';
+import { filmLiveDemo } from './film.ts';
 
 const pictures = path.join(root, 'content', 'pictures');
 
@@ -48,12 +50,14 @@ async function walk(page: Page): Promise<void> {
 await prepareCommand();
 await buildSite();
 mkdirSync(pictures, { recursive: true });
-const browser = await chromium.launch(process.env.CHROMIUM_PATH ? { executablePath: process.env.CHROMIUM_PATH } : {});
+const browser = await chromium.launch({ executablePath: findProgram('chromium') });
 const data = mkdtempSync(path.join(tmpdir(), 'fencepost-'));
 const site = await startSite(path.join(data, 'site.db'));
 try {
   const phone = { viewport: { width: 390, height: 844 }, deviceScaleFactor: 2, isMobile: true, hasTouch: true };
   await walk(await browser.newPage({ ...phone, baseURL: site.address, reducedMotion: 'reduce' }));
+  const laptop = await browser.newPage({ baseURL: site.address, reducedMotion: 'reduce' });
+  await filmLiveDemo(laptop, path.join(pictures, 'live-demo.gif'));
 } finally {
   await Promise.all([browser.close(), site.stop()]);
   rmSync(data, { recursive: true });

@@ -1,0 +1,51 @@
+// Films chapter 5's live demo as a GIF: a freeze loses €50, and the token saves it. The page is stepped by its
+// scrubber, so every machine gets the same frames.
+import { expect, type Page } from '@playwright/test';
+import sharp from 'sharp';
+import { liveDemoOn } from '../support/live-demo.ts';
+import { hydrated } from '../support/scripts.ts';
+
+const maxBytes = 1_000_000;
+const margin = 20;
+
+export async function filmLiveDemo(page: Page, file: string): Promise<void> {
+  const { demo, sentence, time, button, toggle } = liveDemoOn(page);
+  await page.goto('/lessons/fencing#demo');
+  await hydrated(time);
+  await page.waitForLoadState('networkidle');
+  await page.evaluate(() => document.fonts.ready);
+  const { x, y, width, height } = (await demo.boundingBox())!;
+  const clip = { x: x - margin, y: y - 8, width: width + 2 * margin, height: height + 16 };
+  const frames: Buffer[] = [];
+  const delay: number[] = [];
+
+  async function play(from: number, to: number, readingMs: number): Promise<void> {
+    let said = '';
+    for (let second = from; second <= to; second += 1) {
+      await time.evaluate((input: HTMLInputElement, value) => {
+        input.valueAsNumber = value;
+        input.dispatchEvent(new Event('input', { bubbles: true }));
+      }, second);
+      await page.mouse.move(0, 0);
+      const text = await sentence.innerText();
+      frames.push(await page.screenshot({ clip }));
+      delay.push(text === said ? 60 : (await button('Reset').isVisible()) ? 3000 : readingMs);
+      said = text;
+    }
+  }
+
+  await play(0, 8, 1100);
+  await button('Freeze A').click();
+  await expect(button('Wake A')).toBeVisible();
+  await play(8, 61, 1100);
+  await button('Wake A').click();
+  await play(61, 64, 1100);
+  await expect(sentence).toContainText('€50 is gone');
+  await toggle('Fencing token').click();
+  await play(0, 64, 500);
+  await expect(sentence).toContainText('€50 is safe');
+  const { size } = await sharp(frames, { join: { animated: true } })
+    .gif({ delay, dither: 0, interPaletteMaxError: 0 })
+    .toFile(file);
+  if (size >= maxBytes) throw new Error(`${file} has ${size} bytes, which is too many for the top of a README`);
+}
