@@ -12,7 +12,7 @@ const notices: Record<LiveNotice, string> = {
 
 const whilePlaying: Partial<Record<LiveCause, string>> = {
   switch: 'The same fault, another design',
-  try: 'Your answer meets a fault',
+  try: 'Your choice meets a fault',
   link: 'The run from your link',
   violated: 'The search found this run',
 };
@@ -23,9 +23,12 @@ export function headingOf({ goal, safeWith }: LiveControls, { run, cause, notice
   if (cause === 'unknown') return 'The search could not decide.';
   if (run.setting.presses.length === 0) return goal;
   if (clock.now < run.timeline.end) return whilePlaying[cause] ?? goal;
+  // On a phone the chosen answer is out of sight, so the verdict says whose it is.
+  if (cause === 'try' && run.outcome === 'harmed') return 'Your choice broke. Which switch helps?';
   if (run.outcome === 'harmed') return 'Broken. Which switch prevents it?';
   if (!protection) return goal;
   const isSafe = safeWith.every((id) => run.setting.on.includes(id));
   if (!isSafe) return 'That helped. Can you still break it?';
+  if (cause === 'try') return 'Your choice holds. Now switch it off.';
   return cause === 'switch' ? 'Cured. This design holds.' : 'It holds. Now take its protection away.';
 }

@@ -41,6 +41,13 @@ export function LiveFigure({
       open(readSetting(controls, query.get('on') ?? '', query.get('do') ?? ''), 'link');
   }, [tried, controls]);
 
+  // Only at rest, since the router draws the page again.
+  const isAtRest = run !== opening && !clock.isPlaying && clock.isInSight && live.notice === null;
+  const address = addressOf(controls, run.setting);
+  useEffect(() => {
+    if (isAtRest && !location.href.endsWith(address)) history.replaceState(null, '', address);
+  }, [isAtRest, address]);
+
   const status = latestAt(run.statuses, clock.now)!;
   return (
     <section aria-label="Live demo" className="@container font-sans text-sm/5 break-inside-avoid">

@@ -31,7 +31,8 @@ export function FirstTry({ ways, first, last, ...demo }: Props): ReactNode {
     // A copy, so that the same choice plays again.
     setChosen([...chosen, { ...way, setting: { ...way.setting } }]);
     figure.current?.focus({ preventScroll: true });
-    figure.current?.scrollIntoView({ block: 'nearest' });
+    // Otherwise the last answer would stand right above the verdict on another one.
+    figure.current?.scrollIntoView({ block: 'start' });
   }
 
   return (

@@ -12,7 +12,6 @@ import { test } from '../../support/test.ts';
 
 const phone = { width: 390, height: 664 };
 const broken = 'Broken. Which switch prevents it?';
-const holds = 'It holds. Now take its protection away.';
 
 async function openDemo(page, address, reducedMotion = 'reduce') {
   await page.setViewportSize(phone);
@@ -84,7 +83,7 @@ for (const { id, buttons, switches, safeWith, opensWith = [] } of liveDemos) {
       await lessonBar(page).getByRole('button', { name: 'Back' }).press('Enter');
       await way.press('Enter');
       const isRight = (await way.textContent()).endsWith('holds');
-      await expect(heading).toHaveText(isRight ? holds : broken);
+      await expect(heading).toHaveText(isRight ? /^Your choice holds/ : /^Your choice broke/);
       expect((await demo.locator('[data-store=harmed]').count()) === 0).toBe(isRight);
       expect(await misplacedIn(demo)).toEqual([]);
     }
@@ -133,6 +132,22 @@ test('a shared link plays the reader’s own run from 0 to its harm', async ({ p
   await expect(sentence).toContainText('A takes the lock');
   await expect(sentence).toContainText('Ann pays €120', { timeout: 40_000 });
   await expect(time).toHaveValue('15');
+});
+
+test('the address follows the run, so a reload shows the cure', async ({ page }) => {
+  const { sentence, toggle } = await openDemo(page, 'fencing?on=heartbeat&do=freeze@8-62');
+  await expect(sentence).toContainText('€50 is gone');
+  await toggle('Fencing token').click();
+  await expect(page).toHaveURL('/lessons/fencing?on=heartbeat,token&do=freeze@8-62#demo');
+  await page.reload();
+  await expect(sentence).toContainText('€50 is safe');
+});
+
+test('on a phone, no other answer stands above the verdict on a try', async ({ page }) => {
+  const { heading } = await openDemo(page, 'sagas');
+  await page.getByRole('button', { name: /^Save each step/ }).click();
+  await expect(heading).toHaveText(/^Your choice holds/);
+  await expect(page.getByText('Hold a distributed lock around the three calls')).not.toBeInViewport();
 });
 
 test('a link that cannot be read says so, and the search finds no harm in a safe design', async ({ page }) => {
