@@ -31,7 +31,7 @@ export const invoices: LiveDemo = {
     const code: CodeLine[] = [
       [redlock ? '*lockOnMajority*(30)' : 'lock(30)', acquire(30_000)],
       ['if (!isSent())', 2000, read, 'ifFree'],
-      [row ? '  *if (insert(night))* send()' : '  send()', 14_000, write],
+      [row ? '  *if (insert(date))* send()' : '  send()', 14_000, write],
       ['unlock()', 1000, release],
     ];
     return workersDesign({
@@ -65,7 +65,7 @@ export const invoices: LiveDemo = {
             : 'The replica never heard of A’s lock, so Ann gets two invoices.',
         calm: 'A sent the invoice, and B found it sent. Now kill a Redis.',
         noHarm(_, run) {
-          if (refusedIn(run)) return 'Both got the lock, but only one can insert tonight’s row and send.';
+          if (refusedIn(run)) return 'Both got the lock, but the date is unique. Only one can insert it and send.';
           if (run.events.pauses.length > 0) return 'No harm this time. Freeze A before it sends, until B has read.';
           return redlock
             ? 'The two other servers still keep a second holder out. Now freeze A.'

@@ -128,18 +128,18 @@ export const order: LiveDemo = {
   safeWith: ['undo', 'saved'],
   design(on) {
     const { transaction, lock, undo = false, saved = false } = on;
-    const call = (name: string): string => (saved ? `*saveAndRun*(${name})` : `${name}(key)`);
+    const save = saved ? '*saveStep()*; ' : '';
     const around = transaction
       ? ['*BEGIN*', '*ok ? COMMIT : ROLLBACK*']
       : lock
         ? ['*lock(order)*', '*unlock(order)*']
         : null;
-    const steps = [call('reserve'), call('charge'), `ok = ${call('ship')}`];
+    const steps = [`${save}reserve(key)`, `${save}charge(key)`, `${save}ok = ship(key)`];
     return {
       system: orderSystem({ compensates: undo, savesSteps: saved, delay, timeout }),
       code: around
         ? around.toSpliced(1, 0, 'reserve(key); charge(key)', 'ok = ship(key)')
-        : [...steps, ...(undo ? [`*if (!ok)* ${saved ? call('undo') : '*undo()*'}`] : [])],
+        : [...steps, ...(undo ? [saved ? '*if (!ok) {saveStep(); undo()}*' : '*if (!ok) undo()*'] : [])],
       tell(run) {
         const [down] = downSpans(run.events, 'A');
         const work = { kind: 'believed', lane: 'A', hue: 0, from: 0, to: down?.from ?? run.end, labels: [] } as const;

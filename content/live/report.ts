@@ -66,7 +66,9 @@ export const report: LiveDemo = {
         noHarm({ writers }, run) {
           if (hasCrashed(run)) return 'The dead worker’s lock expired, so B got in. Now freeze A instead.';
           if (owner && writers.length > 1)
-            return 'A may delete only its own lock, never B’s. The second render cost €2.';
+            return 'A may delete only its own lock. Both still rendered, but that wastes just €2.';
+          if (owner && run.events.leases.some(({ who, ended }) => who === 'A' && ended === 'expired'))
+            return 'A’s lock had expired, and A may delete only its own. So it deleted nothing.';
           return expiry
             ? 'B lost no lock. Freeze A at work, and wake it while B has the lock.'
             : 'B only had to wait longer. Now crash A.';

@@ -20,6 +20,7 @@ test.each([
   ['fencing', 'check', 'freeze@8-62', '€150', 'A noticed in time.'],
   ['sql', 'lock', 'start@3', '€100', 'The database aborts B.'],
   ['sql', 'lock', 'start@7', '€50', 'only after A’s commit'],
+  ['redis', 'expiry,owner', 'freeze@8-28', 'yes', 'may delete only its own'],
   ['redlock', '', 'kill@12', '€90', 'before A’s lock is copied'],
   ['redlock', '', 'freeze@1-25', '€180', 'outlast its lock'],
   ['seat-14a', 'lock', 'freeze@4-9.3', '€180', 'That was luck.'],

@@ -28,7 +28,10 @@ export const tokens: LiveDemo = {
   safeWith: ['etcd', 'token'],
   design({ etcd, token }) {
     const code: CodeLine[] = [
-      [`${token ? '*token =* ' : ''}${etcd ? '*etcd*' : 'redis'}.lock(30)`, acquire(30_000, etcd)],
+      [
+        `${token ? '*token =* ' : ''}${etcd ? '*etcd*' : 'redis'}.lock(30${etcd ? ', *renew*' : ''})`,
+        acquire(30_000, etcd),
+      ],
       [`sum = read(${token ? '*token*' : ''}) + paid`, 2000, read],
       [`save(sum${token ? ', *token*' : ''})`, 14_000, write],
       ['unlock()', 1500, release],

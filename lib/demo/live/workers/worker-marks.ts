@@ -39,7 +39,9 @@ export function workerMarks(scene: WorkersScene, run: WorkersRun, who: NodeId): 
   const pauses = events.pauses.filter((one) => one.who === who);
   const isSaving = isSavingAt(scene, run, who, to);
   const deadlock = events.endings.find(({ outcome }) => outcome === 'deadlock');
-  const stop = isSaving ? tooLate : 'and stops';
+  const stop = isSaving
+    ? 'sends its write, and only then learns that its lock is gone'
+    : 'learns that its lock is gone, and stops';
   const afterCrash = isSaving ? `, ${tooLate}` : leaseAt(run, who, to) ? ', but the lock stays taken' : '';
   return [
     {
@@ -66,7 +68,7 @@ export function workerMarks(scene: WorkersScene, run: WorkersRun, who: NodeId): 
           ...(pause.until <= to ? say(pause.until, wakeWords(run, pause)) : []),
         ]),
         ...say(to, crash && `${who} crashes${afterCrash}.`),
-        ...say(to, ending?.outcome === 'lost' ? `${who} learns that its lock is gone, ${stop}.` : undefined),
+        ...say(to, ending?.outcome === 'lost' ? `${who} ${stop}.` : undefined),
       ],
     },
     ...checkMarks(scene, run, who),
