@@ -64,6 +64,21 @@ test('a turned knob keeps Ann’s euros, and the picture, the table and the code
   }
 });
 
+test.each([
+  ['pause-no-fence', false],
+  ['two-pauses-fence-writes', false],
+  ['pause-fence-seal', true],
+])('%s shows a token on the read only if the store records it: %s', (id, isRecorded) => {
+  const page = pageOf(scenarioById(id), { at: '26' });
+  expect([page.includes('read(lease.token)'), page.includes('read (token')]).toEqual([isRecorded, isRecorded]);
+});
+
+test('the transfers of a deadlock are Ann’s and Ben’s', () => {
+  const page = pageOf(scenarioById('deadlock-detected'), { at: '19' });
+  expect(page).toContain('waits for Ben');
+  expect(page).not.toMatch(/alice|bob|each adds 1/);
+});
+
 test('an experiment with a real lease keeps its real times', () => {
   const page = textOf(createElement(ExperimentAtFullWidth, { query: { lock: 'redis', ttl: '30000', network: '1-1' } }));
   expect(page).toContain('lease 30 s');

@@ -18,6 +18,7 @@ test.each(breakPuzzles)(
   '$id has none of the engine’s units and names',
   ({ id, title, story, goal, hints, scenario }) => {
     const system = compile(scenario);
+    expect(scenario.words.store).toMatch(/Ann’s statement|seat 14A/);
     const win = shortestWin(system, replay(system, [])) ?? [];
     const choices = win.flatMap(({ trace }) => choicesAfter(system, trace)).map(({ label }) => label);
     const run = textsOfRun(system, win.at(-1)?.trace ?? firstTrace(system));

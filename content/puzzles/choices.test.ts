@@ -66,8 +66,7 @@ describe.each(breakPuzzles)('$id', (puzzle) => {
 });
 
 const take = 'A takes the lock';
-const read = 'A reads the counter';
-const readTotal = 'A reads the total';
+const read = 'A reads the total';
 const check = 'A checks its lease';
 const rest = 'Let the rest play out';
 const expire = 'A’s lock expires, B takes it';
@@ -78,17 +77,8 @@ const byB = [expire, 'B reads the total', 'B checks its lease'];
 /** The second hint of each puzzle, as presses. */
 const hinted: { readonly [puzzle: string]: readonly string[] } = {
   'open-seat': ['A reads the seat', 'B reads the seat', 'A sells the seat', 'B sells the seat'],
-  'paused-holder': [
-    take,
-    readTotal,
-    'Freeze A',
-    expire,
-    'B reads the total',
-    'B saves',
-    'B releases the lock',
-    'A saves',
-  ],
-  'careful-holder': [take, readTotal, check, 'Freeze A', rest],
+  'paused-holder': [take, read, 'Freeze A', expire, 'B reads the total', 'B saves', 'B releases the lock', 'A saves'],
+  'careful-holder': [take, read, check, 'Freeze A', rest],
   'dead-holder': [take, 'Crash A', 'B waits for the lock'],
   'late-packet': [take, read, 'Delay A’s write', rest],
   'bare-delete': [take, 'Freeze A', rest],
@@ -98,9 +88,9 @@ const hinted: { readonly [puzzle: string]: readonly string[] } = {
   'same-number': [take, failOver, 'B takes the lock'],
   'consistent-record': [take, 'Freeze A', expire],
   'cut-off': [take, 'Cut A off', rest],
-  'released-twice': [take, read, 'A writes', 'A releases the lock', 'Lose the reply to A', 'B takes the lock', rest],
-  'two-ms-left': [take, readTotal, `${check}, 19 s later`, ...byB, 'B saves', 'A saves'],
-  'fencing-gap': [take, readTotal, check, 'Freeze A', ...byB, 'Freeze B', rest],
+  'released-twice': [take, read, 'A saves', 'A releases the lock', 'Lose the reply to A', 'B takes the lock', rest],
+  'two-ms-left': [take, read, `${check}, 19 s later`, ...byB, 'B saves', 'A saves'],
+  'fencing-gap': [take, read, check, 'Freeze A', ...byB, 'Freeze B', rest],
   'clock-jump': [...majority, 'Jump server 3’s clock ahead', 'B locks server 3'],
   'forgetful-node': [...majority, 'Crash server 3', 'Restart server 3', rest],
 };
@@ -112,13 +102,13 @@ test.each(breakPuzzles)('following the second hint wins $id, unless it holds', (
 test('the third hint names the next choice, says to undo after a wrong one, and knows what holds', () => {
   const puzzle = breakPuzzleById('paused-holder')!;
   const after = (...labels: string[]): unknown => adviceFor(puzzle, scriptOf(pressed(puzzle, labels)));
-  expect(after(take, readTotal)).toEqual({ kind: 'choice', label: 'Freeze A' });
+  expect(after(take, read)).toEqual({ kind: 'choice', label: 'Freeze A' });
   expect(after(take, 'Freeze B')).toEqual({ kind: 'back' });
   expect(adviceFor(breakPuzzleById('sealed')!, [])).toEqual({ kind: 'none' });
 });
 
 test('a run that is played out tells of the refused write', () => {
   const puzzle = breakPuzzleById('token-at-the-door')!;
-  const trace = pressed(puzzle, [take, readTotal, check, 'Freeze A', rest]);
+  const trace = pressed(puzzle, [take, read, check, 'Freeze A', rest]);
   expect(outcomeOf(compile(puzzle.scenario), trace, 0)).toBe('B saves €150. The store refuses A’s write.');
 });

@@ -25,11 +25,11 @@ export const fencing = [
   puzzleOn(twoPausesFenceWrites, {
     id: 'fencing-gap',
     title: 'The fencing gap',
-    story: 'The store checks the token of each write. You have two freezes of 60 s, for either client.',
+    story: 'The store checks the token of each write. You have two freezes of 60 s, for either worker.',
     goal: 'Lose an update despite the tokens.',
     breaks: 'no-lost-update',
     hints: [
-      'The store only learns about a token when a client writes with it.',
+      'The store only learns about a token when a worker writes with it.',
       'Freeze A after its check. Then freeze B after its check too: the store has not seen token 35 yet.',
     ],
     lesson: 'fencing',
@@ -65,14 +65,15 @@ export const fencing = [
       id: 'one-transaction',
       title: 'Lock and data in one transaction',
       story:
-        'Each client runs SELECT … FOR UPDATE, writes and commits in the database that stores the counter. You have one freeze and one crash.',
+        'Each worker runs SELECT … FOR UPDATE, writes and commits in the database that stores Ann’s statement. You have one freeze and one crash.',
       goal: 'Lose an update.',
       breaks: 'no-lost-update',
       hints: [
-        'A frozen client keeps its transaction open, so it keeps the lock. A client that crashes loses both.',
-        'Other clients cannot see a write until it is committed. If you cannot break it, say that it holds.',
+        'A frozen worker keeps its transaction open, so it keeps the lock. A worker that crashes loses both.',
+        'Other workers cannot see a write until it is committed. If you cannot break it, say that it holds.',
       ],
       lesson: 'sql',
+      scene: statement,
     },
   ),
 ];

@@ -10,14 +10,15 @@ export const leases = [
     id: 'late-packet',
     title: 'The late packet',
     story:
-      'No client freezes this time. But one message may stay in the network for 60 s, longer than the lease of 30 s.',
-    goal: 'Lose an update without freezing a client.',
+      'No worker freezes this time. But one message may stay in the network for 60 s, longer than the lease of 30 s.',
+    goal: 'Lose an update without freezing a worker.',
     breaks: 'no-lost-update',
     hints: [
-      'A client can send a write on time, and the write can still arrive late.',
+      'A worker can send a write on time, and the write can still arrive late.',
       'Delay A’s write. B takes the lock and writes, and then the old write arrives.',
     ],
     lesson: 'delayed-packets',
+    scene: statement,
   }),
   puzzleOf(choicesOf('F15'), {
     id: 'two-ms-left',
@@ -37,25 +38,27 @@ export const leases = [
     title: 'The clock that runs fast',
     story:
       'A needs 20 s of its 30 s lease, so it should finish in time. You may change the speed of the lock server’s clock once.',
-    goal: 'Make two clients believe at the same moment that they hold the lock.',
+    goal: 'Make two workers believe at the same moment that they hold the lock.',
     breaks: 'one-believer',
     hints: [
       'The server’s clock decides when the lease expires, but the holder checks its own clock.',
       'Let A take the lock, then speed up Redis’s clock. B gets the lock while A is still working.',
     ],
     lesson: 'clocks',
+    scene: statement,
   }),
   puzzleOf(choicesOf('F1'), {
     id: 'dead-holder',
     title: 'The dead holder',
     story:
-      'The lock promises that a waiting client gets it within 22 s once the faults stop. The lease is 30 s. One client may crash.',
-    goal: 'Keep a client waiting longer than promised.',
+      'The lock promises that a waiting worker gets it within 22 s once the faults stop. The lease is 30 s. One worker may crash.',
+    goal: 'Keep a worker waiting longer than promised.',
     breaks: 'nobody-stuck',
     hints: [
       'If the holder crashes, how long does the lock stay taken?',
       'Crash A as soon as it takes the lock. B has to wait for the lease to expire.',
     ],
     lesson: 'redis',
+    scene: statement,
   }),
 ];

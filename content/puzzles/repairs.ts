@@ -61,7 +61,7 @@ export const repairPuzzles: readonly RepairPuzzle[] = [
     id: 'fix-dead-holder',
     title: 'Recover from a crash',
     story:
-      'The work takes 12 s, and one client may crash. Once the faults stop, a waiting client must get the lock within 34 s.',
+      'The work takes 12 s, and one worker may crash. Once the faults stop, a waiting worker must get the lock within 34 s.',
     promises: ['nobody-stuck', 'no-lost-update'],
     base: { ...choicesOf('F1'), hold: 12, within: 34, network: [1, 2] },
     knobs: [
@@ -79,11 +79,12 @@ export const repairPuzzles: readonly RepairPuzzle[] = [
     ],
     broken: [2, 0, 1],
     lesson: 'redis',
+    scene: statement,
   },
   {
     id: 'fix-bare-delete',
     title: 'Release only your own lock',
-    story: 'A client may be paused for 33 s, and its release deletes the key without checking the owner.',
+    story: 'A worker may be paused for 33 s, and its release deletes the key without checking the owner.',
     promises: ['only-owner-releases', 'no-lost-update'],
     base: choicesOf('F9'),
     knobs: [
@@ -100,6 +101,7 @@ export const repairPuzzles: readonly RepairPuzzle[] = [
     ],
     broken: [0, 0, 0, 1],
     lesson: 'redis',
+    scene: statement,
   },
   {
     id: 'fix-failover',
@@ -127,6 +129,7 @@ export const repairPuzzles: readonly RepairPuzzle[] = [
     ],
     broken: [0, 0, 1],
     lesson: 'redlock',
+    scene: statement,
   },
   {
     id: 'fix-clock-jump',
@@ -150,16 +153,18 @@ export const repairPuzzles: readonly RepairPuzzle[] = [
     ],
     broken: [0, 0, 1],
     lesson: 'redlock',
+    scene: statement,
   },
   {
     id: 'fix-hung-worker',
     title: 'The worker that hangs',
-    story: 'The work hangs for 300 s. A waiting client must get the lock within 100 s, and no update may be lost.',
+    story: 'The work hangs for 300 s. A waiting worker must get the lock within 100 s, and no update may be lost.',
     promises: ['nobody-stuck', 'no-lost-update'],
     base: choicesOf('F11'),
     knobs: [renew, lease(15, 30, 60), fence, poll(5, 15)],
     broken: [1, 1, 0, 1],
     lesson: 'redis',
+    scene: statement,
   },
   {
     id: 'fix-double-job',
@@ -183,6 +188,7 @@ export const repairPuzzles: readonly RepairPuzzle[] = [
     ],
     broken: [0, 0, 0],
     lesson: 'redlock',
+    scene: statement,
   },
   {
     id: 'fix-fencing-gap',

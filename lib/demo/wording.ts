@@ -47,11 +47,15 @@ const counterWords: readonly (readonly [RegExp, string])[] = [
   [/\bn (=|\+) \d+/g, 'n $1 …'],
 ];
 
+/** The engine's clients always send their token. Shown on a read that ignores it, it would look like the seal. */
+const readToken = /(?<=\.read\()lease\.token|(?<=\bread) \(token \d+\)/g;
+
 /** The names that the picture has for the nodes. */
-function namesOf({ clients, backend }: Scenario, { servers }: SceneWords): Readonly<Record<NodeId, string>> {
+function namesOf({ clients, backend }: Scenario, { servers, keys }: SceneWords): Readonly<Record<NodeId, string>> {
   const numbered = (prefix: string, names: readonly string[]): Record<NodeId, string> =>
     Object.fromEntries(names.map((name, at) => [`${prefix}${at + 1}`, name]));
   return {
+    ...keys,
     ...(Object.keys(clients).length <= maxLaneClients && numbered('r', [...'ABCD'])),
     ...(backend === 'redlock' &&
       numbered(
@@ -69,10 +73,13 @@ export function wordingOf(scenario: Scenario): Wording {
   const words: SceneWords = scenario.words ?? {};
   const msPerSecond = msPerSecondOf(scenario);
   const isScaled = msPerSecond === 1;
-  const names = namesOf(scenario, words);
+  const names = new Map(Object.entries(namesOf(scenario, words)));
   const time = (ms: Ms): string => (ms >= FOREVER ? 'forever' : timeWords(ms, msPerSecond));
   const token = (fence: number): number => (fence === 0 ? 0 : fence + (words.earlierGrants ?? 0));
-  const name = (text: string): string => text.replace(/\b(?:r|redis)\d\b/g, (id) => names[id] ?? id);
+  const name = (text: string): string => text.replace(/\w+/g, (id) => names.get(id) ?? id);
+
+  const withoutUnusedToken = (text: string): string =>
+    scenario.resource === 'reads-and-writes' ? text : text.replace(readToken, '');
 
   function withTimes(text: string): string {
     const told = text.replace(times, (_, from: string | undefined, to: string) => {
@@ -90,12 +97,12 @@ export function wordingOf(scenario: Scenario): Wording {
   }
 
   function say(text: string): string {
-    const told = name(withTokens(withTimes(text)));
+    const told = name(withTokens(withTimes(withoutUnusedToken(text))));
     return hasOwnStore(words) ? counterWords.reduce((rest, [from, to]) => rest.replace(from, to), told) : told;
   }
 
   function code(line: string): string {
-    const timed = withTimes(isScaled ? line.replace(codeTimes, '$&_000') : line);
+    const timed = name(withTimes(withoutUnusedToken(isScaled ? line.replace(codeTimes, '$&_000') : line)));
     return words.balance ? timed.replace('n + 1', 'n + payment').replace(/\bn\b/g, 'total') : timed;
   }
 

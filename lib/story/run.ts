@@ -11,6 +11,8 @@ export type SceneWords = StoryWords & {
   readonly tally?: readonly string[];
   /** By default, reads are shown where they explain the ending. */
   readonly withReads?: boolean;
+  /** Names for the keys of its locks, which are part of the moves in links. */
+  readonly keys?: Readonly<Record<string, string>>;
   /** The lock server, and the one that takes over. */
   readonly servers?: readonly [string, string];
 };

@@ -2,12 +2,26 @@
 import type { Scene } from '#lib/demo/scene.ts';
 import { lessonTokens } from '#lib/demo/wording.ts';
 import type { Scenario } from '#lib/lock/index.ts';
-import { scenes, seat, statement } from './scenes.ts';
+import type { SceneWords } from '#lib/story/run.ts';
+import { report, scenes, seat, statement } from './scenes.ts';
+
+const accounts: SceneWords = {
+  store: 'the accounts',
+  writes: 'moves the money',
+  tally: ['no transfer', '1 transfer', '2 transfers'],
+  keys: { alice: 'Ann', bob: 'Ben' },
+};
 
 /** Demos that belong to a chapter's example, although the chapter has no scene for them. */
 const otherScenes: Readonly<Record<string, Scene>> = {
   'seat-14a-locked-two': { words: seat },
   'seat-14a-fenced': { words: seat },
+  'wallet-deadlock': { words: accounts },
+  'deadlock-detected': { words: accounts },
+  'deadlock-undetected': { words: accounts },
+  'long-ttl': { words: report },
+  'redlock-clock-jump': { words: statement },
+  'broken-by-hand': { words: statement },
   'pause-fence-writes': { words: statement },
   'two-pauses-fence-writes': { words: statement },
   'pause-fence-seal': { words: statement },

@@ -20,6 +20,14 @@ export const statement: SceneWords = {
   earlierGrants: 33,
 };
 
+export const report: SceneWords = {
+  ...worker,
+  store: 'Ann’s report',
+  writes: 'saves',
+  says: { read: 'looks for the report', write: 'saves the report' },
+  tally: ['no report', '1 render: €2', '2 renders: €4'],
+};
+
 const invoices: SceneWords = {
   client: 'server',
   store: 'Ann’s inbox',
@@ -67,15 +75,15 @@ export const scenes: Readonly<Record<string, Readonly<Record<string, Scene>>>> =
   redis: {
     'no-expiry': {
       point: 'A crashes before it deletes the key, so B stays locked out until a person steps in.',
-      words: worker,
+      words: report,
     },
     'blind-delete': {
       title: 'An expiry and a plain delete',
       point: 'A wakes up after its lock has expired, and deletes the lock that B now holds.',
-      words: worker,
+      words: report,
     },
-    'safe-delete': { words: worker },
-    'crash-holder': { words: worker },
+    'safe-delete': { words: report },
+    'crash-holder': { words: report },
   },
   fencing: {
     'pause-no-fence': {

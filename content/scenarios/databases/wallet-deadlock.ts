@@ -1,5 +1,5 @@
 // The transfers of deadlock-detected, before the database has looked for the cycle. The model leaves that search out,
-// so that the picture ends at the wait.
+// so both wait until they give up.
 import { FOREVER, type Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
 import { transfer } from './deadlock-detected.ts';
@@ -18,8 +18,8 @@ export const walletDeadlock: Scenario = standard(
     id: 'wallet-deadlock',
     title: 'Two transfers that wait for each other',
     lesson: 'sql',
-    point: 'Each transfer holds its sender’s row and waits for the other row, until the database cancels one.',
-    words: { client: 'transfer', harm: { 'nobody-stuck': 'both are stuck' } },
+    point: 'Each transfer holds its sender’s row and waits for the other row, and here nothing detects the deadlock.',
+    words: { client: 'transfer', expires: 'rolled back', harm: { 'nobody-stuck': 'both are stuck' } },
     says: { acquire: "const tx = await rows.acquire({ for: 'update' });", release: 'await tx.commit();' },
     outcomes: { done: 'money moved' },
     expect: { 'nobody-stuck': 'violated' },
