@@ -12,6 +12,7 @@ import { headingOf } from './heading.ts';
 import { CodePane, StakePane } from './panes.tsx';
 import { Stage } from './stage.tsx';
 import { type Live, useLive } from './use-live.ts';
+import { useRunInAddress } from './use-run-in-address.ts';
 
 export type LiveFigureProps = { readonly controls: LiveControls; readonly opening: LiveRun };
 
@@ -41,12 +42,7 @@ export function LiveFigure({
       open(readSetting(controls, query.get('on') ?? '', query.get('do') ?? ''), 'link');
   }, [tried, controls]);
 
-  // Only at rest, since the router draws the page again.
-  const isAtRest = run !== opening && !clock.isPlaying && clock.isInSight && live.notice === null;
-  const address = addressOf(controls, run.setting);
-  useEffect(() => {
-    if (isAtRest && !location.href.endsWith(address)) history.replaceState(null, '', address);
-  }, [isAtRest, address]);
+  useRunInAddress(controls, live, opening);
 
   const status = latestAt(run.statuses, clock.now)!;
   return (
@@ -97,6 +93,7 @@ function Switches({ controls, live, asked }: PartProps & { readonly asked: LiveS
           type="button"
           role="switch"
           aria-checked={on.includes(id)}
+          onPointerDown={live.clock.hold}
           onClick={() => live.show({ on: withSwitch(controls, on, id, !on.includes(id)), presses }, 'switch')}
           className={`group/switch flex h-11 items-center gap-1.5 whitespace-nowrap ${isNext(id) ? 'text-accent' : ''}`}
         >
@@ -126,6 +123,7 @@ function Presses({ controls, live }: PartProps): ReactNode {
           key={id}
           variant={id === next ? 'primary' : 'quiet'}
           className={pressClass}
+          onPointerDown={() => live.touch(id)}
           onClick={() => live.press(id)}
         >
           {id === pause?.id ? 'Wake A' : name}

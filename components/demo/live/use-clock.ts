@@ -18,7 +18,14 @@ export type Clock = {
   /** The moment under the cursor, also between two ticks. */
   read(): Ms;
   go(to: Ms, plays: boolean): void;
+  /** Waits while a finger is down, so that a press counts at the moment of the touch. Returns that moment. */
+  hold(): Ms;
 };
+
+type Place = { readonly at: Ms; readonly plays: boolean; readonly isHeld?: true };
+
+/** A touch may become a scroll, and never end in a press. */
+const maxHold: Ms = 400;
 
 const reducedMotion = '(prefers-reduced-motion: reduce)';
 
@@ -55,14 +62,14 @@ function useSight(element: RefObject<Element | null>): Sight {
 
 export function useClock(timeline: Timeline, paceAt: (now: Ms) => Pace, opensAt: Ms = 0): Clock {
   const stage = useRef<HTMLDivElement>(null);
-  const [opening] = useState({ at: opensAt, plays: true });
+  const [opening] = useState<Place>({ at: opensAt, plays: true });
   const [place, setPlace] = useState(opening);
   const sight = useSight(stage);
   const isInSight = sight !== 'none';
   const isStill = useMedia(reducedMotion);
   const now = Math.min(place.at, timeline.end);
   const isPlaying = place.plays && !isStill && now < timeline.end;
-  const pace = isPlaying && (place === opening ? sight === 'most' : isInSight) ? paceAt(now) : null;
+  const pace = isPlaying && !place.isHeld && (place === opening ? sight === 'most' : isInSight) ? paceAt(now) : null;
   const tick = useMemo(() => pace && nextTick(timeline, place.at, pace), [timeline, place, pace]);
   const tickBegan = useRef(0);
   useLayoutEffect(() => {
@@ -71,11 +78,22 @@ export function useClock(timeline: Timeline, paceAt: (now: Ms) => Pace, opensAt:
     const timer = setTimeout(() => setPlace({ at: tick.at, plays: true }), tick.after);
     return () => clearTimeout(timer);
   }, [tick]);
+  useLayoutEffect(() => {
+    if (!place.isHeld) return;
+    const timer = setTimeout(() => setPlace({ at: place.at, plays: true }), maxHold);
+    return () => clearTimeout(timer);
+  }, [place]);
 
   function read(): Ms {
     if (!tick) return now;
     const share = (performance.now() - tickBegan.current) / tick.after;
     return shownTime(Math.min(now + share * (tick.at - now), tick.at - 1));
   }
-  return { stage, now, tick, isPlaying, isInSight, isStill, read, go: (at, plays) => setPlace({ at, plays }) };
+  const go = (at: Ms, plays: boolean): void => setPlace({ at, plays });
+  function hold(): Ms {
+    const at = read();
+    if (tick) setPlace({ at, plays: true, isHeld: true });
+    return at;
+  }
+  return { stage, now, tick, isPlaying, isInSight, isStill, read, go, hold };
 }

@@ -19,6 +19,8 @@ export type Live = {
   readonly protection: string | undefined;
   notify(notice: LiveNotice): void;
   show(setting: LiveSetting, cause: LiveCause): void;
+  /** A finger is on this button. The run of its press is ready before the finger lifts. */
+  touch(id: string): void;
   press(id: string): void;
   search(): void;
 };
@@ -94,6 +96,10 @@ export function useLive({ id }: LiveControls, first: LiveRun): Live {
     protection,
     notify,
     show: (next, why) => withEngine(({ play }, demo) => start(play(demo, next), why)),
+    touch(button) {
+      const at = clock.hold();
+      engine?.afterPress(engine.liveDemoOf(id), run, button, at);
+    },
     press: (button) =>
       withEngine(({ afterPress }, demo, at) => {
         const next = afterPress(demo, run, button, at);

@@ -116,6 +116,22 @@ test('it waits out of sight without the engine, plays from 0 in sight, and stops
   expect(Number(left)).toBeLessThan(30);
 });
 
+test('a press counts at the moment of the touch, and a touch without a press lets the run go on', async ({ page }) => {
+  await page.clock.install();
+  const { time, sentence, button } = await openDemo(page, 'fencing', 'no-preference');
+  await expect(sentence).toContainText('A reads €100');
+  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 1000);
+  await button('Freeze A').dispatchEvent('pointerdown');
+  const touched = await time.getAttribute('aria-valuetext');
+  await page.clock.runFor(300);
+  await button('Freeze A').dispatchEvent('click');
+  await expect(sentence).toContainText('A freezes');
+  await expect(time).toHaveAttribute('aria-valuetext', touched);
+  await button('Wake A').dispatchEvent('pointerdown');
+  await page.clock.resume();
+  await expect(time).not.toHaveAttribute('aria-valuetext', touched);
+});
+
 test('a shared link plays the reader’s own run from 0 to its harm', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const { sentence, time, button, toggle } = await openDemo(page, 'idempotency');
@@ -134,11 +150,15 @@ test('a shared link plays the reader’s own run from 0 to its harm', async ({ p
   await expect(time).toHaveValue('15');
 });
 
-test('the address follows the run, so a reload shows the cure', async ({ page }) => {
+test('the address follows the run, so Back and a reload show the cure', async ({ page }) => {
   const { sentence, toggle } = await openDemo(page, 'fencing?on=heartbeat&do=freeze@8-62');
   await expect(sentence).toContainText('€50 is gone');
   await toggle('Fencing token').click();
   await expect(page).toHaveURL('/lessons/fencing?on=heartbeat,token&do=freeze@8-62#demo');
+  await page.getByRole('link', { name: /^Chapter 5/ }).click();
+  await expect(page).toHaveURL('/lessons');
+  await page.goBack();
+  await expect(sentence).toContainText('€50 is safe');
   await page.reload();
   await expect(sentence).toContainText('€50 is safe');
 });

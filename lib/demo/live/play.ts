@@ -87,8 +87,8 @@ export function afterPress(demo: LiveDemo, before: LiveRun, id: string, now: Ms)
   }
   const press = { id, at: now };
   const setting = { on, presses: [...earlier, press] };
-  const run = now === 0 || isOver || earlier.length >= maxPresses ? null : runOf(demo, setting);
-  if (run?.strikes.length === setting.presses.length) return { run: shownRun(demo, setting, run), now };
+  const run = now === 0 || isOver || earlier.length >= maxPresses ? null : play(demo, setting);
+  if (run?.setting.presses.length === setting.presses.length && now <= run.timeline.end) return { run, now };
   return { run: play(demo, { on, presses: [{ id, at: button.usualAt }] }), now: button.usualAt };
 }
 
