@@ -144,6 +144,8 @@ test('a shared link plays the reader’s own run from 0 to its harm', async ({ p
   const link = await page.evaluate(() => navigator.clipboard.readText());
   expect(link).toMatch(/^http.*\/lessons\/idempotency\?on=lock&do=drop@6.5#demo$/);
   await page.emulateMedia({ reducedMotion: 'no-preference' });
+  // The page has this address already, and would only scroll.
+  await page.goto('/icon.svg');
   await page.goto(link);
   await expect(sentence).toContainText('A takes the lock');
   await expect(sentence).toContainText('Ann pays €120', { timeout: 40_000 });
