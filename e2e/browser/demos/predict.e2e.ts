@@ -13,7 +13,7 @@ import { expectVerdict } from '../../support/verdict.ts';
 
 const lesson = lessonBySlug('redis')!;
 const demo = scenarioById('crash-holder')!;
-const outcome = demo.point;
+const outcome = 'A crashes while holding the lock, so B waits until the lock expires and then gets it.';
 const question = /What happens to B\?/;
 const truth = /B gets it when A’s lease has run out/;
 const untruth = /B waits forever/;

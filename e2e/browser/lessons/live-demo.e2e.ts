@@ -12,6 +12,8 @@ import { test } from '../../support/test.ts';
 
 const phone = { width: 390, height: 664 };
 const broken = 'Broken. Which switch prevents it?';
+const choiceHolds = 'Your choice holds. Now switch it off.';
+const choiceBroke = 'Your choice broke. Which switch helps?';
 
 async function openDemo(page, address, reducedMotion = 'reduce') {
   await page.setViewportSize(phone);
@@ -83,7 +85,7 @@ for (const { id, buttons, switches, safeWith, opensWith = [] } of liveDemos) {
       await lessonBar(page).getByRole('button', { name: 'Back' }).press('Enter');
       await way.press('Enter');
       const isRight = (await way.textContent()).endsWith('holds');
-      await expect(heading).toHaveText(isRight ? /^Your choice holds/ : /^Your choice broke/);
+      await expect(heading).toHaveText(isRight ? choiceHolds : choiceBroke);
       expect((await demo.locator('[data-store=harmed]').count()) === 0).toBe(isRight);
       expect(await misplacedIn(demo)).toEqual([]);
     }
@@ -168,7 +170,7 @@ test('the address follows the run, so Back and a reload show the cure', async ({
 test('on a phone, no other answer stands above the verdict on a try', async ({ page }) => {
   const { heading } = await openDemo(page, 'sagas');
   await page.getByRole('button', { name: /^Save each step/ }).click();
-  await expect(heading).toHaveText(/^Your choice holds/);
+  await expect(heading).toHaveText(choiceHolds);
   await expect(page.getByText('Hold a distributed lock around the three calls')).not.toBeInViewport();
 });
 

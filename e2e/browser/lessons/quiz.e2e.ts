@@ -212,6 +212,7 @@ test('a history is judged as the engine judges it, and its link opens the run at
   // The link may stand where Check was, and so quick a click would count as a double click.
   await page.getByRole('link', { name: 'Open this run at this step' }).press('Enter');
   await expect(page).toHaveURL(new RegExp(`/demos/${asked.demo}`));
+  await expect(page).toHaveURL(known.href);
   await expect(page.getByRole('slider', { name: 'Moment' })).toHaveValue(new URL(page.url()).searchParams.get('at')!);
   await expect(page.locator('[data-ending=broken]')).toBeVisible();
 });

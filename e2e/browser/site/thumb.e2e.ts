@@ -44,6 +44,7 @@ async function chooseWay(page: Page): Promise<void> {
   await expect(promptToAnswer(page)).toBeInViewport();
   await byTouch(page, page.locator('button:focus'));
   await expect(page.getByRole('region', { name: 'Live demo' })).toBeVisible();
+  await expect(page.locator('[data-lesson-text]')).toBeFocused();
 }
 
 async function readLesson(page: Page, met: Set<string>): Promise<void> {
