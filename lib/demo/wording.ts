@@ -10,7 +10,7 @@ export type Wording = {
   /** A sentence, a move or a message. */
   readonly say: (text: string) => string;
   readonly code: (line: string) => string;
-  /** Changes only the names of clients and servers. */
+  /** Changes only the names of clients, servers and keys. */
   readonly name: (text: string) => string;
   readonly token: (fence: number) => number;
 };
@@ -50,7 +50,7 @@ const counterWords: readonly (readonly [RegExp, string])[] = [
 /** The engine's clients always send their token. Shown on a read that ignores it, it would look like the seal. */
 const readToken = /(?<=\.read\()lease\.token|(?<=\bread) \(token \d+\)/g;
 
-/** The names that the picture has for the nodes. */
+/** The names that the picture has for the nodes and the keys. */
 function namesOf({ clients, backend }: Scenario, { servers, keys }: SceneWords): Readonly<Record<NodeId, string>> {
   const numbered = (prefix: string, names: readonly string[]): Record<NodeId, string> =>
     Object.fromEntries(names.map((name, at) => [`${prefix}${at + 1}`, name]));

@@ -41,7 +41,7 @@ export function actLabel(system: System, act: Act, steps: readonly TraceStep[]):
       return hasExpired ? `${former}’s lock expires, ${who} takes it` : `${who} takes the lock`;
     }
     case 'read':
-      return `${who} reads the ${sellsSeat(system) ? 'seat' : words.balance ? 'total' : 'counter'}`;
+      return `${who} reads the ${sellsSeat(system) ? 'seat' : 'total'}`;
     case 'write':
       return sellsSeat(system) ? `${who} sells the seat` : `${who} ${words.writes ?? 'writes'}`;
     case 'check':
