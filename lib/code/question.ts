@@ -1,5 +1,8 @@
 // What can be asked about a lock that is given as code, and the answers. Plain JSON, so a page needs no engine for it.
 import type { Story } from '#lib/story/story.ts';
+import type { BugCause } from './bug-cause.ts';
+
+export type { BugCause };
 
 /** One fault at one client, or work that outlasts the lease. */
 export const troubles = ['none', 'crash', 'pause', 'delay', 'loss', 'clockJump', 'longWork'] as const;
@@ -31,27 +34,6 @@ export type Goal = { readonly trouble: Trouble; readonly guarantee: Guarantee };
 
 /** `line` counts from 1. It is null for what has no place, such as a missing export. */
 export type CodeFault = { readonly line: number | null; readonly words: string };
-
-/** The mistakes that have a usual repair, and `other` for the rest. */
-export type BugCause =
-  | `${'blind' | 'checked' | 'early' | 'failed' | 'skipped'}-release`
-  | `${'same' | 'shared'}-owner`
-  | `${'no' | 'late' | 'refused' | 'short' | 'stray' | 'removed'}-expiry`
-  | `${'blind' | 'late' | 'endless'}-renewal`
-  | `${'late' | 'clock' | 'forgotten'}-token`
-  | `ignored-${'reply' | 'error' | 'timeout'}`
-  | `${'dropped' | 'refused'}-options`
-  | 'missing-script'
-  | 'shared-state'
-  | 'no-lock'
-  | 'skipped-lock'
-  | 'endless-call'
-  | 'look-then-set'
-  | 'not-awaited'
-  | 'takeover'
-  | 'clocks'
-  | 'wrong-unit'
-  | 'other';
 
 /** What a single run shows to be wrong. With a `cause`, it counts as a bug. */
 export type CodeFlaw = CodeFault & { readonly cause?: BugCause };

@@ -1,6 +1,5 @@
 // `lab check --program FILE` and `fencepost check FILE`: attacks a lock that is given as code.
 import path from 'node:path';
-import { createContext, Script } from 'node:vm';
 import { type Concluded, outcomeOf, rejectionOf, type SearchStep, withOutcomes } from '#lib/code/attack/outcome.ts';
 import { type OpenedLock, openLock } from '#lib/code/entry/open-lock.ts';
 import type { Checked, LockReading } from '#lib/code/question.ts';
@@ -9,7 +8,7 @@ import { survey } from '#lib/code/search/goals.ts';
 import { type CodeProgram, programOf, programWithOwnTtl, realTtl } from '#lib/code/search/program.ts';
 import { asideLines, bugLines, closingLines, heldLines, rejectionLines } from '#lib/code/verdict/plain-text.ts';
 import { type LockVerdict, verdictOf } from '#lib/code/verdict/verdict.ts';
-import { CodeError, codeError } from '#lib/lock/index.ts';
+import { CodeError } from '#lib/lock/index.ts';
 import { UsageError } from '../usage-error.ts';
 import type { Flags, Print } from './flags.ts';
 import { nodeInterpreter } from './interpreter.ts';
@@ -17,6 +16,7 @@ import { headlineFor, isSurvey, planOf, questionsOf, refuseForProgram } from './
 import { answerLines, moveLines, programReportOf, rejectionReportOf } from './program-report.ts';
 import type { ProgressReporter } from './progress.ts';
 import { lockFilesOf } from './reading/program-files.ts';
+import { inTime } from './time-limit.ts';
 
 const strictCodes: Record<LockVerdict['kind'], number> = { 'no-bug': 0, bug: 1, undecided: 3 };
 
@@ -127,19 +127,5 @@ function toTheEnd<Step>(steps: Generator<Step, Concluded>, onStep: (step: Step) 
     const step = inTime(() => steps.next());
     if (step.done) return step.value;
     onStep(step.value);
-  }
-}
-
-const maxSecondsPerStep = 20;
-const callStep = new Script('step()');
-const watched = createContext();
-
-/** QuickJS cannot stop inside one built-in function, such as `join` on a huge list. Node can. */
-function inTime<T>(step: () => T): T {
-  try {
-    return callStep.runInContext(Object.assign(watched, { step }), { timeout: 1000 * maxSecondsPerStep });
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
-    throw codeError(`The code has computed for ${maxSecondsPerStep} seconds without an end.`, null);
   }
 }
