@@ -102,6 +102,14 @@ export type LockFiles = {
   readonly source: string;
   /** The files that it imports, by their path from its folder. */
   readonly imported?: { readonly [path: string]: string };
+  /** For each file, the key in `imported` that each of its imports leads to. The main file's own key is empty. */
+  readonly links?: { readonly [file: string]: { readonly [name: string]: string } };
+  /** The Redis clients that its package.json names. */
+  readonly dependencies?: readonly string[];
+  /** The major versions that the project leaves open, the newest first. `reason` follows “since”. */
+  readonly nodeRedis?: { readonly versions: readonly number[]; readonly reason: string };
+  /** A sentence for each settings file of the project that could not be used. */
+  readonly problems?: readonly string[];
   /** The function or method to call, if not the one that is found first. */
   readonly entry?: string;
 };
@@ -113,6 +121,8 @@ export type LockReading = {
   /** Other values for `LockFiles.entry`. */
   readonly otherEntries: readonly string[];
   readonly client: string;
+  /** Such as “node-redis 4”, if the project may have another version that behaves differently. */
+  readonly foundWith?: string;
   /** The imports, services and other names that got a harmless stub. */
   readonly standIns: readonly string[];
   /** Whether one object serves all calls of a process, or each call has its own. */

@@ -37,6 +37,7 @@ const everyWay = [
 ];
 
 const ioredis = [
+  "open({ stringNumbers: true }).then((one) => all(() => one.setnx('k', 'A'), () => one.multi().setnx('k', 'B').eval(LUA, 0).exec()))",
   "all(() => client.set('k', 'A', ['PX', 90000], 'NX'), () => client.set(['k', 'B', 'NX']), () => client.setnx('k', 1))",
   "all(() => client.set('k', undefined), () => client.set('k', 'A', 'EX', undefined), () => client.get())",
   "all(() => client.hset('h', { a: 1 }), () => client.hset('h', new Map([['b', 2]])), () => client.hgetall('h'))",

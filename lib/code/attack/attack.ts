@@ -1,12 +1,13 @@
 // Attacks a lock that is given as code: with the goals of an exercise, or with the usual faults and guarantees.
 import { CodeError } from '#lib/lock/index.ts';
-import { type OpenedLock, openLock } from '../entry/open-lock.ts';
-import type { Attack, AttackProgress, CheckOutcome, Goal } from '../question.ts';
+import { openLock } from '../entry/open-lock.ts';
+import type { Attack, AttackProgress, Checked, CheckOutcome, Goal } from '../question.ts';
 import { type Interpreter, openSandbox, type Sandbox } from '../sandbox/interpreter.ts';
 import type { SearchAnswer } from '../search/examine.ts';
 import { answersTo, appliesTo, type GoalQuestion, survey } from '../search/goals.ts';
 import { type CodeProgram, programOf, programWithOwnTtl, realTtl } from '../search/program.ts';
 import { usualStages } from '../search/stages.ts';
+import { checkEachVersion, type VersionCheck } from './each-version.ts';
 import { endlessTimer, findFlaws } from './flaws.ts';
 import { outcomeOf, rejectionOf, withOutcomes } from './outcome.ts';
 
@@ -17,31 +18,37 @@ const exerciseBudget = { stages: usualStages(90_000, 250_000), maxEffort: 330_00
 
 export function* attack(interpreter: Interpreter, { goals, ...files }: Attack): Attacking {
   let sandbox: Sandbox | undefined;
-  let lock: OpenedLock | undefined;
+  function* check({ lock, isAside, named }: VersionCheck): Generator<AttackProgress, Checked> {
+    sandbox?.close();
+    sandbox = lock.sandbox;
+    const program = programWithOwnTtl(sandbox, realTtl);
+    const steps = withOutcomes(program, lock.reading, survey(program));
+    return (yield* progressOf(steps, isAside ? undefined : named)).outcome;
+  }
   try {
     if (goals) {
       sandbox = openSandbox(interpreter, files.source);
       return yield* attackGoals(programOf(sandbox, realTtl), goals);
     }
-    lock = openLock(interpreter, files);
-    sandbox = lock.sandbox;
-    const program = programWithOwnTtl(sandbox, realTtl);
-    return (yield* progressOf(withOutcomes(program, lock.reading, survey(program)))).outcome;
+    return (yield* checkEachVersion(openLock(interpreter, files), files, check)).outcome;
   } catch (error) {
     if (!(error instanceof CodeError)) throw error;
-    return rejectionOf(error, lock?.reading);
+    return rejectionOf(error);
   } finally {
     sandbox?.close();
   }
 }
 
-/** Leaves out what a worker cannot send. */
-function* progressOf<Result>(steps: Generator<AttackProgress, Result>): Generator<AttackProgress, Result> {
+/** Leaves out what a worker cannot send, and without `show` also the verdicts so far. */
+function* progressOf<Result>(
+  steps: Generator<AttackProgress, Result>,
+  show?: (found: Checked) => Checked,
+): Generator<AttackProgress, Result> {
   for (;;) {
     const step = steps.next();
     if (step.done) return step.value;
     const { done, states, trouble, found } = step.value;
-    yield { done, states, trouble, ...(found && { found }) };
+    yield { done, states, trouble, ...(found && show && { found: show(found) }) };
   }
 }
 

@@ -12,7 +12,7 @@ test('a file that loads is not replaced to hide a wrong import', () => {
 test('the answer says why a file was replaced', () => {
   const source = `import { redis } from './db'; ${withLock()}`;
   const { notes } = behaviourOf({ source, imported: { 'db.ts': "throw new Error('no vault');" } });
-  expect(notes).toEqual([expect.stringMatching(/^db.ts got a stub, since loading failed.*no vault/)]);
+  expect(notes).toContainEqual(expect.stringMatching(/^db.ts got a stub, since loading failed.*no vault/));
 });
 
 test('an uncalled renewal is found by what it does, and a cache’s function is none', () => {

@@ -1,13 +1,31 @@
+import path from 'node:path/posix';
 import { nodeInterpreter } from '../interpreter.fixture.ts';
 import type { LockFiles } from '../question.ts';
 import { realTtl } from '../search/program.ts';
 import { runnerOf } from '../search/runner.ts';
 import { leasesOf, requestsOf, trial } from '../search/trial.ts';
+import { importsOf } from './files/imports.ts';
+import { parseSource } from './files/syntax.ts';
 import { CannotRun } from './obstacles.ts';
 import { openLock } from './open-lock.ts';
 
 const interpreter = await nodeInterpreter();
-const filesOf = (files: string | LockFiles): LockFiles => (typeof files === 'string' ? { source: files } : files);
+
+/** Links each relative import to the given file of that name, as the terminal does for files on a disk. */
+export function filesOf(files: string | LockFiles): LockFiles {
+  if (typeof files === 'string') return { source: files };
+  const { source, imported = {} } = files;
+  const stemOf = (file: string): string => file.replace(/(\/index)?\.[jt]s$/, '');
+  const links = Object.entries({ '': source, ...imported }).map(([from, text]) => {
+    const names = importsOf(parseSource(text))
+      .map((one) => one.path)
+      .filter((name) => name.startsWith('.'));
+    const fileOf = (name: string) =>
+      Object.keys(imported).find((one) => stemOf(one) === stemOf(path.join(path.dirname(from), name)));
+    return [from, Object.fromEntries(names.map((name) => [name, fileOf(name)]))];
+  });
+  return { ...files, links: Object.fromEntries(links) };
+}
 
 /** Pieces of right locks. They need the variables `redis`, `key` and `token`. */
 export const take = "await redis.set(key, token, 'PX', 9000, 'NX')";

@@ -1,32 +1,44 @@
 // Opens a lock as people have it at work, and says how it is called.
 import type { CodeFault, LockFiles, LockReading } from '../question.ts';
+import type { VersionNotes } from '../runtime/clients/versions.ts';
 import { type Interpreter, openSandbox, type Sandbox } from '../sandbox/interpreter.ts';
 import { caveatsOf } from './caveats.ts';
 import { chooseEntry, type LockChoice } from './choice.ts';
+import { openVersionsOf, versionNotesOf, versionsLike, versionWords } from './client-version.ts';
 import { changesState } from './files/assembly.ts';
-import { clientKindsOf, clientNames, makesClient } from './files/client-kind.ts';
+import { clientKindsOf, clientNames, clientNotesOf, makesClient } from './files/client-kind.ts';
 import { type LockProject, moduleAt, projectFrom, projectWithout } from './files/project.ts';
 import { CannotRun } from './obstacles.ts';
 import { reasonsOf, refusalOf } from './reasons.ts';
+import { cannotRunAtAll, isMisuse, joinRefusals, type VersionRefusal } from './version-refusals.ts';
 import { isUsable } from './wrapper/candidate.ts';
 import { isPlainProgram, ownWrapperIn } from './wrapper/context.ts';
 import { dependenciesOf } from './wrapper/dependence.ts';
 import { closeSandbox, type Harness, runOf, sandboxWith, type WrapperRun } from './wrapper/harness.ts';
 import { lookAtFile } from './wrapper/holders.ts';
 
-export type OpenedLock = {
+type OpenedEntry = {
   readonly sandbox: Sandbox;
   readonly reading: LockReading;
   /** An expression for the function that the search calls. It can use the variables of the file. */
   readonly wrapper: string;
+  /** Opens the same entry with another version of node-redis. */
+  tryVersion?(version: number): VersionTrial;
+};
+
+/** `version` is that of node-redis, in case the code uses it. */
+export type OpenedLock = OpenedEntry & { readonly version: number };
+
+/** `isUnfit`: the code cannot run with this version at all, so it is not the check that falls short. */
+export type VersionTrial = {
+  readonly lock: OpenedLock | CannotRun;
+  readonly notes: VersionNotes;
+  readonly isUnfit: boolean;
 };
 
 const maxRuns = 120;
-/** The client is there, but is used wrongly. That fails in Node too, and a stub would hide it. */
-const isMisuse = ({ obstacles }: CannotRun): boolean =>
-  obstacles.some(({ words }) => /TypeError.*not a (function|constructor)/.test(words));
 
-/** Throws a `CodeError` if the code cannot run. */
+/** With the newest possible version of node-redis that can run it. Throws a `CodeError` if the code cannot run. */
 export function openLock(interpreter: Interpreter, files: LockFiles): OpenedLock {
   const whole = projectFrom(files);
   const kinds = clientKindsOf(whole);
@@ -34,19 +46,49 @@ export function openLock(interpreter: Interpreter, files: LockFiles): OpenedLock
   const bare = projectWithout(whole, makesClient, 'the lock did not run with the client that it makes');
   const projects = bare.modules.length < whole.modules.length ? [whole, bare] : [whole];
   const budget = { runs: maxRuns };
-  let refusal: CannotRun | undefined;
+  const open = openVersionsOf(files);
+  const refusals: VersionRefusal[] = [];
   for (const [project, kind] of projects.flatMap((one) => kinds.map((of) => [one, of] as const))) {
-    if (project !== whole && refusal && isMisuse(refusal)) break;
-    budget.runs = Math.max(budget.runs, kind === kinds[0] ? maxRuns / 4 : 0);
-    if (budget.runs <= 0) continue;
-    const result = attempt({ interpreter, project, kind, budget, sandbox: null }, files);
-    if (!(result instanceof CannotRun)) return result;
-    refusal ??= result;
+    const tried: number[] = [];
+    for (const version of open) {
+      const earlier = refusals.find(({ versions }) => versions.includes(version));
+      if (tried.includes(version) || (project !== whole && earlier && isMisuse(earlier.refusal))) continue;
+      budget.runs = Math.max(budget.runs, kind === kinds[0] ? (version === open[0] ? maxRuns / 4 : maxRuns / 2) : 0);
+      if (budget.runs <= 0) continue;
+      const notes: VersionNotes = { changes: [], missing: [] };
+      const harness = { interpreter, project: { ...project, nodeRedisVersion: version }, kind, budget, sandbox: null };
+      const result = attempt(harness, files, notes);
+      if (!(result instanceof CannotRun)) {
+        const isGiven = result.sandbox.takesContext && result.reading.client === clientNames.ioredis;
+        return withNotes({ ...result, version }, [
+          ...(isGiven ? [] : clientNotesOf(whole, kind)),
+          ...(files.problems ?? []),
+        ]);
+      }
+      const versions = versionsLike(version, notes, open).filter((one) => !tried.includes(one));
+      tried.push(...versions);
+      if (!earlier) refusals.push({ refusal: result, versions, notes });
+    }
   }
-  throw refusal;
+  const isFromProject = whole.dependencies.length > 0;
+  throw joinRefusals(refusals, files, isFromProject && kinds[0] ? clientNotesOf(whole, kinds[0]) : []);
 }
 
-function attempt(harness: Harness, files: LockFiles): OpenedLock | CannotRun {
+function withNotes(lock: OpenedLock, notes: readonly string[]): OpenedLock {
+  if (notes.length === 0) return lock;
+  return changed(lock, (one) => ({ reading: { ...one.reading, notes: [...(one.reading.notes ?? []), ...notes] } }));
+}
+
+/** The change also applies under any other version. */
+function changed<Lock extends OpenedEntry>(lock: Lock, change: (lock: OpenedEntry) => Partial<OpenedEntry>): Lock {
+  const { tryVersion } = lock;
+  const inTrial = (trial: VersionTrial): VersionTrial =>
+    trial.lock instanceof CannotRun ? trial : { ...trial, lock: { ...trial.lock, ...change(trial.lock) } };
+  return { ...lock, ...change(lock), tryVersion: tryVersion && ((version) => inTrial(tryVersion(version))) };
+}
+
+/** If it fails, `notes` has the differences between versions that it has met. */
+function attempt(harness: Harness, files: LockFiles, notes?: VersionNotes): OpenedEntry | CannotRun {
   const { project } = harness;
   try {
     const file = lookAtFile(harness);
@@ -57,10 +99,14 @@ function attempt(harness: Harness, files: LockFiles): OpenedLock | CannotRun {
       line: file.notes.thrownAt,
       words: String(thrown?.value ?? 'The file never finishes loading.'),
     };
-    if (project.modules.length === 1) return refusalOf(project, [fault], null);
+    // A stub would hide that the file is written for a newer version.
+    const isTooOld = project.nodeRedisVersion !== openVersionsOf(files)[0] && fault.words.endsWith('not a function');
+    if (project.modules.length === 1 || isTooOld) return refusalOf(project, [fault], null);
+    notes?.changes.push(...versionNotesOf(harness.sandbox).changes);
     closeSandbox(harness);
-    return attempt({ ...harness, project: withoutCulprit(project, fault, harness.budget.runs) }, files);
+    return attempt({ ...harness, project: withoutCulprit(project, fault, harness.budget.runs) }, files, notes);
   } finally {
+    notes?.changes.push(...versionNotesOf(harness.sandbox).changes);
     closeSandbox(harness);
   }
 }
@@ -77,7 +123,7 @@ function openOwnWrapper(
   harness: Harness,
   file: WrapperRun,
   { source, entry }: LockFiles,
-): OpenedLock | CannotRun | null {
+): OpenedEntry | CannotRun | null {
   const { interpreter, project } = harness;
   const own = ownWrapperIn(project, file);
   if (!own || (entry && entry !== own.name)) return null;
@@ -91,9 +137,10 @@ function openOwnWrapper(
   }
   const candidate = { wrapper: own.callee, words: own.name, hasRelease: false, run: runOf(harness, own.callee) };
   const isInStub = file.notes.stubs.length > 0 || candidate.run.notes.stubs.length > 0;
+  const mayNeedOtherVersion = !candidate.run.works && versionNotesOf(harness.sandbox).changes.length > 0;
   const faults = isUsable(candidate)
     ? dependenciesOf(harness, candidate)
-    : isInStub
+    : isInStub || mayNeedOtherVersion
       ? reasonsOf(candidate.run, own.name, null)
       : [];
   const result = openChosenEntry(
@@ -101,10 +148,32 @@ function openOwnWrapper(
     faults.length > 0 ? refusalOf(project, faults, null) : { candidate, otherEntries: [] },
   );
   if (result instanceof CannotRun) return result;
-  return { ...result, sandbox: { ...result.sandbox, takesContext: own.name !== 'fencepost' } };
+  return changed(result, ({ sandbox }) => ({ sandbox: { ...sandbox, takesContext: own.name !== 'fencepost' } }));
 }
 
-function openChosenEntry(harness: Harness, choice: LockChoice | CannotRun): OpenedLock | CannotRun {
+/** It keeps the wrapper. A new choice could pass over the very entry that this version breaks. */
+function tryVersion(first: Harness, choice: LockChoice, version: number): VersionTrial {
+  const project = { ...first.project, nodeRedisVersion: version };
+  const harness: Harness = { ...first, project, budget: { runs: maxRuns }, sandbox: null };
+  try {
+    const run = runOf(harness, choice.candidate.wrapper);
+    const candidate = { ...choice.candidate, run };
+    const faults = isUsable(candidate) ? dependenciesOf(harness, candidate) : reasonsOf(run, candidate.words, null);
+    // If a limit has closed the sandbox, the trial says nothing about other versions.
+    const notes = harness.sandbox ? versionNotesOf(harness.sandbox) : { changes: [version, version + 1], missing: [] };
+    const lock = openChosenEntry(
+      harness,
+      faults.length > 0 ? refusalOf(project, faults, null) : { ...choice, candidate },
+    );
+    if (!(lock instanceof CannotRun)) return { lock: { ...lock, version }, notes, isUnfit: false };
+    const versions = [version, first.project.nodeRedisVersion];
+    return { lock, notes, isUnfit: notes.missing.length > 0 || cannotRunAtAll(candidate, lock, versions.includes(3)) };
+  } finally {
+    closeSandbox(harness);
+  }
+}
+
+function openChosenEntry(harness: Harness, choice: LockChoice | CannotRun): OpenedEntry | CannotRun {
   if (choice instanceof CannotRun) return choice;
   const { project, kind } = harness;
   const { candidate, otherEntries } = choice;
@@ -124,11 +193,12 @@ function openChosenEntry(harness: Harness, choice: LockChoice | CannotRun): Open
     reading: {
       entry: candidate.words,
       otherEntries,
-      client: clientNames[kind],
+      client: kind === 'node-redis' && project.nodeRedisVersion === 3 ? versionWords([3]) : clientNames[kind],
       standIns: stubs,
       files: project.files,
       ...caveats,
     },
     wrapper: candidate.wrapper,
+    tryVersion: (version) => tryVersion(harness, choice, version),
   };
 }

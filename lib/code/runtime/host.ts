@@ -37,8 +37,7 @@ export type AfterJobs = (callback: () => void) => void;
 /** By name, without `node:`. A module is made when a process first imports it. */
 export type SandboxModules = { readonly [name: string]: () => unknown };
 
-/** `node-redis-3` is the package `redis` before version 4, with callbacks. */
-export type ClientKind = 'ioredis' | 'node-redis' | 'node-redis-3' | 'upstash';
+export type ClientKind = 'ioredis' | 'node-redis' | 'upstash';
 
 export type SandboxListener = (...args: never[]) => unknown;
 export type SandboxEmitter = {
@@ -63,8 +62,7 @@ export type SandboxNode = {
 };
 
 export type SandboxClients = {
-  /** The package `redis` is version 3 if the file's client is. */
-  modulesFor(kind: ClientKind): SandboxModules;
+  readonly modules: SandboxModules;
   /** A new client that is connected. */
   connected(kind: ClientKind): unknown;
 };

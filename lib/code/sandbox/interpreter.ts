@@ -41,7 +41,7 @@ export type Sandbox = {
 /** Code that is ready to run. `script` has the same lines as `text`, and `prelude` comes from `preludeOf`. */
 export type Assembly = { readonly text: string; readonly script: string; readonly prelude: string };
 
-const assemblyOf = (text: string): Assembly => ({ text, script: compile(text), prelude: preludeOf(text) });
+const assemblyOf = (text: string): Assembly => ({ text, script: compile(text), prelude: preludeOf() });
 
 const pagesPerMegabyte = 16;
 /** A search goes back and forth between runs, and playing one again from its start takes most of its time. */

@@ -1,5 +1,6 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { attack } from '../attack/attack.ts';
+import { filesOf } from '../entry/locks.fixture.ts';
 import { nodeInterpreter, outcomeOf } from '../interpreter.fixture.ts';
 import { getThenDelete } from '../locks.fixture.ts';
 import { inSandbox } from '../runtime/node/run.fixture.ts';
@@ -66,7 +67,7 @@ test.each([
 ])('an imported file has the same limits: %s', (body, words) => {
   const source = `import { prepare } from './prepare.js';\n${lock('await prepare();')}`;
   const imported = { 'prepare.js': `export async function prepare() { ${body} }` };
-  const steps = attack(interpreter, { source, imported });
+  const steps = attack(interpreter, filesOf({ source, imported }));
   let step = steps.next();
   while (!step.done) step = steps.next();
   expect(step.value).toMatchObject({ kind: 'rejected', words: expect.stringMatching(words) });

@@ -70,9 +70,10 @@ function stepsOf({ frames }: BrokenRun, reading?: LockReading): WordedBug['steps
 
 export function verdictOf(outcome: Checked): LockVerdict {
   const { findings, warnings, reading, isPartial } = outcome;
+  const version = reading?.foundWith ? ` (with ${reading.foundWith})` : '';
   const bugs = bugsOf(outcome).map((bug) => ({
     ...bug,
-    title: withLocation({ line: bug.line, words: bug.happens }, reading),
+    title: withLocation({ line: bug.line, words: bug.happens }, reading) + version,
     steps: bug.findings[0] ? stepsOf(bug.findings[0].run, reading) : [],
     // The lock itself is free then.
     effects:

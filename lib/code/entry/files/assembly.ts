@@ -25,7 +25,7 @@ export function assemblyFor(project: LockProject, kind: ClientKind): Assembly {
     objectNames: namesAt(objectUse),
   };
   const plans = modules.map((module) => planOf(modules, module));
-  const prelude = preludeOf(text, kind, loadingText(plans, settings));
+  const prelude = preludeOf(kind, loadingText(plans, settings), project.nodeRedisVersion);
   return { text, script, prelude };
 }
 

@@ -1,37 +1,48 @@
-// What a file imports, and which file a relative import means.
-import { childrenOf, nodesIn, type ParsedText, parseSource, textOf } from './syntax.ts';
+// What a file imports, according to its syntax tree.
+import { childrenOf, nodesIn, type ParsedText, parseScript, type Syntax, textOf } from './syntax.ts';
 
-/** `name` is the variable that holds the whole module or its default export. */
-export type FileImport = { readonly path: string; readonly name: string | null };
+export type FileImport = {
+  readonly path: string;
+  /** The variable that holds the whole module or its default export. */
+  readonly name: string | null;
+  /** The key in `LockFiles.imported` that it leads to. */
+  readonly file?: string;
+};
 
-const isRelative = (path: string): boolean => /^\.\.?(\/|$)/.test(path);
+const before = (node: Syntax | null | undefined): Syntax | null | undefined =>
+  node?.prevSibling?.name.endsWith('Comment') ? before(node.prevSibling) : node?.prevSibling;
 
+/** Also the imports of types. */
 export function importsOf(file: ParsedText): readonly FileImport[] {
-  return nodesIn(file.top, /^String$/).flatMap((node) => {
-    const before = file.text.slice(Math.max(0, node.from - 200), node.from);
-    if (!/(\b(from|import)|\b(require|import)\s*\()\s*$/.test(before)) return [];
-    const declared = childrenOf(node.parent).find(({ name }) => name === 'VariableDefinition');
-    const name = textOf(file, declared) || /([\w$]+)\s*=\s*require\s*\(\s*$/.exec(before)?.[1];
-    return { path: textOf(file, node).slice(1, -1), name: name ?? null };
+  return nodesIn(file.top, /^(Template)?String$/).flatMap((node) => {
+    const { parent } = node;
+    if (!parent || node.getChild('Interpolation')) return [];
+    const named = (variable?: Syntax | null): FileImport => ({
+      path: textOf(file, node).slice(1, -1),
+      name: textOf(file, variable) || null,
+    });
+    if (parent.name === 'ImportDeclaration' || before(node)?.name === 'from')
+      return named(parent.getChild('VariableDefinition'));
+    if (parent.name === 'DynamicImport' || parent.name === 'ImportType') return named();
+    const isRequired = parent.name === 'ArgList' && textOf(file, before(parent)) === 'require';
+    return isRequired && parent.parent ? named(variableOf(parent.parent)) : [];
   });
 }
 
-export const relativeImportsOf = (source: string): readonly string[] =>
-  [...new Set(importsOf(parseSource(source)).map(({ path }) => path))].filter(isRelative);
-
-const endings = ['.ts', '.js', '.mts', '.mjs', '.cts', '.cjs'];
-
-/** The files that an import in the file `from` can mean, the likeliest first. Paths start at the main file's folder. */
-export function pathsFor(from: string, imported: string): readonly string[] {
-  if (!isRelative(imported)) return [];
-  const parts: string[] = [];
-  for (const part of [...from.split('/').slice(0, -1), ...imported.split('/')]) {
-    if (part === '..' && parts.length > 0 && parts.at(-1) !== '..') parts.pop();
-    else if (part !== '.' && part !== '') parts.push(part);
-  }
-  const path = parts.join('/');
-  const inFolder = endings.map((ending) => [...parts, `index${ending}`].join('/'));
-  if (/(^|\/)\.{0,2}$/.test(imported)) return inFolder;
-  if (/\.([cm]?[jt]s|json|lua)$/.test(path)) return [path, path.replace(/js$/, 'ts')];
-  return [...[...endings, '.json'].map((ending) => path + ending), ...inFolder];
+/** The `a` of `a = require('b')`, also if members or calls follow. */
+function variableOf(value: Syntax): Syntax | null | undefined {
+  const sign = before(value);
+  if (!sign) return value.parent && variableOf(value.parent);
+  // The parser ends the declaration after `import a =`.
+  if (sign.name === 'ImportDeclaration' && !sign.getChild('String')) return sign.getChild('VariableDefinition');
+  if (sign.name !== 'Equals') return null;
+  const left = before(sign);
+  if (left?.name === 'TypeAnnotation') return before(left)?.name === 'VariableDefinition' ? before(left) : null;
+  if (left?.name === 'MemberExpression') return childrenOf(left).find(({ name }) => name === 'PropertyName');
+  return left?.name.startsWith('Variable') ? left : null;
 }
+
+/** What compiled code imports when it runs. */
+export const requiresOf = (compiled: string): readonly string[] => [
+  ...new Set(importsOf(parseScript(compiled)).map(({ path }) => path)),
+];

@@ -1,7 +1,7 @@
 // Turns one file, as people have it at work, into a function. Every line stays in its place.
 import { plainText, transpile } from '../../sandbox/compile.ts';
 import { demosOf } from './demos.ts';
-import { type FileImport, importsOf } from './imports.ts';
+import { type FileImport, importsOf, requiresOf } from './imports.ts';
 import { instrument } from './instrument.ts';
 import {
   applyEdits,
@@ -89,7 +89,7 @@ export function moduleOf(path: string, source: string): CodeModule {
     code,
     script: `${start.join(' ')}${instrument(compiled)}\n}})`,
     imports: importsOf(file),
-    requires: [...new Set([...compiled.matchAll(/\brequire\s*\(\s*['"]([^'"\n]+)['"]/g)].map(([, name = '']) => name))],
+    requires: requiresOf(compiled),
     freeNames,
     awaits,
     isEdited: awaits || movesFields || edits.length > 0,

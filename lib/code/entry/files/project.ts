@@ -2,9 +2,8 @@
 import { CodeError, codeError } from '#lib/lock/index.ts';
 import type { LockFiles, LockReading } from '../../question.ts';
 import { maxTotalLength } from '../../sandbox/limits.ts';
-import { pathsFor } from './imports.ts';
 import { type CodeModule, moduleOf } from './module.ts';
-import { lineAt } from './syntax.ts';
+import { lineAt, nodesIn, textOf } from './syntax.ts';
 
 export type LockProject = {
   readonly main: CodeModule;
@@ -16,24 +15,36 @@ export type LockProject = {
   readonly files: LockReading['files'];
   /** A sentence for each imported file that was given, but is left out. */
   readonly replaced: readonly string[];
+  /** The Redis clients that its package.json names. */
+  readonly dependencies: readonly string[];
+  /** The one to run with, if not the newest. */
+  readonly nodeRedisVersion?: number;
 };
 
 /** Settings that one of these has checked come from its stub, so the whole file gets one, under its own name. */
 const validators = /^(zod|joi|yup|envalid|convict|env-var|@t3-oss\/env.*)$/;
 
+const namesEnv = (module: CodeModule): boolean =>
+  nodesIn(module.top, /^(Variable|Property)(Name|Definition)$/).some((node) => textOf(module, node) === 'env');
+
 const replacement = (path: string, why: string): string => `${path} got a stub, since ${why}.`;
 
 /** Throws a `CodeError` if the main file is no code. An imported file that is none is left out. */
-export function projectFrom({ source, imported = {} }: LockFiles): LockProject {
-  const main = moduleOf('', source);
+export function projectFrom({ source, imported = {}, links = {}, dependencies = [] }: LockFiles): LockProject {
+  function linkedModule(path: string, text: string): CodeModule {
+    const module = moduleOf(path, text);
+    const files = new Map(Object.entries(links[path] ?? {}));
+    return { ...module, imports: module.imports.map((one) => ({ ...one, file: files.get(one.path) })) };
+  }
+  const main = linkedModule('', source);
   if (Object.values(imported).reduce((sum, { length }) => sum + length, source.length) > maxTotalLength) {
     throw codeError(`The files are longer than ${maxTotalLength.toLocaleString('en-US')} characters in all.`, null);
   }
   const replaced: string[] = [];
   const others = Object.entries(imported).flatMap(([path, text]) => {
     try {
-      const module = moduleOf(path, text);
-      if (!module.requires.some((name) => validators.test(name)) || !/\benv\b/.test(module.code)) return module;
+      const module = linkedModule(path, text);
+      if (!module.requires.some((name) => validators.test(name)) || !namesEnv(module)) return module;
       replaced.push(replacement(path, 'it checks its settings with a package'));
     } catch (error) {
       if (!(error instanceof CodeError)) throw error;
@@ -41,12 +52,12 @@ export function projectFrom({ source, imported = {} }: LockFiles): LockProject {
     }
     return [];
   });
-  return { ...projectOf(main, others), replaced };
+  return { ...projectOf(main, others), replaced, dependencies };
 }
 
 /** Without the files that only the dropped ones import. */
 export function projectWithout(
-  { main, modules, replaced }: LockProject,
+  { main, modules, replaced, ...settings }: LockProject,
   isDropped: (one: CodeModule) => boolean,
   why: string,
 ): LockProject {
@@ -56,26 +67,27 @@ export function projectWithout(
     one.requires.flatMap((path) => resolveImport(modules, one, path) ?? []),
   );
   const dropped = modules.filter((one) => lacking.includes(one) && !rest.modules.includes(one));
-  return { ...rest, replaced: [...replaced, ...dropped.map(({ path }) => replacement(path, why))] };
+  return { ...settings, ...rest, replaced: [...replaced, ...dropped.map(({ path }) => replacement(path, why))] };
 }
 
-function projectOf(main: CodeModule, others: readonly CodeModule[]): Omit<LockProject, 'replaced'> {
+function projectOf(main: CodeModule, others: readonly CodeModule[]): Omit<LockProject, 'replaced' | 'dependencies'> {
   const reached = new Set([main]);
   for (const one of reached) {
     for (const path of one.imports) reached.add(resolveImport(others, one, path.path) ?? main);
   }
   const modules = [...reached];
-  const textOf = (some: readonly CodeModule[]): string => some.map(({ text }) => `${text}\n`).join('');
+  const joined = (some: readonly CodeModule[]): string => some.map(({ text }) => `${text}\n`).join('');
   const files = modules.slice(1).map(({ path }, at) => {
-    const before = textOf(modules.slice(0, at + 1));
+    const before = joined(modules.slice(0, at + 1));
     return { path, firstLine: lineAt(before, before.length) };
   });
   const script = `[${modules.map((one) => one.script).join(', ')}]`;
-  return { main, modules, text: textOf(modules).slice(0, -1), script, files };
+  return { main, modules, text: joined(modules).slice(0, -1), script, files };
 }
 
 export function resolveImport(modules: readonly CodeModule[], from: CodeModule, path: string): CodeModule | undefined {
-  return pathsFor(from.path, path).flatMap((one) => modules.find((module) => module.path === one) ?? [])[0];
+  const file = from.imports.find((one) => one.path === path)?.file;
+  return modules.find((module) => module.path === file);
 }
 
 export const moduleAt = ({ modules, files }: LockProject, line: number): CodeModule =>

@@ -1,19 +1,17 @@
 // What e2e/conformance/clients cannot compare with a real package: timeouts, refusals, and versions that are not there.
 import { describe, expect, test } from 'vitest';
 import { TIMED_OUT } from '#lib/lock/index.ts';
-import { openLock } from '../../entry/open-lock.ts';
-import { nodeInterpreter } from '../../interpreter.fixture.ts';
 import { lock, release } from '../../locks.fixture.ts';
 import { simulatedRedis } from '../../lua/redis.fixture.ts';
 import { programOf, verdictsOf } from '../../search/search.fixture.ts';
 import { runSnippet } from './snippet.fixture.ts';
 
-function run(body, kind) {
+function run(body, version) {
   const redis = simulatedRedis();
   return runSnippet(
     `const { redis, key, id, ttl } = ctx; ${body}`,
     ({ calls, isTransaction }) => redis.send('A', calls, isTransaction),
-    kind,
+    version,
   );
 }
 const nodeRedis = 'const client = await require("redis").createClient().connect();';
@@ -63,36 +61,11 @@ test.each([
   await expect(run(body)).rejects.toThrow(words);
 });
 
-describe('node-redis gives the booleans of version 4 only to code that is written for them', () => {
-  test.each([
-    ['return (await client.setNX(key, id)) === true', true],
-    ['const isNew = await client.setNX(key, id); return isNew !== false && (await client.expire(key, 9))', true],
-    [
-      'await client.set(key, id); return (await client.pExpire(key, 9)) === true && (await client.del(key)) === 1',
-      true,
-    ],
-    ['return (await client.setNX(key, id)) === 1 && ctx.isOff !== true', true],
-    ['const added = await client.SETNX(key, id); return ctx.isOff !== true && added === 1', true],
-    ['return client.setNX(key, id)', 1],
-  ])('%s', async (body, result) => {
-    expect((await run(`${nodeRedis} ${body};`)).result).toBe(result);
-  });
-
-  test('also in a file as people have it, whose comparisons the sandbox rewrites', async () => {
-    const source = `const client = require('redis').createClient();
-      exports.acquire = async (name) => (await client.setNX(name, 'taken')) === true;
-      exports.release = (name) => client.del(name);`;
-    const { sandbox, reading } = openLock(await nodeInterpreter(), { source });
-    sandbox.close();
-    expect(reading).toMatchObject({ client: 'node-redis', entry: expect.stringContaining('acquire') });
-  });
-
-  test('and runs its scripts and isolated connections', async () => {
-    const { result } = await run(`const { createClient, defineScript } = require('redis');
-      const first = defineScript({ NUMBER_OF_KEYS: 1, SCRIPT: 'return ARGV[1]', transformArguments: (...all) => all });
-      return createClient({ scripts: { first } }).executeIsolated((client) => client.first(key, id));`);
-    expect(result).toBe('A');
-  });
+test('node-redis 4 runs its scripts and isolated connections', async () => {
+  const body = `const { createClient, defineScript } = require('redis');
+    const first = defineScript({ NUMBER_OF_KEYS: 1, SCRIPT: 'return ARGV[1]', transformArguments: (...all) => all });
+    return createClient({ scripts: { first } }).executeIsolated((client) => client.first(key, id));`;
+  expect((await run(body, 4)).result).toBe('A');
 });
 
 test('node-redis 3 answers through callbacks, also when they are turned into promises', async () => {
@@ -112,7 +85,7 @@ test('node-redis 3 answers through callbacks, also when they are turned into pro
       await called((done) => client.hgetall('none', done)),
       await called((done) => client.multi().hmset('h', { a: 1 }).hgetall('h').incr(key).exec(done)),
     ];`,
-    'node-redis-3',
+    3,
   );
   expect(result).toEqual([
     'OK',

@@ -19,6 +19,13 @@ export type ClientConventions = {
   /** Makes it a client that the application has connected, to a server that the code does not name. */
   fromElsewhere(client: SocketClient): SocketClient;
   orThrow(result: unknown): unknown;
+  isBuffer(value: unknown): value is Buffer;
+  /** An argument as text. Bytes that are no text end the check, since different ones could become the same word. */
+  wordOf(value: unknown): string;
+  /** Ends the check if one of these options is set. They change the replies, which the stub would not do. */
+  refuse(options: unknown, ...names: string[]): void;
+  /** The reply with its numbers as text. */
+  withStringNumbers(reply: unknown): unknown;
   objectOf(pairs: unknown): { [field: string]: unknown };
   /** The keys and values of an object or a Map, in turn. */
   pairsOf(fields: object): unknown[];
@@ -73,8 +80,24 @@ export function sandboxConventions(host: Host, node: SandboxNode): ClientConvent
     return `${server}:${number}/${db || given.db || given.database || 0}`;
   }
 
+  const isBuffer = (value: unknown): value is Buffer => value instanceof Uint8Array && Buffer.isBuffer(value);
+  const withStringNumbers = (reply: unknown): unknown =>
+    Array.isArray(reply) ? reply.map(withStringNumbers) : typeof reply === 'number' ? String(reply) : reply;
+
   return {
     SocketClient: Client,
+    isBuffer,
+    withStringNumbers,
+    wordOf(value) {
+      const word = String(value);
+      if (isBuffer(value) && !value.equals(Buffer.from(word)))
+        host.fail("The code sends bytes that are not text, which is not supported here. Add .toString('hex').");
+      return word;
+    },
+    refuse(options, ...names) {
+      const name = names.find((one) => Object.hasOwn(options ?? {}, one) && (options as ClientOptions)[one]);
+      if (name) host.fail(`The client’s option ${name} is not supported here.`);
+    },
     define(prototype, names, run) {
       for (const name of names) {
         function method(this: typeof prototype, ...args: unknown[]): unknown {

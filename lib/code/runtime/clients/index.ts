@@ -9,17 +9,17 @@ import { sandboxClients } from './packages.ts';
 import { sandboxUpstash } from './upstash.ts';
 import { sandboxWire } from './wire.ts';
 
-/** A function from `Host`, `SandboxNode` and the result of `expectsBooleans` to `SandboxClients`. */
-export const clientsText = `(host, node, hasBooleans) => {
-  const parts = { host, wire: (${sandboxWire})(host, node), conventions: (${sandboxConventions})(host, node) };
+/** A function from `Host`, `SandboxNode` and `SandboxVersion` to `SandboxClients`. */
+export const clientsText = `(host, node, version) => {
+  const parts = { host, version, wire: (${sandboxWire})(host, node), conventions: (${sandboxConventions})(host, node) };
   const names = (client) => (${JSON.stringify(commandNames)})[client].split(/\\s+/);
   return (${sandboxClients})(node, {
     ioredis: () => (${sandboxIoredis})(parts, names('ioredis')),
     'node-redis': () => {
-      const commands = (${sandboxNodeRedisCommands})(parts, hasBooleans);
+      if (!version.isAtLeast(4)) return (${sandboxNodeRedis3})(parts, names('ioredis'));
+      const commands = (${sandboxNodeRedisCommands})(parts);
       return (${sandboxNodeRedis})(parts, names('nodeRedis'), commands);
     },
-    'node-redis-3': () => (${sandboxNodeRedis3})(parts, names('ioredis')),
     upstash: () => (${sandboxUpstash})(parts, names('upstash')),
   });
 }`;

@@ -9,10 +9,11 @@ type Command = {
   readonly name: unknown;
   readonly call: CommandWords;
   readonly asBuffer: boolean;
+  readonly hasStringNumbers: boolean;
   readonly callback: ClientCallback | undefined;
 };
 
-export function sandboxIoredis({ wire, conventions }: ClientParts, names: readonly string[]): ClientPackage {
+export function sandboxIoredis({ host, wire, conventions }: ClientParts, names: readonly string[]): ClientPackage {
   const { define, orThrow, takeCallback, withCallback } = conventions;
   class ReplyError extends Error {}
   ReplyError.prototype.name = 'ReplyError';
@@ -28,13 +29,15 @@ export function sandboxIoredis({ wire, conventions }: ClientParts, names: readon
     const fields = flat[at];
     if (flat.length === at + 1 && fields instanceof Object)
       flat = [...flat.slice(0, at), ...conventions.pairsOf(fields)];
-    const call = [String(name).toUpperCase(), ...flat.map((arg) => String(arg ?? ''))];
-    return { name, call: conventions.prefixed(options.keyPrefix, call), asBuffer, callback };
+    const call = [String(name).toUpperCase(), ...flat.map((arg) => conventions.wordOf(arg ?? ''))];
+    const hasStringNumbers = options.stringNumbers === true;
+    return { name, call: conventions.prefixed(options.keyPrefix, call), asBuffer, hasStringNumbers, callback };
   }
-  function decode({ name, asBuffer }: Command, reply: unknown): unknown {
+  function decode({ name, asBuffer, hasStringNumbers }: Command, reply: unknown): unknown {
     const withBuffers = (part: unknown): unknown =>
       Array.isArray(part) ? part.map(withBuffers) : typeof part === 'string' ? Buffer.from(part) : part;
-    const result = asBuffer ? withBuffers(reply) : reply;
+    const typed = asBuffer ? withBuffers(reply) : reply;
+    const result = hasStringNumbers ? conventions.withStringNumbers(typed) : typed;
     return name === 'hgetall' && Array.isArray(result) ? conventions.objectOf(result) : result;
   }
   const pairOf = (result: unknown): unknown[] => (result instanceof Error ? [result] : [null, result]);
@@ -150,6 +153,8 @@ export function sandboxIoredis({ wire, conventions }: ClientParts, names: readon
   const methods = [...names, 'call'].flatMap((name) => [name, `${name}Buffer`]).concat('send_command');
   define(Redis.prototype, methods, (redis, name, args) => run(redis, commandOf(redis, name, args)));
   define(Pipeline.prototype, methods, (pipeline, name, args) => pipeline.$add(name, args));
+  // As a TypeError, the code could catch this and go on in a way that it never does with the real client.
+  define(Pipeline.prototype, ['multi'], () => host.fail('A transaction inside a pipeline is not supported here.'));
 
   /** All its keys are on one node. */
   class Cluster extends Redis {

@@ -21,10 +21,10 @@ export function sandboxNodeRedis3({ host, wire, conventions }: ClientParts, name
     const [key, fields] = flat;
     if (name === 'HMSET' && fields instanceof Object) flat = [key, ...conventions.pairsOf(fields)];
     const isInvalid = (arg: unknown): boolean =>
-      arg === undefined || (typeof arg === 'object' && !(arg instanceof Date) && !(arg instanceof Uint8Array));
+      arg === undefined || (typeof arg === 'object' && !(arg instanceof Date) && !conventions.isBuffer(arg));
     const call = flat.some(isInvalid)
       ? new TypeError(`node_redis: The ${name} command contains a invalid argument type.`)
-      : conventions.prefixed(options.prefix, [name, ...flat.map(String)]);
+      : conventions.prefixed(options.prefix, [name, ...flat.map(conventions.wordOf)]);
     return { call, callback };
   }
   function decode({ call }: Command, reply: unknown): unknown {
@@ -67,6 +67,7 @@ export function sandboxNodeRedis3({ host, wire, conventions }: ClientParts, name
     constructor(...args: unknown[]) {
       super();
       this.options = Object.assign({}, ...args.filter((arg) => typeof arg === 'object'));
+      conventions.refuse(this.options, 'string_numbers', 'return_buffers', 'detect_buffers');
       this.$link = { address: conventions.addressOf(args), errorOf };
       this.$become('open');
     }
@@ -87,13 +88,17 @@ export function sandboxNodeRedis3({ host, wire, conventions }: ClientParts, name
   const spelled = (...all: string[]): string[] => all.flatMap((name) => [name, name.toUpperCase()]);
   function start(client: RedisClient, name: string, args: unknown[]): boolean {
     const command = commandOf(client, name, args);
+    if (!command.callback) orThrow(command.call);
     run(client, command)
       .catch((error) => command.callback ?? client.emit('error', error))
       .catch(host.failOnBug);
     return true;
   }
   define(prototype, spelled(...names), start);
-  define(prototype, ['send_command', 'sendCommand'], (client, _, [name, ...args]) => start(client, String(name), args));
+  define(prototype, ['send_command', 'sendCommand'], (client, _, [name, ...args]) => {
+    if (typeof name !== 'string') throw new TypeError('Wrong input type for command name');
+    return start(client, name, args);
+  });
   // Applications add these with bluebird's promisifyAll, mostly in another file.
   const promised = names.map((name) => `${name}Async`);
   define(prototype, promised, (client, name, args) => run(client, commandOf(client, name.slice(0, -5), args)));

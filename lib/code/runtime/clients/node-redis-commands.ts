@@ -9,8 +9,7 @@ export type NodeRedisCommands = {
   resultOf(method: string, reply: unknown): unknown;
 };
 
-/** With `hasBooleans`, the commands that answer 1 or 0 give true or false, as in version 4. */
-export function sandboxNodeRedisCommands({ conventions }: ClientParts, hasBooleans: boolean): NodeRedisCommands {
+export function sandboxNodeRedisCommands({ conventions, version }: ClientParts): NodeRedisCommands {
   type Options = ClientOptions | undefined;
   const text = (value: unknown): string => (value as number).toString();
   const textIfNumber = (value: unknown): unknown => (typeof value === 'number' ? text(value) : value);
@@ -51,7 +50,9 @@ export function sandboxNodeRedisCommands({ conventions }: ClientParts, hasBoolea
   }
   function set([key, value, given]: readonly unknown[]): unknown[] {
     const options = given as Options;
-    const { expiration, condition, matchValue } = options ?? {};
+    // Version 4 ignores these options.
+    const isTyped = (options?.expiration || options?.condition) && version.isAtLeast(5);
+    const { expiration, condition, matchValue } = isTyped ? options : ({} as ClientOptions);
     const expiry = expiration instanceof Object ? typedExpiry(expiration as ClientOptions) : [expiration];
     return [
       ...[key, textIfNumber(value), ...(expiration ? expiry : expiryOf(options))],
@@ -59,9 +60,14 @@ export function sandboxNodeRedisCommands({ conventions }: ClientParts, hasBoolea
       ...flags(options, 'GET'),
     ];
   }
+  function getExpiry(options: ClientOptions): unknown[] {
+    const expiry = 'type' in options && version.isAtLeast(5) ? typedExpiry(options) : expiryOf(options);
+    return expiry.length > 0 ? expiry : ['PERSIST'];
+  }
   function evaluate([script, options]: readonly unknown[]): unknown[] {
     const { keys, arguments: rest } = (options ?? {}) as { readonly keys?: unknown; readonly arguments?: unknown[] };
-    const all = keys ? [keys].flat() : [];
+    // Version 4 takes each letter of a text for a key.
+    const all = typeof keys === 'string' && !version.isAtLeast(5) ? [...keys] : keys ? [keys].flat() : [];
     return [script, text(all.length), ...all, ...(rest ?? [])];
   }
   const fields = (given: unknown): unknown[] =>
@@ -81,7 +87,7 @@ export function sandboxNodeRedisCommands({ conventions }: ClientParts, hasBoolea
     ['mSet', ([all]) => fields(all)],
     ['mSetNX', ([all]) => fields(all)],
     ['hSet', ([key, all, value]) => [key, ...(all instanceof Object ? fields(all) : [all, value]).map(textIfNumber)]],
-    ['getEx', (args) => withOptions(args, (options) => ('type' in options ? typedExpiry : expiryOf)(options))],
+    ['getEx', (args) => withOptions(args, getExpiry)],
     ['delEx', (args) => withOptions(args, ({ condition, matchValue }) => [condition, matchValue])],
   ]);
 
@@ -97,8 +103,12 @@ export function sandboxNodeRedisCommands({ conventions }: ClientParts, hasBoolea
     wordsOf: (method, args) => [...nameOf(method), ...(special.get(method)?.(args) ?? args.flat().map(String))],
     resultOf(method, reply) {
       if (method === 'hGetAll') return conventions.objectOf(reply);
+      if (method === 'time' && !version.isAtLeast(5)) {
+        const [seconds = 0, microseconds = 0] = (reply as string[]).map(Number);
+        return Object.assign(new Date(seconds * 1000 + microseconds / 1000), { microseconds });
+      }
       const isYesOrNo = /^(setNX|hSetNX|mSetNX|p?expire(At)?|persist|hExists|scriptExists)$/i.test(method);
-      if (!isYesOrNo || !hasBooleans) return reply;
+      if (!isYesOrNo || version.isAtLeast(5)) return reply;
       return Array.isArray(reply) ? reply.map(Boolean) : Boolean(reply);
     },
   };

@@ -16,7 +16,7 @@ type Script = {
 type Command = { readonly words: readonly unknown[]; readonly prefix?: unknown; read(reply: unknown): unknown };
 
 export function sandboxNodeRedis(
-  { host, wire, conventions }: ClientParts,
+  { host, wire, conventions, version }: ClientParts,
   names: readonly string[],
   { nameOf, wordsOf, resultOf }: NodeRedisCommands,
 ): ClientPackage {
@@ -32,7 +32,7 @@ export function sandboxNodeRedis(
 
   function commandOf({ options }: RedisClient, spelling: string, args: unknown[]): Command {
     const script = (options.scripts as { readonly [name: string]: Script } | undefined)?.[spelling];
-    const prefix = options.keyPrefix;
+    const prefix = options.keyPrefix && version.isAtLeast(6) && options.keyPrefix;
     if (script) return { words: scriptWords(script, args), prefix, read: script.transformReply ?? ((reply) => reply) };
     const method = spellings.get(spelling) as string;
     return { words: wordsOf(method, args), prefix, read: (reply) => resultOf(method, reply) };
@@ -43,13 +43,19 @@ export function sandboxNodeRedis(
     const push = (...more: unknown[]): number => words.push(...more.flat());
     const withLength = (list: unknown): number => push(String([list].flat().length), list);
     const parser = { push, pushKey: push, pushKeys: push, pushVariadic: push, pushKeysLength: withLength };
-    script.parseCommand?.(parser, ...args);
-    return [...words, ...(script.transformArguments?.(...args) ?? [])];
+    const method = version.isAtLeast(5) ? 'parseCommand' : 'transformArguments';
+    if (!script[method]) {
+      if (!version.notes.missing.includes(method)) version.notes.missing.push(method);
+      throw new TypeError(`script.${method} is not a function`);
+    }
+    if (method === 'parseCommand') script.parseCommand?.(parser, ...args);
+    else push(script.transformArguments?.(...args));
+    return words;
   }
   function callOf({ words, prefix }: Command): CommandWords {
     const call = words.map((word, at) => {
-      if (typeof word === 'string' || word instanceof Uint8Array)
-        return at === 0 ? String(word).toUpperCase() : String(word);
+      if (typeof word === 'string' || conventions.isBuffer(word))
+        return at === 0 ? String(word).toUpperCase() : conventions.wordOf(word);
       throw new TypeError(`"arguments[${at}]" must be of type "string | Buffer", got ${typeof word} instead.`);
     });
     return conventions.prefixed(prefix, call);
@@ -104,6 +110,8 @@ export function sandboxNodeRedis(
     constructor(options?: ClientOptions) {
       super();
       this.options = options ?? {};
+      conventions.refuse(this.options, 'legacyMode');
+      conventions.refuse(this.options.commandOptions, 'typeMapping');
       this.$link = { address: conventions.addressOf([options]), errorOf: (message) => new SimpleError(message) };
       define<RedisClient>(this, Object.keys(this.options.scripts ?? {}), runMethod);
     }
@@ -124,11 +132,11 @@ export function sandboxNodeRedis(
       if (options?.database === undefined) copy.$link.address = this.$link.address;
       return copy;
     }
-    /** Version 4. */
     async executeIsolated(use: (client: RedisClient) => unknown): Promise<unknown> {
       return use(await this.duplicate().connect());
     }
-    sendCommand(words: unknown[]): Promise<unknown> {
+    sendCommand(words: unknown[], options?: ClientOptions): Promise<unknown> {
+      conventions.refuse(options, 'typeMapping', 'returnBuffers');
       return run(this, () => raw(words));
     }
     multi(): Multi {
@@ -148,11 +156,14 @@ export function sandboxNodeRedis(
   define(prototype, [...subscribing, ...subscribing.map((name) => name.toUpperCase())], (client, name, [channels]) =>
     run(client, () => ({ words: [name, ...[channels ?? []].flat()], read() {} })),
   );
+  // As a TypeError, the code could catch this and go on in a way that it never does with the real client.
+  const withOptions = ['withAbortSignal', 'withCommandOptions', 'withTypeMapping'];
+  define(prototype, withOptions, (_, name) => host.fail(`“${name}” of node-redis is not supported here.`));
+  version.limit(prototype, ['executeIsolated'], () => !version.isAtLeast(5));
+  version.limit(prototype, ['delEx', 'DELEX', 'close', 'destroy', ...withOptions], () => version.isAtLeast(5));
+  version.limit(Multi.prototype, ['delEx', 'DELEX', 'execTyped'], () => version.isAtLeast(5));
 
-  const createClient = (options?: ClientOptions): RedisClient =>
-    options?.legacyMode === true
-      ? host.fail('The legacyMode of node-redis is not supported.')
-      : new RedisClient(options);
+  const createClient = (options?: ClientOptions): RedisClient => new RedisClient(options);
   const defineScript = (script: Script): object => ({ ...script, SHA1: wire.sha1(script.SCRIPT) });
   const errors = { ErrorReply, SimpleError, MultiErrorReply, WatchError, ClientClosedError };
   return {

@@ -19,16 +19,16 @@ export function sandboxClients(
     return { ...upstash(), __esModule: true, kv, default: kv };
   }
   return {
-    modulesFor: (kind) => ({
+    modules: {
       ioredis: exportsOf('ioredis'),
       iovalkey: exportsOf('ioredis'),
-      redis: exportsOf(kind === 'node-redis-3' ? kind : 'node-redis'),
+      redis: exportsOf('node-redis'),
       '@redis/client': exportsOf('node-redis'),
       '@upstash/redis': upstash,
       '@upstash/redis/cloudflare': upstash,
       '@upstash/redis/node': upstash,
       '@vercel/kv': vercelKv,
-    }),
+    },
     connected: (kind) => packageOf(kind).connected(),
   };
 }

@@ -4,7 +4,6 @@ import { nodeInterpreter } from '../../interpreter.fixture.ts';
 import { compile } from '../../sandbox/compile.ts';
 import { openSandbox, type Sandbox } from '../../sandbox/interpreter.ts';
 import { preludeOf } from '../../sandbox/prelude.ts';
-import type { ClientKind } from '../host.ts';
 
 const interpreter = await nodeInterpreter();
 
@@ -14,14 +13,14 @@ export const shown = `(promise) => promise.catch((thrown) => ({ thrown })).then(
 
 type Answer = (request: CodeRequest) => RedisReply | Promise<RedisReply>;
 
-/** `body` is the body of an async function, which has `ctx` and `require`. */
-export function openSnippet(body: string, kind?: ClientKind): Sandbox {
+/** `body` is the body of an async function, which has `ctx` and `require`. `version` is that of node-redis. */
+export function openSnippet(body: string, version?: number): Sandbox {
   const text = `export async function withLock(ctx) { ctx.redis.echo(await (${shown})((async () => { ${body} })())); }`;
-  return openSandbox(interpreter, { text, script: compile(text), prelude: preludeOf(text, kind) });
+  return openSandbox(interpreter, { text, script: compile(text), prelude: preludeOf('ioredis', undefined, version) });
 }
 
-export function runSnippet(body: string, answer: Answer, kind?: ClientKind): ReturnType<typeof playSnippet> {
-  const sandbox = openSnippet(body, kind);
+export function runSnippet(body: string, answer: Answer, version?: number): ReturnType<typeof playSnippet> {
+  const sandbox = openSnippet(body, version);
   return playSnippet(sandbox.codeWith(30), answer).finally(sandbox.close);
 }
 

@@ -1,78 +1,67 @@
 // Reads the file of a lock, and the files that it imports. The code may be a stranger's, so an import reaches only code
 // of the same project.
-import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
-import { homedir, tmpdir } from 'node:os';
+import { realpathSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { pathsFor, relativeImportsOf } from '#lib/code/entry/files/imports.ts';
+import { importsOf } from '#lib/code/entry/files/imports.ts';
+import { parseSource } from '#lib/code/entry/files/syntax.ts';
 import { type LockFiles, maxSourceLength, maxTotalLength } from '#lib/code/question.ts';
 import { count } from '#lib/lock/index.ts';
-import { decoded, encodingOf } from '#lib/node/reading/encoding.ts';
 import { typedPath } from '../../typed-path.ts';
 import { UsageError } from '../../usage-error.ts';
+import { findClientPackages, findNodeRedis } from './dependencies.ts';
+import { findRoot, isInside, readText } from './project-folder.ts';
+import { findImport } from './resolver.ts';
 
 export const maxImportedFiles = 30;
 export const maxImportDepth = 4;
 /** A character takes at most four bytes. */
 const maxBytes = 4 * maxSourceLength;
 
+const isNodeRedis = (name: string): boolean => name === 'redis' || name === '@redis/client';
+
 /** An import that is not read gets a stub. The nearest files come first. */
 export function lockFilesOf(file: string): LockFiles {
   const source = sourceOf(file);
   const folder = path.dirname(realpathSync(typedPath(file)));
-  const root = rootOf(folder);
+  const root = findRoot(folder);
+  const keyOf = (real: string): string => path.relative(folder, real).replaceAll(path.sep, '/');
   const imported: Record<string, string> = {};
+  const links: Record<string, Record<string, string>> = {};
+  const problems = new Set<string>();
+  const report = (settings: string, problem: string): void =>
+    void problems.add(`The settings file ${keyOf(settings)} ${problem}, so any import that needs it got a stub.`);
+  let nodeRedis: LockFiles['nodeRedis'];
   const queue = [{ from: '', text: source, depth: 0 }];
   let left = maxTotalLength - source.length;
   for (const { from, text, depth } of queue) {
-    const isCode = depth < maxImportDepth && text.length <= maxSourceLength && !/\.(json|lua)$/.test(from);
-    for (const name of isCode ? relativeImportsOf(text) : []) {
-      const found = pathsFor(from, name).find((one) => isReadable(root, path.join(folder, one)));
-      if (!found || Object.hasOwn(imported, found) || queue.length > maxImportedFiles) continue;
-      const read = importedText(path.join(folder, found));
-      if (read === null || read.length > Math.min(left, maxSourceLength)) continue;
-      left -= read.length;
-      imported[found] = read;
-      queue.push({ from: found, text: read, depth: depth + 1 });
+    if (text.length > maxSourceLength || /\.(json|lua)$/.test(from)) continue;
+    const own = path.join(folder, path.dirname(from));
+    for (const name of new Set(importsOf(parseSource(text)).map((one) => one.path))) {
+      if (isNodeRedis(name)) nodeRedis ??= findNodeRedis(own, name);
+      const real = findImport(own, name, report);
+      if (!real) continue;
+      const found = keyOf(real);
+      if (!Object.hasOwn(imported, found)) {
+        const read = depth < maxImportDepth && queue.length <= maxImportedFiles ? readImported(root, real) : null;
+        if (read === null || read.length > Math.min(left, maxSourceLength)) continue;
+        left -= read.length;
+        imported[found] = read;
+        queue.push({ from: found, text: read, depth: depth + 1 });
+      }
+      links[from] = { ...links[from], [name]: found };
     }
   }
-  return { source, imported };
+  const dependencies = findClientPackages(folder);
+  nodeRedis ??= findNodeRedis(folder, dependencies.find(isNodeRedis) ?? 'redis');
+  return { source, imported, links, dependencies, nodeRedis, problems: [...problems] };
 }
 
-/** The nearest folder with `.git` or `package.json`, or else the one above. Never a user's whole home. */
-function rootOf(folder: string): string {
-  const isTooWide = (one: string): boolean => one === tmpdir() || isInside(one, homedir());
-  const above: string[] = [];
-  for (let one = folder; !isTooWide(one) && !above.includes(one); one = path.dirname(one)) above.push(one);
-  const isProject = (one: string): boolean => ['.git', 'package.json'].some((name) => existsSync(path.join(one, name)));
-  return above.find(isProject) ?? above[1] ?? folder;
-}
-
-function isInside(folder: string, file: string): boolean {
-  const way = path.relative(folder, file);
-  return way.split(path.sep)[0] !== '..' && !path.isAbsolute(way);
-}
-
-/** A link counts as the file that it leads to. */
-function isReadable(root: string, file: string): boolean {
+/** Null unless it is code of the project. A link counts as the file that it leads to. */
+function readImported(root: string, file: string): string | null {
   try {
     const real = realpathSync(file);
     const isHidden = /(^|[\\/])(\.|node_modules[\\/])/.test(path.relative(root, real));
-    const stats = statSync(real);
-    const isSmallFile = stats.isFile() && stats.size <= maxBytes;
-    return isInside(root, real) && !isHidden && path.extname(real) === path.extname(file) && isSmallFile;
-  } catch {
-    return false;
-  }
-}
-
-function textOf(file: string): string {
-  const bytes = readFileSync(file);
-  return decoded(bytes, encodingOf(bytes));
-}
-
-function importedText(file: string): string | null {
-  try {
-    return textOf(file);
+    return isInside(root, real) && !isHidden && /\.([cm]?[jt]s|json|lua)$/.test(real) ? readText(real) : null;
   } catch {
     return null;
   }
@@ -84,7 +73,7 @@ function sourceOf(file: string): string {
     const stats = statSync(whole);
     if (!stats.isFile()) throw new UsageError(`${file} is not a file`);
     if (stats.size > maxBytes) throw new UsageError(`${file} is longer than ${count(maxSourceLength, 'character')}`);
-    return textOf(whole);
+    return readText(whole);
   } catch (error) {
     if (error instanceof UsageError) throw error;
     throw new UsageError(
