@@ -3,6 +3,7 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { luaDefines } from '#lib/code/lua/bundle-options.ts';
+import { bundleSandboxLibraries } from '#lib/node/install/sandbox-libraries.mjs';
 import { type CodeTool, codeTools } from '#lib/node/server/http/code-tools.ts';
 
 export const dynamic = 'force-static';
@@ -12,14 +13,14 @@ export function generateStaticParams(): { file: string }[] {
   return Object.keys(codeTools).map((file) => ({ file }));
 }
 
-async function bundled(entry: string, format: 'esm' | 'iife'): Promise<string> {
+async function bundled(entry: string, format: 'esm' | 'iife', values: Record<string, string> = {}): Promise<string> {
   // Imported here, because a server loads this file too, and a package has no bundler.
   const { build } = await import(/* turbopackIgnore: true */ 'esbuild');
   const { outputFiles } = await build({
     entryPoints: [entry],
     format,
     // QuickJS computes the address of its WebAssembly even when it is given the bytes.
-    define: { ...luaDefines, 'import.meta.url': 'location.href' },
+    define: { ...luaDefines, ...values, 'import.meta.url': 'location.href' },
     target: 'es2022',
     bundle: true,
     minify: true,
@@ -32,7 +33,10 @@ const wasmFile = 'node_modules/@jitl/quickjs-wasmfile-release-sync/dist/emscript
 
 const makers: Record<CodeTool, () => Promise<BodyInit>> = {
   'editor.js': () => bundled('./components/code/editor/codemirror.ts', 'esm'),
-  'worker.js': () => bundled('./components/code/attack/attack.worker.ts', 'iife'),
+  'worker.js': async () => {
+    const sandboxLibraries = JSON.stringify(await bundleSandboxLibraries(process.cwd()));
+    return bundled('./components/code/attack/attack.worker.ts', 'iife', { sandboxLibraries });
+  },
   'quickjs.wasm': async () =>
     new Uint8Array(await readFile(path.join(/* turbopackIgnore: true */ process.cwd(), wasmFile))),
 };

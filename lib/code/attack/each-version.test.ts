@@ -75,6 +75,12 @@ test.each([
   expect(checked(source)).toMatchObject({ headline: 'No bug found', client, notes });
 });
 
+test('a wrapper in the file is tried with each version too', () => {
+  const source = `${lock("(await client.setNX(key, 'a')) === true")}
+    async function fencepost({ key }, work) { if (await exports.acquire(key)) await work().then(() => client.del(key)); }`;
+  expect(checked(source)).toMatchObject({ headline: 'No bug found', searched: [6, 4] });
+});
+
 test('there is no verdict if one version leads to code that cannot be checked', () => {
   const source = lock(
     "{ const won = await client.setNX(key, 'a'); if (won === false) await client.blPop(key, 1); return won; }",

@@ -47,7 +47,7 @@ export function* checkEachVersion<Step>(
     if (!left.includes(version)) continue;
     const trial: VersionTrial | undefined =
       version === first.version
-        ? { lock: first, notes: versionNotesOf(first.sandbox), isUnfit: false }
+        ? { lock: first, notes: versionNotesOf(first.sandbox), isUnfit: first.neverWorks === true }
         : first.tryVersion?.(version);
     if (!trial) break;
     let { lock, notes, isUnfit } = trial;
@@ -71,9 +71,9 @@ export function* checkEachVersion<Step>(
         if (!(error instanceof CodeError)) throw error;
         outcome = rejectionOf(error, reading);
         // After one of its limits, the interpreter may be of no more use.
-        isOver = !/^(\w*Error:|Redis answers)/.test(error.message);
+        isOver = !isUnfit && !/^(\w*Error:|Redis answers)/.test(error.message);
         if (!isOver) notes = versionNotesOf(sandbox);
-        isUnfit =
+        isUnfit ||=
           error.message.startsWith('TypeError') && (notes.missing.length > 0 || version > 3 !== first.version > 3);
       }
     }

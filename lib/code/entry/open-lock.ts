@@ -10,7 +10,7 @@ import { clientKindsOf, clientNames, clientNotesOf, makesClient } from './files/
 import { type LockProject, moduleAt, projectFrom, projectWithout } from './files/project.ts';
 import { CannotRun } from './obstacles.ts';
 import { reasonsOf, refusalOf } from './reasons.ts';
-import { cannotRunAtAll, isMisuse, joinRefusals, type VersionRefusal } from './version-refusals.ts';
+import { cannotRunAtAll, isIdle, isMisuse, joinRefusals, type VersionRefusal } from './version-refusals.ts';
 import { isUsable } from './wrapper/candidate.ts';
 import { isPlainProgram, ownWrapperIn } from './wrapper/context.ts';
 import { dependenciesOf } from './wrapper/dependence.ts';
@@ -22,6 +22,8 @@ type OpenedEntry = {
   readonly reading: LockReading;
   /** An expression for the function that the search calls. It can use the variables of the file. */
   readonly wrapper: string;
+  /** The file's own wrapper is opened even so. */
+  readonly neverWorks?: boolean;
   /** Opens the same entry with another version of node-redis. */
   tryVersion?(version: number): VersionTrial;
 };
@@ -137,10 +139,9 @@ function openOwnWrapper(
   }
   const candidate = { wrapper: own.callee, words: own.name, hasRelease: false, run: runOf(harness, own.callee) };
   const isInStub = file.notes.stubs.length > 0 || candidate.run.notes.stubs.length > 0;
-  const mayNeedOtherVersion = !candidate.run.works && versionNotesOf(harness.sandbox).changes.length > 0;
   const faults = isUsable(candidate)
     ? dependenciesOf(harness, candidate)
-    : isInStub || mayNeedOtherVersion
+    : isInStub
       ? reasonsOf(candidate.run, own.name, null)
       : [];
   const result = openChosenEntry(
@@ -148,7 +149,10 @@ function openOwnWrapper(
     faults.length > 0 ? refusalOf(project, faults, null) : { candidate, otherEntries: [] },
   );
   if (result instanceof CannotRun) return result;
-  return changed(result, ({ sandbox }) => ({ sandbox: { ...sandbox, takesContext: own.name !== 'fencepost' } }));
+  const neverWorks = isIdle(candidate.run);
+  return changed({ ...result, neverWorks }, ({ sandbox }) => ({
+    sandbox: { ...sandbox, takesContext: own.name !== 'fencepost' },
+  }));
 }
 
 /** It keeps the wrapper. A new choice could pass over the very entry that this version breaks. */

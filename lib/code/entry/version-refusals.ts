@@ -9,14 +9,16 @@ import { isUsable, type WrapperCandidate } from './wrapper/candidate.ts';
 export const isMisuse = ({ obstacles }: CannotRun): boolean =>
   obstacles.some(({ words }) => /TypeError.*not a (function|constructor)/.test(words));
 
+/** It never gets to its work, although the lock is free. */
+export const isIdle = ({ fault, works, leaving }: WrapperCandidate['run']): boolean =>
+  !fault && !works && leaving.length === 0;
+
 /**
  * For an entry that runs with another version. False if it may be the check that falls short. `isOtherInterface`: one
  * of the two is version 3, which takes callbacks and returns no promises.
  */
 export function cannotRunAtAll(candidate: WrapperCandidate, refusal: CannotRun, isOtherInterface: boolean): boolean {
-  const { fault, works, leaving } = candidate.run;
-  const neverWorks = !fault && !works && leaving.length === 0;
-  return neverWorks || (isOtherInterface && (!isUsable(candidate) || isMisuse(refusal)));
+  return isIdle(candidate.run) || (isOtherInterface && (!isUsable(candidate) || isMisuse(refusal)));
 }
 
 export type VersionRefusal = {

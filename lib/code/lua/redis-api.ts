@@ -1,8 +1,9 @@
 // The table `redis` of a script, and the conversion between replies and Lua values. Source: redis.io, "Redis Lua API
 // reference".
+
+import { sha1 } from '@noble/hashes/legacy.js';
 import type { State } from 'fengari';
 import type { RedisValue } from '#lib/lock/index.ts';
-import { sandboxDigests } from '../runtime/node/digests.ts';
 import { allocate, end, refuse, spend } from './limits.ts';
 import { numberText, truncated } from './numbers.ts';
 import { bytesOf, type Functions, lua, pushText, setField, textField } from './stack.ts';
@@ -11,7 +12,6 @@ type Call = (words: readonly string[]) => RedisValue;
 
 const stepsPerCommand = 200;
 const maxDepth = 50;
-const { sha1 } = sandboxDigests();
 
 export function redisFunctions(call: Call): Functions {
   const send = (L: State): RedisValue => {
@@ -47,7 +47,7 @@ export function redisFunctions(call: Call): Functions {
     sha1hex(L) {
       const bytes = bytesOf(lua.lua_isstring(L, 1) ? lua.lua_tojsstring(L, 1) : '');
       spend(L, stepsPerCommand + Math.ceil(bytes.length / 4));
-      return pushText(L, Array.from(sha1?.(bytes) ?? [], (byte) => byte.toString(16).padStart(2, '0')).join(''));
+      return pushText(L, Array.from(sha1(bytes) ?? [], (byte) => byte.toString(16).padStart(2, '0')).join(''));
     },
     log: () => 0,
     // Scripts for Redis before version 5 call this before they use TIME.

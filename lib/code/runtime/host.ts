@@ -34,6 +34,9 @@ export type Host = {
 /** The interpreter calls back when no callback of a promise is left. It takes the same function each time. */
 export type AfterJobs = (callback: () => void) => void;
 
+/** The text of each package that runs inside QuickJS, as a CommonJS module without imports. */
+export type SandboxLibraries = { readonly [name in 'buffer' | 'events' | 'hashes']: string };
+
 /** By name, without `node:`. A module is made when a process first imports it. */
 export type SandboxModules = { readonly [name: string]: () => unknown };
 

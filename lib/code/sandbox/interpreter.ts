@@ -8,7 +8,7 @@ import {
   Scope,
 } from 'quickjs-emscripten-core';
 import { type Code, type CodeError, type CodeTurn, codeError, type NodeId, type Played } from '#lib/lock/index.ts';
-import type { Thrown } from '../runtime/host.ts';
+import type { SandboxLibraries, Thrown } from '../runtime/host.ts';
 import { compile, keepsState } from './compile.ts';
 import { toCodeError } from './errors.ts';
 import {
@@ -21,7 +21,7 @@ import {
 } from './limits.ts';
 import { fileName, preludeOf } from './prelude.ts';
 
-export type Interpreter = QuickJSWASMModule;
+export type Interpreter = QuickJSWASMModule & { readonly libraries: SandboxLibraries };
 
 export type Sandbox = {
   /** All of the learner's code. Line numbers count in it. */
@@ -56,12 +56,16 @@ class FixedMemory extends WebAssembly.Memory {
   }
 }
 
-export function loadInterpreter(wasm: ArrayBuffer | Uint8Array): Promise<Interpreter> {
+export async function loadInterpreter(
+  wasm: ArrayBuffer | Uint8Array,
+  libraries: SandboxLibraries,
+): Promise<Interpreter> {
   // The memory must not grow. If it does during a promise's callback, the binding aborts when the sandbox is closed:
   // https://github.com/justjake/quickjs-emscripten/issues/240
   const pages = maxMegabytes * pagesPerMegabyte;
   const wasmMemory = new FixedMemory({ initial: pages, maximum: pages });
-  return newQuickJSWASMModuleFromVariant(newVariant(variant, { wasmBinary: new Uint8Array(wasm).buffer, wasmMemory }));
+  const own = newVariant(variant, { wasmBinary: new Uint8Array(wasm).buffer, wasmMemory });
+  return Object.assign(await newQuickJSWASMModuleFromVariant(own), { libraries });
 }
 
 /** Throws a `CodeError`, now or when the code runs. */
@@ -112,6 +116,10 @@ export function openSandbox(interpreter: Interpreter, code: string | Assembly): 
     hasTicks = true;
   });
   afterJobs.consume((handle) => context.setProp(context.global, 'afterJobs', handle));
+  const libraryText = context.newFunction('libraryText', (name) =>
+    context.newString(interpreter.libraries[context.getString(name) as keyof SandboxLibraries]),
+  );
+  libraryText.consume((handle) => context.setProp(context.global, 'libraryText', handle));
   /** The callbacks of promises, then those of `process.nextTick`, until neither are left. */
   const runJobs = (): void => {
     for (let left = maxJobsPerTurn; left > 0; left -= 1) {

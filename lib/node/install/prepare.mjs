@@ -5,6 +5,7 @@ import path from 'node:path';
 import { linkDriver } from './driver.mjs';
 import { isGitInstall, removeGlobalLink } from './git-install.mjs';
 import { root } from './installation.mjs';
+import { bundleSandboxLibraries } from './sandbox-libraries.mjs';
 import { installFromLockFile, markDone, runNode, step } from './steps.mjs';
 
 export { buildDriver } from './driver.mjs';
@@ -84,6 +85,10 @@ const bundlePrograms = () =>
     }
     const wasm = createRequire(import.meta.url).resolve('@jitl/quickjs-wasmfile-release-sync/wasm');
     fs.copyFileSync(wasm, path.join(root, 'dist/quickjs.wasm'));
+    fs.writeFileSync(
+      path.join(root, 'dist/sandbox-libraries.json'),
+      JSON.stringify(await bundleSandboxLibraries(root)),
+    );
   });
 
 /** @type {() => Promise<void>} After this, every import of the source resolves. */

@@ -28,7 +28,8 @@ beforeAll(() => {
   write(
     'node_modules/esbuild/index.js',
     `const fs = require('node:fs');
-    exports.build = () => { fs.mkdirSync('dist', { recursive: true }); fs.appendFileSync('steps', 'bundle\\n'); return {}; };`,
+    exports.build = ({ stdin }) => { if (stdin) return { outputFiles: [] };
+      fs.mkdirSync('dist', { recursive: true }); fs.appendFileSync('steps', 'bundle\\n'); return {}; };`,
   );
   write('node_modules/@jitl/quickjs-wasmfile-release-sync/wasm');
   for (const folder of ['app', 'components', 'content']) write(`${folder}/file.ts`);

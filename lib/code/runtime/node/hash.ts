@@ -1,7 +1,8 @@
-// A stub for `createHash`.
+// `createHash`, with the hash functions of the package `@noble/hashes`.
 import type { Host, SandboxNode } from '../host.ts';
 import type { SandboxBuffers } from './buffer.ts';
-import type { SandboxDigests } from './digests.ts';
+
+type SandboxDigests = { readonly [algorithm: string]: (bytes: Uint8Array) => Uint8Array };
 
 export function sandboxHash(
   host: Host,

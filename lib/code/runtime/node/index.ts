@@ -1,10 +1,9 @@
 // A stub for Node: its globals, some of its modules, and small packages that locks use. A part is made when it is
 // first needed, once for all runs.
-import type { AfterJobs, Host, SandboxModules, SandboxNode } from '../host.ts';
+import type { AfterJobs, Host, SandboxLibraries, SandboxModules, SandboxNode } from '../host.ts';
 import { sandboxAssert } from './assert.ts';
 import { sandboxBluebird } from './bluebird.ts';
 import { sandboxBuffers } from './buffer.ts';
-import { sandboxDigests } from './digests.ts';
 import { sandboxEvents } from './events.ts';
 import { sandboxHash } from './hash.ts';
 import { sandboxIsolation } from './isolation.ts';
@@ -21,7 +20,6 @@ const allParts = {
   sandboxAssert,
   sandboxBluebird,
   sandboxBuffers,
-  sandboxDigests,
   sandboxEvents,
   sandboxHash,
   sandboxIsolation,
@@ -35,22 +33,36 @@ const allParts = {
   sandboxWaits,
 };
 
-function sandboxNode(parts: typeof allParts, host: Host, afterJobs: AfterJobs): SandboxNode {
-  Reflect.deleteProperty(globalThis, 'afterJobs');
+function sandboxNode(
+  parts: typeof allParts,
+  host: Host,
+  afterJobs: AfterJobs,
+  libraryText: (name: keyof SandboxLibraries) => string,
+): SandboxNode {
+  for (const name of ['afterJobs', 'libraryText']) Reflect.deleteProperty(globalThis, name);
   for (const name of ['dispose', 'asyncDispose']) Reflect.set(Symbol, name, Symbol(`Symbol.${name}`));
   const { shared, moduleOf, install } = parts.sandboxIsolation(host);
   function lazy<T>(make: () => T): () => T {
     let made: T | undefined;
     return () => (made ??= make());
   }
+  function load<Exports>(name: keyof SandboxLibraries): Exports {
+    const loaded = { exports: {} };
+    new Function('module', 'exports', libraryText(name))(loaded, loaded.exports);
+    return loaded.exports as Exports;
+  }
   /** A setting that code may change, to no effect. */
   const setting = (value: number): PropertyDescriptor => ({ get: () => value, set() {} });
 
   const timers = parts.sandboxTimers(host, afterJobs);
   const waits = parts.sandboxWaits(timers);
-  const emitterClass = parts.sandboxEvents();
-  const buffers = lazy(() => shared(parts.sandboxBuffers(host)));
-  const createHash = parts.sandboxHash(host, buffers, lazy(parts.sandboxDigests));
+  const emitterClass = parts.sandboxEvents(load('events'));
+  const buffers = lazy(() => shared(parts.sandboxBuffers(host, load('buffer'))));
+  const createHash = parts.sandboxHash(
+    host,
+    buffers,
+    lazy(() => load('hashes')),
+  );
   const signals = lazy(() => shared(parts.sandboxSignals(timers)));
   const paths = lazy(parts.sandboxPaths);
   const util = lazy(() => parts.sandboxUtil(timers));
@@ -161,5 +173,5 @@ function sandboxNode(parts: typeof allParts, host: Host, afterJobs: AfterJobs): 
 
 const partsText = Object.entries(allParts).map(([name, part]) => `${name}: ${part}`);
 
-/** A function from `Host` to `SandboxNode`. It sets the globals. The interpreter has put `afterJobs` among them. */
-export const nodeText = `(host) => (${sandboxNode})({ ${partsText} }, host, afterJobs)`;
+/** A function from `Host` to `SandboxNode`. It sets the globals, and removes the two that the interpreter has set. */
+export const nodeText = `(host) => (${sandboxNode})({ ${partsText} }, host, afterJobs, libraryText)`;

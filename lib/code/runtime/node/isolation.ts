@@ -94,7 +94,9 @@ export function sandboxIsolation(host: Host): SandboxIsolation {
     Object.freeze(setPrototypeOf(real, link));
 
     const errors = [Error, TypeError, RangeError, SyntaxError, ReferenceError, AggregateError];
-    for (const { prototype } of [Object, Function, ...errors]) allowOverrides(prototype);
+    // `Buffer` overrides methods of the typed arrays.
+    const typedArray = getPrototypeOf(Uint8Array);
+    for (const { prototype } of [Object, Function, typedArray, ...errors]) allowOverrides(prototype);
     const unnamed = [
       async () => {},
       function* () {},
