@@ -53,8 +53,13 @@ test.each([
   ['4', '5 or 6', lock("client.set(key, 'a', { condition: 'NX', PX: 9000 })")],
 ])('a bug with %s counts, although there is none with %s', (wrong, right, source) => {
   const { headline, notes } = checked(source);
-  expect(headline).toMatch(new RegExp(`^1 bug.*\\(with node-redis ${wrong}\\)$`));
+  expect(headline).toMatch(new RegExp(`^1 bug.*\\(found with node-redis ${wrong}\\)$`));
   expect(notes).toContain(`With node-redis ${right}, the search found no bug.`);
+});
+
+test('an acquire that never throws with the project’s version has a bug', () => {
+  const source = lock("{ if ((await client.setNX(key, 'a')) === false) throw new Error('busy'); }");
+  expect(checked(source, [5])).toMatchObject({ headline: expect.stringMatching(/^1 bug/), searched: [5] });
 });
 
 test('versions whose differences the code never meets share one search', () => {

@@ -22,6 +22,8 @@ type Result = {
   readonly outcome: CheckOutcome;
   /** The code cannot run with these versions at all, so they do not count. */
   readonly isUnfit: boolean;
+  /** A method that the code needs, and that these versions lack. */
+  readonly missing?: string;
   readonly lock?: OpenedLock;
 };
 
@@ -79,7 +81,13 @@ export function* checkEachVersion<Step>(
     }
     usesNodeRedis ||= notes.changes.length > 0;
     const versions = versionsLike(version, notes, left);
-    results.push({ versions, outcome, isUnfit, lock: lock instanceof CannotRun ? undefined : lock });
+    results.push({
+      versions,
+      outcome,
+      isUnfit,
+      missing: notes.missing[0],
+      lock: lock instanceof CannotRun ? undefined : lock,
+    });
     if (isOver) break;
   }
   const { outcome, lock } = results.reduce((worst, one) => (rankOf(one) < rankOf(worst) ? one : worst));
@@ -98,10 +106,10 @@ function withNotes(reading: LockReading, files: LockFiles, results: readonly Res
   return { ...reading, notes: [...(reading.notes ?? []), why, ...each] };
 }
 
-function resultWords({ versions, outcome, isUnfit }: Result): string {
+function resultWords({ versions, outcome, isUnfit, missing }: Result): string {
   const start = `With ${versionWords(versions)}`;
   if (outcome.kind === 'rejected') {
-    const words = outcome.words.replace(/\.?$/, '.');
+    const words = isUnfit && missing ? `it needs ${missing}.` : outcome.words.replace(/\.?$/, '.');
     return `${start}, ${isUnfit ? 'the code cannot run, which does not count as a bug' : 'there is no verdict'}: ${words}`;
   }
   const { kind, headline } = verdictOf({

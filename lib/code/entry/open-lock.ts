@@ -72,8 +72,25 @@ export function openLock(interpreter: Interpreter, files: LockFiles): OpenedLock
       if (!earlier) refusals.push({ refusal: result, versions, notes });
     }
   }
+  // The version can be the very reason why the code never says that the lock is taken. Another shows how to call it.
+  const other = [5, 4].find((one) => open.every((version) => version >= 5 !== one >= 5));
+  const [kind] = kinds;
+  if (kind && other && open[0] && refusals[0]?.notes.changes.includes(5)) {
+    const project = { ...whole, nodeRedisVersion: other };
+    const lock = openLike({ interpreter, project, kind, budget: { runs: maxRuns / 2 }, sandbox: null }, files, open[0]);
+    if (lock) return withNotes(lock, [...clientNotesOf(whole, kind), ...(files.problems ?? [])]);
+  }
   const isFromProject = whole.dependencies.length > 0;
-  throw joinRefusals(refusals, files, isFromProject && kinds[0] ? clientNotesOf(whole, kinds[0]) : []);
+  throw joinRefusals(refusals, files, isFromProject && kind ? clientNotesOf(whole, kind) : []);
+}
+
+/** Finds the entry with the harness's version, and opens it with this one. */
+function openLike(harness: Harness, files: LockFiles, version: number): OpenedLock | undefined {
+  const model = attempt(harness, files);
+  if (model instanceof CannotRun) return undefined;
+  model.sandbox.close();
+  const lock = model.tryVersion?.(version).lock;
+  return lock instanceof CannotRun ? undefined : lock;
 }
 
 function withNotes(lock: OpenedLock, notes: readonly string[]): OpenedLock {

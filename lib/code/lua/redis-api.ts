@@ -47,7 +47,7 @@ export function redisFunctions(call: Call): Functions {
     sha1hex(L) {
       const bytes = bytesOf(lua.lua_isstring(L, 1) ? lua.lua_tojsstring(L, 1) : '');
       spend(L, stepsPerCommand + Math.ceil(bytes.length / 4));
-      return pushText(L, Array.from(sha1(bytes) ?? [], (byte) => byte.toString(16).padStart(2, '0')).join(''));
+      return pushText(L, Array.from(sha1(bytes), (byte) => byte.toString(16).padStart(2, '0')).join(''));
     },
     log: () => 0,
     // Scripts for Redis before version 5 call this before they use TIME.

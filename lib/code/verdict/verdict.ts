@@ -6,6 +6,7 @@ import { goalLines, guaranteeWords, troublesText } from './guarantee-words.ts';
 export type WordedBug = LockBug & {
   /** Such as “line 37: A deletes B’s lock”. */
   readonly title: string;
+  readonly foundWith?: string;
   readonly steps: readonly { readonly place: string; readonly words: string }[];
   /** Each guarantee that it breaks, with the faults. */
   readonly effects: readonly string[];
@@ -58,7 +59,8 @@ export const asSentence = (words: string): string => words.replace(/^[a-z](?=[a-
 /** `isMore`: other bugs have been announced before. */
 export function bugsHeadline(bugs: readonly WordedBug[], isMore = false): string {
   const number = `${bugs.length} ${isMore ? 'more ' : ''}${bugs.length === 1 ? 'bug' : 'bugs'}`;
-  return `${number}${bugs[0]?.line === null ? ':' : ','} ${bugs.map(({ title }) => title).join('; ')}`;
+  const version = bugs[0]?.foundWith ? ` (found with ${bugs[0].foundWith})` : '';
+  return `${number}${bugs[0]?.line === null ? ':' : ','} ${bugs.map(({ title }) => title).join('; ')}${version}`;
 }
 
 function stepsOf({ frames }: BrokenRun, reading?: LockReading): WordedBug['steps'] {
@@ -70,10 +72,10 @@ function stepsOf({ frames }: BrokenRun, reading?: LockReading): WordedBug['steps
 
 export function verdictOf(outcome: Checked): LockVerdict {
   const { findings, warnings, reading, isPartial } = outcome;
-  const version = reading?.foundWith ? ` (with ${reading.foundWith})` : '';
   const bugs = bugsOf(outcome).map((bug) => ({
     ...bug,
-    title: withLocation({ line: bug.line, words: bug.happens }, reading) + version,
+    title: withLocation({ line: bug.line, words: bug.happens }, reading),
+    foundWith: reading?.foundWith,
     steps: bug.findings[0] ? stepsOf(bug.findings[0].run, reading) : [],
     // The lock itself is free then.
     effects:
