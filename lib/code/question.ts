@@ -5,7 +5,9 @@ import type { BugCause } from './bug-cause.ts';
 export type { BugCause };
 
 /** One fault at one client, or work that outlasts the lease. */
-export const troubles = ['none', 'crash', 'pause', 'delay', 'loss', 'clockJump', 'longWork'] as const;
+export const usualTroubles = ['none', 'crash', 'pause', 'delay', 'loss', 'clockJump', 'longWork'] as const;
+/** Code that means to renew also meets a failed command during long work. */
+export const troubles = [...usualTroubles, 'failedRenewal'] as const;
 export type Trouble = (typeof troubles)[number];
 
 /** These follow “with”. */
@@ -17,6 +19,7 @@ export const troubleWords: Record<Trouble, string> = {
   loss: 'a failed command',
   clockJump: 'a clock jump',
   longWork: 'long work',
+  failedRenewal: 'a failed renewal',
 };
 
 export const guarantees = [
@@ -83,6 +86,9 @@ export type Rejected = CodeFault & {
   readonly reading?: LockReading;
 };
 
+/** Lock code that never ran: a whole function with its name, or one line. */
+export type UnrunCode = { readonly name: string | null; readonly line: number };
+
 export type Checked = {
   readonly kind: 'checked';
   readonly findings: readonly CodeFinding[];
@@ -91,6 +97,7 @@ export type Checked = {
   /** What is wrong although it breaks no guarantee. In an exercise, the first of these rejects the code. */
   readonly warnings: readonly CodeFlaw[];
   readonly reading?: LockReading;
+  readonly unrun?: readonly UnrunCode[];
   /** The search goes on, so what holds may still break. */
   readonly isPartial?: boolean;
 };
@@ -119,8 +126,8 @@ export type LockReading = {
   readonly objects?: 'shared' | 'own';
   /** The entry is not exported, and the exported functions could not be checked. */
   readonly isInternal?: boolean;
-  /** Functions that change the lock, and that no run calls. */
-  readonly uncalled?: readonly string[];
+  /** A clause for each guess that could hide a bug. With one, the lock is only partly checked. */
+  readonly gaps?: readonly string[];
   /** A sentence for each setting that can turn the lock off. */
   readonly assumptions?: readonly string[];
   /** A sentence for each value that was assumed, and for each file that was replaced. */

@@ -21,7 +21,7 @@ type Props = {
 };
 
 export function FindingsScreen({ outcome, isSearching, onRun, onEntry }: Props): ReactNode {
-  const { kind, headline, bugs, remarks, undecided, limits, held } = verdictOf(outcome);
+  const { kind, headline, bugs, gaps, remarks, undecided, limits, held } = verdictOf(outcome);
   return (
     <>
       <div aria-live="polite">
@@ -30,6 +30,7 @@ export function FindingsScreen({ outcome, isSearching, onRun, onEntry }: Props):
       {bugs.map((bug) => (
         <Bug key={bug.id} bug={bug} isAlone={bugs.length === 1} onRun={onRun} />
       ))}
+      <Sentences title={verdictTitles.gaps} lines={gaps} />
       <Sentences title={verdictTitles.remarks} lines={remarks} />
       <Sentences title={verdictTitles.undecided} lines={undecided} />
       {bugs.length === 0 && <Sentences title={verdictTitles.held} lines={held} />}

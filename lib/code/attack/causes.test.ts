@@ -61,8 +61,8 @@ test('the answer names a renewal that is never called, and says who shares an ob
     extend(key) { return redis.pexpire(key, 9000); }
     refreshStats() {} }`;
   const own = checked(lock('key', '', 'this.refreshStats();'), 'only-owner-renews none');
-  expect(own.told).toMatch(/Each call had its own object.+not checked: `extend`\.$/);
-  expect(own.held[0]).toContain('This does not cover extend.');
+  expect(own.told).toMatch(/Each call had its own object/);
+  expect(own.headline).toBe('Partly checked: extend never ran');
   expect(checked(lock('', 'key, ')).told).toContain('One object served all calls');
 });
 

@@ -1,7 +1,14 @@
 // Turns the answers of searches into an outcome, at their end and while they run.
 import { type CodeError, lineOf, type Trace } from '#lib/lock/index.ts';
 import { CannotRun } from '../entry/obstacles.ts';
-import { type Checked, type CodeFinding, type LockReading, type Rejected, troubles } from '../question.ts';
+import {
+  type Checked,
+  type CodeFinding,
+  type LockReading,
+  type Rejected,
+  type Trouble,
+  troubles,
+} from '../question.ts';
 import { boundsOf } from '../report/bounds.ts';
 import { brokenRunOf } from '../report/broken-run.ts';
 import type { SearchAnswer } from '../search/examine.ts';
@@ -16,15 +23,19 @@ const told = new WeakMap<SearchAnswer, { readonly trace: Trace; readonly finding
 export function findingOf(program: CodeProgram, answer: SearchAnswer): CodeFinding {
   const { question, guarantee, kind, searched, isUnavoidable } = answer;
   const withoutFault = question.hold === 'long' ? 'longWork' : 'none';
-  const asked = troubles.find((one) => question.faults.some((fault) => fault.kind === one)) ?? withoutFault;
+  const troubleWith = (kinds: readonly string[]): Trouble =>
+    question.hold === 'long' && kinds.length > 0
+      ? 'failedRenewal'
+      : (troubles.find((one) => kinds.includes(one)) ?? withoutFault);
+  const asked = troubleWith(question.faults.map((fault) => fault.kind));
   if (kind !== 'violated' || !searched?.trace)
     return { trouble: asked, guarantee, kind: kind === 'holds' ? kind : 'unknown' };
   const { trace } = searched;
   const known = told.get(answer);
   if (known?.trace === trace) return known.finding;
-  const [struck] = trace.steps.flatMap(({ move }) => (move.kind === 'fault' ? move.fault.kind : []));
+  const struck = trace.steps.flatMap(({ move }) => (move.kind === 'fault' ? move.fault.kind : []));
   const finding: CodeFinding = {
-    trouble: troubles.find((one) => one === struck) ?? withoutFault,
+    trouble: troubleWith(struck.slice(0, 1)),
     guarantee,
     kind,
     isUnavoidable,
@@ -71,7 +82,11 @@ export function* withOutcomes<Step extends SearchStep>(
     before = now;
   }
   const answers = step.value;
-  return { answers, outcome: { ...outcomeOf(program, answers), warnings: flaws(), reading } };
+  const isSurvey = answers.some(({ question }) => question.hold === 'long');
+  return {
+    answers,
+    outcome: { ...outcomeOf(program, answers), warnings: flaws(), reading, unrun: program.unrun(isSurvey) },
+  };
 }
 
 export function rejectionOf(error: CodeError, reading?: LockReading): Rejected {

@@ -15,17 +15,6 @@ test('the answer says why a file was replaced', () => {
   expect(notes).toEqual([expect.stringMatching(/^db.ts got a stub, since loading failed.*no vault/)]);
 });
 
-test('an uncalled renewal is found by what it does, and a cache’s function is none', () => {
-  const source = `${client} const MORE = "return redis.call('pexpire', KEYS[1], 9)";
-    export async function acquire(key) { ${fresh} if (!(${take})) return null;
-      const release = async () => { ${drop}; };
-      release.stay = () => redis.pexpire(key, 9000);
-      return release; }
-    export const linger = (key) => redis.eval(MORE, 1, key);
-    export const forceFlushPage = (page) => redis.del('page:' + page);`;
-  expect(behaviourOf(source).uncalled).toEqual(['stay', 'linger']);
-});
-
 test.each([
   ["if (redis.status !== 'ready') return fn();", 1],
   ['const isConnected = true; if (!isConnected) return fn();', 1],

@@ -1,15 +1,12 @@
-// What a verdict on one entry leaves out: ways around the lock that a stub has closed, and code that never runs.
+// What a verdict on one entry leaves out: ways around the lock that a stub has closed, and what was guessed.
 import type { LockReading } from '../question.ts';
 import { wordsOf } from './files/syntax.ts';
-import { uncalledIn } from './uncalled.ts';
+import { gapsIn } from './gaps.ts';
 import type { WrapperCandidate } from './wrapper/candidate.ts';
 import type { LockEntry } from './wrapper/entries.ts';
 import { type Harness, runOf, type WrapperRun } from './wrapper/harness.ts';
 
-export type LockCaveats = Pick<
-  LockReading,
-  'objects' | 'uncalled' | 'assumptions' | 'fallbacks' | 'isInternal' | 'notes'
->;
+export type LockCaveats = Pick<LockReading, 'objects' | 'gaps' | 'assumptions' | 'fallbacks' | 'isInternal' | 'notes'>;
 
 const maxGuards = 8;
 const skipsRedis = ({ works, lockKey, taking }: WrapperRun): boolean =>
@@ -30,7 +27,7 @@ const isAboutConnection = (label: string): boolean =>
 
 export function caveatsOf(
   harness: Harness,
-  { wrapper, run, assumed = [] }: WrapperCandidate,
+  { wrapper, run, assumed = [], gaps: guessed = [] }: WrapperCandidate,
   known: LockCaveats = {},
 ): LockCaveats {
   const ways = Object.entries(run.notes.guards)
@@ -45,9 +42,9 @@ export function caveatsOf(
   const settings = ways
     .filter(([label]) => !isAboutConnection(label))
     .map(([label]) => `Assumed that “${shown(label)}” is set. Otherwise the code works without a lock in Redis.`);
-  const uncalled = uncalledIn(harness.project.main, wrapper);
+  const gaps = [...guessed, ...gapsIn(harness.project, run)];
   const notes = [...assumed, ...harness.project.replaced];
-  return { ...known, uncalled, fallbacks, notes, assumptions: [...(known.assumptions ?? []), ...settings] };
+  return { ...known, gaps, fallbacks, notes, assumptions: [...(known.assumptions ?? []), ...settings] };
 }
 
 /** `passed` are the entries that were tried before, and could not be used. */

@@ -44,7 +44,7 @@ export function chooseEntry(harness: Harness, file: WrapperRun, wanted: string |
     const others = likely.filter(({ name, rank }) => name !== entry.name && rank >= minShownRank);
     if (against.length === 0)
       return {
-        candidate: catchReleaseErrors(harness, candidate),
+        candidate: catchReleaseErrors(harness, (!wanted && candidate.withRenewal?.()) || candidate),
         otherEntries: others.map(({ name }) => name),
         caveats: entryCaveats(entry, candidate, passed),
       };

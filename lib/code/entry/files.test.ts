@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { CodeError } from '#lib/lock/index.ts';
 import { maxSourceLength, maxTotalLength } from '../question.ts';
+import { parseScript } from '../source/syntax.ts';
 import { instrument } from './files/instrument.ts';
 import { projectFrom } from './files/project.ts';
 import { around, behaviourOf, client, drop, fresh, refusalOf, script, take } from './locks.fixture.ts';
@@ -216,7 +217,7 @@ describe('with any text', () => {
       return {
         expression: fc.oneof(
           { maxDepth: 4 },
-          fc.constantFrom('a', 'b', 'o.c', 'f()', '0', 'null'),
+          fc.constantFrom('a', 'b', 'o.c', 'f()', 'f(a, b)', 'f(...[b])', 'o.d?.(a).e', '0', 'null'),
           fc.tuple(part, sign, part).map((parts) => parts.join(' ')),
           fc.tuple(part, part, part).map(([a, b, c]) => `(${a} ? (${b}) : (${c}))`),
           fc.tuple(part, part).map(([a, b]) => `!((${a}) ?? (${b}))`),
@@ -227,11 +228,20 @@ describe('with any text', () => {
       new Function('a', 'b', `return a ${sign} b`)(a, b);
     const watch = { compare, test: (value: unknown) => value, given: (value: unknown) => value };
     const resultOf = (text: string): unknown =>
-      new Function('$watch', 'a', 'b', 'o', 'f', `let r; ${text}; return r;`)(watch, 0, '1', { c: 2 }, () => '');
+      new Function('$watch', 'a', 'b', 'o', 'f', `let r, $ran = {}; ${text}; return r;`)(
+        watch,
+        0,
+        '1',
+        { c: 2 },
+        (...all) => all.join(),
+      );
     fc.assert(
       fc.property(
         expression,
-        (text) => void expect(resultOf(instrument(`r = (${text})`))).toEqual(resultOf(`r = (${text})`)),
+        (text) =>
+          void expect(resultOf(instrument({ ...parseScript(`r = (${text})`), path: '' }))).toEqual(
+            resultOf(`r = (${text})`),
+          ),
       ),
       { numRuns: 300, seed: 51 },
     );

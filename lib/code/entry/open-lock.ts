@@ -3,7 +3,6 @@ import type { CodeFault, LockFiles, LockReading } from '../question.ts';
 import { type Interpreter, openSandbox, type Sandbox } from '../sandbox/interpreter.ts';
 import { caveatsOf } from './caveats.ts';
 import { chooseEntry, type LockChoice } from './choice.ts';
-import { changesState } from './files/assembly.ts';
 import { clientKindsOf, clientNames, makesClient } from './files/client-kind.ts';
 import { type LockProject, moduleAt, projectFrom, projectWithout } from './files/project.ts';
 import { CannotRun } from './obstacles.ts';
@@ -109,17 +108,17 @@ function openChosenEntry(harness: Harness, choice: LockChoice | CannotRun): Open
   const { project, kind } = harness;
   const { candidate, otherEntries } = choice;
   const { branches, stubs } = candidate.run.notes;
+  // Other entries have run on trial, but no search judges them.
+  harness.sandbox?.setMarks([]);
   const caveats = caveatsOf(harness, candidate, choice.caveats);
   const sandbox = sandboxWith(harness, candidate.wrapper, { flipped: null, harmless: Object.keys(branches) });
   // From here on, the caller closes it.
   harness.sandbox = null;
-  const keepsState = project.modules.some(changesState);
   return {
     sandbox: {
       ...sandbox,
       hasRelease: candidate.hasRelease,
       takesContext: false,
-      codeWith: (ttl) => ({ ...sandbox.codeWith(ttl), keepsState }),
     },
     reading: {
       entry: candidate.words,

@@ -1,6 +1,8 @@
 // What a "holds" rests on, in sentences.
+
 import { count, type FaultRule, listed, type Ms, USUAL } from '#lib/lock/index.ts';
 import { shortDuration } from '#lib/units.ts';
+import { troubleWords } from '../question.ts';
 import type { SearchAnswer } from '../search/examine.ts';
 import type { CodeProgram } from '../search/program.ts';
 import { durationOf } from '../search/scale.ts';
@@ -40,6 +42,9 @@ export function boundsOf(program: CodeProgram, all: readonly SearchAnswer[]): re
   });
   const waiting = setups.find(({ properties }) => properties.includes('nobody-stuck'));
   const plain = setups.reduce((a, b) => (b.hold * b.msPerTick < a.hold * a.msPerTick ? b : a), first);
+  const duringLongWork = setups.some(({ faults, hold }) => faults.length > 0 && hold > USUAL.hold)
+    ? 'other faults'
+    : 'a fault';
   const unfinished = unfinishedWords(program, answers);
   const lease = program.hasLease ? `The lease is ${shortDuration(Math.min(...program.leases) / 1000)}. ` : '';
   return [
@@ -51,18 +56,25 @@ export function boundsOf(program: CodeProgram, all: readonly SearchAnswer[]): re
         ]
       : []),
     ...timingWords(program, first),
+    ...(program.keepsState
+      ? [
+          `A call may leave state. The search keeps that of ${count(program.lateChange?.calls ?? 1, 'refused call')}, and of none among three clients.`,
+        ]
+      : []),
     ...(!program.runner.readsClock() &&
     setups.some(({ faults }) => faults.some(({ kind, targets }) => kind === 'clockJump' && !targets.includes('redis')))
       ? ['The code reads no clock, so a client’s clock changes nothing.']
       : []),
     ...(unfinished.length > 0 ? [`Not searched to the end: ${unfinished.join('; ')}.`] : []),
-    `Not searched: more clients or faults, ${program.renews && setups.every(({ faults, hold }) => faults.length === 0 || hold <= USUAL.hold) ? 'a fault during long work, ' : ''}a client library that sends a failed command again, and a Redis that fails.`,
+    `Not searched: more clients or faults, ${program.renews ? `${duringLongWork} during long work, ` : ''}a client library that sends a failed command again, and a Redis that fails.`,
   ];
 }
 
 function unfinishedWords(program: CodeProgram, answers: readonly SearchAnswer[]): readonly string[] {
   const troubleOf = ({ question: { faults, hold } }: SearchAnswer): string =>
-    listed(faults.map(({ kind }) => `a ${faultNames[kind] ?? kind}`)) || (hold ? 'long work' : 'no fault');
+    (hold === 'long' && faults.length > 0 && troubleWords.failedRenewal) ||
+    listed(faults.map(({ kind }) => `a ${faultNames[kind] ?? kind}`)) ||
+    (hold ? 'long work' : 'no fault');
   const wanted: Record<string, Size> = {
     'one process': { clients: 2, network: [1, 1], isOneProcess: true },
     'three clients': { clients: 3, network: [1, 1] },

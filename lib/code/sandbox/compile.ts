@@ -1,12 +1,17 @@
 // Turns a module in JavaScript or TypeScript into one function, and keeps every line in its place.
+
 import { transform } from 'sucrase';
 import { codeError } from '#lib/lock/index.ts';
+import { type CompiledFile, markEdits } from '../source/marks.ts';
+import { applyEdits, parseScript } from '../source/syntax.ts';
 import { toCodeError } from './errors.ts';
 import { maxSourceLength } from './limits.ts';
 
-export function compile(source: string): string {
+export function compile(source: string): { readonly file: CompiledFile; readonly script: string } {
+  const file = { ...parseScript(transpile(plainText(source))), path: '' };
   // The block lets the code declare names such as `module` itself.
-  return `(function (exports, require, module) {'use strict'; {${transpile(plainText(source))}\n}})`;
+  const script = `(function (exports, require, module) {'use strict'; {${applyEdits(file.text, markEdits(file))}\n}})`;
+  return { file, script };
 }
 
 /** Without a byte-order mark, a `#!` line and carriage returns. */
@@ -29,10 +34,4 @@ export function transpile(text: string, movesFields = false): string {
       .replace(/^Unexpected token/, (start) => (token ? `Unexpected “${token}”` : start));
     throw toCodeError(text, { name: 'SyntaxError', words, line: loc?.line ?? null });
   }
-}
-
-/** Is there a global, or a variable, object or list outside all functions? Then a call may leave something behind. */
-export function keepsState(source: string): boolean {
-  if (/\bglobal(This)?\b(?!\.(crypto|set[TI]|clear[TI]|performance))(\.\w|\[|\s+as\b)/.test(source)) return true;
-  return /^(export\s+)?((let|var)\s|const\s[^=]+=\s*(new\s+(?!Redis)|[{[]))|\bstatic\s+#?\w+\s*[=:]/m.test(source);
 }

@@ -2,7 +2,6 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { CodeError, lineOf } from '#lib/lock/index.ts';
 import { nodeInterpreter } from '../interpreter.fixture.ts';
-import { keepsState } from './compile.ts';
 import { openSandbox } from './interpreter.ts';
 
 const interpreter = await nodeInterpreter();
@@ -109,9 +108,4 @@ test('code with any piece cut out runs or gets one line', () => {
     fc.property(cut, (text) => void expect(faultOf(text, ['OK']) ?? 'runs').toMatch(/^.{4,240}$/)),
     { seed: 1, numRuns: 100 },
   );
-});
-
-test('code that uses a global may keep something from one call to the next', () => {
-  const bodies = ['globalThis.tries ??= 0;', 'const all = global as Shared;', 'globalThis.crypto.randomUUID();'];
-  expect(bodies.map((body) => keepsState(lock(body)))).toEqual([true, true, false]);
 });

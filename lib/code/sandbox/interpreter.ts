@@ -1,4 +1,5 @@
 // Runs the learner's code in QuickJS, which has no network, no storage and limits on time and memory.
+
 import variant from '@jitl/quickjs-wasmfile-release-sync';
 import {
   newQuickJSWASMModuleFromVariant,
@@ -9,7 +10,9 @@ import {
 } from 'quickjs-emscripten-core';
 import { type Code, type CodeError, type CodeTurn, codeError, type NodeId, type Played } from '#lib/lock/index.ts';
 import type { Thrown } from '../runtime/host.ts';
-import { compile, keepsState } from './compile.ts';
+import { type CompiledFile, marksName } from '../source/marks.ts';
+import { mayKeepState } from '../source/state.ts';
+import { compile } from './compile.ts';
 import { toCodeError } from './errors.ts';
 import {
   maxChecksPerTurn,
@@ -23,7 +26,7 @@ import { fileName, preludeOf } from './prelude.ts';
 
 export type Interpreter = QuickJSWASMModule;
 
-export type Sandbox = {
+export type Sandbox = Pick<Assembly, 'files' | 'demoNames'> & {
   /** All of the learner's code. Line numbers count in it. */
   readonly text: string;
   /** The code has a function to release the lock, and it is called after the work. */
@@ -35,13 +38,27 @@ export type Sandbox = {
   work(): number;
   /** Gives the value of this expression to the loader of an `Assembly`, and returns its answer. */
   exchange(expression: string): unknown;
+  /** Those of `markEdits` that have run. */
+  marks(): readonly string[];
+  setMarks(marks: readonly string[]): void;
   close(): void;
 };
 
 /** Code that is ready to run. `script` has the same lines as `text`, and `prelude` comes from `preludeOf`. */
-export type Assembly = { readonly text: string; readonly script: string; readonly prelude: string };
+export type Assembly = {
+  readonly text: string;
+  readonly script: string;
+  readonly prelude: string;
+  /** The files that run, the main one first. */
+  readonly files: readonly (CompiledFile & { readonly firstLine: number })[];
+  /** The functions that only a demo in the main file calls. */
+  readonly demoNames: readonly string[];
+};
 
-const assemblyOf = (text: string): Assembly => ({ text, script: compile(text), prelude: preludeOf(text) });
+export function assemblyOf(text: string): Assembly {
+  const { file, script } = compile(text);
+  return { text, script, prelude: preludeOf(text), files: [{ ...file, firstLine: 1 }], demoNames: [] };
+}
 
 const pagesPerMegabyte = 16;
 /** A search goes back and forth between runs, and playing one again from its start takes most of its time. */
@@ -66,7 +83,7 @@ export function loadInterpreter(wasm: ArrayBuffer | Uint8Array): Promise<Interpr
 
 /** Throws a `CodeError`, now or when the code runs. */
 export function openSandbox(interpreter: Interpreter, code: string | Assembly): Sandbox {
-  const { text: source, script, prelude } = typeof code === 'string' ? assemblyOf(code) : code;
+  const { text: source, script, prelude, files, demoNames } = typeof code === 'string' ? assemblyOf(code) : code;
   const memory = interpreter.getWasmMemory() as FixedMemory;
   const scope = new Scope();
   const runtime = scope.manage(interpreter.newRuntime({ maxStackSizeBytes: maxStackBytes }));
@@ -127,6 +144,8 @@ export function openSandbox(interpreter: Interpreter, code: string | Assembly): 
   };
 
   try {
+    // Declared with `let`, it is no member of the global object, which is frozen.
+    resultOf(context.evalCode(`let ${marksName} = {};`)).dispose();
     const file = scope.manage(resultOf(guarded(() => context.evalCode(script, fileName))));
     const setUp = scope.manage(resultOf(context.evalCode(prelude, 'fencepost')));
     const host = scope.manage(resultOf(context.callFunction(setUp, context.undefined, file)));
@@ -166,8 +185,9 @@ export function openSandbox(interpreter: Interpreter, code: string | Assembly): 
       for (let at = from; at < turns.length; at += 1) giveTurn({ id, slot, ttl, isFirst: at === 0, ...turns[at] });
       return report();
     };
+    const keepsState = files.some(mayKeepState);
     const codeWith = (ttl: number): Code => ({
-      keepsState: keepsState(source),
+      keepsState,
       play: (id, turns) => guarded(() => play(id, ttl, turns)),
     });
     const exchanging = scope.manage(context.getProp(host, 'exchange'));
@@ -177,7 +197,26 @@ export function openSandbox(interpreter: Interpreter, code: string | Assembly): 
       const answer = given.consume((value) => context.callFunction(exchanging, context.undefined, value));
       return JSON.parse(resultOf(answer).consume(context.getString));
     };
-    return { text: source, hasRelease: false, takesContext: true, codeWith, work: () => work, exchange, close };
+    const evaluate = (expression: string): unknown => {
+      checks = 0;
+      return resultOf(context.evalCode(expression)).consume(context.dump);
+    };
+    const marks = (): readonly string[] => evaluate(`Object.keys(${marksName})`) as string[];
+    const setMarks = (some: readonly string[]): void =>
+      void evaluate(`${marksName} = ${JSON.stringify(Object.fromEntries(some.map((mark) => [mark, ''])))}, 0`);
+    return {
+      text: source,
+      files,
+      demoNames,
+      marks,
+      setMarks,
+      hasRelease: false,
+      takesContext: true,
+      codeWith,
+      work: () => work,
+      exchange,
+      close,
+    };
   } catch (error) {
     close();
     throw error;

@@ -1,6 +1,13 @@
 // Searches a program for a list of goals, or for all the usual ones.
 
-import { type AttackProgress, type Goal, type Guarantee, guarantees, type Trouble, troubles } from '../question.ts';
+import {
+  type AttackProgress,
+  type Goal,
+  type Guarantee,
+  guarantees,
+  type Trouble,
+  usualTroubles,
+} from '../question.ts';
 import { examine, type SearchAnswer, type SearchPlan, type SearchReport } from './examine.ts';
 import type { CodeProgram } from './program.ts';
 import { type CodeQuestion, questionOf } from './setup.ts';
@@ -17,16 +24,21 @@ export function appliesTo({ hasTokens }: CodeProgram, guarantee: Guarantee): boo
   return hasTokens || !(guarantee === 'rising-tokens' || guarantee === 'no-stale-write');
 }
 
+const implies = (broken: Trouble, other: Trouble): boolean =>
+  broken === 'none' || (other === 'failedRenewal' && (broken === 'longWork' || broken === 'loss'));
+
 /** What breaks without a fault is reported once. */
 export function survey(program: CodeProgram): Answering {
-  const goals = troubles.flatMap((trouble) =>
+  const goals = usualTroubles.flatMap((trouble): readonly Goal[] =>
     guarantees.filter((one) => appliesTo(program, one)).map((guarantee) => ({ trouble, guarantee })),
   );
+  if (program.renews) goals.push({ trouble: 'failedRenewal', guarantee: 'one-believer' });
   return answersTo(
     program,
     goals,
     surveyBudget,
-    (one, violated) => one.guarantee !== violated.guarantee || violated.question.trouble !== 'none',
+    (one, violated) =>
+      one.guarantee !== violated.guarantee || !implies(violated.question.trouble, one.question.trouble),
   );
 }
 

@@ -1,13 +1,17 @@
 // A program that is ready to be searched. Trial runs show what the search needs to know: the key of its lock, its
 // times, and whether it works at all.
+
 import { CodeError, type CodeRequest, codeError, type Ms, USUAL } from '#lib/lock/index.ts';
 import { makeMemo } from '#lib/memo.ts';
-import type { CodeFault } from '../question.ts';
+import type { CodeFault, UnrunCode } from '../question.ts';
 import type { Sandbox } from '../sandbox/interpreter.ts';
 import { timesOnlyItself } from './clocks.ts';
+import { unrunIn } from './coverage.ts';
 import { meantLease, measuredLeases, wrongUnitOf } from './lease.ts';
 import { type LostPatience, lostPatienceOf } from './patience.ts';
+import { type LateChange, lateChangeOf } from './refusals.ts';
 import { type ReleaseHabit, releaseOf } from './release.ts';
+import { meansToRenew } from './renewal.ts';
 import { type Runner, runnerOf } from './runner.ts';
 import { type Sharing, sharingOf } from './sharing.ts';
 import { type CodeTrial, leasesOf, requestsOf, trial } from './trial.ts';
@@ -29,8 +33,13 @@ export type CodeProgram = ReleaseHabit &
     readonly hasTokens: boolean;
     /** It uses WATCH on a connection that is promised to be its own. */
     readonly watchesAlone: boolean;
-    /** It tries to extend its lease while it works. */
+    /** It means to extend its lease while it works, whether or not it succeeds. */
     readonly renews: boolean;
+    /** False only if it is shown that no call leaves anything for the next. */
+    readonly keepsState: boolean;
+    readonly lateChange: LateChange | null;
+    /** The lock code that no run has reached so far. */
+    unrun(isSurvey: boolean): readonly UnrunCode[];
     /** It reads a clock, but only to measure time within a call. */
     readonly isStopwatch: boolean;
     /** Its run is long, so it is made when it is first needed. */
@@ -68,10 +77,12 @@ function timesOf(sandbox: Sandbox, ttl: Ms): Timed {
   return { runner, lockKey, alone, timers: [...new Set(timers)], leases, deadline, hasLease };
 }
 
-function completed({ text, hasRelease, takesContext }: Sandbox, timed: Timed): CodeProgram {
+function completed(sandbox: Sandbox, timed: Timed): CodeProgram {
+  const { text, hasRelease, takesContext } = sandbox;
   const { runner, lockKey, alone, timers, leases, hasLease } = timed;
   const hasTokens = alone.events.beliefs.some(({ fence }) => fence !== 0);
   const once = makeMemo<LostPatience | null>(1);
+  const { keepsState } = runner.histories('A');
   const waits = timers.length > 0 && hasLease;
   return {
     ...timed,
@@ -79,21 +90,15 @@ function completed({ text, hasRelease, takesContext }: Sandbox, timed: Timed): C
     watchesAlone: takesContext && requestsOf(alone).some(({ calls }) => calls[0]?.[0] === 'WATCH'),
     hasTokens,
     isStopwatch: runner.readsClock() && !hasTokens && timesOnlyItself(runner, lockKey),
-    renews: timers.length > 0 && renews(runner, lockKey, Math.max(...leases)),
+    renews: timers.length > 0 && meansToRenew(sandbox, runner.ttl, lockKey, Math.max(...leases)),
+    keepsState,
+    lateChange: keepsState ? lateChangeOf(sandbox, runner.ttl, lockKey, Math.min(...leases, 2 ** 26)) : null,
+    unrun: (isSurvey) => unrunIn(sandbox, timed, isSurvey),
     ...sharingOf(runner, lockKey, Math.max(...leases)),
     lostPatience: () => once('', () => (waits ? lostPatienceOf(runner, lockKey, Math.min(...leases, 2 ** 26)) : null)),
     wrongUnit: wrongUnitOf(alone, leases, runner.ttl),
     ...releaseOf(alone, lockKey, hasRelease),
   };
-}
-
-/** A timer alone is no renewal: a command that sets an expiry or a value must be sent during long work. */
-function renews(runner: Runner, lockKey: string | null, lease: Ms): boolean {
-  trial(runner, { lockKey, lease, hold: 4 * USUAL.ttl, maxSteps: 100 });
-  const isRenewal = ({ calls }: CodeRequest): boolean => /expire|\bp?h?set(ex)?\b|zadd|getex/i.test(calls.join(' '));
-  return runner
-    .histories('A')
-    .all.some((one) => one.works.length > 0 && one.before?.works.length && requestsOf(one).some(isRenewal));
 }
 
 /** `ctx.key` if the code creates it. Otherwise another key that it creates, best a shared one that it deletes. */

@@ -62,3 +62,12 @@ export function runnerOf(sandbox: Sandbox, ttl: Ms): Runner {
     effort: () => reactionEffort * reactions + sandboxEffort * sandbox.work(),
   };
 }
+
+/** For runs that no search judges. The code that only they reach still counts as never run. */
+export function aside<Result>(sandbox: Sandbox, ttl: Ms, run: (runner: Runner) => Result): Result {
+  const marks = sandbox.marks();
+  sandbox.setMarks([]);
+  const result = run(runnerOf(sandbox, ttl));
+  sandbox.setMarks(marks);
+  return result;
+}

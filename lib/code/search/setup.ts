@@ -44,6 +44,7 @@ const maxTimes = 3;
 
 export function questionOf(trouble: Trouble, guarantees: readonly Guarantee[]): CodeQuestion {
   if (trouble === 'longWork') return { guarantees, faults: [], hold: 'long' };
+  if (trouble === 'failedRenewal') return { ...questionOf('loss', guarantees), hold: 'long' };
   return { guarantees, faults: trouble === 'none' ? [] : [{ kind: trouble, atMost: 1 }] };
 }
 
@@ -53,6 +54,7 @@ export function setupOf(program: CodeProgram, question: CodeQuestion, size: Size
   const inMs = (ticks: Ms): Ms => (ticks >= FOREVER ? FOREVER : ticks * setup.msPerTick);
   // A waiter's commands add to its waits.
   const patience = Math.ceil(1.1 * (program.lostPatience()?.after ?? 0));
+  const { lateChange } = program;
   return {
     ...setup,
     ...(program.deadline !== null && { deadline: program.deadline - 10 * size.network[1] }),
@@ -60,7 +62,9 @@ export function setupOf(program: CodeProgram, question: CodeQuestion, size: Size
     minBackOff: 1,
     network: size.network,
     retry: [inMs(setup.retry[0]), inMs(setup.retry[1])],
-    hold: typeof question.hold === 'number' ? question.hold : Math.max(inMs(setup.hold), patience),
+    hold:
+      typeof question.hold === 'number' ? question.hold : Math.max(inMs(setup.hold), patience, lateChange?.hold ?? 0),
+    ...(lateChange && { keptCalls: lateChange.calls + 1, retry: [lateChange.retry, lateChange.retry] }),
     within: inMs(setup.within),
     lastCall: inMs(setup.lastCall ?? FOREVER),
     faults: setup.faults.map(({ lasts, by, ...rule }) => ({

@@ -5,7 +5,7 @@ import { scaleFor } from './scale.ts';
 import { type CodeTrial, trial } from './trial.ts';
 
 export type Sharing = {
-  /** They send other commands than two processes would. Only then are they searched with faults too. */
+  /** They may share a variable, or send other commands than two processes. Then they are searched with faults too. */
   readonly sharesState: boolean;
   /** They wait for each other without Redis, so it is not known whose command is whose. */
   readonly queuesInProcess: boolean;
@@ -35,7 +35,7 @@ export function sharingOf(runner: Runner, lockKey: string | null, lease: Ms): Sh
       commandsOf(trial(runner, { ...usual, ...plan, isOneProcess: true })),
   );
   const queuesInProcess = runner.histories('A').all.some((one) => isQueued(one) || worksForAnother(one));
-  return { sharesState: differing.length > 0, queuesInProcess };
+  return { sharesState: differing.length > 0 || runner.histories('A').keepsState, queuesInProcess };
 }
 
 function isQueued({ calls, requests, timers, works }: CodeHistory): boolean {

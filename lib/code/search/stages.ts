@@ -24,11 +24,11 @@ const maxExactLease = 50_000_000;
 
 /** Without those that would show nothing new. */
 export function stagesFor(
-  { runner, timers, leases }: CodeProgram,
+  { runner, timers, leases, lateChange }: CodeProgram,
   stages: readonly SearchStage[],
 ): readonly SearchStage[] {
   const lease = Math.max(runner.ttl, ...leases);
-  const differs = (timers.length > 0 || runner.readsClock()) && lease <= maxExactLease;
+  const differs = (timers.length > 0 || runner.readsClock() || lateChange !== null) && lease <= maxExactLease;
   const sizeOf = ({ isCoarse, ...size }: Size): Size =>
     isCoarse && networkOf(scaleFor(lease), size.network)[1] === 0 ? { ...size, isCoarse } : size;
   return stages

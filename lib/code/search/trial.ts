@@ -40,6 +40,9 @@ type Plan = {
   readonly isOneProcess?: boolean;
   readonly clientAhead?: string;
   readonly retry?: Ms;
+  readonly keptCalls?: number;
+  /** The run ends before this time. */
+  readonly until?: Ms;
   readonly maxSteps?: number;
 };
 
@@ -67,6 +70,7 @@ function tryOnce(runner: Runner, plan: Plan): CodeTrial {
     fence: 'none',
     network: msPerTick ? [0, 0] : networkOf(scale, [1, 1]),
     isOneProcess,
+    keptCalls: plan.keptCalls,
     clientAhead: plan.clientAhead,
     faults: crashes ? [{ kind: 'crash', targets: ['A'], atMost: 1 }] : [],
     within: FOREVER,
@@ -75,7 +79,8 @@ function tryOnce(runner: Runner, plan: Plan): CodeTrial {
   const scheduler: Scheduler = {
     pick(moves, world) {
       const strike = codeMemory(world, 'A')?.jobs.length ? moves.find(({ kind }) => kind === 'fault') : undefined;
-      return strike ? { move: strike, at: world.now } : natural().pick(moves, world);
+      const choice = strike ? { move: strike, at: world.now } : natural().pick(moves, world);
+      return choice && plan.until !== undefined && choice.at.$at >= plan.until ? null : choice;
     },
   };
   const trace = run(system, scheduler, maxSteps);

@@ -1,5 +1,5 @@
 // Short names for what an attack tries.
-import { type Goal, type Guarantee, troubles, troubleWords } from '../question.ts';
+import { type Goal, type Guarantee, troubles, troubleWords, usualTroubles } from '../question.ts';
 
 export const guaranteeWords: Record<Guarantee, { readonly held: string; readonly broken: string }> = {
   'one-believer': { held: 'One client works at a time', broken: 'Two clients work at once' },
@@ -15,7 +15,7 @@ const either = new Intl.ListFormat('en-GB', { type: 'disjunction' });
 
 export function troublesText(goals: readonly Goal[]): string {
   const some = troubles.filter((one) => goals.some(({ trouble }) => trouble === one));
-  return some.length === troubles.length
+  return usualTroubles.every((one) => some.includes(one))
     ? 'every fault that was tried'
     : either.format(some.map((one) => troubleWords[one]));
 }

@@ -38,12 +38,13 @@ export function bugLines(bugs: readonly WordedBug[], isMore: boolean): readonly 
 
 /** What is no bug, but is not told by a verdict on one guarantee. */
 export function asideLines(outcome: Checked): readonly string[] {
-  const { remarks, limits } = verdictOf(outcome);
+  const { gaps, remarks, limits } = verdictOf(outcome);
   const { reading } = outcome;
   const others =
     reading?.otherEntries.map((entry) => `--entry ${/^[\w.,]+$/.test(entry) ? entry : `'${entry}'`}`) ?? [];
   const aboutLimits = [limitWords.note, ...goalLines(limits, 'broken'), lessonLine(limitWords.lesson)];
   return [
+    ...part(verdictTitles.gaps, gaps),
     ...part(verdictTitles.remarks, remarks),
     ...part(verdictTitles.limits, limits.length > 0 ? aboutLimits : []),
     ...part(verdictTitles.reading, [

@@ -1,7 +1,7 @@
 // The verdict on a lock in words. The page and the terminal only arrange them.
 import type { BrokenRun, Checked, CodeFault, LockReading, Rejected, ViolatedFinding } from '../question.ts';
 import { bugsOf, harmlessOf, type LockBug } from './bugs.ts';
-import { goalLines, guaranteeWords, troublesText } from './guarantee-words.ts';
+import { goalLines, troublesText } from './guarantee-words.ts';
 
 export type WordedBug = LockBug & {
   /** Such as “line 37: A deletes B’s lock”. */
@@ -12,11 +12,13 @@ export type WordedBug = LockBug & {
 };
 
 export type LockVerdict = {
-  readonly kind: 'bug' | 'no-bug' | 'undecided';
+  readonly kind: 'bug' | 'no-bug' | 'partly' | 'undecided';
   readonly headline: string;
   readonly bugs: readonly WordedBug[];
   /** Flaws that are no bugs. */
   readonly remarks: readonly string[];
+  /** What the search has left out. */
+  readonly gaps: readonly string[];
   readonly undecided: readonly string[];
   readonly limits: readonly ViolatedFinding[];
   readonly held: readonly string[];
@@ -27,6 +29,7 @@ export const verdictTitles = {
   repair: 'Repair',
   remarks: 'Also worth mending',
   undecided: 'Not decided, so these may break',
+  gaps: 'Not checked',
   limits: 'What no lease can prevent',
   reading: 'How the code was run',
   held: 'What held',
@@ -68,6 +71,18 @@ function stepsOf({ frames }: BrokenRun, reading?: LockReading): WordedBug['steps
   });
 }
 
+const maxNamedInHeadline = 3;
+const gapAdvice =
+  'The rest showed no bug. Review this part yourself, or call it from a function `fencepost(ctx, work)` in the file.';
+const all = new Intl.ListFormat('en-GB');
+
+function gapsOf({ unrun = [], reading }: Checked, maxNamed = unrun.length): readonly string[] {
+  const places = unrun.map(({ name, line }) => name ?? placeOf(line, reading));
+  const more = places.length > maxNamed ? [`${places.length - maxNamed} more`] : [];
+  const never = places.length > 0 ? [`${all.format([...places.slice(0, maxNamed), ...more])} never ran`] : [];
+  return [...never, ...(reading?.gaps ?? [])];
+}
+
 export function verdictOf(outcome: Checked): LockVerdict {
   const { findings, warnings, reading, isPartial } = outcome;
   const bugs = bugsOf(outcome).map((bug) => ({
@@ -88,21 +103,25 @@ export function verdictOf(outcome: Checked): LockVerdict {
   const undecided = ofKind('unknown');
   const reason = isPartial ? 'the search has not ended' : undecided.length > 0 && 'the search reached its limit';
   const noBug = reading?.assumptions?.length ? 'No bug found, but a setting can turn the lock off' : 'No bug found';
-  const uncalled = reading?.uncalled ?? [];
-  const withGap = (line: string): string =>
-    uncalled.length > 0 && line.startsWith(guaranteeWords['only-owner-renews'].held)
-      ? `${line} This does not cover ${uncalled.join(' or ')}.`
-      : line;
+  const gaps = gapsOf(outcome, maxNamedInHeadline);
+  const clean = gaps.length > 0 ? `Partly checked: ${gaps[0]}` : noBug;
   return {
-    kind: bugs.length > 0 ? 'bug' : reason ? 'undecided' : 'no-bug',
-    headline: bugs.length > 0 ? bugsHeadline(bugs) : reason ? `No verdict: ${reason}` : noBug,
+    kind: bugs.length > 0 ? 'bug' : reason ? 'undecided' : gaps.length > 0 ? 'partly' : 'no-bug',
+    headline: bugs.length > 0 ? bugsHeadline(bugs) : reason ? `No verdict: ${reason}` : clean,
+    gaps:
+      gaps.length > 0
+        ? [
+            ...gapsOf(outcome).map((gap) => `${gap.replace(/^(the|no|line) /, asSentence)}.`),
+            ...(bugs.length > 0 || reason ? [] : [gapAdvice]),
+          ]
+        : [],
     bugs,
     remarks: [...warnings.filter(({ cause }) => !cause), ...harmlessOf(outcome)].map((flaw) =>
       asSentence(withLocation(flaw, reading)),
     ),
     undecided,
     limits: findings.filter((one) => one.kind === 'violated').filter(({ isUnavoidable }) => isUnavoidable),
-    held: ofKind('holds').map(withGap),
+    held: ofKind('holds'),
   };
 }
 
@@ -116,13 +135,12 @@ const objectWords = {
 };
 
 export function readingLines(reading: LockReading): readonly string[] {
-  const { entry, client, standIns, objects, isInternal, uncalled = [], assumptions = [], notes = [] } = reading;
+  const { entry, client, standIns, objects, isInternal, assumptions = [], notes = [] } = reading;
   return [
     `Called ${entry}, with ${client} as the client.`,
     isInternal && 'It is not exported. The exported functions may choose another lock, and were not checked.',
     objects && objectWords[objects],
     ...assumptions,
-    uncalled.length > 0 && `Never called, so not checked: ${uncalled.map((name) => `\`${name}\``).join(', ')}.`,
     standIns.length > 0 && `These were not run, and got a stub that does nothing: ${standIns.join(', ')}.`,
     ...notes,
   ].filter((line) => typeof line === 'string');

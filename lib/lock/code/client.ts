@@ -31,6 +31,8 @@ export type ClientSettings = WaitSettings & {
   readonly lastCall?: Ms;
   /** Its variables start again after each call without success, as if it were restarted. That makes fewer states. */
   readonly isForgetful?: boolean;
+  /** Of a client's calls without success, so many leave their state. Default: 1. */
+  readonly keptCalls?: number;
   readonly hold: Ms;
   /** The work ends with an error. */
   readonly workFails?: boolean;
@@ -222,7 +224,7 @@ function onReturn(process: Process, draft: Draft, by: NodeId, hasSucceeded: bool
 
 /** After a call that has left nothing behind, the process is as it was before, however the call went. */
 function forgetIfIdle(
-  { histories, isStruckWhenIdle, isStopwatch, isForgetful }: Process,
+  { histories, isStruckWhenIdle, isStopwatch, isForgetful, keptCalls = 1 }: Process,
   draft: Draft,
   history: CodeHistory,
 ): void {
@@ -233,7 +235,9 @@ function forgetIfIdle(
     histories.after(history, { number, value: null }, draft.clock).actions.length === 0;
   if (jobs.length > 0 || history.requests.length > 0 || !history.timers.every(isIdle)) return;
   const kept =
-    isDone || isForgetful || !histories.keepsState ? histories.at(0) : (beforeSecondFailure(history) ?? history);
+    isDone || isForgetful || !histories.keepsState
+      ? histories.at(0)
+      : (beforeLateFailure(history, keptCalls) ?? history);
   for (const timer of kept === history ? [] : history.timers)
     draft.commands.push({ do: 'cancelTimer', key: timerKey(timer) });
   draft.state = {
@@ -244,13 +248,14 @@ function forgetIfIdle(
   };
 }
 
-/** A client's second call without success is taken to change no variable, or there would be no end to its states. */
-function beforeSecondFailure(history: CodeHistory): CodeHistory | null {
+/** A client's later calls without success are undone, or there would be no end to its states. */
+function beforeLateFailure(history: CodeHistory, keptCalls: number): CodeHistory | null {
   let first = history;
   while (first.before && !first.before.hasReturned) first = first.before;
   const { before, turns } = first;
   const answer = turns.at(-1)?.answer;
   if (!before || !answer || !('call' in answer) || before.timers.length > 0) return null;
+  if (turns.filter((turn) => 'call' in turn.answer).length <= keptCalls) return null;
   const isSame = (by: NodeId): boolean => before.calls[by]?.hasWorked === history.calls[by]?.hasWorked;
   return !callOf(history, answer.call).hasWorked && Object.keys(history.calls).every(isSame) ? before : null;
 }

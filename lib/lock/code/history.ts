@@ -33,7 +33,7 @@ export type Played = { readonly actions: readonly CodeAction[]; readonly readsCl
 
 /** The engine has no interpreter, so it gets one. */
 export type Code = {
-  /** Does the file have variables that may outlive a call? */
+  /** False only if it is shown that no call leaves anything for the next. */
   readonly keepsState: boolean;
   /** Plays the turns from the start, and returns what the code does in the last. */
   play(who: NodeId, turns: readonly CodeTurn[]): Played;

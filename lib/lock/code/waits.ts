@@ -19,8 +19,9 @@ const EXACT_WAITS = 2;
 export function ticksOfTimer(settings: WaitSettings, history: CodeHistory, { ms, by }: CodeTimer): Ms {
   const { msPerTick, minBackOff, lease } = settings;
   const { hasWorked, waits } = callOf(history, by);
-  // Rounding must not make a renewal miss a lease that it would have met.
-  const latest = ms < lease ? Math.max(1, Math.ceil(lease / msPerTick) - 1) : MAX_TIMER;
+  // Rounding must not make a renewal miss a lease that it would have met, nor the one after a failed renewal.
+  const tries = hasWorked && msPerTick > 1 && 2 * ms < lease ? 2 : 1;
+  const latest = ms < lease ? Math.max(1, Math.floor(Math.ceil(lease / msPerTick) / tries) - 1) : MAX_TIMER;
   const ticks = Math.min(Math.ceil(ms / msPerTick), latest);
   return !hasWorked && waits > EXACT_WAITS ? Math.max(ticks, minBackOff) : ticks;
 }

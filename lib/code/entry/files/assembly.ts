@@ -2,12 +2,12 @@
 import type { ClientKind } from '../../runtime/host.ts';
 import { loadingText } from '../../runtime/imports/index.ts';
 import type { ModulePlan } from '../../runtime/imports/parts.ts';
-import { keepsState } from '../../sandbox/compile.ts';
 import type { Assembly } from '../../sandbox/interpreter.ts';
 import { preludeOf } from '../../sandbox/prelude.ts';
+import { isLogger } from '../../source/logging.ts';
+import { demoNamesOf } from './demos.ts';
 import type { CodeModule } from './module.ts';
 import { type LockProject, resolveImport } from './project.ts';
-import { nodesIn, textOf } from './syntax.ts';
 
 const commandCall =
   /\b(?!multi|pipeline|batch)([\w$]+)(?:\(\))?[)!?]*\.(?:setnx|eval|evalsha|defineCommand|set(?=\([^;]{0,300}\bnx\b))\(/gi;
@@ -26,7 +26,10 @@ export function assemblyFor(project: LockProject, kind: ClientKind): Assembly {
   };
   const plans = modules.map((module) => planOf(modules, module));
   const prelude = preludeOf(text, kind, loadingText(plans, settings));
-  return { text, script, prelude };
+  const files = modules
+    .map(({ compiled }, at) => ({ ...compiled, firstLine: project.files[at - 1]?.firstLine ?? 1 }))
+    .filter((file) => !isLogger(file));
+  return { text, script, prelude, files, demoNames: demoNamesOf(project.main, project.main.demos) };
 }
 
 function planOf(modules: readonly CodeModule[], module: CodeModule): ModulePlan {
@@ -39,6 +42,7 @@ function planOf(modules: readonly CodeModule[], module: CodeModule): ModulePlan 
   };
   const imports = module.imports.map(({ path, name }) => {
     const file = resolveImport(modules, module, path);
+    if (file && isLogger(file.compiled)) return [path, 'logger'];
     return [path, file ? modules.indexOf(file) : name];
   });
   const waitsFor = awaits(module)
@@ -49,18 +53,4 @@ function planOf(modules: readonly CodeModule[], module: CodeModule): ModulePlan 
   // A wrapper may need a class that the main file imports only as a type.
   const others = module.path ? [] : modules.map(({ path }, at) => [`./${path}`, at]);
   return { imports: Object.fromEntries([...others, ...imports]), freeNames: module.freeNames, waitsFor };
-}
-
-/** A service lives as long as its process, so one call may leave something in it for the next. */
-export function changesState(module: CodeModule): boolean {
-  const constructors = nodesIn(module.top, /^MethodDeclaration$/, /^Block$/)
-    .map((node) => textOf(module, node))
-    .filter((text) => /^(\w+\s+)?constructor\b/.test(text));
-  const rest = constructors.reduce((text, one) => text.replace(one, ''), module.text);
-  const changes = /\b(this|self|that)\.[#\w.]+(\[[^\]]*\])?\s*(\+\+|--|([-+]|\?\?|\|\|)?=[^=])|\.(push|add|delete)\(/;
-  return (
-    keepsState(module.code) ||
-    changes.test(rest) ||
-    /\bnew (Weak)?(Map|Set)\b|\breturn\s+(\{|async|function)[\s\S]*\blet\s/.test(module.code)
-  );
 }

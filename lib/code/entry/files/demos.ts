@@ -1,6 +1,15 @@
 // Finds the statements with which a file uses its own lock or starts an application, such as `main()` at its end.
 // They would compete with the clients of the search.
-import { childrenOf, functionNodes, nodesIn, type ParsedText, type Syntax, textOf, wordsOf } from './syntax.ts';
+import {
+  argumentsOf,
+  childrenOf,
+  functionNodes,
+  nodesIn,
+  type ParsedText,
+  type Syntax,
+  textOf,
+  wordsOf,
+} from './syntax.ts';
 
 const usesLock = /\b(?!define)\w*(acquire|[lL]ock|Acquire|[eE]xclusive(ly)?)\s*\(/;
 const makesLock =
@@ -40,3 +49,10 @@ export function demosOf(file: ParsedText): readonly Syntax[] {
     return isDemo;
   });
 }
+
+/** The functions without parameters that these statements call, such as `main`. */
+export const demoNamesOf = (file: ParsedText, demos: readonly Syntax[]): readonly string[] =>
+  demos
+    .flatMap((demo) => nodesIn(demo, /^CallExpression$/, functionNodes))
+    .filter((call) => argumentsOf(call).length === 0)
+    .map((call) => textOf(file, call.firstChild));

@@ -1,6 +1,18 @@
 // Adds calls to compiled code, so that the sandbox sees a stub that decides a branch, and errors that the code
 // catches. `$watch` is in runtime/imports/watch.ts.
-import { applyEdits, childrenOf, nodesIn, parseScript, type Syntax, type TextEdit, textOf } from './syntax.ts';
+import { loggingIn } from '../../source/logging.ts';
+import { type CompiledFile, markEdits } from '../../source/marks.ts';
+import {
+  applyEdits,
+  childrenOf,
+  errorIn,
+  insertAt,
+  isInside,
+  nodesIn,
+  type Syntax,
+  type TextEdit,
+  textOf,
+} from '../../source/syntax.ts';
 
 const values = /^(VariableName|MemberExpression|CallExpression|AwaitExpression)$/;
 const places = /^((If|While|Do)Statement|ForSpec|(Conditional|Unary|Binary|Call)Expression|CatchClause)$/;
@@ -12,12 +24,10 @@ const flags = /^((is_?)?(redis_?)?connected|(is_?(redis_?)?|redis_?)(ready|avail
 const readers =
   /^((Parenthesized|Conditional|Binary)Expression|VariableDeclaration|ReturnStatement|ArrowFunction|ArgList|Property)$/;
 
-const inserted = (at: number, text: string): TextEdit => ({ from: at, to: at, text });
-
-export function instrument(script: string): string {
-  const file = parseScript(script);
+export function instrument(file: CompiledFile): string {
   // An edit by a wrong tree could change what the code does.
-  if (nodesIn(file.top, /^⚠$/).length > 0) return script;
+  if (errorIn(file)) return file.text;
+  const logging = loggingIn(file);
   const calls: { readonly node: Syntax; readonly name: string; readonly first?: string }[] = [];
   const edits: TextEdit[] = [];
   const tested = new Set<number>();
@@ -35,6 +45,7 @@ export function instrument(script: string): string {
     }
   };
   for (const node of nodesIn(file.top, places)) {
+    if (logging.some((log) => isInside(node, log))) continue;
     const children = childrenOf(node);
     const [first, second] = children;
     const sign = textOf(file, node.name === 'BinaryExpression' ? second : first);
@@ -45,7 +56,7 @@ export function instrument(script: string): string {
     else if (node.name === 'CatchClause') {
       const start = (children.at(-1)?.from ?? 0) + 1;
       const name = textOf(file, node.getChild('VariableDefinition'));
-      if (name) edits.push(inserted(start, `$watch.caught(${name});`));
+      if (name) edits.push(insertAt(start, `$watch.caught(${name});`));
       else if (second?.name === 'Block')
         edits.push({ from: start - 1, to: start, text: '($error) {$watch.caught($error);' });
     } else if (node.name === 'CallExpression') {
@@ -68,9 +79,10 @@ export function instrument(script: string): string {
     calls.push({ node, name: 'state', first: `${JSON.stringify(label)}, ` });
   }
   const outerFirst = calls.toSorted((a, b) => b.node.to - a.node.to);
-  return applyEdits(script, [
-    ...calls.map(({ node }) => inserted(node.to, ')')),
-    ...outerFirst.map(({ node, name, first = '' }) => inserted(node.from, ` $watch.${name}(${first}`)),
+  return applyEdits(file.text, [
+    ...calls.map(({ node }) => insertAt(node.to, ')')),
+    ...markEdits(file),
+    ...outerFirst.map(({ node, name, first = '' }) => insertAt(node.from, ` $watch.${name}(${first}`)),
     ...edits,
   ]);
 }

@@ -1,5 +1,7 @@
 // Turns one file, as people have it at work, into a function. Every line stays in its place.
+
 import { plainText, transpile } from '../../sandbox/compile.ts';
+import type { CompiledFile } from '../../source/marks.ts';
 import { demosOf } from './demos.ts';
 import { type FileImport, importsOf } from './imports.ts';
 import { instrument } from './instrument.ts';
@@ -9,7 +11,9 @@ import {
   functionNodes,
   nodesIn,
   type ParsedText,
+  parseScript,
   parseSource,
+  type Syntax,
   type TextEdit,
   textOf,
   withoutComments,
@@ -20,6 +24,9 @@ export type CodeModule = ParsedText & {
   readonly path: string;
   /** The text without its comments. */
   readonly code: string;
+  readonly compiled: CompiledFile;
+  /** The statements that are left out. */
+  readonly demos: readonly Syntax[];
   /** A `SandboxModuleFile`. */
   readonly script: string;
   readonly imports: readonly FileImport[];
@@ -53,7 +60,7 @@ export function moduleOf(path: string, source: string): CodeModule {
     (field) => nodesIn(field, /^this$/, functionNodes).length > 0,
   );
   const movesFields = readsThis && /\bconstructor\s*\([\s\S]*?\b(private|public|protected|readonly)\s/.test(code);
-  const compiled = transpile(applyEdits(text, [...dropped, ...edits]), movesFields);
+  const compiled = { ...parseScript(transpile(applyEdits(text, [...dropped, ...edits]), movesFields)), path };
   const awaits = nodesIn(file.top, /^await$/, new RegExp(`${functionNodes.source}|^Property$`)).some(
     ({ from }) => !demos.some((demo) => demo.from <= from && from < demo.to),
   );
@@ -87,9 +94,13 @@ export function moduleOf(path: string, source: string): CodeModule {
     ...file,
     path,
     code,
+    compiled,
+    demos,
     script: `${start.join(' ')}${instrument(compiled)}\n}})`,
     imports: importsOf(file),
-    requires: [...new Set([...compiled.matchAll(/\brequire\s*\(\s*['"]([^'"\n]+)['"]/g)].map(([, name = '']) => name))],
+    requires: [
+      ...new Set([...compiled.text.matchAll(/\brequire\s*\(\s*['"]([^'"\n]+)['"]/g)].map(([, name = '']) => name)),
+    ],
     freeNames,
     awaits,
     isEdited: awaits || movesFields || edits.length > 0,
@@ -112,6 +123,14 @@ const globalEdits = (code: string): readonly TextEdit[] =>
 function dataModuleOf(path: string, text: string): CodeModule {
   const value = path.endsWith('.json') ? `JSON.parse(${JSON.stringify(text)})` : JSON.stringify(text);
   const script = `(function (exports, require, module) { module.exports = ${value};${text.replace(/[^\n]/g, '')}\n})`;
-  const rest = { imports: [], requires: [], freeNames: [], awaits: false, isEdited: true };
+  const rest = {
+    compiled: { ...parseScript(''), path },
+    demos: [],
+    imports: [],
+    requires: [],
+    freeNames: [],
+    awaits: false,
+    isEdited: true,
+  };
   return { text, top: parseSource('').top, path, code: '', script, ...rest };
 }

@@ -104,9 +104,15 @@ export function writtenAnswer(body: string): ValueShape {
   return { kind: 'plain', value: hasToken ? 'token' : true };
 }
 
+const isNumber = ({ value }: ValueShape): boolean => typeof value !== 'boolean' && Number(value) > 0;
+
+/** The first value of a counter, which the caller may use as a fencing token whatever its name. */
+export const hasCount = (shape: ValueShape, taking: readonly (readonly string[])[]): boolean =>
+  /\bincr/i.test(taking.join()) &&
+  [shape, ...Object.values(shape.members ?? {})].some(({ value }) => `${value}` === '1');
+
 /** The way from `name` to a token, if the code calls it a fencing token. */
 export function fenceIn(name: string, shape: ValueShape | undefined, body: string): string {
-  const isNumber = ({ value }: ValueShape): boolean => typeof value !== 'boolean' && Number(value) > 0;
   const members = Object.entries(shape?.members ?? {}).filter(([, one]) => isNumber(one));
   const isSaid = /fenc(e|ing)/i.test(body);
   const [member] =

@@ -3,12 +3,13 @@
 import type { CodeFault } from '../../question.ts';
 import type { ValueShape } from '../../runtime/imports/parts.ts';
 import { wordsOf } from '../files/syntax.ts';
-import { type AcquireAnswers, failureTest, fenceIn, writtenAnswer } from './answer.ts';
+import { type AcquireAnswers, failureTest, fenceIn, hasCount, writtenAnswer } from './answer.ts';
 import { type ArgumentChoices, argumentsFor } from './arguments.ts';
 import { decoratorIn, type LockEntry, sharedNames } from './entries.ts';
-import { assumedBy, findArguments, preparedLines, takesLock } from './find-arguments.ts';
+import { assumedBy, findArguments, mayBeShared, preparedLines, takesLock } from './find-arguments.ts';
 import { functionOf, type Harness, runOf, type WrapperRun } from './harness.ts';
-import { releaseCallsOf } from './release.ts';
+import { otherCallsOf, releaseCallsOf } from './release.ts';
+import { renewalAmong } from './renewal.ts';
 
 export type WrapperCandidate = {
   readonly wrapper: string;
@@ -18,11 +19,16 @@ export type WrapperCandidate = {
   readonly hasRelease: boolean;
   /** A sentence for each value that the wrapper has chosen for the caller. */
   readonly assumed?: readonly string[];
+  /** A clause for each of its guesses that could hide a bug. */
+  readonly gaps?: readonly string[];
+  /** The same, but it also calls a renewal that the file leaves to its caller, if there is one. */
+  withRenewal?(): WrapperCandidate;
   /** Why this wrapper cannot be trusted although it runs. */
   readonly doubt?: CodeFault;
 };
 
 export const isUsable = ({ run, doubt }: WrapperCandidate): boolean => takesLock(run) && !doubt;
+const tokenGap = 'the number that the caller gets was not tried as a fencing token';
 const deletes = /\b(del|unlink|delex|getdel|delete|release|unlock)\w*['"`]?\s*[(,]/i;
 
 /** The first that is usable and releases; or else the first that is usable; or else the first. */
@@ -92,6 +98,7 @@ function aroundWork(harness: Harness, entry: LockEntry, isLater: boolean): Wrapp
     wrapper,
     words: entry.name,
     assumed: assumedBy(entry, choices),
+    gaps: !fence && (typeof answers.free.value === 'number' || hasCount(answers.free, run.taking)) ? [tokenGap] : [],
     run: failure ? runOf(harness, wrapper) : run,
     hasRelease: deletes.test(harness.project.main.code),
   };
@@ -150,16 +157,26 @@ function pair(harness: Harness, entry: LockEntry, form: (typeof resultForms)[num
     ? answersOf(run, 'got')
     : { free: writtenAnswer(take.body), taken: undefined, hasWaited: false };
   const failure = flagTest(holder.path, answers, answersOf(run, 'holder')) ?? failureTest(variable, answers);
-  const work = `await work(${fenceIn(variable, answers.free, take.body)});`;
+  const fence = fenceIn(variable, answers.free, take.body);
+  const gaps = [
+    ...(!fence && hasCount(answers.free, run.taking) ? [tokenGap] : []),
+    ...(mayBeShared(entry, choices) ? ['no object was shared by several requests'] : []),
+  ];
+  const work = `await work(${fence});`;
   const start = [...preparedLines(entry, choices), takeOf(choices), `if (${failure ?? `!${variable}`}) return false;`];
-  const wrapperWith = (release?: string): string =>
-    functionOf([...start, ...(release ? ['try {', `  ${work}`, '} finally {', `  await ${release};`, '}'] : [work])]);
-  const calls = releaseCallsOf(project, entry, choices, { variable, shape: answers.free });
+  const wrapperWith = (release?: string, more = ''): string =>
+    functionOf([
+      ...start,
+      ...(release ? ['try {', `  ${work}${more}`, '} finally {', `  await ${release};`, '}'] : [work]),
+    ]);
+  const result = { variable, shape: answers.free };
+  const calls = releaseCallsOf(project, entry, choices, result);
   const candidateWith = (call: (typeof calls)[number] | undefined, own: WrapperRun): WrapperCandidate => ({
     wrapper: wrapperWith(call?.text),
     words: call ? `${entry.name} and ${call.name}` : entry.name,
     run: own,
     assumed: assumedBy(entry, choices),
+    gaps,
     hasRelease: call !== undefined,
   });
   if (!takesLock(run)) return candidateWith(calls[0], run);
@@ -169,7 +186,12 @@ function pair(harness: Harness, entry: LockEntry, form: (typeof resultForms)[num
   const candidates: WrapperCandidate[] = [];
   for (const call of calls) {
     const candidate = candidateWith(call, runOf(harness, wrapperWith(call.text)));
-    if (candidate.run.releases && takesLock(candidate.run)) return candidate;
+    const withRenewal = (): WrapperCandidate => {
+      const others = otherCallsOf(project, entry, choices, result);
+      const found = renewalAmong(harness, others, candidate, (more) => wrapperWith(call.text, more));
+      return found ? { ...candidate, wrapper: found.wrapper, gaps: [...gaps, found.gap] } : candidate;
+    };
+    if (candidate.run.releases && takesLock(candidate.run)) return { ...candidate, withRenewal };
     candidates.push(candidate);
   }
   // The caller may have to choose the owner, to name it again in the release.

@@ -1,4 +1,5 @@
 // Recognizes a file that brings its own wrapper: `withLock(ctx, work)` as in the exercises, or one that was pasted.
+import { errorIn } from '../../source/syntax.ts';
 import type { LockProject } from '../files/project.ts';
 import type { WrapperRun } from './harness.ts';
 import { namesIn } from './holders.ts';
@@ -53,5 +54,7 @@ export function ownWrapperIn(project: LockProject, file: WrapperRun): OwnWrapper
 export function isPlainProgram({ main, modules }: LockProject, file: WrapperRun, own: OwnWrapper): boolean {
   const importsLater = /^\s.*\b(import|require)\s*\(/m.test(main.code);
   const hasStubs = file.notes.stubs.some((name) => !main.freeNames.includes(name));
-  return own.isExported && modules.length === 1 && !main.isEdited && !hasStubs && !importsLater;
+  return (
+    own.isExported && modules.length === 1 && !main.isEdited && !errorIn(main.compiled) && !hasStubs && !importsLater
+  );
 }

@@ -28,21 +28,27 @@ export const takesLock = ({ works, lockKey }: WrapperRun): boolean => works && l
 const textsIn = (parameters: readonly LockParameter[]): readonly LockParameter[] =>
   flattenParameters(parameters).filter(({ role }) => role === 'text');
 
-export function preparedLines(
-  { holder, take, callback, releases }: LockEntry,
-  choices: ArgumentChoices,
-): readonly string[] {
-  const takesKey = textsIn(take.parameters).some(
+const takesKey = ({ holder, take }: LockEntry, choices: ArgumentChoices): boolean =>
+  textsIn(take.parameters).some(
     (one) =>
       purposeOf(one, choices) === 'key' &&
       (!one.isOptional ||
         !holder.preparations.some(({ parameters }) => textsIn(parameters).some((text) => !text.isOptional))),
   );
-  // If its release takes nothing, an object holds one lock at a time. But a framework makes only one of a service.
-  const holdsOne = !callback && !holder.isService && releases[0]?.parameters.every(({ role }) => role === 'callback');
+
+/** If its release takes nothing, an object holds one lock at a time. But a framework makes only one of a service. */
+const holdsOne = ({ holder, callback, releases }: LockEntry): boolean =>
+  !callback && !holder.isService && releases[0]?.parameters.every(({ role }) => role === 'callback') === true;
+
+/** Each call gets its own object, although one could serve them all. */
+export const mayBeShared = (entry: LockEntry, choices: ArgumentChoices): boolean =>
+  takesKey(entry, choices) && holdsOne(entry) && entry.holder.preparations.some(({ variable }) => variable);
+
+export function preparedLines(entry: LockEntry, choices: ArgumentChoices): readonly string[] {
+  const { holder, take } = entry;
   const name = choices.starts && leaseSettingIn(take.body);
   const setting = name ? [`${sandboxSettings}.${name} = ${leaseFor({ name, type: '', about: '' }, choices)};`] : [];
-  return [...setting, ...linesFor(holder.preparations, choices, takesKey && !holdsOne)];
+  return [...setting, ...linesFor(holder.preparations, choices, takesKey(entry, choices) && !holdsOne(entry))];
 }
 
 /** One without a default. */

@@ -30,6 +30,8 @@ type Observed = {
   /** A key that it has created before its work. */
   readonly lockKey: string | null;
   readonly leases: readonly Ms[];
+  /** Those that it sets after its work. */
+  readonly laterLeases: readonly Ms[];
   readonly releases: boolean;
   /** What a client that is alone asks of Redis before its work, and from then on. */
   readonly taking: Calls;
@@ -46,6 +48,7 @@ const idle: Observed = {
   works: false,
   lockKey: null,
   leases: [],
+  laterLeases: [],
   releases: false,
   taking: [],
   leaving: [],
@@ -139,6 +142,9 @@ function observed(sandbox: Sandbox): Observed {
     works,
     lockKey,
     leases: leasesOf(alone),
+    laterLeases: (alone.events.leases[0]?.terms ?? [])
+      .filter(({ step }) => step > (belief.untilStep ?? 0))
+      .map(({ lasts }) => lasts * timing.msPerTick),
     releases: released !== undefined,
     rival: { calls: callsOf(rival), hasWaited, gotIn: other !== undefined && other.from < (holder?.until ?? 0) },
     summary: JSON.stringify([both.actions, failed.actions], (key, value) => (key === 'line' ? 0 : value)),

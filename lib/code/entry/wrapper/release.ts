@@ -1,5 +1,8 @@
 // Writes the calls that may release a lock, the likeliest first. Release gets what acquire has returned.
+
 import type { ValueShape } from '../../runtime/imports/parts.ts';
+import { callsIn, commandsAmong, withCallers } from '../../source/lock-code.ts';
+import { nameOf } from '../../source/names.ts';
 import type { LockProject } from '../files/project.ts';
 import { wordsOf } from '../files/syntax.ts';
 import { memberText } from './answer.ts';
@@ -13,7 +16,7 @@ import {
   purposeOf,
 } from './arguments.ts';
 import { type LockEntry, releaseNames, releasesFor } from './entries.ts';
-import { lockFunctionOf } from './preparations.ts';
+import { type LockFunction, lockFunctionOf } from './preparations.ts';
 import type { LockParameter } from './roles.ts';
 
 /** `isSure`: nothing about it was guessed, so if it does not release, that is the code's bug. */
@@ -31,16 +34,50 @@ export function releaseCallsOf(
   result: AcquireResult,
 ): readonly ReleaseCall[] {
   const { variable, shape } = result;
-  const methods = Object.entries(shape.members ?? {})
+  const own = shape.kind === 'function' ? [lockFunctionOf(project, 'release', variable, shape)] : [];
+  const named = releasesFor({ ...entry.take, name: 'acquire' }, methodsOf(project, result));
+  return callsOf([...own, ...named.slice(0, 1), ...entry.releases.slice(0, 2)], entry, choices, result);
+}
+
+/** The functions with lock code that the file itself never calls, each with the arguments that a release would get. */
+export function otherCallsOf(
+  project: LockProject,
+  entry: LockEntry,
+  choices: ArgumentChoices,
+  result: AcquireResult,
+): readonly ReleaseCall[] {
+  const { compiled } = project.main;
+  const calls = callsIn(compiled);
+  const writers = withCallers(calls, commandsAmong(calls)).flatMap(({ functions }) =>
+    functions.map((one) => nameOf(compiled, one)),
+  );
+  const others = [...methodsOf(project, result), ...entry.holder.functions].filter(
+    ({ name }) =>
+      name !== entry.take.name &&
+      writers.includes(name) &&
+      !releaseNames.test(wordsOf(name)) &&
+      !calls.some((call) => call.name === name),
+  );
+  return others.flatMap((one) => callsOf([one], entry, choices, result).slice(0, 2));
+}
+
+const methodsOf = (project: LockProject, { variable, shape }: AcquireResult): readonly LockFunction[] =>
+  Object.entries(shape.members ?? {})
     .filter(([, { kind }]) => kind === 'function')
     .map(([name, member]) =>
       lockFunctionOf(project, /^\d/.test(name) ? 'release' : name, variable + memberText(name), member),
     );
-  const own = shape.kind === 'function' ? [lockFunctionOf(project, 'release', variable, shape)] : [];
-  const named = releasesFor({ ...entry.take, name: 'acquire' }, methods);
-  return [...own, ...named.slice(0, 1), ...entry.releases.slice(0, 2)].flatMap((release) => {
-    const isReturned = !entry.releases.includes(release);
-    const name = own.includes(release)
+
+function callsOf(
+  functions: readonly LockFunction[],
+  entry: LockEntry,
+  choices: ArgumentChoices,
+  result: AcquireResult,
+): readonly ReleaseCall[] {
+  return functions.flatMap((release) => {
+    const isReturned = ![...entry.releases, ...entry.holder.functions].includes(release);
+    const isResult = release.callee === result.variable;
+    const name = isResult
       ? 'the function that it returns'
       : isReturned
         ? `${release.name} of its result`
@@ -74,7 +111,7 @@ export function releaseCallsOf(
       (set) =>
         `${release.callee}(${argumentsFor(release.parameters, { ...choices, level: 0 }, (one) => set.get(one) ?? sameAs(one, entry, choices))})`,
     );
-    const isSure = own.includes(release) || (releaseNames.test(wordsOf(release.name)) && release.line !== null);
+    const isSure = isResult || (releaseNames.test(wordsOf(release.name)) && release.line !== null);
     const distinct = [...new Set(texts)];
     isComplete &&= distinct.length <= maxCalls;
     return distinct.slice(0, maxCalls).map((text, at) => ({ name, text, isSure: isSure && isComplete && at === 0 }));

@@ -1,5 +1,7 @@
 // The parameters of a function that the sandbox has found, with all that the source says about them.
+
 import type { ValueShape } from '../../runtime/imports/parts.ts';
+import { withoutMarks } from '../../source/marks.ts';
 import type { CodeModule } from '../files/module.ts';
 import { type LockProject, moduleAt } from '../files/project.ts';
 import { childrenOf, lineAt, nodesIn, type ParsedText, parseSource, type Syntax, textOf } from '../files/syntax.ts';
@@ -77,7 +79,7 @@ function read(project: LockProject, text: string): Signature {
   const parameters = (typed ?? plain).map((one) => ({ ...one, about: `${one.about} ${aboutOf(one.name)}` }));
   return {
     parameters,
-    body: text.replace(/ \$watch\.(state\("[^"]*", |\w+\()/g, '('),
+    body: withoutMarks(text).replace(/ \$watch\.(state\("[^"]*", |\w+\()/g, '('),
     about,
     line,
     isPrivate: /^\s*(private|protected)\b/.test(lines[at] ?? ''),

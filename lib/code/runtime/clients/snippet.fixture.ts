@@ -1,8 +1,7 @@
 // Runs a few lines of code in the sandbox, and answers their commands with a function of the test.
 import type { Code, CodeRequest, CodeTurn, RedisReply } from '#lib/lock/index.ts';
 import { nodeInterpreter } from '../../interpreter.fixture.ts';
-import { compile } from '../../sandbox/compile.ts';
-import { openSandbox, type Sandbox } from '../../sandbox/interpreter.ts';
+import { assemblyOf, openSandbox, type Sandbox } from '../../sandbox/interpreter.ts';
 import { preludeOf } from '../../sandbox/prelude.ts';
 import type { ClientKind } from '../host.ts';
 
@@ -17,7 +16,7 @@ type Answer = (request: CodeRequest) => RedisReply | Promise<RedisReply>;
 /** `body` is the body of an async function, which has `ctx` and `require`. */
 export function openSnippet(body: string, kind?: ClientKind): Sandbox {
   const text = `export async function withLock(ctx) { ctx.redis.echo(await (${shown})((async () => { ${body} })())); }`;
-  return openSandbox(interpreter, { text, script: compile(text), prelude: preludeOf(text, kind) });
+  return openSandbox(interpreter, { ...assemblyOf(text), prelude: preludeOf(text, kind) });
 }
 
 export function runSnippet(body: string, answer: Answer, kind?: ClientKind): ReturnType<typeof playSnippet> {

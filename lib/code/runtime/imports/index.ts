@@ -9,6 +9,7 @@ import { sandboxWatch } from './watch.ts';
 export const noNotes: SandboxNotes = {
   values: {},
   stubs: [],
+  random: [],
   branches: {},
   guards: {},
   called: {},

@@ -20,6 +20,8 @@ export type SandboxNotes = {
   readonly values: { [who: string]: { [name: string]: ValueShape } };
   /** The imports that got a stub. */
   readonly stubs: string[];
+  /** The application's own functions that count as random for their names alone. */
+  readonly random: string[];
   /** The stubs that have decided a branch, with its line, and those that were called and are no logger. */
   readonly branches: { [label: string]: number | null };
   /** Those that were tested and count as true: the client, and what says that it is set up or connected. */

@@ -48,6 +48,8 @@ export function sandboxStubs(parts: ImportParts, state: StubState, settings: Stu
     if (/^(sleep|delay|wait)(Ms|For)?$/.test(name) && args.length > 0) return sleep(Number(args[0]));
     if (is('quiet', label)) return callback && /span|trace/i.test(name) ? callback(make(`${label}.span`)) : make(label);
     if (isRandom.test(name) || /^(shortid|randomstring)\.generate$/i.test(label)) {
+      const isOwn = !/^(uuid\w{0,2}|randomUUID|nanoid|ulid|cuid|shortid|v[147]|generate)$/i.test(name);
+      if (isOwn && !notes.random.includes(name)) notes.random.push(name);
       if (!args.some(isKey)) return randomId();
     }
     if (/config|env|setting/i.test(label) && /^get/.test(name) && typeof args[0] === 'string') {

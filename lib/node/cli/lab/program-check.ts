@@ -18,7 +18,7 @@ import type { ProgressReporter } from './progress.ts';
 import { lockFilesOf } from './reading/program-files.ts';
 import { inTime } from './time-limit.ts';
 
-const strictCodes: Record<LockVerdict['kind'], number> = { 'no-bug': 0, bug: 1, undecided: 3 };
+const strictCodes: Record<LockVerdict['kind'], number> = { 'no-bug': 0, bug: 1, partly: 3, undecided: 3 };
 
 /** Returns the exit code. */
 export async function checkProgram(
@@ -38,7 +38,8 @@ export async function checkProgram(
     const ttl = hasTtl || (sandbox.takesContext && !isSurvey(flags)) ? flags.choices.ttl : realTtl;
     const program = inTime(() => (hasTtl ? programOf : programWithOwnTtl)(sandbox, ttl));
     const { kind } = verdictOf(answer({ file, program, reading, flags, print, reporter }));
-    return flags.given.has('strict') ? strictCodes[kind] : 0;
+    const isNarrowed = kind === 'partly' && flags.entry !== undefined;
+    return flags.given.has('strict') && !isNarrowed ? strictCodes[kind] : 0;
   } catch (error) {
     if (!(error instanceof CodeError)) throw error;
     const pathOf = (imported: string | null): string => (imported ? path.join(path.dirname(file), imported) : file);
@@ -105,7 +106,12 @@ function answer({ file, program, reading, flags, print, reporter }: Asking): Che
   }
 
   const answers = results.map((one) => one.answer);
-  const outcome = { ...outcomeOf(program, answers), warnings: ended.at(-1)?.warnings ?? [], reading };
+  const outcome = {
+    ...outcomeOf(program, answers),
+    warnings: ended.at(-1)?.warnings ?? [],
+    unrun: ended.at(-1)?.unrun,
+    reading,
+  };
   sayNewBugs(outcome);
   if (isByProperty) say(asideLines(outcome));
   else say([...(toldBugs.size > 0 ? [] : [headlineFor(flags, verdictOf(outcome))]), ...closingLines(outcome)]);

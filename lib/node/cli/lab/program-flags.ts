@@ -25,7 +25,8 @@ const aboutFlag: Readonly<Record<string, string>> = {
   fault: `What may go wrong, as KIND:COUNT, such as pause:1. The kinds are ${listed(programFaults, 'and')}.`,
   ttl: 'The lease that the code is given, if it takes one, in milliseconds.',
   entry: 'The function or method to call, if not the one that is found first. The answer names the others.',
-  strict: 'Exit with 1 on a bug, and with 3 if the search ends without a verdict.',
+  strict:
+    'Exit with 1 on a bug, and with 3 if there is no verdict or, without --entry, the lock is only partly checked.',
   json: 'Print JSON.',
 };
 

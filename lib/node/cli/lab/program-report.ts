@@ -82,7 +82,7 @@ const quoted = (word: string): string => (/^[\w.,/-]+$/.test(word) ? word : `'${
 
 /** What the whole verdict says about this answer, and about the program. */
 function verdictFields({ program, flags, outcome }: Asked, answer: SearchAnswer) {
-  const { reading, warnings } = outcome;
+  const { reading, warnings, unrun = [] } = outcome;
   const verdict = verdictOf(outcome);
   const finding = findingOf(program, answer);
   const bug = verdict.bugs.find(({ findings }) => findings.some((one) => one === finding));
@@ -103,6 +103,8 @@ function verdictFields({ program, flags, outcome }: Asked, answer: SearchAnswer)
       lesson: cause && wordsFor(cause, reading).lesson,
     })),
     ...reading,
+    uncalled: unrun.flatMap(({ name }) => name ?? []),
+    unrun: unrun.map(({ name, line }) => ({ name, ...placeOf(line, reading) })),
   };
 }
 

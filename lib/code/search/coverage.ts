@@ -1,0 +1,114 @@
+// The lock code that no run has reached. Whatever was guessed about how to call a lock, such code prevents “No bug
+// found”.
+import type { CodeAction } from '#lib/lock/index.ts';
+import type { UnrunCode } from '../question.ts';
+import type { Sandbox } from '../sandbox/interpreter.ts';
+import { type CallSite, callsIn, commandsAmong, withCallers } from '../source/lock-code.ts';
+import { type CompiledFile, markOf, returnedBy } from '../source/marks.ts';
+import { declaredBy, nameOf } from '../source/names.ts';
+import {
+  ancestorsOf,
+  argumentsOf,
+  isFunction,
+  isInside,
+  lineAt,
+  nodesIn,
+  type Syntax,
+  textOf,
+} from '../source/syntax.ts';
+import type { Runner } from './runner.ts';
+import { type CodeTrial, requestsOf } from './trial.ts';
+
+type Place = Pick<CallSite, 'file' | 'node'>;
+type Known = { readonly runner: Runner; readonly lockKey: string | null; readonly alone: CodeTrial };
+
+/** Without `isSurvey`, faults were left out on purpose, so only the functions that nothing calls count. */
+export function unrunIn(sandbox: Sandbox, { runner, lockKey, alone }: Known, isSurvey: boolean): readonly UnrunCode[] {
+  const { files, demoNames } = sandbox;
+  const marks = new Set(sandbox.marks());
+  const calls = files.flatMap((file) => callsIn(file));
+  const ran = calls.filter(({ mark }) => marks.has(mark));
+  const lineOf = ({ file }: Place, offset: number): number =>
+    (files.find((one) => one === file)?.firstLine ?? 1) + lineAt(file.text, offset) - 1;
+  const callsAt = (actions: readonly CodeAction[]): readonly CallSite[] =>
+    ran.filter((call) => {
+      const [first, last] = [lineOf(call, call.node.from), lineOf(call, call.node.to)];
+      return actions.some((one) => 'line' in one && one.line !== null && first <= one.line && one.line <= last);
+    });
+  const workAt = alone.actions.findIndex((action) => action.do === 'work');
+  const commands = commandsAmong(calls).filter((call) => !isForOtherKey(call, lockKey));
+  const grants = callsAt(requestsOf({ actions: alone.actions.slice(0, workAt) })).filter((one) =>
+    commands.includes(one),
+  );
+  const taking = withCallers(ran, grants);
+  const works = callsAt(alone.actions.slice(workAt, workAt + 1)).filter(callsParameter);
+  // The main file may only pass the lock on.
+  const own = new Set([files[0], ...works.map(({ file }) => file), taking.at(-1)?.file]);
+  const isDemo = (call: CallSite): boolean =>
+    !commands.includes(call) && call.functions.some((one) => demoNames.includes(nameOf(call.file, one)));
+  const isWork = (call: CallSite): boolean =>
+    callsParameter(call) &&
+    works.some(({ name, functions }) => name === call.name && isInside(call.node, functions.at(-1) ?? call.node));
+  const unrun = [
+    ...withCallers(calls, commands).filter((call) => !isDemo(call)),
+    ...calls.filter(isWork),
+    ...taking.flatMap((call) => (works.some((work) => isBeside(work, call)) ? [] : grantsBeside(call))),
+  ].filter(({ file, node }) => own.has(file) && !marks.has(markOf(file, node)));
+  const scripts = unrun.length === 0 && files[0] ? unsentScripts(files[0], runner) : [];
+
+  const found = [...unrun, ...scripts].map((place): UnrunCode => {
+    const { file, node } = place;
+    const isUnrun = (one: Syntax): boolean => !ran.some((call) => call.file === file && isInside(call.node, one));
+    const whole = ancestorsOf(node).findLast((one) => isFunction(one) && nameOf(file, one) && isUnrun(one));
+    return { name: whole ? nameOf(file, whole) : null, line: lineOf(place, (whole ?? node).from) };
+  });
+  return found
+    .filter((one, at) => found.findIndex(({ name, line }) => (name ?? line) === (one.name ?? one.line)) === at)
+    .filter(({ name }) => isSurvey || (name && !calls.some((call) => call.name === name)))
+    .sort((a, b) => a.line - b.line);
+}
+
+const callsParameter = ({ file, name, receiver, functions }: CallSite): boolean =>
+  !receiver && functions.some((one) => declaredBy(file, one).includes(name));
+
+const isBeside = (one: CallSite, { file, functions: [around] }: CallSite): boolean =>
+  one.file === file && around !== undefined && isInside(one.node, around);
+
+/** The answers of a function that takes the lock, but for those that plainly say no. */
+function grantsBeside({ file, functions: [around] }: CallSite): readonly Place[] {
+  const isNo = (value: Syntax | null | undefined): boolean =>
+    /^(false|null|undefined|0|)$/.test(textOf(file, value)) || textOf(file, value?.firstChild) === 'Promise.reject';
+  const refuses = (value: Syntax | undefined): boolean => {
+    const members = value?.getChildren('Property').map(({ lastChild }) => lastChild) ?? [];
+    return isNo(value) || (members.some(isNo) && !members.some((one) => textOf(file, one) === 'true'));
+  };
+  return (around ? nodesIn(around, /^ReturnStatement$/) : [])
+    .filter((node) => ancestorsOf(node).find(isFunction)?.from === around?.from && !refuses(returnedBy(node)))
+    .map((node) => ({ file, node }));
+}
+
+/** Such as a cache's `del('page:' + id)`: the key begins otherwise than the lock's, and the command takes no lock. */
+function isForOtherKey({ file, node, name }: CallSite, lockKey: string | null): boolean {
+  if (!lockKey || !/^(del|unlink|set|p?setex|h?incr(by)?|hset)$/i.test(name)) return false;
+  let [start] = argumentsOf(node);
+  while (start?.name === 'BinaryExpression') start = start.firstChild ?? undefined;
+  const prefix = start?.name.endsWith('String') && /^.([\w:-]+)/.exec(textOf(file, start))?.[1];
+  return !!prefix && prefix !== name && !lockKey.includes(prefix) && !/nx|lock|mutex|lease/i.test(textOf(file, node));
+}
+
+/** Lua scripts that write, and that Redis has never got. */
+function unsentScripts(file: CompiledFile, runner: Runner): readonly Place[] {
+  const lettersOf = (text: string): string => text.replace(/\\[nrt]|\W/g, '');
+  const texts = ['A', 'B', 'C']
+    .flatMap((client) => runner.histories(client).all.flatMap(requestsOf))
+    .flatMap(({ calls }) => calls.flatMap(([name, text = '']) => (name === 'EVAL' ? text : [])));
+  const sent = [...new Set(texts)].map(lettersOf).join();
+  return nodesIn(file.top, /^(Template)?String$/)
+    .filter((node) => {
+      const parts = textOf(file, node).split(/\$\{[^}]*\}/);
+      return parts.some(
+        (part) => /\bredis\.p?call\W+(?!h?get\b|p?ttl|exists)\w/i.test(part) && !sent.includes(lettersOf(part)),
+      );
+    })
+    .map((node) => ({ file, node }));
+}
