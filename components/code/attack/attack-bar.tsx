@@ -11,12 +11,12 @@ import type { AttackState } from './use-code-attack.ts';
 const failureWords = {
   stopped: 'Stopped. There is no verdict.',
   'not-loaded': 'The interpreter did not load. Check your connection.',
-  hung: 'The attack hung and was ended. There is no verdict.',
   failed: 'The attack could not run. There is no verdict.',
 } as const;
 
 function statusOf(state: AttackState | null): string {
   if (!state) return '';
+  if (state.kind === 'running' && state.isSilent) return 'This is taking long. You can wait or stop.';
   if (state.kind === 'running') return state.progress ? 'Attacking…' : 'Starting…';
   if (state.kind === 'rejected') return state.line === null ? state.words : `Line ${state.line}: ${state.words}`;
   if (state.kind !== 'checked') return failureWords[state.kind];

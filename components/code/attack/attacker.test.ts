@@ -32,23 +32,26 @@ afterEach(() => {
 async function started() {
   const attacker = makeAttacker();
   const onEnd = vi.fn();
-  const sent = attacker.start({ source: '' }, { onProgress: () => {}, onEnd });
+  const onSilence = vi.fn();
+  const sent = attacker.start({ source: '' }, { onProgress: () => {}, onSilence, onEnd });
   const worker = workers[0]!;
   worker.say({ kind: 'ready' });
   await sent;
   expect(worker.postMessage).toHaveBeenCalledOnce();
-  return { attacker, onEnd, worker };
+  return { attacker, onEnd, onSilence, worker };
 }
 
-test('a worker that stops reporting is ended, and one that reports is not', async () => {
-  const { onEnd, worker } = await started();
+test('a silent worker is reported, and its verdict counts however late it comes', async () => {
+  const { onEnd, onSilence, worker } = await started();
   vi.advanceTimersByTime(15_000);
   worker.say({ kind: 'progress', progress: { done: 0.5, states: 9, trouble: 'pause' } });
   vi.advanceTimersByTime(15_000);
-  expect(onEnd).not.toHaveBeenCalled();
-  vi.advanceTimersByTime(5_000);
-  expect(onEnd.mock.calls).toEqual([[{ kind: 'hung' }]]);
-  expect(worker.terminate).toHaveBeenCalledOnce();
+  expect(onSilence).not.toHaveBeenCalled();
+  vi.advanceTimersByTime(600_000);
+  expect(onSilence).toHaveBeenCalledOnce();
+  const outcome = { kind: 'checked', findings: [], bounds: [] };
+  worker.say({ kind: 'done', outcome });
+  expect(onEnd.mock.calls).toEqual([[outcome]]);
 });
 
 test('a verdict that arrives after Stop is dropped', async () => {

@@ -1,13 +1,15 @@
-// The page's side of the worker: loads it with QuickJS, runs one attack at a time, and ends a worker that hangs.
+// The page's side of the worker: loads it with QuickJS, runs one attack at a time, and notices when it is silent.
 import type { Attack, AttackProgress, CheckOutcome } from '#lib/code/question.ts';
 import { makeMemo } from '#lib/memo.ts';
 import type { WorkerMessage, WorkerRequest } from './messages.ts';
 
 /** An attack that ends without a verdict on the code. */
-export type AttackFailure = { readonly kind: 'not-loaded' | 'hung' | 'failed' };
+export type AttackFailure = { readonly kind: 'not-loaded' | 'failed' };
 
 export type Listener = {
   readonly onProgress: (progress: AttackProgress) => void;
+  /** The attack goes on. A page has no CPU clock, so it cannot tell stuck code from a slow or suspended device. */
+  readonly onSilence: () => void;
   readonly onEnd: (result: CheckOutcome | AttackFailure) => void;
 };
 
@@ -71,7 +73,7 @@ export function makeAttacker(): Attacker {
 
   function watchSilence(): void {
     clearTimeout(silence);
-    silence = setTimeout(() => end({ kind: 'hung' }), maxSilenceMs);
+    silence = setTimeout(() => running?.listener.onSilence(), maxSilenceMs);
   }
 
   function hear(message: WorkerMessage): void {

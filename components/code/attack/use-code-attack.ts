@@ -5,7 +5,12 @@ import { type AttackFailure, makeAttacker } from './attacker.ts';
 
 /** `progress` is null while the interpreter loads. `found` has the verdicts so far. */
 export type AttackState =
-  | { readonly kind: 'running'; readonly progress: AttackProgress | null; readonly found?: Checked }
+  | {
+      readonly kind: 'running';
+      readonly progress: AttackProgress | null;
+      readonly found?: Checked;
+      readonly isSilent?: true;
+    }
   | { readonly kind: 'stopped'; readonly found?: Checked }
   | AttackFailure
   | CheckOutcome;
@@ -38,6 +43,10 @@ export function useCodeAttack(goals?: readonly Goal[]): LiveAttack {
             found = progress.found ?? found;
             show({ kind: 'running', progress, found });
           },
+          onSilence: () =>
+            setLatest((last) =>
+              last?.state.kind === 'running' ? { ...last, state: { ...last.state, isSilent: true } } : last,
+            ),
           onEnd(result) {
             show(result);
             if (result.kind === 'checked' || result.kind === 'rejected') onOutcome?.(result);

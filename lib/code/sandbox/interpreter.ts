@@ -14,15 +14,9 @@ import { type CompiledFile, marksName } from '../source/marks.ts';
 import { mayKeepState } from '../source/state.ts';
 import { compile } from './compile.ts';
 import { toCodeError } from './errors.ts';
-import {
-  maxChecksPerTurn,
-  maxJobsPerTurn,
-  maxMegabytes,
-  maxMsPerTurn,
-  maxReportLength,
-  maxStackBytes,
-} from './limits.ts';
+import { maxChecksPerTurn, maxJobsPerTurn, maxMegabytes, maxReportLength, maxStackBytes } from './limits.ts';
 import { fileName, preludeOf } from './prelude.ts';
+import { reportProgress } from './progress.ts';
 
 export type Interpreter = QuickJSWASMModule;
 
@@ -89,13 +83,11 @@ export function openSandbox(interpreter: Interpreter, code: string | Assembly): 
   const runtime = scope.manage(interpreter.newRuntime({ maxStackSizeBytes: maxStackBytes }));
   const context = scope.manage(runtime.newContext());
   let checks = 0;
-  let deadline = 0;
   let work = 0;
   runtime.setInterruptHandler(() => {
     work += 20;
     checks += 1;
-    if (checks === 1) deadline = performance.now() + maxMsPerTurn;
-    else if (performance.now() > deadline) checks += maxChecksPerTurn;
+    if (checks === 1) reportProgress();
     return checks > maxChecksPerTurn;
   });
 

@@ -8,8 +8,6 @@ export const maxMegabytes = 32;
 export const maxStackBytes = 128 * 1024;
 /** QuickJS asks after every 10,000 jumps and calls whether to go on. */
 export const maxChecksPerTurn = 100;
-/** For a loop around slow built-ins, which makes few jumps. Far more than the jumps above take on a phone. */
-export const maxMsPerTurn = 10_000;
 /** Callbacks of promises. */
 export const maxJobsPerTurn = 10_000;
 export const maxReportLength = 100_000;
