@@ -1,12 +1,13 @@
-/** The mistakes that have a usual repair, and `other` for the rest. */
+/** The mistakes that have a usual repair, and `other` where the run proves none of them. */
 export type BugCause =
-  | `${'blind' | 'checked' | 'early' | 'failed' | 'skipped'}-release`
+  | `${'blind' | 'checked' | 'early' | 'timed' | 'failed' | 'skipped'}-release`
   | `${'same' | 'shared'}-owner`
   | `${'no' | 'late' | 'refused' | 'short' | 'stray' | 'removed'}-expiry`
-  | `${'blind' | 'late' | 'endless'}-renewal`
+  | `${'blind' | 'late' | 'failed' | 'stopped' | 'endless'}-renewal`
   | `${'late' | 'clock' | 'forgotten'}-token`
   | `ignored-${'reply' | 'error' | 'timeout'}`
   | `${'dropped' | 'refused'}-options`
+  | 'abandoned-wait'
   | 'missing-script'
   | 'shared-state'
   | 'no-lock'

@@ -90,10 +90,12 @@ function Bug({ bug, isAlone, onRun }: { bug: WordedBug; isAlone: boolean; onRun:
           <InlineCode text={words} />
         </p>
       ))}
-      <p className="mt-3 border-l-[3px] border-ink pl-3">
-        <span className="font-semibold">{verdictTitles.repair}:</span> <InlineCode text={repair} />{' '}
-        <LessonLink lesson={lesson} about={happens} />
-      </p>
+      {repair && lesson && (
+        <p className="mt-3 border-l-[3px] border-ink pl-3">
+          <span className="font-semibold">{verdictTitles.repair}:</span> <InlineCode text={repair} />{' '}
+          <LessonLink lesson={lesson} about={happens} />
+        </p>
+      )}
       {first && (
         <>
           <p className="mt-3 text-sm text-muted">

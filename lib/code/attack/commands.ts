@@ -25,11 +25,13 @@ export function holderAt({ leases }: Chronicle, { steps }: Trace, step: number):
   )?.who;
 }
 
-/** A string, or the fields and values of a hash. */
-function valuesIn({ nodes }: World, key: string | null): readonly string[] {
-  const memory = nodes.redis?.memory as { keys?: Record<string, { value: string | string[] }> } | null;
-  return [memory?.keys?.[key ?? '']?.value ?? []].flat();
-}
+/** A value is a string, or the fields and values of a hash. */
+type Keys = { readonly [key: string]: { readonly value: string | string[] } };
+
+export const keysIn = ({ nodes }: World): Keys => (nodes.redis?.memory as { keys?: Keys } | null)?.keys ?? {};
+
+const valuesIn = (world: World, key: string | null): readonly string[] =>
+  [keysIn(world)[key ?? '']?.value ?? []].flat();
 
 export function commandsOf(trace: Trace, events: Chronicle, lockKey: string | null): readonly ExecutedCommand[] {
   return trace.steps.flatMap(({ move, world }, step) => {

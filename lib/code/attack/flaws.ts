@@ -1,11 +1,15 @@
 // Faults that the guarantees do not see, such as a program that is safe because it does nothing. Single runs find them,
 // and such a program does not pass an exercise. For other locks they are warnings.
-import { type CodeHistory, MAX_RELEASE_TICKS } from '#lib/lock/index.ts';
+import { type CodeHistory, FOREVER, MAX_RELEASE_TICKS } from '#lib/lock/index.ts';
 import type { BugCause, CodeFlaw, Goal } from '../question.ts';
 import { linesOf } from '../report/places.ts';
 import { appliesTo } from '../search/goals.ts';
+import { isThousandfold } from '../search/lease.ts';
 import { type CodeProgram, maxLeaseFactor } from '../search/program.ts';
 import { type CodeTrial, requestsOf, trial } from '../search/trial.ts';
+import { blameIn } from './blame.ts';
+import { evidenceOf } from './evidence.ts';
+import { wrongToken } from './wrong-token.ts';
 
 type Check = (program: CodeProgram, goals: readonly Goal[]) => CodeFlaw | false;
 
@@ -83,19 +87,19 @@ const renewsTooLong: Check = ({ runner, lockKey, leases, alone }) => {
   const [first, ...later] = events.leases[0]?.terms ?? [];
   const term = later.find(({ lasts }) => lasts > longest && (first?.lasts ?? 0) <= longest);
   const words = 'This renewal makes the lease far longer, so a crash after it blocks the other clients.';
-  return term !== undefined && fault('wrong-unit', words, linesOf(trace)[term.step]);
+  if (!first || !term) return false;
+  const cause =
+    term.until >= FOREVER ? 'removed-expiry' : isThousandfold(term.lasts, first.lasts) ? 'wrong-unit' : 'other';
+  return fault(cause, words, linesOf(trace)[term.step]);
 };
 
 /** A search has no long quiet time, in which a counter with an expiry starts again. */
 const forgetsTokens: Check = (program) => {
   const { runner, lockKey, leases, alone, hasTokens } = program;
   const second = Math.ceil((1000 * Math.max(...leases)) / alone.msPerTick);
-  const [first, later] = hasTokens ? trial(runner, { lockKey, second }).events.beliefs : [];
-  const isLower = first !== undefined && later !== undefined && later.fence <= first.fence;
-  return (
-    isLower &&
-    fault('forgotten-token', 'After a long quiet time, the next token is not higher than the last.', workLine(program))
-  );
+  const blame = hasTokens && wrongToken(evidenceOf(program, trial(runner, { lockKey, second })));
+  const words = 'After a long quiet time, the next token is not higher than the last.';
+  return !!blame && fault(blame.cause, words, workLine(program));
 };
 
 const lacksToken: Check = (program, goals) =>
@@ -103,6 +107,8 @@ const lacksToken: Check = (program, goals) =>
   fault('other', 'The work gets no fencing token. Pass it as work(token).', workLine(program));
 
 const hasWrongUnit: Check = ({ wrongUnit }) => wrongUnit !== null && { ...wrongUnit, cause: 'wrong-unit' };
+
+const hasOddLease: Check = ({ oddLease }) => oddLease ?? false;
 
 /** ioredis makes a text of an object with options. Code that catches the error hides this. */
 const sendsObject: Check = ({ runner }) => {
@@ -117,11 +123,14 @@ const sendsObject: Check = ({ runner }) => {
 
 const losesPatience: Check = (program) => {
   const lost = program.lostPatience();
-  return lost !== null && fault(lost.cause ?? null, lost.words, lost.line);
+  if (!lost) return false;
+  const { cause, line } = blameIn(evidenceOf(program, lost.run), 'one-believer');
+  return fault(cause, lost.words, line);
 };
 
 const checks = [
   hasWrongUnit,
+  hasOddLease,
   losesPatience,
   takesNoLock,
   worksTwice,

@@ -1,47 +1,69 @@
-// What only the text of the code shows about a command: the options that its author wrote, and what handles its error.
+// What only the syntax tree shows about a command: the options that its author wrote, and what handles its error.
+import { argumentsOf, calleeOf, callsIn, coversLine, itemsOf, nameIn } from '../source/calls.ts';
 import {
+  childrenOf,
   functionNodes,
   lineAt,
   nodesIn,
+  type ParsedText,
   parseSource,
   type Syntax,
   textOf,
-  withoutComments,
-} from '../entry/files/syntax.ts';
+} from '../source/syntax.ts';
 import type { ExecutedCommand } from './commands.ts';
+
+const setOptions = ['NX', 'EX', 'PX'];
 
 /** The call of `set` has NX or an expiry, and the client has not sent it. */
 export function dropsOptions(text: string, { line, calls }: ExecutedCommand): boolean {
-  const sent = calls.find(([name]) => name === 'SET')?.slice(3);
-  if (!sent || line === null || (/\bNX\b/i.test(sent.join()) && /\b[EP]X/i.test(sent.join()))) return false;
+  const words = calls.find(([name]) => name === 'SET')?.slice(3);
+  const sent = setOptions.filter((option) => words?.some((word) => word.toUpperCase() === option));
+  if (!words || line === null || sent.length > 1) return false;
   const file = parseSource(text);
-  const call = nodesIn(file.top, /^CallExpression$/).findLast(
-    (node) => /\.set$/.test(textOf(file, node.firstChild)) && covers(text, node, line),
+  const sets = callsIn(file).filter((call) => calleeOf(file, call) === 'set' && coversLine(file, call, line));
+  return sets.some((call) =>
+    argumentsOf(call)
+      .slice(2)
+      .some((argument) => {
+        const written = optionsIn(file, argument).filter((option) => setOptions.includes(option.toUpperCase()));
+        const isSent = (option: string): boolean => sent.includes(option.toUpperCase());
+        const isUpper = (option: string): boolean => setOptions.includes(option);
+        // If another option in the same form is sent, the client understands it, and this one is only undefined.
+        return written.some((option) => !written.some((other) => isSent(other) && isUpper(other) === isUpper(option)));
+      }),
   );
-  const written = withoutComments(parseSource(textOf(file, call)));
-  const options = [...written.matchAll(/,\s*['"`](NX|EX|PX)['"`]\s*[,)]|[{,]\s*(NX(?=:\s*true)|EX|PX)\s*:/gi)];
-  return options.some(([, word, key]) => !sent.some((one) => one.toUpperCase() === (word ?? key)?.toUpperCase()));
 }
+
+function optionsIn(file: ParsedText, argument: Syntax): readonly string[] {
+  if (argument.name.endsWith('String')) return [nameIn(file, argument)];
+  if (argument.name !== 'ObjectExpression') return [];
+  return itemsOf(argument).flatMap(({ firstChild, lastChild }) =>
+    isFalsy(file, lastChild) ? [] : nameIn(file, firstChild),
+  );
+}
+
+const isFalsy = (file: ParsedText, node: Syntax | null | undefined): boolean =>
+  !node || ['false', 'null', 'undefined'].includes(textOf(file, node));
 
 /** The line at which the code goes on after the command at `line` has failed, if a handler is around it. */
 export function handlerLine(text: string, line: number | null): number | null {
   if (line === null) return null;
   const file = parseSource(text);
   const handlerOf = (node: Syntax): Syntax | null => {
-    if (!node.firstChild || (node.name !== 'TryStatement' && !/\.\s*catch$/.test(textOf(file, node.firstChild))))
-      return null;
+    if (!node.firstChild || (node.name !== 'TryStatement' && calleeOf(file, node) !== 'catch')) return null;
     const guarded = node.getChild('Block') ?? node.firstChild;
-    return covers(text, guarded, line) ? (node.getChild('CatchClause') ?? node.getChild('ArgList')) : null;
+    return coversLine(file, guarded, line) ? (node.getChild('CatchClause') ?? node.getChild('ArgList')) : null;
   };
   const handler = nodesIn(file.top, /^(TryStatement|CallExpression)$/)
     .flatMap((node) => handlerOf(node) ?? [])
-    .findLast((node) => !node.getChild('Block')?.getChild('ThrowStatement'));
+    .findLast((node) => !nodesIn(node, /^Block$/)[0]?.getChild('ThrowStatement'));
   if (!handler) return line;
   const grant = nodesIn(handler, /^ReturnStatement$/, functionNodes).find(
-    (node) => !/^return\s*(false|null|undefined)?;?$/.test(textOf(file, node)),
+    (node) =>
+      !isFalsy(
+        file,
+        childrenOf(node).find(({ name }) => name !== 'return' && name !== ';'),
+      ),
   );
   return lineAt(text, (grant ?? handler).from);
 }
-
-const covers = (text: string, { from, to }: Syntax, line: number): boolean =>
-  lineAt(text, from) <= line && line <= lineAt(text, to);

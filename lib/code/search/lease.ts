@@ -1,7 +1,11 @@
 // How long a program's lock lasts, and whether that is the length which its author meant.
-import type { Ms } from '#lib/lock/index.ts';
+
+import type { CodeRequest, Ms } from '#lib/lock/index.ts';
 import { shortDuration } from '#lib/units.ts';
 import type { CodeFault } from '../question.ts';
+import { amountReader } from '../source/amounts.ts';
+import { argumentsOf, calleeOf, callsIn, coversLine } from '../source/calls.ts';
+import { parseSource, type Syntax } from '../source/syntax.ts';
 import type { Runner } from './runner.ts';
 import { type CodeTrial, leasesOf, requestsOf, trial } from './trial.ts';
 
@@ -41,69 +45,62 @@ function deadlineOf(runner: Runner, lockKey: string | null, expiry: Ms): Ms | nu
   return Math.abs(free - runner.ttl) <= runner.ttl / 10 ? runner.ttl : Number(free.toPrecision(2));
 }
 
-const leaseName = /ttl|lease|expir|timeout|lock|duration/i;
-const unitNames = {
-  ms: /(^|_)ms$|Ms$|MS$|[mM]illi|MILLI/,
-  seconds: /(^|_)(s|S|secs?|SECS?)$|Secs?$|(?<!milli_?)seconds/i,
-};
+/** One length is about a thousand times the other. */
+export const isThousandfold = (one: Ms, other: Ms): boolean => Math.abs(Math.abs(Math.log10(one / other)) - 3) < 0.5;
 
-/** The numbers that the code gives to names such as `LOCK_TTL_MS`. */
-function namedAmounts(text: string, unit: keyof typeof unitNames): readonly number[] {
-  const assignments = text.matchAll(
-    /\b(\w{1,60})(?:: number)? ?[=:] ?(?:[^\n;,]{1,80}?(?:\?\?|\|\|) ?)?(\d[\d_]*(?: ?\* ?\d[\d_]*){0,4})/g,
-  );
-  return [...assignments].flatMap(([, name = '', product = '']) => {
-    const isMs = unitNames.ms.test(name);
-    if (!leaseName.test(name) || (unit === 'ms' ? !isMs : isMs || !unitNames.seconds.test(name))) return [];
-    return product.split('*').reduce((all, factor) => all * Number(factor.replaceAll('_', '')), 1);
-  });
+/** The command that sets the lease, and the number that it has for it. */
+function sentLease(
+  alone: CodeTrial,
+  lease: Ms,
+): { readonly request: CodeRequest; readonly amount: number } | undefined {
+  const setsExpiry = ({ calls }: CodeRequest): boolean => calls.some(([name = '']) => /SET|EXPIRE|EVAL/.test(name));
+  return requestsOf(alone)
+    .filter(setsExpiry)
+    .flatMap((request) =>
+      [lease, lease / 1000]
+        .filter((amount) => request.calls.flat().includes(String(amount)))
+        .map((amount) => ({ request, amount })),
+    )[0];
 }
 
-/** In milliseconds: the times that comments state on the lines with this number, such as `3000 // 3 seconds`. */
-function statedLeases(text: string, amount: number): readonly Ms[] {
-  return text.split('\n').flatMap((line) => {
-    const [code = '', comment = ''] = line.slice(0, 300).split(/\/[/*]/);
-    const [, count, unit] = /\b(\d+) ?(s|secs?|seconds?|mins?|minutes?)\b/i.exec(comment) ?? [];
-    const isLease =
-      /ttl|lease|expir|\b[EP]X\b/i.test(code) && code.replaceAll('_', '').match(/\d+/g)?.includes(String(amount));
-    return unit && isLease ? Number(count) * (/^s/i.test(unit) ? 1000 : 60_000) : [];
-  });
+/** The lease that was meant, if the name of the number that reaches Redis states another unit, as `TTL_MS` for `EX`. */
+export function meantLease(text: string, alone: CodeTrial, lease: Ms): Ms | null {
+  const sent = sentLease(alone, lease);
+  if (!sent) return null;
+  const file = parseSource(text);
+  const { calls, line } = sent.request;
+  const commands = calls.filter((words) => words.includes(String(sent.amount))).map(([name]) => name);
+  const named = callsIn(file).filter((call) => commands.includes(calleeOf(file, call).toUpperCase()));
+  const isHere = (call: Syntax): boolean => coversLine(file, call, line ?? 0);
+  // A transaction is put together on other lines, and a script may have a name of its own.
+  const sending = [named.filter(isHere), calls.length > 1 ? named : [], callsIn(file).filter(isHere)].find(
+    (some) => some.length > 0,
+  );
+  const amounts = (sending ?? [])
+    .flatMap(argumentsOf)
+    .flatMap(amountReader(file))
+    .filter(({ value }) => value === sent.amount);
+  const isStated = (meant: Ms): boolean => amounts.length > 0 && amounts.every(({ stated }) => stated === meant);
+  return [lease / 1000, lease * 1000].find(isStated) ?? null;
 }
 
 const hour = 3_600_000;
-/** No lock at work has a lease of so few milliseconds, but many have one of so many seconds. */
-const maxMistakenMs = 90;
 
-/**
- * The lease that was meant, if a fixed one is in the wrong unit. The code's names or comments tell, or else the
- * number: 30000 seconds is no round time. `isReal`: the code is no model whose times are all a few milliseconds.
- */
-export function meantLease(text: string, lease: Ms, isReal: boolean): Ms | null {
-  const ms = namedAmounts(text, 'ms');
-  const seconds = namedAmounts(text, 'seconds');
-  if (ms.includes(lease) || seconds.includes(lease / 1000)) return null;
-  const stated = [lease / 1000, lease * 1000].find((meant) =>
-    statedLeases(text, Math.min(lease, meant)).includes(meant),
-  );
-  if (stated !== undefined) return stated;
+/** A remark on a fixed lease whose number would be more usual in the other unit. */
+export function oddLeaseOf(alone: CodeTrial, lease: Ms): CodeFault | null {
   const isRound = lease % hour === 0 && (lease <= 48 * hour || lease % (24 * hour) === 0);
-  const isTooLong =
-    lease >= 1e6 &&
-    (ms.includes(lease / 1000) || seconds.includes(lease / 1e6) || (lease >= 5e6 && lease % 1e6 === 0 && !isRound));
-  if (isTooLong) return lease / 1000;
-  return seconds.includes(lease) || (lease < 1000 && ms.includes(lease * 1000)) || (isReal && lease <= maxMistakenMs)
-    ? lease * 1000
-    : null;
+  if (lease >= 1000 && (lease % 1e6 !== 0 || isRound)) return null;
+  const other = shortDuration(lease < 1000 ? lease : lease / 1e6);
+  const words = `The lease lasts ${shortDuration(lease / 1000)}. If you meant ${other}, check its unit.`;
+  return { line: sentLease(alone, lease)?.request.line ?? null, words };
 }
 
-/** The fault, if the lease is about a thousand times longer or shorter than `ttl`. */
+/** The fault, if the lease is about a thousand times longer or shorter than the `ttl` that is known to be meant. */
 export function wrongUnitOf(alone: CodeTrial, leases: readonly Ms[], ttl: Ms): CodeFault | null {
-  const lease = leases.find((ms) => Math.abs(Math.abs(Math.log10(ms / ttl)) - 3) < 0.5);
+  const lease = leases.find((ms) => isThousandfold(ms, ttl));
   if (lease === undefined) return null;
-  const amount = String(lease > ttl ? lease / 1000 : lease);
-  const requests = requestsOf(alone);
-  const request = requests.find(({ calls }) => calls.flat().includes(amount)) ?? requests[0];
-  const [unit, meant] = lease > ttl ? ['seconds', lease / 1e6] : ['milliseconds', lease];
-  const words = `The lease lasts ${shortDuration(lease / 1000)}, not ${shortDuration(meant)}: Redis reads ${amount} as ${unit}.`;
-  return { line: request?.line ?? null, words };
+  const sent = sentLease(alone, lease);
+  const reason = sent ? `: Redis reads ${sent.amount} as ${sent.amount === lease ? 'milliseconds' : 'seconds'}` : '';
+  const words = `The lease lasts ${shortDuration(lease / 1000)}, not ${shortDuration(lease > ttl ? lease / 1e6 : lease)}${reason}.`;
+  return { line: (sent?.request ?? requestsOf(alone)[0])?.line ?? null, words };
 }

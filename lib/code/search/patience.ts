@@ -1,17 +1,17 @@
 // Finds a waiter that gives up waiting and works anyway. The search's timers fire late, so it would not get there.
 import type { Ms } from '#lib/lock/index.ts';
 import { shortDuration } from '#lib/units.ts';
-import type { CodeFlaw } from '../question.ts';
 import type { Runner } from './runner.ts';
-import { requestsOf, trial } from './trial.ts';
+import { type CodeTrial, trial } from './trial.ts';
 
-/** After so many of the code's milliseconds, it works although the holder's lease still runs. */
-export type LostPatience = CodeFlaw & { readonly after: Ms };
+/** After so many of the code's milliseconds, it works while the holder still does. */
+export type LostPatience = { readonly after: Ms; readonly words: string; readonly run: CodeTrial };
 
 export function lostPatienceOf(runner: Runner, lockKey: string | null, lease: Ms): LostPatience | null {
   const hold = Math.floor(0.9 * lease);
   const plan = { lockKey, second: 1, msPerTick: 1, hold, isOnTime: true, retry: 2 * lease, maxSteps: 2000 };
-  const { events, actions } = trial(runner, plan);
+  const run = trial(runner, plan);
+  const { events, actions } = run;
   const [holder, waiter] = events.beliefs;
   const own = actions.filter((one) => 'by' in one && one.by === 'B');
   const waits = own.slice(
@@ -19,11 +19,9 @@ export function lostPatienceOf(runner: Runner, lockKey: string | null, lease: Ms
     own.findIndex((one) => one.do === 'work'),
   );
   if (!holder || !waiter || waiter.from >= hold || waits.filter((one) => one.do === 'timer').length <= 2) return null;
-  const isTaken = events.leases.some(({ who, fromStep }) => who === 'B' && fromStep < waiter.fromStep);
   return {
     after: waiter.from,
-    cause: isTaken ? 'takeover' : 'ignored-reply',
-    line: requestsOf({ actions: waits }).at(-1)?.line ?? null,
-    words: `After ${shortDuration((waiter.from - 1) / 1000)} of waiting, a client works although the holder’s lease still runs.`,
+    run,
+    words: `After ${shortDuration((waiter.from - 1) / 1000)} of waiting, a client starts its work while the holder still works.`,
   };
 }

@@ -7,7 +7,7 @@ import type { CodeFault, UnrunCode } from '../question.ts';
 import type { Sandbox } from '../sandbox/interpreter.ts';
 import { timesOnlyItself } from './clocks.ts';
 import { unrunIn } from './coverage.ts';
-import { meantLease, measuredLeases, wrongUnitOf } from './lease.ts';
+import { meantLease, measuredLeases, oddLeaseOf, wrongUnitOf } from './lease.ts';
 import { type LostPatience, lostPatienceOf } from './patience.ts';
 import { type LateChange, lateChangeOf } from './refusals.ts';
 import { type ReleaseHabit, releaseOf } from './release.ts';
@@ -45,6 +45,8 @@ export type CodeProgram = ReleaseHabit &
     /** Its run is long, so it is made when it is first needed. */
     lostPatience(): LostPatience | null;
     readonly wrongUnit: CodeFault | null;
+    /** Only for a fixed lease that is taken as it is written. Null if it looks usual. */
+    readonly oddLease?: CodeFault | null;
     /** One client's run, without a fault. */
     readonly alone: CodeTrial;
   };
@@ -58,7 +60,10 @@ export const maxLeaseFactor = 4;
 export const programOf = (sandbox: Sandbox, ttl: Ms): CodeProgram => completed(sandbox, timesOf(sandbox, ttl));
 
 /** The part that is needed to choose a ttl. */
-type Timed = Pick<CodeProgram, 'runner' | 'lockKey' | 'alone' | 'timers' | 'leases' | 'deadline' | 'hasLease'>;
+type Timed = Pick<
+  CodeProgram,
+  'runner' | 'lockKey' | 'alone' | 'timers' | 'leases' | 'deadline' | 'hasLease' | 'oddLease'
+>;
 
 function timesOf(sandbox: Sandbox, ttl: Ms): Timed {
   const runner = runnerOf(sandbox, ttl);
@@ -96,7 +101,7 @@ function completed(sandbox: Sandbox, timed: Timed): CodeProgram {
     unrun: (isSurvey) => unrunIn(sandbox, timed, isSurvey),
     ...sharingOf(runner, lockKey, Math.max(...leases)),
     lostPatience: () => once('', () => (waits ? lostPatienceOf(runner, lockKey, Math.min(...leases, 2 ** 26)) : null)),
-    wrongUnit: wrongUnitOf(alone, leases, runner.ttl),
+    wrongUnit: 'oddLease' in timed ? null : wrongUnitOf(alone, leases, runner.ttl),
     ...releaseOf(alone, lockKey, hasRelease),
   };
 }
@@ -150,8 +155,11 @@ function ownTimesOf(sandbox: Sandbox, usual: Ms): Timed {
   if (other instanceof CodeError) return first;
   const otherLease = Math.max(...other.leases);
   if (otherLease === lease) {
-    const own = meantLease(sandbox.text, lease, !isShort) ?? (lease > USUAL.ttl ? lease : usual);
-    return own === usual ? first : timesOf(sandbox, own);
+    const meant = meantLease(sandbox.text, first.alone, lease);
+    const own = meant ?? (isShort && lease <= USUAL.ttl ? usual : lease);
+    const timed = own === usual ? first : timesOf(sandbox, own);
+    // A model's times are all a few milliseconds.
+    return meant ? timed : { ...timed, oddLease: isShort && lease < 1000 ? null : oddLeaseOf(timed.alone, lease) };
   }
   const countsSeconds = Math.max(lease, ...first.timers) >= 1000 && otherLease <= maxLeaseFactor * other.runner.ttl;
   return isShort && countsSeconds ? other : first;

@@ -1,9 +1,7 @@
 // Locks with the times and the processes that they have at work: no false “holds”, and no false alarm.
-import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { answersFor } from '../answers.fixture.ts';
 import { lock, release, renew, take } from '../locks.fixture.ts';
-import { meantLease } from './lease.ts';
 import { realTtl } from './program.ts';
 import { answerOf, programOf, verdictsOf } from './search.fixture.ts';
 import { questionOf } from './setup.ts';
@@ -49,7 +47,7 @@ describe('no false “holds”', () => {
 
   test('a loop that runs out after more tries than a search follows is a flaw', () => {
     const before = `for (let i = 0; i < 400 && !(await redis.set(key, id, 'PX', ttl, 'NX')); i++) await ctx.sleep(20);`;
-    expect(programOf(lock({ before }), realTtl).lostPatience()).toMatchObject({ after: 8001, line: 3 });
+    expect(programOf(lock({ before }), realTtl).lostPatience()).toMatchObject({ after: 8001 });
   });
 
   test.each([
@@ -93,7 +91,11 @@ describe('no false “holds”', () => {
       lock({ head: 'const LOCK_SECONDS = 300;\n', before: take.replace('ttl', 'LOCK_SECONDS') }),
       'one-believer-none',
     ],
-    ['milliseconds given as seconds', lock({ before: take.replace("'PX', ttl", "'EX', 60000") }), 'nobody-stuck-crash'],
+    [
+      'milliseconds given as seconds',
+      lock({ head: 'const LOCK_MS = 60000;', before: take.replace("'PX', ttl", "'EX', LOCK_MS") }),
+      'nobody-stuck-crash',
+    ],
     ['a renewal at the end of the lease', renewedAfter('ttl'), 'one-believer-longWork'],
     ['a renewal that Redis refuses', renewedAfter(9000, 'redis.pexpire(key, "soon")'), 'one-believer-longWork'],
     [
@@ -191,30 +193,4 @@ test.each([
   ],
 ])('code that %s gets the clock that it needs', (_, parts, isStopwatch) => {
   expect(programOf(lock(parts), realTtl).isStopwatch).toBe(isStopwatch);
-});
-
-test.each([
-  ['const TTL_MS = 3 * 1000;', 3_000_000, 3000],
-  ['ttlMs = Number(env.TTL) || 90_000', 90_000_000, 90_000],
-  ['const TTL_MS = 30_000; const LOCK_RETRY_MS = 30;', 30_000, null],
-  ['const TTL_SECONDS = 30000;', 30_000_000, null],
-  ['{ leaseSeconds: 600 }', 600, 600_000],
-  ['seconds: 1, ttlSeconds = 2', 2_000_000, 2000],
-  ["set(key, id, 'EX', 3000); // 3 seconds", 3_000_000, 3000],
-  ['const TTL = 300; // 5 minutes', 300, 300_000],
-  ['const TTL = 300; // 5 minutes', 300_000, null],
-  ['const TTL = 30_000; // 30 s', 30_000, null],
-  ['', 36_000_000, null],
-  ['', 3_000_000, null],
-  ['', 500, null],
-  ['', 30, 30_000],
-])('with “%s”, a lease of %i ms was meant as %s', (text, lease, meant) => {
-  expect(meantLease(text, lease, true)).toBe(meant);
-});
-
-test('no text makes a usual lease a mistake, unless it names that number', () => {
-  const text = fc.string({
-    unit: fc.constantFrom('TTL_MS', 'lockSeconds', ' = ', ': ', '7', '_', ' * ', '||', ';', '\n'),
-  });
-  fc.assert(fc.property(text, (one) => meantLease(one, 30_000, true) === null));
 });

@@ -11,8 +11,9 @@ export type LockBug = {
   readonly line: number | null;
   /** Such as “A deletes B’s lock”. */
   readonly happens: string;
-  readonly repair: string;
-  readonly lesson: string;
+  /** Both are null if no cause is proved. */
+  readonly repair: string | null;
+  readonly lesson: string | null;
   /** The first has the run to show. Empty if only a flaw shows the bug. */
   readonly findings: readonly ViolatedFinding[];
   /** The words of the flaws that show it. */
@@ -25,6 +26,10 @@ const sameAs: Partial<Record<BugCause, BugCause>> = {
   'missing-script': 'failed-release',
   'shared-owner': 'same-owner',
   'late-expiry': 'no-expiry',
+  'failed-renewal': 'late-renewal',
+  'stopped-renewal': 'late-renewal',
+  'abandoned-wait': 'ignored-reply',
+  'ignored-timeout': 'ignored-reply',
   'clock-token': 'late-token',
 };
 
@@ -32,8 +37,8 @@ const asClause = (sentence: string): string =>
   sentence.replace(/\.( .*)?$/, '').replace(/^[A-Z](?=[a-z]| [a-z])/, (first) => first.toLowerCase());
 
 function bugOf({ cause, line, who = 'A', whose = 'B' }: Blame, otherwise: string, reading?: LockReading): LockBug {
-  const { happens, repair, lesson } = wordsFor(cause, reading);
-  const words = happens.replace('WHOSE', whose).replace('WHO', who) || asClause(otherwise);
+  const { happens, repair = null, lesson = null } = wordsFor(cause, reading) ?? {};
+  const words = happens?.replace('WHOSE', whose).replace('WHO', who) ?? asClause(otherwise);
   return { id: sameAs[cause] ?? cause, cause, line, happens: words, repair, lesson, findings: [], details: [] };
 }
 
@@ -57,8 +62,15 @@ export function bugsOf({ findings, warnings, reading }: Checked): readonly LockB
     const bug = cause && { ...bugOf({ cause, line }, words, reading), details: [words] };
     return cause === 'other' && bug ? { ...bug, id: words } : (bug ?? []);
   });
-  const explained = [...ofRuns.filter(({ cause }) => cause !== 'other'), ...ofFlaws];
-  // A run without a known cause is taken to be an effect of a bug that has the same guarantee or fault.
+  const named = [...ofRuns.filter(({ cause }) => cause !== 'other'), ...ofFlaws];
+  // A takeover that is wrong by itself only comes sooner after a clock jump.
+  const isTakeover = ({ cause, line }: LockBug): boolean =>
+    cause === 'clocks' && named.some((one) => one.cause === 'takeover' && one.line === line);
+  const explained = [
+    ...named.filter((bug) => !isTakeover(bug)),
+    ...named.filter(isTakeover).map((bug) => ({ ...bug, id: 'takeover' })),
+  ];
+  // A run without a known cause is taken to be an effect of a bug that has the same line, guarantee or fault.
   const unexplained = ofRuns
     .filter(({ cause }) => cause === 'other')
     .map((bug) => ({ ...bug, id: explained.find((known) => overlap(known, bug))?.id ?? bug.id }));
@@ -71,6 +83,7 @@ export function bugsOf({ findings, warnings, reading }: Checked): readonly LockB
 }
 
 const overlap = (one: LockBug, other: LockBug): boolean =>
+  (one.line !== null && one.line === other.line) ||
   one.findings.some((a) => other.findings.some((b) => a.guarantee === b.guarantee || a.trouble === b.trouble));
 
 const mergeBugs = (first: LockBug, later: LockBug): LockBug => ({

@@ -14,7 +14,7 @@ const afterError =
   'After an error you do not know who has the lock, so try again or give up. Go on without it only if doing the work twice is harmless.';
 const whenDown = 'scale#what-if-the-lock-service-is-down';
 
-export const causeWords: Record<BugCause, CauseWords> = {
+export const causeWords: Record<Exclude<BugCause, 'other'>, CauseWords> = {
   'blind-release': {
     happens: 'WHO deletes WHOSE’s lock',
     repair:
@@ -29,6 +29,11 @@ export const causeWords: Record<BugCause, CauseWords> = {
   'early-release': {
     happens: 'WHO releases the lock while it still works',
     repair: 'Await the work before you release. Inside `try`, write `return await`, or `finally` runs too early.',
+    lesson: wholeClient,
+  },
+  'timed-release': {
+    happens: 'WHO releases the lock while it still works',
+    repair: 'A timer leads to this release, but does not stop the work. Release only after the work has ended.',
     lesson: wholeClient,
   },
   'failed-release': {
@@ -103,7 +108,19 @@ export const causeWords: Record<BugCause, CauseWords> = {
   },
   'late-renewal': {
     happens: 'WHO’s lease ends before it is renewed',
-    repair: 'Renew every third of the lease, check the reply, and try again after an error.',
+    repair:
+      'No renewal was sent in time. Send one every third of the lease, from the grant until the work ends. Timers count milliseconds.',
+    lesson: renewal,
+  },
+  'failed-renewal': {
+    happens: 'WHO’s renewal does not extend its lease',
+    repair:
+      'The renewal reaches Redis in time. Check its key, value, length and unit, and log a renewal that fails or returns 0.',
+    lesson: 'redis-client#extending-the-lock',
+  },
+  'stopped-renewal': {
+    happens: 'WHO’s lease ends after one failed renewal',
+    repair: 'Keep renewing after an error. Renew every third of the lease, so that the next try is still in time.',
     lesson: renewal,
   },
   'endless-renewal': {
@@ -129,6 +146,11 @@ export const causeWords: Record<BugCause, CauseWords> = {
   'ignored-reply': {
     happens: 'WHO works although WHOSE has the lock',
     repair: 'Work only if Redis has granted the lock. `SET … NX` answers `OK` or null, and `SETNX` answers 1 or 0.',
+    lesson: acquire,
+  },
+  'abandoned-wait': {
+    happens: 'WHO stops waiting and works without the lock',
+    repair: 'If the wait ends without a grant, throw or report that the lock is busy. Do not start the work.',
     lesson: acquire,
   },
   'ignored-error': {
@@ -186,18 +208,13 @@ export const causeWords: Record<BugCause, CauseWords> = {
   clocks: {
     happens: 'a clock jump ends WHOSE’s lease at the wrong time',
     repair:
-      'Do not compare one host’s clock with another’s. Let Redis expire the key with `PX`, and time your own waits with `performance.now()`.',
+      'Do not compare one host’s clock with another’s. Let Redis expire the key with `PX`, and time your own waits with `performance.now()`. If Redis’s own clock jumps, only a fencing token protects the data.',
     lesson: deadlines,
   },
   'wrong-unit': {
     happens: 'the lease is in the wrong unit',
     repair: '`EX`, `EXPIRE` and `SETEX` count seconds. `PX`, `PEXPIRE` and `PSETEX` count milliseconds.',
     lesson: acquire,
-  },
-  other: {
-    happens: '',
-    repair: 'This is none of the usual mistakes, so there is no usual repair. Compare your code with a whole client.',
-    lesson: wholeClient,
   },
 };
 
@@ -209,8 +226,9 @@ const setCalls: { readonly [client: string]: string } = {
   Upstash: 'set(key, value, { nx: true, px: 30000 })',
 };
 
-/** With the name of the program's own client, and SET in its form. */
-export function wordsFor(cause: BugCause, reading?: LockReading): CauseWords {
+/** With the name of the program's own client, and SET in its form. Null if no cause is proved. */
+export function wordsFor(cause: BugCause, reading?: LockReading): CauseWords | null {
+  if (cause === 'other') return null;
   const { happens, repair, lesson } = causeWords[cause];
   const client = reading?.client ?? 'the client';
   return {
@@ -221,6 +239,6 @@ export function wordsFor(cause: BugCause, reading?: LockReading): CauseWords {
 }
 
 export const limitWords = {
-  note: 'This is no bug: a holder that is slow or held up can outlast any lease. Only a fencing token protects the data.',
+  note: 'This is no bug: a holder that is held up can outlast any lease, and then only a fencing token protects the data. If the work can take longer than the lease, renew it.',
   lesson: 'fencing#a-paused-holder-wakes-up',
 };

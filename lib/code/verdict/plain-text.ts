@@ -27,8 +27,7 @@ export function bugLines(bugs: readonly WordedBug[], isMore: boolean): readonly 
       ...steps.map(({ place, words }) => `${place.padEnd(width)}  ${words}`),
       ...details,
       '',
-      `${verdictTitles.repair}: ${repair}`,
-      lessonLine(lesson),
+      ...(repair && lesson ? [`${verdictTitles.repair}: ${repair}`, lessonLine(lesson)] : []),
       ...(effects.length > 0 ? [`${verdictTitles.effects}: ${effects.join(' ')}`] : []),
     ];
     return ['', ...(bugs.length > 1 ? [asSentence(title)] : []), ...indented(told).map((line) => line.trimEnd())];

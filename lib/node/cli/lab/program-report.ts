@@ -1,6 +1,6 @@
 // The answer on one guarantee of a program, as text and as JSON.
 import { findingOf } from '#lib/code/attack/outcome.ts';
-import type { BrokenRun, Checked, LockReading, Rejected } from '#lib/code/question.ts';
+import type { BrokenRun, BugCause, Checked, LockReading, Rejected } from '#lib/code/question.ts';
 import { boundsOf } from '#lib/code/report/bounds.ts';
 import { linesOf } from '#lib/code/report/places.ts';
 import type { SearchAnswer } from '#lib/code/search/examine.ts';
@@ -80,6 +80,16 @@ type Asked = { readonly file: string; readonly program: CodeProgram; readonly fl
 
 const quoted = (word: string): string => (/^[\w.,/-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`);
 
+function causeFields(cause: BugCause | undefined, reading?: LockReading) {
+  const words = cause && wordsFor(cause, reading);
+  return {
+    isBug: cause !== undefined,
+    cause: words ? cause : null,
+    repair: words?.repair ?? null,
+    lesson: words?.lesson ?? null,
+  };
+}
+
 /** What the whole verdict says about this answer, and about the program. */
 function verdictFields({ program, flags, outcome }: Asked, answer: SearchAnswer) {
   const { reading, warnings, unrun = [] } = outcome;
@@ -87,20 +97,14 @@ function verdictFields({ program, flags, outcome }: Asked, answer: SearchAnswer)
   const finding = findingOf(program, answer);
   const bug = verdict.bugs.find(({ findings }) => findings.some((one) => one === finding));
   return {
-    isBug: bug !== undefined,
-    cause: bug?.cause ?? null,
+    ...causeFields(bug?.cause, reading),
     ...placeOf(bug?.line, reading),
-    repair: bug?.repair ?? null,
-    lesson: bug?.lesson ?? null,
     headline: headlineFor(flags, verdict),
     bugs: verdict.bugs.length,
-    flaws: warnings.map(({ line, words, cause = null }) => ({
+    flaws: warnings.map(({ line, words, cause }) => ({
       words,
-      isBug: cause !== null,
-      cause,
+      ...causeFields(cause, reading),
       ...placeOf(line, reading),
-      repair: cause && wordsFor(cause, reading).repair,
-      lesson: cause && wordsFor(cause, reading).lesson,
     })),
     ...reading,
     uncalled: unrun.flatMap(({ name }) => name ?? []),
