@@ -1,12 +1,12 @@
 // What was guessed or left out when the files were loaded, and could hide a bug.
-import { callsIn, commandsAmong } from '../source/lock-code.ts';
+import { callSitesIn, commandsAmong } from '../source/lock-code.ts';
 import { isLocal, targetsIn } from '../source/state.ts';
 import { errorIn, isInside, lineAt, type Syntax } from '../source/syntax.ts';
 import type { LockProject } from './files/project.ts';
 import type { WrapperRun } from './wrapper/harness.ts';
 
 export function gapsIn({ main, modules }: LockProject, { notes }: WrapperRun): readonly string[] {
-  const calls = main.demos.length > 0 ? callsIn(main) : [];
+  const calls = main.demos.length > 0 ? callSitesIn(main) : [];
   const lasting = [...commandsAmong(calls), ...calls.filter(({ name }) => name === 'setInterval')];
   // A demo only uses the lock. These may be part of it, such as a timer that clears old locks.
   const isMoreThanDemo = (demo: Syntax): boolean =>

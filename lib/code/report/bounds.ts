@@ -43,7 +43,7 @@ export function boundsOf(program: CodeProgram, all: readonly SearchAnswer[]): re
   const waiting = setups.find(({ properties }) => properties.includes('nobody-stuck'));
   const plain = setups.reduce((a, b) => (b.hold * b.msPerTick < a.hold * a.msPerTick ? b : a), first);
   const duringLongWork = setups.some(({ faults, hold }) => faults.length > 0 && hold > USUAL.hold)
-    ? 'other faults'
+    ? 'other or later faults'
     : 'a fault';
   const unfinished = unfinishedWords(program, answers);
   const lease = program.hasLease ? `The lease is ${shortDuration(Math.min(...program.leases) / 1000)}. ` : '';

@@ -1,21 +1,14 @@
 // The lock code that no run has reached. Whatever was guessed about how to call a lock, such code prevents “No bug
 // found”.
+
 import type { CodeAction } from '#lib/lock/index.ts';
 import type { UnrunCode } from '../question.ts';
 import type { Sandbox } from '../sandbox/interpreter.ts';
-import { type CallSite, callsIn, commandsAmong, withCallers } from '../source/lock-code.ts';
+import { argumentsOf } from '../source/calls.ts';
+import { type CallSite, callSitesIn, commandsAmong, withCallers } from '../source/lock-code.ts';
 import { type CompiledFile, markOf, returnedBy } from '../source/marks.ts';
 import { declaredBy, nameOf } from '../source/names.ts';
-import {
-  ancestorsOf,
-  argumentsOf,
-  isFunction,
-  isInside,
-  lineAt,
-  nodesIn,
-  type Syntax,
-  textOf,
-} from '../source/syntax.ts';
+import { ancestorsOf, isFunction, isInside, lineAt, nodesIn, type Syntax, textOf } from '../source/syntax.ts';
 import type { Runner } from './runner.ts';
 import { type CodeTrial, requestsOf } from './trial.ts';
 
@@ -26,7 +19,7 @@ type Known = { readonly runner: Runner; readonly lockKey: string | null; readonl
 export function unrunIn(sandbox: Sandbox, { runner, lockKey, alone }: Known, isSurvey: boolean): readonly UnrunCode[] {
   const { files, demoNames } = sandbox;
   const marks = new Set(sandbox.marks());
-  const calls = files.flatMap((file) => callsIn(file));
+  const calls = files.flatMap((file) => callSitesIn(file));
   const ran = calls.filter(({ mark }) => marks.has(mark));
   const lineOf = ({ file }: Place, offset: number): number =>
     (files.find((one) => one === file)?.firstLine ?? 1) + lineAt(file.text, offset) - 1;

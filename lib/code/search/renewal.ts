@@ -2,7 +2,7 @@
 // the more its long work would be excused.
 import type { CodeRequest, Ms } from '#lib/lock/index.ts';
 import type { Sandbox } from '../sandbox/interpreter.ts';
-import { callsIn, commandsAmong, withCallers } from '../source/lock-code.ts';
+import { callSitesIn, commandsAmong, withCallers } from '../source/lock-code.ts';
 import { isInside } from '../source/syntax.ts';
 import { aside } from './runner.ts';
 import { requestsOf, trial } from './trial.ts';
@@ -23,7 +23,7 @@ export function meansToRenew(sandbox: Sandbox, ttl: Ms, lockKey: string | null, 
     if (sent.some(extendsKey)) return true;
     if (sent.some(deletesKey)) return false;
     const marks = new Set(sandbox.marks());
-    const calls = sandbox.files.flatMap((file) => callsIn(file));
+    const calls = sandbox.files.flatMap((file) => callSitesIn(file));
     const woken = calls.filter(({ mark }) => marks.has(mark) && !usual.has(mark));
     const unusual = commandsAmong(calls).filter(
       ({ mark, name }) => !usual.has(mark) && !/^(del|unlink|h?incr)/i.test(name),

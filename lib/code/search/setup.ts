@@ -41,6 +41,8 @@ export const retry: TimeWindow = [10, 20];
 /** By so many ticks a fault is shorter or longer than one of the code's times: two commands fit into it. */
 const margin = 5;
 const maxTimes = 3;
+/** About five renewals. A failure of each of a fast watchdog's would make the search too large. */
+const lossyActions = 10;
 
 export function questionOf(trouble: Trouble, guarantees: readonly Guarantee[]): CodeQuestion {
   if (trouble === 'longWork') return { guarantees, faults: [], hold: 'long' };
@@ -116,6 +118,7 @@ function scaledSetupOf(program: CodeProgram, question: CodeQuestion, size: Size)
         : retryOf(isAboutWaiting, clients, network[0] === 0 ? Math.ceil(ticks / 2) + 1 : 0),
     hold: work,
     isLongWork: hold === 'long',
+    ...(hold === 'long' && { lossyActions }),
     fence,
     network,
     faults: rules,

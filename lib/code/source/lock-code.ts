@@ -1,8 +1,9 @@
 // Finds the calls that may change a lock: commands that write, and the functions that lead to one. Functions are
 // matched by name across all files, so it errs towards too many.
+import { argumentsOf } from './calls.ts';
 import { type CompiledFile, markOf } from './marks.ts';
-import { calleeOf, nameOf, pathOf } from './names.ts';
-import { ancestorsOf, argumentsOf, isFunction, nodesIn, type Syntax, textOf, wordsOf } from './syntax.ts';
+import { calleePathOf, nameOf, pathOf } from './names.ts';
+import { ancestorsOf, isFunction, nodesIn, type Syntax, textOf, wordsOf } from './syntax.ts';
 
 export type CallSite = {
   readonly file: CompiledFile;
@@ -23,9 +24,9 @@ const harmless =
 /** For a function that is not in the files, there is only its name. */
 const renewalWords = /\b(extend|renew|renewal|prolong|heartbeat|watchdog|keep ?alive|unlock)\b/;
 
-export function callsIn(file: CompiledFile, root = file.top): readonly CallSite[] {
+export function callSitesIn(file: CompiledFile, root = file.top): readonly CallSite[] {
   return nodesIn(root, /^CallExpression$/).map((node) => {
-    const [name = '', receiver = ''] = calleeOf(file, node)
+    const [name = '', receiver = ''] = calleePathOf(file, node)
       .filter((one) => one !== 'default')
       .toReversed();
     return { file, node, mark: markOf(file, node), name, receiver, functions: ancestorsOf(node).filter(isFunction) };

@@ -1,7 +1,7 @@
 // Finds the code that only writes a log. Whichever way it branches, the lock does the same.
-import { callsIn, commandsAmong } from './lock-code.ts';
+import { callSitesIn, commandsAmong } from './lock-code.ts';
 import { type CompiledFile, returnedBy } from './marks.ts';
-import { calleeOf, declaredBy, nameOf } from './names.ts';
+import { calleePathOf, declaredBy, nameOf } from './names.ts';
 import { isLocal, targetsIn } from './state.ts';
 import { errorIn, isFunction, isInside, nodesIn, type Syntax, textOf, wordsOf } from './syntax.ts';
 
@@ -11,7 +11,7 @@ const outputs = /\b(console|stdout|stderr|log|logger|logging|pino|winston|bunyan
 export function isLogger(file: CompiledFile): boolean {
   const name = wordsOf(file.path.replace(/(\/index)?\.\w+$/, '').replace(/.*\//, ''));
   if (!/\b(log|logger|logging)( service| utils?)?$/.test(name) || errorIn(file)) return false;
-  const calls = callsIn(file);
+  const calls = callSitesIn(file);
   const reachesCaller = calls.some(
     ({ name: callee, receiver, functions }) =>
       /^(exit|reject|ok|assert)$/.test(callee) ||
@@ -22,14 +22,14 @@ export function isLogger(file: CompiledFile): boolean {
 
 /** Statements and functions whose only effect is a log, and the functions that only these use. */
 export function loggingIn(file: CompiledFile): readonly Syntax[] {
-  const calls = callsIn(file);
+  const calls = callSitesIn(file);
   const commands = commandsAmong(calls);
   const functions = nodesIn(file.top, /^ParamList$/).flatMap(({ parent }) => parent ?? []);
   const found: Syntax[] = [];
   const loggers = new Set<string>();
   const isLog = (node: Syntax | null | undefined): boolean => {
     if (node?.name === 'BinaryExpression') return isLog(node.lastChild);
-    const path = node?.name === 'CallExpression' ? calleeOf(file, node) : [];
+    const path = node?.name === 'CallExpression' ? calleePathOf(file, node) : [];
     return outputs.test(wordsOf(path.join(' '))) || loggers.has(path.at(-1) || '.');
   };
   const effectsIn = (root: Syntax): readonly Syntax[] =>

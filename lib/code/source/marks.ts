@@ -1,14 +1,6 @@
 // Adds a mark to each call and each returned value of compiled code, so that the sandbox can tell which have run.
-import {
-  argumentsOf,
-  childrenOf,
-  errorIn,
-  insertAt,
-  nodesIn,
-  type ParsedText,
-  type Syntax,
-  type TextEdit,
-} from './syntax.ts';
+import { argumentsOf } from './calls.ts';
+import { childrenOf, errorIn, insertAt, nodesIn, type ParsedText, type Syntax, type TextEdit } from './syntax.ts';
 
 /** Compiled code, before any edit. `path` is empty for the main file. */
 export type CompiledFile = ParsedText & { readonly path: string };

@@ -1,5 +1,6 @@
 // What a call in a syntax tree calls, and what a function or value is called.
-import { argumentsOf, childrenOf, nodesIn, type ParsedText, type Syntax, textOf } from './syntax.ts';
+import { argumentsOf } from './calls.ts';
+import { childrenOf, nodesIn, type ParsedText, type Syntax, textOf } from './syntax.ts';
 
 /** `a.b().c` gives a, b and c. A name that is computed is empty. */
 export function pathOf(file: ParsedText, node: Syntax | null | undefined): readonly string[] {
@@ -22,7 +23,7 @@ export function pathOf(file: ParsedText, node: Syntax | null | undefined): reado
 }
 
 /** The path of the function that runs. For a client's `call('DEL', key)`, it ends on the command. */
-export function calleeOf(file: ParsedText, call: Syntax): readonly string[] {
+export function calleePathOf(file: ParsedText, call: Syntax): readonly string[] {
   const path = pathOf(file, call);
   const [first] = argumentsOf(call);
   // Sucrase's own form of `a?.b()`.

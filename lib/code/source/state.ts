@@ -1,9 +1,9 @@
 // Shows from the syntax tree that no call of a file can leave anything for the next one. Only then may the search
 // forget a call. Whatever is not known to be harmless counts as state.
+import { argumentsOf } from './calls.ts';
 import { declaredBy, nameOf, pathOf } from './names.ts';
 import {
   ancestorsOf,
-  argumentsOf,
   childrenOf,
   errorIn,
   isFunction,
@@ -75,7 +75,9 @@ export function mayKeepState(file: ParsedText): boolean {
     errorIn(file) !== undefined ||
     targetsIn(file, file.top).filter(isOwnCode).some(outlivesCall) ||
     all(/^VariableName$/).some((node) => isUnknownGlobal(textOf(file, node))) ||
-    all(/^(PropertyName|String)$/).some((node) => node.parent?.name !== 'ArgList' && isChangingMethod(node)) ||
+    all(/^(PropertyName|PatternProperty|String)$/).some(
+      (node) => node.parent?.name !== 'ArgList' && isChangingMethod(node),
+    ) ||
     all(/^CallExpression$/).some(changesValue) ||
     // A generator remembers its place, and so does a global pattern that is kept.
     all(/^(yield|WithStatement)$/).length > 0 ||

@@ -83,6 +83,3 @@ export const ancestorsOf = ({ parent }: Syntax): readonly Syntax[] => (parent ? 
 
 /** Where the parser has failed. Nothing can be concluded from such a tree. */
 export const errorIn = ({ top }: ParsedText): Syntax | undefined => nodesIn(top, /^⚠$/)[0];
-
-export const argumentsOf = (call: Syntax): readonly Syntax[] =>
-  childrenOf(call.getChild('ArgList')).filter(({ name }) => !/^[(),]$/.test(name));

@@ -33,6 +33,8 @@ export type ClientSettings = WaitSettings & {
   readonly isForgetful?: boolean;
   /** Of a client's calls without success, so many leave their state. Default: 1. */
   readonly keptCalls?: number;
+  /** A run is not followed if a command fails after more than so many commands and timers of one work. */
+  readonly lossyActions?: number;
   readonly hold: Ms;
   /** The work ends with an error. */
   readonly workFails?: boolean;
@@ -134,8 +136,17 @@ function onTimer(process: Process, draft: Draft, key: string): void {
     play(process, draft, { call: by });
   } else if (job) sendAs(process, draft, job.by, storeRequest('write', job.value ?? 0, job.fence, job.number, null));
   else if (timer) play(process, draft, { number: timer.number, value: null });
-  else if (key === TIMEOUT && requests[0])
-    play(process, draft, { number: requests[0].number, value: { error: TIMED_OUT } });
+  else if (key === TIMEOUT && requests[0]) onTimeout(process, draft, requests[0]);
+}
+
+function onTimeout(process: Process, draft: Draft, { number }: CodeRequest): void {
+  const { lossyActions = FOREVER, self } = process;
+  if (draft.state.jobs.every((job) => number - job.number <= lossyActions)) {
+    play(process, draft, { number, value: { error: TIMED_OUT } });
+    return;
+  }
+  draft.state = { ...draft.state, history: 0, jobs: [] };
+  draft.commands.push({ do: 'note', event: { kind: 'disconnected', who: self } });
 }
 
 /** The work is a read, some time, and a write. It ends also if the store refuses. */

@@ -1,15 +1,7 @@
 // Finds the statements with which a file uses its own lock or starts an application, such as `main()` at its end.
 // They would compete with the clients of the search.
-import {
-  argumentsOf,
-  childrenOf,
-  functionNodes,
-  nodesIn,
-  type ParsedText,
-  type Syntax,
-  textOf,
-  wordsOf,
-} from './syntax.ts';
+import { argumentsOf } from '../../source/calls.ts';
+import { childrenOf, functionNodes, nodesIn, type ParsedText, type Syntax, textOf, wordsOf } from './syntax.ts';
 
 const usesLock = /\b(?!define)\w*(acquire|[lL]ock|Acquire|[eE]xclusive(ly)?)\s*\(/;
 const makesLock =

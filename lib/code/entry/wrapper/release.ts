@@ -1,7 +1,7 @@
 // Writes the calls that may release a lock, the likeliest first. Release gets what acquire has returned.
 
 import type { ValueShape } from '../../runtime/imports/parts.ts';
-import { callsIn, commandsAmong, withCallers } from '../../source/lock-code.ts';
+import { callSitesIn, commandsAmong, withCallers } from '../../source/lock-code.ts';
 import { nameOf } from '../../source/names.ts';
 import type { LockProject } from '../files/project.ts';
 import { wordsOf } from '../files/syntax.ts';
@@ -47,7 +47,7 @@ export function otherCallsOf(
   result: AcquireResult,
 ): readonly ReleaseCall[] {
   const { compiled } = project.main;
-  const calls = callsIn(compiled);
+  const calls = callSitesIn(compiled);
   const writers = withCallers(calls, commandsAmong(calls)).flatMap(({ functions }) =>
     functions.map((one) => nameOf(compiled, one)),
   );
