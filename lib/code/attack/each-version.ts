@@ -29,11 +29,10 @@ type Result = {
 
 const hasBug = ({ outcome }: Result): boolean => outcome.kind === 'checked' && verdictOf(outcome).kind === 'bug';
 
-/** The worst is 0. */
-function rankOf(result: Result): number {
-  if (result.outcome.kind === 'rejected') return result.isUnfit ? 4 : 1;
-  return hasBug(result) ? 0 : verdictOf(result.outcome).kind === 'no-bug' ? 3 : 2;
-}
+const ranks = { bug: 0, rejected: 1, undecided: 2, partly: 3, 'no-bug': 4, unfit: 5 };
+
+const rankOf = ({ outcome, isUnfit }: Result): number =>
+  ranks[outcome.kind === 'checked' ? verdictOf(outcome).kind : isUnfit ? 'unfit' : 'rejected'];
 
 /** The caller closes each lock that `check` gets. The result has the one that its outcome is about. */
 export function* checkEachVersion<Step>(

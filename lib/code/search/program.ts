@@ -1,13 +1,17 @@
 // A program that is ready to be searched. Trial runs show what the search needs to know: the key of its lock, its
 // times, and whether it works at all.
+
 import { CodeError, type CodeRequest, codeError, type Ms, USUAL } from '#lib/lock/index.ts';
 import { makeMemo } from '#lib/memo.ts';
-import type { CodeFault } from '../question.ts';
+import type { CodeFault, UnrunCode } from '../question.ts';
 import type { Sandbox } from '../sandbox/interpreter.ts';
 import { timesOnlyItself } from './clocks.ts';
-import { meantLease, measuredLeases, wrongUnitOf } from './lease.ts';
+import { unrunIn } from './coverage.ts';
+import { meantLease, measuredLeases, oddLeaseOf, wrongUnitOf } from './lease.ts';
 import { type LostPatience, lostPatienceOf } from './patience.ts';
+import { type LateChange, lateChangeOf } from './refusals.ts';
 import { type ReleaseHabit, releaseOf } from './release.ts';
+import { meansToRenew } from './renewal.ts';
 import { type Runner, runnerOf } from './runner.ts';
 import { type Sharing, sharingOf } from './sharing.ts';
 import { type CodeTrial, leasesOf, requestsOf, trial } from './trial.ts';
@@ -29,13 +33,20 @@ export type CodeProgram = ReleaseHabit &
     readonly hasTokens: boolean;
     /** It uses WATCH on a connection that is promised to be its own. */
     readonly watchesAlone: boolean;
-    /** It tries to extend its lease while it works. */
+    /** It means to extend its lease while it works, whether or not it succeeds. */
     readonly renews: boolean;
+    /** False only if it is shown that no call leaves anything for the next. */
+    readonly keepsState: boolean;
+    readonly lateChange: LateChange | null;
+    /** The lock code that no run has reached so far. */
+    unrun(isSurvey: boolean): readonly UnrunCode[];
     /** It reads a clock, but only to measure time within a call. */
     readonly isStopwatch: boolean;
     /** Its run is long, so it is made when it is first needed. */
     lostPatience(): LostPatience | null;
     readonly wrongUnit: CodeFault | null;
+    /** Only for a fixed lease that is taken as it is written. Null if it looks usual. */
+    readonly oddLease?: CodeFault | null;
     /** One client's run, without a fault. */
     readonly alone: CodeTrial;
   };
@@ -49,7 +60,10 @@ export const maxLeaseFactor = 4;
 export const programOf = (sandbox: Sandbox, ttl: Ms): CodeProgram => completed(sandbox, timesOf(sandbox, ttl));
 
 /** The part that is needed to choose a ttl. */
-type Timed = Pick<CodeProgram, 'runner' | 'lockKey' | 'alone' | 'timers' | 'leases' | 'deadline' | 'hasLease'>;
+type Timed = Pick<
+  CodeProgram,
+  'runner' | 'lockKey' | 'alone' | 'timers' | 'leases' | 'deadline' | 'hasLease' | 'oddLease'
+>;
 
 function timesOf(sandbox: Sandbox, ttl: Ms): Timed {
   const runner = runnerOf(sandbox, ttl);
@@ -68,10 +82,12 @@ function timesOf(sandbox: Sandbox, ttl: Ms): Timed {
   return { runner, lockKey, alone, timers: [...new Set(timers)], leases, deadline, hasLease };
 }
 
-function completed({ text, hasRelease, takesContext }: Sandbox, timed: Timed): CodeProgram {
+function completed(sandbox: Sandbox, timed: Timed): CodeProgram {
+  const { text, hasRelease, takesContext } = sandbox;
   const { runner, lockKey, alone, timers, leases, hasLease } = timed;
   const hasTokens = alone.events.beliefs.some(({ fence }) => fence !== 0);
   const once = makeMemo<LostPatience | null>(1);
+  const { keepsState } = runner.histories('A');
   const waits = timers.length > 0 && hasLease;
   return {
     ...timed,
@@ -79,21 +95,15 @@ function completed({ text, hasRelease, takesContext }: Sandbox, timed: Timed): C
     watchesAlone: takesContext && requestsOf(alone).some(({ calls }) => calls[0]?.[0] === 'WATCH'),
     hasTokens,
     isStopwatch: runner.readsClock() && !hasTokens && timesOnlyItself(runner, lockKey),
-    renews: timers.length > 0 && renews(runner, lockKey, Math.max(...leases)),
+    renews: timers.length > 0 && meansToRenew(sandbox, runner.ttl, lockKey, Math.max(...leases)),
+    keepsState,
+    lateChange: keepsState ? lateChangeOf(sandbox, runner.ttl, lockKey, Math.min(...leases, 2 ** 26)) : null,
+    unrun: (isSurvey) => unrunIn(sandbox, timed, isSurvey),
     ...sharingOf(runner, lockKey, Math.max(...leases)),
     lostPatience: () => once('', () => (waits ? lostPatienceOf(runner, lockKey, Math.min(...leases, 2 ** 26)) : null)),
-    wrongUnit: wrongUnitOf(alone, leases, runner.ttl),
+    wrongUnit: 'oddLease' in timed ? null : wrongUnitOf(alone, leases, runner.ttl),
     ...releaseOf(alone, lockKey, hasRelease),
   };
-}
-
-/** A timer alone is no renewal: a command that sets an expiry or a value must be sent during long work. */
-function renews(runner: Runner, lockKey: string | null, lease: Ms): boolean {
-  trial(runner, { lockKey, lease, hold: 4 * USUAL.ttl, maxSteps: 100 });
-  const isRenewal = ({ calls }: CodeRequest): boolean => /expire|\bp?h?set(ex)?\b|zadd|getex/i.test(calls.join(' '));
-  return runner
-    .histories('A')
-    .all.some((one) => one.works.length > 0 && one.before?.works.length && requestsOf(one).some(isRenewal));
 }
 
 /** `ctx.key` if the code creates it. Otherwise another key that it creates, best a shared one that it deletes. */
@@ -145,8 +155,11 @@ function ownTimesOf(sandbox: Sandbox, usual: Ms): Timed {
   if (other instanceof CodeError) return first;
   const otherLease = Math.max(...other.leases);
   if (otherLease === lease) {
-    const own = meantLease(sandbox.text, lease, !isShort) ?? (lease > USUAL.ttl ? lease : usual);
-    return own === usual ? first : timesOf(sandbox, own);
+    const meant = meantLease(sandbox.text, first.alone, lease);
+    const own = meant ?? (isShort && lease <= USUAL.ttl ? usual : lease);
+    const timed = own === usual ? first : timesOf(sandbox, own);
+    // A model's times are all a few milliseconds.
+    return meant ? timed : { ...timed, oddLease: isShort && lease < 1000 ? null : oddLeaseOf(timed.alone, lease) };
   }
   const countsSeconds = Math.max(lease, ...first.timers) >= 1000 && otherLease <= maxLeaseFactor * other.runner.ttl;
   return isShort && countsSeconds ? other : first;

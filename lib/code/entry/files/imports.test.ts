@@ -15,5 +15,7 @@ test.each([
 });
 
 test('comments and texts import nothing', () => {
-  expect(requiresOf(`log("require('a')", // from\n 'b'); /* require('c') */ require('d');`)).toEqual(['d']);
+  expect(requiresOf(parseSource(`log("require('a')", // from\n 'b'); /* require('c') */ require('d');`))).toEqual([
+    'd',
+  ]);
 });

@@ -1,5 +1,5 @@
 // What a file imports, according to its syntax tree.
-import { childrenOf, nodesIn, type ParsedText, parseScript, type Syntax, textOf } from './syntax.ts';
+import { childrenOf, nodesIn, type ParsedText, type Syntax, textOf } from './syntax.ts';
 
 export type FileImport = {
   readonly path: string;
@@ -43,6 +43,6 @@ function variableOf(value: Syntax): Syntax | null | undefined {
 }
 
 /** What compiled code imports when it runs. */
-export const requiresOf = (compiled: string): readonly string[] => [
-  ...new Set(importsOf(parseScript(compiled)).map(({ path }) => path)),
+export const requiresOf = (compiled: ParsedText): readonly string[] => [
+  ...new Set(importsOf(compiled).map(({ path }) => path)),
 ];

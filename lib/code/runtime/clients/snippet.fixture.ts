@@ -1,8 +1,7 @@
 // Runs a few lines of code in the sandbox, and answers their commands with a function of the test.
 import type { Code, CodeRequest, CodeTurn, RedisReply } from '#lib/lock/index.ts';
 import { nodeInterpreter } from '../../interpreter.fixture.ts';
-import { compile } from '../../sandbox/compile.ts';
-import { openSandbox, type Sandbox } from '../../sandbox/interpreter.ts';
+import { assemblyOf, openSandbox, type Sandbox } from '../../sandbox/interpreter.ts';
 import { preludeOf } from '../../sandbox/prelude.ts';
 
 const interpreter = await nodeInterpreter();
@@ -16,7 +15,7 @@ type Answer = (request: CodeRequest) => RedisReply | Promise<RedisReply>;
 /** `body` is the body of an async function, which has `ctx` and `require`. `version` is that of node-redis. */
 export function openSnippet(body: string, version?: number): Sandbox {
   const text = `export async function withLock(ctx) { ctx.redis.echo(await (${shown})((async () => { ${body} })())); }`;
-  return openSandbox(interpreter, { text, script: compile(text), prelude: preludeOf('ioredis', undefined, version) });
+  return openSandbox(interpreter, { ...assemblyOf(text), prelude: preludeOf('ioredis', undefined, version) });
 }
 
 export function runSnippet(body: string, answer: Answer, version?: number): ReturnType<typeof playSnippet> {

@@ -20,7 +20,7 @@ import type { ProgressReporter } from './progress.ts';
 import { lockFilesOf } from './reading/program-files.ts';
 import { inTime } from './time-limit.ts';
 
-const strictCodes: Record<LockVerdict['kind'], number> = { 'no-bug': 0, bug: 1, undecided: 3 };
+const strictCodes: Record<LockVerdict['kind'], number> = { 'no-bug': 0, bug: 1, partly: 3, undecided: 3 };
 
 /** Returns the exit code. */
 export async function checkProgram(
@@ -59,7 +59,8 @@ export async function checkProgram(
     if (outcome.kind === 'rejected') return refuse(outcome);
     endings.get(lock)?.(outcome);
     const { kind } = verdictOf(outcome);
-    return flags.given.has('strict') ? strictCodes[kind] : 0;
+    const isNarrowed = kind === 'partly' && flags.entry !== undefined;
+    return flags.given.has('strict') && !isNarrowed ? strictCodes[kind] : 0;
   } catch (error) {
     if (!(error instanceof CodeError)) throw error;
     return refuse(rejectionOf(error));
@@ -142,7 +143,8 @@ function answer({ lock, isOnly, isAside, named, file, program, flags, print, rep
       print(JSON.stringify(reports.length === 1 && !isSurvey(flags) ? reports[0] : reports, null, 2));
     }
   }
-  return { outcome: { ...outcomeOf(program, answers), warnings: ended.at(-1)?.warnings ?? [], reading }, end };
+  const { warnings = [], unrun } = ended.at(-1) ?? {};
+  return { outcome: { ...outcomeOf(program, answers), warnings, unrun, reading }, end };
 }
 
 function searchesOf(program: CodeProgram, flags: Flags): readonly Generator<SearchStep, readonly SearchAnswer[]>[] {
