@@ -48,7 +48,7 @@ export function findingOf(program: CodeProgram, answer: SearchAnswer): CodeFindi
 
 export function outcomeOf(program: CodeProgram, answers: readonly SearchAnswer[]): Checked {
   const findings = answers.map((answer) => findingOf(program, answer));
-  return { kind: 'checked', findings, bounds: boundsOf(program, answers), warnings: [] };
+  return { kind: 'checked', findings, bounds: boundsOf(program, answers), warnings: [], idleTimer: program.idleTimer };
 }
 
 export type SearchStep = { readonly answers: readonly SearchAnswer[]; readonly round: number };

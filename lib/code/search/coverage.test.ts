@@ -42,6 +42,8 @@ describe('a watchdog', () => {
     ['has one try in a lease', watchdog(renew, 6000), stopped],
     ['stops after an error', watchdog(`${renew}.catch(() => clearInterval(timer))`, 3000), stopped],
     ['has just two tries in a lease', watchdog(renew, 4400), /^No bug found$/],
+    ['is empty', watchdog('null', 3000), 'Partly checked: the timer of line 5 renews nothing'],
+    ['only reports progress', watchdog("redis.set('progress', 1)", 3000), /^No bug found$/],
     ['is fast', watchdog(renew, 100), /^No bug found$/],
     ['is cleared at once', lock({ during: `clearInterval(setInterval(() => ${renew}, 3000));` }), 'line 5 never ran'],
   ])('that %s', check);

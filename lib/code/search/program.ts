@@ -11,12 +11,13 @@ import { meantLease, measuredLeases, oddLeaseOf, wrongUnitOf } from './lease.ts'
 import { type LostPatience, lostPatienceOf } from './patience.ts';
 import { type LateChange, lateChangeOf } from './refusals.ts';
 import { type ReleaseHabit, releaseOf } from './release.ts';
-import { meansToRenew } from './renewal.ts';
+import { type RenewalHabit, renewalOf } from './renewal.ts';
 import { type Runner, runnerOf } from './runner.ts';
 import { type Sharing, sharingOf } from './sharing.ts';
 import { type CodeTrial, leasesOf, requestsOf, trial } from './trial.ts';
 
 export type CodeProgram = ReleaseHabit &
+  RenewalHabit &
   Sharing & {
     readonly runner: Runner;
     /** All of the code. Line numbers count in it. */
@@ -33,8 +34,6 @@ export type CodeProgram = ReleaseHabit &
     readonly hasTokens: boolean;
     /** It uses WATCH on a connection that is promised to be its own. */
     readonly watchesAlone: boolean;
-    /** It means to extend its lease while it works, whether or not it succeeds. */
-    readonly renews: boolean;
     /** False only if it is shown that no call leaves anything for the next. */
     readonly keepsState: boolean;
     readonly lateChange: LateChange | null;
@@ -95,7 +94,7 @@ function completed(sandbox: Sandbox, timed: Timed): CodeProgram {
     watchesAlone: takesContext && requestsOf(alone).some(({ calls }) => calls[0]?.[0] === 'WATCH'),
     hasTokens,
     isStopwatch: runner.readsClock() && !hasTokens && timesOnlyItself(runner, lockKey),
-    renews: timers.length > 0 && meansToRenew(sandbox, runner.ttl, lockKey, Math.max(...leases)),
+    ...(timers.length > 0 ? renewalOf(sandbox, runner.ttl, lockKey, Math.max(...leases)) : { renews: false }),
     keepsState,
     lateChange: keepsState ? lateChangeOf(sandbox, runner.ttl, lockKey, Math.min(...leases, 2 ** 26)) : null,
     unrun: (isSurvey) => unrunIn(sandbox, timed, isSurvey),

@@ -60,6 +60,9 @@ export function setupOf(program: CodeProgram, question: CodeQuestion, size: Size
   return {
     ...setup,
     ...(program.deadline !== null && { deadline: program.deadline - 10 * size.network[1] }),
+    starts: Object.fromEntries(
+      Object.entries(setup.starts).map(([name, [from, to]]) => [name, [inMs(from), inMs(to)]]),
+    ),
     msPerTick: 1,
     minBackOff: 1,
     network: size.network,
@@ -101,10 +104,15 @@ function scaledSetupOf(program: CodeProgram, question: CodeQuestion, size: Size)
     ...program.timers.map((ms) => Math.max(scale.minBackOff, Math.min(ticksOf(scale, ms), 2 * ticks))),
     0,
   );
+  // Whether a holder keeps its lease matters only to those who come when it could have ended.
+  const isRenewalLost = hold === 'long' && question.faults.length > 0;
+  const firstStart: TimeWindow = [0, isOneProcess || isRenewalLost ? 0 : FOREVER];
   return {
     ...scale,
     lockKey: program.lockKey,
-    starts: Object.fromEntries(names.map((name, at) => [name, [0, isOneProcess && at === 0 ? 0 : FOREVER]])),
+    starts: Object.fromEntries(
+      names.map((name, at) => [name, at === 0 ? firstStart : [isRenewalLost ? ticks - 1 : 0, FOREVER]]),
+    ),
     isOneProcess,
     // The deadline counts from a look at the clock, some messages before the grant.
     ...(program.deadline !== null && { deadline: ticksOf(scale, program.deadline) - 1 - 8 * network[1] }),
@@ -118,7 +126,7 @@ function scaledSetupOf(program: CodeProgram, question: CodeQuestion, size: Size)
         : retryOf(isAboutWaiting, clients, network[0] === 0 ? Math.ceil(ticks / 2) + 1 : 0),
     hold: work,
     isLongWork: hold === 'long',
-    ...(hold === 'long' && { lossyActions }),
+    ...(isRenewalLost && { lossyActions }),
     fence,
     network,
     faults: rules,

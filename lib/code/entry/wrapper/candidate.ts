@@ -180,7 +180,12 @@ function pair(harness: Harness, entry: LockEntry, form: (typeof resultForms)[num
     hasRelease: call !== undefined,
   });
   if (!takesLock(run)) return candidateWith(calls[0], run);
-  if (run.releases) return withDoubt(entry, candidateWith(calls[0], run), 'it has released the lock when it returns');
+  if (run.releases)
+    return withDoubt(
+      entry,
+      candidateWith(calls[0], run),
+      'it has released the lock when it returns. Let it take its work as a parameter',
+    );
   if (!failure)
     return withDoubt(entry, candidateWith(calls[0], run), 'it is not clear how it says that the lock is taken');
   const candidates: WrapperCandidate[] = [];
