@@ -1,5 +1,6 @@
 // Moves a guest's work to the account that they sign in to, a slice in each transaction. Every row belongs to one of
 // the two at any time, and the next slice is whatever the guest still has, so any process can go on after a crash.
+// The “account” may be another guest, such as the one whose code a phone has scanned.
 import 'server-only';
 import { isDeepStrictEqual } from 'node:util';
 import { isOwnId } from '#lib/cards/card.ts';
@@ -11,7 +12,7 @@ import { deleteMedia, findMediaSizes } from '#lib/node/store/media.ts';
 import { filterOwnIds, findTexts } from '#lib/node/store/own-cards.ts';
 import { deleteLogs, findLogs } from '#lib/node/store/review-log.ts';
 import { deleteUser, findProfile, lockOtherUser, moveConsent } from '#lib/node/store/users.ts';
-import { beginDeparture, isLeaving, isStaying, listDepartures } from '#lib/node/store/whole-user/departures.ts';
+import { beginDeparture, isMovingTo, isStaying, listDepartures } from '#lib/node/store/whole-user/departures.ts';
 import { countRows, deleteRows, findSomeRows, moveRows } from '#lib/node/store/whole-user/rows.ts';
 import { newMerge } from '../merge/merge.ts';
 import { mergeFit, mergeLogs, mergeTexts } from '../merge/merge-cards.ts';
@@ -94,7 +95,7 @@ const moves: readonly Move[] = [moveTexts, moveLogs, moveMedia, ...rowTables.map
 export function finishMove(guestId: string, accountId: string): Promise<void> {
   return inShortTransactions(accountId, async (account) => {
     const guest = await lockOtherUser(account, guestId);
-    if (!(await isLeaving(guest))) return false;
+    if (!(await isMovingTo(guest, accountId))) return false;
     if (!(await isStaying(account))) {
       await beginDeparture(guest, null);
       return false;
@@ -105,14 +106,22 @@ export function finishMove(guestId: string, accountId: string): Promise<void> {
   });
 }
 
-/** Leaves the first user alone unless they are a guest. Also finishes moves to this account that were interrupted. */
-export async function mergeGuest(guestId: string | null, accountId: string): Promise<void> {
+/**
+ * Leaves the first user alone unless they are a guest. Also finishes moves to this account that were interrupted.
+ * With `keepsPlan`, the guest's plan replaces the account's.
+ */
+export async function mergeGuest(guestId: string | null, accountId: string, { keepsPlan = false } = {}): Promise<void> {
   // Locking another account could deadlock with its own sign-in.
   if (guestId && guestId !== accountId && (await findProfile(guestId))?.guest) {
     await transact(accountId, async (account) => {
       const guest = await lockOtherUser(account, guestId);
       if (!(await findProfile(guest))?.guest) return;
+      // Two guests who move to each other would both be deleted.
+      if (!(await isStaying(account))) return;
       await beginDeparture(guest, accountId);
+      if (keepsPlan && (await countRows(guest, 'Plan')) > 0) {
+        await deleteRows(account, 'Plan', await findSomeRows(account, 'Plan', 1));
+      }
       await moveConsent(guest, account);
       const fit = await findFit(guest);
       if (fit) await mergeFit(account, fit, newMerge(false));

@@ -14,11 +14,13 @@ export async function beginDeparture({ prisma, userId }: Transaction, movesTo: s
     data: { ...secrets, sessionVersion: leavingVersion, name: null, movesTo },
   });
   await prisma.oAuthAccount.deleteMany({ where: { userId } });
+  // Guests who are still moving to this user follow them.
+  if (movesTo) await prisma.user.updateMany({ where: { movesTo: userId }, data: { movesTo } });
 }
 
-export async function isLeaving(owner: Owner): Promise<boolean> {
+export async function isMovingTo(owner: Owner, movesTo: string): Promise<boolean> {
   const { prisma, userId } = await connect(owner);
-  return (await prisma.user.count({ where: { id: userId, sessionVersion: leavingVersion } })) > 0;
+  return (await prisma.user.count({ where: { id: userId, sessionVersion: leavingVersion, movesTo } })) > 0;
 }
 
 /** Neither leaving nor gone. */
