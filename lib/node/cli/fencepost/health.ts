@@ -1,10 +1,6 @@
 // `fencepost health` asks the running site, for monitors and containers that have no curl.
-import { isIPv6 } from 'node:net';
 import { stop } from '#lib/node/install/report.mjs';
-
-export const meansAllAddresses = (address: string): boolean => ['0.0.0.0', '::'].includes(address);
-
-export const urlAt = (host: string, port: number): string => `http://${isIPv6(host) ? `[${host}]` : host}:${port}`;
+import { meansAllAddresses, urlAt } from '#lib/node/settings/addresses.ts';
 
 /** Where this machine reaches a server that listens at this address, or at all addresses. */
 export const localHost = (address = '0.0.0.0'): string => (meansAllAddresses(address) ? '127.0.0.1' : address);

@@ -5,9 +5,10 @@ import { isInstalled, root } from '#lib/node/install/installation.mjs';
 import { buildDriver, buildSite } from '#lib/node/install/prepare.mjs';
 import { codeOf, stop, warn } from '#lib/node/install/report.mjs';
 import { languageModelOf } from '#lib/node/model/model.ts';
+import { thisMachine } from '#lib/node/settings/addresses.ts';
 import type { SiteSettings } from '#lib/node/settings/read.ts';
 import { hasPassed } from '#lib/node/store/passed-models.ts';
-import { reachOf } from './reach.ts';
+import { phoneLinesOf, reachOf } from './reach.ts';
 import { storageOf } from './storage.ts';
 
 export const commandName = isInstalled ? 'fencepost' : 'npm run fencepost --';
@@ -61,6 +62,9 @@ export async function start(settings: SiteSettings, dev: boolean): Promise<void>
   await (await import('./serve.ts')).serve(settings, dev);
   // The site outlasts a database that is down.
   await reportModel(settings).catch(() => {});
-  console.log(reachOf(settings));
+  const machine = thisMachine();
+  console.log(reachOf(settings, machine));
+  // A log has no use for a picture, and in development Next serves its scripts only at NEXTAUTH_URL.
+  if (process.stdout.isTTY && !dev) console.log(phoneLinesOf(settings, machine).join('\n'));
   console.log(`Fencepost is at ${NEXTAUTH_URL}`);
 }
