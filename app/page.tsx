@@ -53,7 +53,8 @@ export default async function HomePage() {
         <ChangedLessons changed={changed} />
         {who.guest && (
           <p className="mt-10 text-sm text-muted">
-            Saved for this browser. <Link href="/sign-up">Add an account</Link> to use other devices.
+            Saved without an account. <Link href="/phone">Open on my phone</Link> or{' '}
+            <Link href="/sign-up">sign up</Link>.
           </p>
         )}
       </article>

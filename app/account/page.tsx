@@ -7,8 +7,7 @@ import { loadCounts } from '#lib/node/server/progress/progress.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
 import { findSettings } from '#lib/node/store/plans.ts';
-import { shortDate } from '#lib/plan/posts.ts';
-import type { PlanSettings } from '#lib/plan/types.ts';
+import { settingsInWords } from '#lib/plan/posts.ts';
 import type { Query } from '#lib/query.ts';
 
 export const metadata: Metadata = { title: 'Account' };
@@ -49,7 +48,7 @@ export default async function AccountPage({ searchParams }: { searchParams: Prom
         <div>
           <dt>Interview</dt>
           <dd>
-            <PlanInWords settings={settings} /> <Link href="/plan">{settings ? 'Change' : 'Set a date'}</Link>
+            {settings && settingsInWords(settings)} <Link href="/plan">{settings ? 'Change' : 'Set a date'}</Link>
           </dd>
         </div>
         <div>
@@ -85,10 +84,4 @@ export default async function AccountPage({ searchParams }: { searchParams: Prom
       <SignOutButton />
     </article>
   );
-}
-
-function PlanInWords({ settings }: { settings: PlanSettings | null }) {
-  if (!settings) return null;
-  const { interview, minutes, level } = settings;
-  return `${interview ? shortDate(interview) : 'No date yet'}, ${minutes} minutes per evening, ${level} level.`;
 }

@@ -2,6 +2,7 @@ import type { Metadata } from 'next';
 import Link from 'next/link';
 import { redirect } from 'next/navigation';
 import { SignInForm } from '#components/account/sign-in-form.tsx';
+import { SignOutButton } from '#components/account/sign-out-button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { isSignUpOpen } from '#lib/node/server/account/account.ts';
 import { outsideProviders } from '#lib/node/server/account/auth.ts';
@@ -48,6 +49,11 @@ export default async function SignInPage({ searchParams }: { searchParams: Promi
         <p className="mt-4">
           <Link href="/review/export">Export your data</Link> or <Link href="/account/delete">delete it</Link>
         </p>
+      )}
+      {who?.guest && (
+        <div className="mt-6">
+          <SignOutButton isGuest />
+        </div>
       )}
     </article>
   );

@@ -2,7 +2,7 @@
 // Signs in through next-auth, then loads the page again, since its content may belong to another user.
 import { type FormEvent, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
-import { type AuthResult, signInWithPassword, signInWithProvider } from '#lib/browser/session.ts';
+import { type AuthResult, signInWithPassword, signInWithProvider } from '#lib/browser/account/session.ts';
 import { Field } from './field.tsx';
 
 const messages: Record<string, string> = {

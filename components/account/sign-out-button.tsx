@@ -1,12 +1,14 @@
 'use client';
 // Signing out ends the learner's sessions on all devices. It also deletes the learner's drafts, cards and media from
 // the browser.
+import Link from 'next/link';
 import { type ReactNode, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
+import { pressOnce } from '#components/ui/press-once.ts';
+import { signOut } from '#lib/browser/account/session.ts';
 import { dropDrafts } from '#lib/browser/drafts.ts';
 import { outbox } from '#lib/browser/outbox/outbox.ts';
-import { signOut } from '#lib/browser/session.ts';
-import { visitor } from '#lib/browser/storage/browser-user.ts';
+import { browserUser, isStoredGuest, visitor } from '#lib/browser/storage/browser-user.ts';
 import { switchUser } from '#lib/browser/switch-user.ts';
 
 /** False if the session has not ended. */
@@ -14,24 +16,35 @@ async function leave(): Promise<boolean> {
   await outbox.flush();
   if (!(await signOut())) return false;
   dropDrafts();
+  // A guest's work would go to the browser's next user. An account's does not.
+  if (isStoredGuest(browserUser())) await switchUser({ id: browserUser().id, guest: false });
   await switchUser(visitor);
   window.location.assign('/');
   return true;
 }
 
-export function SignOutButton(): ReactNode {
-  const [state, setState] = useState<'idle' | 'busy' | 'failed'>('idle');
+/** A guest cannot sign in again, so their first press only warns. */
+export function SignOutButton({ isGuest = false }: { isGuest?: boolean }): ReactNode {
+  const [state, setState] = useState<'idle' | 'warned' | 'busy' | 'failed'>('idle');
+  const label = isGuest && state !== 'idle' ? 'Sign out and lose my progress' : 'Sign out everywhere';
   async function press(): Promise<void> {
+    if (isGuest && state === 'idle') return setState('warned');
     setState('busy');
     if (!(await leave().catch(() => false))) setState('failed');
   }
   return (
     <>
-      <Button onClick={press} disabled={state === 'busy'}>
-        {state === 'busy' ? 'Signing out' : 'Sign out everywhere'}
+      <Button {...(state === 'idle' && isGuest && pressOnce)} onClick={press} disabled={state === 'busy'}>
+        {state === 'busy' ? 'Signing out' : label}
       </Button>
       {/* Keeps room for two lines, or a phone's bottom bar would cover the second. */}
       <p className="mt-2 min-h-12 font-[560]">
+        {state === 'warned' && (
+          <span role="alert">
+            Without an account, you lose your progress on all devices.{' '}
+            <Link href="/review/export">Export it first</Link>.
+          </span>
+        )}
         {state === 'failed' && (
           <span role="alert">You may still be signed in: the server did not answer. Try again.</span>
         )}

@@ -1,11 +1,14 @@
 'use client';
-// The end of the menu: starts the service worker, says when the site works offline, and offers to install it.
+// The end of the menu: starts the service worker, says whether the site works offline, and offers to install it.
 import { usePathname } from 'next/navigation';
 import { type ReactNode, useEffect, useState } from 'react';
+import { HoverPrefetchLink } from '#components/ui/hover-prefetch-link.tsx';
+import { useHydrated } from '#components/ui/use-hydrated.ts';
 import { earlyOffer, type InstallOffer } from '#lib/browser/offline/install-offer.ts';
 import { keepPage, keepWorkerCurrent, readyEvent } from '#lib/browser/offline/register.ts';
 
-export function AppStatus(): ReactNode {
+export function AppStatus({ closeMenu }: { closeMenu: () => void }): ReactNode {
+  const isPlainHttp = useHydrated() && !window.isSecureContext;
   const here = usePathname();
   const [isReady, setReady] = useState(false);
   const [offer, setOffer] = useState<InstallOffer | null>(null);
@@ -34,6 +37,13 @@ export function AppStatus(): ReactNode {
         </button>
       )}
       {isReady && <p>Ready offline</p>}
+      {isPlainHttp && (
+        <HoverPrefetchLink href="/manual/running#https" onClick={closeMenu}>
+          <span className="py-2 text-sm text-muted">
+            Offline use and installing need HTTPS. <span className="text-accent underline">Set it up</span>
+          </span>
+        </HoverPrefetchLink>
+      )}
     </>
   );
 }

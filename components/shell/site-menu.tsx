@@ -1,6 +1,6 @@
 'use client';
-// What is not a place: Find, the account, the manual, the theme and the installed app. The browser opens and closes
-// the menu, so it works before the scripts arrive.
+// What is not a place: Find, the account, the phone, the manual, the theme and the installed app. The browser opens
+// and closes the menu, so it works before the scripts arrive.
 import { type ReactNode, useRef } from 'react';
 import { AppStatus } from '#components/offline/app-status.tsx';
 import { HoverPrefetchLink } from '#components/ui/hover-prefetch-link.tsx';
@@ -28,11 +28,14 @@ export function SiteMenu({ find }: { find: () => void }): ReactNode {
         <HoverPrefetchLink href={me?.who && !me.who.guest ? '/account' : '/sign-in'} onClick={close}>
           Account
         </HoverPrefetchLink>
+        <HoverPrefetchLink href="/phone" onClick={close}>
+          Open on my phone
+        </HoverPrefetchLink>
         <HoverPrefetchLink href="/manual" onClick={close}>
           Manual
         </HoverPrefetchLink>
         <ThemeButton />
-        <AppStatus />
+        <AppStatus closeMenu={close} />
       </div>
     </>
   );

@@ -53,7 +53,9 @@ function refusalText({ kind, answer }: Answered): string {
 function lostGuestText(): string | null {
   const lost = readLocal(lostGuestKey);
   const start = 'This site can no longer find the progress that you saved as a guest';
-  if (lost === true) return `${start}. You go on as a new guest, with any work that was not sent yet.`;
+  if (lost === 'signed-up') return 'Your progress is now in your account. Sign in to continue on this device.';
+  if (lost === true)
+    return `${start}. You may have signed in or out on another device. Sign in, or go on as a new guest.`;
   return lost === browserUser().id ? `${start}, so it is not in your account.` : null;
 }
 
@@ -109,11 +111,15 @@ export function SaveNotice(): ReactNode {
       writeLocal(lostGuestKey, null);
       setLostGuest(null);
     };
+    // A scanned code is the way back, also after a lost reply to its first press.
     return (
-      <Notice text={lostGuest}>
-        <Button size="small" onClick={close}>
-          Close
-        </Button>
+      <Notice text={lostGuest} className="[body:has([data-phone-confirm])_&]:hidden">
+        <span className="flex shrink-0 gap-2 max-sm:flex-col">
+          {browserUser().guest && signIn}
+          <Button size="small" onClick={close}>
+            Close
+          </Button>
+        </span>
       </Notice>
     );
   }

@@ -75,6 +75,14 @@ test('of two grades that race through different processes, one wins', async () =
   }
 });
 
+test('a code for a phone that is pressed at both processes works once', async () => {
+  const post = async ({ address }: OwnSite, step: object, cookie = '') =>
+    (await fetch(`${address}/api/phone`, { method: 'POST', headers: { cookie }, body: JSON.stringify(step) })).json();
+  const { code } = await post(sites[0]!, { kind: 'offer' }, await newGuest(sites[0]!));
+  const presses = sites.map((site) => post(site, { kind: 'redeem', code, pressId: randomUUID(), keepsPlan: false }));
+  expect((await Promise.all(presses)).map(({ kind }) => kind).sort()).toEqual(['carried', 'used']);
+});
+
 test('every acknowledged grade is there once, after each process was killed and the database has crashed', async () => {
   const cookies = await Promise.all([0, 1, 0, 1].map((at) => newGuest(sites[at]!)));
   const acknowledged: string[] = [];

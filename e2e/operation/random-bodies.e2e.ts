@@ -12,6 +12,7 @@ const secret = 'zebra crossing';
 const routes = [
   'reviews',
   'guest',
+  'phone',
   'notes',
   'misses',
   'import',

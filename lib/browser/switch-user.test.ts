@@ -21,7 +21,7 @@ test.each([
 test.each([
   ['found', guest.id, false, true],
   ['signed-in', guest.id, false, true],
-  ['signed-up', guest.id, false, false],
+  ['signed-up', guest.id, true, false],
   ['unanswered', guest.id, false, false],
   ['lost', 'visitor', true, false],
 ])('a guest whom the server does not name, and who is %s, keeps their work', async (kind, owner, isTold, asksAgain) => {

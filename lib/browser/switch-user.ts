@@ -55,7 +55,7 @@ export async function switchUser(next: BrowserUser): Promise<void> {
 }
 
 /** Has the server open the guest's session again if it is lost, and stores their proof. */
-async function findGuest({ id, proof }: BrowserUser): Promise<GuestReply['kind'] | 'unanswered'> {
+export async function findGuest({ id, proof }: BrowserUser): Promise<GuestReply['kind'] | 'unanswered'> {
   const body = JSON.stringify({ id, proof });
   const reply = await fetch('/api/guest', { method: 'POST', body, signal: AbortSignal.timeout(10_000) })
     .then((response): Promise<GuestReply> | null => (response.ok ? response.json() : null))
@@ -75,8 +75,11 @@ export async function followServer(named: BrowserUser, askAgain: () => void): Pr
     const kind = await findGuest(known);
     if (kind === 'lost') writeLocal(lostGuestKey, true);
     else if (kind === 'left-behind' && !named.guest) writeLocal(lostGuestKey, named.id);
-    // An account's work must not go to the browser's next user.
-    else if (kind === 'signed-up') await switchUser({ id: known.id, guest: false });
+    else if (kind === 'signed-up') {
+      // An account's work must not go to the browser's next user.
+      await switchUser({ id: known.id, guest: false });
+      writeLocal(lostGuestKey, kind);
+    }
     // Switching would drop the proof, which may be the only way to the guest's work.
     else if (kind === 'unanswered' && known.proof) return false;
     else if (kind === 'found' || named.guest) {

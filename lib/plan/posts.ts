@@ -1,9 +1,8 @@
 // The evenings until the interview, drawn as the posts of a fence: the height of each part, and what the evening is
 // for.
-
 import { cardsOf } from '#lib/cards/card.ts';
 import { addDays, daysBetween } from '#lib/day.ts';
-import type { Evening, Plan, Step } from './types.ts';
+import type { Evening, Plan, PlanSettings, Step } from './types.ts';
 
 export type Post = {
   readonly date: string;
@@ -144,3 +143,6 @@ export function daysLeft(today: string, interview: string): string {
   const days = daysBetween(today, interview);
   return days === 1 ? '1 day' : `${days} days`;
 }
+
+export const settingsInWords = ({ interview, minutes, level }: PlanSettings): string =>
+  `${interview ? shortDate(interview) : 'No date yet'}, ${minutes} minutes per evening, ${level} level.`;

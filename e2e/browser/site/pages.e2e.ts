@@ -48,6 +48,7 @@ const ofEachKind = [
   '/review/cards/new',
   '/quiz?seed=x',
   '/sign-in',
+  '/phone',
   '/reset-password',
   '/account/delete',
   '/manual',

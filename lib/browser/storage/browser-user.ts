@@ -26,7 +26,10 @@ export const isStoredGuest = ({ id, guest }: BrowserUser): boolean => guest && i
 /** Whether the work in this browser is that user's. A visitor's or a guest's work goes to the browser's next user. */
 export const keepsWork = (viewerId: string, former = browserUser()): boolean => former.id === viewerId || former.guest;
 
-/** Set from the loss of a guest until the learner closes the notice: true, or the id of the account to tell. */
+/**
+ * Set from the loss of a guest until the learner closes the notice: true, the id of the account to tell, or
+ * `signed-up` if the guest has become an account on another device.
+ */
 export const lostGuestKey = 'fencepost-lost-guest';
 
 export const guestKeyName = 'fencepost-guest-key';

@@ -42,6 +42,7 @@ const pages: readonly (readonly [href: string, title: string, text: string])[] =
   ['/progress', 'Progress', 'calibration predictions ready'],
   ['/manual', 'Manual', 'help install self-host backup restore proxy settings'],
   ['/account', 'Account', 'change password e-mail sign out delete'],
+  ['/phone', 'Open on my phone', 'qr scan mobile tablet device'],
   ['/decisions', 'Software design notes', 'decisions how this site is built and why'],
 ];
 

@@ -41,11 +41,12 @@ function refuseGuest(): never {
   throw Object.assign(new Error(reason), { stack: reason });
 }
 
-/** The key leads to its guest only until that guest signs up. The id is a hash, since pages and exports show it. */
+/** The key leads to its guest until that guest signs up or out. The id is a hash, since pages and exports show it. */
 async function newGuestId(): Promise<string> {
   const key = thisRequest()?.guestKey;
   const id = key ? createHash('sha256').update(key).digest('hex').slice(0, 32) : randomUUID();
-  return (await findProfile(id))?.guest === false ? randomUUID() : id;
+  const user = await findProfile(id);
+  return !user || (user.guest && user.sessionVersion === 0) ? id : randomUUID();
 }
 
 /** The viewer. A visitor becomes a guest when they first save something. */

@@ -32,6 +32,7 @@ test.each([
 test.each([
   ['/', null, true],
   ['/', account, false],
+  ['/', { guest: true }, false],
   ['/api/auth/signout?csrf=true', null, false],
 ])('a sign-out that leads to %s and leaves the viewer %j counts: %s', async (url, who, hasEnded) => {
   serve(url, who);

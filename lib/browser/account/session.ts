@@ -39,4 +39,4 @@ export const signInWithProvider = (id: string): Promise<AuthResult> => post(`sig
 
 /** Whether the session has ended. */
 export const signOut = async (): Promise<boolean> =>
-  (await post('signout')).kind === 'accepted' && !(await isSignedIn());
+  (await post('signout')).kind === 'accepted' && (await get<Me>('/api/me')).who === null;

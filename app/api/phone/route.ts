@@ -1,0 +1,26 @@
+// POST /api/phone: one device gets a code, and another previews and redeems it. The code is in the body, so no log of
+// addresses has it.
+import { z } from 'zod';
+import { makePhoneCode, previewPhoneCode, redeemPhoneCode } from '#lib/node/server/account/phone-code.ts';
+import { jsonRoute } from '#lib/node/server/http/json-route.ts';
+import { postedJson } from '#lib/node/server/request/posted-json.ts';
+import { phoneReachOf, thisMachine } from '#lib/node/settings/addresses.ts';
+import { env } from '#lib/node/settings/schema.ts';
+import type { PhoneOffer } from '#lib/sync/phone.ts';
+
+const scan = { code: z.string(), pressId: z.uuid() };
+const step = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('offer') }),
+  z.object({ kind: z.literal('preview'), ...scan }),
+  z.object({ kind: z.literal('redeem'), ...scan, keepsPlan: z.boolean() }),
+]);
+
+export const POST = jsonRoute(async (request) => {
+  const posted = await postedJson(request, step, 1_000);
+  if (posted instanceof Response) return posted;
+  const now = Date.now();
+  if (posted.kind === 'preview') return previewPhoneCode(posted, now);
+  if (posted.kind === 'redeem') return redeemPhoneCode(posted, now);
+  const reach = phoneReachOf(env(), thisMachine(), request.headers.get('origin') ?? '');
+  return { reach, code: await makePhoneCode(now) } satisfies PhoneOffer;
+});

@@ -1,0 +1,46 @@
+// The browser's side of “Open on my phone”. These functions reject if the server does not answer, and are safe to call
+// again.
+import type { PhoneArrival, PhoneOffer, PhonePreview, PhoneRefusal } from '#lib/sync/phone.ts';
+import { leaveEvening } from '../evening.ts';
+import { outbox } from '../outbox/outbox.ts';
+import { browserUser, isStoredGuest, lostGuestKey } from '../storage/browser-user.ts';
+import { newId } from '../storage/id.ts';
+import { readText, writeLocal, writeText } from '../storage/local-store.ts';
+import { findGuest, switchUser } from '../switch-user.ts';
+
+const timeoutMs = 30_000;
+const pressKey = 'fencepost-phone-press';
+
+/** First opens a guest whose cookie is lost, and sends what waits, so that the server has all the work. */
+async function post<Reply>(step: object): Promise<Reply> {
+  const user = browserUser();
+  if (isStoredGuest(user) && (await findGuest(user)) === 'unanswered') throw new Error('/api/guest did not answer');
+  await outbox.flush();
+  const body = JSON.stringify(step);
+  const response = await fetch('/api/phone', { method: 'POST', body, signal: AbortSignal.timeout(timeoutMs) });
+  if (!response.ok) throw new Error(`/api/phone answered ${response.status}`);
+  return response.json();
+}
+
+/** Stored until a press has worked, so that a reload after a lost reply can repeat it. */
+function pressId(): string {
+  const id = readText(pressKey) ?? newId();
+  writeText(pressKey, id);
+  return id;
+}
+
+export const fetchOffer = (): Promise<PhoneOffer> => post({ kind: 'offer' });
+
+export const previewCode = (code: string): Promise<PhonePreview | PhoneRefusal> =>
+  post({ kind: 'preview', code, pressId: pressId() });
+
+export async function redeemCode(code: string, keepsPlan: boolean): Promise<PhoneArrival | PhoneRefusal> {
+  const reply = await post<PhoneArrival | PhoneRefusal>({ kind: 'redeem', code, pressId: pressId(), keepsPlan });
+  if (reply.kind !== 'carried') return reply;
+  leaveEvening();
+  await switchUser({ id: reply.id, guest: reply.guest });
+  // During the move, another tab can take this browser's guest for lost.
+  writeLocal(lostGuestKey, null);
+  writeLocal(pressKey, null);
+  return reply;
+}
