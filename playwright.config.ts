@@ -43,7 +43,7 @@ export default defineConfig({
     trace: 'on-first-retry',
     launchOptions: {
       executablePath: findProgram('chromium'),
-      // Without memory for tiles, Chromium lays pages out but draws no pixels. No test looks at those.
+      // Without memory for tiles, Chromium lays pages out but draws no pixels. Few tests need those.
       args: [...flags, ...(process.env.WITHOUT_PIXELS ? ['--force-gpu-mem-available-mb=1'] : [])],
     },
   },

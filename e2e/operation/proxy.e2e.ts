@@ -16,7 +16,7 @@ import { grade, newFolder } from './client.ts';
 
 /** Browsers find every name under localhost on this machine. */
 const host = 'study.localhost';
-const manual = readFileSync(path.join(root, 'content', 'manual', 'running.md'), 'utf8');
+const [, manual = ''] = readFileSync(path.join(root, 'content/manual/running.md'), 'utf8').split('# Behind a proxy');
 
 let folder = '';
 let port = 0;

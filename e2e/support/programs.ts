@@ -39,6 +39,7 @@ export const programs = {
   gcc: { debian: 'gcc' },
   nginx: { debian: 'nginx' },
   caddy: { debian: 'caddy' },
+  certutil: { debian: 'libnss3-tools' },
   openssl: { debian: 'openssl' },
   git: { debian: 'git' },
   bash: { debian: 'bash' },
