@@ -1,7 +1,7 @@
 // How long a learner waits for the verdict on an exercise: its program, and each of its repairs.
 import { exercises } from '#content/exercises/index.ts';
 import { attack } from '#lib/code/attack/attack.ts';
-import { nodeInterpreter } from '#lib/node/cli/lab/interpreter.ts';
+import { nodeInterpreter } from '#lib/node/cli/lab/sandbox/interpreter.ts';
 
 type ExerciseRow = { readonly exercise: string; readonly programMs: number; readonly slowestRepairMs: number };
 

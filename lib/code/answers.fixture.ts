@@ -1,5 +1,5 @@
 // Opens a file as the checker does, and searches it for some goals with little effort.
-import { nodeInterpreter } from '#lib/node/cli/lab/interpreter.ts';
+import { nodeInterpreter } from '#lib/node/cli/lab/sandbox/interpreter.ts';
 import { openLock } from './entry/open-lock.ts';
 import type { Goal, LockReading } from './question.ts';
 import type { SearchAnswer } from './search/examine.ts';

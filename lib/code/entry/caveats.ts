@@ -1,6 +1,6 @@
 // What a verdict on one entry leaves out: ways around the lock that a stub has closed, and what was guessed.
 import type { LockReading } from '../question.ts';
-import { wordsOf } from './files/syntax.ts';
+import { wordsOf } from '../source/syntax.ts';
 import { gapsIn } from './gaps.ts';
 import type { WrapperCandidate } from './wrapper/candidate.ts';
 import type { LockEntry } from './wrapper/entries.ts';

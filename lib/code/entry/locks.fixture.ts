@@ -4,8 +4,8 @@ import type { LockFiles } from '../question.ts';
 import { realTtl } from '../search/program.ts';
 import { runnerOf } from '../search/runner.ts';
 import { leasesOf, requestsOf, trial } from '../search/trial.ts';
+import { parseSource } from '../source/syntax.ts';
 import { importsOf } from './files/imports.ts';
-import { parseSource } from './files/syntax.ts';
 import { CannotRun } from './obstacles.ts';
 import { openLock } from './open-lock.ts';
 

@@ -1,9 +1,9 @@
 // Which Redis client a lock is written for. One program has one: a call in another client's way is a bug. The imports
 // decide, then the project's dependencies, and only then the style of the calls.
 import type { ClientKind } from '../../runtime/host.ts';
+import { childrenOf, nodesIn, type Syntax, textOf } from '../../source/syntax.ts';
 import type { CodeModule } from './module.ts';
 import type { LockProject } from './project.ts';
-import { childrenOf, nodesIn, type Syntax, textOf } from './syntax.ts';
 
 export const clientNames: Record<ClientKind, string> = {
   ioredis: 'ioredis',

@@ -1,7 +1,15 @@
 // Finds the statements with which a file uses its own lock or starts an application, such as `main()` at its end.
 // They would compete with the clients of the search.
 import { argumentsOf } from '../../source/calls.ts';
-import { childrenOf, functionNodes, nodesIn, type ParsedText, type Syntax, textOf, wordsOf } from './syntax.ts';
+import {
+  childrenOf,
+  functionNodes,
+  nodesIn,
+  type ParsedText,
+  type Syntax,
+  textOf,
+  wordsOf,
+} from '../../source/syntax.ts';
 
 const usesLock = /\b(?!define)\w*(acquire|[lL]ock|Acquire|[eE]xclusive(ly)?)\s*\(/;
 const makesLock =

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { parseSource } from '../../source/syntax.ts';
 import { importsOf, requiresOf } from './imports.ts';
-import { parseSource } from './syntax.ts';
 
 test.each([
   ["import a from /* here */ 'b'", 'a'],

@@ -1,5 +1,5 @@
 // What a file imports, according to its syntax tree.
-import { childrenOf, nodesIn, type ParsedText, type Syntax, textOf } from './syntax.ts';
+import { childrenOf, nodesIn, type ParsedText, type Syntax, textOf } from '../../source/syntax.ts';
 
 export type FileImport = {
   readonly path: string;

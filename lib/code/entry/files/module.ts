@@ -2,9 +2,6 @@
 
 import { plainText, transpile } from '../../sandbox/compile.ts';
 import type { CompiledFile } from '../../source/marks.ts';
-import { demosOf } from './demos.ts';
-import { type FileImport, importsOf, requiresOf } from './imports.ts';
-import { instrument } from './instrument.ts';
 import {
   applyEdits,
   blankOut,
@@ -17,7 +14,10 @@ import {
   type TextEdit,
   textOf,
   withoutComments,
-} from './syntax.ts';
+} from '../../source/syntax.ts';
+import { demosOf } from './demos.ts';
+import { type FileImport, importsOf, requiresOf } from './imports.ts';
+import { instrument } from './instrument.ts';
 
 export type CodeModule = ParsedText & {
   /** From the main file's folder. It is empty for the main file. */

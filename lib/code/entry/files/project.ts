@@ -2,8 +2,8 @@
 import { CodeError, codeError } from '#lib/lock/index.ts';
 import type { LockFiles, LockReading } from '../../question.ts';
 import { maxTotalLength } from '../../sandbox/limits.ts';
+import { lineAt, nodesIn, textOf } from '../../source/syntax.ts';
 import { type CodeModule, moduleOf } from './module.ts';
-import { lineAt, nodesIn, textOf } from './syntax.ts';
 
 export type LockProject = {
   readonly main: CodeModule;

@@ -1,7 +1,7 @@
 // Reads how an acquire says “you have the lock”, from what it returns when the lock is free and when it is taken.
 // What is in Redis plays no part: code that says so without having the lock has a bug, which the search must see.
 import type { ValueShape } from '../../runtime/imports/parts.ts';
-import { nodesIn, parseSource, type Syntax, textOf, wordsOf } from '../files/syntax.ts';
+import { nodesIn, parseSource, type Syntax, textOf, wordsOf } from '../../source/syntax.ts';
 
 export type AcquireAnswers = {
   readonly free: ValueShape;

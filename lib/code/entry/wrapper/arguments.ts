@@ -1,5 +1,5 @@
 // Writes the arguments of a call. Defaults are left alone, so that a mistake in one stays visible.
-import { wordsOf } from '../files/syntax.ts';
+import { wordsOf } from '../../source/syntax.ts';
 import type { LockParameter } from './roles.ts';
 
 export type TextUse = 'key' | 'owner' | 'lease';

@@ -2,7 +2,7 @@
 
 import type { CodeFault } from '../../question.ts';
 import type { ValueShape } from '../../runtime/imports/parts.ts';
-import { wordsOf } from '../files/syntax.ts';
+import { wordsOf } from '../../source/syntax.ts';
 import { type AcquireAnswers, failureTest, fenceIn, hasCount, writtenAnswer } from './answer.ts';
 import { type ArgumentChoices, argumentsFor } from './arguments.ts';
 import { decoratorIn, type LockEntry, sharedNames } from './entries.ts';

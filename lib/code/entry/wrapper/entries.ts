@@ -1,5 +1,5 @@
 // Lists the functions that may take the lock, the likeliest first, and those that may release it.
-import { wordsOf } from '../files/syntax.ts';
+import { wordsOf } from '../../source/syntax.ts';
 import { flattenParameters } from './arguments.ts';
 import { type LockHolder, lockWords } from './holders.ts';
 import type { LockFunction } from './preparations.ts';

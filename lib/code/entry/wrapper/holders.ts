@@ -1,7 +1,7 @@
 // Finds what holds the functions of a lock: the file itself, its objects, and what its classes and factories make.
 import type { ValueShape } from '../../runtime/imports/parts.ts';
+import { wordsOf } from '../../source/syntax.ts';
 import { makesClient } from '../files/client-kind.ts';
-import { wordsOf } from '../files/syntax.ts';
 import { memberText } from './answer.ts';
 import { type ArgumentChoices, firstChoices } from './arguments.ts';
 import { functionOf, type Harness, runOf, type WrapperRun } from './harness.ts';

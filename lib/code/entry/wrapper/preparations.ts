@@ -1,7 +1,7 @@
 // The calls that come before a lock is taken: making its objects, and setting them up.
 import type { ValueShape } from '../../runtime/imports/parts.ts';
+import { nodesIn, textOf, wordsOf } from '../../source/syntax.ts';
 import type { LockProject } from '../files/project.ts';
-import { nodesIn, textOf, wordsOf } from '../files/syntax.ts';
 import { memberText } from './answer.ts';
 import { type ArgumentChoices, argumentsFor, flattenParameters, purposeOf } from './arguments.ts';
 import { type LockParameter, parametersOf } from './roles.ts';

@@ -3,8 +3,8 @@
 import type { ValueShape } from '../../runtime/imports/parts.ts';
 import { callSitesIn, commandsAmong, withCallers } from '../../source/lock-code.ts';
 import { nameOf } from '../../source/names.ts';
+import { wordsOf } from '../../source/syntax.ts';
 import type { LockProject } from '../files/project.ts';
-import { wordsOf } from '../files/syntax.ts';
 import { memberText } from './answer.ts';
 import {
   type ArgumentChoices,

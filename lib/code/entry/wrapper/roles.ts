@@ -1,6 +1,7 @@
 // Tells what a parameter is for, from its name, its type and how the function uses it.
+
+import { nodesIn, parseSource, wordsOf } from '../../source/syntax.ts';
 import type { LockProject } from '../files/project.ts';
-import { nodesIn, parseSource, wordsOf } from '../files/syntax.ts';
 import { declarationOf, membersOfType, type Parameter, patternIn, type Signature } from './signature.ts';
 
 export type ParameterRole =

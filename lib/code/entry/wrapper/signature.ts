@@ -2,9 +2,9 @@
 
 import type { ValueShape } from '../../runtime/imports/parts.ts';
 import { withoutMarks } from '../../source/marks.ts';
+import { childrenOf, lineAt, nodesIn, type ParsedText, parseSource, type Syntax, textOf } from '../../source/syntax.ts';
 import type { CodeModule } from '../files/module.ts';
 import { type LockProject, moduleAt } from '../files/project.ts';
-import { childrenOf, lineAt, nodesIn, type ParsedText, parseSource, type Syntax, textOf } from '../files/syntax.ts';
 
 export type Parameter = {
   /** Empty for a pattern such as `{ key, ttl }`. */

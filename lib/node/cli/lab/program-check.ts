@@ -13,12 +13,12 @@ import { type LockVerdict, verdictOf } from '#lib/code/verdict/verdict.ts';
 import { CodeError } from '#lib/lock/index.ts';
 import { UsageError } from '../usage-error.ts';
 import type { Flags, Print } from './flags.ts';
-import { nodeInterpreter } from './interpreter.ts';
 import { headlineFor, isSurvey, planOf, questionsOf, refuseForProgram } from './program-flags.ts';
 import { answerLines, moveLines, programReportOf, rejectionReportOf } from './program-report.ts';
 import type { ProgressReporter } from './progress.ts';
 import { lockFilesOf } from './reading/program-files.ts';
-import { inTime } from './time-limit.ts';
+import { nodeInterpreter } from './sandbox/interpreter.ts';
+import { inTime } from './sandbox/time-limit.ts';
 
 const strictCodes: Record<LockVerdict['kind'], number> = { 'no-bug': 0, bug: 1, partly: 3, undecided: 3 };
 

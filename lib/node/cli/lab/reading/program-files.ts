@@ -3,8 +3,8 @@
 import { realpathSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { importsOf } from '#lib/code/entry/files/imports.ts';
-import { parseSource } from '#lib/code/entry/files/syntax.ts';
 import { type LockFiles, maxSourceLength, maxTotalLength } from '#lib/code/question.ts';
+import { parseSource } from '#lib/code/source/syntax.ts';
 import { count } from '#lib/lock/index.ts';
 import { typedPath } from '../../typed-path.ts';
 import { UsageError } from '../../usage-error.ts';
