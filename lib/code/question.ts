@@ -130,6 +130,8 @@ export type LockReading = {
   /** Other values for `LockFiles.entry`. */
   readonly otherEntries: readonly string[];
   readonly client: string;
+  /** Neither an import nor the project names the client. */
+  readonly isClientGuessed?: boolean;
   /** Such as “node-redis 4”, if the project may have another version that behaves differently. */
   readonly foundWith?: string;
   /** The imports, services and other names that got a harmless stub. */

@@ -102,7 +102,7 @@ export function OwnLock({ starter }: { starter: string }): ReactNode {
           Check your own lock
         </Heading>
         <p className="mt-2 text-muted max-sm:text-sm">
-          Paste your Redis lock’s file as it is, in JavaScript or TypeScript. It runs in your browser, and your draft is
+          Paste your Redis lock’s own module, in JavaScript or TypeScript. It runs in your browser, and your draft is
           saved with your progress.
         </p>
         <Workbench source={source} attack={attack} onAttack={() => start()} aside={<OwnLockHelp />}>

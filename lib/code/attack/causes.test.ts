@@ -66,7 +66,7 @@ test('the answer names a renewal that is never called, and says who shares an ob
   expect(checked(lock('', 'key, ')).told).toContain('One object served all calls');
 });
 
-const app = "import { redis, isRedisReady, getRedisClient, config } from '@/app';";
+const app = "import type Redis from 'ioredis'; import { redis, isRedisReady, getRedisClient, config } from '@/app';";
 const skipped = '1 bug, line 3: the code goes ahead without the lock when Redis is down';
 test.each([
   ['if (!isRedisReady()) return fn();', skipped],

@@ -67,7 +67,9 @@ export function* checkEachVersion<Step>(
           : found;
       };
       try {
-        outcome = named(yield* check({ lock, named, isAside: results.some(hasBug) }));
+        const checked = yield* check({ lock, named, isAside: results.some(hasBug) });
+        isOver = checked.isPartial === true;
+        outcome = isOver ? checked : named(checked);
       } catch (error) {
         if (!(error instanceof CodeError)) throw error;
         outcome = rejectionOf(error, reading);

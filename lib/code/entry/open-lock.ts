@@ -1,11 +1,13 @@
 // Opens a lock as people have it at work, and says how it is called.
+
 import type { CodeFault, LockFiles, LockReading } from '../question.ts';
 import type { VersionNotes } from '../runtime/clients/versions.ts';
+import type { ClientKind } from '../runtime/host.ts';
 import { type Interpreter, openSandbox, type Sandbox } from '../sandbox/interpreter.ts';
 import { caveatsOf } from './caveats.ts';
 import { chooseEntry, type LockChoice } from './choice.ts';
 import { openVersionsOf, versionNotesOf, versionsLike, versionWords } from './client-version.ts';
-import { clientKindsOf, clientNames, clientNotesOf, makesClient } from './files/client-kind.ts';
+import { clientKindsOf, clientNames, clientNotesOf, isClientGuessed, makesClient } from './files/client-kind.ts';
 import { type LockProject, moduleAt, projectFrom, projectWithout } from './files/project.ts';
 import { CannotRun } from './obstacles.ts';
 import { reasonsOf, refusalOf } from './reasons.ts';
@@ -49,6 +51,15 @@ export function openLock(interpreter: Interpreter, files: LockFiles): OpenedLock
   const budget = { runs: maxRuns };
   const open = openVersionsOf(files);
   const refusals: VersionRefusal[] = [];
+  /** `kind` is null for a client that the checker hands to the code. */
+  const withNotes = (lock: OpenedLock, kind: ClientKind | null): OpenedLock => {
+    const notes = [...(kind ? clientNotesOf(whole, kind) : []), ...(files.problems ?? [])];
+    const guess = kind && isClientGuessed(whole) ? { isClientGuessed: true } : {};
+    if (notes.length === 0) return lock;
+    return changed(lock, ({ reading }) => ({
+      reading: { ...reading, ...guess, notes: [...(reading.notes ?? []), ...notes] },
+    }));
+  };
   for (const [project, kind] of projects.flatMap((one) => kinds.map((of) => [one, of] as const))) {
     const tried: number[] = [];
     for (const version of open) {
@@ -61,10 +72,7 @@ export function openLock(interpreter: Interpreter, files: LockFiles): OpenedLock
       const result = attempt(harness, files, notes);
       if (!(result instanceof CannotRun)) {
         const isGiven = result.sandbox.takesContext && result.reading.client === clientNames.ioredis;
-        return withNotes({ ...result, version }, [
-          ...(isGiven ? [] : clientNotesOf(whole, kind)),
-          ...(files.problems ?? []),
-        ]);
+        return withNotes({ ...result, version }, isGiven ? null : kind);
       }
       const versions = versionsLike(version, notes, open).filter((one) => !tried.includes(one));
       tried.push(...versions);
@@ -77,7 +85,7 @@ export function openLock(interpreter: Interpreter, files: LockFiles): OpenedLock
   if (kind && other && open[0] && refusals[0]?.notes.changes.includes(5)) {
     const project = { ...whole, nodeRedisVersion: other };
     const lock = openLike({ interpreter, project, kind, budget: { runs: maxRuns / 2 }, sandbox: null }, files, open[0]);
-    if (lock) return withNotes(lock, [...clientNotesOf(whole, kind), ...(files.problems ?? [])]);
+    if (lock) return withNotes(lock, kind);
   }
   const isFromProject = whole.dependencies.length > 0;
   throw joinRefusals(refusals, files, isFromProject && kind ? clientNotesOf(whole, kind) : []);
@@ -90,11 +98,6 @@ function openLike(harness: Harness, files: LockFiles, version: number): OpenedLo
   model.sandbox.close();
   const lock = model.tryVersion?.(version).lock;
   return lock instanceof CannotRun ? undefined : lock;
-}
-
-function withNotes(lock: OpenedLock, notes: readonly string[]): OpenedLock {
-  if (notes.length === 0) return lock;
-  return changed(lock, (one) => ({ reading: { ...one.reading, notes: [...(one.reading.notes ?? []), ...notes] } }));
 }
 
 /** The change also applies under any other version. */

@@ -80,6 +80,10 @@ describe('a lock is partly checked', () => {
   ])('%s', partly);
 });
 
+test('the headline names a client that was guessed from the calls', () => {
+  check('', lock({}).replace(client, ''), 'No bug found (if the client is ioredis)');
+});
+
 describe('a log decides nothing', () => {
   const logger = `import { AsyncLocalStorage } from 'node:async_hooks'; import settings from 'settings';
     const request = new AsyncLocalStorage(); const shows = (level) => level >= settings.level;

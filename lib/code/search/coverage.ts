@@ -25,7 +25,8 @@ export function unrunIn(sandbox: Sandbox, { runner, lockKey, alone }: Known, isS
     (files.find((one) => one === file)?.firstLine ?? 1) + lineAt(file.text, offset) - 1;
   const callsAt = (actions: readonly CodeAction[]): readonly CallSite[] =>
     ran.filter((call) => {
-      const [first, last] = [lineOf(call, call.node.from), lineOf(call, call.node.to)];
+      const first = lineOf(call, call.node.from);
+      const last = lineOf(call, call.node.to);
       return actions.some((one) => 'line' in one && one.line !== null && first <= one.line && one.line <= last);
     });
   const workAt = alone.actions.findIndex((action) => action.do === 'work');

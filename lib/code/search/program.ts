@@ -5,6 +5,8 @@ import { CodeError, type CodeRequest, codeError, type Ms, USUAL } from '#lib/loc
 import { makeMemo } from '#lib/memo.ts';
 import type { CodeFault, UnrunCode } from '../question.ts';
 import type { Sandbox } from '../sandbox/interpreter.ts';
+import { calleeOf, callsIn } from '../source/calls.ts';
+import { textOf } from '../source/syntax.ts';
 import { timesOnlyItself } from './clocks.ts';
 import { unrunIn } from './coverage.ts';
 import { meantLease, measuredLeases, oddLeaseOf, wrongUnitOf } from './lease.ts';
@@ -91,7 +93,8 @@ function completed(sandbox: Sandbox, timed: Timed): CodeProgram {
   return {
     ...timed,
     text,
-    watchesAlone: takesContext && requestsOf(alone).some(({ calls }) => calls[0]?.[0] === 'WATCH'),
+    watchesAlone:
+      takesContext && !importsClient(sandbox) && requestsOf(alone).some(({ calls }) => calls[0]?.[0] === 'WATCH'),
     hasTokens,
     isStopwatch: runner.readsClock() && !hasTokens && timesOnlyItself(runner, lockKey),
     ...(timers.length > 0 ? renewalOf(sandbox, runner.ttl, lockKey, Math.max(...leases)) : { renews: false }),
@@ -104,6 +107,12 @@ function completed(sandbox: Sandbox, timed: Timed): CodeProgram {
     ...releaseOf(alone, lockKey, hasRelease),
   };
 }
+
+/** Then its WATCH may be on a connection that all requests share. */
+const importsClient = ({ files }: Sandbox): boolean =>
+  files.some((file) =>
+    callsIn(file).some((call) => calleeOf(file, call) === 'require' && /redis|valkey/.test(textOf(file, call))),
+  );
 
 /** `ctx.key` if the code creates it. Otherwise another key that it creates, best a shared one that it deletes. */
 function lockOf(runner: Runner): Pick<CodeProgram, 'lockKey' | 'alone'> {

@@ -108,7 +108,13 @@ export function verdictOf(outcome: Checked): LockVerdict {
     );
   const undecided = ofKind('unknown');
   const reason = isPartial ? 'the search has not ended' : undecided.length > 0 && 'the search reached its limit';
-  const noBug = reading?.assumptions?.length ? 'No bug found, but a setting can turn the lock off' : 'No bug found';
+  const noBug = [
+    'No bug found',
+    reading?.assumptions?.length && ', but a setting can turn the lock off',
+    reading?.isClientGuessed && ` (if the client is ${reading.client})`,
+  ]
+    .filter(Boolean)
+    .join('');
   const gaps = gapsOf(outcome, maxNamedInHeadline);
   const clean = gaps.length > 0 ? `Partly checked: ${gaps[0]}` : noBug;
   return {

@@ -1,7 +1,9 @@
 // Which Redis client a lock is written for. One program has one: a call in another client's way is a bug. The imports
 // decide, then the project's dependencies, and only then the style of the calls.
+
 import type { ClientKind } from '../../runtime/host.ts';
-import { childrenOf, nodesIn, type Syntax, textOf } from '../../source/syntax.ts';
+import { calleeOf } from '../../source/calls.ts';
+import { childrenOf, nodesIn, textOf } from '../../source/syntax.ts';
 import type { CodeModule } from './module.ts';
 import type { LockProject } from './project.ts';
 
@@ -35,13 +37,6 @@ const styles: readonly (readonly [RegExp, ClientKind, number])[] = [
   [/^call eval(sha)? Number$/, 'ioredis', 2],
   [/^call (SET|SETNX|DEL|EVAL|send_command|(set|setnx|del|eval)Async) /, 'node-redis', 6],
 ];
-
-/** The last name in what is called or constructed. */
-function calleeOf(module: CodeModule, node: Syntax | undefined): string {
-  const children = childrenOf(node).filter(({ name }) => name !== 'new');
-  if (node?.name === 'MemberExpression') return textOf(module, children.at(-1));
-  return children[0] ? calleeOf(module, children[0]) : textOf(module, node);
-}
 
 /** A few words for each node of the syntax tree that can show a style. A call comes with its second argument's kind. */
 function signsOf(module: CodeModule): readonly string[] {
@@ -82,10 +77,13 @@ export function clientKindsOf(project: LockProject): readonly ClientKind[] {
   return kinds.filter((kind) => scoreOf(kind) === best);
 }
 
+/** Only the style of the calls tells which client it is. */
+export const isClientGuessed = (project: LockProject): boolean => possibleKindsOf(project).length > 1;
+
 /** Why this client was used, unless it is the only one that the code imports. */
 export function clientNotesOf(project: LockProject, kind: ClientKind): readonly string[] {
   const name = clientNames[kind];
-  if (possibleKindsOf(project).length > 1)
+  if (isClientGuessed(project))
     return [
       `Assumed that the client is ${name}, since the calls fit it. With another client, the same calls can fail to lock.`,
     ];

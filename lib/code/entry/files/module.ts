@@ -2,6 +2,7 @@
 
 import { plainText, transpile } from '../../sandbox/compile.ts';
 import type { CompiledFile } from '../../source/marks.ts';
+import { targetsIn } from '../../source/state.ts';
 import {
   applyEdits,
   blankOut,
@@ -59,7 +60,8 @@ export function moduleOf(path: string, source: string): CodeModule {
   const readsThis = nodesIn(file.top, /^PropertyDeclaration$/).some(
     (field) => nodesIn(field, /^this$/, functionNodes).length > 0,
   );
-  const movesFields = readsThis && /\bconstructor\s*\([\s\S]*?\b(private|public|protected|readonly)\s/.test(code);
+  const movesFields =
+    readsThis && nodesIn(file.top, /^(Privacy|readonly)$/).some(({ parent }) => parent?.name === 'ParamList');
   const compiled = { ...parseScript(transpile(applyEdits(text, [...dropped, ...edits]), movesFields)), path };
   const awaits = nodesIn(file.top, /^await$/, new RegExp(`${functionNodes.source}|^Property$`)).some(
     ({ from }) => !demos.some((demo) => demo.from <= from && from < demo.to),
@@ -70,14 +72,13 @@ export function moduleOf(path: string, source: string): CodeModule {
   ];
   const declared = new Set([...namesOf(definitions), ...importedNames(code)]);
   const undeclared = namesOf(/^VariableName$/, /^(Decorator|ImportDeclaration)$/).filter((name) => !declared.has(name));
-  const isStrict = /^[ \t]*(import|export)\b|['"]use strict['"]/m.test(code);
-  const isSloppy = !isStrict && /\brequire\(|\bexports\b/.test(code);
+  const isStrict =
+    nodesIn(file.top, /^(Im|Ex)portDeclaration$/).length > 0 ||
+    namesOf(/^String$/).some((one) => one.includes('use strict'));
+  const isSloppy = !isStrict && undeclared.some((name) => ['require', 'exports', 'module'].includes(name));
   // Outside strict mode, an assignment declares a variable.
-  const assigned = isStrict
-    ? []
-    : undeclared.filter(
-        (name) => /^(?!exports$)\w+$/.test(name) && new RegExp(`^[ \\t]*${name}\\s*=[^=]`, 'm').test(code),
-      );
+  const targets = isStrict ? [] : targetsIn(file, file.top).map((node) => textOf(file, node));
+  const assigned = undeclared.filter((name) => name !== 'exports' && targets.includes(name));
   const freeNames = undeclared.filter((name) => usualNames.test(name) && !assigned.includes(name));
   const locals = namesOf(/^VariableDefinition$/, /^(Block|ClassBody|ParamList|ImportDeclaration|TypeAnnotation)$/);
   const getters = locals.map((name) => `get ${name}() { return ${name}; }`);

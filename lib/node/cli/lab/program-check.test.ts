@@ -190,3 +190,16 @@ test('memory that grows after an await gets its message, and the next check work
   await expect(check(growing, release)).rejects.toThrow(/The code needs more than 32 MB/);
   expect(await json(getThenDelete, `${release} --clients 2`)).toMatchObject({ kind: 'violated' });
 });
+
+test('lock code that never ran exits with 3, unless --entry has left it out', async () => {
+  const source = `${lock()}\nexport const steal = (redis, key) => redis.del(key);`;
+  const codeWith = (...flags) => lab(['check', '--program', saved(source), '--clients', '1', ...flags], () => {});
+  expect([await codeWith(), await codeWith('--strict'), await codeWith('--strict', '--entry', 'withLock')]).toEqual([
+    0, 3, 0,
+  ]);
+  expect(await json(source, '--clients 1 --property one-believer')).toMatchObject({
+    headline: 'Partly checked: steal never ran',
+    uncalled: ['steal'],
+    unrun: [{ name: 'steal', file: null, line: 11 }],
+  });
+});

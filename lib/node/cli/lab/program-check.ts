@@ -1,7 +1,7 @@
 // `lab check --program FILE` and `fencepost check FILE`: attacks a lock that is given as code.
 import path from 'node:path';
 import { checkEachVersion, type VersionCheck } from '#lib/code/attack/each-version.ts';
-import { type Concluded, outcomeOf, rejectionOf, type SearchStep, withOutcomes } from '#lib/code/attack/outcome.ts';
+import { outcomeOf, rejectionOf, type SearchStep, withOutcomes } from '#lib/code/attack/outcome.ts';
 import { openVersionsOf, versionNotesOf } from '#lib/code/entry/client-version.ts';
 import { type OpenedLock, openLock } from '#lib/code/entry/open-lock.ts';
 import type { Checked, Rejected } from '#lib/code/question.ts';
@@ -18,7 +18,7 @@ import { answerLines, moveLines, programReportOf, rejectionReportOf } from './pr
 import type { ProgressReporter } from './progress.ts';
 import { lockFilesOf } from './reading/program-files.ts';
 import { nodeInterpreter } from './sandbox/interpreter.ts';
-import { inTime } from './sandbox/time-limit.ts';
+import { inTime, toTheEnd } from './sandbox/time-limit.ts';
 
 const strictCodes: Record<LockVerdict['kind'], number> = { 'no-bug': 0, bug: 1, partly: 3, undecided: 3 };
 
@@ -116,20 +116,23 @@ function answer({ lock, isOnly, isAside, named, file, program, flags, print, rep
     ...latest,
     findings: [...ended, latest].flatMap(({ findings }) => findings),
   });
+  function onStep({ found, round }: SearchStep & { readonly found?: Checked }): void {
+    if (!found || isAside) return;
+    announceHeld(found);
+    if (round > 0 && !isByProperty) sayNewBugs(named(withEarlier(found)));
+  }
   for (const search of searchesOf(program, flags)) {
     const began = performance.now();
-    const { answers, outcome } = toTheEnd(withOutcomes(program, reading, search), ({ found, round }) => {
-      if (!found || isAside) return;
-      announceHeld(found);
-      if (round > 0 && !isByProperty) sayNewBugs(named(withEarlier(found)));
-    });
+    const { answers, outcome } = toTheEnd(withOutcomes(program, reading, search), onStep, ended);
     const ms = Math.round(performance.now() - began);
     results.push(...answers.map((one) => ({ answer: one, ms })));
     if (isByProperty) say(answers.flatMap((one) => answerLines(program, one, ms)));
-    sayNewBugs(named(withEarlier(outcome)));
+    // A search that was cut short leaves no sandbox to ask for its versions.
+    sayNewBugs(outcome.isPartial ? withEarlier(outcome) : named(withEarlier(outcome)));
     // There can be hundreds of moves, so they follow the bug.
     if (isByProperty) say(answers.flatMap(moveLines));
     ended.push(outcome);
+    if (outcome.isPartial) break;
   }
 
   const answers = results.map((one) => one.answer);
@@ -143,20 +146,12 @@ function answer({ lock, isOnly, isAside, named, file, program, flags, print, rep
       print(JSON.stringify(reports.length === 1 && !isSurvey(flags) ? reports[0] : reports, null, 2));
     }
   }
-  const { warnings = [], unrun } = ended.at(-1) ?? {};
-  return { outcome: { ...outcomeOf(program, answers), warnings, unrun, reading }, end };
+  const { warnings = [], unrun, isPartial } = ended.at(-1) ?? {};
+  return { outcome: { ...outcomeOf(program, answers), warnings, unrun, isPartial, reading }, end };
 }
 
 function searchesOf(program: CodeProgram, flags: Flags): readonly Generator<SearchStep, readonly SearchAnswer[]>[] {
   if (isSurvey(flags)) return [survey(program)];
   const plan = planOf(flags);
   return questionsOf(flags, program).map((question) => examine(program, [question], plan));
-}
-
-function toTheEnd<Step>(steps: Generator<Step, Concluded>, onStep: (step: Step) => void): Concluded {
-  for (;;) {
-    const step = inTime(() => steps.next());
-    if (step.done) return step.value;
-    onStep(step.value);
-  }
 }

@@ -35,7 +35,7 @@ export const programUsage = (command: string): string =>
 
 export const programHelp = (command: string): string => `${programUsage(command)}
 
-Attacks a Redis lock in JavaScript or TypeScript, as it is, and shows each bug with its line, a run and the usual repair.
+Attacks a Redis lock in a JavaScript or TypeScript module of its own, and shows each bug as a run.
 It tries the usual faults and guarantees, unless you ask your own question with any of these flags:
 ${questionFlags.map((flag) => `--${flag}`).join(' ')}
 Then nothing fails unless --fault says so. Times are in simulated milliseconds.
@@ -68,7 +68,7 @@ export function headlineFor(flags: Flags, { kind, headline }: LockVerdict): stri
   const next = given.has('fault')
     ? `Leave out ${asked} to try the usual faults.`
     : `Add --fault, or leave out ${asked}.`;
-  return `${headline.replace(/(?=,|$)/, `${where} ${when}`)}. ${next}`;
+  return `${headline.replace(/(?=,| \(|$)/, `${where} ${when}`)}. ${next}`;
 }
 
 export function refuseForProgram({ given, named, choices, properties }: Flags): void {
