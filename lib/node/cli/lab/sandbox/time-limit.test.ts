@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { OutOfTime, toTheEnd } from './time-limit.ts';
 
 test('a step without progress is stopped, the next one runs, and Ctrl+C still ends the process', () => {
-  const script = `import { inTime, OutOfTime } from '#lib/node/cli/lab/time-limit.ts';
+  const script = `import { inTime, OutOfTime } from '#lib/node/cli/lab/sandbox/time-limit.ts';
     import { writeSync } from 'node:fs';
     try { inTime(() => { for (;;); }, 1); } catch (error) { writeSync(1, String(error instanceof OutOfTime)); }
     writeSync(1, inTime(() => ' next'));
