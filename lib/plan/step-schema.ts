@@ -3,6 +3,9 @@ import { z } from 'zod';
 import { maxFirstTry } from './shown.ts';
 import { weaknesses } from './types.ts';
 
+/** The most that one evening of a data file may have. */
+export const maxEvening = { steps: 101, characters: 50_000 } as const;
+
 const text = z.string().max(100);
 const common = { minutes: z.number().nonnegative(), outcome: z.enum(['done', 'moved']).optional() };
 const flag = z.literal(true).optional();

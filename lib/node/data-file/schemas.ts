@@ -13,7 +13,7 @@ import { maxSourceLength } from '#lib/code/question.ts';
 import { isDate, isZone } from '#lib/day.ts';
 import type { UserRow, UserTable } from '#lib/node/store/whole-user/rows.ts';
 import { maxDays } from '#lib/plan/settings.ts';
-import { stepSchema } from '#lib/plan/step-schema.ts';
+import { maxEvening, stepSchema } from '#lib/plan/step-schema.ts';
 import { outcomes } from '#lib/plan/types.ts';
 import { maxAnswer } from '#lib/practice/rubric.ts';
 import { formerNames, maxBlankText } from '#lib/practice/template/address.ts';
@@ -38,7 +38,7 @@ const isStorable = (json: string | null): boolean => !/(?<!\\)(\\\\)*\\u(0000|d[
 
 const steps = z
   .array(stepSchema)
-  .max(101)
+  .max(maxEvening.steps)
   .refine((all) => all.every(({ minutes }) => minutes <= 24 * 60));
 
 const blankNames = ['level', 'choices', ...formerNames];
@@ -99,7 +99,7 @@ export function rowSchemas(now: number) {
     } satisfies Columns<'Plan'>),
     Evening: z.object({
       date: date(2),
-      steps: asJson(steps).refine((json) => json.length <= 50_000 && isStorable(json)),
+      steps: asJson(steps).refine((json) => json.length <= maxEvening.characters && isStorable(json)),
       startedAt: time,
       endedAt: orNull(time),
     } satisfies Columns<'Evening'>),

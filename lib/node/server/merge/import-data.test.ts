@@ -162,6 +162,45 @@ test('an evening and an interview that went on elsewhere replace their beginning
   await expectNoChange(userId, file);
 });
 
+describe('two evenings of one date', () => {
+  /** `a:done b` is a passage that was read, and an open one. */
+  const stepsOf = (text: string) =>
+    text.split(' ').map((step) => {
+      const [passage, outcome] = step.split(':');
+      return { kind: 'lesson', slug: 'sql', passages: [passage], minutes: 1, outcome };
+    });
+  const eveningOf = (text: string, at: number): string =>
+    fileWith({ Evening: [{ date: iso(now).slice(0, 10), startedAt: iso(at), steps: stepsOf(text) }] });
+
+  test.each([
+    ['a b', 'a:done b:done', 'a:done b:done'],
+    ['a:done b:done c', 'd:done', 'd:done a:done b:done'],
+    ['a:done b c', 'b:done d e f', 'a:done b:done c'],
+    ['a:moved b:done', 'a:done c', 'a:done b:done'],
+    ['a:done', 'b:moved b:moved c', 'a:done b:moved b:moved'],
+  ])('“%s” and “%s” become “%s”, whichever is here or began first', async (one, other, merged) => {
+    for (const gapMs of [1000, -1000]) {
+      const files = [eveningOf(one, now - 5000), eveningOf(other, now - 5000 + gapMs)];
+      for (const order of [files, files.toReversed()]) {
+        const userId = await site.newUser();
+        for (const each of order) await importHere(userId, each);
+        const [{ steps, startedAt }] = (await tablesOf(userId)).Evening;
+        expect([steps, startedAt]).toEqual([stepsOf(merged), iso(now - 5000 + Math.min(0, gapMs))]);
+        for (const each of order) await expectNoChange(userId, each);
+      }
+    }
+  });
+
+  test.each([
+    ['an older copy does not end a further round', 'a:done b', 'a:done'],
+    ['they do not grow beyond what a file may have', Array(101).fill('a:done').join(' '), 'b:done'],
+  ])('%s', async (_, own, incoming) => {
+    const userId = await site.newUser();
+    await importHere(userId, eveningOf(own, now));
+    await expectNoChange(userId, eveningOf(incoming, now));
+  });
+});
+
 test('a newcomer with a few reviews takes the parameters, and their own cards follow them', async () => {
   const userId = await site.newUser();
   const own = 'recall-fencing-token';

@@ -10,6 +10,7 @@ import type { RowTable } from '#lib/node/data-file/parts.ts';
 import type { Owner } from '#lib/node/store/database.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
 import { countRows, findRows, saveRows, type UserRow } from '#lib/node/store/whole-user/rows.ts';
+import { maxEvening } from '#lib/plan/step-schema.ts';
 import { timeOfReading } from '../lessons/reading.ts';
 import { countChanges, isWriting, type Merge } from './merge.ts';
 import { ownCardsAmong } from './merge-cards.ts';
@@ -34,11 +35,38 @@ function newerPlan(own: UserRow<'Plan'>, incoming: UserRow<'Plan'>, { omit }: Co
 
 const stepsOf = ({ steps }: UserRow<'Evening'>): readonly StoredStep[] => JSON.parse(steps) as StoredStep[];
 const stepsEnded = (evening: UserRow<'Evening'>): number => stepsOf(evening).filter(({ outcome }) => outcome).length;
+const stepsOpen = (evening: UserRow<'Evening'>): number => stepsOf(evening).length - stepsEnded(evening);
+const taskOf = ({ outcome, firstTry, minutes, ...task }: StoredStep): object => task;
 
-/** Of two different evenings on one date, the learner's own stays. It gains the first tries that it lacks. */
-function furtherEvening(own: UserRow<'Evening'>, incoming: UserRow<'Evening'>): UserRow<'Evening'> {
-  const kept = +incoming.startedAt === +own.startedAt && stepsEnded(incoming) > stepsEnded(own) ? incoming : own;
-  return { ...kept, steps: JSON.stringify(withFirstTries(stepsOf(kept), [...stepsOf(own), ...stepsOf(incoming)])) };
+/** Of two copies of one evening, the later has ended more steps. Of two evenings, the further has fewer left. */
+function isFurther(one: UserRow<'Evening'>, other: UserRow<'Evening'>): boolean {
+  if (+one.startedAt === +other.startedAt || stepsOpen(one) === stepsOpen(other))
+    return stepsEnded(one) > stepsEnded(other);
+  return stepsEnded(one) > 0 && stepsOpen(one) < stepsOpen(other);
+}
+
+/** New steps go last, since a browser names a step by its index. */
+function withEndedSteps(steps: readonly StoredStep[], others: readonly StoredStep[]): readonly StoredStep[] {
+  const unmatched = [...others];
+  const matched = steps.map((step) => {
+    const at = unmatched.findIndex((other) => other.outcome && isDeepStrictEqual(taskOf(other), taskOf(step)));
+    const [twin] = at < 0 ? [] : unmatched.splice(at, 1);
+    return twin && step.outcome !== 'done' ? { ...step, outcome: twin.outcome } : step;
+  });
+  return [...matched, ...unmatched.filter(({ outcome }) => outcome)];
+}
+
+/** The further evening stays. It gains the ended steps and the first tries that it lacks. */
+function bothEvenings(own: UserRow<'Evening'>, incoming: UserRow<'Evening'>, { omit }: Context): UserRow<'Evening'> {
+  const [kept, other] = isFurther(incoming, own) ? [incoming, own] : [own, incoming];
+  const all = withEndedSteps(stepsOf(kept), stepsOf(other));
+  const steps = JSON.stringify(withFirstTries(all, [...stepsOf(own), ...stepsOf(incoming)]));
+  if (all.length > maxEvening.steps || steps.length > maxEvening.characters) {
+    omit('Evening too long to join with yours', own.date);
+    return own;
+  }
+  // Cards and answers count for a step from the evening's start on.
+  return { ...kept, steps, startedAt: new Date(Math.min(+own.startedAt, +incoming.startedAt)) };
 }
 
 function bothReadings(
@@ -96,7 +124,7 @@ function changesIn({ interview }: UserRow<'Attempt'>): number {
 
 const rules: { readonly [Name in RowTable]: Rule<UserRow<Name>> } = {
   Plan: { same: [], merged: newerPlan },
-  Evening: { same: ['date'], merged: furtherEvening, quota: [2000, 'evenings'] },
+  Evening: { same: ['date'], merged: bothEvenings, quota: [2000, 'evenings'] },
   LessonRead: { same: ['slug'], merged: bothReadings },
   Note: { same: ['about'], merged: joinedNote },
   QuizAnswer: { same: ['at', 'quizId', 'given'], merged: keepOwn, quota: [10_000, 'quiz answers'] },
