@@ -48,7 +48,7 @@ export default async function HomePage() {
   if (settings) {
     return (
       <article className="page page-wide">
-        <NewDay today={day} />
+        <NewDay today={day} refreshesOnReturn />
         <Planned userId={who.id} settings={settings} now={now} day={day} />
         <ChangedLessons changed={changed} />
         {who.guest && (

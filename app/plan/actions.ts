@@ -51,19 +51,22 @@ export async function savePlan(_before: PlanFault | null, form: FormData): Promi
 }
 
 const runStart = action(
-  z.strictObject({}),
-  async (viewer) => {
+  z.strictObject({ mayAdd: z.boolean() }),
+  async (viewer, input) => {
     const now = Date.now();
     // A visitor without a plan has not seen tonight's steps, so they cannot start them.
     const isPlanned = (await findSettings(viewer.id)) !== null;
-    return isPlanned ? startTonight(viewer.id, now, await learnerDay(now)) : null;
+    return isPlanned ? startTonight(viewer.id, now, await learnerDay(now), input) : null;
   },
   (_, who) => (who ? null : ({ kind: 'no-plan' } as const)),
 );
 
-/** Begins or continues tonight at its first open step. */
-export async function startEvening(): Promise<void> {
-  const evening = await runStart({});
+/**
+ * Begins or continues tonight at its first open step. Start and Continue post `round=current`, since another device
+ * may have finished the evening. Released forms have no field.
+ */
+export async function startEvening(form?: FormData): Promise<void> {
+  const evening = await runStart({ mayAdd: !(form instanceof FormData && form.get('round') === 'current') });
   if (!evening || !('steps' in evening)) return;
   redirect(evening.steps[currentStep(evening)]?.href ?? '/');
 }

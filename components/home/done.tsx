@@ -1,5 +1,6 @@
 // The end of an evening: the answer that the learner keeps, and tomorrow's question.
 import type { ReactNode } from 'react';
+import { EndStaleEvening } from '#components/plan/evening-bar.tsx';
 import { EveningPosts } from '#components/plan/evening-posts.tsx';
 import { StartButton } from '#components/plan/start-button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
@@ -62,9 +63,11 @@ export function Done({
       {next === interview && <p>Your interview is tomorrow. The morning has ten cards and your cheat sheet.</p>}
       {posts[0] && <Tomorrow tomorrow={ending.tomorrow} post={posts[0]} />}
       {hasDate && next !== interview && <div className="mt-6">{calendar}</div>}
+      <EndStaleEvening />
       {more && (
         <StartButton
           look="plain"
+          round="next"
           evening={more}
           level={level}
           words={`Do more, ${minutesLeft(more)} min`}

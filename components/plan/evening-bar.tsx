@@ -8,7 +8,14 @@ import { useOutboxState } from '#components/sync/use-save.ts';
 import { Kbd } from '#components/ui/kbd.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
 import { isShortcut, keyOf } from '#components/ui/shortcut.ts';
-import { endCurrentStep, hasUnsentSteps, leaveEvening, takeOver, useEvening } from '#lib/browser/evening.ts';
+import {
+  endCurrentStep,
+  hasOpenSteps,
+  hasUnsentSteps,
+  leaveEvening,
+  takeOver,
+  useEvening,
+} from '#lib/browser/evening.ts';
 import { outbox } from '#lib/browser/outbox/outbox.ts';
 import { currentStep, minutesLeft, type ShownEvening, type ShownStep } from '#lib/plan/shown.ts';
 import { offlineWords, useGoOn } from './use-go-on.ts';
@@ -37,6 +44,24 @@ function useRefreshHomeWhenSent(isHome: boolean): void {
     if (wasStale.current && isHome && !hasUnsent) router.refresh();
     wasStale.current = isHome && hasUnsent;
   }, [isHome, hasUnsent, router]);
+}
+
+async function fetchEvening(): Promise<void> {
+  if (document.visibilityState !== 'visible') return;
+  try {
+    const response = await fetch('/api/tonight');
+    if (response.ok) takeOver((await response.json()) as ShownEvening | null);
+  } catch {
+    // Offline, this browser's state stays.
+  }
+}
+
+/** For “Done for tonight”: another device may have ended steps that are still open here. */
+export function EndStaleEvening(): null {
+  useEffect(() => {
+    if (hasOpenSteps()) void fetchEvening();
+  }, []);
+  return null;
 }
 
 export function EveningBar() {
@@ -68,15 +93,6 @@ export function EveningBar() {
   // Another device may be further.
   useEffect(() => {
     if (!isShown) return;
-    async function fetchEvening() {
-      if (document.visibilityState !== 'visible') return;
-      try {
-        const response = await fetch('/api/tonight');
-        if (response.ok) takeOver((await response.json()) as ShownEvening | null);
-      } catch {
-        // Offline, this browser's state stays.
-      }
-    }
     void fetchEvening();
     document.addEventListener('visibilitychange', fetchEvening);
     return () => document.removeEventListener('visibilitychange', fetchEvening);

@@ -11,7 +11,14 @@ import { type Day, dayAt, zoneNamed } from '#lib/day.ts';
 /** Checked often, since a timer until the end of the day would stop while the computer sleeps. */
 const checkEveryMs = 60_000;
 
-export function NewDay({ today: { end }, refresh }: { today: Day; refresh?: (() => void) | undefined }) {
+type Props = {
+  readonly today: Day;
+  readonly refresh?: (() => void) | undefined;
+  /** Also refreshes when the learner returns to the window, since they may have worked on another device. */
+  readonly refreshesOnReturn?: boolean;
+};
+
+export function NewDay({ today: { end }, refresh, refreshesOnReturn = false }: Props) {
   const router = useRouter();
   /** The zone last sent to the server. It may not know this zone, so it is not sent again. */
   const sentZone = useRef<string | null>(null);
@@ -19,16 +26,19 @@ export function NewDay({ today: { end }, refresh }: { today: Day; refresh?: (() 
   useMe();
   useEffect(() => {
     let isChecking = false;
-    async function check() {
+    let isMounted = true;
+    async function check(event?: Event) {
       const here = zoneNamed(Intl.DateTimeFormat().resolvedOptions().timeZone);
       const hasMoved = () => here !== null && here !== sentZone.current && dayAt(serverTime(), here).end !== end;
       const isOver = () => serverTime() >= end;
-      if (isChecking || !(isOver() || hasMoved())) return;
+      const hasReturned = refreshesOnReturn && event !== undefined && event.type !== 'online' && !document.hidden;
+      const isStale = () => (hasReturned && isMounted) || isOver() || hasMoved();
+      if (isChecking || !isStale()) return;
       isChecking = true;
       // biome-ignore lint/suspicious/noDocumentCookie: Safari 16 and Firefox 111 have no Cookie Store.
       if (here !== null) document.cookie = zoneCookie(here);
       // Offline, a refresh would replace this page by the browser's error page. The answer also corrects the time.
-      if ((await askAgain()) && (isOver() || hasMoved())) {
+      if ((await askAgain()) && isStale()) {
         sentZone.current = here;
         (refresh ?? router.refresh)();
       }
@@ -38,11 +48,14 @@ export function NewDay({ today: { end }, refresh }: { today: Day; refresh?: (() 
     const timer = setInterval(check, checkEveryMs);
     document.addEventListener('visibilitychange', check);
     window.addEventListener('online', check);
+    window.addEventListener('focus', check);
     return () => {
+      isMounted = false;
+      window.removeEventListener('focus', check);
       clearInterval(timer);
       document.removeEventListener('visibilitychange', check);
       window.removeEventListener('online', check);
     };
-  }, [end, refresh, router]);
+  }, [end, refresh, refreshesOnReturn, router]);
   return null;
 }

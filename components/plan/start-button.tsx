@@ -32,12 +32,15 @@ export function StartButton({
   level,
   words,
   look = 'primary',
+  round = 'current',
   start,
 }: {
   evening: ShownEvening;
   level: Depth;
   words: string;
   look?: ButtonVariant;
+  /** Only `next` adds steps to an evening that is over. */
+  round?: 'current' | 'next';
   start: () => Promise<void>;
 }) {
   function enter() {
@@ -46,6 +49,7 @@ export function StartButton({
   }
   return (
     <form action={start} onSubmit={enter} className={look === 'primary' ? 'contents' : 'mt-6'}>
+      <input type="hidden" name="round" value={round} />
       <SubmitButton words={words} look={look} />
       {look === 'primary' && <EnterClicksMainButton />}
     </form>

@@ -52,6 +52,8 @@ function subscribe(listener: () => void): () => void {
 /** Null if no evening is under way here, and until the page is hydrated. */
 export const useEvening = (): ShownEvening | null => useSyncExternalStore(subscribe, underWay, () => null);
 
+export const hasOpenSteps = (): boolean => underWay()?.steps.some(({ state }) => state === 'open') ?? false;
+
 export const hasUnsentSteps = (): boolean => outbox.waiting().some(({ kind }) => kind === 'step');
 
 export function enterEvening(evening: ShownEvening): void {

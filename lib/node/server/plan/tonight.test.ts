@@ -390,6 +390,7 @@ describe('an evening', () => {
     const rest = over.tomorrow?.tonight.find((step) => step.kind === 'lesson');
     expect(rest.slug).toBe('seat-14a');
     expect(rest.passages.filter((anchor) => broken.passages.includes(anchor))).toEqual([]);
+    expect(await startTonight(user, now + 3, today, { mayAdd: false }), 'a stale Continue').toEqual(over.evening);
     const more = await startTonight(user, now + 3, today);
     expect(more, 'what the page offers is what begins').toEqual(over.more);
     expect(more.steps.length).toBeGreaterThan(begun.steps.length);

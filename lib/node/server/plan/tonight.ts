@@ -115,10 +115,15 @@ export async function runningEvening(userId: string, day: Day): Promise<ShownEve
   return running && shownEvening(running, day);
 }
 
-/** Begins tonight's planned evening, continues it, or adds steps when it is over. */
-export async function startTonight(userId: string, now: number, day: LocalDay): Promise<ShownEvening> {
+/** Begins tonight's planned evening, continues it, or adds steps when it is over and it `mayAdd`. */
+export async function startTonight(
+  userId: string,
+  now: number,
+  day: LocalDay,
+  { mayAdd = true }: { readonly mayAdd?: boolean } = {},
+): Promise<ShownEvening> {
   const begun = await eveningNow(userId, day);
-  if (begun?.steps.some(isOpen)) return shownEvening(begun, day);
+  if (begun && (!mayAdd || begun.steps.some(isOpen))) return shownEvening(begun, day);
   const { plan } = await planTonight(userId, now, day, begun);
   await beginEvening(userId, day, plan.tonight, now);
   const running = await runningEvening(userId, day);
