@@ -14,15 +14,16 @@ const messages = {
   failed: 'The server did not answer. Check your connection.',
   expired: 'The code has expired.',
   code: `Scan this with your phone’s camera. It opens your progress once, within ${phoneCodeMinutes} minutes.`,
-  address: 'Scan this with your phone’s camera. You have no progress yet, so it only opens the site.',
+  unasked: 'A code lets this device and your phone share their progress.',
+  limited: 'Too many new guests from this network. Try again later.',
 };
 
-type State = PhoneOffer | 'loading' | 'failed' | 'expired';
+type State = PhoneOffer | 'loading' | 'failed' | 'limited' | 'expired';
 
 function messageOf(state: State): string {
   if (typeof state === 'string') return messages[state];
   if (state.reach.kind !== 'reachable') return messages[state.reach.kind];
-  return state.code ? messages.code : messages.address;
+  return state.code ? messages.code : messages.unasked;
 }
 
 /** An image stays black on white in every theme, as cameras need it. */
@@ -50,11 +51,12 @@ function LinkText({ link }: { link: string }): ReactNode {
 export function PhoneCode(): ReactNode {
   const [state, setState] = useState<State>('loading');
   const [turn, setTurn] = useState(0);
-  const load = useCallback((): void => {
+  const load = useCallback((isAsked: boolean): void => {
     setState('loading');
-    fetchOffer().then(setState, () => setState('failed'));
+    fetchOffer(isAsked).then(setState, ({ cause }: Error) => setState(cause === 429 ? 'limited' : 'failed'));
   }, []);
-  useEffect(load, [load]);
+  // A person has pressed a link to get here, and a crawler has not. Older browsers cannot tell, and show a button.
+  useEffect(() => load(navigator.userActivation?.hasBeenActive ?? false), [load]);
   const offer = typeof state === 'string' ? null : state;
   const reach = offer?.reach.kind === 'reachable' ? offer.reach : null;
   const code = reach && offer?.code;
@@ -66,9 +68,9 @@ export function PhoneCode(): ReactNode {
 
   const origin = reach?.origins[turn % reach.origins.length];
   // A browser sends a fragment to no server, neither in the address nor in a referrer.
-  const link = code ? `${origin}/phone/continue#${code}` : origin;
-  const hasPicture = reach !== null || state === 'loading';
-  const hasFailed = state === 'failed' || (offer !== null && !reach);
+  const link = code && `${origin}/phone/continue#${code}`;
+  const hasPicture = Boolean(code) || state === 'loading';
+  const hasFailed = state === 'failed' || state === 'limited' || (offer !== null && !reach);
   return (
     <div className="-mt-4 max-w-[30rem] space-y-4">
       <p role="status" className="min-h-[2lh]">
@@ -76,10 +78,10 @@ export function PhoneCode(): ReactNode {
       </p>
       {hasPicture && <div className="size-72 max-w-full bg-raised">{link && <QrCode link={link} />}</div>}
       <p className="flex flex-wrap gap-3">
-        <Button variant={hasPicture ? 'quiet' : 'primary'} onClick={load}>
-          {hasFailed ? 'Try again' : 'New code'}
+        <Button variant={hasPicture ? 'quiet' : 'primary'} onClick={() => load(true)}>
+          {hasFailed ? 'Try again' : offer && !code ? 'Show the code' : 'New code'}
         </Button>
-        {reach && reach.origins.length > 1 && <Button onClick={() => setTurn(turn + 1)}>Try another address</Button>}
+        {code && reach.origins.length > 1 && <Button onClick={() => setTurn(turn + 1)}>Try another address</Button>}
       </p>
       {link && <LinkText key={link} link={link} />}
       {offer && (

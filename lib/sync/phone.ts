@@ -12,7 +12,7 @@ export const reachAdvice = {
   container: 'This is a container’s address. If it does not open, set NEXTAUTH_URL to your computer’s address.',
 } as const;
 
-/** A visitor has nothing to carry over, and gets no code. */
+/** A visitor who has only loaded the page gets no code. */
 export type PhoneOffer = { readonly reach: PhoneReach; readonly code: string | null };
 
 /** `invalid`: the code was altered, or its learner's sessions have ended. `other-account`: the phone is signed in. */

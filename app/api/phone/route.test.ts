@@ -66,9 +66,19 @@ test('a code opens its guest once, at the press and not before, and is not store
   await expectRefused(code, 'used');
 });
 
-test('a visitor gets no code, and stays a visitor', async () => {
+test('a visitor who only loads the page gets no code, and stays a visitor', async () => {
   site.cookies.clear();
   expect([(await ask({ kind: 'offer' })).code, await viewer()]).toEqual([null, null]);
+});
+
+test('a visitor who asks for a code gets the progress of their phone', async () => {
+  site.cookies.clear();
+  const headers = { origin: 'http://laptop.test', host: 'laptop.test' };
+  const { code } = await (await post({ kind: 'offer', guestKey: randomUUID() }, headers)).json();
+  const { id } = await viewer();
+  await newGuest('leases');
+  await redeem(code);
+  expect(await notesOf(id)).toEqual(['leases']);
 });
 
 test('of several presses at once, one gets the learner', async () => {

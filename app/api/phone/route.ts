@@ -4,13 +4,16 @@ import { z } from 'zod';
 import { makePhoneCode, previewPhoneCode, redeemPhoneCode } from '#lib/node/server/account/phone-code.ts';
 import { jsonRoute } from '#lib/node/server/http/json-route.ts';
 import { postedJson } from '#lib/node/server/request/posted-json.ts';
+import { thisRequest } from '#lib/node/server/request/this-request.ts';
+import { viewerOrGuest } from '#lib/node/server/session/viewer.ts';
 import { phoneReachOf, thisMachine } from '#lib/node/settings/addresses.ts';
 import { env } from '#lib/node/settings/schema.ts';
 import type { PhoneOffer } from '#lib/sync/phone.ts';
 
 const scan = { code: z.string(), pressId: z.uuid() };
 const step = z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal('offer') }),
+  // A browser sends `guestKey` only after a press, so a crawler makes no guest.
+  z.object({ kind: z.literal('offer'), guestKey: z.uuid().optional() }),
   z.object({ kind: z.literal('preview'), ...scan }),
   z.object({ kind: z.literal('redeem'), ...scan, keepsPlan: z.boolean() }),
 ]);
@@ -22,5 +25,10 @@ export const POST = jsonRoute(async (request) => {
   if (posted.kind === 'preview') return previewPhoneCode(posted, now);
   if (posted.kind === 'redeem') return redeemPhoneCode(posted, now);
   const reach = phoneReachOf(env(), thisMachine(), request.headers.get('origin') ?? '');
+  if (posted.guestKey && reach.kind === 'reachable') {
+    const context = thisRequest();
+    if (context) context.guestKey = posted.guestKey;
+    await viewerOrGuest();
+  }
   return { reach, code: await makePhoneCode(now) } satisfies PhoneOffer;
 });

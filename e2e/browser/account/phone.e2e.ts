@@ -17,6 +17,7 @@ const onPhone = { viewport: { width: 390, height: 844 }, hasTouch: true };
 const button = (page: Page, name: string) => page.getByRole('button', { name });
 const title = (page: Page) => page.getByRole('heading', { level: 1 });
 const fetchJson = (page: Page, address: string) => page.evaluate(async (one) => (await fetch(one)).json(), address);
+const hasProof = (page: Page) => page.waitForFunction(() => localStorage.getItem('fencepost-user')?.includes('proof'));
 
 const stops: (() => Promise<unknown>)[] = [];
 test.afterEach(() => Promise.all(stops.splice(0).map((stop) => stop())));
@@ -39,7 +40,7 @@ async function scan(laptop: Page): Promise<string> {
 async function read(page: Page): Promise<void> {
   await page.goto('/lessons/leases');
   await button(page, 'Mark as read').click();
-  await page.waitForFunction(() => localStorage.getItem('fencepost-user')?.includes('proof'));
+  await hasProof(page);
 }
 
 test('a plan goes on in a second browser, which keeps its work, until a sign-out ends both', async ({ browser }) => {
@@ -112,11 +113,16 @@ test(
     execFileSync(programPath('certutil'), trust, { cwd: folder });
     const browser = await launch(home);
     const laptop = await browser.newPage({ baseURL: site.address });
-    await read(laptop);
     const phone = await browser.newPage({ ...onPhone, serviceWorkers: 'allow' });
+    // The laptop has no progress, and becomes a guest for the code.
+    await laptop.goto('/');
     await phone.goto(await scan(laptop));
     await button(phone, 'Continue here').tap();
     await phone.waitForURL(({ pathname }) => pathname === '/');
+    await hasProof(laptop);
+    await read(laptop);
+    await expect.poll(() => fetchJson(phone, '/api/me')).toMatchObject({ read: ['leases'] });
+    await phone.reload();
     await button(phone, 'Menu').tap();
     await expect(phone.getByText('Ready offline')).toBeVisible({ timeout: 90_000 });
     await expect(phone.getByText('need HTTPS')).toBeHidden();

@@ -2,8 +2,9 @@
 // again.
 import type { PhoneArrival, PhoneOffer, PhonePreview, PhoneRefusal } from '#lib/sync/phone.ts';
 import { leaveEvening } from '../evening.ts';
+import { refreshMe } from '../me.ts';
 import { outbox } from '../outbox/outbox.ts';
-import { browserUser, isStoredGuest, lostGuestKey } from '../storage/browser-user.ts';
+import { browserUser, guestKey, isStoredGuest, lostGuestKey, visitor } from '../storage/browser-user.ts';
 import { newId } from '../storage/id.ts';
 import { readText, writeLocal, writeText } from '../storage/local-store.ts';
 import { findGuest, switchUser } from '../switch-user.ts';
@@ -18,7 +19,7 @@ async function post<Reply>(step: object): Promise<Reply> {
   await outbox.flush();
   const body = JSON.stringify(step);
   const response = await fetch('/api/phone', { method: 'POST', body, signal: AbortSignal.timeout(timeoutMs) });
-  if (!response.ok) throw new Error(`/api/phone answered ${response.status}`);
+  if (!response.ok) throw new Error(`/api/phone answered ${response.status}`, { cause: response.status });
   return response.json();
 }
 
@@ -29,7 +30,15 @@ function pressId(): string {
   return id;
 }
 
-export const fetchOffer = (): Promise<PhoneOffer> => post({ kind: 'offer' });
+/** If a person has asked for the code, a visitor becomes a guest, whom the phone's progress can join. */
+export async function fetchOffer(isAsked: boolean): Promise<PhoneOffer> {
+  // Only a visitor keeps a key. A key that stayed would lead back to a guest who has left.
+  const key = isAsked && (browserUser().id === visitor.id ? guestKey() : newId());
+  const offer = await post<PhoneOffer>({ kind: 'offer', ...(key && { guestKey: key }) });
+  // A new guest needs their proof, since a move to HTTPS ends the cookie.
+  if (isAsked) refreshMe();
+  return offer;
+}
 
 export const previewCode = (code: string): Promise<PhonePreview | PhoneRefusal> =>
   post({ kind: 'preview', code, pressId: pressId() });
