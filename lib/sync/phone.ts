@@ -28,4 +28,12 @@ export type PhonePreview = {
   readonly plans: { readonly ofCode: string; readonly ofPhone: string } | null;
 };
 
-export type PhoneArrival = { readonly kind: 'carried'; readonly id: string; readonly guest: boolean };
+/** The reader's place in a lesson, as a browser stores it. */
+export type CarriedPlace = { readonly page: string; readonly heading: string; readonly offset: number };
+
+export type PhoneArrival = {
+  readonly kind: 'carried';
+  readonly id: string;
+  readonly guest: boolean;
+  readonly place?: CarriedPlace;
+};

@@ -11,11 +11,16 @@ import { env } from '#lib/node/settings/schema.ts';
 import type { PhoneOffer } from '#lib/sync/phone.ts';
 
 const scan = { code: z.string(), pressId: z.uuid() };
+/** A damaged place must not keep a learner from their phone. */
+const place = z
+  .object({ page: z.string(), heading: z.string(), offset: z.int().min(0).max(999).default(0) })
+  .nullable()
+  .catch(null);
 const step = z.discriminatedUnion('kind', [
   // A browser sends `guestKey` only after a press, so a crawler makes no guest.
-  z.object({ kind: z.literal('offer'), guestKey: z.uuid().optional() }),
+  z.object({ kind: z.literal('offer'), guestKey: z.uuid().optional(), place }),
   z.object({ kind: z.literal('preview'), ...scan }),
-  z.object({ kind: z.literal('redeem'), ...scan, keepsPlan: z.boolean() }),
+  z.object({ kind: z.literal('redeem'), ...scan, keepsPlan: z.boolean(), place }),
 ]);
 
 export const POST = jsonRoute(async (request) => {
@@ -30,5 +35,5 @@ export const POST = jsonRoute(async (request) => {
     if (context) context.guestKey = posted.guestKey;
     await viewerOrGuest();
   }
-  return { reach, code: await makePhoneCode(now) } satisfies PhoneOffer;
+  return { reach, code: await makePhoneCode(now, posted.place) } satisfies PhoneOffer;
 });

@@ -7,6 +7,7 @@ import { outbox } from '../outbox/outbox.ts';
 import { browserUser, guestKey, isStoredGuest, lostGuestKey, visitor } from '../storage/browser-user.ts';
 import { newId } from '../storage/id.ts';
 import { readText, writeLocal, writeText } from '../storage/local-store.ts';
+import { keepPlace, storedPlace } from '../storage/reading-place.ts';
 import { findGuest, switchUser } from '../switch-user.ts';
 
 const timeoutMs = 30_000;
@@ -34,7 +35,7 @@ function pressId(): string {
 export async function fetchOffer(isAsked: boolean): Promise<PhoneOffer> {
   // Only a visitor keeps a key. A key that stayed would lead back to a guest who has left.
   const key = isAsked && (browserUser().id === visitor.id ? guestKey() : newId());
-  const offer = await post<PhoneOffer>({ kind: 'offer', ...(key && { guestKey: key }) });
+  const offer = await post<PhoneOffer>({ kind: 'offer', place: storedPlace(), ...(key && { guestKey: key }) });
   // A new guest needs their proof, since a move to HTTPS ends the cookie.
   if (isAsked) refreshMe();
   return offer;
@@ -44,8 +45,15 @@ export const previewCode = (code: string): Promise<PhonePreview | PhoneRefusal> 
   post({ kind: 'preview', code, pressId: pressId() });
 
 export async function redeemCode(code: string, keepsPlan: boolean): Promise<PhoneArrival | PhoneRefusal> {
-  const reply = await post<PhoneArrival | PhoneRefusal>({ kind: 'redeem', code, pressId: pressId(), keepsPlan });
+  const reply = await post<PhoneArrival | PhoneRefusal>({
+    kind: 'redeem',
+    code,
+    pressId: pressId(),
+    keepsPlan,
+    place: storedPlace(),
+  });
   if (reply.kind !== 'carried') return reply;
+  if (reply.place) keepPlace(reply.place.page, reply.place);
   leaveEvening();
   await switchUser({ id: reply.id, guest: reply.guest });
   // During the move, another tab can take this browser's guest for lost.

@@ -8,6 +8,9 @@ export type ReadingPlace = { readonly heading: string | null; readonly offset?: 
 
 export const keepPlace = (page: string, place: ReadingPlace): void => writeLocal(key, { page, ...place });
 
+/** For the server, which parses it. */
+export const storedPlace = (): unknown => readLocal(key);
+
 export function keptPlace(page: string): ReadingPlace | null {
   const place = readLocal(key) as (ReadingPlace & { readonly page: string }) | null;
   return place?.page === page ? place : null;
