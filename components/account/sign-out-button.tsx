@@ -6,19 +6,14 @@ import { type ReactNode, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
 import { signOut } from '#lib/browser/account/session.ts';
-import { dropDrafts } from '#lib/browser/drafts.ts';
 import { outbox } from '#lib/browser/outbox/outbox.ts';
-import { browserUser, isStoredGuest, visitor } from '#lib/browser/storage/browser-user.ts';
-import { switchUser } from '#lib/browser/switch-user.ts';
+import { forgetSignedOut } from '#lib/browser/switch-user.ts';
 
 /** False if the session has not ended. */
 async function leave(): Promise<boolean> {
   await outbox.flush();
   if (!(await signOut())) return false;
-  dropDrafts();
-  // A guest's work would go to the browser's next user. An account's does not.
-  if (isStoredGuest(browserUser())) await switchUser({ id: browserUser().id, guest: false });
-  await switchUser(visitor);
+  await forgetSignedOut();
   window.location.assign('/');
   return true;
 }

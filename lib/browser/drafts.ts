@@ -9,13 +9,14 @@ import type { OutboxEntry } from './outbox/operation-store.ts';
 import { outbox } from './outbox/outbox.ts';
 import { browserUser } from './storage/browser-user.ts';
 import { newId } from './storage/id.ts';
-import { readLocal, removeKeys, writeLocal } from './storage/local-store.ts';
+import { localKeys, readLocal, removeKeys, writeLocal } from './storage/local-store.ts';
 
 const prefix = 'fencepost.draft.';
 
 export const readDraft = (name: string): unknown => readLocal(prefix + name);
 /** Null deletes it. */
 export const writeDraft = (name: string, value: unknown): void => writeLocal(prefix + name, value);
+export const hasDrafts = (): boolean => localKeys(prefix).length > 0;
 export const dropDrafts = (namesFrom = ''): void => removeKeys(prefix + namesFrom);
 
 type TypedWork = Extract<Work, { kind: 'note' | 'code-draft' }>;

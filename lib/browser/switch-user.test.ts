@@ -50,3 +50,19 @@ test('a guest who signs in keeps their proof until the server has seen it', asyn
   vi.stubGlobal('fetch', async () => Response.json({ kind: 'signed-in' }));
   expect(await tab.followServer(account('ada'), vi.fn())).toBe(true);
 });
+
+test.each([
+  ['a guest’s sign-out deletes', guest, guest.id, null],
+  ['an account’s sign-out deletes', account('ada'), 'ada', null],
+  ['a lost cookie keeps', guest, undefined, '{}'],
+  ['a former user’s sign-out keeps', { id: 'visitor', guest: true }, 'ada', '{}'],
+])('%s the drafts on another device', async (_, user, signedOutId, left) => {
+  const tab = await openTab();
+  await tab.switchUser(user);
+  localStorage.setItem('fencepost.draft.answer', '{}');
+  vi.stubGlobal('fetch', async () => Response.json({ kind: 'lost' }));
+  vi.stubGlobal('location', { reload: vi.fn() });
+  await tab.followServer({ id: 'visitor', guest: true }, vi.fn(), signedOutId);
+  expect(localStorage.getItem('fencepost.draft.answer')).toBe(left);
+  expect(location.reload).toHaveBeenCalledTimes(left ? 0 : 1);
+});

@@ -1,7 +1,7 @@
 // What happens to the browser's data when its user changes.
 import type { GuestReply } from '#lib/sync/me.ts';
 import { forgetCopy } from './deck-copy.ts';
-import { dropDrafts } from './drafts.ts';
+import { dropDrafts, hasDrafts } from './drafts.ts';
 import { leaveEvening } from './evening.ts';
 import { forgetLessonGrades } from './lesson-grades.ts';
 import { forgetMedia } from './offline/media.ts';
@@ -54,6 +54,14 @@ export async function switchUser(next: BrowserUser): Promise<void> {
   await forget(former);
 }
 
+/** Leaves nothing of the user's work to the browser's next user. */
+export async function forgetSignedOut(): Promise<void> {
+  dropDrafts();
+  // A guest's work would go to the browser's next user. An account's does not.
+  if (isStoredGuest(browserUser())) await switchUser({ id: browserUser().id, guest: false });
+  await switchUser(visitor);
+}
+
 /** Has the server open the guest's session again if it is lost, and stores their proof. */
 export async function findGuest({ id, proof }: BrowserUser): Promise<GuestReply['kind'] | 'unanswered'> {
   const body = JSON.stringify({ id, proof });
@@ -69,9 +77,14 @@ export async function findGuest({ id, proof }: BrowserUser): Promise<GuestReply[
  * Switches to the user whom the server has named, unless that would leave this browser's guest behind. Resolves to
  * false if it has not switched. `askAgain` is called if the server now knows another user than `named`.
  */
-export async function followServer(named: BrowserUser, askAgain: () => void): Promise<boolean> {
+export async function followServer(named: BrowserUser, askAgain: () => void, signedOutId?: string): Promise<boolean> {
   const known = browserUser();
-  if (isStoredGuest(known) && known.id !== named.id) {
+  if (known.id === signedOutId) {
+    const mayShowDraft = hasDrafts();
+    await forgetSignedOut();
+    if (known.guest) writeLocal(lostGuestKey, true);
+    if (mayShowDraft) window.location.reload();
+  } else if (isStoredGuest(known) && known.id !== named.id) {
     const kind = await findGuest(known);
     if (kind === 'lost') writeLocal(lostGuestKey, true);
     else if (kind === 'left-behind' && !named.guest) writeLocal(lostGuestKey, named.id);

@@ -8,6 +8,8 @@ export type Me = {
   readonly who: { readonly name: string | null; readonly guest: boolean } | null;
   /** Absent for a visitor. */
   readonly viewerId?: string;
+  /** The user of this browser's cookie, if they have signed out on another device. */
+  readonly signedOutId?: string;
   readonly due: number;
   readonly read: readonly string[];
   /** For each lesson: how many corrections were made since the learner read it. */

@@ -7,10 +7,13 @@ import { dueCount } from '#lib/node/server/plan/due-cards.ts';
 import { keptCards, readSlugs } from '#lib/node/server/progress/progress.ts';
 import { newestAnswers } from '#lib/node/server/quiz/quiz-answers.ts';
 import { readExerciseResults, readPuzzlesWon, readSettings } from '#lib/node/server/request/reads.ts';
+import { session } from '#lib/node/server/session/session.ts';
+import { wasSignedOut } from '#lib/node/server/session/sign-outs.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
 
 const query = z.object({ lesson: z.string().max(80).optional() });
+const noMarks = { due: 0, read: [], changed: {}, kept: [], answers: [], levels: [], exercises: [] };
 
 /** `?lesson=slug` adds that lesson's answers. Never makes a guest. */
 export const GET = jsonRoute(async (request) => {
@@ -18,7 +21,11 @@ export const GET = jsonRoute(async (request) => {
   if (!asked.success) return Response.json({ kind: 'bad-input' }, { status: 400 });
   const who = await viewer();
   const now = Date.now();
-  if (!who) return { now, who: null, due: 0, read: [], changed: {}, kept: [], answers: [], levels: [], exercises: [] };
+  if (!who) {
+    const ended = await session();
+    const signedOutId = ended && (await wasSignedOut(ended, now)) ? ended.userId : undefined;
+    return { now, who: null, signedOutId, ...noMarks };
+  }
   const lesson = asked.data.lesson === undefined ? undefined : lessonBySlug(asked.data.lesson);
   const [due, read, changed, kept, answers, won, exercises, settings] = await Promise.all([
     learnerDay(now).then((today) => dueCount(who.id, today)),

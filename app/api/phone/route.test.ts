@@ -17,6 +17,7 @@ import { transact } from '#lib/node/store/database.ts';
 import { findNotes } from '#lib/node/store/notes.ts';
 import { findSettings } from '#lib/node/store/plans.ts';
 import { beginDeparture } from '#lib/node/store/whole-user/departures.ts';
+import { GET as getMe } from '../me/route.ts';
 import { POST } from './route.ts';
 
 let site: Site;
@@ -186,13 +187,16 @@ test.each([
   ['signs out', (userId: string) => endSessions({ userId, version: 0 })],
   ['signs up', (id: string) => signUp(id, `${id}@example.org`, 'correct horse battery')],
   ['deletes their data', eraseUser],
-])('a guest who %s ends the phone’s session and an open code', async (_, end) => {
+])('a guest who %s ends the phone’s session and an open code', async (how, end) => {
   const id = await newGuest('fencing');
   await redeem(await scan());
   const open = await makePhoneCode(Date.now() + 1);
   await end(id);
   expect(await viewer()).toBeNull();
   await expectRefused(open, 'invalid');
+  expect(JSON.stringify(await site.everything()).includes(id), 'has rows').toBe(how === 'signs up');
+  const { signedOutId } = await (await getMe(new Request('http://localhost/api/me'))).json();
+  expect(signedOutId).toBe(how === 'signs out' ? id : undefined);
 });
 
 test('the key that made a guest does not open them after they sign out', async () => {

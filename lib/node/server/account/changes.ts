@@ -3,7 +3,10 @@
 import 'server-only';
 import { transact } from '#lib/node/store/database.ts';
 import { findProfile, hasResetHash, isUniqueViolation, saveUser, type UserChange } from '#lib/node/store/users.ts';
+import { beginDeparture } from '#lib/node/store/whole-user/departures.ts';
 import { newVersion, type Session } from '../session/session.ts';
+import { noteSignOut } from '../session/sign-outs.ts';
+import { finishDeletion } from './deletion.ts';
 import { hashPassword } from './password.ts';
 
 export type ChangeResult = ({ readonly kind: 'saved' } & Session) | { readonly kind: 'signed-out' | 'email-taken' };
@@ -31,11 +34,18 @@ export const changePassword = async (permit: Permit, password: string): Promise<
 
 export const changeEmail = (session: Session, email: string): Promise<ChangeResult> => change(session, { email });
 
-/** A link for a new password stays valid, or a thief could cancel it. */
-export function endSessions({ userId, version }: Session): Promise<void> {
-  return transact(userId, async (tx) => {
-    const stored = (await findProfile(tx))?.sessionVersion;
-    // For the 0, see `userOf` in viewer.ts.
-    if (stored === version || stored === 0) await saveUser(tx, { sessionVersion: newVersion() });
+/**
+ * A link for a new password stays valid, or a thief could cancel it. A guest is deleted, since they could no longer
+ * export or delete their data.
+ */
+export async function endSessions(ended: Session): Promise<void> {
+  const left = await transact(ended.userId, async (tx) => {
+    const user = await findProfile(tx);
+    // For the 0, see `findViewer`.
+    if (!user || ![ended.version, 0].includes(user.sessionVersion)) return null;
+    await (user.guest ? beginDeparture(tx, null) : saveUser(tx, { sessionVersion: newVersion() }));
+    return user;
   });
+  if (left) await noteSignOut(ended, Date.now());
+  if (left?.guest) await finishDeletion(ended.userId);
 }

@@ -29,7 +29,7 @@ async function deleteSlice(tx: Transaction): Promise<boolean> {
   return names.length > 0;
 }
 
-async function finishDeletion(userId: string): Promise<void> {
+export async function finishDeletion(userId: string): Promise<void> {
   await inShortTransactions(userId, deleteSlice);
   await (await database()).scrub();
 }

@@ -7,6 +7,7 @@ import { findProfile, saveUser } from '#lib/node/store/users.ts';
 import { thisRequest } from '../request/this-request.ts';
 import { mayBecomeGuest } from './limits.ts';
 import { renewSession, type Session, session, startSession, takeOverSession } from './session.ts';
+import { wasSignedOut } from './sign-outs.ts';
 
 export type Viewer = {
   readonly id: string;
@@ -46,7 +47,10 @@ async function newGuestId(): Promise<string> {
   const key = thisRequest()?.guestKey;
   const id = key ? createHash('sha256').update(key).digest('hex').slice(0, 32) : randomUUID();
   const user = await findProfile(id);
-  return !user || (user.guest && user.sessionVersion === 0) ? id : randomUUID();
+  const isOpen = user
+    ? user.guest && user.sessionVersion === 0
+    : !(await wasSignedOut({ userId: id, version: 0 }, Date.now()));
+  return isOpen ? id : randomUUID();
 }
 
 /** The viewer. A visitor becomes a guest when they first save something. */
