@@ -174,6 +174,7 @@ describe('two evenings of one date', () => {
 
   test.each([
     ['a b', 'a:done b:done', 'a:done b:done'],
+    ['a', 'b:done c d', 'b:done c d'],
     ['a:done b:done c', 'd:done', 'd:done a:done b:done'],
     ['a:done b c', 'b:done d e f', 'a:done b:done c'],
     ['a:moved b:done', 'a:done c', 'a:done b:done'],

@@ -38,11 +38,11 @@ const stepsEnded = (evening: UserRow<'Evening'>): number => stepsOf(evening).fil
 const stepsOpen = (evening: UserRow<'Evening'>): number => stepsOf(evening).length - stepsEnded(evening);
 const taskOf = ({ outcome, firstTry, minutes, ...task }: StoredStep): object => task;
 
-/** Of two copies of one evening, the later has ended more steps. Of two evenings, the further has fewer left. */
+/** Of two different evenings that are both under way, the further has fewer steps left. Else it has ended more. */
 function isFurther(one: UserRow<'Evening'>, other: UserRow<'Evening'>): boolean {
-  if (+one.startedAt === +other.startedAt || stepsOpen(one) === stepsOpen(other))
-    return stepsEnded(one) > stepsEnded(other);
-  return stepsEnded(one) > 0 && stepsOpen(one) < stepsOpen(other);
+  const areBothUnderWay = +one.startedAt !== +other.startedAt && stepsEnded(one) > 0 && stepsEnded(other) > 0;
+  const lead = areBothUnderWay ? stepsOpen(other) - stepsOpen(one) : 0;
+  return (lead || stepsEnded(one) - stepsEnded(other)) > 0;
 }
 
 /** New steps go last, since a browser names a step by its index. */
