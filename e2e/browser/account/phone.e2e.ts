@@ -9,7 +9,9 @@ import sharp from 'sharp';
 import { newFolder } from '../../operation/client.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { freePort } from '../../support/free-port.ts';
+import { lessonBar } from '../../support/lesson-page.ts';
 import { needs, programPath } from '../../support/programs.ts';
+import { hydrated } from '../../support/scripts.ts';
 import { flags, insecureHost, port } from '../../support/settings.ts';
 import { root, startProgram, startSite } from '../../support/site/own-site.ts';
 
@@ -49,6 +51,11 @@ test('a plan goes on in a second browser, which keeps its work, until a sign-out
   await laptop.goto('/plan');
   await button(laptop, 'Plan my evenings').click();
   const countdown = await laptop.getByText(/days to your interview/).innerText();
+  await button(laptop, 'Start').click();
+  await lessonBar(laptop).getByRole('button').last().click();
+  await expect(laptop.locator('[data-screen="2"]')).toBeAttached();
+  await laptop.getByRole('link', { name: 'Leave' }).click();
+  await laptop.waitForURL('/');
   const link = await scan(laptop);
   await expect(laptop.getByText(link, { exact: true })).toBeVisible();
 
@@ -77,13 +84,37 @@ test('a plan goes on in a second browser, which keeps its work, until a sign-out
   expect(await fetchJson(laptop, '/api/notes?about=lesson:leases')).toMatchObject({ text: 'still in the outbox' });
   await expect(phone.getByText('can no longer find')).toBeHidden();
 
+  for (const page of [laptop, phone]) await page.goto('/');
+  await hydrated(button(phone, 'min left'));
+  await button(phone, 'min left').tap();
+  await expect(phone.locator('[data-screen="2"]')).toBeAttached();
+  const before = await title(laptop).innerText();
+  const { steps } = await fetchJson(phone, '/api/tonight');
+  for (const at of steps.keys()) {
+    await expect(phone.locator('[data-next-step]')).toBeEnabled();
+    await phone.locator('[data-next-step]').press('Enter');
+    await phone.waitForURL(steps[at + 1]?.href ?? '/');
+    if (at > 0) continue;
+    await expect.poll(async () => (await fetchJson(laptop, '/api/tonight')).steps[0].state).toBe('moved');
+    await laptop.evaluate(() => window.dispatchEvent(new Event('focus')));
+    await expect(title(laptop)).not.toHaveText(before);
+  }
+  await expect(title(phone)).toHaveText('Done for tonight');
+  await button(laptop, 'min left').click();
+  await expect(title(laptop)).toHaveText('Done for tonight');
+  await phone.evaluate(() => localStorage.setItem('fencepost.draft.answer', '{}'));
+
   await button(laptop, 'Menu').click();
   await laptop.getByRole('link', { name: 'Account' }).click();
   await button(laptop, 'Sign out everywhere').dblclick();
   await expect(laptop.getByText('you lose your progress on all devices')).toBeVisible();
   await button(laptop, 'Sign out and lose my progress').press('Enter');
   await laptop.waitForURL('/');
-  await phone.goto('/');
+  await phone.goto('/', { waitUntil: 'commit' });
+  // The page reloads after it has deleted the drafts.
+  await phone.waitForFunction(
+    () => performance.navigation.type === 1 && !localStorage.getItem('fencepost.draft.answer'),
+  );
   await expect(phone.getByText('signed in or out on another device')).toBeVisible();
   for (const page of [laptop, phone]) expect(await fetchJson(page, '/api/me')).toMatchObject({ who: null });
 });
