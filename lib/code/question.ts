@@ -97,8 +97,8 @@ export type Checked = {
   /** What is wrong although it breaks no guarantee. In an exercise, the first of these rejects the code. */
   readonly warnings: readonly CodeFlaw[];
   readonly reading?: LockReading;
-  /** The line of a timer that repeats during the work and does nothing. */
-  readonly idleTimer?: number | null;
+  /** Lock code that ran, but that no search has judged. The words follow its place. */
+  readonly unjudged?: readonly CodeFault[];
   readonly unrun?: readonly UnrunCode[];
   /** The search goes on, so what holds may still break. */
   readonly isPartial?: boolean;

@@ -1,5 +1,6 @@
 // Faults that the guarantees do not see, such as a program that is safe because it does nothing. Single runs find them,
 // and such a program does not pass an exercise. For other locks they are warnings.
+
 import { type CodeHistory, FOREVER, MAX_RELEASE_TICKS } from '#lib/lock/index.ts';
 import type { BugCause, CodeFlaw, Goal } from '../question.ts';
 import { linesOf } from '../report/places.ts';
@@ -8,6 +9,7 @@ import { isThousandfold } from '../search/lease.ts';
 import { type CodeProgram, maxLeaseFactor } from '../search/program.ts';
 import { type CodeTrial, requestsOf, trial } from '../search/trial.ts';
 import { blameIn } from './blame.ts';
+import { worksAfterRefusals } from './endless-refusal.ts';
 import { evidenceOf } from './evidence.ts';
 import { wrongToken } from './wrong-token.ts';
 
@@ -132,6 +134,7 @@ const checks = [
   hasWrongUnit,
   hasOddLease,
   losesPatience,
+  worksAfterRefusals,
   takesNoLock,
   worksTwice,
   neverReturns,

@@ -1,8 +1,10 @@
 // Turns the answers of searches into an outcome, at their end and while they run.
+
 import { type CodeError, lineOf, type Trace } from '#lib/lock/index.ts';
 import { CannotRun } from '../entry/obstacles.ts';
 import {
   type Checked,
+  type CodeFault,
   type CodeFinding,
   type LockReading,
   type Rejected,
@@ -13,6 +15,7 @@ import { boundsOf } from '../report/bounds.ts';
 import { brokenRunOf } from '../report/broken-run.ts';
 import type { SearchAnswer } from '../search/examine.ts';
 import type { CodeProgram } from '../search/program.ts';
+import { errorReleaseOf } from '../search/release.ts';
 import { blameOf } from './blame.ts';
 import { releaseCause } from './evidence.ts';
 import { findFlaws } from './flaws.ts';
@@ -48,7 +51,7 @@ export function findingOf(program: CodeProgram, answer: SearchAnswer): CodeFindi
 
 export function outcomeOf(program: CodeProgram, answers: readonly SearchAnswer[]): Checked {
   const findings = answers.map((answer) => findingOf(program, answer));
-  return { kind: 'checked', findings, bounds: boundsOf(program, answers), warnings: [], idleTimer: program.idleTimer };
+  return { kind: 'checked', findings, bounds: boundsOf(program, answers), warnings: [] };
 }
 
 export type SearchStep = { readonly answers: readonly SearchAnswer[]; readonly round: number };
@@ -85,9 +88,21 @@ export function* withOutcomes<Step extends SearchStep>(
   const isSurvey = answers.some(({ question }) => question.hold === 'long');
   return {
     answers,
-    outcome: { ...outcomeOf(program, answers), warnings: flaws(), reading, unrun: program.unrun(isSurvey) },
+    outcome: {
+      ...outcomeOf(program, answers),
+      warnings: flaws(),
+      reading,
+      unrun: program.unrun(isSurvey),
+      unjudged: isSurvey ? unjudgedIn(program) : [],
+    },
   };
 }
+
+const unjudgedIn = ({ idleTimer = null, runner, lockKey, alone }: CodeProgram): readonly CodeFault[] =>
+  [
+    { line: idleTimer, words: 'sets a timer that renews nothing, so long work was not judged' },
+    { line: errorReleaseOf(runner, lockKey, alone), words: 'runs only if the work throws, which was not searched' },
+  ].filter(({ line }) => line !== null);
 
 export function rejectionOf(error: CodeError, reading?: LockReading): Rejected {
   const rejected = {

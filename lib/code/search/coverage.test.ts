@@ -32,6 +32,14 @@ describe('state between calls', () => {
   ])('%s', check);
 });
 
+test.each([
+  [30, 1000],
+  [1500, 1],
+])('a waiter that works after %i tries, %i ms apart, has a bug', (tries, ms) => {
+  const loop = `for (let i = 0; i < ${tries} && !(${take}); i++) await new Promise((wake) => setTimeout(wake, ${ms}));`;
+  check('', lock({}).replace(/if \(!.*/, loop), /^1 bug, line 4: . stops waiting and works without the lock$/);
+});
+
 describe('a watchdog', () => {
   const late = '1 bug, line 5: A’s lease ends before it is renewed';
   const stopped = '1 bug, line 5: A’s lease ends after one failed renewal';
@@ -42,8 +50,14 @@ describe('a watchdog', () => {
     ['has one try in a lease', watchdog(renew, 6000), stopped],
     ['stops after an error', watchdog(`${renew}.catch(() => clearInterval(timer))`, 3000), stopped],
     ['has just two tries in a lease', watchdog(renew, 4400), /^No bug found$/],
-    ['is empty', watchdog('null', 3000), 'Partly checked: the timer of line 5 renews nothing'],
+    ['is empty', watchdog('null', 3000), 'Partly checked: line 5 sets a timer that renews nothing'],
     ['only reports progress', watchdog("redis.set('progress', 1)", 3000), /^No bug found$/],
+    [
+      'beats only once',
+      lock({ during: `const beat = () => ${renew}; await beat(); if (!key) setTimeout(beat, 3000);` }),
+      'line 5 sets a timer',
+    ],
+    ['is too fine for its first lease', watchdog(renew, 3000).replace("'PX', 9000", "'PX', 9e5"), 'The first lease is'],
     ['is fast', watchdog(renew, 100), /^No bug found$/],
     ['is cleared at once', lock({ during: `clearInterval(setInterval(() => ${renew}, 3000));` }), 'line 5 never ran'],
   ])('that %s', check);
@@ -58,10 +72,33 @@ describe('a lock is partly checked', () => {
         head: `const { promisify } = require('util'); const wipe = promisify(redis.del); const seen = new Map();
         export const a = (key) => wipe(key); export const b = (key, fn) => withLock(key, fn).catch(fn);
         export const c = (key) => redis.own(key);
-        export const flush = (page) => redis.del('page:' + page);
+        export const flush = (page) => redis.set('page:' + page, '');
         export const note = (key) => seen.set(key, redis.pttl(key));`,
       }),
       'a, b and c never ran',
+    ],
+    [
+      'with another release after an error',
+      lock({}).replace('} finally {', '} catch { return redis.del(key); } {').replace('return await', 'await'),
+      'line 6 runs only if',
+    ],
+    [
+      'with a handler for other errors',
+      lock({}).replace(/if \(!.*/, "try { $& } catch (error) { if (error.code !== 'ECONNREFUSED') throw error; }"),
+      'line 4 never ran',
+    ],
+    [
+      'with a renewal in another file',
+      {
+        source: lock({ head: "export * from './more.js';" }),
+        imported: { 'more.js': 'export const stay = (redis, key) => redis.pexpire(key, 9);' },
+      },
+      'stay never ran',
+    ],
+    [
+      'with a key that its caller may give',
+      lock({ head: "export const reset = () => redis.del('job:1');" }),
+      'reset never ran',
     ],
     ['with a way around it', lock({ start: 'if (process.env.QUICK) return fn();' }), 'line 3 never ran'],
     ['with a grant that no run reaches', pair('if (!up) return token;', 'let up = true;'), 'line 2 never ran'],

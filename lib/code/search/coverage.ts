@@ -6,9 +6,10 @@ import type { UnrunCode } from '../question.ts';
 import type { Sandbox } from '../sandbox/interpreter.ts';
 import { argumentsOf } from '../source/calls.ts';
 import { type CallSite, callSitesIn, commandsAmong, withCallers } from '../source/lock-code.ts';
-import { type CompiledFile, markOf, returnedBy } from '../source/marks.ts';
+import { type CompiledFile, markOf } from '../source/marks.ts';
 import { declaredBy, nameOf } from '../source/names.ts';
 import { ancestorsOf, isFunction, isInside, lineAt, nodesIn, type Syntax, textOf } from '../source/syntax.ts';
+import { grantsBeside } from './grants.ts';
 import type { Runner } from './runner.ts';
 import { type CodeTrial, requestsOf } from './trial.ts';
 
@@ -36,8 +37,11 @@ export function unrunIn(sandbox: Sandbox, { runner, lockKey, alone }: Known, isS
   );
   const taking = withCallers(ran, grants);
   const works = callsAt(alone.actions.slice(workAt, workAt + 1)).filter(callsParameter);
-  // The main file may only pass the lock on.
-  const own = new Set([files[0], ...works.map(({ file }) => file), taking.at(-1)?.file]);
+  const own = new Set([
+    ...files.filter((file, at) => at === 0 || !isGeneral(file, calls, grants)),
+    ...works.map(({ file }) => file),
+    taking.at(-1)?.file,
+  ]);
   const isDemo = (call: CallSite): boolean =>
     !commands.includes(call) && call.functions.some((one) => demoNames.includes(nameOf(call.file, one)));
   const isWork = (call: CallSite): boolean =>
@@ -46,9 +50,10 @@ export function unrunIn(sandbox: Sandbox, { runner, lockKey, alone }: Known, isS
   const unrun = [
     ...withCallers(calls, commands).filter((call) => !isDemo(call)),
     ...calls.filter(isWork),
-    ...taking.flatMap((call) => (works.some((work) => isBeside(work, call)) ? [] : grantsBeside(call))),
+    ...taking.flatMap((call) => grantsBeside(call, works).map((node) => ({ file: call.file, node }))),
   ].filter(({ file, node }) => own.has(file) && !marks.has(markOf(file, node)));
-  const scripts = unrun.length === 0 && files[0] ? unsentScripts(files[0], runner) : [];
+  const scripts =
+    unrun.length === 0 ? files.filter((file) => own.has(file)).flatMap((file) => unsentScripts(file, runner)) : [];
 
   const found = [...unrun, ...scripts].map((place): UnrunCode => {
     const { file, node } = place;
@@ -65,25 +70,21 @@ export function unrunIn(sandbox: Sandbox, { runner, lockKey, alone }: Known, isS
 const callsParameter = ({ file, name, receiver, functions }: CallSite): boolean =>
   !receiver && functions.some((one) => declaredBy(file, one).includes(name));
 
-const isBeside = (one: CallSite, { file, functions: [around] }: CallSite): boolean =>
-  one.file === file && around !== undefined && isInside(one.node, around);
-
-/** The answers of a function that takes the lock, but for those that plainly say no. */
-function grantsBeside({ file, functions: [around] }: CallSite): readonly Place[] {
-  const isNo = (value: Syntax | null | undefined): boolean =>
-    /^(false|null|undefined|0|)$/.test(textOf(file, value)) || textOf(file, value?.firstChild) === 'Promise.reject';
-  const refuses = (value: Syntax | undefined): boolean => {
-    const members = value?.getChildren('Property').map(({ lastChild }) => lastChild) ?? [];
-    return isNo(value) || (members.some(isNo) && !members.some((one) => textOf(file, one) === 'true'));
-  };
-  return (around ? nodesIn(around, /^ReturnStatement$/) : [])
-    .filter((node) => ancestorsOf(node).find(isFunction)?.from === around?.from && !refuses(returnedBy(node)))
-    .map((node) => ({ file, node }));
+/** An application's file for all its uses of Redis: it makes the client, or passes the lock's commands on. */
+function isGeneral(file: CompiledFile, calls: readonly CallSite[], grants: readonly CallSite[]): boolean {
+  const loadsClient = ({ name, node }: CallSite): boolean =>
+    name === 'require' && /['"](ioredis|iovalkey|redis|@(redis|upstash|vercel)\/.*)['"]/.test(textOf(file, node));
+  return (
+    !/lock|mutex|lease/i.test(file.path) &&
+    calls.some((call) => call.file === file && (loadsClient(call) || grants.includes(call)))
+  );
 }
 
 /** Such as a cache's `del('page:' + id)`: the key begins otherwise than the lock's, and the command takes no lock. */
 function isForOtherKey({ file, node, name }: CallSite, lockKey: string | null): boolean {
   if (!lockKey || !/^(del|unlink|set|p?setex|h?incr(by)?|hset)$/i.test(name)) return false;
+  // If the caller gives the whole key, any deleted key may be a lock.
+  if (lockKey === 'lock' && /^(del|unlink)$/i.test(name)) return false;
   let [start] = argumentsOf(node);
   while (start?.name === 'BinaryExpression') start = start.firstChild ?? undefined;
   const prefix = start?.name.endsWith('String') && /^.([\w:-]+)/.exec(textOf(file, start))?.[1];

@@ -13,8 +13,8 @@ import { meantLease, measuredLeases, oddLeaseOf, wrongUnitOf } from './lease.ts'
 import { type LostPatience, lostPatienceOf } from './patience.ts';
 import { type LateChange, lateChangeOf } from './refusals.ts';
 import { type ReleaseHabit, releaseOf } from './release.ts';
-import { type RenewalHabit, renewalOf } from './renewal.ts';
-import { type Runner, runnerOf } from './runner.ts';
+import { type RenewalHabit, renewalOf, setsLeaseAgain } from './renewal.ts';
+import { aside, type Runner, runnerOf } from './runner.ts';
 import { type Sharing, sharingOf } from './sharing.ts';
 import { type CodeTrial, leasesOf, requestsOf, trial } from './trial.ts';
 
@@ -39,6 +39,8 @@ export type CodeProgram = ReleaseHabit &
     /** False only if it is shown that no call leaves anything for the next. */
     readonly keepsState: boolean;
     readonly lateChange: LateChange | null;
+    /** Runs the code without counting it as run. */
+    aside<Result>(run: (runner: Runner) => Result): Result;
     /** The lock code that no run has reached so far. */
     unrun(isSurvey: boolean): readonly UnrunCode[];
     /** It reads a clock, but only to measure time within a call. */
@@ -97,9 +99,12 @@ function completed(sandbox: Sandbox, timed: Timed): CodeProgram {
       takesContext && !importsClient(sandbox) && requestsOf(alone).some(({ calls }) => calls[0]?.[0] === 'WATCH'),
     hasTokens,
     isStopwatch: runner.readsClock() && !hasTokens && timesOnlyItself(runner, lockKey),
-    ...(timers.length > 0 ? renewalOf(sandbox, runner.ttl, lockKey, Math.max(...leases)) : { renews: false }),
+    ...(timers.length > 0 || setsLeaseAgain(alone)
+      ? renewalOf(sandbox, runner.ttl, lockKey, Math.max(...leases))
+      : { renews: false }),
     keepsState,
     lateChange: keepsState ? lateChangeOf(sandbox, runner.ttl, lockKey, Math.min(...leases, 2 ** 26)) : null,
+    aside: (run) => aside(sandbox, runner.ttl, run),
     unrun: (isSurvey) => unrunIn(sandbox, timed, isSurvey),
     ...sharingOf(runner, lockKey, Math.max(...leases)),
     lostPatience: () => once('', () => (waits ? lostPatienceOf(runner, lockKey, Math.min(...leases, 2 ** 26)) : null)),

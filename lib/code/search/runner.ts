@@ -1,5 +1,6 @@
 // Makes systems of the engine from one file of code. They share its histories, so no part of the code runs twice.
 import {
+  type Code,
   type CodeSettings,
   codeSystem,
   type Histories,
@@ -15,6 +16,7 @@ import type { Sandbox } from '../sandbox/interpreter.ts';
 /** The code with one value for `ctx.ttl`. */
 export type Runner = {
   readonly ttl: Ms;
+  readonly code: Code;
   system(settings: Omit<CodeSettings, 'epoch'>): System;
   histories(client: NodeId): Histories;
   /** Call it with an error of a run. True if the run can be tried again, now with clocks. */
@@ -41,6 +43,7 @@ export function runnerOf(sandbox: Sandbox, ttl: Ms): Runner {
   let reactions = 0;
   return {
     ttl,
+    code,
     histories,
     system(settings) {
       const system = codeSystem(histories, runScript, { ...settings, epoch: readsClock ? epoch : null });

@@ -49,7 +49,11 @@ export function commandsAmong(calls: readonly CallSite[]): readonly CallSite[] {
   const defined = new Set(namesOf(/^ParamList$/, () => true));
   const isWrite = ({ name, receiver, node }: CallSite): boolean =>
     writes.test(name) && !(name === 'set' && (maps.includes(receiver) || argumentsOf(node).length < 2));
-  const clients = new Set(calls.filter(isWrite).map(({ receiver }) => receiver));
+  const clients = new Set(
+    calls
+      .filter((call) => isWrite(call) && (call.name !== 'set' || argumentsOf(call.node).length > 2))
+      .map(({ receiver }) => receiver),
+  );
   const isUnknown = ({ name, receiver }: CallSite): boolean =>
     !defined.has(name) &&
     (renewalWords.test(wordsOf(name)) ||

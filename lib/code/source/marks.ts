@@ -1,6 +1,15 @@
-// Adds a mark to each call and each returned value of compiled code, so that the sandbox can tell which have run.
+// Adds a mark to the calls, answers and error handlers of compiled code, so that the sandbox can tell which have run.
 import { argumentsOf } from './calls.ts';
-import { childrenOf, errorIn, insertAt, nodesIn, type ParsedText, type Syntax, type TextEdit } from './syntax.ts';
+import {
+  childrenOf,
+  errorIn,
+  insertAt,
+  nodesIn,
+  type ParsedText,
+  type Syntax,
+  type TextEdit,
+  textOf,
+} from './syntax.ts';
 
 /** Compiled code, before any edit. `path` is empty for the main file. */
 export type CompiledFile = ParsedText & { readonly path: string };
@@ -15,11 +24,16 @@ export const markOf = ({ path }: CompiledFile, { from, to }: Syntax): string =>
 export const returnedBy = (statement: Syntax): Syntax | undefined =>
   childrenOf(statement).find(({ name }) => name !== 'return' && name !== ';');
 
-/** A mark stands before the first argument, where it changes neither `this` nor the order of anything. */
+export const isYes = (file: ParsedText, value: Syntax | null): boolean => /^(true|.OK.)$/.test(textOf(file, value));
+
+/** A call's mark stands before its first argument, where it changes nothing. A handler's stands at its end. */
 export function markEdits(file: CompiledFile): readonly TextEdit[] {
   if (errorIn(file)) return [];
-  return nodesIn(file.top, /^(CallExpression|ReturnStatement)$/).flatMap((node) => {
+  return nodesIn(file.top, /^((Call|Assignment)Expression|ReturnStatement|CatchClause)$/).flatMap((node) => {
     const mark = `(${marksName}['${markOf(file, node)}']='')`;
+    if (node.name === 'CatchClause') return insertAt(node.to - 1, `;${mark};`);
+    if (node.name === 'AssignmentExpression')
+      return node.lastChild && isYes(file, node.lastChild) ? insertAt(node.lastChild.from, `${mark}?0:`) : [];
     const list = node.getChild('ArgList');
     const value = list ? argumentsOf(node)[0] : returnedBy(node);
     if (value && value.name !== 'Spread') return insertAt(value.from, `${mark}?0:`);
@@ -27,4 +41,4 @@ export function markEdits(file: CompiledFile): readonly TextEdit[] {
   });
 }
 
-export const withoutMarks = (text: string): string => text.replace(/(\.\.\.)?\(\$ran\['[\w:]*'\]=''\)(\?0:|,)/g, '');
+export const withoutMarks = (text: string): string => text.replace(/(\.\.\.)?\(\$ran\['[\w:]*'\]=''\)(\?0:|[,;])/g, '');

@@ -20,6 +20,7 @@ test.each([
   ['const seen = new Map();', 'seen.set(key, 1);'],
   ['const seen = {};', 'Reflect.set(seen, key, 1);'],
   ['const count = ((n) => () => (n += 1))(0);', 'count();'],
+  ['async function make(start) { let n = start(); return () => n++; }', ''],
   ['class Tries { static #n = 0; n = Tries.#n++; }', 'new Tries();'],
   ['const turns = (function* () { yield 1; })();', 'const [turn] = turns;'],
   ['const second = /./g;', 'second.test(key);'],
@@ -34,6 +35,7 @@ test.each([
 
 test.each([
   ["import Redis from 'ioredis'; const client = new Redis();", 'await client.set(key, 1);'],
+  ['', 'let last; setInterval(() => { last = 1; }); return await key();'],
   ['const usual = { ttl: 9 };', 'let { ttl } = usual; for (let i = 0; i < 3; i++) ttl *= 2; key += ttl;'],
   ['class Busy extends Error { constructor() { super(); this.name = "Busy"; } }', 'throw new Busy();'],
 ])('after “%s”, “%s” leaves none', (head, body) => {

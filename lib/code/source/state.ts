@@ -1,6 +1,8 @@
 // Shows from the syntax tree that no call of a file can leave anything for the next one. Only then may the search
 // forget a call. Whatever is not known to be harmless counts as state.
+
 import { argumentsOf } from './calls.ts';
+import { returnedBy } from './marks.ts';
 import { declaredBy, nameOf, pathOf } from './names.ts';
 import {
   ancestorsOf,
@@ -44,6 +46,26 @@ export const isLocal = (file: ParsedText, target: Syntax, root: Syntax): boolean
     (scope) => scope.parent && isInside(scope, root) && declaredBy(file, scope).includes(textOf(file, target)),
   );
 
+/** An async function that hands no closure to its caller: it returns only literals, or what its callback returns. */
+function endsWithCall(file: ParsedText, node: Syntax): boolean {
+  if (!isFunction(node) || !node.getChild('async') || !node.getChild('Block')) return false;
+  const parameters = declaredBy(file, node);
+  const callbacks = nodesIn(node, /^CallExpression$/).filter((call) =>
+    parameters.includes(textOf(file, call.firstChild)),
+  );
+  const isPlain = (value: Syntax | null | undefined): boolean =>
+    value?.name === 'AwaitExpression'
+      ? isPlain(value.lastChild)
+      : !value || /^(BooleanLiteral|null)$/.test(value.name) || callbacks.some((call) => isInside(value, call));
+  return (
+    callbacks.length > 0 &&
+    callbacks.every((call) => argumentsOf(call).length === 0) &&
+    nodesIn(node, /^ReturnStatement$/)
+      .map(returnedBy)
+      .every(isPlain)
+  );
+}
+
 /** `file` is compiled code. What it does while it loads is the same before each call. */
 export function mayKeepState(file: ParsedText): boolean {
   const functionAround = (node: Syntax): Syntax | undefined =>
@@ -54,7 +76,7 @@ export function mayKeepState(file: ParsedText): boolean {
     const around = functionAround(target);
     if (!around) return false;
     const isNewObject = target.firstChild?.name === 'this' && nameOf(file, around) === 'constructor';
-    return !isNewObject && !isLocal(file, target, around);
+    return !isNewObject && !isLocal(file, target, ancestorsOf(around).find((one) => endsWithCall(file, one)) ?? around);
   };
   const declared = new Set(
     all(/^(VariableDefinition|PatternProperty)$/).map((node) => textOf(file, node.firstChild ?? node)),

@@ -78,14 +78,12 @@ const gapAdvice =
   'The rest showed no bug. Review this part yourself, or call it from a function `fencepost(ctx, work)` in the file.';
 const all = new Intl.ListFormat('en-GB');
 
-function gapsOf({ unrun = [], idleTimer, reading }: Checked, maxNamed = unrun.length): readonly string[] {
+export function gapsOf({ unrun = [], unjudged = [], reading }: Checked, maxNamed = unrun.length): readonly string[] {
   const places = unrun.map(({ name, line }) => name ?? placeOf(line, reading));
   const more = places.length > maxNamed ? [`${places.length - maxNamed} more`] : [];
   const never = places.length > 0 ? [`${all.format([...places.slice(0, maxNamed), ...more])} never ran`] : [];
-  const idle = idleTimer
-    ? [`the timer of ${placeOf(idleTimer, reading)} renews nothing, so long work was not judged`]
-    : [];
-  return [...never, ...idle, ...(reading?.gaps ?? [])];
+  const others = unjudged.map(({ line, words }) => `${placeOf(line, reading)} ${words}`);
+  return [...never, ...others, ...(reading?.gaps ?? [])];
 }
 
 export function verdictOf(outcome: Checked): LockVerdict {

@@ -7,7 +7,7 @@ import type { SearchAnswer } from '#lib/code/search/examine.ts';
 import type { CodeProgram } from '#lib/code/search/program.ts';
 import type { Searched } from '#lib/code/search/search.ts';
 import { wordsFor } from '#lib/code/verdict/causes.ts';
-import { obstaclesOf, rejectedHeadline, sourceOf, verdictOf } from '#lib/code/verdict/verdict.ts';
+import { gapsOf, obstaclesOf, rejectedHeadline, sourceOf, verdictOf } from '#lib/code/verdict/verdict.ts';
 import { settingTexts, type Verdict, verdictWords } from '#lib/lock/index.ts';
 import { reportOf } from './check.ts';
 import { counterexampleLines, timesOf } from './counterexample.ts';
@@ -107,6 +107,7 @@ function verdictFields({ program, flags, outcome }: Asked, answer: SearchAnswer)
       ...placeOf(line, reading),
     })),
     ...reading,
+    gaps: gapsOf({ ...outcome, unrun: [] }),
     uncalled: unrun.flatMap(({ name }) => name ?? []),
     unrun: unrun.map(({ name, line }) => ({ name, ...placeOf(line, reading) })),
   };
