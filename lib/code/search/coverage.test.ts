@@ -93,7 +93,7 @@ describe('a lock is partly checked', () => {
         source: lock({ head: "export * from './more.js';" }),
         imported: { 'more.js': 'export const stay = (redis, key) => redis.pexpire(key, 9);' },
       },
-      'stay never ran',
+      'stay in more.js never ran',
     ],
     [
       'with a key that its caller may give',

@@ -70,13 +70,14 @@ export function unrunIn(sandbox: Sandbox, { runner, lockKey, alone }: Known, isS
 const callsParameter = ({ file, name, receiver, functions }: CallSite): boolean =>
   !receiver && functions.some((one) => declaredBy(file, one).includes(name));
 
-/** An application's file for all its uses of Redis: it makes the client, or passes the lock's commands on. */
+/** An application's file for all its uses of Redis: it holds the client, or passes the lock's commands on. */
 function isGeneral(file: CompiledFile, calls: readonly CallSite[], grants: readonly CallSite[]): boolean {
+  const isNamedSo = /(^|\/)(redis|cache)([.-]?(service|client))?\.\w+$/i.test(file.path);
   const loadsClient = ({ name, node }: CallSite): boolean =>
     name === 'require' && /['"](ioredis|iovalkey|redis|@(redis|upstash|vercel)\/.*)['"]/.test(textOf(file, node));
   return (
     !/lock|mutex|lease/i.test(file.path) &&
-    calls.some((call) => call.file === file && (loadsClient(call) || grants.includes(call)))
+    calls.some((call) => call.file === file && (isNamedSo || loadsClient(call) || grants.includes(call)))
   );
 }
 

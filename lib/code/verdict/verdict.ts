@@ -74,12 +74,15 @@ function stepsOf({ frames }: BrokenRun, reading?: LockReading): WordedBug['steps
 }
 
 const maxNamedInHeadline = 3;
-const gapAdvice =
-  'The rest showed no bug. Review this part yourself, or call it from a function `fencepost(ctx, work)` in the file.';
+const gapAdvice = ({ unrun = [] }: Checked): string =>
+  `The rest showed no bug. Review this part yourself${unrun.length > 0 ? ', or call it from a function `fencepost(ctx, work)` in the file' : ''}.`;
 const all = new Intl.ListFormat('en-GB');
 
 export function gapsOf({ unrun = [], unjudged = [], reading }: Checked, maxNamed = unrun.length): readonly string[] {
-  const places = unrun.map(({ name, line }) => name ?? placeOf(line, reading));
+  const places = unrun.map(({ name, line }) => {
+    const { file } = sourceOf(line, reading);
+    return name ? `${name}${file ? ` in ${file}` : ''}` : placeOf(line, reading);
+  });
   const more = places.length > maxNamed ? [`${places.length - maxNamed} more`] : [];
   const never = places.length > 0 ? [`${all.format([...places.slice(0, maxNamed), ...more])} never ran`] : [];
   const others = unjudged.map(({ line, words }) => `${placeOf(line, reading)} ${words}`);
@@ -122,7 +125,7 @@ export function verdictOf(outcome: Checked): LockVerdict {
       gaps.length > 0
         ? [
             ...gapsOf(outcome).map((gap) => `${gap.replace(/^(the|no|line) /, asSentence)}.`),
-            ...(bugs.length > 0 || reason ? [] : [gapAdvice]),
+            ...(bugs.length > 0 || reason ? [] : [gapAdvice(outcome)]),
           ]
         : [],
     bugs,
