@@ -48,6 +48,11 @@ describe('a watchdog', () => {
     ['looks first, and is late', watchdog(`redis.get(key) === token && await ${renew}`, 3e6), late],
     ['hides its TypeError', watchdog('redis.pExpire(key, 9000)', 3000), late],
     ['has one try in a lease', watchdog(renew, 6000), stopped],
+    [
+      'ticks often, but has one try in a lease',
+      watchdog(`(++ticks % 20 || ${renew})`, 300).replace('let timer', 'let ticks = 0, timer'),
+      stopped,
+    ],
     ['stops after an error', watchdog(`${renew}.catch(() => clearInterval(timer))`, 3000), stopped],
     ['has just two tries in a lease', watchdog(renew, 4400), /^No bug found$/],
     ['is empty', watchdog('null', 3000), 'Partly checked: line 5 sets a timer that renews nothing'],

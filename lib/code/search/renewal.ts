@@ -12,6 +12,8 @@ import { type CodeTrial, leasesOf, requestsOf, trial } from './trial.ts';
 export type RenewalHabit = {
   /** It means to extend its lease while it works, whether or not it succeeds. */
   readonly renews: boolean;
+  /** How many commands and timers of the work it takes to send the first renewal. */
+  readonly actionsToRenew?: number;
   /** The line of a timer that renews nothing, but may be meant to: it is empty, never fires, or sets another key. */
   readonly idleTimer?: number | null;
 };
@@ -27,9 +29,10 @@ export function renewalOf(sandbox: Sandbox, ttl: Ms, lockKey: string | null, lea
     trial(runner, { lockKey, lease, hold: endless, until: endless, maxSteps: 100 });
     const working = runner.histories('A').all.filter((one) => one.works.length > 0 && one.before?.works.length);
     const sent = working.flatMap(requestsOf);
-    if (sent.some((request) => mayRenew(request, lockKey))) {
+    const renewal = sent.find((request) => mayRenew(request, lockKey));
+    if (renewal) {
       refuseFineRenewal(runner, lockKey, lease);
-      return { renews: true };
+      return { renews: true, actionsToRenew: renewal.number - (working[0]?.works[0]?.number ?? 0) };
     }
     const repeated = working.flatMap(({ actions }) => actions).find((action) => action.do === 'timer');
     const owner = requestsOf(brief)

@@ -42,7 +42,7 @@ export const retry: TimeWindow = [10, 20];
 const margin = 5;
 const maxTimes = 3;
 /** About five renewals. A failure of each of a fast watchdog's would make the search too large. */
-const lossyActions = 10;
+const minLossyActions = 10;
 
 export function questionOf(trouble: Trouble, guarantees: readonly Guarantee[]): CodeQuestion {
   if (trouble === 'longWork') return { guarantees, faults: [], hold: 'long' };
@@ -126,7 +126,7 @@ function scaledSetupOf(program: CodeProgram, question: CodeQuestion, size: Size)
         : retryOf(isAboutWaiting, clients, network[0] === 0 ? Math.ceil(ticks / 2) + 1 : 0),
     hold: work,
     isLongWork: hold === 'long',
-    ...(isRenewalLost && { lossyActions }),
+    ...(isRenewalLost && { lossyActions: Math.max(minLossyActions, program.actionsToRenew ?? 0) }),
     fence,
     network,
     faults: rules,
