@@ -1,15 +1,8 @@
 // What only the syntax tree shows about a command: the options that its author wrote, and what handles its error.
+
 import { argumentsOf, calleeOf, callsIn, coversLine, itemsOf, nameIn } from '../source/calls.ts';
-import {
-  childrenOf,
-  functionNodes,
-  lineAt,
-  nodesIn,
-  type ParsedText,
-  parseSource,
-  type Syntax,
-  textOf,
-} from '../source/syntax.ts';
+import { returnedBy } from '../source/marks.ts';
+import { functionNodes, lineAt, nodesIn, type ParsedText, parseSource, type Syntax, textOf } from '../source/syntax.ts';
 import type { ExecutedCommand } from './commands.ts';
 
 const setOptions = ['NX', 'EX', 'PX'];
@@ -58,12 +51,6 @@ export function handlerLine(text: string, line: number | null): number | null {
     .flatMap((node) => handlerOf(node) ?? [])
     .findLast((node) => !nodesIn(node, /^Block$/)[0]?.getChild('ThrowStatement'));
   if (!handler) return line;
-  const grant = nodesIn(handler, /^ReturnStatement$/, functionNodes).find(
-    (node) =>
-      !isFalsy(
-        file,
-        childrenOf(node).find(({ name }) => name !== 'return' && name !== ';'),
-      ),
-  );
+  const grant = nodesIn(handler, /^ReturnStatement$/, functionNodes).find((node) => !isFalsy(file, returnedBy(node)));
   return lineAt(text, (grant ?? handler).from);
 }

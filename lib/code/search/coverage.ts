@@ -5,9 +5,9 @@ import type { CodeAction } from '#lib/lock/index.ts';
 import type { UnrunCode } from '../question.ts';
 import type { Sandbox } from '../sandbox/interpreter.ts';
 import { argumentsOf } from '../source/calls.ts';
-import { type CallSite, callSitesIn, commandsAmong, withCallers } from '../source/lock-code.ts';
+import { type CallSite, callSitesIn, callsParameter, commandsAmong, withCallers } from '../source/lock-code.ts';
 import { type CompiledFile, markOf } from '../source/marks.ts';
-import { declaredBy, nameOf } from '../source/names.ts';
+import { nameOf } from '../source/names.ts';
 import { ancestorsOf, isFunction, isInside, lineAt, nodesIn, type Syntax, textOf } from '../source/syntax.ts';
 import { grantsBeside } from './grants.ts';
 import type { Runner } from './runner.ts';
@@ -66,9 +66,6 @@ export function unrunIn(sandbox: Sandbox, { runner, lockKey, alone }: Known, isS
     .filter(({ name }) => isSurvey || (name && !calls.some((call) => call.name === name)))
     .sort((a, b) => a.line - b.line);
 }
-
-const callsParameter = ({ file, name, receiver, functions }: CallSite): boolean =>
-  !receiver && functions.some((one) => declaredBy(file, one).includes(name));
 
 /** An application's file for all its uses of Redis: it holds the client, or passes the lock's commands on. */
 function isGeneral(file: CompiledFile, calls: readonly CallSite[], grants: readonly CallSite[]): boolean {

@@ -8,7 +8,7 @@ import { trial } from './trial.ts';
 /** A client that calls again after `retry` does something new after so many `calls`. */
 export type LateChange = { readonly calls: number; readonly retry: Ms; readonly hold: Ms };
 
-export const maxRefusals = 100;
+const maxRefusals = 100;
 
 export function lateChangeOf(sandbox: Sandbox, ttl: Ms, lockKey: string | null, lease: Ms): LateChange | null {
   const hold = Math.floor(0.9 * lease);

@@ -2,7 +2,7 @@
 // matched by name across all files, so it errs towards too many.
 import { argumentsOf } from './calls.ts';
 import { type CompiledFile, markOf } from './marks.ts';
-import { calleePathOf, nameOf, pathOf } from './names.ts';
+import { calleePathOf, declaredBy, nameOf, pathOf } from './names.ts';
 import { ancestorsOf, isFunction, nodesIn, type Syntax, textOf, wordsOf } from './syntax.ts';
 
 export type CallSite = {
@@ -24,14 +24,17 @@ const harmless =
 /** For a function that is not in the files, there is only its name. */
 const renewalWords = /\b(extend|renew|renewal|prolong|heartbeat|watchdog|keep ?alive|unlock)\b/;
 
-export function callSitesIn(file: CompiledFile, root = file.top): readonly CallSite[] {
-  return nodesIn(root, /^CallExpression$/).map((node) => {
+export function callSitesIn(file: CompiledFile): readonly CallSite[] {
+  return nodesIn(file.top, /^CallExpression$/).map((node) => {
     const [name = '', receiver = ''] = calleePathOf(file, node)
       .filter((one) => one !== 'default')
       .toReversed();
     return { file, node, mark: markOf(file, node), name, receiver, functions: ancestorsOf(node).filter(isFunction) };
   });
 }
+
+export const callsParameter = ({ file, name, receiver, functions }: CallSite): boolean =>
+  !receiver && functions.some((one) => declaredBy(file, one).includes(name));
 
 /** The calls that may write to Redis themselves. */
 export function commandsAmong(calls: readonly CallSite[]): readonly CallSite[] {

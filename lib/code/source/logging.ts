@@ -1,7 +1,7 @@
 // Finds the code that only writes a log. Whichever way it branches, the lock does the same.
-import { callSitesIn, commandsAmong } from './lock-code.ts';
+import { callSitesIn, callsParameter, commandsAmong } from './lock-code.ts';
 import { type CompiledFile, returnedBy } from './marks.ts';
-import { calleePathOf, declaredBy, nameOf } from './names.ts';
+import { calleePathOf, nameOf } from './names.ts';
 import { isLocal, targetsIn } from './state.ts';
 import { errorIn, isFunction, isInside, nodesIn, type Syntax, textOf, wordsOf } from './syntax.ts';
 
@@ -12,11 +12,7 @@ export function isLogger(file: CompiledFile): boolean {
   const name = wordsOf(file.path.replace(/(\/index)?\.\w+$/, '').replace(/.*\//, ''));
   if (!/\b(log|logger|logging)( service| utils?)?$/.test(name) || errorIn(file)) return false;
   const calls = callSitesIn(file);
-  const reachesCaller = calls.some(
-    ({ name: callee, receiver, functions }) =>
-      /^(exit|reject|ok|assert)$/.test(callee) ||
-      (!receiver && functions.some((one) => declaredBy(file, one).includes(callee))),
-  );
+  const reachesCaller = calls.some((call) => /^(exit|reject|ok|assert)$/.test(call.name) || callsParameter(call));
   return !reachesCaller && commandsAmong(calls).length === 0 && nodesIn(file.top, /^throw$/).length === 0;
 }
 

@@ -1,6 +1,6 @@
 // Finds the expressions from which a variable or a property can get its value.
 import { argumentsOf, calleeOf, callsIn, nameIn } from './calls.ts';
-import { childrenOf, nodesIn, type ParsedText, type Syntax } from './syntax.ts';
+import { childrenOf, isInside, nodesIn, type ParsedText, type Syntax } from './syntax.ts';
 
 const scopes = /^(Script|Block|ForStatement|Function(Declaration|Expression)|ArrowFunction|MethodDeclaration)$/;
 
@@ -74,10 +74,7 @@ export function originFinder(file: ParsedText): (use: Syntax) => readonly Syntax
   return (use) => {
     const name = nameIn(file, use);
     if (use.name === 'MemberExpression' || use.name === 'PropertyName') return ofProperty(name);
-    const reaches = (definition: Syntax, { from, to }: Syntax): boolean => {
-      const scope = enclosing(definition, scopes);
-      return scope.from <= from && to <= scope.to;
-    };
+    const reaches = (definition: Syntax, node: Syntax): boolean => isInside(node, enclosing(definition, scopes));
     const visible = called(name, definitions).filter((one) => reaches(one, use));
     const innermost = Math.max(...visible.map((one) => enclosing(one, scopes).from));
     const own = visible.filter((one) => enclosing(one, scopes).from === innermost);
