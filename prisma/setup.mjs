@@ -8,9 +8,11 @@ import {
   prepareForNpm,
   prepareSource,
 } from '../lib/node/install/prepare.mjs';
+import { endWithNpm } from '../lib/node/install/processes.mjs';
 import { stop } from '../lib/node/install/report.mjs';
 
 checkNode();
+endWithNpm();
 const [command] = process.argv.slice(2);
 if (command === 'start' || command === 'dev') {
   process.argv.length = 3;

@@ -33,6 +33,7 @@ function printed(node: 20 | 24, packages: Record<string, string>, expression: st
   const program = `
     Object.defineProperty(process, 'versions', { value: { node: '${node}.19.0', napi: '${node === 20 ? 9 : 10}' } });
     const driver = await import('./lib/node/install/driver.mjs');
+    const driverUrl = (await import('node:url')).pathToFileURL(driver.driverFile);
     const versionOf = async (name) => (await import(name)).default.version;
     console.log(${expression});`;
   const { stdout, stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', program], { cwd: project });
@@ -44,7 +45,7 @@ test.each([
   [24, '13 13'],
 ] as const)('on Node %i the bundles and the tests of a clone load the versions %s', (node, versions) => {
   const packages = { 'better-sqlite3': built(12), 'better-sqlite3-13': built(13) };
-  const both = "...(driver.linkDriver() ?? []), await versionOf(driver.driverFile), await versionOf('better-sqlite3')";
+  const both = "...(driver.linkDriver() ?? []), await versionOf(driverUrl), await versionOf('better-sqlite3')";
   expect(printed(node, packages, both)).toBe(versions);
 });
 
@@ -54,10 +55,10 @@ test.each([
   [
     24,
     { 'better-sqlite3-13': unbuilt },
-    'In PROJECT, run: npm run build-release --prefix=node_modules/better-sqlite3-13',
+    'run this in PROJECT: npm run build-release --prefix=node_modules/better-sqlite3-13',
   ],
-  [20, { 'better-sqlite3': unbuilt }, 'In PROJECT, run: npm rebuild better-sqlite3 --ignore-scripts=false'],
-  [20, {}, 'Install Fencepost again, with g++, make and python3 at hand.'],
+  [20, { 'better-sqlite3': unbuilt }, 'run this in PROJECT: npm rebuild better-sqlite3 --ignore-scripts=false'],
+  [20, {}, /Install Fencepost again, with .+ at hand\. Installed with Node 22\.14 or later/],
 ] as const)('an operator learns what the driver lacks, and the command still loads (%#)', (node, packages, advice) => {
-  expect(printed(node, packages, 'await import(driver.driverFile) && driver.driverProblem()')).toContain(advice);
+  expect(printed(node, packages, 'await import(driverUrl) && driver.driverProblem()')).toMatch(advice);
 });

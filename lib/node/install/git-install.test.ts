@@ -1,6 +1,7 @@
 // The state that npm leaves during a global install from git. e2e/operation/git-install.e2e.ts runs the real one.
 import { lstatSync, mkdirSync, readdirSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import { installed } from '#lib/node/cli/fencepost/command.fixture.ts';
 
@@ -8,10 +9,10 @@ const { root, newFolder, node } = installed();
 
 function globalFolderAfter(env: object): string {
   const prefix = newFolder();
-  const folder = path.join(prefix, 'lib', 'node_modules', 'fencepost');
+  const folder = path.join(prefix, process.platform === 'win32' ? '' : 'lib', 'node_modules', 'fencepost');
   mkdirSync(path.dirname(folder), { recursive: true });
-  symlinkSync(root, folder);
-  const program = `(await import('${root}/lib/node/install/git-install.mjs')).removeGlobalLink()`;
+  symlinkSync(root, folder, 'junction');
+  const program = `(await import("${pathToFileURL(root)}/lib/node/install/git-install.mjs")).removeGlobalLink()`;
   const settings = { ...env, npm_config_global_prefix: prefix };
   expect(node(prefix, ['--input-type=module', '-e', program], settings)).toMatchObject({ status: 0, stderr: '' });
   return folder;

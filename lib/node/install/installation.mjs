@@ -1,5 +1,5 @@
-// Where this copy of Fencepost is, and whether it is a checkout or an installed package.
-import { existsSync } from 'node:fs';
+// Where this copy of Fencepost is, whether it is a checkout or an installed package, and which files it has.
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { stop } from './report.mjs';
@@ -8,6 +8,14 @@ export const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '
 
 /** A package has the built site, and not its source. */
 export const isInstalled = !existsSync(path.join(root, 'app'));
+
+/** @type {(name: string, skipped?: RegExp) => string[]} That file, or all in that folder, as paths from the root. */
+export function filesIn(name, skipped) {
+  const stats = skipped?.test(name) ? undefined : statSync(path.join(root, name), { throwIfNoEntry: false });
+  if (!stats?.isDirectory()) return stats ? [name] : [];
+  const entries = readdirSync(path.join(root, name)).sort();
+  return entries.flatMap((entry) => filesIn(`${name}/${entry}`, skipped));
+}
 
 export function checkNode(version = process.versions.node) {
   const [major = 0, minor = 0] = version.split('.').map(Number);

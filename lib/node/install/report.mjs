@@ -6,13 +6,15 @@ export function warn(problem) {
 }
 
 /**
- * Prints the reason and ends the program.
+ * Prints the reason, and a line for each way out. Then it ends the program.
  *
  * @param {string} reason
+ * @param {string[]} advice
  * @returns {never}
  */
-export function stop(reason) {
+export function stop(reason, ...advice) {
   warn(reason);
+  for (const line of advice) console.error(line);
   process.exit(1);
 }
 

@@ -2,6 +2,7 @@
 // lock a file, so this is a lease: a file that its holder renews.
 import fs from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { isRunning } from './processes.mjs';
 import { codeOf } from './report.mjs';
 
 const renewMs = 2_000;
@@ -13,11 +14,10 @@ function isAbandoned(file) {
   try {
     if (Date.now() - fs.statSync(file).mtimeMs > leaseMs) return true;
     const holder = Number(fs.readFileSync(file, 'utf8'));
-    // Signal 0 only asks whether the process exists. The file is empty while it is being written.
-    if (holder) process.kill(holder, 0);
+    // The file is empty while it is being written.
+    return holder > 0 && !isRunning(holder);
+  } catch {
     return false;
-  } catch (error) {
-    return codeOf(error) === 'ESRCH';
   }
 }
 

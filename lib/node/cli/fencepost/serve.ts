@@ -37,11 +37,6 @@ function closeOnSignal(server: http.Server): void {
     setTimeout(() => process.exit(0), maxStopMs + 1_000);
   }
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, close);
-  // npx and npm start end without passing a signal on.
-  const { ppid, env } = process;
-  if (/^(['"]?fencepost['"]?|node prisma\/setup\.mjs (start|dev))$/.test(env.npm_lifecycle_script ?? '')) {
-    setInterval(() => process.ppid === ppid || close(), 500).unref();
-  }
 }
 
 export async function serve(settings: SiteSettings, dev: boolean): Promise<void> {

@@ -1,0 +1,66 @@
+// Ends a start in the middle of each step, and starts again at once.
+import { once } from 'node:events';
+import net from 'node:net';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { newClone } from './clone.fixture.ts';
+
+type Hanging = { pid: number; ppid: number; ended: Promise<unknown> };
+
+/** Resolves once the step's program and its child both hang. */
+async function startUntil(step: string, command: string[]) {
+  const server = net.createServer().listen(0, '127.0.0.1');
+  onTestFinished(() => void server.close());
+  await once(server, 'listening');
+  const clone = newClone();
+  const sockets: net.Socket[] = [];
+  onTestFinished(() => void sockets.map((socket) => socket.destroy()));
+  const first = clone.launch(command, { HANG: step, TEST_PORT: server.address().port });
+  const hanging: Hanging[] = [];
+  await new Promise((resolve) =>
+    server.on('connection', async (socket) => {
+      sockets.push(socket);
+      const ended = new Promise((end) => socket.on('error', end).on('close', end));
+      const [data] = await once(socket, 'data');
+      if (hanging.push({ ...JSON.parse(data), ended }) === 2) resolve(null);
+    }),
+  );
+  const program = hanging.find(({ pid }) => hanging.some(({ ppid }) => ppid === pid))!;
+  return {
+    pids: { start: first.child.pid, group: -first.child.pid, program: program.pid, supervisor: program.ppid },
+    async expectRecovery() {
+      await once(first.child, 'exit');
+      const second = await clone.start();
+      expect(second).toMatchObject({ status: 0, stderr: '', stdout: expect.stringContaining('Serving') });
+      expect(second.steps).toContain(step);
+      // A process that lives on keeps its connection, and the test times out.
+      await Promise.all([first.ended, ...hanging.map(({ ended }) => ended)]);
+    },
+  };
+}
+
+const steps = ['install', 'generate', 'bundle', 'driver', 'build'];
+const setup = [process.execPath, 'prisma/setup.mjs', 'start'];
+
+describe('no child outlives a start, and the next start serves', () => {
+  test.each(steps)('after a kill in the step “%s”', async (step) => {
+    const { pids, expectRecovery } = await startUntil(step, setup);
+    process.kill(pids.start, 'SIGKILL');
+    await expectRecovery();
+  });
+
+  describe.skipIf(process.platform === 'win32')('under the real npm', () => {
+    test.each([
+      ...steps.map((step) => ['SIGINT', 'group', step]),
+      ['SIGHUP', 'group', 'install'],
+      ['SIGKILL', 'group', 'build'],
+      ['SIGTERM', 'start', 'install'],
+      ['SIGKILL', 'start', 'install'],
+      ['SIGKILL', 'program', 'driver'],
+      ['SIGKILL', 'supervisor', 'build'],
+    ])('after %s to the %s in the step “%s”', async (signal, target, step) => {
+      const { pids, expectRecovery } = await startUntil(step, ['npm', 'start', '--no-update-notifier']);
+      process.kill(pids[target], signal);
+      await expectRecovery();
+    });
+  });
+});

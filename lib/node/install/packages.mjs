@@ -1,0 +1,99 @@
+// Installs the packages of the lock file, and checks that they are all there.
+import fs from 'node:fs';
+import { createRequire } from 'node:module';
+import path from 'node:path';
+import { linkDriver } from './driver.mjs';
+import { filesIn, root } from './installation.mjs';
+import { warn } from './report.mjs';
+import { npm, runOrStop } from './run.mjs';
+import { openStamp } from './stamp.mjs';
+import { step } from './steps.mjs';
+
+/**
+ * @typedef {object} LockedPackage
+ * @property {boolean} [optional]
+ * @property {string[]} [os]
+ * @property {string[]} [cpu]
+ * @property {string[]} [libc]
+ * @property {{ node?: string }} [engines]
+ * @property {Record<string, string>} [optionalDependencies]
+ */
+
+/** @type {() => Record<string, LockedPackage>} By folder. The project itself has the empty name. */
+const readLockFile = () => JSON.parse(fs.readFileSync(path.join(root, 'package-lock.json'), 'utf8')).packages;
+
+/** @type {(folder: string) => boolean} */
+const isThere = (folder) => fs.existsSync(path.join(root, folder, 'package.json'));
+
+/** @type {() => string} */
+function thisLibc() {
+  const { header } = /** @type {{ header: object }} */ (process.report.getReport());
+  return 'glibcVersionRuntime' in header ? 'glibc' : 'musl';
+}
+
+/** @type {(locked: LockedPackage) => boolean} */
+function suitsThisMachine({ os, cpu, libc, engines }) {
+  if ((os && !os.includes(process.platform)) || (cpu && !cpu.includes(process.arch))) return false;
+  if (libc && !libc.includes(thisLibc())) return false;
+  return !engines?.node || createRequire(import.meta.url)('semver').satisfies(process.versions.node, engines.node);
+}
+
+/**
+ * npm reports success after it has dropped an optional package that it could not download or build. But the site needs
+ * this system's binaries, and its own optional packages.
+ *
+ * @type {() => string | undefined}
+ */
+function findMissing() {
+  const { '': project, ...packages } = readLockFile();
+  const own = Object.keys(project?.optionalDependencies ?? {}).map((name) => `node_modules/${name}`);
+  const absent = Object.entries(packages).filter(([folder]) => !isThere(folder));
+  // The others come first, since semver is one of them.
+  const missing =
+    absent.find(([, { optional }]) => !optional) ??
+    absent.find(([folder, locked]) => (locked.os || own.includes(folder)) && suitsThisMachine(locked));
+  return missing?.[0];
+}
+
+/** Files that never run, packages that the lock file lists by themselves, and what the driver's step makes. */
+const notChecked = /\.(map|md)$|\/node_modules$|\/better-sqlite3[^/]*\/build$/;
+
+const installStamp = () => openStamp('node_modules/.fencepost/install', ['package-lock.json']);
+
+/** @type {() => string | undefined} Stamps what npm has just installed, or returns the folder that it lacks. */
+export function acceptInstall() {
+  // It has results of the old packages.
+  fs.rmSync(path.join(root, 'dist'), { recursive: true, force: true });
+  const missing = findMissing();
+  if (missing) return missing;
+  linkDriver();
+  const folders = ['node_modules/.bin', ...Object.keys(readLockFile()).filter(Boolean)];
+  installStamp().write(folders.flatMap((folder) => filesIn(folder, notChecked)));
+}
+
+/** @type {() => Promise<void>} */
+function install() {
+  const stamp = installStamp();
+  return step('Installing packages', stamp.isValid, async () => {
+    stamp.remove();
+    // No install scripts, since they could download binaries. Only the SQLite driver needs its script.
+    const options = ['--ignore-scripts', '--prefer-offline', '--no-audit', '--no-fund', '--loglevel=error'];
+    // When npm packs or installs Fencepost, its own options reach this npm through the environment.
+    const own = ['--global=false', '--location=project', '--dry-run=false', '--prefix=.'];
+    await runOrStop(
+      npm('ci', ...options, ...own, '--include=optional', '--include=dev', '--include=peer'),
+      'npm could not install the packages; its own message is above.',
+    );
+    const missing = acceptInstall();
+    if (missing) warn(`npm left out ${missing}, perhaps after a failed download. The next start installs again.`);
+  });
+}
+
+/** @type {Promise<void> | undefined} */
+let installed;
+
+/** @type {() => Promise<void>} Looks at the disk once in each process. */
+export function installPackages() {
+  installed ??= install();
+  return installed;
+}

@@ -1,0 +1,47 @@
+// A stamp records a finished step: a hash of its input, and the size of each file that it made. It counts only while
+// the disk agrees with both.
+import { createHash } from 'node:crypto';
+import fs from 'node:fs';
+import path from 'node:path';
+import { filesIn, root } from './installation.mjs';
+
+/** What cannot change the site. */
+const notInput = /\.(test|e2e|fixture)\.tsx?$|\/(generated|\.[^/]*)$/;
+
+/** @type {(names: readonly string[]) => string} */
+function hashOf(names) {
+  // Native packages are made for one system and one version of Node's binary interfaces.
+  const { platform, arch, versions } = process;
+  const hash = createHash('sha256').update([platform, arch, versions.modules, versions.napi].join());
+  for (const file of names.flatMap((name) => filesIn(name, notInput)))
+    hash.update(`${file}\0`).update(fs.readFileSync(path.join(root, file)));
+  return hash.digest('hex');
+}
+
+/** @type {(file: string) => number} */
+const sizeOf = (file) => fs.statSync(`${root}/${file}`).size;
+
+/** @typedef {{ isValid(): boolean, remove(): void, write(output: readonly string[]): void }} Stamp */
+
+/** @type {(name: string, input: readonly string[]) => Stamp} */
+export function openStamp(name, input) {
+  const file = path.join(root, name);
+  // Taken before the step runs, so that an edit meanwhile makes it run again.
+  const hash = hashOf(input);
+  return {
+    isValid() {
+      try {
+        /** @type {{ hash: string, sizes: [string, number][] }} */
+        const stored = JSON.parse(fs.readFileSync(file, 'utf8'));
+        return stored.hash === hash && stored.sizes.every(([made, size]) => sizeOf(made) === size);
+      } catch {
+        return false;
+      }
+    },
+    remove: () => fs.rmSync(file, { force: true }),
+    write(output) {
+      fs.mkdirSync(path.dirname(file), { recursive: true });
+      fs.writeFileSync(file, JSON.stringify({ hash, sizes: output.map((made) => [made, sizeOf(made)]) }));
+    },
+  };
+}
