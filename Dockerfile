@@ -5,11 +5,9 @@ COPY . .
 RUN npm pack --pack-destination /tmp
 RUN npm install --global --prefix /image/usr/local --ignore-scripts --no-audit --no-fund /tmp/fencepost-*.tgz
 WORKDIR /image
-# `env` starts the command. Of the SQLite drivers only one binary is needed, and Next's compiler and image library
-# not at all.
+# `env` starts the command. Of the SQLite drivers only one binary is needed.
 RUN set -eu; \
     modules=usr/local/lib/node_modules/fencepost/node_modules; \
-    rm -rf $modules/@next/swc-* $modules/@img $modules/sharp; \
     rm -rf $modules/better-sqlite3 $modules/better-sqlite3-13/deps $modules/better-sqlite3-13/src; \
     find $modules/better-sqlite3-13/prebuilds -type f ! -name "linux-$(node -p process.arch).node" -delete; \
     install -D -s "$(command -v node)" usr/local/bin/node; \

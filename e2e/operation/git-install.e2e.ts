@@ -11,6 +11,7 @@ import { quickCompile } from '#lib/node/install/driver.mjs';
 import { freePort } from '../support/free-port.ts';
 import { needs } from '../support/programs.ts';
 import { type Running, root, startProgram } from '../support/site/own-site.ts';
+import { expectSmallInstall } from './installed-size.ts';
 
 /** Where the driver comes ready-built, the install must work without a compiler. */
 const compiler = chooseDriver() === newDriver ? { CC: 'false', CXX: 'false' } : quickCompile;
@@ -38,7 +39,8 @@ test(
     // The build takes minutes, so any package that npm unpacked beside it would have ended first.
     const unpacked = [...stderr.matchAll(/reifyNode:(\S+)/g)].map(([, folder]) => folder);
     expect(unpacked[0]).toBe('node_modules/fencepost');
-    expect(unpacked).toContain('node_modules/fencepost/node_modules/next');
+    expect(unpacked).toContain('node_modules/fencepost/node_modules/@open-spaced-repetition/binding');
+    expectSmallInstall(prefix);
 
     const PORT = String(await freePort());
     const env = { PORT, DATABASE_URL: `file:${path.join(prefix, 'site.db')}` };

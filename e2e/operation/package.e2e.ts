@@ -16,6 +16,7 @@ import { allSent, gradeCard } from '../support/keys.ts';
 import { collectErrors } from '../support/scripts.ts';
 import { type Environment, type Running, root, startProgram } from '../support/site/own-site.ts';
 import { rowsIn } from './client.ts';
+import { expectSmallInstall } from './installed-size.ts';
 
 const run = promisify(execFile);
 /** It may lead to an older Node than the one that packs: see .ci/run. */
@@ -61,8 +62,14 @@ test('the tarball installs, serves, backs up and restores', async ({ page, brows
     files.map((file) => file.path).filter((name) => /(^|\/)\.env$|\.db$|secret$|\.node$|\.test\./.test(name)),
   ).toEqual([]);
   // Like npm 12, this runs no install scripts.
-  const options = ['--global', '--prefix', base, '--ignore-scripts', '--prefer-offline', '--no-audit', '--no-fund'];
-  await runAsUser('npm', ['install', ...options, path.join(base, filename)], base);
+  const options = ['--global', '--ignore-scripts', '--prefer-offline', '--no-audit', '--no-fund'];
+  await runAsUser('npm', ['install', ...options, '--prefix', base, path.join(base, filename)], base);
+  expectSmallInstall(base);
+  // Node 20 and 22 come with npm 10.
+  const older = path.join(base, 'npm-10');
+  const npm10 = ['exec', '--yes', '--prefer-offline', '--', 'npm@10.9.8'];
+  await runAsUser('npm', [...npm10, 'install', ...options, '--prefix', older, path.join(base, filename)], base);
+  expectSmallInstall(older);
 
   const first = await newUser('first');
   const second = await newUser('second');
@@ -80,15 +87,10 @@ test('the tarball installs, serves, backs up and restores', async ({ page, brows
     else await runAsUser('npm', ['rebuild', oldDriver, '--ignore-scripts=false'], installed);
   }
   // Code that names the driver itself would work on Node 20, and fail on later versions.
-  for (const { path: name } of files.filter((file) => /^(dist|\.next\/server)\/.*\.js$/.test(file.path))) {
+  for (const { path: name } of files.filter((file) => /^dist\/(?!site\/node_modules).*\.js$/.test(file.path))) {
     const code = readFileSync(path.join(installed, name), 'utf8');
     expect(code.match(/(from |\()["']better-sqlite3["']/g), name).toBeNull();
   }
-
-  // The Dockerfile leaves these out.
-  const compilers = readdirSync(path.join(modules, '@next')).filter((name) => name.startsWith('swc-'));
-  for (const name of ['@img', 'sharp', ...compilers.map((one) => `@next/${one}`)])
-    rmSync(path.join(modules, name), { recursive: true, force: true });
 
   const site = await first.start();
   expect(site.log()).toContain(`Database: ${first.file} (new)`);

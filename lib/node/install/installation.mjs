@@ -9,6 +9,11 @@ export const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '
 /** A package has the built site, and not its source. */
 export const isInstalled = !existsSync(path.join(root, 'app'));
 
+export const packedSite = path.join(root, 'dist', 'site');
+
+/** The folder with Next's settings, its build and its packages. */
+export const siteFolder = isInstalled ? packedSite : root;
+
 /** @type {(name: string, skipped?: RegExp) => string[]} That file, or all in that folder, as paths from the root. */
 export function filesIn(name, skipped) {
   const stats = skipped?.test(name) ? undefined : statSync(path.join(root, name), { throwIfNoEntry: false });

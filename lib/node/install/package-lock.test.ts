@@ -21,3 +21,11 @@ test('the binaries for other systems are listed, which npm drops if its registry
   const optional = Object.values(packages).flatMap((entry) => Object.keys(entry.optionalDependencies ?? {}));
   expect(optional.filter((name) => !listed.has(name))).toEqual([]);
 });
+
+test('package.json itself lists each binary of an installed Fencepost as optional, or npm 10 installs them all', () => {
+  const binaries = Object.entries(packages).filter(([, { dev, os, cpu }]) => !dev && (os || cpu));
+  expect(binaries.length).toBeGreaterThan(0);
+  expect(packages[''].optionalDependencies).toMatchObject(
+    Object.fromEntries(binaries.map(([folder, { version }]) => [folder.replace('node_modules/', ''), version])),
+  );
+});

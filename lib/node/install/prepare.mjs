@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { isGitInstall, removeGlobalLink } from './git-install.mjs';
 import { filesIn, root } from './installation.mjs';
+import { packSite } from './pack-site.mjs';
 import { acceptInstall, installPackages } from './packages.mjs';
 import { node, runOrStop } from './run.mjs';
 import { openStamp } from './stamp.mjs';
@@ -107,6 +108,7 @@ export async function prepareForNpm() {
     removeGlobalLink();
     await prepareCommand();
     await buildSite();
+    packSite(builtFiles());
   } else if (isOwnInstall()) {
     // `npm install` does not repair a package that an interrupted install has left half unpacked.
     if (process.env.npm_command === 'ci') acceptInstall();

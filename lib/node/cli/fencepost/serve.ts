@@ -1,6 +1,9 @@
 // Runs the site in this process: Next as a custom server, behind the front.
 import { once } from 'node:events';
 import http from 'node:http';
+import { createRequire } from 'node:module';
+import path from 'node:path';
+import { siteFolder } from '#lib/node/install/installation.mjs';
 import { front } from '#lib/node/server/http/front.ts';
 import { startMaintenance } from '#lib/node/server/http/maintenance.ts';
 import { warmUp } from '#lib/node/server/http/warm-up.ts';
@@ -14,9 +17,9 @@ const maxStopMs = 3_000;
 const keepAliveTimeout = 125_000;
 
 async function startNext({ PORT, LISTEN_ADDRESS }: SiteSettings, dev: boolean): Promise<http.RequestListener> {
-  const { default: next } = await import('next');
+  const next: typeof import('next').default = createRequire(path.join(siteFolder, 'package.json'))('next');
   // After an action that redirects, Next fetches the new page from this host and port.
-  const app = next({ dev, hostname: localHost(LISTEN_ADDRESS), port: PORT, quiet: !dev });
+  const app = next({ dev, dir: siteFolder, hostname: localHost(LISTEN_ADDRESS), port: PORT, quiet: !dev });
   const ours = { ...process.env };
   const { log } = console;
   // Next reports how long it took to read its settings. Its errors go elsewhere.

@@ -5,6 +5,7 @@ import 'server-only';
 import { randomBytes } from 'node:crypto';
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import path from 'node:path';
+import { siteFolder } from '#lib/node/install/installation.mjs';
 import { env } from '#lib/node/settings/schema.ts';
 import { hadOutageSince } from '#lib/node/store/database.ts';
 import { type ThisRequest, withRequest } from '../request/this-request.ts';
@@ -58,7 +59,7 @@ export function front(next: RequestListener, dev: boolean): RequestListener {
   if (!dev) shortenLogsOfUnreadablePosts(console);
   const site = new URL(env().NEXTAUTH_URL);
   const addressOf = addressFinder(env().TRUSTED_PROXIES);
-  const builtPage = dev ? () => undefined : builtPages(path.join('.next', 'server', 'app'));
+  const builtPage = dev ? () => undefined : builtPages(path.join(siteFolder, '.next', 'server', 'app'));
   const always = Object.entries({
     ...securityHeaders,
     ...(site.protocol === 'https:' && { 'Strict-Transport-Security': 'max-age=31536000' }),
