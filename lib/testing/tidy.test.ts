@@ -166,6 +166,7 @@ describe('registries equal their folders', () => {
       'playwright.config.ts',
       '.github',
       '.env.example',
+      '.gitattributes',
       '.gitignore',
       'README.md',
       'CONTRIBUTING.md',
