@@ -10,6 +10,12 @@ const program = path.join(/* turbopackIgnore: true */ process.cwd(), 'dist', 'im
 /** With a small heap, garbage is collected before it counts against the limit of memory. */
 const nodeOptions = ['--max-old-space-size=150', '--max-semi-space-size=4'];
 
+/** Windows has no signals. There a killed process has code 1, like one that throws, but it prints nothing. */
+export function wasKilled({ signal, code, stderr }: ExecFileException, platform: string = process.platform): boolean {
+  if (signal) return true;
+  return platform === 'win32' && typeof code === 'number' && (code !== 1 || !stderr);
+}
+
 export async function readInProcess(job: ImportJob, signal?: AbortSignal): Promise<ReadResult> {
   // The process gets none of the server's secrets. It limits its own processor time, so the timeout can leave room for
   // a busy server.
@@ -18,7 +24,7 @@ export async function readInProcess(job: ImportJob, signal?: AbortSignal): Promi
   try {
     return JSON.parse((await run).stdout) as ReadResult;
   } catch (error) {
-    if (!(error as ExecFileException).signal) throw error;
+    if (!wasKilled(error as ExecFileException)) throw error;
     return refused('This file takes too much time or memory to read. Export a smaller deck.');
   }
 }
