@@ -5,7 +5,8 @@ import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { defineConfig } from '@playwright/test';
 import { findProgram } from './e2e/support/programs.ts';
-import { address, data, flags, port } from './e2e/support/settings.ts';
+import { address, data, flags, onlyOnLinux, port } from './e2e/support/settings.ts';
+import { withSlashes } from './lib/testing/paths.fixture.ts';
 
 const root = import.meta.dirname;
 const installs = '**/{git-install,package}.e2e.ts';
@@ -18,7 +19,7 @@ export default defineConfig({
     { name: 'site', testMatch: '**/*.e2e.ts', testIgnore: installs },
   ],
   // typescript.mjs compiles these in a fraction of the time.
-  build: { external: ['lib', 'content'].map((folder) => path.join(root, folder, '**')) },
+  build: { external: ['lib', 'content'].map((folder) => withSlashes(path.join(root, folder, '**'))) },
   outputDir: path.join(root, 'test-results', 'e2e'),
   reporter: [
     ['./e2e/suite/playwright-filter.ts'],
@@ -44,7 +45,7 @@ export default defineConfig({
     launchOptions: {
       executablePath: findProgram('chromium'),
       // Without memory for tiles, Chromium lays pages out but draws no pixels. Few tests need those.
-      args: [...flags, ...(process.env.WITHOUT_PIXELS ? ['--force-gpu-mem-available-mb=1'] : [])],
+      args: [...flags, ...(process.env.WITHOUT_PIXELS ? onlyOnLinux('--force-gpu-mem-available-mb=1') : [])],
     },
   },
   webServer: {

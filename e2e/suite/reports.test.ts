@@ -3,7 +3,9 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
+import { pathFrom } from '#lib/testing/paths.fixture.ts';
 import { root } from '#lib/testing/sources.fixture.ts';
+import { adviceOn } from '../support/programs.ts';
 import { countsOf, fromPlaywright, fromVitest, summaryOf, type TestResult } from './reports.ts';
 import { readSlowTests } from './slow-tests.ts';
 
@@ -66,7 +68,7 @@ describe.each([
   test('names a missing program once, and a failed and a flaky test', () => {
     expect(summaryOf(run(without), false).slice(2)).toEqual([
       'Tests were skipped because:',
-      '  chromium is not installed. On Debian: apt-get install chromium-headless-shell',
+      `  chromium is not installed. ${adviceOn('chromium')}`,
       'These failed:',
       expect.stringMatching(/sample\.\w+\.ts: fails$/),
       'These passed only on a retry, and count as failed:',
@@ -96,7 +98,7 @@ test('the quick run skips exactly the listed tests of a file, and runs the test 
 });
 
 test('Playwright takes the journeys and the named tests', () => {
-  const named = [{ file: path.relative(root, `${folder}/sample.spec.ts`), title: 'fails' }];
+  const named = [{ file: pathFrom(root, `${folder}/sample.spec.ts`), title: 'fails' }];
   expect(countsOf(playwright(['--config', folder], selecting({ base: 'light', named })))).toBe(
     '1 passed, 1 failed, 0 skipped',
   );

@@ -59,7 +59,7 @@ async function browser(run: StepRun): Promise<TestResult[]> {
   const isNeeded = (file: string): boolean =>
     named.some((name) => name.file === file) || (base === 'light' && read(file).includes('@journey'));
   const files = base === 'all' ? [] : sources.filter((file) => stepOf(file) === 'e2e' && isNeeded(file));
-  // Without a Chromium of the system, Playwright downloads its own, once.
+  // Without an installed browser, Playwright downloads its own, once.
   const hasBrowser = findProgram('chromium') || (await runNode([playwright, 'install', '--only-shell', 'chromium']));
   const env = { WITHOUT_PIXELS: 'true', WITHOUT_CHROMIUM: hasBrowser || process.env.CI ? '' : 'true' };
   return runTests(run, fromPlaywright, [playwright, 'test', ...files], env);

@@ -1,7 +1,7 @@
-import path from 'node:path';
 import { expect, test } from 'vitest';
+import { pathFrom } from '#lib/testing/paths.fixture.ts';
 import { isTest, read, root, sources } from '#lib/testing/sources.fixture.ts';
-import { programs } from './programs.ts';
+import { adviceOn, needsUnix, programs } from './programs.ts';
 
 /** Node brings npm and npx, and every Unix has the others. */
 const everywhere = ['node', 'npm', 'npx', 'sh', 'id'];
@@ -25,11 +25,23 @@ test('a test gets an outside program only from e2e/support/programs.ts', () => {
     'etcd',
     '/usr/sbin/nginx',
   ]);
-  const own = ['e2e/support/programs.ts', path.relative(root, import.meta.filename)];
+  const own = ['e2e/support/programs.ts', pathFrom(root, import.meta.filename)];
   const files = sources.filter(
     (file) => (isTest(file) || /^e2e\/(?!bench)|\.config\./.test(file)) && !own.includes(file),
   );
   expect(files.flatMap((file) => namedPrograms(read(file)).map((name) => `${file}: ${name}`))).toEqual([]);
+});
+
+test('only Linux is told to use apt', () => {
+  expect(adviceOn('chromium', 'linux')).toBe('On Debian: apt-get install chromium-headless-shell');
+  for (const platform of ['darwin', 'win32']) {
+    expect(adviceOn('chromium', platform)).toContain('Install Chrome or Edge');
+    for (const name of Object.keys(programs)) expect(adviceOn(name, platform)).not.toMatch(/apt-get|undefined/);
+  }
+});
+
+test('only Windows skips a test that needs Unix', () => {
+  expect(needsUnix('file modes').skip ?? false).toBe(process.platform === 'win32');
 });
 
 test('.ci/run installs every program', () => {

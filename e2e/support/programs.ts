@@ -2,19 +2,24 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
+import { browserPlaces } from './browser-places.ts';
 
 type Program = {
   /** The packages that bring it. */
   readonly debian?: string;
-  /** How to get it, if Debian does not have it. */
+  /** How to get it without Debian. */
   readonly advice?: string;
   /** Where it may be, best first. Without this, it is looked for by its name. */
-  readonly places?: () => readonly string[];
+  readonly places?: () => Iterable<string>;
   readonly works?: (file: string) => boolean;
 };
 
+const isWindows = process.platform === 'win32';
+
 const inPath = (name: string): string[] =>
-  [...(process.env.PATH ?? '').split(path.delimiter), '/usr/sbin'].map((folder) => path.join(folder, name));
+  [...(process.env.PATH ?? '').split(path.delimiter), '/usr/sbin'].map((folder) =>
+    path.join(folder, isWindows ? `${name}.exe` : name),
+  );
 
 /** `rest` in each folder of `parent`, the highest version first. */
 const inEach = (parent: string, rest: string): string[] =>
@@ -50,13 +55,10 @@ export const programs = {
     places: () => inPath('python3'),
     works: (python) => spawnSync(python, ['-c', 'import mnemosyne']).status === 0,
   },
-  // The headless shell opens a page with a third of the processor time, since it draws no window around it.
   chromium: {
     debian: 'chromium-headless-shell',
-    places: () =>
-      process.env.CHROMIUM_PATH
-        ? [process.env.CHROMIUM_PATH]
-        : ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome'].flatMap(inPath),
+    advice: 'Install Chrome or Edge, or run: npx playwright install chromium',
+    places: browserPlaces,
   },
   WebKitWebDriver: { debian: 'webkit2gtk-driver' },
   MiniBrowser: { debian: 'webkit2gtk-driver', places: () => inEach('/usr/lib', 'webkit2gtk-4.1/MiniBrowser') },
@@ -81,17 +83,22 @@ const companions: Partial<Record<ProgramName, ProgramName>> = {
 
 export function findProgram(name: ProgramName): string | undefined {
   const { places = () => inPath(name), works = () => true }: Program = programs[name];
-  return places().find((file) => existsSync(file) && works(file));
+  for (const file of places()) if (existsSync(file) && works(file)) return file;
+  return undefined;
 }
 
-const adviceOn = ({ debian, advice }: Program): string => advice ?? `On Debian: apt-get install ${debian}`;
+export function adviceOn(name: ProgramName, platform: string = process.platform): string {
+  const { debian, advice }: Program = programs[name];
+  if (debian && platform === 'linux') return `On Debian: apt-get install ${debian}`;
+  return advice ?? `Its tests need what Debian calls ${debian}, and have only been run on Linux.`;
+}
 
 /** A line for each package that is missing, with the way to install it. */
 export function missingPrograms(...names: readonly ProgramName[]): string[] {
   const missing = names.flatMap((name) => [name, companions[name] ?? name]).filter((name) => !findProgram(name));
   return missing
-    .filter((name, at) => missing.findIndex((other) => adviceOn(programs[other]) === adviceOn(programs[name])) === at)
-    .map((name) => `${name} is not installed. ${adviceOn(programs[name])}`);
+    .filter((name, at) => missing.findIndex((other) => adviceOn(other) === adviceOn(name)) === at)
+    .map((name) => `${name} is not installed. ${adviceOn(name)}`);
 }
 
 /** What to start. It throws if the program is missing, which is how a test fails in CI. */
@@ -120,7 +127,10 @@ export function needs(...names: readonly ProgramName[]): TestOptions {
   return missing.length > 0 ? skipped(missing.join('\n')) : {};
 }
 
-/** The same for a whole file of Playwright: `test.skip(...lacks('postgres'))`. */
+/** For a test of something that Windows lacks: `test('a claim', needsUnix('file modes'), …)`. */
+export const needsUnix = (feature: string): TestOptions => (isWindows ? skipped(`Windows has no ${feature}.`) : {});
+
+/** `needs` for a whole file of Playwright: `test.skip(...lacks('postgres'))`. */
 export function lacks(...names: readonly ProgramName[]): [isSkipped: boolean, reason: string] {
   const { skip = false, meta } = needs(...names);
   return [skip, meta?.whySkipped ?? ''];

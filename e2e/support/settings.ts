@@ -14,6 +14,9 @@ export const data = existsSync(memory)
 /** A name for this machine that the browser does not count as secure, like the address of a laptop on a phone. */
 export const insecureHost = 'laptop.test';
 
+/** For flags that only save time. Chrome does not promise that they work, and they were tried only on Linux. */
+export const onlyOnLinux = (...flags: string[]): string[] => (process.platform === 'linux' ? flags : []);
+
 export const flags = [
   '--disable-gpu',
   '--disable-quic',
@@ -22,8 +25,7 @@ export const flags = [
   '--disable-sync',
   '--no-first-run',
   // Fewer processes pass fewer messages.
-  '--in-process-gpu',
-  '--enable-features=NetworkServiceInProcess2',
+  ...onlyOnLinux('--in-process-gpu', '--enable-features=NetworkServiceInProcess2'),
   // Scripts stay compiled from page to page. A page lives for seconds, so only a search is worth optimising.
   '--js-flags=--no-flush-bytecode --min-semi-space-size=32 --invocation-count-for-maglev=10000 --invocation-count-for-turbofan=30000',
   `--host-resolver-rules=MAP ${insecureHost} 127.0.0.1`,
