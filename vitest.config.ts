@@ -1,7 +1,10 @@
 // Every test that needs no browser. `server-only` throws outside Next, so it is replaced by an empty module here.
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { defineConfig } from 'vitest/config';
+import { namesUnder } from './lib/testing/paths.fixture.ts';
 
 const root = import.meta.dirname;
 /** These tests need modules of their own, because they replace some, or change what a module keeps. */
@@ -34,14 +37,14 @@ const sharing = {
     '--min-semi-space-size=64',
     '--max-semi-space-size=64',
     '--import',
-    path.join(root, 'lib/node/install/typescript.mjs'),
+    pathToFileURL(path.join(root, 'lib/node/install/typescript.mjs')).href,
   ],
   experimental: { viteModuleRunner: false, nodeLoader: false },
 };
 
 /** The store is tested through the code that uses it. Those tests run again on PostgreSQL. */
 const usingStore = ['lib/node/server', 'lib/node/store', 'app']
-  .flatMap((folder) => readdirSync(path.join(root, folder), { recursive: true }).map((file) => `${folder}/${file}`))
+  .flatMap((folder) => namesUnder(path.join(root, folder)).map((file) => `${folder}/${file}`))
   .filter((file) => file.endsWith('.test.ts') && !file.includes('/sqlite/'))
   .filter((file) => /openSite\(|export\.fixture/.test(readFileSync(path.join(root, file), 'utf8')));
 const onlyPostgres = 'lib/node/store/postgres/*.test.ts';
@@ -50,6 +53,12 @@ const onPostgres = [
   { ...postgres, ...sharing, name: 'postgres', include: [...usingStore, onlyPostgres] },
   { ...postgres, name: 'postgres, isolated', include: usingStore.filter((file) => isolated.includes(file)) },
 ];
+
+/**
+ * Temporary databases are in memory if possible, since SQLite waits for a disk at every write. Tests compare paths, so
+ * they need the real one: macOS gives a link, and Windows may give a short name.
+ */
+const temporary = realpathSync.native(process.platform === 'linux' && existsSync('/dev/shm') ? '/dev/shm' : tmpdir());
 
 const unit = [
   { name: 'isolated', include: isolated },
@@ -63,8 +72,7 @@ const unit = [
 ].map((project) => ({
   ...project,
   setupFiles: ['lib/testing/fail-on-console.ts'],
-  // Temporary databases are in memory if possible, since SQLite waits for a disk at every write.
-  env: { ...(existsSync('/dev/shm') && { TMPDIR: '/dev/shm' }), ...('env' in project && project.env) },
+  env: { TMPDIR: temporary, TEMP: temporary, ...('env' in project && project.env) },
 }));
 
 const ollamaTest = 'e2e/conformance/ollama.test.ts';

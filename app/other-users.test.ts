@@ -72,7 +72,7 @@ const inputs: Readonly<Record<string, readonly unknown[]>> = {
   'review changeParameters': [{ to: 'standard' }],
 };
 
-const actions = new Map(allActions.map(({ file, name, run }) => [`${file.split(/[\\/]/)[0]} ${name}`, run]));
+const actions = new Map(allActions.map(({ file, name, run }) => [`${file.split('/')[0]} ${name}`, run]));
 
 /** A redirect is an answer too. */
 const call = (name: string, input: readonly unknown[]): Promise<unknown> =>

@@ -2,12 +2,16 @@
 import { spawn } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { root } from '../lib/node/install/installation.mjs';
 
 const deleteData = () => fs.rmSync(process.env.E2E_DATA ?? '', { recursive: true, force: true });
 deleteData();
 const preloads = ['e2e/support/site/fixed-nonce.mjs', 'lib/testing/quick-hashes.mjs'];
-const options = ['--min-semi-space-size=32', ...preloads.map((file) => `--import=${path.join(root, file)}`)];
+const options = [
+  '--min-semi-space-size=32',
+  ...preloads.map((file) => `--import=${pathToFileURL(path.join(root, file))}`),
+];
 const server = spawn(process.execPath, [...options, path.join(root, 'prisma', 'setup.mjs'), 'start'], {
   cwd: root,
   stdio: 'inherit',

@@ -1,6 +1,5 @@
 // Checks the claims of every scenario: a search finds what it expects, and its script still shows it. The number of
 // reachable worlds is pinned, because any change in the engine's meaning changes that number first.
-import { readdirSync } from 'node:fs';
 import { describe, expect, test, vi } from 'vitest';
 import {
   type Choices,
@@ -17,6 +16,7 @@ import {
   type Scenario,
   type Trace,
 } from '#lib/lock/index.ts';
+import { namesUnder } from '#lib/testing/paths.fixture.ts';
 import { checkClaim } from './claims.fixture.ts';
 import { oppositeOrder } from './databases/deadlock-undetected.ts';
 import { scenarioById, scenarios, searchedScenario } from './index.ts';
@@ -49,7 +49,7 @@ const claims = scenarios.flatMap(({ id, expect: expected }) =>
 );
 
 test('the registry and the folder are equal', () => {
-  const files = readdirSync(import.meta.dirname, { recursive: true, encoding: 'utf8' }).flatMap(
+  const files = namesUnder(import.meta.dirname).flatMap(
     (name) => /^(?!catalogue|programs)[\w-]+\/([\w-]+)\.ts$/.exec(name)?.[1] ?? [],
   );
   expect(scenarios.map(({ id }) => id).sort()).toEqual(files.sort());

@@ -16,9 +16,11 @@ import {
 } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { needsUnix } from '../../e2e/support/programs.ts';
 import { type Example, examples } from './recipes.fixture.ts';
 
 vi.setConfig({ testTimeout: 240_000, hookTimeout: 60_000 });
@@ -80,7 +82,7 @@ beforeAll(() => {
 
 afterAll(() => rmSync(copy, { recursive: true, force: true }));
 
-describe('following the manual', () => {
+describe('following the manual', needsUnix('sh'), () => {
   for (const command of commands) {
     test(command, () => {
       const { status, stdout, stderr } = spawnSync(command, {
@@ -114,7 +116,7 @@ describe('following the manual', () => {
 
   test('the example page can be shown', async () => {
     const page = files.find(({ file }) => file.endsWith('/page.tsx'));
-    const { default: Page } = await import(path.join(copy, page?.file ?? ''));
+    const { default: Page } = await import(pathToFileURL(path.join(copy, page?.file ?? '')).href);
     expect(renderToStaticMarkup(createElement(Page))).toContain('<h1');
   });
 });

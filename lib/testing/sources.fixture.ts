@@ -1,6 +1,7 @@
 // The project's code, for tests of its structure.
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
+import { pathFrom } from './paths.fixture.ts';
 
 export const root = path.resolve(import.meta.dirname, '../..');
 const code = /\.(ts|tsx|mjs)$/;
@@ -8,7 +9,7 @@ const code = /\.(ts|tsx|mjs)$/;
 export function filesUnder(folder: string): string[] {
   return readdirSync(path.join(root, folder), { withFileTypes: true, recursive: true })
     .filter((entry) => entry.isFile() && code.test(entry.name))
-    .map((entry) => path.relative(root, path.join(entry.parentPath, entry.name)))
+    .map((entry) => pathFrom(root, path.join(entry.parentPath, entry.name)))
     .filter((file) => !file.includes('/generated/'));
 }
 
@@ -18,7 +19,7 @@ export const isTest = (file: string) => /\.(test|e2e|fixture)\.tsx?$/.test(file)
 
 /** What a file imports under this name, as a path from the root. */
 export const fromRoot = (file: string, target: string) =>
-  target.startsWith('#') ? target.slice(1) : path.join(path.dirname(file), target).replaceAll('\\', '/');
+  target.startsWith('#') ? target.slice(1) : path.posix.join(path.dirname(file), target);
 
 /** The project files that a file imports, as paths from the root. */
 export function importsOf(file: string): string[] {

@@ -7,6 +7,7 @@ import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { needs, programPath } from '../../e2e/support/programs.ts';
 import { isolated } from '../../vitest.config.ts';
+import { pathFrom } from './paths.fixture.ts';
 import { filesUnder, fromRoot, importsOf, isTest, read, root, sources } from './sources.fixture.ts';
 
 /** The names that a file imports from files of the project, types left out. */
@@ -126,6 +127,25 @@ describe('the rules of each folder', () => {
   });
 });
 
+describe('code that would fail on Windows', () => {
+  const others = sources.filter((file) => file !== pathFrom(root, import.meta.filename));
+  const unitTests = others.filter((file) => isTest(file) && !/^e2e\/(?!suite|support)|\/paths\.fixture/.test(file));
+
+  test('a module is imported by its URL, since Node takes the C: of a path for a protocol', () => {
+    const byPath = /(--import(=\$\{|',\s+)|\bimport\()(path\.|['`]\$\{root)/;
+    // The check of earlier releases needs Unix.
+    const files = [...others.filter((file) => !file.startsWith('e2e/released/')), 'vitest.config.ts'];
+    expect(files.filter((file) => byPath.test(read(file)))).toEqual([]);
+  });
+
+  test.each([
+    [/\bpath\.relative\(/, 'pathFrom'],
+    [/\breaddirSync\((?!.*withFileTypes).*recursive/, 'namesUnder'],
+  ])('a unit test has no %s, which gives backslashes: call %s', (banned) => {
+    expect(unitTests.filter((file) => banned.test(read(file)))).toEqual([]);
+  });
+});
+
 describe('registries equal their folders', () => {
   const registered = (folder: string, registry: string) => {
     const names = filesUnder(folder)
@@ -136,7 +156,7 @@ describe('registries equal their folders', () => {
           !isTest(file) &&
           !file.endsWith('/index.ts'),
       )
-      .map((file) => `./${path.relative(folder, file)}`);
+      .map((file) => `./${pathFrom(folder, file)}`);
     return { names, text: read(registry) };
   };
 

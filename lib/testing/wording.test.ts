@@ -1,11 +1,12 @@
 // Searches everything that a learner can read for phrases that the product avoids.
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { namesUnder } from './paths.fixture.ts';
 import { habitsIn } from './wording.fixture.ts';
 
 const files = ['app', 'components', 'content', 'lib']
-  .flatMap((folder) => readdirSync(folder, { recursive: true }).map((name) => `${folder}/${name}`))
+  .flatMap((folder) => namesUnder(folder).map((name) => `${folder}/${name}`))
   .filter((file) => /\.(tsx?|mdx?)$|^content\/rubrics\//.test(file) && !/\.(test|fixture)\.|\/generated\//.test(file))
   // These hold patterns for the learner's own words, and show nothing.
   .filter((file) => !/^lib\/practice\/(language|reading)\//.test(file));

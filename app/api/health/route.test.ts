@@ -7,6 +7,7 @@ import { migratedFile } from '#lib/node/server/fresh-site.fixture.ts';
 import { closeDatabase, setDatabase, transact } from '#lib/node/store/database.ts';
 import { openSqlite } from '#lib/node/store/sqlite/open.ts';
 import { findProfile } from '#lib/node/store/users.ts';
+import { needsUnix } from '../../../e2e/support/programs.ts';
 
 const folder = mkdtempSync(path.join(os.tmpdir(), 'fencepost-health-'));
 /** Empties the log, since a test that leaves an error there fails. */
@@ -81,14 +82,18 @@ test('a full disk is 503 with advice in the log, until there is room again', asy
   expect(await findProfile('health')).toBeNull();
 });
 
-test.each(['', '-wal'])('deleting test.db%s under the site is 503', async (ending) => {
-  const file = await migratedFile(mkdtempSync(`${folder}/`));
-  const ask = await server(`file:${file}`);
-  expect(await ask()).toEqual(well);
-  rmSync(file + ending);
-  expect(await ask()).toEqual(cannotSave);
-  expect(takeLog()).toContain('was deleted or replaced');
-});
+test.each(['', '-wal'])(
+  'deleting test.db%s under the site is 503',
+  needsUnix('way to delete an open database'),
+  async (ending) => {
+    const file = await migratedFile(mkdtempSync(`${folder}/`));
+    const ask = await server(`file:${file}`);
+    expect(await ask()).toEqual(well);
+    rmSync(file + ending);
+    expect(await ask()).toEqual(cannotSave);
+    expect(takeLog()).toContain('was deleted or replaced');
+  },
+);
 
 test('a missing folder is 503, and the site recovers when the folder exists', async () => {
   const missing = path.join(folder, 'later');

@@ -1,6 +1,5 @@
 // Runs every order of the SQL exercises on a real PostgreSQL, and compares the results with the committed records.
-// After a change to an exercise, write its record again and read the difference:
-// PUBLISH=1 npx vitest run e2e/conformance/exercises
+// After a change to an exercise, run this file with PUBLISH=1 in the environment, and read the difference.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';

@@ -30,9 +30,7 @@ export async function openEveningSite(name: string, port: number): Promise<Eveni
   const file = path.join(folder, 'site.db');
   const clock = path.join(folder, 'clock');
   writeFileSync(clock, '0');
-  const first = ['moved-clock.mjs', 'fixed-nonce.mjs'].map(
-    (name) => `--import=${path.join(import.meta.dirname, name)}`,
-  );
+  const first = ['moved-clock.mjs', 'fixed-nonce.mjs'].map((name) => `--import=${new URL(name, import.meta.url)}`);
   const launcher = [...node, ...first];
   const { address, process: server, stop } = await startSite(file, { port, launcher, env: { MOVED_CLOCK: clock } });
   return {

@@ -1,10 +1,11 @@
 // Facts that the course once got wrong, in every place that teaches or grades them.
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { namesUnder } from '#lib/testing/paths.fixture.ts';
 import { splitFrontMatter } from './mdx/mdx.ts';
 
 const files = ['lessons', 'use-cases', 'questions', 'rubrics', 'wizard']
-  .flatMap((folder) => readdirSync(`content/${folder}`, { recursive: true }).map((name) => `content/${folder}/${name}`))
+  .flatMap((folder) => namesUnder(`content/${folder}`).map((name) => `content/${folder}/${name}`))
   .filter((file) => /(?<!\.test)\.(?:mdx|yaml|ts)$/.test(file));
 
 /** A paragraph of a text, or one line of data. A lesson's front matter is left out: its corrections name old errors. */

@@ -1,6 +1,6 @@
 // Learners' reviews, answers and predictions are stored under the ids of cards, questions and demos, and links lead to
-// headings. So a published id must never change or disappear. content/published-ids.txt lists them. To add new ones:
-// PUBLISH=1 npx vitest run lib/node/course/published.test.ts
+// headings. So a published id must never change or disappear. content/published-ids.txt lists them. To add new ones,
+// run this file with PUBLISH=1 in the environment.
 
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -16,7 +16,7 @@ import { allQuestions } from './practice/questions.ts';
 import { rubricOf } from './practice/rubrics.ts';
 
 const file = 'content/published-ids.txt';
-const command = 'PUBLISH=1 npx vitest run lib/node/course/published.test.ts';
+const command = 'set the environment variable PUBLISH to 1, and run npx vitest run lib/node/course/published.test.ts';
 
 const inOrder = (lines: readonly string[]) => [...new Set(lines)].sort();
 const read = (text: string) => text.split('\n').filter(Boolean);

@@ -1,20 +1,22 @@
 // Where an installed Fencepost finds its settings and its data.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import { expectOneLine, installed, type Result } from '#lib/node/cli/fencepost/command.fixture.ts';
 import { userDataFolder } from './read.ts';
 import { variables } from './schema.ts';
 
 const { root, newFolder, node, fencepost } = installed();
+const urlOf = (file: string): string => pathToFileURL(path.join(root, file)).href;
 
 function settingsIn(folder: string, env: object = {}): Result & { readonly read: Record<string, unknown> } {
-  const program = `const { readSettings } = await import('${root}/lib/node/settings/read.ts');
+  const program = `const { readSettings } = await import(${JSON.stringify(urlOf('lib/node/settings/read.ts'))});
     const settings = readSettings();
     console.log(JSON.stringify({ ...settings, ...process.env, databaseFile: settings.database.file, port: settings.PORT }));`;
   const result = node(
     folder,
-    ['--import', `${root}/lib/node/install/typescript.mjs`, '--input-type=module', '-e', program],
+    ['--import', urlOf('lib/node/install/typescript.mjs'), '--input-type=module', '-e', program],
     env,
   );
   return { ...result, read: JSON.parse(result.stdout || '{}') };
@@ -33,7 +35,7 @@ test.each([
   ['darwin', {}, '/home/ada/Library/Application Support/fencepost'],
   ['win32', { LOCALAPPDATA: '/local' }, '/local/fencepost'],
 ])('on %s with %j, the data is in %s', (platform, env, folder) => {
-  expect(userDataFolder(platform, env, '/home/ada')).toBe(folder);
+  expect(userDataFolder(platform, env, '/home/ada')).toBe(path.normalize(folder));
 });
 
 test('empty settings mean the defaults', () => {
@@ -48,7 +50,10 @@ test.each([
   ['in lower case', Buffer.from('database_url=file:mine.db\rport=4555')],
 ])('a file %s opens the database that it names', (_, bytes) => {
   const folder = folderWith(bytes);
-  expect(settingsIn(folder)).toMatchObject({ stderr: '', read: { port: 4555, databaseFile: `${folder}/mine.db` } });
+  expect(settingsIn(folder)).toMatchObject({
+    stderr: '',
+    read: { port: 4555, databaseFile: path.join(folder, 'mine.db') },
+  });
 });
 
 test('relative paths of certificates start at their .env, and others stay as they are', () => {
@@ -56,7 +61,7 @@ test('relative paths of certificates start at their .env, and others stay as the
     'DATABASE_URL=postgres://host/name?sslcert=my%20own.pem&sslkey=%2Fetc/key&sslrootcert=system',
   );
   const { url } = settingsIn(folder).read.database as { url: string };
-  expect([...new URL(url).searchParams.values()]).toEqual([`${folder}/my own.pem`, '/etc/key', 'system']);
+  expect([...new URL(url).searchParams.values()]).toEqual([path.join(folder, 'my own.pem'), '/etc/key', 'system']);
 });
 
 test('the environment goes first, then this folder, then the data folder, where its relative paths start', () => {
@@ -67,7 +72,7 @@ test('the environment goes first, then this folder, then the data folder, where 
   expect(settingsIn(folder, { PORT: '1' }).read).toMatchObject({
     port: 1,
     SIGN_UP: 'closed',
-    databaseFile: `${data}/other.db`,
+    databaseFile: path.join(data, 'other.db'),
   });
 });
 
@@ -114,10 +119,12 @@ test.each(['~/x.db', 'x.db?connection_limit=1'])(
   (name) => {
     const folder = newFolder();
     const env = { DATABASE_URL: `file:${name}` };
-    expect(settingsIn(folder, env).read.databaseFile).toBe(`${folder}/x.db`);
+    expect(settingsIn(folder, env).read.databaseFile).toBe(path.join(folder, 'x.db'));
+    // Windows allows no ? in the name of a file.
+    if (process.platform === 'win32' && name.includes('?')) return;
     mkdirSync(path.join(folder, '~'));
     writeFileSync(path.join(folder, name), '');
-    expect(settingsIn(folder, env).read.databaseFile).toBe(`${folder}/${name}`);
+    expect(settingsIn(folder, env).read.databaseFile).toBe(path.join(folder, name));
   },
 );
 

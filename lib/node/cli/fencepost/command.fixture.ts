@@ -1,11 +1,12 @@
 // Runs the command as an installed package does, in folders of its own. The site itself is left out: e2e/operation
 // starts it.
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readdirSync, realpathSync, rmSync, symlinkSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, realpathSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect } from 'vitest';
 import { prepareCommand } from '#lib/node/install/prepare.mjs';
+import { linkFolder } from '#lib/testing/paths.fixture.ts';
 
 export type Result = { readonly status: number | null; readonly stdout: string; readonly stderr: string };
 
@@ -26,11 +27,13 @@ export function installed(): Installed {
     const shipped = ['package.json', 'prisma/migrations', 'prisma/postgres', 'lib/node/install', 'lib/node/settings'];
     const programs = readdirSync('dist').flatMap((name) => (name.endsWith('.js') ? `dist/${name}` : []));
     for (const name of [...shipped, ...programs]) cpSync(name, path.join(root, name), { recursive: true });
-    symlinkSync(path.resolve('node_modules'), path.join(root, 'node_modules'));
+    linkFolder(path.resolve('node_modules'), path.join(root, 'node_modules'));
   });
   afterAll(() => rmSync(base, { recursive: true, force: true }));
   const node: Installed['node'] = (cwd, args, env = {}) => {
-    const own = { HOME: cwd, NODE_COMPILE_CACHE: path.join(base, 'compiled'), ...env } as unknown as NodeJS.ProcessEnv;
+    // Without USERPROFILE, the command would open the real user's data on Windows.
+    const home = { HOME: cwd, USERPROFILE: cwd };
+    const own = { ...home, NODE_COMPILE_CACHE: path.join(base, 'compiled'), ...env } as unknown as NodeJS.ProcessEnv;
     const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd, env: own, encoding: 'utf8' });
     return { status, stdout, stderr };
   };

@@ -1,7 +1,7 @@
-import { spawnSync } from 'node:child_process';
 import { Readable } from 'node:stream';
 import { expect, test } from 'vitest';
 import { questionById } from '#lib/node/course/practice/questions.ts';
+import { npmRun } from '#lib/testing/npm-run.fixture.ts';
 import { readAnswer, readArguments } from './input.ts';
 import { type GradeReport, reportOf } from './report.ts';
 import { reportText } from './report-text.ts';
@@ -10,10 +10,7 @@ const answer =
   'I’d send INCR, then EXPIRE as a second command.\r\nIf Redis is down, I let the request through and alert.';
 
 test('the command prints points, misconceptions and what is missing', () => {
-  const { status, stdout } = spawnSync('npm', ['run', '-s', 'grade', '--', 'rate-limiting', '--json'], {
-    input: answer,
-    encoding: 'utf8',
-  });
+  const { status, stdout } = npmRun(['grade', '--', 'rate-limiting', '--json'], { input: answer });
   expect(status).toBe(0);
   const report = JSON.parse(stdout) as GradeReport;
   expect(report.points.find(({ id }) => id === 'redis-down')).toMatchObject({
@@ -105,7 +102,7 @@ test.each([
   [['booking', '--ask'], 'What is the budget?', 0, 'The case has no fact on that. Assume what you like.\n'],
   [['--ask', '--json'], ' ', 2, ''],
 ])('grade %j reads “%s”', (args, input, status, stdout) => {
-  expect(spawnSync('npm', ['run', '-s', 'grade', '--', ...args], { input, encoding: 'utf8' })).toMatchObject({
+  expect(npmRun(['grade', '--', ...args], { input })).toMatchObject({
     status,
     stdout,
   });

@@ -1,9 +1,10 @@
 // A copy of the code is checked against a schema with one more table, and one more column in each table of a learner.
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { linkFolder } from '#lib/testing/paths.fixture.ts';
 import { root } from '#lib/testing/sources.fixture.ts';
 
 const schemas = 'lib/node/data-file/schemas.ts';
@@ -16,7 +17,7 @@ function typeErrorsWith(models: string): string[] {
   const copy = mkdtempSync(`${os.tmpdir()}/fencepost-types-`);
   onTestFinished(() => rmSync(copy, { recursive: true }));
   for (const name of ['lib', 'package.json']) cpSync(path.join(root, name), path.join(copy, name), { recursive: true });
-  for (const name of ['node_modules', 'content']) symlinkSync(path.join(root, name), path.join(copy, name));
+  for (const name of ['node_modules', 'content']) linkFolder(path.join(root, name), path.join(copy, name));
   writeFileSync(`${copy}/schema.prisma`, models.replace('../lib', './lib'));
   const config = {
     extends: path.join(root, 'tsconfig.json'),

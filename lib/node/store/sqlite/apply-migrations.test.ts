@@ -4,9 +4,11 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { pathToFileURL } from 'node:url';
 import Sqlite from 'better-sqlite3';
 import { expect, test } from 'vitest';
 import { root } from '#lib/node/install/installation.mjs';
+import { needsUnix } from '../../../../e2e/support/programs.ts';
 import { type Migration, migrate } from './apply-migrations.ts';
 import {
   all,
@@ -76,25 +78,33 @@ writeFileSync(
   }`,
 );
 
-test('a process that is killed at any point leaves the old database or the new one, and the next start finishes', async () => {
-  const states = new Set<number>();
-  for (let calls = 1; ; calls += 1) {
-    const file = await databaseAfter(all.slice(0, -2));
-    const before = rowsIn(file);
-    const { signal } = spawnSync(process.execPath, ['--import', killer, 'prisma/migrate.mjs', file], {
-      cwd: root,
-      env: { ...process.env, CALLS: String(calls) },
-    });
-    const applied = appliedTo(file).length;
-    expect([all.length - 2, all.length]).toContain(applied);
-    states.add(applied);
-    await migrate(file);
-    expectWhole(file, before);
-    if (signal === null) break;
-    expect(signal).toBe('SIGKILL');
-  }
-  expect(states.size).toBe(2);
-});
+test(
+  'a process that is killed at any point leaves the old database or the new one, and the next start finishes',
+  needsUnix('signals'),
+  async () => {
+    const states = new Set<number>();
+    for (let calls = 1; ; calls += 1) {
+      const file = await databaseAfter(all.slice(0, -2));
+      const before = rowsIn(file);
+      const { signal } = spawnSync(
+        process.execPath,
+        ['--import', pathToFileURL(killer).href, 'prisma/migrate.mjs', file],
+        {
+          cwd: root,
+          env: { ...process.env, CALLS: String(calls) },
+        },
+      );
+      const applied = appliedTo(file).length;
+      expect([all.length - 2, all.length]).toContain(applied);
+      states.add(applied);
+      await migrate(file);
+      expectWhole(file, before);
+      if (signal === null) break;
+      expect(signal).toBe('SIGKILL');
+    }
+    expect(states.size).toBe(2);
+  },
+);
 
 test.each(['WAL', 'DELETE'])(
   'a process that is killed while it writes to the disk (journal_mode = %s) loses nothing',
@@ -167,25 +177,29 @@ test('a database of a newer release opens, with one line that says so', async ()
 test.each([
   ['copy', -1],
   ['new tables', 0],
-])('a disk without room for the %s leaves the database as it was, and the reason is one line', async (_, more) => {
-  // A migration that only adds columns needs no room.
-  const lastWithTables = all.findLastIndex(({ sql }) => sql.includes('CREATE TABLE'));
-  const file = await databaseAfter(all.slice(0, lastWithTables));
-  query(file, 'PRAGMA journal_mode = DELETE');
-  // A new table could fit into the pages that a dropped one has left.
-  query(file, 'VACUUM');
-  const before = rowsIn(file);
-  const blocks = statSync(file).size / 512 + more;
-  const { status, stdout, stderr } = run(
-    'sh',
-    '-c',
-    `ulimit -f ${blocks}; exec "${process.execPath}" prisma/migrate.mjs "${file}"`,
-  );
-  expect({ status, stdout }).toEqual({ status: 1, stdout: '' });
-  expect(stderr).toMatch(/^The disk refuses [^\n]+\n$/);
-  expect(rowsIn(file)).toEqual(before);
-  expect(readdirSync(path.dirname(file))).toEqual(['site.db', 'site.db.lock']);
-});
+])(
+  'a disk without room for the %s leaves the database as it was, and the reason is one line',
+  needsUnix('sh'),
+  async (_, more) => {
+    // A migration that only adds columns needs no room.
+    const lastWithTables = all.findLastIndex(({ sql }) => sql.includes('CREATE TABLE'));
+    const file = await databaseAfter(all.slice(0, lastWithTables));
+    query(file, 'PRAGMA journal_mode = DELETE');
+    // A new table could fit into the pages that a dropped one has left.
+    query(file, 'VACUUM');
+    const before = rowsIn(file);
+    const blocks = statSync(file).size / 512 + more;
+    const { status, stdout, stderr } = run(
+      'sh',
+      '-c',
+      `ulimit -f ${blocks}; exec "${process.execPath}" prisma/migrate.mjs "${file}"`,
+    );
+    expect({ status, stdout }).toEqual({ status: 1, stdout: '' });
+    expect(stderr).toMatch(/^The disk refuses [^\n]+\n$/);
+    expect(rowsIn(file)).toEqual(before);
+    expect(readdirSync(path.dirname(file))).toEqual(['site.db', 'site.db.lock']);
+  },
+);
 
 test('a file that cannot be opened, or belongs to another program, is refused in one line', () => {
   const foreign = path.join(folder, 'foreign.db');

@@ -5,6 +5,7 @@ import Sqlite from 'better-sqlite3';
 import { expect, onTestFinished, test } from 'vitest';
 import { expectOneLine, installed, type Result } from '#lib/node/cli/fencepost/command.fixture.ts';
 import { freePort } from '../../../../e2e/support/free-port.ts';
+import { needsUnix } from '../../../../e2e/support/programs.ts';
 import { migrate } from './apply-migrations.ts';
 
 const { newFolder, fencepost } = installed();
@@ -16,7 +17,7 @@ function emptyPlace(): Place {
   const folder = newFolder();
   return {
     folder,
-    file: `${folder}/site.db`,
+    file: path.join(folder, 'site.db'),
     run: (args, env) => fencepost(folder, args, { DATABASE_URL: 'file:site.db', ...env }),
   };
 }
@@ -56,21 +57,26 @@ function damage(file: string): void {
   writeFileSync(file, readFileSync(file).fill(7, 8 * 4096, 9 * 4096));
 }
 
-test('a backup of a running site restores its rows and its key elsewhere, and only its owner can read it', async () => {
+test('a backup of a running site restores its rows and its key elsewhere', async () => {
   const backup = await backupOfAda();
   const { folder, file, run } = emptyPlace();
-  expect(statSync(backup).mode & 0o077).toBe(0);
   expect(run(['restore', backup])).toMatchObject({ status: 0, stderr: '' });
   expect(usersIn(file)).toEqual(['ada']);
   expect(readFileSync(`${folder}/nextauth-secret`, 'utf8')).toBe(key);
   expect(readFileSync(file).includes(key)).toBe(false);
 });
 
+test('only its owner can read a backup', needsUnix('file modes'), async () => {
+  expect(statSync(await backupOfAda()).mode & 0o077).toBe(0);
+});
+
 test('the log that a killed site left is not played over the restored file, and the replaced data can be restored', async () => {
   const backup = await backupOfAda();
   const killed = await runningPlace('grace');
   const { folder, file, run } = emptyPlace();
-  for (const ending of ['', '-wal', '-shm']) copyFileSync(killed.file + ending, file + ending);
+  // Windows cannot read the index while SQLite has it locked.
+  const endings = ['', '-wal', ...(process.platform === 'win32' ? [] : ['-shm'])];
+  for (const ending of endings) copyFileSync(killed.file + ending, file + ending);
   expect(run(['restore', backup]).status).toBe(0);
   expect(usersIn(file)).toEqual(['ada']);
   expect(run(['restore', asideIn(folder)]).status).toBe(0);
@@ -182,11 +188,15 @@ test('a restore keeps the key that another database in the folder needs', async 
   expect(readFileSync(kept, 'utf8')).toBe('the key of a neighbour');
 });
 
-test('a database that is a link is restored where it really is', async () => {
-  const real = await runningPlace('grace');
-  const { file, run } = emptyPlace();
-  real.db.close();
-  symlinkSync(real.file, file);
-  expect(run(['restore', await backupOfAda()]).status).toBe(0);
-  expect(usersIn(real.file)).toEqual(['ada']);
-});
+test(
+  'a database that is a link is restored where it really is',
+  needsUnix('links to files for ordinary users'),
+  async () => {
+    const real = await runningPlace('grace');
+    const { file, run } = emptyPlace();
+    real.db.close();
+    symlinkSync(real.file, file);
+    expect(run(['restore', await backupOfAda()]).status).toBe(0);
+    expect(usersIn(real.file)).toEqual(['ada']);
+  },
+);

@@ -1,9 +1,10 @@
 // The command `node prisma/migrate.mjs`: its messages and exit codes, and the database that it leaves.
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { linkFolder, withSlashes } from '#lib/testing/paths.fixture.ts';
 import { Prisma } from '../generated/client.ts';
 import { prismaOn } from './prisma.fixture.ts';
 
@@ -111,14 +112,14 @@ test('--new writes the SQL that a changed schema needs, for both databases', () 
   for (const name of ['package.json', 'prisma', 'lib/node/install', 'lib/node/cli/migrate', 'lib/node/store']) {
     cpSync(name, path.join(project, name), { recursive: true });
   }
-  symlinkSync(path.join(here, '..', 'node_modules'), path.join(project, 'node_modules'));
+  linkFolder(path.join(here, '..', 'node_modules'), path.join(project, 'node_modules'));
   const schema = readFileSync(path.join(prisma, 'schema.prisma'), 'utf8');
   const changed = schema.replace('model Prediction {', 'model Prediction {\n  note String?');
   writeFileSync(path.join(prisma, 'schema.prisma'), changed);
   const args = [path.join(prisma, 'migrate.mjs'), '--new', 'add_note'];
   const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: project, encoding: 'utf8' });
   expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
-  expect(stdout).toMatch(/^prisma\/migrations\/(\d{14}_add_note)\nprisma\/postgres\/\1\n$/);
+  expect(withSlashes(stdout)).toMatch(/^prisma\/migrations\/(\d{14}_add_note)\nprisma\/postgres\/\1\n$/);
   const folders = stdout.trim().split('\n');
   expect(folders.map((name) => readFileSync(path.join(project, name, 'migration.sql'), 'utf8'))).toEqual([
     '-- AlterTable\nALTER TABLE "Prediction" ADD COLUMN "note" TEXT;\n',

@@ -2,6 +2,7 @@
 import { chmodSync, mkdtempSync, readdirSync, statSync, symlinkSync } from 'node:fs';
 import Sqlite from 'better-sqlite3';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { needsUnix } from '../../../../e2e/support/programs.ts';
 import { folder } from './databases.fixture.ts';
 import { prepareFile } from './prepare-file.ts';
 import { copyOf, makeCopy } from './safety-copy.ts';
@@ -23,7 +24,7 @@ function openWithLogs(file: string): Sqlite.Database {
 const modesIn = (open: string): string[] =>
   readdirSync(open).map((name) => `${name} ${(statSync(`${open}/${name}`).mode & 0o777).toString(8)}`);
 
-test('a new database, its logs, its lock and its copy have mode 600', async () => {
+test('a new database, its logs, its lock and its copy have mode 600', needsUnix('file modes'), async () => {
   const open = openFolder();
   const file = `${open}/a.db`;
   await prepareFile(file);
@@ -31,7 +32,7 @@ test('a new database, its logs, its lock and its copy have mode 600', async () =
   expect(modesIn(open)).toEqual(['', '-shm', '-wal', '.before-migration', '.lock'].map((end) => `a.db${end} 600`));
 });
 
-test('a start closes the files that were open to all, also behind a link', async () => {
+test('a start closes the files that were open to all, also behind a link', needsUnix('file modes'), async () => {
   const open = openFolder();
   symlinkSync(`${open}/real.db`, `${open}/a.db`);
   await prepareFile(`${open}/a.db`);
