@@ -15,6 +15,9 @@ export type StepRun = { readonly name: StepName; readonly selection: TestSelecti
 
 const playwright = 'node_modules/@playwright/test/cli.js';
 
+/** Before Node 24, the hooks of typescript.mjs run in a thread. Node 22.22.2 fails unless Playwright's do so too. */
+const loader = Number.parseInt(process.versions.node, 10) < 24 ? { PLAYWRIGHT_FORCE_ASYNC_LOADER: '1' } : {};
+
 /** Runs Node, and answers whether it ended well. */
 export async function runNode(args: readonly string[], env: object = {}): Promise<boolean> {
   const child = spawn(process.execPath, args, {
@@ -62,7 +65,7 @@ async function browser(run: StepRun): Promise<TestResult[]> {
   // Without an installed browser, Playwright downloads its own, once.
   const hasBrowser = findProgram('chromium') || (await runNode([playwright, 'install', '--only-shell', 'chromium']));
   const env = { WITHOUT_PIXELS: 'true', WITHOUT_CHROMIUM: hasBrowser || process.env.CI ? '' : 'true' };
-  return runTests(run, fromPlaywright, [playwright, 'test', ...files], env);
+  return runTests(run, fromPlaywright, [playwright, 'test', ...files], { ...env, ...loader });
 }
 
 async function lint(): Promise<TestResult[]> {
