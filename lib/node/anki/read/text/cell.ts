@@ -8,8 +8,8 @@ import { escaped } from '../formulas.ts';
 import { markdownOf } from '../html.ts';
 import { withoutMarks } from '../markup.ts';
 
-/** What the file says about its cells. A note's are Markdown or plain text. */
-export type CellFormat = 'html' | 'text' | 'note' | 'unknown';
+/** What the file says about its cells. Those of a `note` may be Markdown or plain text. */
+export type CellFormat = 'html' | 'text' | 'markdown' | 'note' | 'unknown';
 
 export const hasGap = (cell: string): boolean => /\{\{c\d[\d,]*::/.test(cell);
 
@@ -56,7 +56,7 @@ function fromMarkdown(cell: string, find: FindMedia): string {
   // A sheet with one line for each card has no other way to end a line of code.
   const fenced = cell.replace(/```[^`\n]*```/g, (code) => code.replace(/<br ?\/?>/gi, '\n'));
   const markdown = outsideCode(withoutMarks(fenced), (prose) =>
-    prose.replace(/<br ?\/?>/gi, '\n').replace(/!\[([^[\]]*)\]\(([^()]+)\)/g, picture),
+    prose.replace(/<br ?\/?>\n?/gi, '\n').replace(/!\[([^[\]]*)\]\(([^()]+)\)/g, picture),
   );
   // One line is no heading: “# of nodes”.
   return markdown.includes('\n') ? markdown.trim() : markdown.replace(/^[#>]/, '\\$&');
@@ -75,15 +75,22 @@ function withoutDollars(prose: string): string {
 
 const blockSigns = /^\s*([-*+>]|\d+[.)]|#{1,6}) |^(~~~|```).*\n/m;
 const layoutTags = /<\/?(details|summary|p|div|b)(?: [^<>]*)?>(?=(.?))/gi;
-const inlineHtml = /<(b|i|em|strong|code|kbd|su[bp]|a)( [^<>]*)?>[^<>\n]*<\/\1>|<img [^<>]*>/gi;
+const inlineHtml = /<(b|i|u|em|strong|span|font|code|kbd|su[bp]|a)( [^<>]*)?>[^<>\n]*<\/\1>|<img [^<>]*>/gi;
+
+/** An answer such as `*` or `42.` is no empty list. */
+const loneSign = /^([^\p{L}\p{N}]+|\d+[.)])$/u;
+
+/** Whether it has HTML beyond single words in tags, such as a list or a table. */
+const hasHtmlBlocks = (cell: string): boolean => htmlTags.test(cell.replace(inlineHtml, '').replaceAll('&', ''));
 
 /** Markdown may hold HTML, which a card would show as text. */
-function fromNote(cell: string, side: Side, find: FindMedia): string {
+function fromNote(cell: string, side: Side, format: 'markdown' | 'note', find: FindMedia): string {
   if (isCode(cell) && !blockSigns.test(cell)) return cellOf(cell, side, 'unknown', find);
   const inner = outsideCode(cell, (prose) =>
     prose.replace(/^(<br>)?<b>$|<\/b>(?=<\/details>)|<\/details>|<details>(?! \w)/gim, ''),
   ).trim();
-  if (!isMarkdown(inner) && !blockSigns.test(inner)) return cellOf(inner, side, 'unknown', find);
+  const isKnownMarkdown = format === 'markdown' && !hasHtmlBlocks(inner) && !loneSign.test(inner);
+  if (!isKnownMarkdown && !isMarkdown(inner) && !blockSigns.test(inner)) return cellOf(inner, side, 'unknown', find);
   const closed = new Set(inner.toLowerCase().match(/(?<=<\/)\w+/g));
   // A tag that is never closed is a word of its sentence, unless it has a line to itself.
   const unlessWord = (tag: string, name: string, next: string, at: number, prose: string): string =>
@@ -104,7 +111,7 @@ const foldEnd = /(?<!<details>|\w )<\/details>|<\/summary>/i;
 const foldTags = /(?:\n?<\/?(?:details|summary)(?: [^<>]*)?>)+\n?/gi;
 
 function cellOf(cell: string, side: Side, format: CellFormat, find: FindMedia): string {
-  if (format === 'note') return fromNote(cell, side, find);
+  if (format === 'markdown' || format === 'note') return fromNote(cell, side, format, find);
   const prose = cell
     .split(markdownCode)
     .filter((_, at) => at % 2 === 0)

@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { exampleNote, noKnownForm } from '#lib/cards/import.ts';
+import { htmlOf } from '#lib/cards/markdown.ts';
 import { read, sidesIn } from '#lib/node/import-reader/file.fixture.ts';
 
 const cards = [
@@ -216,7 +217,36 @@ test('the name of a file, or a heading, says whether its commas divide cards', (
   });
 });
 
-const readme = '# Lock\n\nSmall, quick.\n\n## Install\n\nRun it, once.\n\n## Usage\n\nTake it, then work.';
+test.each([
+  ['long answers', ['Lease', 'Token'], 'It ends, they say. '.repeat(40).trim()],
+  ['terms that a README has too', ['Setup', 'Usage'], 'Take it, then work.'],
+])('a glossary with %s gives a card for each term', (_, terms, answer) => {
+  const sides = terms.map((term) => [term, answer]);
+  for (const name of ['a.md', 'a.txt']) expect(sidesIn(noteIn(forms.headings!, sides), { name })).toEqual(sides);
+});
+
+test.each([
+  ['A _lease_ or a __lock__', 'A <em>lease</em> or a <strong>lock</strong>'],
+  ['un*fair*', 'un<em>fair</em>'],
+  ['2 \\* 3 in max_wait_ms', '2 * 3 in max_wait_ms'],
+  ['_Set_ &amp; <code>NX</code> <span>it</span>', '<em>Set</em> &amp; <code>NX</code> it'],
+  ['A List<String>', 'A List&lt;String&gt;'],
+])('%s is Markdown on both sides of a .md file, in a note and in a table', (text, html) => {
+  for (const file of [`## ${text}?\n${text}`, `| Question | Answer |\n|---|---|\n| ${text}? | ${text} |`]) {
+    expect(sidesIn(file, { name: 'a.MD' }).flat().map(htmlOf)).toEqual([`<p>${html}?</p>`, `<p>${html}</p>`]);
+  }
+});
+
+test.each([
+  ['<ul><li>one</li><li>two</li></ul>', '<li>two</li>'],
+  ['<p>one</p><p>two</p>', '<p>two</p>'],
+  ['def __init__(self):\n  pass', '<code>def __init__(self):'],
+  ['one<br>\ntwo', 'one<br>\ntwo'],
+  ['*', '<p>*</p>'],
+  ['42.', '<p>42.</p>'],
+])('the answer %j in a .md file keeps its meaning', (answer, html) => {
+  expect(htmlOf(read(`Q: What?\nA:\n${answer}`, { name: 'a.md' }).notes[0]!.back)).toContain(html);
+});
 
 test.each([
   'Leases matter, as clients pause.\n\nSee the paper, part 2 of it.\n\nTokens help, too.',
@@ -225,9 +255,7 @@ test.each([
   'lease => it ends, unless renewed\ntoken => it rises\nquorum => a majority',
   'lease: it ends, unless renewed\ntoken >> it rises, always',
   'Who checks it, and when?\nThe storage, always',
-  `## One\n${'It ends, they say. '.repeat(40)}\n## Two\n${'It rises, they say. '.repeat(40)}`,
   'Set these.\n\n| Name | Default |\n| --- | --- |\n| ttl | 30 |\n| port | 80 |',
-  readme,
   '# Leases\nIn Redis, SET with NX takes a lock.\nAs Kleppmann says, GC pauses break it.',
   'Leases expire, so use fencing\nRedis is fast, but not safe\nIn practice, use etcd',
   'Locks are hard - especially across machines.\n\nLeases expire - so use fencing.',

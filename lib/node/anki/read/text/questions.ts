@@ -123,15 +123,9 @@ export function questionCards(lines: Lines): readonly TextRow[] {
   return best === labelled ? labelled : withOuterQuestions(lines, best);
 }
 
-const ofReadme = /^\W*(install(ation|ing)?|usage|licen[sc]e|contributing|getting started|quick ?start|setup)\W*$/i;
-const maxUsualAnswer = 400;
-
-/** A glossary has terms for titles. Articles and READMEs have titles too, but longer or well-known sections. */
+/** A glossary has terms for titles. An article looks the same, so the learner decides in the preview. */
 export function termCards(lines: Lines): readonly TextRow[] {
   const styles = titlesOf(lines).flatMap(([title]) => (title!.style === 'number' ? [] : title!.style));
   const cards = mostAnswered([[], ...styles.map((style) => cardsAt(lines, (line) => line.style === style))]);
-  const short = cards.filter(({ cells: [, answer] }) => answer && answer.length <= maxUsualAnswer);
-  const isGlossary =
-    short.length >= Math.max(2, 0.75 * cards.length) && !lines.some((line) => ofReadme.test(line.words ?? ''));
-  return isGlossary ? cards : [];
+  return answered(cards) >= 2 ? cards : [];
 }

@@ -96,9 +96,11 @@ function withoutComments(
   return [];
 }
 
+const isMarkdownFile = (name: string): boolean => /\.(md|markdown)$/i.test(name);
+
 function hintOf(name: string, lines: readonly string[]): FileHint {
   if (/\.[ct]sv$/i.test(name)) return 'sheet';
-  return /\.(md|markdown)$/i.test(name) || startOf(lines, 0).some((line) => /^#+ [^,;]+$/.test(line)) ? 'note' : 'none';
+  return isMarkdownFile(name) || startOf(lines, 0).some((line) => /^#+ [^,;]+$/.test(line)) ? 'note' : 'none';
 }
 
 export function sheetOf(
@@ -114,18 +116,19 @@ export function sheetOf(
   const { headers, length } = headersOf(lines);
   const hint = headers.size > 0 ? 'sheet' : hintOf(name, lines);
   const delimiter = separator ? delimiterOf(separator) : delimiterIn(lines, headers, length, hint);
+  const namedFormat = isMarkdownFile(name) ? 'markdown' : undefined;
   if (delimiter === separators.notes || delimiter === '::') {
     const rows = noteRows(
       lines.map((line, at) => (at < length ? '' : line)),
       delimiter === '::',
       losses,
     );
-    return { headers, delimiter, rows, cellFormat: 'note', separatorLooksWrong: false };
+    return { headers, delimiter, rows, cellFormat: namedFormat ?? 'note', separatorLooksWrong: false };
   }
   const rows = withoutComments(rowsOf(lines, length, delimiter), lines, delimiter, losses);
   const wide = rows.find(({ cells }) => cells.findLastIndex(Boolean) >= maxColumns);
   if (wide) throw new Refusal(`Line ${wide.line} has too many columns. Put one card on each line.`);
   const html = headers.get('html')?.toLowerCase();
-  const cellFormat = html ? (html === 'true' ? 'html' : 'text') : 'unknown';
+  const cellFormat = html ? (html === 'true' ? 'html' : 'text') : (namedFormat ?? 'unknown');
   return { headers, delimiter, rows, cellFormat, separatorLooksWrong: looksWrong(rows, lines, delimiter, hint) };
 }

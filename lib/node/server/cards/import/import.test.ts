@@ -167,6 +167,15 @@ test('a renamed file with mostly the same rows corrects them, and the learner’
   expect(await answersAndTags()).toEqual(['3 file::a', '4 file::a', '5 file::a']);
 });
 
+test('a note that came in as plain text is mended in place when it comes again as Markdown', async () => {
+  const note = '## What is a _lease_?\nIt **ends**.';
+  await importSheet('locks.txt', note);
+  const { id, front } = await site.db.ownCard.findFirstOrThrow({ where: { userId } });
+  expect(front).toBe('What is a \\_lease\\_?');
+  expect(await importSheet('locks.md', note)).toMatchObject({ added: 0, replaced: { count: 1 } });
+  expect(await site.db.ownCard.findMany({ where: { userId } })).toMatchObject([{ id, front: 'What is a _lease_?' }]);
+});
+
 test('a file that an earlier release imported makes no duplicates, and its garbled cards are mended', async () => {
   // The guids, texts and tags that release 41f25f4 stored for these files.
   const stored = [
