@@ -15,9 +15,8 @@ type Props = {
   readonly onPick: (line: number | null) => void;
 };
 
-/** A row is as wide as the screen and a pick is confirmed, so a row can be lower than a button. */
 const rowClass =
-  'relative flex min-h-7 cursor-pointer flex-col justify-center border-t border-line py-0.5 [&:not(:has(+label))]:border-b -outline-offset-2 outline-accent hover:bg-raised pointer-coarse:min-h-8 ' +
+  'relative flex min-h-7 cursor-pointer flex-col justify-center border-t border-line py-0.5 [&:not(:has(+label))]:border-b -outline-offset-2 outline-accent hover:bg-raised pointer-coarse:min-h-11 ' +
   'has-checked:bg-accent-soft has-checked:shadow-[inset_4px_0_var(--accent)] has-focus-visible:outline-2 forced-colors:has-checked:outline-2';
 
 export function PickScreen({ source, lines, first, onPick }: Props): ReactNode {

@@ -71,7 +71,7 @@ test.describe('on a phone', () => {
     await page.goto(`/practice/code/${first.id}`);
     await hydrated(line(page, 1));
     await expect(line(page, wrongLine)).toBeInViewport({ ratio: 1 });
-    expect((await line(page, wrongLine).locator('..').boundingBox())?.height).toBeGreaterThanOrEqual(32);
+    expect((await line(page, wrongLine).locator('..').boundingBox())?.height).toBeGreaterThanOrEqual(44);
     await line(page, 1).tap();
     await look(page);
     await button(page, 'This one is wrong').tap();
