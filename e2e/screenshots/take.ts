@@ -5,6 +5,7 @@ import path from 'node:path';
 import { chromium, expect, type Page } from '@playwright/test';
 import { buildSite, prepareCommand } from '#lib/node/install/prepare.mjs';
 import { passTemplate } from '../browser/practice/template.fixture.ts';
+import { paceBrowser } from '../support/pace.ts';
 import { findProgram } from '../support/programs.ts';
 import { hydrated } from '../support/scripts.ts';
 import { pressInStep } from '../support/site/conversation.ts';
@@ -50,7 +51,7 @@ async function walk(page: Page): Promise<void> {
 await prepareCommand();
 await buildSite();
 mkdirSync(pictures, { recursive: true });
-const browser = await chromium.launch({ executablePath: findProgram('chromium') });
+const browser = paceBrowser(await chromium.launch({ executablePath: findProgram('chromium') }));
 const data = mkdtempSync(path.join(tmpdir(), 'fencepost-'));
 const site = await startSite(path.join(data, 'site.db'));
 try {

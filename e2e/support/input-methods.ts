@@ -18,9 +18,3 @@ export const byTouch: InputMethod = async (_, target) => {
   await target.scrollIntoViewIfNeeded();
   await target.tap();
 };
-
-/** A test presses so fast that its next press could count as the second half of a double press. This comes between. */
-export async function endDoublePress(page: Page): Promise<void> {
-  await page.keyboard.press('Shift');
-  await page.dispatchEvent('body', 'mousedown');
-}

@@ -1,6 +1,7 @@
 // The `test` of the browser tests. Each worker keeps its page from one test to the next and empties what it has stored,
 // since a page that has the site's scripts in memory opens an address with half of the processor time.
-import { type Browser, test as base, type Page } from '@playwright/test';
+import type { Browser, Page } from '@playwright/test';
+import { test as base } from './pace.ts';
 import { saveData } from './scripts.ts';
 import { address } from './settings.ts';
 

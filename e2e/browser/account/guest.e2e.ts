@@ -1,10 +1,11 @@
 // A guest keeps their progress beside other apps on the same host, and is told if it cannot be found.
 import path from 'node:path';
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { encode } from 'next-auth/jwt';
 import { newFolder } from '../../operation/client.ts';
 import { freshEmail, password, signIn, signUp } from '../../support/account-forms.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
+import { test } from '../../support/pace.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { type OwnSite, startSite } from '../../support/site/own-site.ts';
 import { sessionCookie, siteSecret, storeLearner } from '../../support/site/stored-learner.ts';

@@ -3,13 +3,14 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { parseEnv } from 'node:util';
-import { type Browser, chromium, expect, type Page, test } from '@playwright/test';
+import { type Browser, chromium, expect, type Page } from '@playwright/test';
 import jsQR from 'jsqr';
 import sharp from 'sharp';
 import { newFolder } from '../../operation/client.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { freePort } from '../../support/free-port.ts';
 import { lessonBar } from '../../support/lesson-page.ts';
+import { paceBrowser, test } from '../../support/pace.ts';
 import { needs, programPath } from '../../support/programs.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { flags, insecureHost, port } from '../../support/settings.ts';
@@ -28,7 +29,7 @@ test.afterEach(() => Promise.all(stops.splice(0).map((stop) => stop())));
 async function launch(env = {}): Promise<Browser> {
   const browser = await chromium.launch({ args: flags, env: { ...process.env, ...env } });
   stops.push(() => browser.close());
-  return browser;
+  return paceBrowser(browser);
 }
 
 async function scan(laptop: Page): Promise<string> {

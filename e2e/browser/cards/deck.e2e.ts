@@ -87,8 +87,7 @@ test('the button sets a card aside too, and the end of a review counts those car
   await page.goto('/review');
   await reveal(page);
   for (let card = 0; card < cards; card += 1) {
-    // Two quick clicks at one place would count as a double click.
-    await page.getByRole('button', { name: /^Set aside/ }).click({ position: { x: 5 + (card % 2) * 60, y: 15 } });
+    await page.getByRole('button', { name: /^Set aside/ }).click();
   }
   await expect(page.getByRole('heading', { name: 'Done for now.' })).toBeFocused();
   await expect(page.getByText(`You set ${cards} cards aside.`)).toBeVisible();

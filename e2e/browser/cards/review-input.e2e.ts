@@ -5,6 +5,7 @@ import { drillById } from '#content/drills.ts';
 import { tonightKey } from '#lib/browser/storage/evening-script.ts';
 import { drillAddress } from '#lib/quiz/address.ts';
 import { sumOf } from '#lib/quiz/drill.ts';
+import { stopPace } from '../../support/pace.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { openReviewOf } from '../../support/site/seeded-review.fixture.ts';
 import { shiftClock } from '../../support/site/stored-work.fixture.ts';
@@ -22,6 +23,7 @@ type Press = (target: Locator, waits: readonly number[], share?: number) => Prom
 /** Its events carry their own times, so the gaps are exact on a busy machine and nothing has to wait. */
 async function handOf(page: Page, hasTouch: boolean): Promise<Press> {
   const cdp = await page.context().newCDPSession(page);
+  await stopPace(page);
   let timestamp = Date.now() / 1_000;
   return async (target, waits, share = 0.5) => {
     const { x, y } = await target.evaluate((element, part) => {
@@ -127,6 +129,7 @@ test('keys work on other layouts, and the field of a number card has the focus',
   }
 
   await button(page, /^Good/).focus();
+  await stopPace(page);
   const enter = { text: '\r', windowsVirtualKeyCode: 13, timestamp: Date.now() / 1_000 };
   for (const _ of [1, 2]) await strike(cdp, 'Enter', 'Enter', enter);
   await page.keyboard.press('s');

@@ -37,7 +37,7 @@ async function tapOrder(page: Page, order: string): Promise<void> {
   expect(await page.evaluate(() => scrollY)).toBe(0);
 }
 
-/** Expects the verdict in view. The main button is clicked, since two quick taps on it count as one double tap. */
+/** Expects the verdict in view. */
 async function predict(page: Page, outcome: string, words = /^Right/): Promise<void> {
   await expect(page.locator('[data-statement=asked]')).toBeInViewport({ ratio: 0.9 });
   await option(page, outcome).click();

@@ -209,8 +209,7 @@ test('a history is judged as the engine judges it, and its link opens the run at
   await expect(page.getByText(`Broken: ${known.told}`)).toBeVisible();
   await page.waitForLoadState('networkidle');
   await expect(page.getByText('Not saved')).toBeHidden();
-  // The link may stand where Check was, and so quick a click would count as a double click.
-  await page.getByRole('link', { name: 'Open this run at this step' }).press('Enter');
+  await page.getByRole('link', { name: 'Open this run at this step' }).click();
   await expect(page).toHaveURL(new RegExp(`/demos/${asked.demo}`));
   await expect(page).toHaveURL(known.href);
   await expect(page.getByRole('slider', { name: 'Moment' })).toHaveValue(new URL(page.url()).searchParams.get('at')!);

@@ -4,7 +4,6 @@ import { pairs } from '#content/mock.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { strongAnswer } from '#lib/node/course/practice/strong-answer.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
-import { endDoublePress } from '../../support/input-methods.ts';
 import { collectErrors, hydrated } from '../../support/scripts.ts';
 import { finishConversation, stepTitle } from '../../support/site/conversation.ts';
 import { test } from '../../support/test.ts';
@@ -78,7 +77,6 @@ test('a mock asks back, and a fact that it did not hear can be claimed until the
   await expect(report).toContainText(/You checked the details yourself.*Senior needs every key fact/);
   async function press(name: string): Promise<void> {
     await fact.getByRole('button', { name }).first().press('Enter');
-    await endDoublePress(page);
   }
   await press('I asked this');
   await expectAccessible(page);

@@ -1,11 +1,10 @@
 // The template: its blanks, its verdict, the answer from memory, and what is saved.
 import { expect, type Locator, type Page } from '@playwright/test';
 import { objectionsInBothThemes } from '../../support/axe.ts';
-import { endDoublePress } from '../../support/input-methods.ts';
 import { allSent } from '../../support/keys.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
-import { fillTemplate, optionOf, passTemplate, pressAnew, verdictOn } from './template.fixture.ts';
+import { fillTemplate, optionOf, passTemplate, verdictOn } from './template.fixture.ts';
 import { expectUnderThumb } from './thumb.fixture.ts';
 
 test.use({ viewport: { width: 390, height: 844 } });
@@ -26,13 +25,13 @@ test('a flawed choice gets its case and its run, and changing it wins the templa
   await expect(paragraph(page)).toContainText(/a Redis lock because.*TTL of 30\ss with heartbeat renewal every 10\ss/);
   await expect(design(page)).toHaveCount(0);
   await expectUnderThumb(check(page));
-  await pressAnew(check(page));
+  await check(page).click();
   await expect(verdictOn(page)).toContainText(/One choice to change.*both read “free”/);
   await expect(verdictOn(page)).toBeInViewport({ ratio: 1 });
-  await pressAnew(page.getByText('See it break'));
+  await page.getByText('See it break').click();
   await expect(design(page)).toContainText('sold twice');
   expect(await objectionsInBothThemes(page, { within: 'main' })).toEqual([]);
-  await pressAnew(optionOf(page, 'conditional-update', 'if-free'));
+  await optionOf(page, 'conditional-update', 'if-free').click();
   await expect(verdictOn(page)).toContainText(/All five points for a senior.*Fencepost checked every choice/);
   await expect(design(page)).toContainText('See it hold');
   await allSent(page);
@@ -40,7 +39,7 @@ test('a flawed choice gets its case and its run, and changing it wins the templa
   await paragraph(page)
     .getByRole('link', { name: /^authorise/ })
     .click();
-  await pressAnew(optionOf(page, 'payment-order', 'fresh-keys'));
+  await optionOf(page, 'payment-order', 'fresh-keys').click();
   await expect(verdictOn(page)).toContainText('a retry charges again');
   await expect(design(page)).toHaveCount(0);
   await page.goto('/practice');
@@ -71,7 +70,6 @@ test('the keyboard alone fills and checks a template', async ({ page }) => {
     await page.keyboard.press('Enter');
   }
   await expect(check(page)).toBeFocused();
-  await endDoublePress(page);
   await page.keyboard.press('Enter');
   await expect(verdictOn(page)).toBeFocused();
 });
@@ -82,7 +80,7 @@ test('choices survive a reload, and a template that is checked offline is saved 
   await page.reload();
   await hydrated(check(page));
   await context.setOffline(true);
-  await pressAnew(check(page));
+  await check(page).click();
   await expect(verdictOn(page)).toContainText('All five points');
   await page.close();
   await context.setOffline(false);
@@ -100,9 +98,9 @@ test('the template can be won without script, and only its owner sees the attemp
   const page = await (await browser.newContext({ javaScriptEnabled: false })).newPage();
   await page.goto('/practice/file/build');
   await fillTemplate(page, 'file', { heartbeat: '0' });
-  await pressAnew(check(page));
+  await check(page).click();
   await expect(verdictOn(page)).toContainText('A compaction takes four minutes');
-  await pressAnew(optionOf(page, 'heartbeat', '10'));
+  await optionOf(page, 'heartbeat', '10').click();
   await page.waitForURL(/heartbeat=10/);
   await passTemplate(page, 'file');
   await expect(page).toHaveURL(attemptAddress);

@@ -5,29 +5,22 @@ import { templateOf } from '#lib/node/course/practice/templates.ts';
 import { choicesOfQuery } from '#lib/practice/template/address.ts';
 import { blanksOf, choicesIn, completed } from '#lib/practice/template/blanks.ts';
 import type { TemplateChoices } from '#lib/practice/template/template.ts';
-import { endDoublePress } from '../../support/input-methods.ts';
 
 export const optionOf = (page: Page, blank: string, id: string): Locator =>
   page.locator(`button[name="${blank}"][value="${id}"]`);
 export const verdictOn = (page: Page): Locator => page.getByRole('region', { name: 'Verdict' });
-
-export async function pressAnew(button: Locator): Promise<void> {
-  await button.waitFor();
-  await endDoublePress(button.page());
-  await button.click();
-}
 
 /** Fills the blanks that the address leaves open: as in `choices`, and otherwise rightly. */
 export async function fillTemplate(page: Page, questionId: string, choices: TemplateChoices = {}): Promise<void> {
   const template = templateOf(questionById(questionId)!, 'senior');
   const given = choicesIn(blanksOf(template, choicesOfQuery(new URL(page.url()).search)));
   for (const { name, chosen } of completed(template, { ...given, ...choices })) {
-    if (given[name] !== chosen!.id) await pressAnew(optionOf(page, name, chosen!.id));
+    if (given[name] !== chosen!.id) await optionOf(page, name, chosen!.id).click();
   }
 }
 
 export async function passTemplate(page: Page, questionId: string): Promise<void> {
   await fillTemplate(page, questionId);
-  await pressAnew(page.getByRole('button', { name: 'Check my answer' }));
+  await page.getByRole('button', { name: 'Check my answer' }).click();
   await expect(verdictOn(page)).toContainText(/All \w+ points for a senior/);
 }

@@ -179,9 +179,7 @@ test('without the network the place is kept, and a finished evening can continue
   await expect(bar).toContainText(/\d+ min left/);
   while (new URL(page.url()).pathname !== '/') {
     const here = page.url();
-    // Real clicks this fast would count as double clicks.
-    await expect(bar.getByRole('button')).toBeEnabled();
-    await bar.getByRole('button').dispatchEvent('click');
+    await bar.getByRole('button').click();
     await page.waitForURL((url) => url.href !== here);
   }
   await expect(page.getByRole('heading', { level: 1, name: 'Done for tonight' })).toBeVisible();

@@ -1,7 +1,6 @@
 // On a slow line, readers can use the fields of a page before its scripts arrive. The hydrated page must keep that
 // input, and use it.
 import { expect, type Page } from '@playwright/test';
-import { endDoublePress } from '../../support/input-methods.ts';
 import { openFolds } from '../../support/lesson-page.ts';
 import { holdScripts, hydrated } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
@@ -13,6 +12,8 @@ test('a search uses the knobs that were turned before the page was hydrated', as
   await asleep(page, '/demos/fix/fix-paused-holder');
   const groups = page.getByRole('group');
   const cost = page.getByRole('region', { name: 'Cost' });
+  // The page may still be arriving.
+  await page.waitForLoadState('domcontentloaded');
   const before = await cost.textContent();
   const chosen = page.getByRole('radio', { checked: false });
   const last = await chosen.last().getAttribute('name');
@@ -38,8 +39,6 @@ test('a lesson checks the answers that were chosen and typed before it was hydra
   wake();
   for (const question of [one!, several!, number!]) {
     await hydrated(question.getByRole('button', { name: 'Check' }));
-    // Scrolling can bring this button to the place of the last one.
-    await endDoublePress(page);
     await question.getByRole('button', { name: 'Check' }).click();
     await expect(question.getByText(/^(Right|Wrong|Not quite)(: .*)?\.$/)).toBeVisible();
   }

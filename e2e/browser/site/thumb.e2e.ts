@@ -19,10 +19,9 @@ const atThumb = (page: Page, place = inEvening): Promise<string | undefined> =>
     place,
   );
 
-/** Presses from within the page, since two taps at one place in a test's time would be a double tap. */
 async function pressThumb(page: Page, words: RegExp): Promise<void> {
   await expect.poll(() => atThumb(page)).toMatch(words);
-  await page.evaluate(({ x, y }) => document.elementFromPoint(x, y)?.closest('button')?.click(), inEvening);
+  await page.touchscreen.tap(inEvening.x, inEvening.y);
 }
 
 /** Presses the main button too early, then gives some answer and presses it again. */

@@ -4,6 +4,7 @@ import { freshEmail, signUp } from '../../support/account-forms.ts';
 import { allSent, gradeCard } from '../../support/keys.ts';
 import { openFolds } from '../../support/lesson-page.ts';
 import { readyOffline, test } from '../../support/network.ts';
+import { paceContext } from '../../support/pace.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { address } from '../../support/settings.ts';
 import { storedCards, withDatabase } from '../../support/site/seeded-review.fixture.ts';
@@ -58,7 +59,7 @@ test('after a cold start offline, lessons, a demo and ten cards arrive once when
       reducedMotion: 'reduce',
     });
     await shiftClock(app, -2 * dayMs);
-    return app;
+    return paceContext(app);
   }
   let app = await launch();
   try {

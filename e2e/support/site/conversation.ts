@@ -1,6 +1,6 @@
 // Goes through the conversation that follows an answer in the learner's own words.
 import { expect, type Locator, type Page } from '@playwright/test';
-import { endDoublePress, type InputMethod } from '../input-methods.ts';
+import type { InputMethod } from '../input-methods.ts';
 import { hydrated } from '../scripts.ts';
 
 const byClick: InputMethod = (_, target) => target.click();
@@ -15,7 +15,6 @@ export async function pressInStep(page: Page, name: RegExp, press: InputMethod =
   const step = await currentStep(page).elementHandle();
   await press(page, button);
   await step.waitForElementState('hidden');
-  await endDoublePress(page);
 }
 
 /** Skips the what-ifs, says “Yes” to each point that was heard, and keeps the answer as it is. */

@@ -1,7 +1,7 @@
 // Does the steps of an evening as a learner would, with the session bar and the buttons to the next step.
 import { expect, type Locator, type Page } from '@playwright/test';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
-import { byTouch, endDoublePress, type InputMethod } from '../input-methods.ts';
+import { byTouch, type InputMethod } from '../input-methods.ts';
 import { lessonBar, partEnd, scrollToEnd, skimToEnd } from '../lesson-page.ts';
 import { solvePuzzle } from '../puzzle-page.ts';
 import { hydrated } from '../scripts.ts';
@@ -18,9 +18,8 @@ async function reviewCards(page: Page, press: InputMethod): Promise<void> {
     await expect(ask.or(done).or(grades).first()).toBeVisible();
     if (await done.isVisible()) return;
     if (press === byTouch) {
-      // Away from the grade: a test taps so fast that two taps at one place would be a double tap.
-      await ask.tap({ position: { x: 4, y: 20 } });
-      await grades.getByRole('button', { name: /^I knew it/ }).tap({ position: { x: 70, y: 20 } });
+      await ask.tap();
+      await grades.getByRole('button', { name: /^I knew it/ }).tap();
     } else {
       if (await page.getByRole('textbox').isVisible()) await press(page, ask);
       else await page.keyboard.press(' ');
@@ -41,7 +40,6 @@ async function readLesson(page: Page, press: InputMethod): Promise<void> {
     expect(presses, 'the lesson ends').toBeLessThan(80);
     // A wrong answer would add cards to the plan. After a card's answer, the last button is “I knew it”.
     await press(page, (await skip.isVisible()) ? skip : main);
-    await endDoublePress(page);
   }
 }
 
@@ -113,8 +111,7 @@ export async function doTonight(page: Page, press: InputMethod): Promise<readonl
     else await doStep(page, press, path);
     const before = page.url();
     const stepEnd = page.locator('[data-step-end]').getByRole('button');
-    // After a skimmed lesson, a tap would come so soon after the last one that it counted as a double tap.
-    await (isSkimmed ? stepEnd.dispatchEvent('click') : press(page, stepEnd));
+    await press(page, stepEnd);
     // A puzzle also writes its run into its address.
     await page.waitForURL((url) => url.href !== before && !(path.startsWith('/demos/') && url.pathname === path));
   }
