@@ -11,14 +11,22 @@
 //   sign-in EMAIL | PASSWORD      or the owner of this account
 //   visitor                       or a browser that has never been here
 //   browser [WHO]                 opens a page with the storage in prisma/formats/COMMIT.browser.json, which sends it
-//   import                        imports prisma/formats/COMMIT.data.json, and finds each of its rows again
+//   merge [WHO]                   imports prisma/formats/COMMIT.data.json, or COMMIT.WHO.data.json
+//   export [WHO]                  finds exactly the rows of that file in the export
+//   import [WHO]                  does both
+//   model NAME ID                 the site has a fake language model, which the samples know by this id
+//   reading QUESTION ANSWER | TEXT  asks it to read this answer; a text may be “model asked” or “model not asked”
+//   fencepost ARGUMENTS | TEXT    the command; a text may be one of those two, or “exit CODE”
+//   input TEXT                    what the next commands read
+//   replies readings, or prose    the next commands have the model, which writes this
+//   scripts NAME NAME             npm scripts that must exist; running them would change the checkout
 //
 // The same table also holds on PostgreSQL, if there is a prisma/formats/COMMIT.pgdump (from `pg_dump --inserts`).
 // lib/node/store/formats.test.ts compares the rows of the same databases before and after today's migrations.
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { type APIRequestContext, type Browser, expect, type Page, test } from '@playwright/test';
 import Sqlite from 'better-sqlite3';
@@ -26,38 +34,27 @@ import { lab } from '#lib/node/cli/lab/index.ts';
 import { connectPostgres, type PostgresServer, startPostgres } from '../conformance/servers/postgres.ts';
 import { freePort } from '../support/free-port.ts';
 import { needs } from '../support/programs.ts';
-import { commandFile, node } from '../support/site/own-site.ts';
+import { commandFile, type Environment, node, runFencepost } from '../support/site/own-site.ts';
+import { type ReleasedModel, requestReading, startReleasedModel } from './model.fixture.ts';
+import { expectTexts, type Line, lettersOf, readTable, releases, settingOf } from './table.ts';
 
 const root = path.resolve(import.meta.dirname, '..', '..');
 /** The cookies in the tables are encrypted with this. */
 const usualSecret = 'a secret for this test alone, and no other';
 
 const sampleOf = (name: string): string => path.join(root, 'prisma', 'formats', name);
-const readSample = (name: string): string => readFileSync(sampleOf(name), 'utf8');
-
-type Line = { readonly start: string; readonly texts: readonly string[] };
-
-function readTable(release: string): readonly Line[] {
-  const table = readFileSync(path.join(import.meta.dirname, `${release}.txt`), 'utf8');
-  return table
-    .replaceAll('\n  | ', ' | ')
-    .split('\n')
-    .filter((line) => line !== '' && !line.startsWith('#'))
-    .map((line) => line.split(' | '))
-    .map(([start = '', ...texts]) => ({ start, texts }));
-}
+const readSample = (name: string): string => model.withId(readFileSync(sampleOf(name), 'utf8'));
+const readDataFile = (release: string, who: string): string => readSample(`${release}${who && `.${who}`}.data.json`);
 
 // A busy machine takes long to start a site.
 test.setTimeout(120_000);
 
 let running: ChildProcess | undefined;
+let model: ReleasedModel;
 let postgres: PostgresServer | undefined;
 
 /** Runs it in its own process group, so that killing the group also ends the processes that it has started. */
-function runCommand(
-  [command = '', ...args]: readonly string[],
-  env: Readonly<Record<string, string>> = {},
-): ChildProcess {
+function runCommand([command = '', ...args]: readonly string[], env: Environment = {}): ChildProcess {
   running = spawn(command, args, {
     cwd: root,
     detached: true,
@@ -95,6 +92,7 @@ async function startSite(release: string, database: string, time: number, secret
   // `npm start` is a released command too. It is slower, so only the first release uses it.
   runCommand(release === '41f25f4' ? ['npm', 'start'] : [...node, commandFile], {
     NODE_OPTIONS: `--import=${path.join(root, 'e2e/support/site/moved-clock.mjs')}`,
+    ...model.env,
     MOVED_CLOCK: clock,
     PORT: String(port),
     DATABASE_URL: database,
@@ -136,9 +134,11 @@ async function sendWaitingWork(page: Page, release: string, who: string): Promis
   await page.close();
 }
 
-async function importDataFile(request: APIRequestContext, release: string): Promise<void> {
-  const data = readSample(`${release}.data.json`);
+async function importDataFile(request: APIRequestContext, data: string): Promise<void> {
   await expect(await request.post('/api/import?write=true', { data: Buffer.from(data) })).toBeOK();
+}
+
+async function expectExport(request: APIRequestContext, data: string): Promise<void> {
   const { tables } = await (await request.get('/api/export/data.json')).json();
   // An import leaves the account alone, and gives rows new ids, since other users may have the old ones.
   const { User: _, ...brought } = JSON.parse(data).tables as Record<string, Record<string, unknown>[]>;
@@ -147,22 +147,6 @@ async function importDataFile(request: APIRequestContext, release: string): Prom
     for (const { id: _id, ...row } of rows)
       expect.soft(tables[name], name).toContainEqual(expect.objectContaining(row));
   }
-}
-
-const entities: Readonly<Record<string, string>> = { '&quot;': '"', '&#x27;': "'", '&amp;': '&', '&lt;': '<' };
-
-/** Without markup, spaces and case. */
-function lettersOf(text: string): string {
-  return text
-    .replace(/<script\b.*?<\/script>|<!--.*?-->|<[^>]*>|\s/gs, '')
-    .replace(/&(quot|#x27|amp|lt);/g, (entity) => entities[entity] ?? entity)
-    .toLowerCase();
-}
-
-function expectTexts(answer: string, { start, texts }: Line): void {
-  const letters = lettersOf(answer);
-  const missing = texts.filter((text) => !letters.includes(lettersOf(text)));
-  expect.soft(missing, `${start} no longer says this`).toEqual([]);
 }
 
 async function expectPage(request: APIRequestContext, line: Line): Promise<void> {
@@ -177,47 +161,70 @@ async function expectPage(request: APIRequestContext, line: Line): Promise<void>
   expect.soft(alerts.join(''), line.start).toBe('');
 }
 
-const releases = readdirSync(import.meta.dirname)
-  .filter((file) => file.endsWith('.txt'))
-  .map((file) => path.basename(file, '.txt'));
-
 async function followTable(browser: Browser, release: string, database: string): Promise<void> {
   const table = readTable(release);
-  const setting = (name: string) => table.find(({ start }) => start.startsWith(`${name} `))?.start.split(' ')[1];
+  const setting = (name: string) => settingOf(table, name)[0];
   const baseURL = await startSite(release, database, Date.parse(setting('at') ?? ''), setting('secret') ?? usualSecret);
   const context = await browser.newContext({ baseURL });
   const { request } = context;
   for (const line of table) {
-    const [what = '', value = ''] = line.start.split(' ');
+    const [what = '', value = '', answerId = ''] = line.start.split(' ');
     if (['cookie', 'sign-in', 'visitor'].includes(what)) await context.clearCookies();
     if (what === 'cookie')
       await context.addCookies([{ name: line.texts[0] ?? 'next-auth.session-token', value, url: baseURL }]);
     else if (what === 'sign-in') await signIn(request, value, line.texts[0] ?? '');
     else if (what === 'browser') await sendWaitingWork(await context.newPage(), release, value);
-    else if (what === 'import') await importDataFile(request, release);
+    else if (what === 'reading')
+      expectTexts(`${await requestReading(request, value, answerId)} ${model.takeUse()}`, line);
     else if (what.startsWith('/')) await expectPage(request, line);
+    if (['merge', 'import'].includes(what)) await importDataFile(request, readDataFile(release, value));
+    if (['export', 'import'].includes(what)) await expectExport(request, readDataFile(release, value));
   }
   await context.close();
 }
 
-for (const release of releases) {
-  const title = `the addresses of ${release} still lead to the same things, with its data`;
-  test(title, async ({ browser }) => followTable(browser, release, await loadSqlite(release)));
-  if (existsSync(sampleOf(`${release}.pgdump`))) {
-    test(`${title} on PostgreSQL`, needs('postgres'), async ({ browser }) =>
-      followTable(browser, release, await loadPostgres(release)),
-    );
-  }
-
-  const commands = readTable(release).filter(({ start }) => start.startsWith('lab '));
-  if (commands.length === 0) continue;
-  test(`the commands of ${release} still answer the same`, async () => {
-    for (const line of commands) {
-      const [, ...words] = [...line.start.matchAll(/'([^']*)'|\S+/g)].map(([word, quoted]) => quoted ?? word);
+async function followCommands(table: readonly Line[]): Promise<void> {
+  const env = { DATABASE_URL: `file:${test.info().outputPath('site.db')}`, LLM_BASE_URL: '', LLM_MODEL: '' };
+  let input = '';
+  for (const line of table) {
+    const [what, ...words] = [...line.start.matchAll(/'([^']*)'|\S+/g)].map(([word, quoted]) => quoted ?? word);
+    if (what === 'input') input = words.join(' ');
+    else if (what === 'replies') {
+      Object.assign(env, model.env);
+      model.fake.reset();
+      if (words[0] === 'prose') model.fake.reply = () => 'Well done.';
+    } else if (what === 'scripts') {
+      const { scripts } = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8'));
+      expect.soft(Object.keys(scripts)).toEqual(expect.arrayContaining(words));
+    } else if (what === 'fencepost') {
+      const { status, stdout, stderr } = await runFencepost(words, env, input);
+      expectTexts(`exit ${status}, ${model.takeUse()}: ${stdout} ${stderr}`, line);
+    } else if (what === 'lab') {
       const printed: string[] = [];
       await lab(words, (text) => printed.push(text)).catch((error: Error) => printed.push(error.message));
       expectTexts(printed.join('\n'), line);
     }
+  }
+}
+
+for (const release of releases) {
+  test.describe(() => {
+    const table = readTable(release);
+    test.beforeEach(async () => {
+      model = await startReleasedModel(table);
+    });
+    test.afterEach(() => model.fake.close());
+
+    const title = `the addresses of ${release} still lead to the same things, with its data`;
+    test(title, async ({ browser }) => followTable(browser, release, await loadSqlite(release)));
+    if (existsSync(sampleOf(`${release}.pgdump`))) {
+      test(`${title} on PostgreSQL`, needs('postgres'), async ({ browser }) =>
+        followTable(browser, release, await loadPostgres(release)),
+      );
+    }
+
+    if (table.some(({ start }) => /^(lab|fencepost) /.test(start)))
+      test(`the commands of ${release} still answer the same`, () => followCommands(table));
   });
 }
 
