@@ -43,11 +43,12 @@ test('there is a sample of each format', () => {
 describe.each(formats)('a database of %s', (format) => {
   const folder = mkdtempSync(path.join(os.tmpdir(), 'fencepost-format-'));
   const file = path.join(folder, 'site.db');
+  const sql = readFileSync(path.join(samples, `${format}.sql`), 'utf8');
   let before: Rows;
 
   beforeAll(async () => {
     const made = new Sqlite(file);
-    made.exec(readFileSync(path.join(samples, `${format}.sql`), 'utf8'));
+    made.exec(sql);
     made.close();
     before = rowsIn(file);
     await migrate(file);
@@ -62,7 +63,7 @@ describe.each(formats)('a database of %s', (format) => {
 
   test('keeps every row as it was', () => {
     const after = rowsIn(file);
-    expect(Object.values(before).flat().length).toBeGreaterThan(40);
+    expect(Object.values(before).flat().length).toBe(sql.match(/^INSERT INTO (?!"?(_|Clock))/gm)?.length);
     for (const [name, rows] of Object.entries(before)) {
       // A migration adds a row for each new rule.
       const kept = name === 'RuleChange' ? after[name]?.slice(0, rows.length) : after[name];
