@@ -77,10 +77,10 @@ test('flags change the search, and the bounds say so', async () => {
   expect(await json(lock(), `${release} --max-states 100`)).toMatchObject({ kind: 'unknown', stoppedBy: 'states' });
 });
 
-async function told(content, flags = '') {
+async function told(content, flags = '', isTTY = false) {
   const all = [];
   const words = ['check', '--program', saved(content), ...flags.split(' ').filter(Boolean)];
-  const news = progressReporter({ write: (text) => all.push(`stderr: ${text}`) }, () => 0);
+  const news = progressReporter({ isTTY, write: (text) => all.push(`stderr: ${text}`) }, () => 0);
   const code = await lab(words, (line) => all.push(line), news);
   return { code, all, lines: all.filter((line) => !line.startsWith('stderr: ')) };
 }
@@ -89,11 +89,18 @@ const small = '--clients 2 --network 1-1';
 
 test('without --property, the answer comes first: the bug, its run and its repair, and then what is no bug', async () => {
   const { code, all, lines } = await told(getThenDelete, `${small} --fault pause:1`);
-  expect(all).toContain('stderr: Holds so far, with a pause: a waiting client gets the lock\n');
+  expect(all).toEqual(lines);
   expect([code, lines[0]]).toEqual([0, '1 bug, line 8: A deletes B’s lock']);
   expect(lines.join('\n')).toMatch(
     /line 8 +A runs DEL.+Repair: .+Lua.+\/lessons\/redis#release-and-extend.+What no lease can prevent.+Called withLock.+Not searched/s,
   );
+});
+
+test('a terminal shows what holds so far, and erases it before the answer', async () => {
+  const { all, lines } = await told(getThenDelete, `${small} --fault pause:1`, true);
+  const erase = 'stderr: \r\u001b[K';
+  expect(all).toContain(`${erase}Holds so far, with a pause: a waiting client gets the lock`);
+  expect(all[all.indexOf(lines[0]) - 1]).toBe(erase);
 });
 
 test('a bug that is found later is “1 more bug”', async () => {

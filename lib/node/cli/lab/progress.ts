@@ -5,7 +5,7 @@ import type { SearchProgress } from '#lib/lock/index.ts';
 
 export type ProgressReporter = {
   tell(line: string): void;
-  /** For news: it is never held back. */
+  /** For a result so far. A terminal shows it at once. A log never gets it, since it would stay above the answer. */
   announce(line: string): void;
   /** Leaves no half-written line behind. */
   done(): void;
@@ -20,16 +20,18 @@ export function progressReporter(to: Screen, now: () => number): ProgressReporte
   const every = to.isTTY ? screenEvery : logEvery;
   let last = now();
   let shown = false;
-  function announce(line: string): void {
+  function show(line: string): void {
     last = now();
     shown = true;
     // A line that wraps cannot be replaced.
     to.write(to.isTTY ? `\r\u001b[K${line.slice(0, (to.columns || 80) - 1)}` : `${line}\n`);
   }
   return {
-    announce,
+    announce(line) {
+      if (to.isTTY) show(line);
+    },
     tell(line) {
-      if (now() - last >= every) announce(line);
+      if (now() - last >= every) show(line);
     },
     done() {
       if (shown && to.isTTY) to.write('\r\u001b[K');
