@@ -113,6 +113,8 @@ export type LockFiles = {
   readonly imported?: { readonly [path: string]: string };
   /** For each file, the key in `imported` that each of its imports leads to. The main file's own key is empty. */
   readonly links?: { readonly [file: string]: { readonly [name: string]: string } };
+  /** In the same form, a clause for each import at which the project may load other code. */
+  readonly doubts?: LockFiles['links'];
   /** The Redis clients that its package.json names. */
   readonly dependencies?: readonly string[];
   /** The major versions that the project leaves open, the newest first. `reason` follows “since”. */
@@ -132,6 +134,8 @@ export type LockReading = {
   readonly client: string;
   /** Neither an import nor the project names the client. */
   readonly isClientGuessed?: boolean;
+  /** The parameters through which the caller names the owner. Each call got another value. */
+  readonly owners?: readonly string[];
   /** Such as “node-redis 4”, if the project may have another version that behaves differently. */
   readonly foundWith?: string;
   /** The imports, services and other names that got a harmless stub. */

@@ -18,7 +18,11 @@ export function gapsIn({ main, modules }: LockProject, { notes }: WrapperRun): r
       ? `the syntax at ${path ? `${path}:` : 'line '}${lineAt(compiled.text, error.from)} was not understood`
       : [];
   });
+  const doubts = modules.flatMap(({ imports, requires }) =>
+    imports.flatMap(({ path, doubt }) => (doubt && requires.includes(path) ? doubt : [])),
+  );
   return [
+    ...new Set(doubts),
     ...unread,
     ...main.demos.filter(isMoreThanDemo).map(({ from }) => `line ${lineAt(main.text, from)} never ran`),
     ...notes.random.map((name) => `${name} is not in the file, and was taken to be random`),

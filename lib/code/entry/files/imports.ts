@@ -7,25 +7,42 @@ export type FileImport = {
   readonly name: string | null;
   /** The key in `LockFiles.imported` that it leads to. */
   readonly file?: string;
+  /** A clause that says why the project may load other code. */
+  readonly doubt?: string;
 };
+
+/** `import … from`, `import()` or `require()`. */
+export type ImportForm = 'static' | 'dynamic' | 'require';
+type WrittenImport = FileImport & { readonly form: ImportForm };
 
 const before = (node: Syntax | null | undefined): Syntax | null | undefined =>
   node?.prevSibling?.name.endsWith('Comment') ? before(node.prevSibling) : node?.prevSibling;
 
 /** Also the imports of types. */
-export function importsOf(file: ParsedText): readonly FileImport[] {
+export const importsOf = (file: ParsedText): readonly FileImport[] =>
+  writtenImportsOf(file).map(({ path, name }) => ({ path, name }));
+
+/** For each path, the forms in which the file imports it. */
+export function importFormsOf(file: ParsedText): ReadonlyMap<string, readonly ImportForm[]> {
+  const forms = new Map<string, readonly ImportForm[]>();
+  for (const { path, form } of writtenImportsOf(file)) forms.set(path, [...(forms.get(path) ?? []), form]);
+  return forms;
+}
+
+function writtenImportsOf(file: ParsedText): readonly WrittenImport[] {
   return nodesIn(file.top, /^(Template)?String$/).flatMap((node) => {
     const { parent } = node;
     if (!parent || node.getChild('Interpolation')) return [];
-    const named = (variable?: Syntax | null): FileImport => ({
+    const named = (form: ImportForm, variable?: Syntax | null): WrittenImport => ({
+      form,
       path: textOf(file, node).slice(1, -1),
       name: textOf(file, variable) || null,
     });
     if (parent.name === 'ImportDeclaration' || before(node)?.name === 'from')
-      return named(parent.getChild('VariableDefinition'));
-    if (parent.name === 'DynamicImport' || parent.name === 'ImportType') return named();
+      return named('static', parent.getChild('VariableDefinition'));
+    if (parent.name === 'DynamicImport' || parent.name === 'ImportType') return named('dynamic');
     const isRequired = parent.name === 'ArgList' && textOf(file, before(parent)) === 'require';
-    return isRequired && parent.parent ? named(variableOf(parent.parent)) : [];
+    return isRequired && parent.parent ? named('require', variableOf(parent.parent)) : [];
   });
 }
 

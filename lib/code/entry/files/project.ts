@@ -30,11 +30,19 @@ const namesEnv = (module: CodeModule): boolean =>
 const replacement = (path: string, why: string): string => `${path} got a stub, since ${why}.`;
 
 /** Throws a `CodeError` if the main file is no code. An imported file that is none is left out. */
-export function projectFrom({ source, imported = {}, links = {}, dependencies = [] }: LockFiles): LockProject {
+export function projectFrom({
+  source,
+  imported = {},
+  links = {},
+  doubts = {},
+  dependencies = [],
+}: LockFiles): LockProject {
   function linkedModule(path: string, text: string): CodeModule {
     const module = moduleOf(path, text);
     const files = new Map(Object.entries(links[path] ?? {}));
-    return { ...module, imports: module.imports.map((one) => ({ ...one, file: files.get(one.path) })) };
+    const unsure = new Map(Object.entries(doubts[path] ?? {}));
+    const imports = module.imports.map((one) => ({ ...one, file: files.get(one.path), doubt: unsure.get(one.path) }));
+    return { ...module, imports };
   }
   const main = linkedModule('', source);
   if (Object.values(imported).reduce((sum, { length }) => sum + length, source.length) > maxTotalLength) {

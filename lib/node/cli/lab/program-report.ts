@@ -78,7 +78,11 @@ export function rejectionReportOf(file: string, rejected: Rejected) {
 
 type Asked = { readonly file: string; readonly program: CodeProgram; readonly flags: Flags; readonly outcome: Checked };
 
-const quoted = (word: string): string => (/^[\w.,/-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`);
+function quoted(word: string): string {
+  if (/^[\w.,/-]+$/.test(word)) return word;
+  // cmd.exe knows only double quotes.
+  return process.platform === 'win32' ? `"${word}"` : `'${word.replaceAll("'", `'\\''`)}'`;
+}
 
 function causeFields(cause: BugCause | undefined, reading?: LockReading) {
   const words = cause && wordsFor(cause, reading);

@@ -2,7 +2,7 @@
 // of the same project.
 import { realpathSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { importsOf } from '#lib/code/entry/files/imports.ts';
+import { importFormsOf } from '#lib/code/entry/files/imports.ts';
 import { type LockFiles, maxSourceLength, maxTotalLength } from '#lib/code/question.ts';
 import { parseSource } from '#lib/code/source/syntax.ts';
 import { count } from '#lib/lock/index.ts';
@@ -22,11 +22,13 @@ const isNodeRedis = (name: string): boolean => name === 'redis' || name === '@re
 /** An import that is not read gets a stub. The nearest files come first. */
 export function lockFilesOf(file: string): LockFiles {
   const source = sourceOf(file);
-  const folder = path.dirname(realpathSync(typedPath(file)));
+  const main = realpathSync(typedPath(file));
+  const folder = path.dirname(main);
   const root = findRoot(folder);
   const keyOf = (real: string): string => path.relative(folder, real).replaceAll(path.sep, '/');
   const imported: Record<string, string> = {};
   const links: Record<string, Record<string, string>> = {};
+  const doubts: Record<string, Record<string, string>> = {};
   const problems = new Set<string>();
   const report = (settings: string, problem: string): void =>
     void problems.add(`The settings file ${keyOf(settings)} ${problem}, so any import that needs it got a stub.`);
@@ -35,12 +37,17 @@ export function lockFilesOf(file: string): LockFiles {
   let left = maxTotalLength - source.length;
   for (const { from, text, depth } of queue) {
     if (text.length > maxSourceLength || /\.(json|lua)$/.test(from)) continue;
-    const own = path.join(folder, path.dirname(from));
-    for (const name of new Set(importsOf(parseSource(text)).map((one) => one.path))) {
-      if (isNodeRedis(name)) nodeRedis ??= findNodeRedis(own, name);
-      const real = findImport(own, name, report);
-      if (!real) continue;
+    const own = from ? path.resolve(folder, from) : main;
+    for (const [name, forms] of importFormsOf(parseSource(text))) {
+      if (isNodeRedis(name)) nodeRedis ??= findNodeRedis(path.dirname(own), name);
+      const resolved = findImport(own, name, forms, report);
+      if (!resolved) continue;
+      const { file: real, other, isBuilt } = resolved;
       const found = keyOf(real);
+      const doubt = other
+        ? `“${name}” was read as ${found}, but may mean ${keyOf(other)}`
+        : isBuilt && `${found} is built from a file that was not read`;
+      if (doubt) doubts[from] = { ...doubts[from], [name]: doubt };
       if (!Object.hasOwn(imported, found)) {
         const read = depth < maxImportDepth && queue.length <= maxImportedFiles ? readImported(root, real) : null;
         if (read === null || read.length > Math.min(left, maxSourceLength)) continue;
@@ -53,14 +60,14 @@ export function lockFilesOf(file: string): LockFiles {
   }
   const dependencies = findClientPackages(folder);
   nodeRedis ??= findNodeRedis(folder, dependencies.find(isNodeRedis) ?? 'redis');
-  return { source, imported, links, dependencies, nodeRedis, problems: [...problems] };
+  return { source, imported, links, doubts, dependencies, nodeRedis, problems: [...problems] };
 }
 
 /** Null unless it is code of the project. A link counts as the file that it leads to. */
 function readImported(root: string, file: string): string | null {
   try {
     const real = realpathSync(file);
-    const isHidden = /(^|[\\/])(\.|node_modules[\\/])/.test(path.relative(root, real));
+    const isHidden = /(^|[\\/])(\.|node_modules[\\/])/i.test(path.relative(root, real));
     return isInside(root, real) && !isHidden && /\.([cm]?[jt]s|json|lua)$/.test(real) ? readText(real) : null;
   } catch {
     return null;

@@ -1,5 +1,5 @@
 // The project around a file: where it ends, and what its package.json files say.
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import path from 'node:path';
 import { decoded, encodingOf } from '#lib/node/reading/encoding.ts';
@@ -13,10 +13,23 @@ export function isInside(folder: string, file: string): boolean {
 
 export const hasFile = (folder: string, name: string): boolean => existsSync(path.join(folder, name));
 
+/** One folder can have several names: through a link, or on Windows as a short name such as `RUNNER~1`. */
+function findRealName(folder: string): string {
+  try {
+    return realpathSync.native(folder);
+  } catch {
+    return folder;
+  }
+}
+
+function isTooWide(folder: string): boolean {
+  const real = findRealName(folder);
+  return path.relative(real, findRealName(tmpdir())) === '' || isInside(real, findRealName(homedir()));
+}
+
 /** This folder and those above it, as far as the repository goes. Never above it a user's whole home. */
 export function foldersUpFrom(folder: string): readonly string[] {
   const above = path.dirname(folder);
-  const isTooWide = (one: string): boolean => one === tmpdir() || isInside(one, homedir());
   const isLast = above === folder || hasFile(folder, '.git') || isTooWide(folder) || isTooWide(above);
   return isLast ? [folder] : [folder, ...foldersUpFrom(above)];
 }
