@@ -12,6 +12,7 @@ export type BugCause =
   | 'shared-state'
   | 'no-lock'
   | 'skipped-lock'
+  | 'unlocked-retry'
   | 'endless-call'
   | 'look-then-set'
   | 'not-awaited'

@@ -4,6 +4,7 @@
 import { type CodeHistory, FOREVER, MAX_RELEASE_TICKS } from '#lib/lock/index.ts';
 import type { BugCause, CodeFlaw, Goal } from '../question.ts';
 import { linesOf } from '../report/places.ts';
+import { releasesAfterRetries, unlockedRetryOf } from '../search/failed-work.ts';
 import { appliesTo } from '../search/goals.ts';
 import { isThousandfold } from '../search/lease.ts';
 import { type CodeProgram, maxLeaseFactor } from '../search/program.ts';
@@ -46,6 +47,11 @@ const worksTwice: Check = (program) =>
   program.alone.events.accesses.filter(({ what }) => what === 'read').length > 1 &&
   fault('other', 'The work is done twice. Call work() once, and return true after it.', workLine(program));
 
+const retriesUnlocked: Check = (program) => {
+  const retry = unlockedRetryOf(program);
+  return retry !== null && { ...retry, cause: 'unlocked-retry' };
+};
+
 const neverReturns: Check = ({ alone }) =>
   alone.events.endings.length === 0 && fault('other', 'withLock never returns.');
 
@@ -68,6 +74,7 @@ const keepsLock: Check = (program) => {
   return (
     releases(program, false) &&
     !releases(program, true) &&
+    !releasesAfterRetries(program) &&
     fault('skipped-release', 'If the work throws, the lock is not released. Use try and finally.', workLine(program))
   );
 };
@@ -137,6 +144,7 @@ const checks = [
   worksAfterRefusals,
   takesNoLock,
   worksTwice,
+  retriesUnlocked,
   neverReturns,
   shutsOthersOut,
   keepsLock,

@@ -14,8 +14,8 @@ import {
 import { boundsOf } from '../report/bounds.ts';
 import { brokenRunOf } from '../report/broken-run.ts';
 import type { SearchAnswer } from '../search/examine.ts';
+import { unsearchedAfterError } from '../search/failed-work.ts';
 import type { CodeProgram } from '../search/program.ts';
-import { errorReleaseOf } from '../search/release.ts';
 import { blameOf } from './blame.ts';
 import { releaseCause } from './evidence.ts';
 import { findFlaws } from './flaws.ts';
@@ -98,11 +98,12 @@ export function* withOutcomes<Step extends SearchStep>(
   };
 }
 
-const unjudgedIn = ({ idleTimer = null, runner, lockKey, alone }: CodeProgram): readonly CodeFault[] =>
-  [
-    { line: idleTimer, words: 'sets a timer that renews nothing, so long work was not judged' },
-    { line: errorReleaseOf(runner, lockKey, alone), words: 'runs only if the work throws, which was not searched' },
-  ].filter(({ line }) => line !== null);
+function unjudgedIn(program: CodeProgram): readonly CodeFault[] {
+  const { idleTimer: line = null } = program;
+  const timers =
+    line === null ? [] : [{ line, words: 'sets a timer that renews nothing, so long work was not judged' }];
+  return [...timers, ...unsearchedAfterError(program)];
+}
 
 export function rejectionOf(error: CodeError, reading?: LockReading): Rejected {
   const rejected = {

@@ -1,5 +1,6 @@
 // What only the syntax tree shows about a command: the options that its author wrote, and what handles its error.
 
+import type { CodeProgram } from '../search/program.ts';
 import { argumentsOf, calleeOf, callsIn, coversLine, itemsOf, nameIn } from '../source/calls.ts';
 import { returnedBy } from '../source/marks.ts';
 import { functionNodes, lineAt, nodesIn, type ParsedText, parseSource, type Syntax, textOf } from '../source/syntax.ts';
@@ -39,18 +40,29 @@ const isFalsy = (file: ParsedText, node: Syntax | null | undefined): boolean =>
   !node || ['false', 'null', 'undefined'].includes(textOf(file, node));
 
 /** The line at which the code goes on after the command at `line` has failed, if a handler is around it. */
-export function handlerLine(text: string, line: number | null): number | null {
+export function handlerLine({ text, callerLines }: CodeProgram, line: number | null): number | null {
   if (line === null) return null;
   const file = parseSource(text);
+  const lines = [line, ...callerLines(line)];
+  for (const [at, one] of lines.entries()) {
+    const handler = handlerAround(file, one);
+    if (!handler) continue;
+    const answers = nodesIn(handler, /^ReturnStatement$/, functionNodes);
+    const grant = answers.find((node) => !isFalsy(file, returnedBy(node)));
+    // An imported file that only reports the failure leaves the decision to its caller.
+    const caller = answers.length > 0 && !grant ? lines[at + 1] : undefined;
+    return caller ?? lineAt(text, (grant ?? handler).from);
+  }
+  return line;
+}
+
+function handlerAround(file: ParsedText, line: number): Syntax | undefined {
   const handlerOf = (node: Syntax): Syntax | null => {
     if (!node.firstChild || (node.name !== 'TryStatement' && calleeOf(file, node) !== 'catch')) return null;
     const guarded = node.getChild('Block') ?? node.firstChild;
     return coversLine(file, guarded, line) ? (node.getChild('CatchClause') ?? node.getChild('ArgList')) : null;
   };
-  const handler = nodesIn(file.top, /^(TryStatement|CallExpression)$/)
+  return nodesIn(file.top, /^(TryStatement|CallExpression)$/)
     .flatMap((node) => handlerOf(node) ?? [])
     .findLast((node) => !nodesIn(node, /^Block$/)[0]?.getChild('ThrowStatement'));
-  if (!handler) return line;
-  const grant = nodesIn(handler, /^ReturnStatement$/, functionNodes).find((node) => !isFalsy(file, returnedBy(node)));
-  return lineAt(text, (grant ?? handler).from);
 }

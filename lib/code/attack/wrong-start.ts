@@ -42,7 +42,7 @@ export function wrongStart(evidence: RunEvidence, { who, fromStep: step }: Belie
   // An error leads to the work only if no later attempt has got an answer.
   const failed = replies.findLast((one) => hasFailed(one) && one.step >= (attempt?.step ?? 0));
   if (failed?.request && !(failed === attempt && isRefused))
-    return blame('ignored-error', handlerLine(program.text, failed.request.line));
+    return blame('ignored-error', handlerLine(program, failed.request.line));
   if (open && !isRefused)
     return blame(start.timer && waitsForGrant(evidence) ? 'ignored-timeout' : 'not-awaited', open.line);
   if (replies.length === 0) return blame(isOneProcess && whose ? 'shared-state' : 'no-lock', worksAt ?? grantLine);

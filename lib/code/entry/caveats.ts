@@ -1,12 +1,16 @@
 // What a verdict on one entry leaves out: ways around the lock that a stub has closed, and what was guessed.
 import type { LockReading } from '../question.ts';
 import { wordsOf } from '../source/syntax.ts';
+import { findFallbackLine } from './fallback-line.ts';
 import { gapsIn } from './gaps.ts';
 import type { WrapperCandidate } from './wrapper/candidate.ts';
 import type { LockEntry } from './wrapper/entries.ts';
-import { type Harness, runOf, type WrapperRun } from './wrapper/harness.ts';
+import { type Harness, runAside, runOf, type WrapperRun } from './wrapper/harness.ts';
 
-export type LockCaveats = Pick<LockReading, 'objects' | 'gaps' | 'assumptions' | 'fallbacks' | 'isInternal' | 'notes'>;
+export type LockCaveats = Pick<
+  LockReading,
+  'objects' | 'owners' | 'gaps' | 'assumptions' | 'fallbacks' | 'isInternal' | 'notes'
+>;
 
 const maxGuards = 8;
 const skipsRedis = ({ works, lockKey, taking }: WrapperRun): boolean =>
@@ -25,9 +29,12 @@ const isAboutConnection = (label: string): boolean =>
   /\b(connected|ready|available|healthy|open|alive|status)\b/.test(lastWordsOf(label)) ||
   (label.endsWith(')') && !/\b(enabled|configured|url|uri|host|token|config|env)\b/.test(wordsOf(label)));
 
+/** As after a double click. Only the callers show whether that can happen, so what follows from it is no bug. */
+const withOneOwner = (wrapper: string): string => `(ctx, work) => (${wrapper})({ ...ctx, id: 'A' }, work)`;
+
 export function caveatsOf(
   harness: Harness,
-  { wrapper, run, assumed = [], gaps: guessed = [] }: WrapperCandidate,
+  { wrapper, run, assumed = [], owners: named = [], gaps: guessed = [] }: WrapperCandidate,
   known: LockCaveats = {},
 ): LockCaveats {
   const ways = Object.entries(run.notes.guards)
@@ -36,15 +43,20 @@ export function caveatsOf(
   const fallbacks = ways
     .filter(([label]) => isAboutConnection(label))
     .map(([label, line]) => ({
-      line,
+      line: findFallbackLine(harness, wrapper, label, line),
       words: `If “${shown(label)}” says that Redis is not there, the work starts without a lock in Redis. Another process can work at the same time.`,
     }));
   const settings = ways
     .filter(([label]) => !isAboutConnection(label))
     .map(([label]) => `Assumed that “${shown(label)}” is set. Otherwise the code works without a lock in Redis.`);
-  const gaps = [...guessed, ...gapsIn(harness.project, run)];
-  const notes = [...assumed, ...harness.project.replaced];
-  return { ...known, gaps, fallbacks, notes, assumptions: [...(known.assumptions ?? []), ...settings] };
+  // An owner among options that were left out has got no value.
+  const owners = wrapper.includes('ctx.id') ? named : [];
+  const isShared = owners.length > 0 && !run.rival.gotIn && runAside(harness, withOneOwner(wrapper)).rival.gotIn;
+  const shared = isShared ? [`two calls with the same ${owners.join(' and ')} both get the lock`] : [];
+  const gaps = [...shared, ...guessed, ...gapsIn(harness.project, run)];
+  const unique = owners.map((name) => `Assumed that \`${name}\` differs for each call.`);
+  const notes = [...unique, ...assumed, ...harness.project.replaced];
+  return { ...known, owners, gaps, fallbacks, notes, assumptions: [...(known.assumptions ?? []), ...settings] };
 }
 
 /** `passed` are the entries that were tried before, and could not be used. */

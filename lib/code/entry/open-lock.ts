@@ -211,6 +211,7 @@ function openChosenEntry(harness: Harness, choice: LockChoice | CannotRun): Open
     sandbox: {
       ...sandbox,
       hasRelease: candidate.hasRelease,
+      workName: candidate.workName,
       takesContext: false,
     },
     reading: {

@@ -25,6 +25,8 @@ export type Sandbox = Pick<Assembly, 'files' | 'demoNames'> & {
   readonly text: string;
   /** The code has a function to release the lock, and it is called after the work. */
   readonly hasRelease: boolean;
+  /** The entry's parameter that gets the work. */
+  readonly workName?: string;
   /** The file is `withLock(ctx, work)` itself, and may count on `ctx.redis` being its own connection. */
   readonly takesContext: boolean;
   codeWith(ttl: number): Code;

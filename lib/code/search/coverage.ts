@@ -4,14 +4,15 @@
 import type { CodeAction } from '#lib/lock/index.ts';
 import type { UnrunCode } from '../question.ts';
 import type { Sandbox } from '../sandbox/interpreter.ts';
-import { argumentsOf } from '../source/calls.ts';
 import { type CallSite, callSitesIn, callsParameter, commandsAmong, withCallers } from '../source/lock-code.ts';
 import { type CompiledFile, markOf } from '../source/marks.ts';
 import { nameOf } from '../source/names.ts';
 import { ancestorsOf, isFunction, isInside, lineAt, nodesIn, type Syntax, textOf } from '../source/syntax.ts';
 import { grantsBeside } from './grants.ts';
+import { isBookkeeping, isForOtherKey, type LockUse } from './other-writes.ts';
 import type { Runner } from './runner.ts';
 import { type CodeTrial, requestsOf } from './trial.ts';
+import { workStartsBeside } from './work-starts.ts';
 
 type Place = Pick<CallSite, 'file' | 'node'>;
 type Known = { readonly runner: Runner; readonly lockKey: string | null; readonly alone: CodeTrial };
@@ -31,12 +32,25 @@ export function unrunIn(sandbox: Sandbox, { runner, lockKey, alone }: Known, isS
       return actions.some((one) => 'line' in one && one.line !== null && first <= one.line && one.line <= last);
     });
   const workAt = alone.actions.findIndex((action) => action.do === 'work');
-  const commands = commandsAmong(calls).filter((call) => !isForOtherKey(call, lockKey));
+  const requests = requestsOf(alone).filter((one) => one.calls.flat().some((word) => word === lockKey));
+  const senders = callsAt(requests);
+  const lock: LockUse = {
+    key: lockKey,
+    files: new Set([...files.slice(0, 1), ...senders.map(({ file }) => file)]),
+    clients: senders.map(({ receiver }) => receiver),
+    words: requests.flatMap((one) => one.calls.flat()),
+  };
+  const relevant = calls.filter((call) => !isBookkeeping(call, calls, lock));
+  const commands = commandsAmong(relevant).filter((call) => !isForOtherKey(call, lockKey));
   const grants = callsAt(requestsOf({ actions: alone.actions.slice(0, workAt) })).filter((one) =>
     commands.includes(one),
   );
   const taking = withCallers(ran, grants);
-  const works = callsAt(alone.actions.slice(workAt, workAt + 1)).filter(callsParameter);
+  const atWork = callsAt(alone.actions.slice(workAt, workAt + 1));
+  const works = atWork.filter(callsParameter);
+  // A decorator or an object keeps the work in a variable.
+  const starts = works.length > 0 ? works : atWork.filter(({ receiver }) => /^(this)?$/.test(receiver));
+  const workNames = [...starts.map(({ name }) => name), sandbox.workName ?? ''].filter(Boolean);
   const own = new Set([
     ...files.filter((file, at) => at === 0 || !isGeneral(file, calls, grants)),
     ...works.map(({ file }) => file),
@@ -44,12 +58,11 @@ export function unrunIn(sandbox: Sandbox, { runner, lockKey, alone }: Known, isS
   ]);
   const isDemo = (call: CallSite): boolean =>
     !commands.includes(call) && call.functions.some((one) => demoNames.includes(nameOf(call.file, one)));
-  const isWork = (call: CallSite): boolean =>
-    callsParameter(call) &&
-    works.some(({ name, functions }) => name === call.name && isInside(call.node, functions.at(-1) ?? call.node));
   const unrun = [
     ...withCallers(calls, commands).filter((call) => !isDemo(call)),
-    ...calls.filter(isWork),
+    ...[...starts, ...taking].flatMap((call) =>
+      workStartsBeside(call, calls, workNames).map((node) => ({ file: call.file, node })),
+    ),
     ...taking.flatMap((call) => grantsBeside(call, works).map((node) => ({ file: call.file, node }))),
   ].filter(({ file, node }) => own.has(file) && !marks.has(markOf(file, node)));
   const scripts =
@@ -76,17 +89,6 @@ function isGeneral(file: CompiledFile, calls: readonly CallSite[], grants: reado
     !/lock|mutex|lease/i.test(file.path) &&
     calls.some((call) => call.file === file && (isNamedSo || loadsClient(call) || grants.includes(call)))
   );
-}
-
-/** Such as a cache's `del('page:' + id)`: the key begins otherwise than the lock's, and the command takes no lock. */
-function isForOtherKey({ file, node, name }: CallSite, lockKey: string | null): boolean {
-  if (!lockKey || !/^(del|unlink|set|p?setex|h?incr(by)?|hset)$/i.test(name)) return false;
-  // If the caller gives the whole key, any deleted key may be a lock.
-  if (lockKey === 'lock' && /^(del|unlink)$/i.test(name)) return false;
-  let [start] = argumentsOf(node);
-  while (start?.name === 'BinaryExpression') start = start.firstChild ?? undefined;
-  const prefix = start?.name.endsWith('String') && /^.([\w:-]+)/.exec(textOf(file, start))?.[1];
-  return !!prefix && prefix !== name && !lockKey.includes(prefix) && !/nx|lock|mutex|lease/i.test(textOf(file, node));
 }
 
 /** Lua scripts that write, and that Redis has never got. */

@@ -33,7 +33,7 @@ export function grantsBeside(
 }
 
 /** The code after this statement may run next. */
-function canEnd(statement: Syntax | null): boolean {
+export function canEnd(statement: Syntax | null): boolean {
   const parts = childrenOf(statement).filter(({ name }) => /Statement$|^Block$/.test(name));
   if (statement?.name === 'Block') return parts.every(canEnd);
   if (statement?.name === 'IfStatement') return parts.length < 2 || parts.some(canEnd);

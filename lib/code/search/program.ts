@@ -7,6 +7,7 @@ import type { CodeFault, UnrunCode } from '../question.ts';
 import type { Sandbox } from '../sandbox/interpreter.ts';
 import { calleeOf, callsIn } from '../source/calls.ts';
 import { textOf } from '../source/syntax.ts';
+import { findCallerLines } from './callers.ts';
 import { timesOnlyItself } from './clocks.ts';
 import { unrunIn } from './coverage.ts';
 import { meantLease, measuredLeases, oddLeaseOf, wrongUnitOf } from './lease.ts';
@@ -43,6 +44,8 @@ export type CodeProgram = ReleaseHabit &
     aside<Result>(run: (runner: Runner) => Result): Result;
     /** The lock code that no run has reached so far. */
     unrun(isSurvey: boolean): readonly UnrunCode[];
+    /** For a line of an imported file: the lines that lead to it while the lock is taken, the nearest first. */
+    callerLines(line: number): readonly number[];
     /** It reads a clock, but only to measure time within a call. */
     readonly isStopwatch: boolean;
     /** Its run is long, so it is made when it is first needed. */
@@ -106,6 +109,7 @@ function completed(sandbox: Sandbox, timed: Timed): CodeProgram {
     lateChange: keepsState ? lateChangeOf(sandbox, runner.ttl, lockKey, Math.min(...leases, 2 ** 26)) : null,
     aside: (run) => aside(sandbox, runner.ttl, run),
     unrun: (isSurvey) => unrunIn(sandbox, timed, isSurvey),
+    callerLines: (line) => findCallerLines(sandbox, runner.ttl, line),
     ...sharingOf(runner, lockKey, Math.max(...leases)),
     lostPatience: () => once('', () => (waits ? lostPatienceOf(runner, lockKey, Math.min(...leases, 2 ** 26)) : null)),
     wrongUnit: 'oddLease' in timed ? null : wrongUnitOf(alone, leases, runner.ttl),

@@ -2,8 +2,7 @@
 
 import { type CodeRequest, MAX_RELEASE_TICKS } from '#lib/lock/index.ts';
 import type { CodeFault } from '../question.ts';
-import type { Runner } from './runner.ts';
-import { type CodeTrial, requestsOf, trial } from './trial.ts';
+import { type CodeTrial, requestsOf } from './trial.ts';
 
 export type ReleaseHabit = {
   /** False for a lock that is left to expire, or is kept for a while on purpose. */
@@ -41,14 +40,4 @@ function writesAfter({ trace }: CodeTrial, step: number): boolean {
   const changed = after.flatMap(({ keys }) => Object.entries(keys));
   const old = new Map(Object.entries(before?.keys ?? {}));
   return changed.some(([key, entry]) => entry.lease !== null && JSON.stringify(entry) !== JSON.stringify(old.get(key)));
-}
-
-/** The line of a command for the lock that is sent only if the work throws. In a search, the work never does. */
-export function errorReleaseOf(runner: Runner, lockKey: string | null, alone: CodeTrial): number | null {
-  const shapeOf = ({ calls }: CodeRequest): string => JSON.stringify(calls.map((words) => words.slice(0, 2)));
-  const usual = requestsOf(alone).map(shapeOf);
-  const other = requestsOf(trial(runner, { lockKey, workFails: true })).find(
-    (request) => !usual.includes(shapeOf(request)) && request.calls.flat().some((word) => word === lockKey),
-  );
-  return other?.line ?? null;
 }

@@ -26,12 +26,17 @@ export const returnedBy = (statement: Syntax): Syntax | undefined =>
 
 export const isYes = (file: ParsedText, value: Syntax | null): boolean => /^(true|.OK.)$/.test(textOf(file, value));
 
+export const markedIn = ({ top }: ParsedText): readonly Syntax[] =>
+  nodesIn(top, /^((Call|Assignment)Expression|(Return|Continue)Statement|CatchClause)$/);
+
 /** A call's mark stands before its first argument, where it changes nothing. A handler's stands at its end. */
 export function markEdits(file: CompiledFile): readonly TextEdit[] {
   if (errorIn(file)) return [];
-  return nodesIn(file.top, /^((Call|Assignment)Expression|ReturnStatement|CatchClause)$/).flatMap((node) => {
+  return markedIn(file).flatMap((node) => {
     const mark = `(${marksName}['${markOf(file, node)}']='')`;
     if (node.name === 'CatchClause') return insertAt(node.to - 1, `;${mark};`);
+    if (node.name === 'ContinueStatement')
+      return { from: node.from, to: node.to, text: `{${mark};${textOf(file, node)}}` };
     if (node.name === 'AssignmentExpression')
       return node.lastChild && isYes(file, node.lastChild) ? insertAt(node.lastChild.from, `${mark}?0:`) : [];
     const list = node.getChild('ArgList');

@@ -169,6 +169,12 @@ export const causeWords: Record<Exclude<BugCause, 'other'>, CauseWords> = {
     repair: afterError,
     lesson: whenDown,
   },
+  'unlocked-retry': {
+    happens: 'work that throws runs again without the lock',
+    repair:
+      'Let the work’s error reach the caller, or take the lock again for each try. A `catch` for Redis’s errors must not enclose the work.',
+    lesson: wholeClient,
+  },
   'endless-call': {
     happens: 'WHO’s call never ends after an error',
     repair: 'Pass this command’s error on to the caller: await its promise, or give `then` a handler that rejects.',

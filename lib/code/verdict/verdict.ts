@@ -85,7 +85,7 @@ export function gapsOf({ unrun = [], unjudged = [], reading }: Checked, maxNamed
   });
   const more = places.length > maxNamed ? [`${places.length - maxNamed} more`] : [];
   const never = places.length > 0 ? [`${all.format([...places.slice(0, maxNamed), ...more])} never ran`] : [];
-  const others = unjudged.map(({ line, words }) => `${placeOf(line, reading)} ${words}`);
+  const others = unjudged.map(({ line, words }) => `${placeOf(line, reading) || 'the code'} ${words}`);
   return [...never, ...others, ...(reading?.gaps ?? [])];
 }
 
@@ -109,10 +109,14 @@ export function verdictOf(outcome: Checked): LockVerdict {
     );
   const undecided = ofKind('unknown');
   const reason = isPartial ? 'the search has not ended' : undecided.length > 0 && 'the search reached its limit';
+  const conditions = [
+    ...(reading?.isClientGuessed ? [`the client is ${reading.client}`] : []),
+    ...(reading?.owners ?? []).map((name) => `${name} differs for each call`),
+  ];
   const noBug = [
     'No bug found',
     reading?.assumptions?.length && ', but a setting can turn the lock off',
-    reading?.isClientGuessed && ` (if the client is ${reading.client})`,
+    conditions.length > 0 && ` (if ${all.format(conditions)})`,
   ]
     .filter(Boolean)
     .join('');
@@ -124,7 +128,7 @@ export function verdictOf(outcome: Checked): LockVerdict {
     gaps:
       gaps.length > 0
         ? [
-            ...gapsOf(outcome).map((gap) => `${gap.replace(/^(the|no|line) /, asSentence)}.`),
+            ...gapsOf(outcome).map((gap) => `${gap.replace(/^(the|no|line|two) /, asSentence)}.`),
             ...(bugs.length > 0 || reason ? [] : [gapAdvice(outcome)]),
           ]
         : [],

@@ -17,7 +17,11 @@ export type WrapperCandidate = {
   readonly words: string;
   readonly run: WrapperRun;
   readonly hasRelease: boolean;
-  /** A sentence for each value that the wrapper has chosen for the caller. */
+  /** The parameter that gets the work. */
+  readonly workName?: string;
+  /** The parameters that get `ctx.id`. */
+  readonly owners?: readonly string[];
+  /** A sentence for each other value that the wrapper has chosen for the caller. */
   readonly assumed?: readonly string[];
   /** A clause for each of its guesses that could hide a bug. */
   readonly gaps?: readonly string[];
@@ -97,7 +101,8 @@ function aroundWork(harness: Harness, entry: LockEntry, isLater: boolean): Wrapp
   const candidate = {
     wrapper,
     words: entry.name,
-    assumed: assumedBy(entry, choices),
+    workName: entry.callback?.name,
+    ...assumedBy(entry, choices),
     gaps: !fence && (typeof answers.free.value === 'number' || hasCount(answers.free, run.taking)) ? [tokenGap] : [],
     run: failure ? runOf(harness, wrapper) : run,
     hasRelease: deletes.test(harness.project.main.code),
@@ -122,7 +127,13 @@ function decorating(harness: Harness, entry: LockEntry): WrapperCandidate {
   ];
   const { choices, run } = findArguments(harness, entry, linesOf);
   const wrapper = functionOf([...preparedLines(entry, choices), ...linesOf(choices)]);
-  return { wrapper, words: `@${entry.name}`, run, hasRelease: deletes.test(entry.take.body) };
+  return {
+    wrapper,
+    words: `@${entry.name}`,
+    run,
+    ...assumedBy(entry, choices),
+    hasRelease: deletes.test(entry.take.body),
+  };
 }
 
 /** How the result of an acquire arrives: returned, after an error in a callback, or as all that a callback gets. */
@@ -175,7 +186,7 @@ function pair(harness: Harness, entry: LockEntry, form: (typeof resultForms)[num
     wrapper: wrapperWith(call?.text),
     words: call ? `${entry.name} and ${call.name}` : entry.name,
     run: own,
-    assumed: assumedBy(entry, choices),
+    ...assumedBy(entry, choices),
     gaps,
     hasRelease: call !== undefined,
   });

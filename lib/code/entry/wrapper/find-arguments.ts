@@ -56,12 +56,15 @@ export const leaseSettingIn = (code: string): string | undefined =>
   /\bprocess\.env\.(\w*(?:TTL|EXPIR|LEASE|LOCK_TIMEOUT)\w*)\b(?![^;\n]*(\|\||\?\?))/.exec(code)?.[1];
 
 /** What the wrapper takes for granted about the caller. */
-export function assumedBy({ holder, take }: LockEntry, choices: ArgumentChoices): readonly string[] {
+export function assumedBy(
+  { holder, take }: LockEntry,
+  choices: ArgumentChoices,
+): Record<'owners' | 'assumed', readonly string[]> {
   const owners = textsIn([...holder.preparations.flatMap(({ parameters }) => parameters), ...take.parameters])
     .filter((one) => argumentFor(one, choices)?.includes('ctx.id'))
-    .map(({ name }) => `Assumed that \`${name}\` differs for each call.`);
+    .map(({ name }) => name);
   const setting = choices.starts && leaseSettingIn(take.body);
-  return [...new Set(owners), ...(setting ? [`Assumed that \`${setting}\` is set to the lease.`] : [])];
+  return { owners: [...new Set(owners)], assumed: setting ? [`Assumed that \`${setting}\` is set to the lease.`] : [] };
 }
 
 /** If no arguments work, it is the first run, which tells why. */

@@ -100,6 +100,20 @@ export function runOf(harness: Harness, wrapper: string, flipped: string | null 
   }
 }
 
+/** With the marks of the code that it reaches, in order. No search judges it, so that code still counts as never run. */
+export function runAside(
+  harness: Harness,
+  wrapper: string,
+  flipped: string | null = null,
+): WrapperRun & { readonly marks: readonly string[] } {
+  const before = harness.sandbox?.marks() ?? [];
+  harness.sandbox?.setMarks([]);
+  const run = runOf(harness, wrapper, flipped);
+  const marks = harness.sandbox?.marks() ?? [];
+  harness.sandbox?.setMarks(before);
+  return { ...run, marks };
+}
+
 /** Timers keep their length, and messages take no time. */
 const timing = { msPerTick: 10, lease: 30, maxSteps: 200 };
 const callsOf = (actions: readonly CodeAction[]): Calls => requestsOf({ actions }).flatMap(({ calls }) => calls);

@@ -96,11 +96,11 @@ test('without --property, the answer comes first: the bug, its run and its repai
   );
 });
 
-test('a terminal shows what holds so far, and erases it before the answer', async () => {
-  const { all, lines } = await told(getThenDelete, `${small} --fault pause:1`, true);
+test('a terminal shows what holds so far, and erases it before it prints more', async () => {
+  const { all } = await told(getThenDelete, `${small} --fault pause:1`, true);
   const erase = 'stderr: \r\u001b[K';
   expect(all).toContain(`${erase}Holds so far, with a pause: a waiting client gets the lock`);
-  expect(all[all.indexOf(lines[0]) - 1]).toBe(erase);
+  expect(all[all.findLastIndex((line) => line.includes('Holds so far')) + 1]).toBe(erase);
 });
 
 test('a bug that is found later is “1 more bug”', async () => {
