@@ -8,11 +8,11 @@ import { type CallSite, callSitesIn, callsParameter, commandsAmong, withCallers 
 import { type CompiledFile, markOf } from '../source/marks.ts';
 import { nameOf } from '../source/names.ts';
 import { ancestorsOf, isFunction, isInside, lineAt, nodesIn, type Syntax, textOf } from '../source/syntax.ts';
-import { grantsBeside } from './grants.ts';
-import { isBookkeeping, isForOtherKey, type LockUse } from './other-writes.ts';
+import { grantsBeside } from './coverage/grants.ts';
+import { isBookkeeping, isForOtherKey, type LockUse } from './coverage/other-writes.ts';
+import { workStartsBeside } from './coverage/work-starts.ts';
 import type { Runner } from './runner.ts';
 import { type CodeTrial, requestsOf } from './trial.ts';
-import { workStartsBeside } from './work-starts.ts';
 
 type Place = Pick<CallSite, 'file' | 'node'>;
 type Known = { readonly runner: Runner; readonly lockKey: string | null; readonly alone: CodeTrial };

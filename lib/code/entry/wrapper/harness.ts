@@ -100,7 +100,7 @@ export function runOf(harness: Harness, wrapper: string, flipped: string | null 
   }
 }
 
-/** With the marks of the code that it reaches, in order. No search judges it, so that code still counts as never run. */
+/** Adds the marks that it reaches, in order. No search judges it, so that code still counts as never run. */
 export function runAside(
   harness: Harness,
   wrapper: string,

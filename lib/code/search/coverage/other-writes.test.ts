@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { around, client } from '../entry/locks.fixture.ts';
-import { firstVerdictOf } from '../verdicts.fixture.ts';
+import { around, client } from '../../entry/locks.fixture.ts';
+import { firstVerdictOf } from '../../verdicts.fixture.ts';
 
 const headlineWith = (body, start = '') =>
   firstVerdictOf({

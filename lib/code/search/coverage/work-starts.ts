@@ -1,8 +1,8 @@
 // The places at which the code could start its work, perhaps only after an error that no run has thrown.
-import { argumentsOf } from '../source/calls.ts';
-import type { CallSite } from '../source/lock-code.ts';
-import { nameOf } from '../source/names.ts';
-import { ancestorsOf, isFunction, isInside, nodesIn, type Syntax, textOf } from '../source/syntax.ts';
+import { argumentsOf } from '../../source/calls.ts';
+import type { CallSite } from '../../source/lock-code.ts';
+import { nameOf } from '../../source/names.ts';
+import { ancestorsOf, isFunction, isInside, nodesIn, type Syntax, textOf } from '../../source/syntax.ts';
 import { canEnd } from './grants.ts';
 
 /** In the outermost function around `call`, where the work has one of the `names`. */

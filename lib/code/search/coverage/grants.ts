@@ -1,7 +1,7 @@
 // The places at which a function that takes the lock could go on as if it had it, without a further command.
-import type { CallSite } from '../source/lock-code.ts';
-import { isYes, returnedBy } from '../source/marks.ts';
-import { ancestorsOf, childrenOf, isFunction, isInside, nodesIn, type Syntax, textOf } from '../source/syntax.ts';
+import type { CallSite } from '../../source/lock-code.ts';
+import { isYes, returnedBy } from '../../source/marks.ts';
+import { ancestorsOf, childrenOf, isFunction, isInside, nodesIn, type Syntax, textOf } from '../../source/syntax.ts';
 
 /** `call` leads to the command that takes the lock. `works` are the calls of the work. */
 export function grantsBeside(

@@ -1,9 +1,9 @@
 // Tells which writes are about something other than the lock, such as a cache or metrics.
-import { argumentsOf } from '../source/calls.ts';
-import { type CallSite, withCallers } from '../source/lock-code.ts';
-import type { CompiledFile } from '../source/marks.ts';
-import { nameOf } from '../source/names.ts';
-import { isInside, nodesIn, type Syntax, textOf } from '../source/syntax.ts';
+import { argumentsOf } from '../../source/calls.ts';
+import { type CallSite, withCallers } from '../../source/lock-code.ts';
+import type { CompiledFile } from '../../source/marks.ts';
+import { nameOf } from '../../source/names.ts';
+import { isInside, nodesIn, type Syntax, textOf } from '../../source/syntax.ts';
 
 /** What the runs have shown of the lock. */
 export type LockUse = {
