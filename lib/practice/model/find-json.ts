@@ -1,10 +1,25 @@
-// Finds JSON in a reply that may also have prose, code fences and curly quotes. It uses no library for repairs:
-// jsonrepair guesses at lost text, and takes many seconds over unmatched quotes.
+// Finds JSON in a reply that may also have prose, code fences, citation marks and curly quotes. JSON5 reads loose
+// syntax without guessing. jsonrepair would close a cut-off reply, and takes many seconds over unmatched quotes.
+import JSON5 from 'json5';
 
 export type JsonFields = Readonly<Record<string, unknown>>;
 
-/** Each try reads the whole text again. */
-const maxTries = { starts: 4, ends: 4 };
+/** `after` is the rest of the reply. */
+export type FoundJson = { readonly value: JsonFields; readonly after: string };
+
+/** Each try can read the whole text again. */
+const maxTries = 40;
+
+/** Those of Gemini and ChatGPT. A bare `[1]` is not among them, since Lua has `KEYS[1]`. */
+const citationMark =
+  / ?(?:\[cite(?:_start|_end|:[\d ,–-]+)\]|【\d[^【】"]{0,80}】|:contentReference\[oaicite:\d+\]\{index=\d+\}|\ue200[\w\ue202-]+\ue201)/g;
+
+/** After a key, an object is only a part of something that could not be read. */
+const objectStart =
+  /(?<!(?:^|[{,])\s{0,40}["'“”][\w-]{1,60}["'“”] ?: ?(?:\[\s{0,40})?)(?:\[\s*)?\{(?=\s*(?:\/[/*]|["'“”„]?[\w-]+["'“”]? ?:))/;
+
+/** Texts and comments are matched whole, so that the brackets and colons in them do not count. */
+const token = /"(?:[^"\\]|\\.)*"?|'(?:[^'\\]|\\.)*'?|\/\/[^\n]*|\/\*.*?(?:\*\/|$)|[{}[\]:]/gs;
 
 /** A quotation can have quotes of its own, so a text ends only before the next key or a closing brace. */
 const field = /["“”„]([\w-]+)["“”] ?: ?(?:["“”„](.*?)(?:(?<!\\)["“”](?= ?(?:, ?["“”„][\w-]+["“”] ?:|,? ?\}))|$))?/g;
@@ -14,48 +29,62 @@ const unescaped = (text: string): string =>
     sign.length > 1 ? JSON.parse(`"${sign}"`) : '',
   );
 
-/** Undoes what a chat's page does to JSON: curly quotes, lost backslashes, hard spaces and broken lines. */
+/** Undoes what a chat's page does to JSON: curly quotes, lost backslashes and broken lines. */
 const repaired = (json: string): string =>
   json
     .replace(/\s+/g, ' ')
-    .replace(field, (_, key, text) => `"${key}":${text === undefined ? '' : JSON.stringify(unescaped(text))}`)
-    .replace(/, ?\}/g, '}');
+    .replace(field, (_, key, text) => `"${key}":${text === undefined ? '' : JSON.stringify(unescaped(text))}`);
 
-const keyCountOf = (json: string): number => json.replace(/"(?:[^"\\]|\\.)*"/g, '').split(':').length - 1;
+const keyCountOf = (json: string): number => json.match(token)?.filter((one) => one === ':').length ?? 0;
 
-function parsed(json: string): JsonFields | null {
-  for (const prepare of [String, repaired]) {
-    try {
-      const prepared = prepare(json);
-      const value = JSON.parse(prepared);
-      // Of a repeated key only the last value is left, which could hide a flaw.
-      if (!Array.isArray(value) && keyCountOf(prepared) === keyCountOf(JSON.stringify(value))) return value;
-    } catch {
-      // The next way may read it.
-    }
+/** The text up to the bracket that closes its first one. Empty if it is cut off, or nested deeper than any reply. */
+function bracketedPartOf(text: string): string {
+  const maxDepth = 10;
+  let depth = 0;
+  for (const { 0: sign, index } of text.matchAll(token)) {
+    if (sign === '{' || sign === '[') depth += 1;
+    if (sign === '}' || sign === ']') depth -= 1;
+    if (depth === 0) return text.slice(0, index + 1);
+    if (depth > maxDepth) break;
   }
-  return null;
+  return '';
 }
 
-/** The objects that start with one of `keys`, the last one first. A model's thinking is left out. */
-export function findObjects(reply: string, keys: readonly string[]): readonly JsonFields[] {
-  const text = reply.replace(/^\s*<think>.*?(?:<\/think>|$)/s, '');
-  const starts = [...text.matchAll(/\{\s*["'“”„‘]?([\w-]+)/g)].flatMap((match) =>
-    keys.includes(match[1]!) ? match.index : [],
-  );
-  const ends = [...text.matchAll(/\}/g)].map(({ index }) => index + 1);
-  return starts
-    .slice(-maxTries.starts)
-    .reverse()
-    .flatMap((start) => {
-      const later = ends.filter((end) => end > start);
-      const next = starts.find((one) => one > start) ?? text.length;
-      // The next start may be another object, or a quotation within this one.
-      const tried = [...later.filter((end) => end <= next).slice(-maxTries.ends), ...later.slice(-1)];
-      for (const end of new Set(tried.reverse())) {
-        const found = parsed(text.slice(start, end));
-        if (found) return [found];
-      }
-      return [];
-    });
+function leadingJsonOf(text: string): FoundJson | null {
+  const json = bracketedPartOf(text);
+  try {
+    const value = JSON5.parse(json);
+    // Of a repeated key only the last value is left, which could hide a flaw.
+    return keyCountOf(json) === keyCountOf(JSON.stringify(value)) ? { value, after: text.slice(json.length) } : null;
+  } catch {
+    return null;
+  }
 }
+
+/** Some servers put the opening tag into the prompt. The closing one then ends a line, which it cannot do in JSON. */
+export const withoutThinking = (reply: string): string =>
+  reply.replace(/^\s*<think>.*?(?:<\/think>|$)|^.*?<\/think>\n/s, '');
+
+/** The outermost objects, or lists of objects, in their order. A model's thinking is left out. */
+export function findJson(reply: string): readonly FoundJson[] {
+  const found: FoundJson[] = [];
+  let rest = withoutThinking(reply)
+    .replace(citationMark, '')
+    // The marks of a block quote, and spaces without width.
+    .replace(/^> |\u200b/gm, '')
+    // JSON5 prints a warning about these.
+    .replace(/[\u2028\u2029]/g, '\n');
+  for (let tries = 0; tries < maxTries; tries += 1) {
+    const start = objectStart.exec(rest);
+    if (!start) break;
+    const text = rest.slice(start.index);
+    const one = leadingJsonOf(text) ?? leadingJsonOf(repaired(text));
+    if (one) found.push(one);
+    rest = one?.after ?? text.slice(start[0].length);
+  }
+  return found;
+}
+
+/** The value and every object within it, the outer ones first. */
+export const objectsIn = (value: unknown): readonly JsonFields[] =>
+  typeof value === 'object' && value !== null ? [value as JsonFields, ...Object.values(value).flatMap(objectsIn)] : [];

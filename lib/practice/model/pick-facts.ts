@@ -2,7 +2,7 @@
 // invent one.
 import { z } from 'zod';
 import { type MockTopic, topics } from '../interview/mock.ts';
-import { findObjects } from './find-json.ts';
+import { findJson } from './find-json.ts';
 import { type ModelRequest, strictObject } from './request.ts';
 
 export function factsRequest(
@@ -25,6 +25,6 @@ const replySchema = z.object({ topics: z.array(z.enum(topics)) });
 
 /** Null for a bad reply. */
 export function pickedTopicsIn(reply: string): readonly MockTopic[] | null {
-  const { data } = replySchema.safeParse(findObjects(reply, ['topics'])[0]);
+  const { data } = replySchema.safeParse(findJson(reply).findLast(({ value }) => 'topics' in value)?.value);
   return data ? [...new Set(data.topics)] : null;
 }
