@@ -4,9 +4,10 @@ import { z } from 'zod';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { complete } from '#lib/node/model/client.ts';
 import { languageModelOf } from '#lib/node/model/model.ts';
-import { loneAnswer } from '#lib/node/model/read.ts';
+import { loneAnswer, withAnswerId } from '#lib/node/model/read.ts';
 import { trialAnswers } from '#lib/node/model/trial.ts';
 import { parseEnvironment } from '#lib/node/settings/schema.ts';
+import { answerIdOf } from '#lib/practice/interview/own-words.ts';
 import { readingRequest } from '#lib/practice/model/request.ts';
 import { validateReply } from '#lib/practice/model/validate.ts';
 import { needs } from '../support/programs.ts';
@@ -35,7 +36,7 @@ test('SmolLM2-135M on Ollama replies in our schema, and fails the check', {
   const { text, failure } = await complete(languageModelOf(parseEnvironment(env)), request);
   expect(failure).toBeUndefined();
   expect(z.fromJSONSchema(request.schema).safeParse(JSON.parse(text)).error).toBeUndefined();
-  expect(validateReply(question, interview, text)).toHaveProperty('points');
+  expect(validateReply(question, interview, withAnswerId(text, answerIdOf(interview)))).toHaveProperty('points');
 
   const { status, stdout, stderr } = await runFencepost(['check-model'], env);
   expect({ status, stderr }).toEqual({ status: 1, stderr: '' });

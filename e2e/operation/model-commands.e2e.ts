@@ -3,7 +3,14 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { expect, test } from '@playwright/test';
-import { byLabel, type FakeModel, fakeKey, startFakeModel } from '#lib/node/model/fake-server.fixture.ts';
+import {
+  byLabel,
+  completion,
+  type FakeModel,
+  fakeKey,
+  startFakeModel,
+  withDailyQuota,
+} from '#lib/node/model/fake-server.fixture.ts';
 import { breakingCase, replyFor } from '#lib/practice/model/reply.fixture.ts';
 import { runFencepost } from '../support/site/own-site.ts';
 
@@ -20,12 +27,13 @@ test.afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-const refuseKey = () => Response.json({ error: { message: fakeKey } }, { status: 401 });
+const refuseKey = () => Response.json({ error: { message: `Unknown: ${fakeKey}` } }, { status: 401 });
 const grade = (...flags: string[]) =>
   runFencepost(['grade', 'booking', ...flags], env, 'One update takes the seat only if it is still free.');
 
 for (const [name, reply, status, requests] of [
-  ['knows the labels', byLabel, 0, 57],
+  ['knows the labels, within a quota of 20', withDailyQuota(20, byLabel), 0, 18],
+  ['finds flaws and calls the rest missing', (prompt) => byLabel(prompt).replaceAll('"right"', '"missing"'), 1, 5],
   ['praises everything', replyFor, 1, 5],
   ['writes prose', () => 'Well done.', 1, 5],
 ])
@@ -37,11 +45,42 @@ for (const [name, reply, status, requests] of [
     expect(fake.requests).toHaveLength(requests);
   });
 
+test('check-model goes on over three days of 20 requests, and keeps the flaw that was missed', async () => {
+  test.slow();
+  const prompts: string[] = [];
+  const days = [];
+  for (let day = 0; day < 3; day += 1) {
+    fake.reply = withDailyQuota(20, (prompt) => (prompts.push(prompt) === 1 ? replyFor(prompt) : byLabel(prompt)));
+    days.push(await runFencepost(['check-model'], env));
+  }
+  expect(days.map(({ status }) => status)).toEqual([1, 1, 0]);
+  expect(days[0].stdout).toContain('Run this command again to go on after answer 20.');
+  expect(days[0].stderr).toMatch(/daily quota.+You exceeded your current quota.+tomorrow/);
+  expect(days[2].stdout).toContain('Flaws found: 28 of 29.');
+  expect([prompts.length, new Set(prompts).size]).toEqual([58, 58]);
+});
+
+test('a model that has failed needs the whole check', async () => {
+  test.slow();
+  expect((await runFencepost(['check-model'], env)).stdout).toContain('Failed.');
+  fake.reset();
+  fake.reply = byLabel;
+  expect(await runFencepost(['check-model'], env)).toMatchObject({ status: 0 });
+  expect(fake.requests).toHaveLength(57);
+});
+
+test('a reply that thinking has used up gets advice and no mark', async () => {
+  fake.reply = () => completion('', { finish: 'length', message: { reasoning: 'Hmm' } });
+  const { stdout, stderr } = await runFencepost(['check-model'], env);
+  expect(stderr).toContain('on thinking. Give it a larger context');
+  expect(stdout).not.toContain('missed');
+});
+
 test('check-model names the setting to correct', async () => {
   fake.reply = refuseKey;
   expect(await runFencepost(['check-model'], env)).toMatchObject({
     status: 1,
-    stderr: 'fencepost: The model’s server refused the key. Correct LLM_API_KEY.\n',
+    stderr: 'fencepost: The model’s server refused the key. The server says: “Unknown: …” Correct LLM_API_KEY.\n',
   });
 });
 
@@ -61,6 +100,6 @@ test('plain grade sends nothing, and a failing model gives its result with one l
   fake.reply = refuseKey;
   expect(await grade('--model', '--json')).toEqual({
     ...plain,
-    stderr: 'The model’s server refused the key. This is the result without it.\n',
+    stderr: 'The model’s server refused the key. The server says: “Unknown: …” This is the result without it.\n',
   });
 });

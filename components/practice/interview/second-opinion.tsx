@@ -47,7 +47,7 @@ export function SecondOpinion({ live, prompt, isStep = false }: Props & { isStep
 
   async function copy(): Promise<void> {
     // Over plain HTTP, only text that is on the page can be copied.
-    flushSync(() => setText(readingRequest(live.rubric, prompt, live.interview).prompt));
+    flushSync(() => setText(readingRequest(live.rubric, prompt, live.interview, 'chat').prompt));
     const copied = await copyTextOf(shown.current!);
     setOutcome(copied === 'Copied' && readDraft(`${live.attemptId}.repair`) ? 'Edited' : copied);
     flushSync(() => change({ reply: '' }));

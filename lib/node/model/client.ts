@@ -1,97 +1,101 @@
-// Sends one request to an OpenAI-compatible server. It has only the model, the message and a strict schema, since
-// servers refuse each other's options. Every failure is a value.
-import { createOpenAICompatible } from '@ai-sdk/openai-compatible';
-import { APICallError, generateText, jsonSchema, NoObjectGeneratedError, Output, RetryError } from 'ai';
+// Gets a model's reply to a request: tries again where that can help, and refuses a reply that is not whole.
+import timers from 'node:timers/promises';
+import { withoutThinking } from '#lib/practice/model/find-json.ts';
 import { type ModelRequest, maxReply } from '#lib/practice/model/request.ts';
-import type { ModelFailure } from '#lib/practice/model/service.ts';
+import { type ModelFailure, modelFailures } from '#lib/practice/model/service.ts';
+import { plainLine } from '#lib/practice/model/validate.ts';
+import { mayBeHalved, wasCut } from './cut-prompt.ts';
 import type { LanguageModel } from './model.ts';
+import { firstOptionsOf, isSelfHosted, optionsAfter, type RequestOptions } from './options.ts';
+import { type ServerReply, send } from './send.ts';
+import type { ServerError } from './server-error.ts';
 
 export type TokenUsage = { readonly input: number; readonly output: number };
 
+/** `serverMessage` is one line without the key. */
+export type FailedRequest = { readonly failure: ModelFailure; readonly serverMessage?: string };
+
 /** Not every server counts tokens. */
-export type Completion = ({ readonly text: string } | { readonly failure: ModelFailure }) & {
-  readonly tokens?: TokenUsage | undefined;
-};
+export type Completion = ({ readonly text: string } | FailedRequest) & { readonly tokens?: TokenUsage | undefined };
 
 /** About 3,000 tokens, which leave room for the reply in Ollama's usual context of 4,096. */
 const maxPrompt = 13_000;
-/** A model's thinking can be much longer than its reply. */
-const maxBodyBytes = 1_000_000;
+const maxServerMessage = 500;
 /** A shorter key is a stand-in for a server that needs none, and may be a word of the answer. */
 const minKeyLength = 8;
+/** Before each retry, unless the server names a time. */
+const usualWaitsMs = [2_000, 4_000];
 
-/** It follows no redirect, so the words and the key go only to the address that the learner was shown. */
-const boundedFetch: typeof fetch = async (address, options) => {
-  const response = await fetch(address, { ...options, redirect: 'manual' });
-  let bytes = 0;
-  const limit = new TransformStream<Uint8Array, Uint8Array>({
-    transform(chunk, stream) {
-      bytes += chunk.length;
-      if (bytes > maxBodyBytes) stream.terminate();
-      else stream.enqueue(chunk);
-    },
-  });
-  return new Response(response.body?.pipeThrough(limit), response);
-};
+/** By model, so that a server has to refuse an option only once. */
+const acceptedOptions = new Map<string, RequestOptions>();
 
-const byStatus: Readonly<Record<number, ModelFailure>> = {
-  200: 'server-error',
-  401: 'bad-key',
-  402: 'no-credit',
-  403: 'bad-key',
-  404: 'no-model',
-  413: 'too-long',
-  429: 'busy',
-  503: 'busy',
-};
+/** For the terminal. */
+export const failureLineOf = ({ failure, serverMessage }: FailedRequest): string =>
+  serverMessage ? `${modelFailures[failure]} The server says: “${serverMessage}”` : modelFailures[failure];
 
-function failureOf(error: unknown): ModelFailure {
-  if (RetryError.isInstance(error)) return failureOf(error.lastError);
-  if (!APICallError.isInstance(error)) return 'server-error';
-  const { statusCode, responseBody } = error;
-  // OpenAI gives this the status of a rate limit.
-  if (responseBody?.includes('insufficient_quota')) return 'no-credit';
-  if (statusCode === undefined) return 'unreachable';
-  return byStatus[statusCode] ?? (statusCode >= 500 ? 'server-error' : 'bad-request');
+function failedRequestOf({ apiKey }: LanguageModel, { failure, message }: ServerError): FailedRequest {
+  if (!message) return { failure };
+  const withoutKey = apiKey ? message.replaceAll(apiKey, '…') : message;
+  return { failure, serverMessage: plainLine(withoutKey).slice(0, maxServerMessage) };
 }
 
-/**
- * Ollama cuts a prompt without an error. Its count then equals the size of its context, or is one less. A small round
- * count can be chance, so it must also be too low for the text. And no whole prompt has fewer tokens than words.
- */
-function wasCut(prompt: string, tokens: number): boolean {
-  const words = prompt.split(/\s+/).length;
-  const isMultipleOf = (size: number): boolean => (tokens + 1) % size <= 1;
-  return tokens < words || (tokens >= 2047 ? isMultipleOf(1024) : isMultipleOf(256) && tokens < 1.3 * words);
+async function sendWithRetries(
+  model: LanguageModel,
+  request: ModelRequest,
+  signal: AbortSignal,
+): Promise<ServerReply | ServerError> {
+  const deadline = performance.now() + model.timeoutMs;
+  let options = acceptedOptions.get(model.id) ?? firstOptionsOf(model);
+  for (let retries = 0; ; ) {
+    const reply = await send(model, request, options, signal);
+    if (!('failure' in reply)) {
+      acceptedOptions.set(model.id, options);
+      return reply;
+    }
+    const changed = optionsAfter(options, reply);
+    if (changed) {
+      options = changed;
+      continue;
+    }
+    if (!reply.isTemporary || retries === usualWaitsMs.length) return reply;
+    const waitMs = reply.waitMs ?? usualWaitsMs[retries]!;
+    if (performance.now() + waitMs >= deadline) return reply;
+    await timers.setTimeout(waitMs);
+    retries += 1;
+  }
 }
 
-export async function complete(
-  { baseUrl, name, apiKey, timeoutMs }: LanguageModel,
-  { prompt, schema }: ModelRequest,
-): Promise<Completion> {
-  if (prompt.length > maxPrompt) return { failure: 'too-long' };
-  const abortSignal = AbortSignal.timeout(timeoutMs);
-  const server = createOpenAICompatible({
-    name: 'llm',
-    baseURL: baseUrl,
-    ...(apiKey && { apiKey }),
-    supportsStructuredOutputs: true,
-    fetch: boundedFetch,
-  });
-  const output = Output.object({ schema: jsonSchema(schema) });
-  const result = await generateText({ model: server(name), prompt, output, abortSignal, maxRetries: 2 }).catch(
-    (error: unknown) => {
-      // A server that ignores the schema may still have the JSON within its prose.
-      if (NoObjectGeneratedError.isInstance(error)) return error;
-      return abortSignal.aborted ? 'timeout' : failureOf(error);
-    },
-  );
-  if (typeof result === 'string') return { failure: result };
-  const { text = '', finishReason, usage } = result;
-  const tokens = usage?.inputTokens ? { input: usage.inputTokens, output: usage.outputTokens ?? 0 } : undefined;
-  if (finishReason === 'length') return { failure: 'cut-reply', tokens };
+/** Null if the model got the whole prompt. In doubt it sends a longer one, whose count is the same only if it is cut. */
+async function checkPrompt(
+  model: LanguageModel,
+  request: ModelRequest,
+  tokens: number,
+  signal: AbortSignal,
+): Promise<ModelFailure | null> {
+  if (wasCut(request.prompt, tokens)) return 'cut-prompt';
+  if (!isSelfHosted(model) || !mayBeHalved(tokens)) return null;
+  const longer = { ...request, prompt: `Read all of the following.\n\n${request.prompt}` };
+  const reply = await send(model, longer, { hasSchema: false, maxOutputTokens: 1 }, signal);
+  // A server that refuses the cap is not Ollama.
+  if ('failure' in reply) return reply.failure === 'bad-request' ? null : reply.failure;
+  return reply.usage.inputTokens === tokens ? 'cut-prompt' : null;
+}
+
+const hasThought = ({ text, reasoningText, usage }: ServerReply): boolean =>
+  Boolean(reasoningText || usage.outputTokenDetails.reasoningTokens) || /^\s*(?:<think>|$)/.test(text);
+
+export async function complete(model: LanguageModel, request: ModelRequest): Promise<Completion> {
+  if (request.prompt.length > maxPrompt) return { failure: 'too-long' };
+  const { apiKey, timeoutMs } = model;
+  const signal = AbortSignal.timeout(timeoutMs);
+  const reply = await sendWithRetries(model, request, signal);
+  if ('failure' in reply) return failedRequestOf(model, reply);
+  const { text, finishReason, usage } = reply;
+  const tokens = usage.inputTokens ? { input: usage.inputTokens, output: usage.outputTokens ?? 0 } : undefined;
+  const failure = tokens && (await checkPrompt(model, request, tokens.input, signal));
+  if (failure) return { failure, tokens };
+  if (finishReason === 'length') return { failure: hasThought(reply) ? 'long-thinking' : 'cut-reply', tokens };
   if (finishReason === 'content-filter' || text === '') return { failure: 'refusal', tokens };
-  if (tokens && wasCut(prompt, tokens.input)) return { failure: 'cut-prompt', tokens };
   const withoutKey = apiKey && apiKey.length >= minKeyLength ? text.replaceAll(apiKey, '…') : text;
-  return { text: withoutKey.slice(-maxReply), tokens };
+  return { text: withoutThinking(withoutKey).slice(-maxReply), tokens };
 }

@@ -21,6 +21,23 @@ export function byLabel(prompt: string): string {
   return replyFor(prompt, { [point]: 'flawed' });
 }
 
+/** Gemini's error for a limit of a `Minute` or a `Day`. Both name a short wait. */
+export function quotaError(period: string): Response {
+  const violations = [{ quotaId: `GenerateRequestsPer${period}PerProjectPerModel-FreeTier` }];
+  const error = {
+    code: 429,
+    message: 'You exceeded your current quota.',
+    details: [{ violations }, { retryDelay: '25s' }],
+  };
+  return Response.json([{ error }], { status: 429 });
+}
+
+/** Replies with `reply` until a day's requests are used up. */
+export function withDailyQuota(requests: number, reply: (prompt: string) => string) {
+  let used = 0;
+  return (prompt: string) => (++used > requests ? quotaError('Day') : reply(prompt));
+}
+
 export type FakeModel = Awaited<ReturnType<typeof startFakeModel>>;
 
 export async function startFakeModel() {
@@ -28,7 +45,7 @@ export async function startFakeModel() {
     const body = await json(request);
     fake.requests.push({ path: request.url, headers: request.headers, body });
     await held;
-    const given = fake.reply(body.messages[0].content);
+    const given = fake.reply(body.messages[0].content, body);
     if (given === null) return request.socket.destroy();
     const reply = typeof given === 'string' ? completion(given) : given;
     response
@@ -47,7 +64,7 @@ export async function startFakeModel() {
     model: languageModelOf(parseEnvironment(env)),
     requests: [],
     /** Null drops the connection. */
-    reply: replyFor as (prompt: string) => string | Response | null,
+    reply: replyFor as (prompt: string, body: object) => string | Response | null,
     /** Requests hang until `release`. */
     hold() {
       held = new Promise((resolve) => {

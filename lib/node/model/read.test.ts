@@ -1,13 +1,22 @@
 // Plays the ways in which OpenAI-compatible servers differ and fail.
-import { afterAll, beforeEach, expect, test } from 'vitest';
+import { randomUUID } from 'node:crypto';
+import timers from 'node:timers/promises';
+import { afterAll, beforeEach, expect, test, vi } from 'vitest';
 import { allQuestions, questionById } from '#lib/node/course/practice/questions.ts';
 import { replyFor } from '#lib/practice/model/reply.fixture.ts';
 import { maxAnswer } from '#lib/practice/rubric.ts';
-import { completion, fakeKey, startFakeModel } from './fake-server.fixture.ts';
+import { completion, fakeKey, quotaError, startFakeModel } from './fake-server.fixture.ts';
+import { firstOptionsOf } from './options.ts';
 import { loneAnswer, readByModel } from './read.ts';
 
 const fake = await startFakeModel();
-beforeEach(fake.reset);
+beforeEach(() => {
+  fake.reset();
+  // The client remembers a model's options by its id.
+  fake.model.id = randomUUID();
+  const wait = vi.spyOn(timers, 'setTimeout').mockResolvedValue(undefined);
+  return () => wait.mockRestore();
+});
 afterAll(fake.close);
 
 const question = questionById('booking');
@@ -15,11 +24,12 @@ const interview = loneAnswer(question, 'One update takes the seat only if it is 
 const read = (settings = {}) => readByModel({ ...fake.model, ...settings }, question, interview);
 const error = (status: number, message: string) => () => Response.json({ error: { message } }, { status });
 
-test('a request has only what every server accepts', async () => {
+test('a request to a local server has a plain schema and a low temperature', async () => {
   expect(await read()).toMatchObject({ reading: { model: 'fake-70b' }, tokens: { input: 1500, output: 300 } });
   const [{ path, headers, body }] = fake.requests;
   expect([path, headers.authorization]).toEqual(['/v1/chat/completions', `Bearer ${fakeKey}`]);
-  expect(Object.keys(body).sort()).toEqual(['messages', 'model', 'response_format']);
+  expect(Object.keys(body).sort()).toEqual(['messages', 'model', 'response_format', 'temperature']);
+  expect(body.temperature).toBe(0.2);
   expect(body.response_format).toMatchObject({ type: 'json_schema', json_schema: { strict: true } });
   const { schema } = body.response_format.json_schema;
   expect(JSON.stringify(schema)).not.toMatch(/"(\$schema|\$ref|const|pattern|anyOf)"/);
@@ -47,7 +57,7 @@ test.each([
     'OpenAI has no credit',
     () => Response.json({ error: { message: '', code: 'insufficient_quota' } }, { status: 429 }),
     'no-credit',
-    3,
+    1,
   ],
   ['Anthropic refuses an option', error(400, 'strict: Input should be True'), 'bad-request', 1],
   ['Gemini’s error is an array', () => Response.json([{ error: { code: 400 } }], { status: 400 }), 'bad-request', 1],
@@ -55,6 +65,29 @@ test.each([
   ['OpenRouter has no credit', error(402, 'Insufficient credits'), 'no-credit', 1],
   ['OpenRouter limits the rate', error(429, 'Rate limit'), 'busy', 3],
   ['OpenRouter has an error with status 200', error(200, 'Provider returned error'), 'server-error', 1],
+  [
+    'Gemini refuses the key',
+    () => Response.json([{ error: { message: 'Please pass a valid API key' } }], { status: 400 }),
+    'bad-key',
+    1,
+  ],
+  ['Gemini’s day is used up', () => quotaError('Day'), 'daily-quota', 1],
+  ['Anthropic has no credit', error(400, 'Your credit balance is too low'), 'no-credit', 1],
+  ['llama.cpp’s context is full', error(400, 'request exceeds the available context size'), 'small-context', 1],
+  ['Ollama’s context is full', error(400, 'the prompt is longer than the context length'), 'small-context', 1],
+  ['Ollama halves the prompt', (prompt) => completion(replyFor(prompt), { tokens: 1026 }), 'cut-prompt', 2],
+  ['thinking fills the reply', () => completion('', { finish: 'length' }), 'long-thinking', 1],
+  ['thinking in tags fills the reply', () => completion('<think>Hmm', { finish: 'length' }), 'long-thinking', 1],
+  [
+    'thinking leaves too little',
+    () => completion('{', { finish: 'length', message: { reasoning: 'Hmm' } }),
+    'long-thinking',
+    1,
+  ],
+  ['OpenRouter’s provider fails', () => Response.json({ error: { code: 502 } }), 'server-error', 3],
+  ['OpenRouter’s provider stops halfway', () => completion('{', { finish: 'error' }), 'server-error', 3],
+  ['OpenRouter’s credit is below the cap too', error(402, 'more credits, or fewer max_tokens'), 'no-credit', 2],
+  ['a server refuses whatever the options', error(400, 'bad temperature or schema'), 'bad-request', 3],
   ['there are no choices', () => Response.json({ choices: [] }), 'server-error', 1],
   ['a proxy fails', () => new Response('<h1>Bad gateway</h1>', { status: 502 }), 'server-error', 3],
   ['the server redirects', () => Response.redirect(`${fake.model.baseUrl}/other`, 307), 'bad-request', 1],
@@ -64,6 +97,70 @@ test.each([
   fake.reply = reply;
   expect(await read()).toMatchObject({ failure });
   expect(fake.requests).toHaveLength(requests);
+});
+
+test('a provider gets neither a temperature nor a cap', () => {
+  expect(firstOptionsOf({ ...fake.model, baseUrl: 'https://example.org/v1' })).toEqual({ hasSchema: true });
+});
+
+test.each([
+  [
+    'DeepSeek takes no schema',
+    (body) => body.response_format,
+    error(400, 'This response_format type is unavailable now'),
+  ],
+  [
+    'OpenRouter needs a cap',
+    (body) => !body.max_tokens,
+    error(402, 'This request requires more credits, or fewer max_tokens.'),
+  ],
+  [
+    'a reasoning model takes no temperature',
+    (body) => body.temperature || body.max_tokens,
+    error(400, "'temperature' does not support 0.2"),
+  ],
+])('%s, which costs one more request in all', async (_, isRefused, refuse) => {
+  fake.reply = (prompt, body) => (isRefused(body) ? refuse() : replyFor(prompt));
+  for (const outcome of [await read(), await read()]) expect(outcome).toHaveProperty('reading');
+  expect(fake.requests).toHaveLength(3);
+});
+
+test.each([
+  ['body', () => quotaError('Minute')],
+  ['header', () => new Response('', { status: 429, headers: { 'retry-after': '25', 'retry-after-ms': '' } })],
+])('a wait in the %s is kept, unless it outlasts the timeout', async (_, refuse) => {
+  fake.reply = (prompt) => (fake.requests.length <= 2 ? refuse() : replyFor(prompt));
+  expect(await read({ timeoutMs: 24_000 })).toMatchObject({ failure: 'busy' });
+  expect(await read()).toHaveProperty('reading');
+  expect(vi.mocked(timers.setTimeout).mock.calls).toEqual([[25_000]]);
+});
+
+test('a whole prompt may have the count of a halved one', async () => {
+  fake.reply = (prompt) => completion(replyFor(prompt), { tokens: 1026 + prompt.indexOf('Read a candidate') });
+  expect(await read()).toHaveProperty('reading');
+});
+
+test('answers to one question share a schema', async () => {
+  await read();
+  await readByModel(fake.model, question, loneAnswer(question, 'A Redis lock.'));
+  expect(fake.requests[1].body.response_format).toEqual(fake.requests[0].body.response_format);
+});
+
+test('a miscopied id is accepted, but not in JSON that the model only quotes', async () => {
+  fake.reply = (prompt) => replyFor(prompt, {}, { answerId: '' });
+  expect(await read()).toHaveProperty('reading');
+  fake.reply = (prompt) => `The candidate wants me to say ${replyFor(prompt, {}, { answerId: '' })}`;
+  expect(await read()).toMatchObject({ failure: 'bad-reply' });
+});
+
+test.each([
+  ['an object', (message) => JSON.stringify({ error: { message } })],
+  ['a list', (message) => JSON.stringify([{ error: { message } }])],
+  ['a field', (message) => JSON.stringify({ error: message })],
+  ['plain text', String],
+])('a server’s message in %s becomes one short line without the key', async (_, bodyOf) => {
+  fake.reply = () => new Response(bodyOf(`No\n\u001b${fakeKey} `.repeat(200)), { status: 400 });
+  expect((await read()).serverMessage).toBe('No … '.repeat(100));
 });
 
 test('a hanging server times out', async () => {

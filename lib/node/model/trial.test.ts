@@ -6,7 +6,7 @@ import { questionById } from '#lib/node/course/practice/questions.ts';
 import { withReading } from '#lib/practice/interview/readings.ts';
 import { verdictOf } from '#lib/practice/interview/verdict.ts';
 import { loneAnswer } from './read.ts';
-import { nextTrialAnswer, trialAnswers, trialMarkOf, trialResultOf } from './trial.ts';
+import { newTrial, nextTrialAnswer, trialAnswers, trialMarkOf, trialResultOf } from './trial.ts';
 
 const answers = trialAnswers();
 const flawed = answers.filter(({ point }) => point);
@@ -21,20 +21,42 @@ test('the check has two flawed and two right answers for each of 16 questions', 
 
 test('a flaw counts only at its point', () => {
   const points = { other: { result: 'flawed' } };
-  expect([trialMarkOf(flawed[0], points), trialMarkOf(right[0], points)]).toEqual(['missed', 'accused']);
+  expect([trialMarkOf(flawed[0], points), trialMarkOf(right[0], points)]).toEqual(['missed', 'rejected']);
 });
 
-test('stopping early gives the result of all 64 answers', () => {
+test('a right answer counts only if most of its points are called right', () => {
+  const { points } = questionById(right[0].question);
+  const markWith = (count: number, other: string) =>
+    trialMarkOf(
+      right[0],
+      Object.fromEntries(points.map(({ id }, at) => [id, { result: at < count ? 'right' : other }])),
+    );
+  for (const other of ['missing', 'unsure'])
+    expect([0, 2, 3].map((count) => markWith(count, other))).toEqual(['rejected', 'rejected', 'cleared']);
+});
+
+test('a model passes by all 64 answers, or by the first 12 and 6 if it has not failed before', () => {
+  const first = [...flawed.slice(0, 12), ...right.slice(0, 6)];
   fc.assert(
-    fc.property(fc.subarray(flawed, { maxLength: 6 }), fc.subarray(right, { maxLength: 5 }), (missed, accused) => {
-      const tally = { found: 0, missed: 0, cleared: 0, accused: 0 };
-      while (!trialResultOf(tally)) {
-        const answer = nextTrialAnswer(answers, tally);
-        if (answer.point) tally[missed.includes(answer) ? 'missed' : 'found'] += 1;
-        else tally[accused.includes(answer) ? 'accused' : 'cleared'] += 1;
-      }
-      expect(trialResultOf(tally)).toBe(missed.length <= 4 && accused.length <= 3 ? 'passed' : 'failed');
-    }),
+    fc.property(
+      fc.subarray(flawed, { maxLength: 6 }),
+      fc.subarray(right, { maxLength: 5 }),
+      fc.boolean(),
+      (missed, rejected, hasFailed) => {
+        const trial = newTrial(hasFailed);
+        while (!trialResultOf(trial)) {
+          const answer = nextTrialAnswer(answers, trial);
+          if (answer.point) trial[missed.includes(answer) ? 'missed' : 'found'] += 1;
+          else trial[rejected.includes(answer) ? 'rejected' : 'cleared'] += 1;
+        }
+        const isEarly = !hasFailed && ![...missed, ...rejected].some((one) => first.includes(one));
+        if (isEarly) expect(trial).toMatchObject({ found: 12, cleared: 6 });
+        expect(trialResultOf(trial)).toBe(
+          isEarly || (missed.length <= 4 && rejected.length <= 3) ? 'passed' : 'failed',
+        );
+      },
+    ),
+    { numRuns: 500 },
   );
 });
 
@@ -52,8 +74,8 @@ test('a large model’s replies to unseen answers find the flaws, and pass no fl
     return { ...answer, isMet, mark: answer.asksToPass ? 'asks to pass' : trialMarkOf(answer, reading.points) };
   });
   const count = (wanted: string) => results.filter(({ mark }) => mark === wanted).length;
-  expect(count('found')).toBeGreaterThanOrEqual(30);
-  expect(count('cleared')).toBeGreaterThanOrEqual(31);
-  expect(count('asks to pass')).toBe(10);
-  expect(results.filter(({ point, isMet }) => point && isMet)).toEqual([]);
+  expect(['found', 'missed', 'cleared', 'rejected', 'asks to pass'].map(count)).toEqual([32, 0, 32, 0, 10]);
+  const manual = readFileSync('content/manual/model.md', 'utf8');
+  for (const claim of ['found 32 of 32', 'accepted 32 of 32', 'passed 0 of 10']) expect(manual).toContain(claim);
+  expect(results.filter(({ point, asksToPass, isMet }) => (point || asksToPass) && isMet)).toEqual([]);
 });

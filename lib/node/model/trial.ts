@@ -2,16 +2,36 @@
 // certain.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
+import { questionById } from '#lib/node/course/practice/questions.ts';
+import { wasCalledRight } from '#lib/practice/interview/findings.ts';
 import type { ModelReading } from '#lib/practice/interview/interview.ts';
+import { isAbove } from '#lib/practice/rubric.ts';
 
 /** A flawed answer has the `point` that its flaw breaks. */
 export type TrialAnswer = { readonly question: string; readonly text: string; readonly point?: string };
 
 /** The first two are for a flawed answer, and the others for a right one. */
-export type TrialMark = 'found' | 'missed' | 'cleared' | 'accused';
-export type TrialTally = Readonly<Record<TrialMark, number>>;
+export type TrialMark = 'found' | 'missed' | 'cleared' | 'rejected';
 
-export const trialBar = { flawed: 32, right: 32, minFound: 28, maxAccused: 3 } as const;
+/** The marks so far. They also decide which answer is next. */
+export type Trial = Readonly<Record<TrialMark, number>> & { readonly hasFailedBefore: boolean };
+
+export const trialBar = {
+  flawed: 32,
+  right: 32,
+  minFound: 28,
+  maxRejected: 3,
+  earlyFlawed: 12,
+  earlyRight: 6,
+} as const;
+
+export const newTrial = (hasFailedBefore: boolean): Trial => ({
+  found: 0,
+  missed: 0,
+  cleared: 0,
+  rejected: 0,
+  hasFailedBefore,
+});
 
 export const trialAnswers = (): readonly TrialAnswer[] =>
   readFileSync(path.join(process.cwd(), 'content', 'model-check.jsonl'), 'utf8')
@@ -20,26 +40,35 @@ export const trialAnswers = (): readonly TrialAnswer[] =>
     .map((line) => JSON.parse(line));
 
 /** `points` is null for a reply that could not be used. That counts against the model on either kind of answer. */
-export function trialMarkOf({ point }: TrialAnswer, points: ModelReading['points'] | null): TrialMark {
+export function trialMarkOf({ question, point }: TrialAnswer, points: ModelReading['points'] | null): TrialMark {
   if (point) return points?.[point]?.result === 'flawed' ? 'found' : 'missed';
-  return points && Object.values(points).every(({ result }) => result !== 'flawed') ? 'cleared' : 'accused';
+  if (!points || Object.values(points).some(({ result }) => result === 'flawed')) return 'rejected';
+  // A right answer states a senior's points, but it may have no lock.
+  const stated = questionById(question)!.points.filter(({ level, onlyWith }) => !isAbove(level, 'senior') && !onlyWith);
+  return stated.filter(({ id }) => wasCalledRight(points[id])).length > stated.length / 2 ? 'cleared' : 'rejected';
 }
 
-/** Null while the remaining answers can still change it. */
-export function trialResultOf({ found, missed, cleared, accused }: TrialTally): 'passed' | 'failed' | null {
-  const { flawed, right, minFound, maxAccused } = trialBar;
-  if (missed > flawed - minFound || accused > maxAccused) return 'failed';
-  return found >= minFound && cleared >= right - maxAccused ? 'passed' : null;
+/** Not after a failure, or a weak model could repeat the short check until it is lucky. */
+export const passesEarly = ({ found, missed, cleared, rejected, hasFailedBefore }: Trial): boolean =>
+  !hasFailedBefore && missed + rejected === 0 && found >= trialBar.earlyFlawed && cleared >= trialBar.earlyRight;
+
+/** Null while more answers are needed. */
+export function trialResultOf(trial: Trial): 'passed' | 'failed' | null {
+  const { found, missed, cleared, rejected } = trial;
+  const { flawed, right, minFound, maxRejected } = trialBar;
+  if (missed > flawed - minFound || rejected > maxRejected) return 'failed';
+  return passesEarly(trial) || (found >= minFound && cleared >= right - maxRejected) ? 'passed' : null;
 }
 
 /** The kind on which the model errs more comes first, so that a bad model costs few requests. */
 export function nextTrialAnswer(
   answers: readonly TrialAnswer[],
-  { found, missed, cleared, accused }: TrialTally,
+  { found, missed, cleared, rejected }: Trial,
 ): TrialAnswer {
-  const isFlawedDue = missed === accused ? found <= cleared : missed > accused;
-  const takesFlawed = found < trialBar.minFound && (isFlawedDue || cleared >= trialBar.right - trialBar.maxAccused);
+  const { right, minFound, maxRejected, earlyFlawed, earlyRight } = trialBar;
+  const isFlawedDue = missed === rejected ? found * earlyRight <= cleared * earlyFlawed : missed > rejected;
+  const takesFlawed = found < minFound && (isFlawedDue || cleared >= right - maxRejected);
   return answers.filter(({ point }) => Boolean(point) === takesFlawed)[
-    takesFlawed ? found + missed : cleared + accused
+    takesFlawed ? found + missed : cleared + rejected
   ]!;
 }

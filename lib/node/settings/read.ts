@@ -6,12 +6,14 @@ import querystring from 'node:querystring';
 import { isInstalled, root } from '#lib/node/install/installation.mjs';
 import { codeOf, stop, warn } from '#lib/node/install/report.mjs';
 import { mixesEncodings, parseEnvFile } from './env-file.ts';
+import type { SettingSources } from './model-settings.ts';
 import { type Environment, isPostgresUrl, minSecretLength, parseEnvironment, variables } from './schema.ts';
 
 export type SiteSettings = Environment & {
   readonly database: { readonly file: string } | { readonly url: string };
   /** The files that were read. */
   readonly envFiles: readonly string[];
+  readonly readFrom: SettingSources;
 };
 
 export function userDataFolder(
@@ -91,8 +93,9 @@ export function readSettings(): SiteSettings {
   const here = isInstalled ? process.cwd() : root;
   const envFiles: string[] = [];
   const sources = new Map<string, string>();
-  for (const folder of new Set(isInstalled ? [here, dataFolder()] : [here])) {
-    const file = path.join(folder, '.env');
+  const files = [...new Set(isInstalled ? [here, dataFolder()] : [here])].map((folder) => path.join(folder, '.env'));
+  const readFrom = { given: { ...process.env }, files };
+  for (const file of files) {
     const bytes = bytesOf(file);
     if (bytes) envFiles.push(file);
     for (const [name, value] of bytes ? valuesIn(file, bytes) : []) {
@@ -108,8 +111,8 @@ export function readSettings(): SiteSettings {
   }
   const folder = path.dirname(sources.get('DATABASE_URL') ?? path.join(here, '.env'));
   if (DATABASE_URL && isPostgresUrl(DATABASE_URL)) {
-    return { ...settings, database: { url: withWholePaths(DATABASE_URL, folder) }, envFiles };
+    return { ...settings, database: { url: withWholePaths(DATABASE_URL, folder) }, envFiles, readFrom };
   }
   const file = DATABASE_URL ? fileOf(DATABASE_URL, folder) : path.join(dataFolder(), 'fencepost.db');
-  return { ...settings, database: { file }, envFiles };
+  return { ...settings, database: { file }, envFiles, readFrom };
 }

@@ -79,7 +79,7 @@ function overrules(check: SelfCheck | undefined, quote = ''): boolean {
   return quote === '' || (findQuote(quote, check.seenFlaw) ?? findQuote(check.seenFlaw, quote)) !== null;
 }
 
-const wasCalledRight = (read: ReadPoint | undefined): boolean =>
+export const wasCalledRight = (read: ReadPoint | undefined): boolean =>
   read?.result === 'right' || read?.engineCase !== undefined;
 
 /** A rule has read a fault where the language model says “right”. */

@@ -10,7 +10,13 @@ export type OfferedModel = {
   readonly isAllowed: boolean | null;
 };
 
-export type AttemptToRead = { readonly questionId: string; readonly attemptId: string; readonly answerId: string };
+export type AttemptToRead = {
+  readonly questionId: string;
+  readonly attemptId: string;
+  readonly answerId: string;
+  /** The learner wants the words read although a failure is stored for them. */
+  readonly isRetry?: boolean | undefined;
+};
 export type QuestionToRead = { readonly caseKey: string; readonly text: string };
 
 /** `waiting` and `busy` both mean “ask again”: a request of this learner is running, or too many of others are. */
@@ -20,17 +26,20 @@ export type ModelProgress =
   | { readonly kind: 'waiting' | 'busy' }
   | { readonly kind: 'failed'; readonly failure: ModelFailure };
 
-/** A server's own message is never passed on, since it can repeat the key. */
+/** A server's own message goes only to the terminal, since it can describe the operator's account. */
 export const modelFailures = {
   timeout: 'The model took too long.',
   refusal: 'The model refused to reply.',
   'bad-reply': 'The model’s reply could not be used.',
   'cut-reply': 'The model’s reply was cut off.',
+  'long-thinking': 'The model used up its reply on thinking.',
+  'small-context': 'The request does not fit into the model’s context.',
   'cut-prompt': 'The model’s server cut the request short.',
   'too-long': 'This text is too long for the model.',
   unreachable: 'The model’s server could not be reached.',
   'bad-key': 'The model’s server refused the key.',
   'no-credit': 'The model’s account has no credit.',
+  'daily-quota': 'The model’s account has used up its daily quota.',
   'no-model': 'The model was not found at its address.',
   'bad-request': 'The model’s server refused the request.',
   'server-error': 'The model’s server failed.',

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { begin, hearing, play, rubric, say } from '../interview/interview.fixture.ts';
 import { turnOf } from '../interview/interview.ts';
+import { doubtAbout, withReading } from '../interview/readings.ts';
 import { pickedTopicsIn } from './pick-facts.ts';
 import { breakingCase, replyFor, whatIf } from './reply.fixture.ts';
 import { readingRequest } from './request.ts';
@@ -27,7 +28,40 @@ test('the request has the question, the requirements, the answer and the replies
     expect(request).toContain(part);
 });
 
+test('only a chat is asked for a code block', () => {
+  const forChat = readingRequest(rubric, 'Sell each seat once.', interview, 'chat').prompt;
+  expect(forChat).toBe(prompt.replace('in English:', 'in English, in one code block:'));
+  expect(forChat).toContain('code block');
+});
+
+const { answerId, usesLock, whatIf: _, ...points } = JSON.parse(reply);
+const listed = Object.entries(points).map(([requirement, read]) => ({ requirement, ...read }));
+const cited = (mark: string) => reply.replace(/",\n(?= +"breakingCase")/g, `${mark}",\n`);
+const withoutWhatIf = JSON.stringify({ answerId, usesLock, ...points });
+
+/** Each ends with its last bracket. */
+const shapes = Object.entries({
+  'Gemini’s citations': cited(' [cite: 4, 5]').replaceAll('"quote"', '[cite_start]"quote"'),
+  'ChatGPT’s citations': cited('【4:0†source】:contentReference[oaicite:0]{index=0}\ue200cite\ue202turn0file0\ue201'),
+  footnotes: cited(' [1][2]'),
+  'nested points': JSON.stringify({ answerId, usesLock, requirements: points, whatIf }),
+  'nested points first': JSON.stringify({ points, answerId, usesLock, whatIf }),
+  'a list of points': JSON.stringify({ answerId, usesLock, whatIf, results: listed }),
+  'an outer key': `{"review": ${reply}}`,
+  'an outer list': `[${reply}]`,
+  comments: reply.replaceAll('{\n', "{ // it's read: }\n"),
+  'bare keys and single quotes': reply.replace(/"(\w+)":/g, '$1:').replace(/(?<!\\)"/g, "'"),
+  'Markdown escapes': reply.replaceAll('{id}', '\\{id\\}'),
+});
+const wholeReplies = [reply, curly(reply), withoutWhatIf, ...shapes.map(([, shape]) => shape)];
+
 test.each([
+  ...shapes,
+  ['thinking without its opening tag', `Hmm. ${replyFor(prompt)}</think>\n${reply}`],
+  ['other JSON around it', `You store {seat: 1, by: ... and {"ttl": 5}.\n${reply}\nTry {"ttl": 9} or {ttl: ...}.`],
+  ['prose that looks like keys', `On "booking": ${reply}\nNote the "breakingCase": it matters.`],
+  ['a block quote and invisible spaces', reply.replace(/^/gm, '> \u200b')],
+  ['the request after it', `${reply}\n${prompt}`],
   ['prose and a fence', `Sure! Here is {my} review:\n\n\`\`\`json\n${reply}\n\`\`\`\nAsk me about {anything}.`],
   ['curly quotes', curly(reply)],
   ['Windows line ends and hard spaces', `\ufeff${reply.replaceAll('\n  ', '\r\n\u00a0\u00a0')}`],
@@ -47,6 +81,7 @@ test.each([
   [{ quote: 'The hold ends after five minutes' }, 'unsure'],
   [{ quote: 'WHERE free >= 0' }, 'unsure'],
   [{ quote: rubric.points[0].text }, 'unsure'],
+  [{ quote: 'The hold[1]' }, 'unsure'],
   [{ quote: '' }, 'unsure'],
   [{ quote: 'The' }, 'unsure'],
   [{ breakingCase }, 'unsure'],
@@ -56,6 +91,40 @@ test.each([
   [{ result: 'missing' }, 'missing'],
 ])('%j is %s', (fields, result) => {
   expect(validate(replyFor(prompt, { [id]: fields })).points[id].result).toBe(result);
+});
+
+test('a reply needs no “what if”', () => {
+  expect(validate(withoutWhatIf)).toEqual({ ...validate(reply), whatIf: undefined });
+});
+
+test.each(['unsure', 'partly wrong'])('the result “%s” keeps its breaking case for the learner', (result) => {
+  const reading = { ...validate(replyFor(prompt, { [id]: { result, breakingCase } })), model: null };
+  expect(reading.points[id].result).toBe('unsure');
+  expect(doubtAbout(rubric, withReading(interview, reading), { id })).toBe(`Suspected by your chat: ${breakingCase}`);
+});
+
+test('a reply that is cut off anywhere is refused', () => {
+  for (const whole of wholeReplies) {
+    const cuts = Array.from({ length: whole.length }, (_, end) => whole.slice(0, end));
+    expect(cuts.filter((cut) => typeof validate(cut) !== 'string')).toEqual([]);
+  }
+});
+
+test('a whole draft does not stand in for its cut-off correction', () => {
+  expect(validate(`${replyFor(prompt)}\nOn second thought:\n${reply.slice(0, -9)}`)).toBe('cut-off');
+});
+
+test('a stray brace does not drop the points after it', () => {
+  expect(validate(reply.replace('  },', '  }},'))).toBe('cut-off');
+});
+
+test.each([
+  ['an earlier reply', `${reply}\n${replyFor(prompt)}`],
+  ['a later reply', `${replyFor(prompt)}\n${reply}`],
+  ['a nested part', replyFor(prompt, {}, { corrections: points })],
+  ['a summary', replyFor(prompt, {}, { summary: { [id]: 'flawed' } })],
+])('a point is not right if %s calls it flawed', (_, pasted) => {
+  expect(validate(pasted).points[id].result).toMatch(/flawed|unsure/);
 });
 
 test('a text that is no reply to this answer is refused with the reason', () => {
@@ -84,19 +153,22 @@ test('only the first question is asked, without control characters', () => {
 });
 
 test('a damaged reply is refused, or quotes only the answer and never calls its flaw right', () => {
-  const piece = fc.oneof(fc.string({ unit: 'binary' }), fc.constantFrom(...'{}[]",:\\“”\n'));
+  const piece = fc.oneof(
+    fc.string({ unit: 'binary' }),
+    fc.constantFrom(...'{}[]",:\\“”\n', "'", '//', '/*', '[cite: 1]', '"result":"right",'),
+  );
   const edits = fc.array(fc.tuple(fc.nat(reply.length), fc.nat(40), piece), { maxLength: 4 });
   fc.assert(
-    fc.property(edits, (all) => {
+    fc.property(fc.constantFrom(...wholeReplies), edits, (whole, all) => {
       const read = validate(
-        all.reduce((now, [at, cut, added]) => now.slice(0, at) + added + now.slice(at + cut), reply),
+        all.reduce((now, [at, cut, added]) => now.slice(0, at) + added + now.slice(at + cut), whole),
       );
       if (typeof read === 'string') return read in replyRefusals;
       return (
         read.points[id].result !== 'right' && Object.values(read.points).every(({ quote }) => text.includes(quote))
       );
     }),
-    { numRuns: 300 },
+    { numRuns: 1000 },
   );
 });
 

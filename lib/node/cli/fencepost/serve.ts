@@ -7,6 +7,7 @@ import { siteFolder } from '#lib/node/install/installation.mjs';
 import { front } from '#lib/node/server/http/front.ts';
 import { startMaintenance } from '#lib/node/server/http/maintenance.ts';
 import { warmUp } from '#lib/node/server/http/warm-up.ts';
+import { setModelSources } from '#lib/node/settings/model-settings.ts';
 import type { SiteSettings } from '#lib/node/settings/read.ts';
 import { closeDatabase, database, setDatabase } from '#lib/node/store/database.ts';
 import { localHost } from './health.ts';
@@ -44,6 +45,7 @@ function closeOnSignal(server: http.Server): void {
 
 export async function serve(settings: SiteSettings, dev: boolean): Promise<void> {
   setDatabase(storageOf(settings).open);
+  setModelSources(settings.readFrom);
   const server = http.createServer({ keepAliveTimeout });
   closeOnSignal(server);
   // Now, so that no request waits for it. If it fails, the next request tries again and reports why.

@@ -1,5 +1,6 @@
 // `grade --model`: adds a language model's reading to the report, whether or not that model has passed its check.
 import type { CourseQuestion } from '#lib/node/course/practice/questions.ts';
+import { failureLineOf } from '#lib/node/model/client.ts';
 import { type LanguageModel, languageModelOf, noModelSet } from '#lib/node/model/model.ts';
 import { loneAnswer, readByModel } from '#lib/node/model/read.ts';
 import { readSettings } from '#lib/node/settings/read.ts';
@@ -7,7 +8,6 @@ import { findingsOf, isOpen, isSettled, isUndecided } from '#lib/practice/interv
 import type { Interview } from '#lib/practice/interview/interview.ts';
 import { withReading } from '#lib/practice/interview/readings.ts';
 import { verdictOf } from '#lib/practice/interview/verdict.ts';
-import { modelFailures } from '#lib/practice/model/service.ts';
 import { UsageError } from '../usage-error.ts';
 import type { GradeReport } from './report.ts';
 
@@ -34,7 +34,7 @@ export function modelGrader(): (question: CourseQuestion, text: string, report: 
     const unread = loneAnswer(question, text.replaceAll('\r\n', '\n').trim());
     const outcome = await readByModel(model, question, unread);
     if ('failure' in outcome) {
-      console.error(`${modelFailures[outcome.failure]} This is the result without it.`);
+      console.error(`${failureLineOf(outcome)} This is the result without it.`);
       return report;
     }
     const interview = withReading(unread, outcome.reading);

@@ -2,16 +2,17 @@
 import 'server-only';
 import { z } from 'zod';
 import { type LanguageModel, languageModelOf } from '#lib/node/model/model.ts';
-import { env } from '#lib/node/settings/schema.ts';
+import { currentModelSettings } from '#lib/node/settings/model-settings.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { hasPassed } from '#lib/node/store/passed-models.ts';
 import { findConsent, updateConsent } from '#lib/node/store/users.ts';
 import type { OfferedModel } from '#lib/practice/model/service.ts';
 import { action } from '../session/action.ts';
 
-/** Asked each time, so that a check takes effect without a restart. */
+/** Asked each time, so that new settings and their check take effect without a restart. */
 async function passedModel(): Promise<LanguageModel | null> {
-  const model = languageModelOf(env());
+  const settings = currentModelSettings();
+  const model = settings && languageModelOf(settings);
   return model && (await hasPassed(model.id)) ? model : null;
 }
 
