@@ -42,8 +42,9 @@ export async function askModel(wanted: AttemptToRead | QuestionToRead): Promise<
 
 /** Asks until there is a reading or a failure. Null once `signal` has aborted. */
 export async function waitForReading(wanted: AttemptToRead, signal: AbortSignal): Promise<ModelProgress | null> {
-  for (let busyPolls = 0; !signal.aborted; ) {
-    const progress = await askModel(wanted);
+  // Only the first request is a retry, or each new failure would start another.
+  for (let busyPolls = 0, asked = wanted; !signal.aborted; asked = { ...wanted, isRetry: undefined }) {
+    const progress = await askModel(asked);
     if (signal.aborted) break;
     if (progress.kind !== 'waiting' && progress.kind !== 'busy') return progress;
     if (progress.kind === 'busy') busyPolls += 1;

@@ -1,6 +1,9 @@
 // The site's use of a language model, with a real database and a fake server.
 import { randomUUID } from 'node:crypto';
-import { afterAll, afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { afterAll, afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { fakeKey, startFakeModel } from '#lib/node/model/fake-server.fixture.ts';
 import { mergeGuest } from '#lib/node/server/account/merge-guest.ts';
 import { openSite } from '#lib/node/server/fresh-site.fixture.ts';
@@ -8,6 +11,7 @@ import { offeredModel, saveConsent } from '#lib/node/server/model/consent.ts';
 import { openableCases } from '#lib/node/server/practice/mocks.ts';
 import { withRequest } from '#lib/node/server/request/this-request.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
+import { setModelSources } from '#lib/node/settings/model-settings.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { saveModelCheck } from '#lib/node/store/passed-models.ts';
 import { topics } from '#lib/practice/interview/mock.ts';
@@ -98,13 +102,49 @@ test('many requests pay once, and neither the learner’s ids nor the key go ast
   expect(await post(wanted)).toEqual({ kind: 'failed', failure: 'stale' });
 });
 
-test('a failure is stored and logged in our own words, and is not paid for again', async () => {
-  fake.reply = () => Response.json({ error: { message: fakeKey } }, { status: 401 });
+test('a failure is stored in our own words, logged without the key, and is not paid for again', async () => {
+  fake.reply = () => Response.json({ error: { message: `Unknown: ${fakeKey}` } }, { status: 401 });
   const wanted = await answer();
   await outcomeOf(wanted);
   expect((await post(wanted)).interview.readings).toMatchObject([{ failure: 'The model’s server refused the key.' }]);
-  expect(vi.mocked(console.error).mock.calls.splice(0)).toEqual([['fake-70b: The model’s server refused the key.']]);
+  expect(vi.mocked(console.error).mock.calls.splice(0)).toEqual([
+    ['fake-70b: The model’s server refused the key. The server says: “Unknown: …”'],
+  ]);
   expect(fake.requests).toHaveLength(1);
+});
+
+test('after “busy” the same words are read again, at the cost of a request, but a reading is never replaced', async () => {
+  fake.reply = () => new Response('', { status: 503 });
+  const wanted = await answer();
+  await outcomeOf(wanted);
+  expect(vi.mocked(console.error).mock.calls.splice(0)).toEqual([['fake-70b: The model is busy.']]);
+  fake.reset();
+  await post({ ...wanted, isRetry: true });
+  await outcomeOf(wanted);
+  const { interview } = await post({ ...wanted, isRetry: true });
+  expect(interview.readings).toMatchObject([{ points: { 'conditional-update': { result: 'right' } } }]);
+  expect(fake.requests).toHaveLength(1);
+  expect(await outcomeOf(await answer())).toBe('learner-limit');
+});
+
+test('a running site uses a model that is written into .env later, once it has passed', async () => {
+  const file = path.join(mkdtempSync(path.join(os.tmpdir(), 'fencepost-model-')), '.env');
+  onTestFinished(() => {
+    setModelSources({ given: fake.env, files: [] });
+    rmSync(path.dirname(file), { recursive: true });
+  });
+  setModelSources({ given: { LLM_API_KEY: fakeKey }, files: [file] });
+  const wanted = await answer();
+  expect(await outcomeOf(wanted)).toBe('off');
+  for (const [address, name, outcome] of [
+    ['no address', 'fake-70b', 'off'],
+    [fake.model.baseUrl, 'unchecked', 'off'],
+    [fake.model.baseUrl, 'fake-70b', 'read'],
+  ]) {
+    writeFileSync(file, `LLM_BASE_URL=${address}\nLLM_MODEL=${name}\nLLM_API_KEY=overruled`);
+    expect(await outcomeOf(wanted)).toBe(outcome);
+  }
+  expect(fake.requests).toMatchObject([{ headers: { authorization: `Bearer ${fakeKey}` } }]);
 });
 
 test('the daily limits hold for a learner, for new guests and for the site', async () => {

@@ -12,7 +12,12 @@ export const dynamic = 'force-dynamic';
 
 const maxBytes = 8 * maxQuestion;
 const wanted = z.union([
-  z.strictObject({ questionId: questionIdSchema, attemptId: z.uuid(), answerId: z.string() }),
+  z.strictObject({
+    questionId: questionIdSchema,
+    attemptId: z.uuid(),
+    answerId: z.string(),
+    isRetry: z.boolean().optional(),
+  }),
   z.strictObject({ caseKey: z.string().refine(caseByKey), text: textSchema.min(1).max(maxQuestion) }),
 ]);
 

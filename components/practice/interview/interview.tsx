@@ -2,6 +2,7 @@
 // An answer in the learner's own words, as one conversation from top to bottom: two “what if” questions, the checks,
 // the repair and the verdict.
 import { Fragment, type ReactNode, useEffect, useState } from 'react';
+import { Button } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
 import { Heading } from '#components/ui/screen.tsx';
 import { showProgress, useEvening } from '#lib/browser/evening.ts';
@@ -121,8 +122,19 @@ export function Conversation({ live, ending, mock }: Props): ReactNode {
   );
 }
 
-function statusOf({ name }: OfferedModel, { failure, isPending, isLate }: ReadingState): string | false {
-  if (failure) return `${failure} You go on without it.`;
+function statusOf({ name }: OfferedModel, { failure, tryAgain, isPending, isLate }: ReadingState): ReactNode {
+  if (failure) {
+    return (
+      <>
+        {failure} You go on without it.{' '}
+        {tryAgain && (
+          <Button variant="plain" size="small" className="px-1!" onClick={tryAgain}>
+            Ask it again
+          </Button>
+        )}
+      </>
+    );
+  }
   return isPending && isLate && `${name} is still reading.`;
 }
 

@@ -19,6 +19,8 @@ export type ReadingState = {
   /** The learner's chat has read the words before the repair, so it is offered before the checks. */
   readonly awaitsChat: boolean;
   readonly failure: string | undefined;
+  /** Only after a failure that another request can mend. */
+  readonly tryAgain: (() => void) | undefined;
   readonly goOn: () => void;
 };
 
@@ -31,13 +33,16 @@ export function useReading(
   const router = useRouter();
   const { stage, followUps, readings } = interview;
   const answerId = answerIdOf(interview);
-  const reading = readingOf(interview);
+  const [retriedId, setRetriedId] = useState<string>();
+  const isRetry = retriedId === answerId;
+  const stored = readingOf(interview);
+  const reading = isRetry && stored?.failure ? undefined : stored;
   const [failed, setFailed] = useState<{ readonly answerId: string; readonly failure: ModelFailure }>();
   const [lateId, setLateId] = useState<string>();
   const [retries, setRetries] = useState(0);
   // During the last “what if” there is no question left to propose, and a reply is about to change the words.
   const isUseful = stage !== 'follow-up' || followUps.length === 1;
-  const isPending = model?.isAllowed === true && isUseful && !reading && !isOld && !isFormer(interview);
+  const isPending = model?.isAllowed === true && isUseful && !reading && (!isOld || isRetry) && !isFormer(interview);
   const unstored = isPending && failed?.answerId === answerId ? failed.failure : undefined;
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: a retry asks again
@@ -45,12 +50,17 @@ export function useReading(
     if (!isPending) return;
     const stop = new AbortController();
     const { pathname } = location;
-    void waitForReading({ questionId, attemptId, answerId }, stop.signal).then((progress) => {
-      if (progress?.kind === 'failed') keepStepInPlace(() => setFailed({ answerId, failure: progress.failure }));
-      if (progress?.kind !== 'read') return;
-      keepStepInPlace(() => receive(progress.interview));
-      if (pagesWithVerdicts.includes(location.pathname)) router.refresh();
-    });
+    void waitForReading({ questionId, attemptId, answerId, ...(isRetry && { isRetry }) }, stop.signal).then(
+      (progress) => {
+        if (progress?.kind === 'failed') keepStepInPlace(() => setFailed({ answerId, failure: progress.failure }));
+        if (progress?.kind !== 'read') return;
+        keepStepInPlace(() => {
+          receive(progress.interview);
+          setRetriedId(undefined);
+        });
+        if (pagesWithVerdicts.includes(location.pathname)) router.refresh();
+      },
+    );
     return () => {
       // If the learner has left, the next page may show a verdict that this reading changes.
       if (location.pathname === pathname) stop.abort();
@@ -58,11 +68,26 @@ export function useReading(
   }, [isPending, questionId, attemptId, answerId, receive, retries]);
   useRetry(unstored === 'offline', () => setRetries(retries + 1));
 
+  function tryAgain(): void {
+    setRetriedId(answerId);
+    setFailed(undefined);
+    setRetries(retries + 1);
+  }
+
   const isLate = lateId === answerId;
   // Nobody should wait again for a model that has just failed.
   const isAwaited = isPending && stage === 'findings' && !isLate && !unstored && !readings?.at(-1)?.failure;
   if (isPending && stage !== 'follow-up' && !isAwaited && !isLate) setLateId(answerId);
   const failure = unstored ? modelFailures[unstored] : reading?.failure;
   const awaitsChat = stage === 'findings' && !reading && !isPending && !isLate && readings?.at(-1)?.model === null;
-  return { isPending, isAwaited, awaitsChat, isLate, failure, goOn: () => setLateId(answerId) };
+  const canTryAgain = model?.isAllowed && (reading?.failure || unstored === 'busy');
+  return {
+    isPending,
+    isAwaited,
+    awaitsChat,
+    isLate,
+    failure,
+    tryAgain: canTryAgain ? tryAgain : undefined,
+    goOn: () => setLateId(answerId),
+  };
 }

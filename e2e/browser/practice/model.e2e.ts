@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
-import { byLabel, type FakeModel, fakeKey, startFakeModel } from '#lib/node/model/fake-server.fixture.ts';
+import { byLabel, type FakeModel, fakeKey, quotaError, startFakeModel } from '#lib/node/model/fake-server.fixture.ts';
 import { breakingCase, replyFor, whatIf } from '#lib/practice/model/reply.fixture.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { hydrated } from '../../support/scripts.ts';
@@ -27,6 +27,9 @@ test.beforeAll(async () => {
   expect(await (await fetch(`${site.address}/practice/mock`)).text()).not.toContain('fake-70b');
   fake.reply = byLabel;
   expect(await fencepost('check-model')).toMatchObject({ status: 0 });
+  // The pass outlasts a later check that is interrupted.
+  fake.reply = () => quotaError('Day');
+  expect(await fencepost('check-model')).toMatchObject({ status: 1 });
 });
 test.beforeEach(() => fake.reset());
 test.afterAll(async () => {
@@ -156,6 +159,20 @@ test('a failing model gives one line and the usual checks', async ({ page }) => 
   await expect(page.getByText('The model’s reply could not be used. You go on without it.')).toBeVisible();
   await finishConversation(page);
   await expect(verdict(page)).toHaveText('You checked the details yourself.');
+});
+
+test('a busy model can be asked again about the same words', async ({ page }) => {
+  fake.reply = () => new Response('', { status: 503 });
+  await reachFindings(page);
+  const again = page.getByRole('button', { name: 'Ask it again' });
+  await again.click();
+  await expect.poll(() => fake.requests.length).toBe(6);
+  await expect(page.getByText('The model is busy.')).toBeVisible();
+  fake.reply = (prompt) => replyFor(prompt, { 'expiring-hold': 'flawed' });
+  await again.click();
+  await expect(findings(page)).toContainText(breakingCase);
+  await expect(again).toBeHidden();
+  expect(fake.requests).toHaveLength(7);
 });
 
 test('in a mock the model picks the fact, and the saved attempt keeps it', async ({ page }) => {

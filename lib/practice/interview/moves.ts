@@ -93,7 +93,8 @@ export function advance(rubric: Rubric, interview: Interview, move: HeardMove): 
  * moves that a browser has made without it still apply.
  */
 export function receiveReading(rubric: Rubric, interview: Interview, reading: ModelReading): Interview {
-  if (interview.readings?.some(({ answerId }) => answerId === reading.answerId)) return interview;
+  const earlier = interview.readings?.find(({ answerId }) => answerId === reading.answerId);
+  if (earlier && (!earlier.failure || reading.failure)) return interview;
   const read = withReading(interview, reading);
   return interview.stage === 'findings' ? withStage(rubric, read) : read;
 }

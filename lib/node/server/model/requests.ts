@@ -1,7 +1,7 @@
 // The two things that a learner has the language model do: read a saved answer, and pick facts for a mock's question.
 import 'server-only';
 import { questionById } from '#lib/node/course/practice/questions.ts';
-import { complete } from '#lib/node/model/client.ts';
+import { complete, failureLineOf } from '#lib/node/model/client.ts';
 import type { LanguageModel } from '#lib/node/model/model.ts';
 import { readByModel } from '#lib/node/model/read.ts';
 import { type Attempt, findAttempt } from '#lib/node/store/attempts.ts';
@@ -18,7 +18,7 @@ import {
 } from '#lib/practice/model/service.ts';
 import { reportFailure } from '../health/health.ts';
 import { readReply } from '../practice/grading.ts';
-import { storeReading } from '../practice/interviews.ts';
+import { dropFailedReading, storeReading } from '../practice/interviews.ts';
 import { caseByKey } from '../practice/mocks.ts';
 import { openInterview } from '../practice/open-attempt.ts';
 import type { Viewer } from '../session/viewer.ts';
@@ -48,12 +48,13 @@ async function read(userId: string, model: LanguageModel, { attempt, interview }
     'reading' in outcome
       ? outcome.reading
       : { answerId: answerIdOf(interview), model: model.name, points: {}, failure: modelFailures[outcome.failure] };
-  if (reading.failure) console.error(`${model.name}: ${reading.failure}`);
+  if ('failure' in outcome) console.error(`${model.name}: ${failureLineOf(outcome)}`);
   await storeReading(userId, attempt, reading, Date.now());
 }
 
 /** Answers at once. The reading goes on by itself and is stored, also if the learner leaves the page. */
 export async function requestReading(who: Viewer, wanted: AttemptToRead): Promise<ModelProgress> {
+  if (wanted.isRetry) await dropFailedReading(who.id, wanted, Date.now());
   const before = await findUnread(who.id, wanted);
   if (before.kind !== 'unread') return before;
   const model = await allowedModel(who.id);

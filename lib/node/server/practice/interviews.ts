@@ -30,6 +30,7 @@ import {
   receiveReading,
 } from '#lib/practice/interview/moves.ts';
 import { missedIn, scoreOf } from '#lib/practice/interview/score.ts';
+import type { AttemptToRead } from '#lib/practice/model/service.ts';
 import { replyRefusals } from '#lib/practice/model/validate.ts';
 import type { Hearing } from '#lib/practice/rubric.ts';
 import { maxBatch } from '#lib/sync/operation.ts';
@@ -103,6 +104,17 @@ export async function storeReading(
   if (!attempt) return;
   const after = receiveReading(rubricOf(questionId), openInterview(attempt, await findDepth(userId)), reading);
   if (!(await replaceInterview(userId, attempt, after, now))) await storeReading(userId, attempt, reading, now);
+}
+
+/** Lets the words be read again. A reading with points always stays. */
+export async function dropFailedReading(userId: string, wanted: AttemptToRead, now: number): Promise<void> {
+  const attempt = await findAttempt(userId, wanted.questionId, wanted.attemptId);
+  if (!attempt) return;
+  const { readings = [], ...interview } = openInterview(attempt, await findDepth(userId));
+  const kept = readings.filter(({ answerId, failure }) => answerId !== wanted.answerId || !failure);
+  if (kept.length === readings.length) return;
+  const saved = await replaceInterview(userId, attempt, { ...interview, readings: kept }, now);
+  if (!saved) await dropFailedReading(userId, wanted, now);
 }
 
 /** Null if the stored attempt is no longer `attempt`. */
