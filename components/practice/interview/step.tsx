@@ -38,8 +38,14 @@ export function CurrentStep({ title, lead, isQuiet = false, children }: Props): 
   const id = useId();
   const step = useRef<HTMLElement>(null);
   useEffect(() => enter(step.current!), []);
+  // During the checks, the wider margin brings the button for a second opinion into view too.
   return (
-    <section ref={step} aria-labelledby={id} data-current="" className="scroll-mb-4 border-t border-ink pt-3 pb-4">
+    <section
+      ref={step}
+      aria-labelledby={id}
+      data-current=""
+      className="scroll-mb-4 border-t border-ink pt-3 pb-4 in-data-[stage=findings]:scroll-mb-20"
+    >
       {lead && <p className="text-sm text-muted">{lead}</p>}
       <h2
         id={id}

@@ -22,6 +22,7 @@ test('one tap copies the request, and the pasted reply fills in the checks', asy
     return page.locator('body > textarea').inputValue();
   }
   const request = await copy();
+  expect(request).toContain('in one code block');
   expect(request).toMatch(/\n## The question\n.+\n## The requirements\n- .+\nA Redis lock\./s);
 
   // A phone may reload the page while the learner is in their chat.
@@ -44,4 +45,26 @@ test('one tap copies the request, and the pasted reply fills in the checks', asy
   await paste(replyFor(await copy()));
   await expect(stepTitle(page)).toHaveText('All five points for a senior, after your repair');
   await expect(page.locator('[data-verdict]')).toContainText('read by your chat');
+});
+
+// A fault above the check comes first, and can leave no room for the button.
+test('at the first check of an answer without faults, the navigation bar does not cover the copy button', async ({
+  page,
+}) => {
+  await page.goto('/practice/transfer');
+  await page
+    .getByRole('textbox')
+    .fill(
+      'One Postgres transaction does the debit and the credit. The debit matches only where the balance covers the amount. I update the lower account id first. The phone sends a transfer id that is unique in the same commit. No Redis is needed.',
+    );
+  await page.getByRole('button', { name: 'Done' }).tap();
+  await finishConversation(page, undefined, 'findings');
+  const isUncovered = (button: Element): boolean => {
+    const { left, width, bottom } = button.getBoundingClientRect();
+    return button.contains(document.elementFromPoint(left + width / 2, bottom - 1));
+  };
+  await expect
+    .poll(() => page.getByRole('button', { name: 'Copy for a second opinion' }).evaluate(isUncovered))
+    .toBe(true);
+  await expect(stepTitle(page)).toBeInViewport({ ratio: 1 });
 });
