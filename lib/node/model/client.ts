@@ -65,7 +65,7 @@ async function sendWithRetries(
   }
 }
 
-/** Null if the model got the whole prompt. In doubt it sends a longer one, whose count is the same only if it is cut. */
+/** Null if the model got the whole prompt. In doubt it sends a longer one: if both are cut, the counts agree. */
 async function checkPrompt(
   model: LanguageModel,
   request: ModelRequest,

@@ -23,7 +23,7 @@ export const readResults = ['right', 'flawed', 'missing', 'unsure'] as const;
 export type ReadPoint = {
   readonly result: (typeof readResults)[number];
   readonly quote: string;
-  /** Of a flaw. An unsure point has one if the flaw is only suspected or misquoted, or a second reader did not find it. */
+  /** Of a flaw. An unsure point has one if the flaw is suspected or misquoted, or a second reader did not find it. */
   readonly breakingCase?: string | undefined;
   /** The run that has made a “right” unsure. */
   readonly engineCase?: string | undefined;
