@@ -2,10 +2,11 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { byLabel, type FakeModel, fakeKey, quotaError, startFakeModel } from '#lib/node/model/fake-server.fixture.ts';
 import { breakingCase, replyFor, whatIf } from '#lib/practice/model/reply.fixture.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
+import { test } from '../../support/pace.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { currentStep, finishConversation, pressInStep, stepTitle } from '../../support/site/conversation.ts';
 import { type OwnSite, runFencepost, startSite } from '../../support/site/own-site.ts';
