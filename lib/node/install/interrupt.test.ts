@@ -2,6 +2,7 @@
 import { once } from 'node:events';
 import net from 'node:net';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { needsUnix } from '../../../e2e/support/programs.ts';
 import { newClone } from './clone.fixture.ts';
 
 type Hanging = { pid: number; ppid: number; ended: Promise<unknown> };
@@ -48,7 +49,7 @@ describe('no child outlives a start, and the next start serves', () => {
     await expectRecovery();
   });
 
-  describe.skipIf(process.platform === 'win32')('under the real npm', () => {
+  describe('under the real npm', needsUnix('signals'), () => {
     test.each([
       ...steps.map((step) => ['SIGINT', 'group', step]),
       ['SIGHUP', 'group', 'install'],

@@ -14,12 +14,18 @@ export function openCollection(file: string): AnkiDatabase {
   const db = new Sqlite(file).unsafeMode();
   // Anki sorts names with a collation of its own, and SQLite cannot scan some tables without it. Nothing here depends
   // on that order.
-  db.exec(`
+  const harden = `
     PRAGMA trusted_schema = OFF; PRAGMA cell_size_check = ON; PRAGMA synchronous = OFF; PRAGMA writable_schema = ON;
     DELETE FROM sqlite_schema WHERE type IN ('view', 'trigger');
     UPDATE sqlite_schema SET sql = replace(sql, 'unicase', 'nocase');
-    PRAGMA writable_schema = RESET; PRAGMA query_only = ON`);
-  return db.unsafeMode(false);
+    PRAGMA writable_schema = RESET; PRAGMA query_only = ON`;
+  try {
+    return db.exec(harden).unsafeMode(false);
+  } catch (error) {
+    // Windows cannot delete an open file.
+    db.close();
+    throw error;
+  }
 }
 
 /** A view, a virtual table or a generated column would compute whatever its author wants. */

@@ -10,6 +10,7 @@ import type { SiteSettings } from '#lib/node/settings/read.ts';
 import { hasPassed } from '#lib/node/store/passed-models.ts';
 import { phoneLinesOf, reachOf } from './reach.ts';
 import { storageOf } from './storage.ts';
+import { withVariable } from './with-variable.ts';
 
 export const commandName = isInstalled ? 'fencepost' : 'npm run fencepost --';
 
@@ -19,7 +20,7 @@ async function checkPort({ PORT: port, LISTEN_ADDRESS: listenAddress }: SiteSett
     probe.once('error', (problem) => resolve(codeOf(problem)));
     probe.listen(port, listenAddress, () => probe.close(() => resolve(null)));
   });
-  const retry = `PORT=${port === 3001 ? 3002 : 3001} ${again}`;
+  const retry = withVariable(`PORT=${port === 3001 ? 3002 : 3001}`, again);
   if (error === 'EADDRINUSE') stop(`Port ${port} is taken. Stop the program that uses it, or choose another: ${retry}`);
   if (error === 'EADDRNOTAVAIL') stop(`LISTEN_ADDRESS must be an address of this machine; it is "${listenAddress}".`);
   if (error) stop(`Port ${port} cannot be used (${error}). Choose another: ${retry}`);

@@ -4,6 +4,7 @@ import path from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { answer, cells, choicesOf } from '#lib/lock/index.ts';
+import { npmRun } from '#lib/testing/npm-run.fixture.ts';
 import { UsageError } from '../usage-error.ts';
 import { flagNames, readFlags } from './flags.ts';
 import { commandExamples } from './help.ts';
@@ -449,10 +450,7 @@ describe('as a separate process', () => {
     ['check --lock redis --fault pause:1', 'npm has taken the flags, such as --fault'],
     ['check --lock redis', 'choose a lock with --lock'],
   ])('npm run lab %s says that the -- is missing', (words, cause) => {
-    const { status, stderr } = spawnSync('npm', ['run', '-s', 'lab', ...words.split(' ')], {
-      cwd: root,
-      encoding: 'utf8',
-    });
+    const { status, stderr } = npmRun(['lab', words], { cwd: root });
     expect(status).toBe(2);
     expect(stderr).toContain(cause);
     expect(stderr).toContain('put -- after "npm run lab"');

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { maxSourceLength, maxTotalLength } from '#lib/code/question.ts';
+import { needsUnix } from '../../../../../e2e/support/programs.ts';
 import { lockFilesOf, maxImportDepth, maxImportedFiles } from './program-files.ts';
 
 let folder = '';
@@ -37,7 +38,7 @@ test('relative imports are followed, in any encoding', () => {
   expect(Object.keys(imported())).toEqual(['a.ts', '../db/index.js', 'drop.lua', 'times.json']);
 });
 
-test('an import reads only code of the same project', () => {
+test('an import reads only code of the same project', needsUnix('links to files for ordinary users'), () => {
   const outside = path.join(folder, 'outside.json');
   const paths = ['../../outside.json', outside, './link.json', './out/outside.json', './text.js', './folder.js'];
   const hidden = ['../.env', '../.keys/a.json', '../notes.txt', '../node_modules/a.js'];

@@ -1,7 +1,8 @@
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { linkFolder } from '#lib/testing/paths.fixture.ts';
 import { lockFilesOf } from './program-files.ts';
 
 /** The names start at the package `app`, whose `src/lock.ts` imports `name`. */
@@ -15,7 +16,7 @@ function read(name, files, links = {}) {
   const all = { 'package.json': {}, 'src/lock.ts': `import '${name}';`, 'src/a.ts': '', ...files };
   for (const [file, text] of Object.entries(all))
     writeFileSync(place(file), typeof text === 'string' ? text : JSON.stringify(text));
-  for (const [link, target] of Object.entries(links)) symlinkSync(place(target), place(link));
+  for (const [link, target] of Object.entries(links)) linkFolder(place(target), place(link));
   const found = lockFilesOf(place('src/lock.ts'));
   return { ...found, file: found.links['']?.[name] };
 }
