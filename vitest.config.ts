@@ -97,6 +97,7 @@ export default defineConfig({
   test: {
     setupFiles: ['lib/testing/seed.ts'],
     runner: path.join(root, 'e2e/suite/vitest-runner.ts'),
+    tags: [{ name: 'slow', description: 'Left out of plain `npm test`.' }],
     testTimeout: 60_000,
     hookTimeout: 60_000,
     maxWorkers: '100%',

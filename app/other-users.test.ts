@@ -1,5 +1,6 @@
 // Every action is called with well-formed input that names one user's things: by a visitor, and by another user.
 // Neither gets any of that user's data, and none of that user's rows change.
+// @module-tag slow
 
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';

@@ -1,4 +1,5 @@
 // Each question's attack, on its own answers as the grader reads them.
+// @module-tag slow
 
 import { describe, expect, test } from 'vitest';
 import { verdictOn } from '#lib/node/course/practice/grader.fixture.ts';

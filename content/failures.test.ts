@@ -1,4 +1,5 @@
 // The engine's search finds each failure, and its shortest schedule replays.
+// @module-tag slow
 import { describe, expect, test, vi } from 'vitest';
 import { check, chronicle, compile, experiment, replay, type Scenario, type Trace } from '#lib/lock/index.ts';
 import { beyondTheEngine, type Failure, failures } from './failures.ts';

@@ -161,7 +161,9 @@ describe('every path through the wizard', () => {
   });
 });
 
-it('every outcome has one answer that changes it, however the following questions are answered', () => {
+it('every outcome has one answer that changes it, however the following questions are answered', {
+  tags: 'slow',
+}, () => {
   for (const end of all) {
     const flip = flipOf(wizard, end.answers, end.outcome);
     const there = ends({ ...end.answers, [flip.question.id]: flip.choice.id }).map((one) => one.outcome.candidate.id);

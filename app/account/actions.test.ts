@@ -159,7 +159,7 @@ describe('a link for a new password', () => {
   });
 });
 
-test('asking who has an account is limited by address', async () => {
+test('asking who has an account is limited by address', { tags: 'slow' }, async () => {
   const { email } = await newAccount(site);
   const ask = (address: string) => from(address, () => submit(saveEmail, { email, current: password }));
   for (let at = 0; at < 119; at += 1) await from('curious', () => maySignUp(Date.now()));

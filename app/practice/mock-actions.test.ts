@@ -57,7 +57,7 @@ async function finish(attemptId: string, question = questionId): Promise<void> {
 const cardsOf = async (userId: string) =>
   (await site.db.cardState.findMany({ where: { userId } })).map(({ cardId }) => cardId).join();
 
-test('the interviewer gives only the fact that was asked for, and makes no guest', async () => {
+test('the interviewer gives only the fact that was asked for, and makes no guest', { tags: 'slow' }, async () => {
   expect(await askInterviewer({ caseKey, inquiry: { text: 'How long does it take?' } })).toMatchObject({
     reply: told.duration,
     facts: [{ topic: 'duration', text: told.duration }],
@@ -92,7 +92,9 @@ test('a design for no case is refused', async () => {
   expect(result.kind).toBe('bad-input');
 });
 
-test('a mock is an attempt that remembers the questions, and the next one has another case', async () => {
+test('a mock is an attempt that remembers the questions, and the next one has another case', {
+  tags: 'slow',
+}, async () => {
   const id = randomUUID();
   const inquiries = [{ text: 'What went wrong?' }, { hint: 'store' }] as const;
   expect(await saveMockDesign({ id, caseKey, inquiries, text, seconds: 1 })).toEqual({

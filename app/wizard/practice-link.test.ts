@@ -73,7 +73,7 @@ it.each([
   expect(links.map(({ name }) => name)).toContain(`${candidate} on ${question}`);
 });
 
-describe('at every outcome of the wizard', () => {
+describe('at every outcome of the wizard', { tags: 'slow' }, () => {
   it('a lease is renewed at least three times within its TTL', () => {
     for (const { name, blanks } of links)
       expect(3 * (blanks.heartbeat ?? 0), name).toBeLessThanOrEqual(blanks.ttl ?? 0);

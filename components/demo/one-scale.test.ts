@@ -32,7 +32,7 @@ function engineWordsAfter(setting: DemoSetting, turn: Partial<Choices>): string[
   return engineWordsIn(turned.system.scenario, textsOfRun(turned.system, firstTrace(turned.system)));
 }
 
-describe.each(scenarios)('$id', { timeout: 60_000 }, (demo) => {
+describe.each(scenarios)('$id', { tags: 'slow', timeout: 60_000 }, (demo) => {
   test('opens at its start, and its page has none of the engine’s units and names', () => {
     const pages = [pageOf(demo), pageOf(demo, { at: `${firstTrace(compile(demo)).steps.length}` })];
     expect(pages[0]).toContain('Nothing has happened yet.');

@@ -1,4 +1,5 @@
 // Every puzzle speaks in the seconds, tokens and names of its lesson.
+// @module-tag slow
 import { expect, test, vi } from 'vitest';
 import { puzzleCards } from '#content/misses/puzzles.ts';
 import { breakPuzzles, repairPuzzles } from '#content/puzzles/index.ts';

@@ -103,7 +103,7 @@ test('an address of a demo that continued past the break opens at the break', ()
 });
 
 for (const puzzle of breakPuzzles) {
-  test(`each moment of ${puzzle.id} has an address that opens the same events there`, () => {
+  test(`each moment of ${puzzle.id} has an address that opens the same events there`, { tags: 'slow' }, () => {
     const own = compile(puzzle.scenario);
     const begin = firstState(own);
     const verdict = verdictOn(puzzle);

@@ -11,7 +11,7 @@ const examples = [
   ...new Map(advice.flatMap(({ example }) => (example ? [[JSON.stringify(example), example]] : []))).values(),
 ];
 
-test('every design that is attacked holds, and its sentence, diagram and run agree', () => {
+test('every design that is attacked holds, and its sentence, diagram and run agree', { tags: 'slow' }, () => {
   for (const { questionId, design } of examples.filter(({ questionId }) => targetOf(questionId).isModelled)) {
     expect.soft(attacked(questionId, design)).toMatchObject({ kind: 'holds' });
     expectAgreement(questionId, design);

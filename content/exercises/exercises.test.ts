@@ -51,11 +51,11 @@ test('a line of a review must occur exactly once in its program', () => {
   expect(() => linesOf('a', 'b')).toThrow('Not exactly once');
 });
 
-test('the free page opens with a lock that is right', () => {
+test('the free page opens with a lock that is right', { tags: 'slow' }, () => {
   expectToPass(starterSource, exercises[0]!.goals);
 });
 
-describe.each(exercises)('$id', ({ source, goals, review, repairs }) => {
+describe.each(exercises)('$id', { tags: 'slow' }, ({ source, goals, review, repairs }) => {
   test('offers three wrong and two right repairs, all different, in lines that fit a phone', () => {
     const sources = [source, ...repairs.map((repair) => repair.source)];
     expect(new Set(sources).size).toBe(sources.length);

@@ -1,4 +1,5 @@
 // Presses the buttons of every live demo at random moments, under every setting of its switches.
+// @module-tag slow
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { mainLessons } from '#content/path.ts';

@@ -105,7 +105,7 @@ test.each(['freeze', 'freeze@9-8', 'crash@8-9', 'drop@3', 'freeze@100', 'freeze@
   },
 );
 
-test('any address is refused, or gives a run that ends on its axis', () => {
+test('any address is refused, or gives a run that ends on its axis', { tags: 'slow' }, () => {
   const seconds = fc.nat(999).map((tenths) => tenths / 10);
   const addresses = fc.constantFrom(...liveDemos).chain((demo) => {
     const press = fc

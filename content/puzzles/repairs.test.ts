@@ -30,7 +30,7 @@ describe.each(repairPuzzles)('$id', (puzzle) => {
     for (const promise of puzzle.promises) expect(propertyById(promise)?.kind).toBe('always');
   });
 
-  test('can be repaired, and no setting that holds is cheaper than the best repair', () => {
+  test('can be repaired, and no setting that holds is cheaper than the best repair', { tags: 'slow' }, () => {
     const best = bestRepair(puzzle);
     if (!best) throw new Error('there is no repair');
     expect(judge(puzzle, best.picks).kind).toBe('holds');

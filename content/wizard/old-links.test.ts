@@ -32,7 +32,7 @@ const corrected: readonly (readonly [RegExp, string])[] = [
 const open = (query: string | Answers): WizardPage => pageOf(wizard, parseAddress(wizard, new URLSearchParams(query)));
 const follow = (answers: Answers): WizardPage => open(new URL(wizardHref(wizard, answers), 'http://localhost').search);
 
-it('every released outcome keeps its advice, also in the links on its page', () => {
+it('every released outcome keeps its advice, also in the links on its page', { tags: 'slow' }, () => {
   expect(first).toHaveLength(102);
   expect(later).toHaveLength(182);
   for (const { query, recommended } of [...first, ...later]) {
@@ -65,7 +65,7 @@ it('an unfinished address from before the opening question is asked the newer qu
   expect(follow({ ...answers, harm: 'deadlock' })).toMatchObject({ question: { id: 'cause' } });
 });
 
-it('answers left over from other paths still lead to an outcome', () => {
+it('answers left over from other paths still lead to an outcome', { tags: 'slow' }, () => {
   const paths = fc.array(fc.constantFrom(...first.map(({ answers }) => answers)), { minLength: 2, maxLength: 30 });
   fc.assert(
     fc.property(paths, (visited) => open(Object.assign({}, ...visited)).kind === 'outcome'),

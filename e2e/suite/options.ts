@@ -10,7 +10,7 @@ export type SuiteOptions = {
   readonly steps: readonly StepName[];
   readonly since: string;
   readonly shard: string | undefined;
-  readonly updatesSlow: boolean;
+  readonly namesSlow: boolean;
 };
 
 export const usage = `usage: npm test -- [OPTION]… [${stepNames.join(' | ')}]…
@@ -19,7 +19,7 @@ export const usage = `usage: npm test -- [OPTION]… [${stepNames.join(' | ')}]�
   --failed            what has failed, until it passes
   --changed[=COMMIT]  the tests that import what has changed since HEAD or COMMIT, and the journeys
   --shard=1/3         with --all: the first of three parts
-  --update-slow       lists this run’s slow unit tests in e2e/suite/slow-tests.json`;
+  --update-slow       names this run’s slow unit tests that lack the tag “slow”`;
 
 /** Throws an error that says what is wrong. */
 export function parseOptions(words: readonly string[]): SuiteOptions {
@@ -34,7 +34,7 @@ export function parseOptions(words: readonly string[]): SuiteOptions {
       'update-slow': { type: 'boolean' },
     },
   });
-  const { shard, changed, 'update-slow': updatesSlow = false } = values;
+  const { shard, changed, 'update-slow': namesSlow = false } = values;
   const unknown = positionals.find((word) => !stepNames.some((name) => name === word));
   if (unknown !== undefined) throw new Error(`“${unknown}” is not a step. To run a file: npx vitest run FILE`);
   const [mode, other] = (['all', 'failed', 'changed'] as const).filter((name) => values[name] !== undefined);
@@ -44,5 +44,5 @@ export function parseOptions(words: readonly string[]): SuiteOptions {
     if (mode !== 'all' || part < 1 || part > parts) throw new Error('Name a shard like this: --all --shard=1/3');
   }
   const steps = stepNames.filter((name) => positionals.includes(name));
-  return { mode: mode ?? 'quick', steps, since: changed || 'HEAD', shard, updatesSlow };
+  return { mode: mode ?? 'quick', steps, since: changed || 'HEAD', shard, namesSlow };
 }

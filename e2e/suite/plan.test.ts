@@ -10,7 +10,7 @@ import { changedSince } from './changes.ts';
 import { updateFailures } from './failures.ts';
 import { parseOptions } from './options.ts';
 import { narrow, planChanged, planFailed, planUsual } from './plan.ts';
-import { maxLightSeconds, updateSlowTests } from './slow-tests.ts';
+import { maxLightSeconds, untaggedReportOf } from './slow-tests.ts';
 
 const all = { base: 'all', named: [] };
 const light = { base: 'light', named: [] };
@@ -47,25 +47,24 @@ test.each([
   ['--all --shard=0/3', /shard/],
 ])('%s is refused', (words, message) => expect(() => parseOptions(words.split(' '))).toThrow(message));
 
-describe('the list of slow tests', () => {
-  test('depends on the time of each test, wherever it stands', () => {
+describe('--update-slow', () => {
+  test('names each test over the limit, the slowest first', () => {
     fc.assert(
-      fc.property(fc.uniqueArray(fc.nat(600)), (times) => {
-        const results = times.map((ms) => result('a', `${ms}`, 'passed', ms / 1000));
-        const { a = [] } = updateSlowTests({}, results, ['a']);
-        expect(a.map(Number)).toEqual(times.filter((ms) => ms / 1000 > maxLightSeconds));
+      fc.property(fc.uniqueArray(fc.nat(1_000)), (times) => {
+        const [, ...lines] = untaggedReportOf(times.map((ms) => result('a', `${ms}`, 'passed', ms / 1000)));
+        const slow = times.filter((ms) => ms / 1000 > maxLightSeconds).sort((one, other) => other - one);
+        expect(lines.map((line) => Number(line.split('a: ')[1]))).toEqual(slow);
       }),
     );
   });
 
-  test('keeps what was not measured, and drops what is gone or has become light', () => {
-    const old = { a: ['skipped', 'renamed', 'faster'], unmeasured: ['x'], deleted: ['x'] };
+  test('names no test that has the tag, has failed, or is slow on one database only', () => {
     const results = [
-      result('a', 'skipped', 'skipped'),
-      result('a', 'faster', 'passed'),
+      { ...result('a', 'tagged', 'passed', 9), tags: ['slow'] },
       result('a', 'hangs', 'failed', 60),
+      ...[0.1, 9].map((seconds) => result('a', 'saves', 'passed', seconds)),
     ];
-    expect(updateSlowTests(old, results, ['a', 'unmeasured'])).toEqual({ a: ['skipped'], unmeasured: ['x'] });
+    expect(untaggedReportOf(results)).toEqual([expect.stringMatching(/^No unit test/)]);
   });
 });
 

@@ -1,4 +1,5 @@
 // The suite counts what really happened. These tests run both runners on small files, and read their reports.
+// @module-tag slow
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -7,7 +8,6 @@ import { pathFrom } from '#lib/testing/paths.fixture.ts';
 import { root } from '#lib/testing/sources.fixture.ts';
 import { adviceOn } from '../support/programs.ts';
 import { countsOf, fromPlaywright, fromVitest, summaryOf, type TestResult } from './reports.ts';
-import { readSlowTests } from './slow-tests.ts';
 
 mkdirSync(path.join(root, 'test-results'), { recursive: true });
 const folder = mkdtempSync(path.join(root, 'test-results', 'counting-'));
@@ -88,12 +88,17 @@ test('a file that does not load has failed', () => {
   expect(countsOf(vitest(['--root', folder, 'broken.test'], {}))).toBe('0 passed, 1 failed, 0 skipped');
 });
 
-test('the quick run skips exactly the listed tests of a file, and runs the test of the fencing rule', () => {
-  const files = ['lib/lock/model/resource.test.ts', 'lib/lock/backends/etcd.test.ts'];
+test('the quick run skips exactly the tagged files and groups, and runs the test of the fencing rule', () => {
+  const files = [
+    'lib/lock/model/resource.test.ts',
+    'lib/lock/backends/etcd.test.ts',
+    'lib/node/install/interrupt.test.ts',
+  ];
   const results = vitest(files, selecting({ base: 'light', named: [] }));
   const titles = (wanted) => results.filter(({ status }) => status === wanted).map(({ title }) => title);
-  expect(titles('skipped')).not.toEqual([]);
-  expect(new Set(titles('skipped'))).toEqual(new Set(files.flatMap((file) => readSlowTests()[file] ?? [])));
+  const tagged = results.filter(({ tags }) => tags.includes('slow'));
+  expect(new Set(tagged.map(({ file }) => file))).toEqual(new Set(files.slice(1)));
+  expect(titles('skipped')).toEqual(tagged.map(({ title }) => title));
   expect(titles('passed').join()).toContain('refuses a token lower than the highest it has seen');
 });
 

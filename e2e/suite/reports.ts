@@ -11,6 +11,7 @@ export type TestResult = {
   readonly status: 'passed' | 'failed' | 'flaky' | 'skipped';
   readonly whySkipped?: string;
   readonly seconds: number;
+  readonly tags?: readonly string[];
 };
 
 export const checkResult = (title: string, isOk: boolean): TestResult => ({
@@ -27,6 +28,7 @@ type VitestTest = {
   readonly title: string;
   readonly status: string;
   readonly duration?: number;
+  readonly tags: readonly string[];
   readonly failureMessages: readonly string[];
   readonly meta: { readonly whySkipped?: string };
 };
@@ -46,6 +48,7 @@ export function fromVitest(json: string): TestResult[] {
       status: statusOf(test),
       whySkipped: test.meta.whySkipped,
       seconds: (test.duration ?? 0) / 1000,
+      tags: test.tags,
     }));
     // A file fails outside of its tests if it does not load, or if a hook throws.
     const isBroken = status === 'failed' && results.every((result) => result.status !== 'failed');

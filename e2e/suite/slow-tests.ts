@@ -1,29 +1,19 @@
-// The unit tests that the quick run leaves out because of their measured time. A new or renamed test counts as light
-// until `npm test -- --update-slow` has measured it.
-import { readFileSync, writeFileSync } from 'node:fs';
+// The quick run leaves out the unit tests that have the tag `slow`. This names those that should have it.
 import type { TestResult } from './reports.ts';
 
-/** The titles in each file. */
-export type SlowTests = Readonly<Record<string, readonly string[]>>;
-
-export const maxLightSeconds = 0.2;
-const listFile = new URL('slow-tests.json', import.meta.url);
-
-export const readSlowTests = (): SlowTests => JSON.parse(readFileSync(listFile, 'utf8'));
-export const writeSlowTests = (slow: SlowTests): void => writeFileSync(listFile, `${JSON.stringify(slow, null, 2)}\n`);
+export const maxLightSeconds = 0.5;
 
 /** Only a test that has passed is measured. If it ran on both databases, its shorter time counts. */
-export function updateSlowTests(old: SlowTests, results: readonly TestResult[], files: readonly string[]): SlowTests {
-  const entries = files.toSorted().map((file): [string, readonly string[]] => {
-    const tests = results.filter((result) => result.file === file && result.title);
-    const listed = old[file] ?? [];
-    function isSlow(title: string): boolean {
-      const times = tests.flatMap((test) => (test.title === title && test.status === 'passed' ? test.seconds : []));
-      if (times.length === 0) return listed.includes(title);
-      // The margin keeps a test near the limit from changing sides at each measurement.
-      return Math.min(...times) > (listed.includes(title) ? maxLightSeconds / 2 : maxLightSeconds);
-    }
-    return [file, tests.length > 0 ? [...new Set(tests.map(({ title }) => title))].filter(isSlow) : listed];
-  });
-  return Object.fromEntries(entries.filter(([, titles]) => titles.length > 0));
+export function untaggedReportOf(results: readonly TestResult[]): string[] {
+  const times = new Map<string, number>();
+  for (const { file, title, status, seconds, tags } of results) {
+    const name = `${file}: ${title}`;
+    if (status === 'passed' && !tags?.includes('slow')) times.set(name, Math.min(seconds, times.get(name) ?? seconds));
+  }
+  const slow = [...times].filter(([, seconds]) => seconds > maxLightSeconds).sort((one, other) => other[1] - one[1]);
+  if (slow.length === 0) return [`No unit test without the tag “slow” took over ${maxLightSeconds} s.`];
+  return [
+    `These took over ${maxLightSeconds} s and lack the tag “slow” (see CONTRIBUTING.md):`,
+    ...slow.map(([name, seconds]) => `${seconds.toFixed(1).padStart(5)}  ${name}`),
+  ];
 }

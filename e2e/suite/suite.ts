@@ -7,9 +7,9 @@ import { sources } from '#lib/testing/sources.fixture.ts';
 import { changedSince } from './changes.ts';
 import { readFailures, updateFailures, writeFailures } from './failures.ts';
 import { parseOptions, type StepName, type SuiteOptions, usage } from './options.ts';
-import { narrow, planChanged, planFailed, planUsual, type TestPlan } from './plan.ts';
+import { narrow, planChanged, planFailed, planUsual, stepOf, type TestPlan } from './plan.ts';
 import { countsOf, hasFailed, summaryOf, type TestResult } from './reports.ts';
-import { readSlowTests, updateSlowTests, writeSlowTests } from './slow-tests.ts';
+import { untaggedReportOf } from './slow-tests.ts';
 import { runNode, steps } from './steps.ts';
 
 function planFor(options: SuiteOptions): TestPlan {
@@ -27,7 +27,7 @@ function readArguments(words: readonly string[]): SuiteOptions & { readonly plan
   }
 }
 
-const { plan, mode, shard, updatesSlow } = readArguments(process.argv.slice(2));
+const { plan, mode, shard, namesSlow } = readArguments(process.argv.slice(2));
 const total: TestResult[] = [];
 mkdirSync(path.join(root, 'test-results'), { recursive: true });
 
@@ -37,7 +37,6 @@ async function runStep(name: StepName): Promise<void> {
   const results = await steps[name].run({ name, selection, shard });
   total.push(...results);
   writeFailures(updateFailures(readFailures(), name, selection, results, shard !== undefined));
-  if (name === 'unit' && updatesSlow) writeSlowTests(updateSlowTests(readSlowTests(), results, sources));
   console.log(`\n${steps[name].title}, at ${Math.round(process.uptime())} s: ${countsOf(results)}\n`);
 }
 
@@ -55,5 +54,6 @@ if (total.some(hasFailed)) console.log('The tests run only once lint and types p
 else await runTests();
 
 if (total.length === 0) console.log(`No test is selected${mode === 'all' ? '' : ` by --${mode}`}.`);
+if (namesSlow) console.log(untaggedReportOf(total.filter(({ file }) => stepOf(file) === 'unit')).join('\n'));
 console.log(summaryOf(total, mode === 'quick' && Boolean(plan.unit || plan.e2e)).join('\n'));
 process.exitCode = total.some(hasFailed) ? 1 : 0;

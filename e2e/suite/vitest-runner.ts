@@ -2,14 +2,12 @@
 import { type TestContext, TestRunner } from 'vitest';
 import { needs } from '../support/programs.ts';
 import { isSelected, leftOut, readSelection } from './selection.ts';
-import { readSlowTests } from './slow-tests.ts';
 
 const selection = readSelection();
-const slowTests = readSlowTests();
 
-function reasonToSkip(file: string, title: string): string | undefined {
+function reasonToSkip(file: string, title: string, tags: readonly string[] = []): string | undefined {
   const isOnPostgres = process.env.TEST_DATABASE === 'postgres';
-  const isLight = !isOnPostgres && !slowTests[file]?.includes(title);
+  const isLight = !isOnPostgres && !tags.includes('slow');
   if (!isSelected(selection, { file, title }, isLight)) return leftOut;
   return isOnPostgres ? needs('postgres').meta?.whySkipped : undefined;
 }
@@ -17,7 +15,7 @@ function reasonToSkip(file: string, title: string): string | undefined {
 export default class extends TestRunner {
   override extendTaskContext(context: TestContext): TestContext {
     const { task } = context;
-    const whySkipped = reasonToSkip(task.file.name, task.fullTestName);
+    const whySkipped = reasonToSkip(task.file.name, task.fullTestName, task.tags);
     if (whySkipped) Object.assign(task, { mode: 'skip', meta: { ...task.meta, whySkipped } });
     return super.extendTaskContext(context);
   }

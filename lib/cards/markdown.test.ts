@@ -89,7 +89,7 @@ test.each([
   expect(formulasIn(shown(front, 'filled'))).toEqual([filled]);
 });
 
-test('no text yields a script, a handler or a request to another host', () => {
+test('no text yields a script, a handler or a request to another host', { tags: 'slow' }, () => {
   const unit = fc.constantFrom(
     ...['{{c1::', '}}', '::', '![a](', '[a](', ')', '"', '<', '>', '`', '```', '\n', '\u2e26', '&#x2e27;', '../'],
     ...['<script>', ' onerror=x', 'javascript:x', '//example.invalid/a.png', '/api/media/a.png', '/api/media/a.mp3'],

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest';
 import { answersFor, faultlessGoals } from './answers.fixture.ts';
 import { realLocks } from './real-locks.fixture.ts';

@@ -1,4 +1,5 @@
 // “No bug found” must not depend on how a lock is spelled, and no planted fault may get it.
+// @module-tag slow
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { realLocks } from './real-locks.fixture.ts';

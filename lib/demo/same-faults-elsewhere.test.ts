@@ -47,7 +47,7 @@ function struckAt(system: System, faultLabel: RegExp, steps: number): Trace {
 const faultsIn = (trace: Trace) => trace.steps.filter(({ move }) => move.kind === 'fault');
 
 describe('the same faults in another system', () => {
-  test('in the same system the run is the same', () => {
+  test('in the same system the run is the same', { tags: 'slow' }, () => {
     for (const base of scenarios) {
       const system = compile(base);
       const first = firstTrace(system);

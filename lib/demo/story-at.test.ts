@@ -74,7 +74,7 @@ test.each([
   expect(verdicts.indexOf(verdict)).toBe(cursor);
 });
 
-test('every demo opens with the verdict of its lesson’s story', () => {
+test('every demo opens with the verdict of its lesson’s story', { tags: 'slow' }, () => {
   for (const scenario of scenarios.filter((one) => !isCrowd(one))) {
     const system = compile(scenario);
     const trace = firstTrace(system);
@@ -93,7 +93,9 @@ test('a lease drains while its holder is frozen, and says how long it has left',
   expect(ofDemo('pause-no-fence')[3].labels.map(({ text }) => text)).toContain('A holds it, 30 s left');
 });
 
-test('five Redlock servers and four clients fit at every step, with one line for a request to all servers', () => {
+test('five Redlock servers and four clients fit at every step, with one line for a request to all servers', {
+  tags: 'slow',
+}, () => {
   const stories = ofExperiment({ lock: 'redlock', clients: 4, options: { replicas: 5 } });
   expect(stories[0].lanes.flatMap(({ number }) => number ?? [])).toEqual([1, 2, 3, 4, 5]);
   expect(stories[1].cursor.words).toEqual(['A → 5 servers: SET NX PX 30000']);

@@ -1,4 +1,5 @@
 // Every run that a reader can open fits a phone: no labels overlap, and nothing is outside the picture.
+// @module-tag slow
 
 import { readdirSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';

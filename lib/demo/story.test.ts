@@ -56,7 +56,9 @@ test('the story follows the run: with a check in the store, the same moves end w
   expect([verdict(story('pause-no-fence')), verdict(storyOf(fenced))]).toEqual(['B’s write is lost', 'refused: 1 < 2']);
 });
 
-test('any run of any demo can be laid out, and a run that harms data never looks like a success', () => {
+test('any run of any demo can be laid out, and a run that harms data never looks like a success', {
+  tags: 'slow',
+}, () => {
   const systems = withLanes.map((scenario) => compile(scenario));
   const picks = fc.array(fc.nat(20), { minLength: 1, maxLength: 70, size: 'max' });
   const told = fc.property(fc.constantFrom(...systems.keys()), picks, (index, choices) => {

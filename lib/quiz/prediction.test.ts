@@ -86,7 +86,7 @@ describe('the questions of the course', () => {
   });
 });
 
-describe('a question that does not fit is refused', () => {
+describe('a question that does not fit is refused', { tags: 'slow' }, () => {
   test('an unknown one, with a list of the existing ones', () => {
     expect(() => pose(demo('slow-packet'), 'who-wins')).toThrow(/no question 'who-wins'; there are late-write/);
   });

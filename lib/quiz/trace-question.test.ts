@@ -1,4 +1,5 @@
 // The right answers come from the engine: each is compared with the run that the question's own link opens.
+// @module-tag slow
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { histories } from '#content/histories.ts';

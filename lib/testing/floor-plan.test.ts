@@ -58,7 +58,7 @@ test('the server does not import the browser, and components import neither the 
   expect(where((file, target) => /^components\//.test(file) && /^lib\/node\/(?!course)/.test(target))).toEqual([]);
 });
 
-test('no files import each other in a circle', () => {
+test('no files import each other in a circle', { tags: 'slow' }, () => {
   expect(
     circlesIn([
       ['a', 'b'],

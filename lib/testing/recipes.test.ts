@@ -1,5 +1,6 @@
 // Follows the recipes in a copy of the project: puts every example in its place, then runs the commands that belong
 // to them. The rules for lessons are tested on its lesson, card and questions in lib/node/course (course.fixture.ts).
+// @module-tag slow
 
 import { spawnSync } from 'node:child_process';
 import {

@@ -33,7 +33,7 @@ describe('the rules of each folder', () => {
     expect(without).toEqual([]);
   });
 
-  test('server-rendered files import only components from client files', () => {
+  test('server-rendered files import only components from client files', { tags: 'slow' }, () => {
     // A text or a number would become a reference to that file's script, and the element that uses it would wait for
     // the script.
     const isClient = (file: string) => sources.includes(file) && /^'use client';/m.test(read(file));

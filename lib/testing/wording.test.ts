@@ -27,7 +27,7 @@ function shownText(file: string): string {
   return file.endsWith('.tsx') ? code : (code.match(/'.*'|".*"|`[^`]*`/g) ?? []).join('\n');
 }
 
-test('lessons, rubrics, demos and interface use none of the phrases to avoid', () => {
+test('lessons, rubrics, demos and interface use none of the phrases to avoid', { tags: 'slow' }, () => {
   expect(files).toContain('content/lessons/001-seat-14a.mdx');
   expect(files).toContain('content/rubrics/booking.yaml');
   expect(files.flatMap((file) => habitsIn(shownText(file)).map((habit) => `${file}: ${habit}`))).toEqual([]);

@@ -43,7 +43,9 @@ const cannotSave = { ...ill, body: { ...ill.body, database: 'cannot save' } };
 const lessons = readdirSync('content/lessons').length;
 const well = { status: 200, cache: 'no-store', body: { ok: true, version: '1.2.3', database: 'answers', lessons } };
 
-test('a migrated database answers: 200 with the version, and no cache stores the answer', async () => {
+test('a migrated database answers: 200 with the version, and no cache stores the answer', {
+  tags: 'slow',
+}, async () => {
   const ask = await server(`file:${await migratedFile(folder)}`);
   expect(await ask()).toEqual(well);
   expect(await ask()).toEqual(well);
@@ -71,7 +73,7 @@ test('a file that is no database is 503, and repeated requests leave no open fil
   expect(held).toEqual([]);
 });
 
-test('a full disk is 503 with advice in the log, until there is room again', async () => {
+test('a full disk is 503 with advice in the log, until there is room again', { tags: 'slow' }, async () => {
   const ask = await server(`file:${await migratedFile(mkdtempSync(`${folder}/`))}`);
   const limitPages = (count: number) => transact('', ({ query }) => query(`PRAGMA max_page_count = ${count}`, {}));
   await limitPages(1);

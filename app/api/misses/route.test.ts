@@ -39,7 +39,9 @@ const misses: readonly Miss[] = [
     ),
 ];
 
-test('every puzzle, drill, prediction, attack and kind of question has a card, and equal questions have equal answers', () => {
+test('every puzzle, drill, prediction, attack and kind of question has a card, and equal questions have equal answers', {
+  tags: 'slow',
+}, () => {
   const answers = new Map<string, string>();
   for (const miss of misses) {
     const text = missText(miss)!;
@@ -75,7 +77,7 @@ test('an unknown miss makes neither a card nor a guest', async () => {
   expect(await site.db.user.count()).toBe(0);
 });
 
-test('a second press makes no second card, and keeps the learner’s edit', async () => {
+test('a second press makes no second card, and keeps the learner’s edit', { tags: 'slow' }, async () => {
   const { id: of, points } = allPractice()[0]!;
   const kinds = [
     ...new Map(misses.map((miss) => [miss.kind, miss])).values(),

@@ -98,7 +98,9 @@ test('deleting leaves nothing of a text, and spares shared media and other learn
   expect(await site.everything()).toEqual(before);
 });
 
-test('a full deck takes edits but no new card, until the confirmed cards of a filter are deleted', async () => {
+test('a full deck takes edits but no new card, until the confirmed cards of a filter are deleted', {
+  tags: 'slow',
+}, async () => {
   await save();
   const count = maxOwnCards - 1;
   await site.db.$executeRaw`

@@ -82,7 +82,7 @@ describe('every state of every demo is an address', () => {
     }
   });
 
-  test('turned knobs can be read back, with the run and the moment', () => {
+  test('turned knobs can be read back, with the run and the moment', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(fc.constantFrom(...small), fc.array(change, { minLength: 1, maxLength: 3 }), (base, changes) => {
         const turned = changeSetting(plain(base), { ...settingsOf(base), ...Object.assign({}, ...changes) });
@@ -318,7 +318,7 @@ describe('turning a knob', () => {
     expect(modelOf(plain(paused))).toBeNull();
   });
 
-  test('every lock can be chosen for every demo', () => {
+  test('every lock can be chosen for every demo', { tags: 'slow' }, () => {
     for (const base of small) {
       for (const lock of lockIds) {
         const turned = changeSetting(plain(base), { ...settingsOf(base), lock });

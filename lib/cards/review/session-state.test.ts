@@ -274,7 +274,9 @@ const userAction = fc.record({
   gap: fc.oneof(fc.integer({ min: 0, max: 15 * minute }), fc.integer({ min: 0, max: 20 * day })),
 });
 
-test('for any actions here and in another tab, no card is lost, versions only grow, and the page shows what the server has', () => {
+test('for any actions here and in another tab, no card is lost, versions only grow, and the page shows what the server has', {
+  tags: 'slow',
+}, () => {
   const ids = ['a', 'b', 'c', 'd'];
   fc.assert(
     fc.property(fc.array(userAction, { maxLength: 30 }), (actions) => {

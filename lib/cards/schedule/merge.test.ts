@@ -1,4 +1,5 @@
 // The log is a set joined by id, and the state is its fold in order of time.
+// @module-tag slow
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { distinctTimes, interleavings, onOneDevice } from './devices.fixture.ts';

@@ -141,7 +141,7 @@ describe('the day on which a card is due', () => {
     expect(isDue(memory, dayAt(day.end, 'Europe/Berlin'))).toBe(true);
   });
 
-  test('is the day on which the card is asked, for every grade, hour and time zone', () => {
+  test('is the day on which the card is asked, for every grade, hour and time zone', { tags: 'slow' }, () => {
     const zone = fc.constantFrom('UTC', 'Europe/Berlin', 'America/Los_Angeles', 'Asia/Kolkata', 'Pacific/Kiritimati');
     const moment = fc.integer({ min: Date.UTC(2026, 0, 1), max: Date.UTC(2028, 0, 1) });
     fc.assert(

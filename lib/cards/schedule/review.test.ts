@@ -34,7 +34,7 @@ const asked = (deck: readonly DeckEntry[], who = learner, upTo = 0): string[] =>
 const knowing = (deck: readonly DeckEntry[], ids: readonly string[]): DeckEntry[] =>
   deck.map((entry) => (ids.includes(entry.card.id) ? pressed(entry, 4) : entry));
 
-test('the share fits the minutes, and grading any part of it leaves exactly the rest', () => {
+test('the share fits the minutes, and grading any part of it leaves exactly the rest', { tags: 'slow' }, () => {
   const count = fc.nat(70);
   fc.assert(
     fc.property(

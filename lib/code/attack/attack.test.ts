@@ -17,7 +17,7 @@ const told = ({ frames }) =>
   frames.map(({ words, cursors }) => `${cursors.map(({ line }) => line ?? '-').join(' ')} ${words}`);
 
 describe('a run points at the code', () => {
-  test('for a pause', () => {
+  test('for a pause', { tags: 'slow' }, () => {
     expect(told(runOf(getThenDelete, 'only-owner-releases pause'))).toMatchInlineSnapshot(`
       [
         "3 - A runs SET and gets OK. A has the lock.",
@@ -99,7 +99,7 @@ test.each([
     /quiet time/,
   ],
   ['uses an unknown command', lock({ before: 'await redis.zadd(key, 1, id);' }), /ZADD/],
-])('a program that %s does not pass', (_, source, words) => {
+])('a program that %s does not pass', { tags: 'slow' }, (_, source, words) => {
   expect(attacked(source, 'only-owner-releases none')).toMatchObject({
     kind: 'rejected',
     words: expect.stringMatching(words),

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest';
 import { nodeInterpreter, outcomeOf } from '../interpreter.fixture.ts';
 import { getThenDelete, lock, release, renew, take } from '../locks.fixture.ts';

@@ -54,7 +54,7 @@ test('a promise that never settles is not told as a lock that stays taken', () =
   expect(bugs[0].effects).toEqual(['A client waits forever, with a failed command.']);
 });
 
-test('the answer names a renewal that is never called, and says who shares an object', () => {
+test('the answer names a renewal that is never called, and says who shares an object', { tags: 'slow' }, () => {
   const lock = (key, method, start = '') => `${client} export class Lock {
     constructor(${key}) { ${key && 'this.key = key;'} }
     async run(${method}fn) { ${key && 'const { key } = this;'} ${start} ${around} }
@@ -73,7 +73,7 @@ test.each([
   ['if (getRedisClient() === null) return fn();', skipped],
   ["if (!isRedisReady()) throw new Error('down');", 'No bug found'],
   ['if (!config.redis.enabled) return fn();', 'No bug found, but a setting can turn the lock off'],
-])('a lock that begins with “%s” gets “%s”', (start, headline) => {
+])('a lock that begins with “%s” gets “%s”', { tags: 'slow' }, (start, headline) => {
   expect(checked(withLock(`${start} ${around}`, app)).headline).toBe(headline);
 });
 

@@ -57,7 +57,7 @@ test.each([
   expect(refusalOf(source).wrapper).toContain(call);
 });
 
-test('the wrapper to fill in takes no Node callback for the work, and a renewal is no entry', () => {
+test('the wrapper to fill in takes no Node callback for the work, and a renewal is no entry', { tags: 'slow' }, () => {
   const { wrapper, obstacles } = refusalOf(`const store = require('store');
     exports.lock = function (key, cb) { store.put(key, function (err, ok) { cb(err, ok); }); };
     exports.tryUpdateLock = function (key, cb) { cb(null, false); };

@@ -49,7 +49,7 @@ describe('a file runs as it is', () => {
         .slice(0, 60_000)
         .replace(/\n.*$/, ''),
     ],
-  ])('with %s', (_, source) => {
+  ])('with %s', { tags: 'slow' }, (_, source) => {
     expect(behaviourOf(source).isRight).toBe(true);
   });
 
@@ -102,7 +102,7 @@ describe('imported files', () => {
     expect(openWith(redis)).toMatchObject({ isRight: true, standIns: expect.arrayContaining(['../db/redis.js']) });
   });
 
-  test('give an injected service its own code', () => {
+  test('give an injected service its own code', { tags: 'slow' }, () => {
     const store = `${client} const timer = setInterval(() => {}, 10); export class Store {
       setNx(key, value, seconds) { return redis.set(key, value, 'EX', seconds, 'NX'); }
       del(key) { return redis.del(key); } }`;
@@ -189,7 +189,7 @@ describe('code that cannot run', () => {
   });
 });
 
-describe('with any text', () => {
+describe('with any text', { tags: 'slow' }, () => {
   const pieces = [
     ...`${client} @A(1) class B { c = <T>(d) => import.meta } await \n ${withLock}`.split(/(?=\W)/),
     '/*',

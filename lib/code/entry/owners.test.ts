@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest';
 import { firstVerdictOf } from '../verdicts.fixture.ts';
 import { client, drop, take } from './locks.fixture.ts';

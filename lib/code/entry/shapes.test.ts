@@ -5,7 +5,7 @@ const release = `export async function release(key, token) { ${drop}; }`;
 const acquire = (result: string): string =>
   `${client} export async function acquire(key) { ${fresh} const ok = ${take}; ${result} } ${release}`;
 
-describe('a right lock is called rightly', () => {
+describe('a right lock is called rightly', { tags: 'slow' }, () => {
   test.each([
     ['a token or null', 'return ok ? token : null;'],
     ['a token or a throw', "if (!ok) throw new Error('busy'); return token;"],

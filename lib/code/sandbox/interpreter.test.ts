@@ -97,7 +97,7 @@ test('an error of Redis names the line of its command, and an error of the codeâ
   expect(play(lock('throw new Error("busy");')).actions).toEqual([{ do: 'return', by: 'A', value: null, line: 3 }]);
 });
 
-test('code with any piece cut out runs or gets one line', () => {
+test('code with any piece cut out runs or gets one line', { tags: 'slow' }, () => {
   const source = lock(
     'if (await redis.set(key, id, "PX", ttl)) { try { await work(1); } finally { redis.del(key); } }',
   );

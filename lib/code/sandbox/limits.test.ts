@@ -44,7 +44,7 @@ describe('time', () => {
     ['let deep = []; for (let i = 0; i < 1e5; i += 1) deep = [deep]; JSON.stringify(deep);', /too deeply|calls itself/],
     ['Buffer.alloc(1e7).toString("hex");', /more than 32 kB/],
     ['require("crypto").randomBytes(1e7);', /more than 16 kB/],
-  ])('%s is stopped', (body, words) => {
+  ])('%s is stopped', { tags: 'slow' }, (body, words) => {
     expect(rejection(body).words).toMatch(words);
   });
 

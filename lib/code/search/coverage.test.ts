@@ -1,4 +1,5 @@
 // What a verdict says about state, renewals, logs and code that never ran.
+// @module-tag slow
 import { describe, expect, test } from 'vitest';
 import { client, drop, fresh, take } from '../entry/locks.fixture.ts';
 import { firstVerdictOf } from '../verdicts.fixture.ts';

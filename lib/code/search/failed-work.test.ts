@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest';
 import { client, drop, fresh, take } from '../entry/locks.fixture.ts';
 import { firstVerdictOf } from '../verdicts.fixture.ts';

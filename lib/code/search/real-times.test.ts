@@ -1,4 +1,5 @@
 // Locks with the times and the processes that they have at work: no false “holds”, and no false alarm.
+// @module-tag slow
 import { describe, expect, test } from 'vitest';
 import { answersFor } from '../answers.fixture.ts';
 import { lock, release, renew, take } from '../locks.fixture.ts';

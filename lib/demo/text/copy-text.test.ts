@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest';
 import { scenarios } from '#content/scenarios/index.ts';
 import { compile, sentence } from '#lib/lock/index.ts';

@@ -80,7 +80,7 @@ describe.each(locks)('$title', (backend) => {
   const options = optionsOf(two, backend);
   const expires = backend.expires(options);
 
-  test('grants one at a time without faults, in every run', () => {
+  test('grants one at a time without faults, in every run', { tags: 'slow' }, () => {
     expect(check(two, 'one-believer').kind).toBe('holds');
     expect(check(two, 'no-lost-update').kind).toBe('holds');
   });
@@ -108,12 +108,12 @@ describe.each(locks)('$title', (backend) => {
       }
     });
 
-  test('is not released by a client that has lost it, in any run with a pause', () => {
+  test('is not released by a client that has lost it, in any run with a pause', { tags: 'slow' }, () => {
     expect(check(bySurprise, 'only-owner-releases').kind).toBe('holds');
   });
 
   if (expires)
-    test('like every lock that ends by itself, has two believers after one pause', () => {
+    test('like every lock that ends by itself, has two believers after one pause', { tags: 'slow' }, () => {
       const long: Scenario = {
         ...two,
         faults: [pausing(['A'], 1, 60)],
@@ -165,7 +165,7 @@ describe.each(locks)('$title', (backend) => {
     );
   });
 
-  test('reads no clock but its own: a run that starts later is otherwise the same', () => {
+  test('reads no clock but its own: a run that starts later is otherwise the same', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(fc.integer(), fc.integer({ min: 1, max: 5000 }), (seed, by) => {
         const system = compile(bySurprise);

@@ -207,7 +207,7 @@ describe('the lock-delay', () => {
     expect(chronicle(released).leases[1]?.from).toBeLessThan(20);
   });
 
-  test('survives a restart of the cell, like everything else that the cell has agreed on', () => {
+  test('survives a restart of the cell, like everything else that the cell has agreed on', { tags: 'slow' }, () => {
     const restarted: Scenario = {
       ...two,
       options: { ...two.options, timeout: 12, onTimeout: 'ask-again' },

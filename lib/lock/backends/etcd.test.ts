@@ -78,7 +78,7 @@ describe('the recipe', () => {
     expect(endings(two)).toEqual({ A: 'done', B: 'done' });
   });
 
-  test('wakes one client for each release, in the order in which the keys were created', () => {
+  test('wakes one client for each release, in the order in which the keys were created', { tags: 'slow' }, () => {
     for (let seed = 1; seed <= 60; seed += 1) {
       const three: Scenario = { ...even, network: [1, 3], clients: { A: adds(5, 10), B: adds(5, 10), C: adds(5, 10) } };
       const trace = run(compile(three), seeded(seed, 0), 2000);
@@ -147,7 +147,7 @@ describe('the lease', () => {
   });
 });
 
-describe('F2: a pause that is longer than the lease', () => {
+describe('F2: a pause that is longer than the lease', { tags: 'slow' }, () => {
   const paused: Scenario = { ...even, faults: [pausing(['A'], 1, 60)] };
 
   test('makes two believers and loses an update', () => {
@@ -392,7 +392,7 @@ describe('F18: a lease that ends while its client waits in the queue', () => {
   });
 });
 
-describe('a change of the leader alone', () => {
+describe('a change of the leader alone', { tags: 'slow' }, () => {
   // A hold of 12 ms on a lease of 9, so that the keep-alive is necessary, and requests of all kinds in flight.
   const long = programOf(
     acquire(9, { renew: 3 }),

@@ -39,7 +39,7 @@ describe('the record', () => {
     ]);
   });
 
-  test('survives a restart of the API server, which times nothing and forgets nothing', () => {
+  test('survives a restart of the API server, which times nothing and forgets nothing', { tags: 'slow' }, () => {
     const scenario: Scenario = {
       ...base,
       clients: { A: addOne(30, 0), B: addOne(30, 60) },
@@ -136,7 +136,7 @@ describe('the token', () => {
   });
 });
 
-describe('a leader that cannot renew', () => {
+describe('a leader that cannot renew', { tags: 'slow' }, () => {
   const cutOff: FaultRule = { kind: 'partition', targets: ['A'], from: ['apiserver'], atMost: 1 };
   const leads = programOf({ ...acquire, renew: 10 }, { op: 'work', takes: [60, 60] }, { op: 'release' });
   const waits = programOf({ ...acquire, patience: 200 }, { op: 'release' });

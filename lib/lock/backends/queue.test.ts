@@ -134,7 +134,7 @@ describe('a silent consumer is replaced', () => {
     expect(verdict(scenario, 'no-double-effect')).toBe('holds');
   });
 
-  test('and can become the consumer again, once it has heard that it was replaced', () => {
+  test('and can become the consumer again, once it has heard that it was replaced', { tags: 'slow' }, () => {
     const twice = two([pausing(['consumer1', 'consumer2'], 2, 60)]);
     expect(verdict(twice, 'no-lost-update')).toBe('holds');
     expect(verdict(twice, 'somebody-finishes')).toBe('holds');

@@ -251,7 +251,9 @@ describe('WAIT', () => {
     expect(chronicle(trace).endings[0]?.at).toBe(2 + 12);
   });
 
-  test('keeps one believer through one failover, also if the link breaks and the old primary returns as a replica', () => {
+  test('keeps one believer through one failover, also if the link breaks and the old primary returns as a replica', {
+    tags: 'slow',
+  }, () => {
     expect(check(under(waiting, failover), 'one-believer').kind).toBe('holds');
     const worse = under(short, failover, cut(12), back);
     expect(check(worse, 'one-believer').kind).toBe('holds');
@@ -268,13 +270,17 @@ describe('WAIT', () => {
     expect(names(again, 'redis1', 'redis2')).toContain('FULLRESYNC');
   });
 
-  test('does not keep tokens rising, since unconfirmed grants have tokens too; but no client has ever used those', () => {
+  test('does not keep tokens rising, since unconfirmed grants have tokens too; but no client has ever used those', {
+    tags: 'slow',
+  }, () => {
     expect(check(under(waiting, failover), 'rising-tokens')).toMatchObject({ kind: 'violated', faults: 1 });
     const fenced: Scenario = { ...under(short, failover, cut(12), back), resource: 'reads-and-writes' };
     expect(check(fenced, 'no-lost-update').kind).toBe('holds');
   });
 
-  test('confirms no renewal: a failover shortens the lease to what the copy says, and a second client believes', () => {
+  test('confirms no renewal: a failover shortens the lease to what the copy says, and a second client believes', {
+    tags: 'slow',
+  }, () => {
     const renewing: Scenario = {
       ...having({ retry: [2, 2] }, waiting),
       clients: { A: holding(20, { ttl: 16, renew: 8 }), B: holding(4, { patience: 30 }) },

@@ -194,7 +194,7 @@ describe('a grant whose answer is lost (F7)', () => {
   });
 });
 
-test('a server that restarts without persistence has forgotten the lock and its counter', () => {
+test('a server that restarts without persistence has forgotten the lock and its counter', { tags: 'slow' }, () => {
   const scenario: Scenario = {
     ...quiet,
     clients: { A: addOne(40, 0), B: addOne(40, 40) },

@@ -235,7 +235,7 @@ describe('a release', () => {
 describe('time', () => {
   const jump: FaultRule = { kind: 'clockJump', targets: ['redis2'], by: [30], atMost: 1 };
 
-  test('F5: one clock that jumps on one server makes two majorities possible', () => {
+  test('F5: one clock that jumps on one server makes two majorities possible', { tags: 'slow' }, () => {
     expect(check(under(jump), 'one-believer')).toMatchObject({ kind: 'violated', faults: 1 });
     expect(check(under(jump), 'no-lost-update')).toMatchObject({ kind: 'violated', faults: 1 });
     // A clock that is set back ends no lease early.
@@ -260,7 +260,9 @@ describe('time', () => {
     expect(trace.broken).toContain('one-believer');
   });
 
-  test('F6: a fast clock does the same, unless holders allow for the drift and stop when their time is up', () => {
+  test('F6: a fast clock does the same, unless holders allow for the drift and stop when their time is up', {
+    tags: 'slow',
+  }, () => {
     const fast: FaultRule = { kind: 'clockRate', targets: ['redis2'], rates: [[3, 2]], atMost: 1 };
     const stopping = { A: holding(24, 30, 0), B: holding(24, 30, 0) };
     const drifting: Scenario = { ...under(fast), clients: stopping };
@@ -309,7 +311,7 @@ describe('time', () => {
   });
 });
 
-describe('F12: a server that restarts without its memory', () => {
+describe('F12: a server that restarts without its memory', { tags: 'slow' }, () => {
   const crash: FaultRule = { kind: 'crash', targets: ['redis2'], atMost: 1 };
   const restart = under(crash, { ...crash, kind: 'restart' });
   const wipe = under(crash, { ...crash, kind: 'wipe' });

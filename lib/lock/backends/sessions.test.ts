@@ -92,7 +92,9 @@ describe('a ZooKeeper client that opens a new session after a lost answer', () =
   });
 });
 
-test('a late unlock in etcd deletes the key of the next acquisition, unless it compares the revision', () => {
+test('a late unlock in etcd deletes the key of the next acquisition, unless it compares the revision', {
+  tags: 'slow',
+}, () => {
   const flags =
     '--lock etcd --rounds 2 --renew third --fault delay:1@A=25 --option timeout=4 --option onTimeout=ask-again --timing earliest';
   expect(verdictOf(flags)).toMatch(TWO_BELIEVERS);

@@ -290,11 +290,11 @@ describe('TrueTime', () => {
       },
     );
 
-  test('with an honest bound and commit wait, timestamps show the order between groups', () => {
+  test('with an honest bound and commit wait, timestamps show the order between groups', { tags: 'slow' }, () => {
     expect(verdict(groups({}, [-4, 4]), 'external-consistency')).toBe('holds');
   });
 
-  test('without commit wait they do not, although every clock is within its bound', () => {
+  test('without commit wait they do not, although every clock is within its bound', { tags: 'slow' }, () => {
     expect(check(groups({ commitWait: false }, [-4, 4]), 'external-consistency')).toMatchObject({
       kind: 'violated',
       words: expect.stringMatching(

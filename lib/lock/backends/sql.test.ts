@@ -196,7 +196,7 @@ describe('a lock for something outside the database', () => {
     expect(check(worksOn, 'no-lost-update')).toMatchObject({ kind: 'violated', faults: 1 });
   });
 
-  test('is free after a crash of the database, even if its holder still works', () => {
+  test('is free after a crash of the database, even if its holder still works', { tags: 'slow' }, () => {
     const crashes = [strikes('crash', POSTGRES), strikes('restart', POSTGRES)];
     const works = programOf(acquire(), { op: 'read' }, { op: 'work', takes: [20, 20] }, { op: 'write' }, release);
     const clients = { A: { ...works, onLost: 'ignore' }, B: adds() } as const;
@@ -286,7 +286,9 @@ describe('a token', () => {
     expect(check(paused, 'no-lost-update')).toMatchObject({ kind: 'violated', faults: 1 });
   });
 
-  test('from a sequence can be repeated if the database crashes before a commit has made it durable (F14)', () => {
+  test('from a sequence can be repeated if the database crashes before a commit has made it durable (F14)', {
+    tags: 'slow',
+  }, () => {
     const crashes = [strikes('crash', POSTGRES), strikes('restart', POSTGRES)];
     const patient = { timeout: 9, onTimeout: 'ask-again' } as const;
     expect(check(fenced({ token: 'counter', ...patient }, ...crashes), 'rising-tokens').kind).toBe('violated');
@@ -380,7 +382,7 @@ describe('a client that finds the row locked', () => {
     expect(chronicle(impatient).leases.map(({ who }) => who)).toEqual(['A']);
   });
 
-  test('holds nothing afterwards, whatever the order of the messages', () => {
+  test('holds nothing afterwards, whatever the order of the messages', { tags: 'slow' }, () => {
     const late: FaultRule = { kind: 'delay', targets: ['B'], atMost: 1, lasts: [9] };
     for (const whenLocked of ['wait', 'nowait', 'skip-locked'] as const) {
       const clients = { A: adds(), B: programOf(acquire(4), release), C: adds() };
@@ -400,7 +402,7 @@ describe('the end of a holder', () => {
     expect(check(crashes, 'nobody-stuck')).toMatchObject({ kind: 'holds', faults: 1 });
   });
 
-  test('does not affect the new connection of a restarted client', () => {
+  test('does not affect the new connection of a restarted client', { tags: 'slow' }, () => {
     const again = [strikes('crash', 'A'), strikes('restart', 'A')];
     expect(check(with_({}, again, outside), 'one-believer').kind).toBe('holds');
     expect(check(within(30, with_({}, again, outside)), 'nobody-stuck').kind).toBe('holds');
@@ -421,7 +423,7 @@ describe('the end of a holder', () => {
   });
 });
 
-describe('a lost answer', () => {
+describe('a lost answer', { tags: 'slow' }, () => {
   test('to the lock request costs a connection but not the lock: closing the connection releases what was granted (F7)', () => {
     const lost: FaultRule = { ...strikes('loss', 'A', 'B'), oneWay: 'in' };
     for (const onTimeout of ['ask-again', 'ask-whose'] as const) {
@@ -454,7 +456,7 @@ describe('a lost answer', () => {
   });
 });
 
-describe('a database that crashes', () => {
+describe('a database that crashes', { tags: 'slow' }, () => {
   const crashes = (then: 'restart' | 'wipe') =>
     with_({ timeout: 9, onTimeout: 'ask-again' }, [strikes('crash', POSTGRES), strikes(then, POSTGRES)]);
 

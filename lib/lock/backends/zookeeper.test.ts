@@ -215,7 +215,7 @@ describe('F10: a holder that is cut off from ZooKeeper but not from the resource
     expect(endings(trace)).toEqual({ A: 'lost', B: 'done' });
   });
 
-  test('so no other client has the lock at the same time, whenever the cut happens', () => {
+  test('so no other client has the lock at the same time, whenever the cut happens', { tags: 'slow' }, () => {
     expect(check(cutOff, 'one-believer')).toMatchObject({ kind: 'holds', faults: 1 });
     expect(check(cutOff, 'no-lost-update')).toMatchObject({ kind: 'holds', faults: 1 });
   });
@@ -380,7 +380,7 @@ test('an ensemble that restarts from its disk has forgotten no session and no no
   expect(trace.broken).toEqual([]);
 });
 
-describe('a change of the leader alone', () => {
+describe('a change of the leader alone', { tags: 'slow' }, () => {
   // A hold of 12 ms on a session of 9, so that pings are necessary, and requests of all kinds in flight.
   const long = programOf(
     acquire(9, { renew: 3 }),

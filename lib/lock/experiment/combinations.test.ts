@@ -1,5 +1,6 @@
 // Laws for random combinations of locks, sessions, rounds, two locks, leases, minimum holding times, patience and
 // faults.
+// @module-tag slow
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { backends } from '../backends/registry.ts';

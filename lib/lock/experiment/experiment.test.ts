@@ -126,6 +126,7 @@ describe('the matrix', () => {
 
   test.each(['redis', 'zookeeper', 'etcd', 'kubernetes-lease', 'dynamodb', 'sql-outside'])(
     'a client of %s that is cut off and goes on loses an update, unless it is fenced',
+    { tags: 'slow' },
     (row) => {
       expect(found(row, { ...cut, fenced: false })).toBe('violated');
       expect(found(row, { ...cut, fenced: true })).toMatch(/^holds$|gives none$/);

@@ -73,7 +73,7 @@ test.each([
   ['--lock kubernetes-lease --patience 10 --fault crash:1 --property nobody-stuck', 'violated'],
   ['--lock dynamodb --patience 60 --fault crash:1 --property nobody-stuck', 'holds'],
   ['--lock dynamodb --patience 0 --property nobody-stuck', 'holds'],
-])('%s: %s', (flags, kind) => {
+])('%s: %s', { tags: 'slow' }, (flags, kind) => {
   expect(kindOf(flags)).toBe(kind);
 });
 

@@ -85,7 +85,7 @@ describe('turning the knobs of any demo', () => {
     }
   });
 
-  test('gives a scenario without a problem, or one line that says why not', () => {
+  test('gives a scenario without a problem, or one line that says why not', { tags: 'slow' }, () => {
     const kinds = { scenario: 0, refused: 0 };
     fc.assert(
       fc.property(anyTurn, ({ base, choices }) => {
@@ -124,7 +124,7 @@ describe('turning the knobs of any demo', () => {
   });
 });
 
-describe('settings that go together', () => {
+describe('settings that go together', { tags: 'slow' }, () => {
   const settle = (base: Scenario, change: Partial<Choices>) =>
     nearestPossible({ ...settingsOf(base), ...change }, (choices) => withChoices(base, choices));
 
@@ -230,7 +230,7 @@ describe('what a knob does', () => {
     expect(check(turn(paused, { fence: 'reads-and-writes' }), 'no-lost-update').kind).toBe('holds');
   });
 
-  test('a demo on another lock gives the same result as the experiment on that lock', () => {
+  test('a demo on another lock gives the same result as the experiment on that lock', { tags: 'slow' }, () => {
     const cheap = { faults: [{ kind: 'pause', atMost: 1 } as const], timing: 'corners', network: [1, 1] } as const;
     for (const lock of ['redlock', 'etcd', 'conditional-update']) {
       expect([lock, check(turn(demo(cheap), { lock }), 'no-lost-update').kind]).toEqual([

@@ -251,7 +251,7 @@ const everything: readonly FaultRule[] = [
   { kind: 'clockRate', targets: ['redis', 'A'], atMost: 1, rates: [[3, 2]] },
 ];
 
-describe('in any run', () => {
+describe('in any run', { tags: 'slow' }, () => {
   const storm: Scenario = {
     ...quiet,
     options: { retry: [4, 8], timeout: 15, onTimeout: 'ask-whose' },
@@ -305,7 +305,7 @@ describe('in any run', () => {
   });
 });
 
-describe('the end of a connection', () => {
+describe('the end of a connection', { tags: 'slow' }, () => {
   const locks = Object.values(backends).filter(({ connections }) => connections);
 
   test.each(locks)('$title: neither side sends anything on it afterwards, whether it knows or not', (backend) => {

@@ -182,7 +182,9 @@ describe('one Redis', () => {
     faults: [{ kind: 'crash', targets: ['A'], atMost: 1 }],
   };
 
-  test('frees a dead holder’s lock after its lease, a retry and a round trip, and not before (F1)', () => {
+  test('frees a dead holder’s lock after its lease, a retry and a round trip, and not before (F1)', {
+    tags: 'slow',
+  }, () => {
     // The dead client's SET takes 2 to arrive and holds for 16. B has asked just before, so it is refused after 2 and
     // asks again after 4.
     const longest = 2 + 16 - 1 + 2 + 4 + 2 + 2;

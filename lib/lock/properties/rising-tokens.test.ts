@@ -31,7 +31,9 @@ test('tokens of different keys are not compared, and 0 means no token', () => {
   expect(says(grant('A', 7), grant('B', 1, 'other'), grant('B', 0), grant('A', 0))).toBe('holds');
 });
 
-test('F14: one Redis counts upwards through a pause, and starts again after a restart without data', () => {
+test('F14: one Redis counts upwards through a pause, and starts again after a restart without data', {
+  tags: 'slow',
+}, () => {
   expect(check({ ...quiet, faults: [pausing(['A'], 1, 25)] }, 'rising-tokens').kind).toBe('holds');
   const forgetful: Scenario = {
     ...quiet,

@@ -27,7 +27,7 @@ function watched(scheduler: Scheduler): Scheduler {
 }
 
 describe('a seeded run', () => {
-  test('is repeatable, and picks only possible moves at allowed instants', () => {
+  test('is repeatable, and picks only possible moves at allowed instants', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(seeds, fc.double({ min: 0, max: 1, noNaN: true }), (seed, odds) => {
         const once = run(system, watched(seeded(seed, odds)), 120);

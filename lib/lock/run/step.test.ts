@@ -26,7 +26,7 @@ function worldBefore(trace: Trace, index: number): World {
   return index === 0 ? trace.start : (trace.steps[index - 1] as TraceStep).world;
 }
 
-describe('apply', () => {
+describe('apply', { tags: 'slow' }, () => {
   test('gives the same result for the same input, and does not change its input', () => {
     fc.assert(
       fc.property(seeds, (seed) => {

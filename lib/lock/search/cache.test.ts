@@ -5,7 +5,7 @@ import { type Cache, newCache, recall } from './cache.ts';
 
 const keys = fc.oneof(fc.integer({ min: -3, max: 3 }), fc.integer());
 
-test('each pair is computed once and keeps its result while the cache grows', () => {
+test('each pair is computed once and keeps its result while the cache grows', { tags: 'slow' }, () => {
   fc.assert(
     fc.property(fc.array(fc.tuple(keys, keys), { maxLength: 200, size: 'max' }), (pairs) => {
       const asked: string[] = [];

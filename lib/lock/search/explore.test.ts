@@ -20,7 +20,7 @@ const fenced: Scenario = { ...oneLongPause, resource: 'writes' };
 
 const acquire: Instruction = { op: 'acquire', key: 'lock', ttl: 12, patience: 40 };
 
-describe('a large search that may answer early', () => {
+describe('a large search that may answer early', { tags: 'slow' }, () => {
   const crowd: Scenario = { ...oneLongPause, clients: { ...quiet.clients, C: quiet.clients.A! }, network: [1, 3] };
   const ask = (scenario: Scenario, states: number) => {
     const bounds = { states, depth: 200, timing: 'every-ms', early: true } as const;
@@ -85,12 +85,12 @@ function plainly(scenario: Scenario, watch: PropertyId | null, faultsToo = true)
 }
 
 describe('the search', () => {
-  test('visits exactly the worlds that a simple search visits', () => {
+  test('visits exactly the worlds that a simple search visits', { tags: 'slow' }, () => {
     expect(countStates(quiet)).toBe(plainly(quiet, null).states);
     expect(countStates(oneLongPause)).toBe(plainly(oneLongPause, null).states);
   });
 
-  test('finds the counterexample with the fewest faults and then the fewest moves', () => {
+  test('finds the counterexample with the fewest faults and then the fewest moves', { tags: 'slow' }, () => {
     const scenario: Scenario = { ...quiet, network: [1, 1], faults: [pausing(['A', 'B'], 2, 25)] };
     const verdict = violated(check(scenario, 'no-stale-write'));
     const { broken } = plainly(scenario, 'no-stale-write');
@@ -173,7 +173,7 @@ describe('a bound', () => {
     expect(check(slow, 'no-stale-write')).toMatchObject({ kind: 'unknown', stoppedBy: 'states', states: 5000 });
   });
 
-  test('that is just large enough does not', () => {
+  test('that is just large enough does not', { tags: 'slow' }, () => {
     const { states } = check(fenced, 'no-stale-write');
     const exact = check({ ...fenced, bounds: { timing: 'every-ms', states } }, 'no-stale-write');
     expect(exact.kind).toBe('holds');

@@ -1,4 +1,5 @@
 // Converts worlds to rows and back, in random runs with every fault of the stormy example.
+// @module-tag slow
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { stormy } from '../examples.fixture.ts';

@@ -1,4 +1,5 @@
 // Compares the fast search with the plain one: on the examples, and on scenarios that fast-check generates.
+// @module-tag slow
 
 import fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';

@@ -1,4 +1,5 @@
 // Compares the arena and its hash table with a Map of texts.
+// @module-tag slow
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { copy, equal, newRow, newRows, note, put, read, type StateVector, setNote, stretch } from './rows.ts';

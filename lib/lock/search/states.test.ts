@@ -1,4 +1,5 @@
 // Compares the set of states with a Map of texts.
+// @module-tag slow
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { newRow } from './rows.ts';

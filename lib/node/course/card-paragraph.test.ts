@@ -9,7 +9,7 @@ test('a card finds its paragraph, even if another stands between them', () => {
   expect(paragraphOf(card)).toContain('a pause can start just before a renewal is due');
 });
 
-test('nearly every card of the course has a paragraph', () => {
+test('nearly every card of the course has a paragraph', { tags: 'slow' }, () => {
   expect(allCards().filter(paragraphOf).length / allCards().length).toBeGreaterThan(0.95);
 });
 

@@ -39,6 +39,7 @@ describe('a reference lesson', () => {
 describe('every lesson', () => {
   test.each(lessons.map((lesson) => [lesson.slug, lesson] as const))(
     '%s has a source, and can be shown',
+    { tags: 'slow' },
     async (_, lesson) => {
       expect(lesson.cites, 'sources').not.toEqual([]);
       expect(await render(lesson.body)).toBeTypeOf('function');

@@ -10,7 +10,7 @@ test('the learners’ page is short, and leads to every other page', () => {
   expect(topicPages().filter(({ slug }) => !body.includes(`(/manual/${slug})`))).toEqual([]);
 });
 
-test('every page renders, and every link to a heading finds it', async () => {
+test('every page renders, and every link to a heading finds it', { tags: 'slow' }, async () => {
   const headings: string[] = [];
   const links: string[] = [];
   for (const { slug, body } of [learnersPage(), ...topicPages()]) {

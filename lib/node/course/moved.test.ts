@@ -42,7 +42,7 @@ test.each([
   expect(endOf(address)).toBe(end);
 });
 
-test('every published lesson and heading leads somewhere', () => {
+test('every published lesson and heading leads somewhere', { tags: 'slow' }, () => {
   const addresses = [...publishedAs('lesson'), ...publishedAs('heading')];
   expect(addresses.length).toBeGreaterThan(500);
   expect(addresses.filter((address) => endOf(address) === 'nowhere')).toEqual([]);
@@ -61,7 +61,7 @@ describe('the table', () => {
     expect(allMoves().filter(({ to }) => !ownAnchors(to.slug).includes(to.anchor))).toEqual([]);
   });
 
-  test('is followed by the browser, even where several lessons lead to one page', () => {
+  test('is followed by the browser, even where several lessons lead to one page', { tags: 'slow' }, () => {
     const astray = allMoves().filter(
       ({ from, to }) => from.anchor !== 'intro' && endOf(`${from.slug}#${from.anchor}`) !== addressOf(to),
     );

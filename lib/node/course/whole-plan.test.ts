@@ -346,7 +346,7 @@ test('a week of 25 minutes has every core', () => {
   expect(keysReadIn(stepsOf(lived))).toEqual(expect.arrayContaining(allCores));
 });
 
-describe.each(depths)('at %s level, whichever answers are weak,', (level) => {
+describe.each(depths)('at %s level, whichever answers are weak,', { tags: 'slow' }, (level) => {
   const livesOf = (days) => [1, 2, 3, 4].map((seed) => stepsOf(live({ days, minutes: 25, level, seed })));
   const unaskedIn = (steps) => allQuestions().filter(({ id }) => !namesIn(firstAnswers(steps)).includes(id));
 
@@ -363,13 +363,17 @@ describe.each(depths)('at %s level, whichever answers are weak,', (level) => {
   });
 });
 
-test.each(depths)('45 evenings of 25 minutes deal every lesson of the path, with its cards, at %s level', (level) => {
-  const lived = live({ days: 45, minutes: 25, level });
-  const steps = stepsOf(lived);
-  expect(namesIn(steps)).toEqual(expect.arrayContaining([...overviewLessons, ...lessonsOfPath()]));
-  const formerlyInChapters = ['sql-write-skew', 'redis-stampede', 'leader-election-term', 'lock-service-semaphore'];
-  expect(cardsReadIn(lived.evenings[0].progress, steps)).toEqual(expect.arrayContaining(formerlyInChapters));
-});
+test.each(depths)(
+  '45 evenings of 25 minutes deal every lesson of the path, with its cards, at %s level',
+  { tags: 'slow' },
+  (level) => {
+    const lived = live({ days: 45, minutes: 25, level });
+    const steps = stepsOf(lived);
+    expect(namesIn(steps)).toEqual(expect.arrayContaining([...overviewLessons, ...lessonsOfPath()]));
+    const formerlyInChapters = ['sql-write-skew', 'redis-stampede', 'leader-election-term', 'lock-service-semaphore'];
+    expect(cardsReadIn(lived.evenings[0].progress, steps)).toEqual(expect.arrayContaining(formerlyInChapters));
+  },
+);
 
 test.each(sittingsOffered)('a sitting of %i minutes on the last of 12 evenings keeps the mock', (minutes) => {
   const { progress } = live({ days: 12, minutes: 25, level: 'senior' }).evenings[11];

@@ -219,7 +219,7 @@ test.each<[string, Uint8Array | string, string]>([
   ['JSON', '[{"front":"q","back":"a"}]', 'is JSON'],
   ['one endless line', 'a,'.repeat(300_000), 'Line 1 is too long'],
   ['a huge sheet', 'q,a\n'.repeat(20_002), '20,000 cards'],
-])('%s is refused with its cause', (_, bytes, cause) => {
+])('%s is refused with its cause', { tags: 'slow' }, (_, bytes, cause) => {
   expect(read(bytes)).toMatchObject({ kind: 'refused', message: expect.stringContaining(cause) });
 });
 
@@ -232,7 +232,7 @@ test('a card that blows up is skipped, and the others are read', () => {
   });
 });
 
-test('a package with random damage is refused, or gives the right cards', () => {
+test('a package with random damage is refused, or gives the right cards', { tags: 'slow' }, () => {
   const whole = ankiPackage(one, { generation: 'anki21b' });
   fc.assert(
     fc.property(fc.nat(whole.length - 5), fc.nat(255), (fromEnd, byte) => {

@@ -59,6 +59,10 @@ test.each([
   ],
   [20, { 'better-sqlite3': unbuilt }, 'run this in PROJECT: npm rebuild better-sqlite3 --ignore-scripts=false'],
   [20, {}, /Install Fencepost again, with .+ at hand\. Installed with Node 22\.14 or later/],
-] as const)('an operator learns what the driver lacks, and the command still loads (%#)', (node, packages, advice) => {
-  expect(printed(node, packages, 'await import(driverUrl) && driver.driverProblem()')).toMatch(advice);
-});
+] as const)(
+  'an operator learns what the driver lacks, and the command still loads (%#)',
+  { tags: 'slow' },
+  (node, packages, advice) => {
+    expect(printed(node, packages, 'await import(driverUrl) && driver.driverProblem()')).toMatch(advice);
+  },
+);

@@ -1,4 +1,5 @@
 // The state that npm leaves during a global install from git. e2e/operation/git-install.e2e.ts runs the real one.
+// @module-tag slow
 import { lstatSync, mkdirSync, readdirSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';

@@ -1,4 +1,5 @@
 // Ends a start in the middle of each step, and starts again at once.
+// @module-tag slow
 import { once } from 'node:events';
 import net from 'node:net';
 import { describe, expect, onTestFinished, test } from 'vitest';

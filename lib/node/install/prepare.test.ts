@@ -1,4 +1,5 @@
 // The steps that prepare a bare clone, with a stub for each program that they run.
+// @module-tag slow
 import { readFileSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import { expect, test } from 'vitest';

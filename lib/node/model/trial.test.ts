@@ -61,7 +61,7 @@ test('a model passes by all 64 answers, or by the first 12 and 6 if it has not f
 });
 
 // The answers are model-written and model-labelled. A change to the request needs new answers and replies.
-test('a large model’s replies to unseen answers find the flaws, and pass no flawed answer', () => {
+test('a large model’s replies to unseen answers find the flaws, and pass no flawed answer', { tags: 'slow' }, () => {
   const lines = readFileSync(new URL('unseen-readings.jsonl', import.meta.url), 'utf8')
     .trim()
     .split('\n');

@@ -71,7 +71,7 @@ describe.each(formats)('a database of %s', (format) => {
     }
   });
 
-  test('can be read: each learner has their cards, their evenings and a plan', async () => {
+  test('can be read: each learner has their cards, their evenings and a plan', { tags: 'slow' }, async () => {
     const users = await db.user.findMany({ include: { _count: { select: { cardStates: true, evenings: true } } } });
     expect(users.length).toBeGreaterThan(1);
     for (const { id, _count } of users) {

@@ -1,4 +1,5 @@
 // Whatever is chosen, the diagram, the sentence and the attacked design say the same.
+// @module-tag slow
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { targetOf, targets } from '#content/attacks.ts';

@@ -120,7 +120,9 @@ test('only the learner can say that a point about a lock does not apply, and one
   expect(advance(locked, withLock, check(last, 'no-lock'))).toBeNull();
 });
 
-test('after any moves, a met verdict rests on checked words, a repair can still win, and the attempt imports', () => {
+test('after any moves, a met verdict rests on checked words, a repair can still win, and the attempt imports', {
+  tags: 'slow',
+}, () => {
   const ids = fc.subarray([...all, 'lock-alone', 'unusual']);
   const checks = fc.tuple(fc.constantFrom(...all), fc.constantFrom(...checkResults), fc.nat(7));
   const moves = fc.oneof(

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest';
 import { allQuestions } from '#lib/node/course/practice/questions.ts';
 import { levels } from '../rubric.ts';

@@ -103,7 +103,7 @@ test.each(['unsure', 'partly wrong'])('the result “%s” keeps its breaking ca
   expect(doubtAbout(rubric, withReading(interview, reading), { id })).toBe(`Suspected by your chat: ${breakingCase}`);
 });
 
-test('a reply that is cut off anywhere is refused', () => {
+test('a reply that is cut off anywhere is refused', { tags: 'slow' }, () => {
   for (const whole of wholeReplies) {
     const cuts = Array.from({ length: whole.length }, (_, end) => whole.slice(0, end));
     expect(cuts.filter((cut) => typeof validate(cut) !== 'string')).toEqual([]);
@@ -152,7 +152,7 @@ test('only the first question is asked, without control characters', () => {
   );
 });
 
-test('a damaged reply is refused, or quotes only the answer and never calls its flaw right', () => {
+test('a damaged reply is refused, or quotes only the answer and never calls its flaw right', { tags: 'slow' }, () => {
   const piece = fc.oneof(
     fc.string({ unit: 'binary' }),
     fc.constantFrom(...'{}[]",:\\“”\n', "'", '//', '/*', '[cite: 1]', '"result":"right",'),

@@ -67,7 +67,7 @@ test.each([
   ['claim it where holder is not null', 'The seat is free: your condition refuses that.'],
 ])('reads nulls, text and the time: %s', (text, verdict) => expect(verdictOn(text, seat)).toBe(verdict));
 
-test('any text gives quotes from its own words, and never throws', () => {
+test('any text gives quotes from its own words, and never throws', { tags: 'slow' }, () => {
   const piece = fc.oneof(
     fc.constantFrom(...'where if balance amount > >= = ( ) and or not 0 ? :x \' " . , \n constructor'.split(' ')),
     fc.string({ unit: 'binary', maxLength: 4 }),

@@ -40,7 +40,7 @@ test.each([
   expect(behaviourOf(source)).toMatchObject({ entry: '@Exclusive', isRight: true });
 });
 
-describe('no wrapper is offered', () => {
+describe('no wrapper is offered', { tags: 'slow' }, () => {
   const grows = 'const all = []; for (;;) all.push(new Uint8Array(1e6));';
   const sourceOf = (step: string): string => `${client}
     export async function withLock(key, fn) { await redis.ping(); ${step} ${around} }

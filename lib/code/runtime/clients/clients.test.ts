@@ -113,7 +113,7 @@ describe('a waiter that subscribes', () => {
       after: `${release} await redis.publish('free', key);`,
     });
 
-  test('is checked if it also polls', () => {
+  test('is checked if it also polls', { tags: 'slow' }, () => {
     const claims = 'nobody-stuck+crash one-believer+none';
     expect(verdictsOf(programOf(waitingFor('setTimeout(wake, ttl / 3);')), claims)).toBe(claims);
   });

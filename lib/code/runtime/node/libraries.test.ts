@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest';
 import { inNode, inSandbox } from './run.fixture.ts';
 

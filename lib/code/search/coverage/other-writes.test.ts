@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest';
 import { around, client } from '../../entry/locks.fixture.ts';
 import { firstVerdictOf } from '../../verdicts.fixture.ts';

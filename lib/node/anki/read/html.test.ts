@@ -1,4 +1,5 @@
 // HTML becomes Markdown that shows the same text.
+// @module-tag slow
 import fc from 'fast-check';
 import { DomUtils, parseDocument } from 'htmlparser2';
 import { expect, test } from 'vitest';

@@ -1,4 +1,5 @@
 // What stops a start before the database is opened.
+// @module-tag slow
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import net from 'node:net';

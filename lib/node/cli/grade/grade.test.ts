@@ -9,7 +9,7 @@ import { reportText } from './report-text.ts';
 const answer =
   'I’d send INCR, then EXPIRE as a second command.\r\nIf Redis is down, I let the request through and alert.';
 
-test('the command prints points, misconceptions and what is missing', () => {
+test('the command prints points, misconceptions and what is missing', { tags: 'slow' }, () => {
   const { status, stdout } = npmRun(['grade', '--', 'rate-limiting', '--json'], { input: answer });
   expect(status).toBe(0);
   const report = JSON.parse(stdout) as GradeReport;
@@ -101,7 +101,7 @@ test.each([
   [['--ask', '--json'], 'How many regions are there?', 0, '{"topics":["regions"]}\n'],
   [['booking', '--ask'], 'What is the budget?', 0, 'The case has no fact on that. Assume what you like.\n'],
   [['--ask', '--json'], ' ', 2, ''],
-])('grade %j reads “%s”', (args, input, status, stdout) => {
+])('grade %j reads “%s”', { tags: 'slow' }, (args, input, status, stdout) => {
   expect(npmRun(['grade', '--', ...args], { input })).toMatchObject({
     status,
     stdout,

@@ -1,4 +1,5 @@
 // Tests that a verdict at the terminal says what it rests on, and that the flags which it suggests do what it says.
+// @module-tag slow
 
 import { describe, expect, test, vi } from 'vitest';
 import { experiment, USUAL, type Verdict } from '#lib/lock/index.ts';

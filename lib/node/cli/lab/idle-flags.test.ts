@@ -108,7 +108,7 @@ const locks = lockIds.map((id) => (id === 'redlock' ? '--lock redlock --clients 
 const leaseRow = '--lock sql --option rowLock=lease-row';
 
 for (const lock of [...locks, leaseRow]) {
-  describe(lock, () => {
+  describe(lock, { tags: 'slow' }, () => {
     const usual = systemOf(lock) as System;
 
     test('names each flag and option that changes no run', async () => {

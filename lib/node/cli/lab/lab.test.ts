@@ -30,7 +30,7 @@ test.each(['check', 'run'])(
   },
 );
 
-describe('lab check', () => {
+describe('lab check', { tags: 'slow' }, () => {
   test('finds the paused holder, gives the number of faults, and its script replays to the same violation', async () => {
     const knobs = ['--lock', 'redis', '--fault', 'pause:1', '--property', 'no-lost-update'];
     const verdict = await json('check', ...knobs);
@@ -100,7 +100,7 @@ describe('lab check', () => {
   });
 });
 
-describe('an answer includes its command', () => {
+describe('an answer includes its command', { tags: 'slow' }, () => {
   const parsed = (command: string) => {
     const [npm, run, lab, dashes, check, ...words] = command.split(' ');
     expect([npm, run, lab, dashes, check]).toEqual(['npm', 'run', 'lab', '--', 'check']);
@@ -275,14 +275,18 @@ describe('lab list and --help', () => {
     }
   });
 
-  test.each(commandExamples.check ?? [])('the example of check runs and shows its point: %s', async (shows, words) => {
-    const reports = [await json('check', ...words.split(' '))].flat();
-    expect(reports[0].kind).toBe(/sent twice/.test(shows) ? 'holds' : 'violated');
-    const cure = shows.split('cure: ')[1];
-    if (cure === undefined) return;
-    const cured = `${words.replace(' --option reconnect=adopt-node', '')} ${cure}`;
-    expect((await json('check', ...cured.split(' '))).kind).toBe('holds');
-  });
+  test.each(commandExamples.check ?? [])(
+    'the example of check runs and shows its point: %s',
+    { tags: 'slow' },
+    async (shows, words) => {
+      const reports = [await json('check', ...words.split(' '))].flat();
+      expect(reports[0].kind).toBe(/sent twice/.test(shows) ? 'holds' : 'violated');
+      const cure = shows.split('cure: ')[1];
+      if (cure === undefined) return;
+      const cured = `${words.replace(' --option reconnect=adopt-node', '')} ${cure}`;
+      expect((await json('check', ...cured.split(' '))).kind).toBe('holds');
+    },
+  );
 
   test.each(commandExamples.run ?? [])('the example of run runs: %s', async (_, words) => {
     const split = (words.match(/'[^']*'|\S+/g) ?? []).map((word) => word.replaceAll("'", ''));
@@ -428,7 +432,7 @@ test.each([
   expect((refusal as UsageError).message).not.toContain('\n');
 });
 
-describe('as a separate process', () => {
+describe('as a separate process', { tags: 'slow' }, () => {
   const root = path.resolve(import.meta.dirname, '../../../..');
   const start = (...words: readonly string[]) =>
     spawnSync(

@@ -13,7 +13,7 @@ function limited(flags: string, states: number): Scenario {
   return { ...scenario, bounds: { ...boundsOf(scenario), states } };
 }
 
-test('holds on both ends where the full search stops at its limit', () => {
+test('holds on both ends where the full search stops at its limit', { tags: 'slow' }, () => {
   const scenario = limited('--lock etcd --rounds 2', 5000);
   expect(searchOf(scenario, property, silent).kind).toBe('unknown');
   expect(onEndsOfNetwork(scenario, property, silent)?.kind).toBe('holds');

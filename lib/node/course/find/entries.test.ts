@@ -92,7 +92,7 @@ test.each([
 
 // Each line has a thread on GitHub, a question from it, and the lessons that answer it. These are model-labelled. The
 // ranking was tuned on the odd lines only.
-describe('questions that strangers typed', () => {
+describe('questions that strangers typed', { tags: 'slow' }, () => {
   const questions = readFileSync(new URL('public-questions.txt', import.meta.url), 'utf8')
     .trim()
     .split('\n')

@@ -1,4 +1,5 @@
 // After a change to the engine, run this file with PUBLISH=1 and read the difference.
+// @module-tag slow
 import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

@@ -1,4 +1,5 @@
 // The floors of the rates in content/manual/figures.md.
+// @module-tag slow
 import { expect, test } from 'vitest';
 import { blindMeasures } from './blind.fixture.ts';
 

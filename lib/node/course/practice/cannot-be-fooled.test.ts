@@ -1,4 +1,5 @@
 // What must not earn praise, generated over all questions with the real model and the real engine.
+// @module-tag slow
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { targetOf } from '#content/attacks.ts';

@@ -72,7 +72,7 @@ test.each([
     'I add an EXCLUDE USING gist constraint on room_id WITH = and daterange(arrival, departure) WITH &&, so Postgres refuses an overlapping booking.',
     'holds',
   ],
-])('%s: “%s” gets: %s', (question, text, verdict) => {
+])('%s: “%s” gets: %s', { tags: 'slow' }, (question, text, verdict) => {
   expect(verdictOn(question, text)).toBe(verdict);
 });
 
@@ -150,7 +150,7 @@ test('a lock does not get a product that the text lacks', () => {
   expect(designIn('cache-stampede', 'One server takes a lock with a TTL of 10 seconds.').lock).toBe('lease');
 });
 
-test('the server accepts every design that is heard', () => {
+test('the server accepts every design that is heard', { tags: 'slow' }, () => {
   const word = fc.oneof(
     fc.constantFrom('etcd', 'ttl', '0', '9'.repeat(400), 'hours', 'ms', 'hundred', 'renew every', '2 of 99 store it'),
     fc.string(),

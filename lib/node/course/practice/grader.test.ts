@@ -10,7 +10,7 @@ import { samplesOf } from './samples.ts';
 import { strongAnswer } from './strong-answer.ts';
 
 /** Training moves single close verdicts, so these are rates over all questions. */
-describe('of all questions', { timeout: 60_000 }, () => {
+describe('of all questions', { tags: 'slow', timeout: 60_000 }, () => {
   const gapCount = (of: 'points' | 'mistakes') => allQuestions().flatMap((question) => question[of]).length;
 
   test.each([
@@ -201,7 +201,7 @@ test('a claim has its stance, what it applies to, its numbers and its words', ()
   );
 });
 
-test('a strong answer earns few points of other ideas on other questions', () => {
+test('a strong answer earns few points of other ideas on other questions', { tags: 'slow' }, () => {
   const pairs = allQuestions().flatMap((own) =>
     allQuestions()
       .filter((other) => other.id !== own.id)
@@ -215,7 +215,7 @@ test('a strong answer earns few points of other ideas on other questions', () =>
   expect(pairs.filter((points) => points.length >= 3).length / pairs.length).toBeLessThan(0.1);
 });
 
-test('any text gets a score from 0 to 1, and evidence from its own words', () => {
+test('any text gets a score from 0 to 1, and evidence from its own words', { tags: 'slow' }, () => {
   const piece = fc.oneof(
     fc.string({ unit: 'binary' }),
     fc.constantFrom('constructor', ...samplesOf('booking').map(({ text }) => text)),

@@ -41,7 +41,7 @@ describe('“Wrong”', () => {
     );
   });
 
-  test('is said of at most 3 in 100 right texts that sound like a mistake', () => {
+  test('is said of at most 3 in 100 right texts that sound like a mistake', { tags: 'slow' }, () => {
     expectAtMost(
       0.03,
       right.filter((one) => named(one).length > 0),
@@ -87,7 +87,7 @@ test.each([
   expect(hearAnswer(question, text).mistakes.map(({ id }) => id)).not.toContain(mistake);
 });
 
-test('a suspicion beside its credited fix is kept, but too faint to ask about', () => {
+test('a suspicion beside its credited fix is kept, but too faint to ask about', { tags: 'slow' }, () => {
   const suspicions = allQuestions().flatMap(({ id, points, mistakes }) => {
     const context = { ...contextOf(id), ideas: allIdeas().map((idea) => ({ ...idea, signs: [], opposites: [] })) };
     const mixed = samplesOf(id).filter(({ kind }) => kind === 'mixed');
@@ -106,7 +106,7 @@ test('a suspicion beside its credited fix is kept, but too faint to ask about', 
   expect(suspicions.filter(({ confidence }) => confidence < 0.1 || confidence >= thresholds.doubtful)).toEqual([]);
 });
 
-test('a fuller answer loses no point and gains no mistake, in at least 97 of 100 cases', () => {
+test('a fuller answer loses no point and gains no mistake, in at least 97 of 100 cases', { tags: 'slow' }, () => {
   const sentencesOf = (text: string) => text.split(/(?<=[.!?])\s+/);
   const cases = allQuestions().flatMap((question) => {
     const strong = sentencesOf(strongAnswer(question).join(' '));

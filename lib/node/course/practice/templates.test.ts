@@ -93,7 +93,10 @@ describe.each(allQuestions().map((question) => [question.id, question] as const)
       expect([...new Set(faulty.map(({ name, options }) => `${name}: ${options.map((one) => one.id)}`))]).toEqual([]);
     });
 
-    test('the engine holds each right design that is shown, and breaks each flawed one', () => {
+    test('the engine holds each right design that is shown, and breaks each flawed one', {
+      tags: 'slow',
+      timeout: 300_000,
+    }, () => {
       const seen = new Set<string>();
       for (const blanks of distinctOnes(template)) {
         const design = shownDesignOf(template, blanks);
@@ -104,7 +107,7 @@ describe.each(allQuestions().map((question) => [question.id, question] as const)
         seen.add(key);
         expect.soft(attacked(id, design).kind, describeDesign(design)).toBe(isMet ? 'holds' : 'broken');
       }
-    }, 300_000);
+    });
   });
 });
 

@@ -1,4 +1,5 @@
 // Training: the same content gives the same model, and a question is cheap to add.
+// @module-tag slow
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';

@@ -51,7 +51,7 @@ describe.each(allQuestions().map((question) => [question.id, question] as const)
     expect(verdictOf(question, finish(question, begun)).isMet).toBe(true);
   });
 
-  test('three other right designs meet the bar without claiming a sentence', () => {
+  test('three other right designs meet the bar without claiming a sentence', { tags: 'slow' }, () => {
     const lockless = Object.fromEntries(question.points.flatMap((one) => (one.onlyWith ? [[one.id, 'no-lock']] : [])));
     const passing = answers
       .filter((answer) => answer.id === id && answer.kind === 'other-design')
@@ -65,13 +65,17 @@ describe.each(allQuestions().map((question) => [question.id, question] as const)
 test.each([
   ['other-design', 0, 0],
   ['wrong-detail', 0.65, 1],
-])('answers of the kind %s have a fault named at a rate from %d to %d', { timeout: 60_000 }, (kind, min, max) => {
-  const own = answers.filter((answer) => answer.kind === kind);
-  const rate =
-    own.filter(({ id, text }) => faultsIn(questionById(id), turnOf(id, text)).length > 0).length / own.length;
-  expect(rate).toBeGreaterThanOrEqual(min);
-  expect(rate).toBeLessThanOrEqual(max);
-});
+])(
+  'answers of the kind %s have a fault named at a rate from %d to %d',
+  { tags: 'slow', timeout: 60_000 },
+  (kind, min, max) => {
+    const own = answers.filter((answer) => answer.kind === kind);
+    const rate =
+      own.filter(({ id, text }) => faultsIn(questionById(id), turnOf(id, text)).length > 0).length / own.length;
+    expect(rate).toBeGreaterThanOrEqual(min);
+    expect(rate).toBeLessThanOrEqual(max);
+  },
+);
 
 test('a flawed condition is named with the row that it gets wrong', () => {
   const turn = turnOf('transfer', 'The debit is UPDATE accounts SET balance = balance - amount WHERE balance > 0.');

@@ -46,7 +46,7 @@ describe('a round', () => {
     expect((await ids({ of: firstLessons(), depth: 'mid' })).length).toBeGreaterThanOrEqual(8);
   });
 
-  test('links each question to an existing heading', async () => {
+  test('links each question to an existing heading', { tags: 'slow' }, async () => {
     const only = allQuestions().map(({ id }) => id);
     for (const { paragraph } of await roundOf({ ...plain, only, count: only.length })) {
       const [, slug, anchor] = /^\/lessons\/([a-z0-9-]+)(?:#(.+))?$/.exec(paragraph.href) ?? [];

@@ -281,7 +281,9 @@ describe('moving a guest into an account', () => {
     expect((await kept(account)).states).toMatchObject([{ cardId: first, aside: true, reps: 1 }]);
   });
 
-  test('loses no event of any two histories, and the state of each card is the fold of its log', async () => {
+  test('loses no event of any two histories, and the state of each card is the fold of its log', {
+    tags: 'slow',
+  }, async () => {
     const event = fc.record({
       who: fc.constantFrom('guest', 'account'),
       cardId: fc.constantFrom(first, second, third),
@@ -312,7 +314,7 @@ describe('moving a guest into an account', () => {
     );
   });
 
-  test('moves half a year of a diligent guest at once', async () => {
+  test('moves half a year of a diligent guest at once', { tags: 'slow' }, async () => {
     const { id: account } = await withAccount();
     const guest = await site.newUser();
     const cards = allCards().slice(0, 100);

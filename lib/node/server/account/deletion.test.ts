@@ -1,4 +1,5 @@
 // A deleted user leaves no row and no byte, and no other user is touched.
+// @module-tag slow
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { fillTables } from '#lib/node/store/fill-tables.fixture.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';

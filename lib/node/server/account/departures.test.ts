@@ -39,7 +39,9 @@ async function crashAfter(count: number, work: () => Promise<void>): Promise<voi
 
 const exists = async (id: string): Promise<boolean> => (await site.db.user.count({ where: { id } })) > 0;
 
-test('a guest’s move that crashes in every slice ends their session at once, and later has every row', async () => {
+test('a guest’s move that crashes in every slice ends their session at once, and later has every row', {
+  tags: 'slow',
+}, async () => {
   const guest = await wholeLearner(site);
   const account = await newAccount(site);
   const before = await tablesOf(guest);

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { once } from 'node:events';
 import { SMTPServer } from 'smtp-server';
 import { expect, onTestFinished, test, vi } from 'vitest';

@@ -1,4 +1,5 @@
 // Stored passwords. scrypt is slow on purpose, so the tests hash as little as possible.
+// @module-tag slow
 import { beforeAll, expect, test, vi } from 'vitest';
 import { hashPassword, verifyPassword } from './password.ts';
 

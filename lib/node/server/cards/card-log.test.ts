@@ -1,4 +1,5 @@
 // The interleavings of lib/cards/schedule/merge.test.ts, through a real database.
+// @module-tag slow
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { distinctTimes, firstPress, interleavings, onOneDevice } from '#lib/cards/schedule/devices.fixture.ts';

@@ -350,7 +350,9 @@ describe('a card that the course does not have', () => {
   );
 });
 
-test('for any actions in two tabs on two cards, the stored state is the fold of the log', async () => {
+test('for any actions in two tabs on two cards, the stored state is the fold of the log', {
+  tags: 'slow',
+}, async () => {
   const wish = fc.record({
     kind: fc.constantFrom('grade', 'grade', 'undo', 'bring', 'aside', 'back' as const),
     grade: fc.constantFrom<GradeNumber>(1, 2, 3, 4),

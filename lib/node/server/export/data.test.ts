@@ -49,7 +49,7 @@ test('a user gets their own media, but no password hash and no row of another us
   expect(Object.values(others).flat()).toEqual([]);
 });
 
-test('a deck that is read in several parts has each row once', async () => {
+test('a deck that is read in several parts has each row once', { tags: 'slow' }, async () => {
   const userId = await site.newUser();
   await importFile(userId, ankiPackage(Array(1001).fill({ fields: ['q', 'a'], cards: [studied([])] })));
   const { tables } = JSON.parse(await fileOf(userId));

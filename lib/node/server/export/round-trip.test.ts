@@ -1,4 +1,5 @@
 // An exported deck comes back: directly, and by way of an independent program.
+// @module-tag slow
 
 import { State } from 'ts-fsrs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';

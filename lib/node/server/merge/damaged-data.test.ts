@@ -1,4 +1,5 @@
 // A data file is not trusted: however it was saved or changed, it gives its rows or a reason, and no page breaks.
+// @module-tag slow
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { targetOf } from '#content/attacks.ts';

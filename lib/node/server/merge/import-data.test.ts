@@ -1,4 +1,5 @@
 // A learner's data file comes into any site whole, merges with what is there, and changes nothing the second time.
+// @module-tag slow
 import { randomUUID } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import Sqlite from 'better-sqlite3';

@@ -1,4 +1,5 @@
 // A copy of the code is checked against a schema with one more table, and one more column in each table of a learner.
+// @module-tag slow
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';

@@ -55,7 +55,7 @@ describe.each([
   { name: 'a plan without a date', interview: null, isBegun: false },
   { name: 'a plan with a date', interview: '2026-03-28', isBegun: false },
   { name: 'an evening that was begun', interview: '2026-03-28', isBegun: true },
-])('a backlog in $name', ({ interview, isBegun }) => {
+])('a backlog in $name', { tags: 'slow' }, ({ interview, isBegun }) => {
   test('is the same share at home, in the review and offline, does not refill, and lets a new own card in', async () => {
     const user = await site.newUser();
     await makeDue(user, [

@@ -50,7 +50,9 @@ async function planned(user, day = today) {
 const storeEvening = (userId, date, steps) =>
   site.db.evening.create({ data: { userId, date, startedAt: new Date(now), steps: JSON.stringify(steps) } });
 
-test('a point is untaught until its passage is read, and a skipped chapter teaches nothing', async () => {
+test('a point is untaught until its passage is read, and a skipped chapter teaches nothing', {
+  tags: 'slow',
+}, async () => {
   const reader = await newLearner();
   const skipper = await newLearner();
   const untaught = async (user) => (await untaughtPoints(user)).get('booking');
@@ -185,7 +187,7 @@ describe('the plan of release 00ed069', () => {
     expect(keys).toEqual(expect.arrayContaining([...whole, ...['sql', 'sagas', 'scale', 'decide'].flatMap(coreOf)]));
   });
 
-  test('shows its open evening with today’s text, and does not deal it again', async () => {
+  test('shows its open evening with today’s text, and does not deal it again', { tags: 'slow' }, async () => {
     const user = await upgraded();
     const { steps } = await runningEvening(user, open);
     expect(steps[1]).toMatchObject({ href: '/lessons/redis', passages: ['waiting-for-the-lock'], state: 'open' });

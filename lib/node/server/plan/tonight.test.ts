@@ -1,4 +1,5 @@
 // Tonight's evening on a real database: planned, begun, left and continued, and visible only to its learner.
+// @module-tag slow
 
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';

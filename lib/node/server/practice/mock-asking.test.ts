@@ -24,7 +24,7 @@ const cost = { hint: 'harm' };
 const load = { hint: 'load' };
 const problem = 'What exactly is the problem?';
 
-test('a question that gets no new fact is asked back', async () => {
+test('a question that gets no new fact is asked back', { tags: 'slow' }, async () => {
   const exchanges = await ask(problem, problem, 'What is the budget?', 'Which lock should I use?', 'is it flurble?');
   for (const { reply } of exchanges.slice(1)) expect(reply).toMatch(/\?$/);
 });

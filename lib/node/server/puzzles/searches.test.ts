@@ -1,3 +1,4 @@
+// @module-tag slow
 import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { breakPuzzleById, repairPuzzles } from '#content/puzzles/index.ts';

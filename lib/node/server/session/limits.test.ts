@@ -1,4 +1,5 @@
 // Limits hold the address that exceeds them, and no other.
+// @module-tag slow
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { database } from '#lib/node/store/database.ts';

@@ -78,36 +78,36 @@ writeFileSync(
   }`,
 );
 
-test(
-  'a process that is killed at any point leaves the old database or the new one, and the next start finishes',
-  needsUnix('signals'),
-  async () => {
-    const states = new Set<number>();
-    for (let calls = 1; ; calls += 1) {
-      const file = await databaseAfter(all.slice(0, -2));
-      const before = rowsIn(file);
-      const { signal } = spawnSync(
-        process.execPath,
-        ['--import', pathToFileURL(killer).href, 'prisma/migrate.mjs', file],
-        {
-          cwd: root,
-          env: { ...process.env, CALLS: String(calls) },
-        },
-      );
-      const applied = appliedTo(file).length;
-      expect([all.length - 2, all.length]).toContain(applied);
-      states.add(applied);
-      await migrate(file);
-      expectWhole(file, before);
-      if (signal === null) break;
-      expect(signal).toBe('SIGKILL');
-    }
-    expect(states.size).toBe(2);
-  },
-);
+test('a process that is killed at any point leaves the old database or the new one, and the next start finishes', {
+  tags: 'slow',
+  ...needsUnix('signals'),
+}, async () => {
+  const states = new Set<number>();
+  for (let calls = 1; ; calls += 1) {
+    const file = await databaseAfter(all.slice(0, -2));
+    const before = rowsIn(file);
+    const { signal } = spawnSync(
+      process.execPath,
+      ['--import', pathToFileURL(killer).href, 'prisma/migrate.mjs', file],
+      {
+        cwd: root,
+        env: { ...process.env, CALLS: String(calls) },
+      },
+    );
+    const applied = appliedTo(file).length;
+    expect([all.length - 2, all.length]).toContain(applied);
+    states.add(applied);
+    await migrate(file);
+    expectWhole(file, before);
+    if (signal === null) break;
+    expect(signal).toBe('SIGKILL');
+  }
+  expect(states.size).toBe(2);
+});
 
 test.each(['WAL', 'DELETE'])(
   'a process that is killed while it writes to the disk (journal_mode = %s) loses nothing',
+  { tags: 'slow' },
   async (mode) => {
     const file = await databaseAfter(all.slice(0, -1));
     query(file, `PRAGMA journal_mode = ${mode}`);
@@ -201,7 +201,7 @@ test.each([
   },
 );
 
-test('a file that cannot be opened, or belongs to another program, is refused in one line', () => {
+test('a file that cannot be opened, or belongs to another program, is refused in one line', { tags: 'slow' }, () => {
   const foreign = path.join(folder, 'foreign.db');
   const db = new Sqlite(foreign);
   db.exec('CREATE TABLE Recipe (id TEXT)');

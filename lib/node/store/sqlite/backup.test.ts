@@ -1,4 +1,5 @@
 // A backup restores exactly what was there, and neither command destroys anything by mistake.
+// @module-tag slow
 import { copyFileSync, existsSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import Sqlite from 'better-sqlite3';

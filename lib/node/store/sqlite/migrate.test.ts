@@ -36,7 +36,7 @@ afterAll(async () => {
 });
 
 // `db` stays open, as it does while a server is running.
-describe('migrating', () => {
+describe('migrating', { tags: 'slow' }, () => {
   test('an empty file gets every migration in order, and the output names each', () => {
     const lines = migrations.map((name) => `Applied migration ${name}\n`).join('');
     expect(first).toEqual({ status: 0, stdout: lines, stderr: '' });
@@ -106,7 +106,7 @@ describe('migrating', () => {
   });
 });
 
-test('--new writes the SQL that a changed schema needs, for both databases', () => {
+test('--new writes the SQL that a changed schema needs, for both databases', { tags: 'slow' }, () => {
   const project = path.join(folder, 'project');
   const prisma = path.join(project, 'prisma');
   for (const name of ['package.json', 'prisma', 'lib/node/install', 'lib/node/cli/migrate', 'lib/node/store']) {

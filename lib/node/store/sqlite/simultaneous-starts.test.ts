@@ -1,4 +1,5 @@
 // Processes that migrate one database at the same time do not disturb each other.
+// @module-tag slow
 import { spawn } from 'node:child_process';
 import { copyFileSync } from 'node:fs';
 import Sqlite from 'better-sqlite3';

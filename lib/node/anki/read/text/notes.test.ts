@@ -59,7 +59,7 @@ test.each([
   expect(sidesIn(noteIn(forms[name]!, [card]))).toEqual([card]);
 });
 
-test('any sentences come back from every form', () => {
+test('any sentences come back from every form', { tags: 'slow' }, () => {
   const word = fc.constantFrom('lease', 'ends,', 'token;', 'store', 'x - y', 'std::mutex', '1,000', '"it"', 'é');
   const sentence = fc.array(word, { minLength: 1, maxLength: 8 }).map((words) => words.join(' '));
   const sides = fc.array(fc.tuple(sentence, sentence), { minLength: 1, maxLength: 5 });
@@ -278,7 +278,7 @@ test.each(['Q: one\tA: two', 'Q: one,A: two', '"Q: one","A: two\nQ: three\nA: fo
   },
 );
 
-test('no mix of these signs makes the reader fail, or makes a card without a question', () => {
+test('no mix of these signs makes the reader fail, or makes a card without a question', { tags: 'slow' }, () => {
   const signs =
     'Q:|A:|**|## |1. |- |> |?|::|==|[[|]]|```|---|<summary>|</details>|<!--|-->|%%|{{c1::|}}|x|, | |\n|\n|\n\n';
   const note = fc.string({ unit: fc.constantFrom(...signs.split('|')), maxLength: 60, size: 'max' });

@@ -17,7 +17,7 @@ test.each(['What ends [[\tIt is ]]', '"What ends [[","It is ]]"'])('brackets in 
   expect(sidesIn(row)).toEqual([['What ends \\[\\[', 'It is \\]\\]']]);
 });
 
-test('in every form of a card, a link stays whole on its side', () => {
+test('in every form of a card, a link stays whole on its side', { tags: 'slow' }, () => {
   const forms = [
     ...['\t', ...signs.filter((sign) => sign !== ':::')].map((sign) => (q, a) => q + sign + a),
     (q, a) => `${q},"${a}"`,

@@ -40,7 +40,7 @@ test.each([
   ['lock.mjs', "import './a.js';", 'a.js a.ts', {}],
   ['lock.js', "require('./a');", 'a.js a.ts', {}],
   ['lock.js', "require('./a');", 'a.cjs a.ts a/index.js', {}],
-])('%s with %s among %s gets the file that Node runs', (main, source, targets, manifest) => {
+])('%s with %s among %s gets the file that Node runs', { tags: 'slow' }, (main, source, targets, manifest) => {
   const { file, doubt, node } = project(main, source, targets, manifest);
   expect([file, doubt]).toEqual([node(main), undefined]);
 });

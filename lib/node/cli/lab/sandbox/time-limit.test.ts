@@ -1,4 +1,5 @@
 // The guard sends a signal and counts the CPU time of a whole process, so it is tried in a process of its own.
+// @module-tag slow
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { needsUnix } from '../../../../../e2e/support/programs.ts';

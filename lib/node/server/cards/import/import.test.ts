@@ -190,7 +190,9 @@ test('a file that an earlier release imported makes no duplicates, and its garbl
   expect(await answersAndTags()).toEqual(['ends imported', 'time imported']);
 });
 
-test('others get the database between batches, and a stopped import goes on in order up to the limit', async () => {
+test('others get the database between batches, and a stopped import goes on in order up to the limit', {
+  tags: 'slow',
+}, async () => {
   const fronts = Array.from({ length: 310 }, (_, at) => `q${at}`);
   const file = ankiPackage(fronts.map((front) => ({ fields: [front, 'a'] })));
   const stop = new AbortController();

@@ -1,4 +1,5 @@
 // Pausing a tag takes its cards out of everything, and resuming it gives back exactly what was there.
+// @module-tag slow
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { matching, standingOf } from '#lib/cards/deck/choice.ts';

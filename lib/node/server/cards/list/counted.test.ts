@@ -73,7 +73,7 @@ const saves = {
 // Texts without gaps: the oldest, those around the first slice's end, and one of the newest.
 const texts = [2, 3, 485, 499, 500, 506, 520];
 
-test('the pages are right after any saves', async () => {
+test('the pages are right after any saves', { tags: 'slow' }, async () => {
   const userId = await learnerWith(cardsPerSlice + 30);
   await expectTruePages(userId);
   const save = fc.tuple(fc.constantFrom(...Object.values(saves)), fc.constantFrom(...texts));

@@ -1,4 +1,5 @@
 // Personal parameters, with simulated learners and the real trainer.
+// @module-tag slow
 import { randomUUID } from 'node:crypto';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { fold } from '#lib/cards/schedule/fold.ts';

@@ -59,7 +59,7 @@ test('the statistics see the same grades as a card’s history, in whatever orde
   await fc.assert(property, { numRuns: 40 });
 });
 
-test('the forecast of a backlog is what the review then asks, evening by evening', async () => {
+test('the forecast of a backlog is what the review then asks, evening by evening', { tags: 'slow' }, async () => {
   const userId = await site.newUser();
   for (const id of cardIds.slice(0, 160)) await importCard(userId, id, now - 5 * day);
   await importCard(userId, cardIds[160]!, today.end + 3 * day);
