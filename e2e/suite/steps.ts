@@ -63,7 +63,7 @@ async function browser(run: StepRun): Promise<TestResult[]> {
     named.some((name) => name.file === file) || (base === 'light' && read(file).includes('@journey'));
   const files = base === 'all' ? [] : sources.filter((file) => stepOf(file) === 'e2e' && isNeeded(file));
   // Without an installed browser, Playwright downloads its own, once.
-  const hasBrowser = findProgram('chromium') || (await runNode([playwright, 'install', '--only-shell', 'chromium']));
+  const hasBrowser = findProgram('chromium') || (await runNode([playwright, 'install', '--no-shell', 'chromium']));
   const env = { WITHOUT_PIXELS: 'true', WITHOUT_CHROMIUM: hasBrowser || process.env.CI ? '' : 'true' };
   return runTests(run, fromPlaywright, [playwright, 'test', ...files], { ...env, ...loader });
 }

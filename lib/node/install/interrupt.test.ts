@@ -1,6 +1,7 @@
 // Ends a start in the middle of each step, and starts again at once.
 // @module-tag slow
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import net from 'node:net';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { needsUnix } from '../../../e2e/support/programs.ts';
@@ -47,6 +48,14 @@ describe('no child outlives a start, and the next start serves', () => {
   test.each(steps)('after a kill in the step “%s”', async (step) => {
     const { pids, expectRecovery } = await startUntil(step, setup);
     process.kill(pids.start, 'SIGKILL');
+    await expectRecovery();
+  });
+
+  test.runIf(process.platform === 'linux')('after a kill of what is named like Node, which npm is not', async () => {
+    const { pids, expectRecovery } = await startUntil('install', setup);
+    const nameOf = (pid: number) => readFileSync(`/proc/${pid}/comm`, 'utf8');
+    const named = [pids.supervisor, pids.start].filter((pid) => nameOf(pid) === nameOf(pids.start));
+    for (const pid of named) process.kill(pid, 'SIGKILL');
     await expectRecovery();
   });
 

@@ -7,7 +7,7 @@ import { filesIn, root } from './installation.mjs';
 import { warn } from './report.mjs';
 import { npm, runOrStop } from './run.mjs';
 import { openStamp } from './stamp.mjs';
-import { step } from './steps.mjs';
+import { isStepRunning, step } from './steps.mjs';
 
 /**
  * @typedef {object} LockedPackage
@@ -44,7 +44,7 @@ function suitsThisMachine({ os, cpu, libc, engines }) {
  *
  * @type {() => string | undefined}
  */
-function findMissing() {
+export function findMissing() {
   const { '': project, ...packages } = readLockFile();
   const own = Object.keys(project?.optionalDependencies ?? {}).map((name) => `node_modules/${name}`);
   const absent = Object.entries(packages).filter(([folder]) => !isThere(folder));
@@ -60,12 +60,10 @@ const notChecked = /\.(map|md)$|\/node_modules$|\/better-sqlite3[^/]*\/build$/;
 
 const installStamp = () => openStamp('node_modules/.fencepost/install', ['package-lock.json']);
 
-/** @type {() => string | undefined} Stamps what npm has just installed, or returns the folder that it lacks. */
+/** @type {() => void} Stamps what npm has just installed. */
 export function acceptInstall() {
   // It has results of the old packages.
   fs.rmSync(path.join(root, 'dist'), { recursive: true, force: true });
-  const missing = findMissing();
-  if (missing) return missing;
   linkDriver();
   const folders = ['node_modules/.bin', ...Object.keys(readLockFile()).filter(Boolean)];
   installStamp().write(folders.flatMap((folder) => filesIn(folder, notChecked)));
@@ -74,6 +72,8 @@ export function acceptInstall() {
 /** @type {() => Promise<void>} */
 function install() {
   const stamp = installStamp();
+  // A registry may lack a binary for good, and the site may not need it. So only a failure is worth another install.
+  process.once('exit', () => isStepRunning() && findMissing() && stamp.remove());
   return step('Installing packages', stamp.isValid, async () => {
     stamp.remove();
     // No install scripts, since they could download binaries. Only the SQLite driver needs its script.
@@ -84,8 +84,9 @@ function install() {
       npm('ci', ...options, ...own, '--include=optional', '--include=dev', '--include=peer'),
       'npm could not install the packages; its own message is above.',
     );
-    const missing = acceptInstall();
-    if (missing) warn(`npm left out ${missing}, perhaps after a failed download. The next start installs again.`);
+    acceptInstall();
+    const missing = findMissing();
+    if (missing) warn(`npm left out ${missing}. If this start fails without it, the next one installs again.`);
   });
 }
 

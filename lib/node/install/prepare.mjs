@@ -4,7 +4,7 @@ import path from 'node:path';
 import { isGitInstall, removeGlobalLink } from './git-install.mjs';
 import { filesIn, root } from './installation.mjs';
 import { packSite } from './pack-site.mjs';
-import { acceptInstall, installPackages } from './packages.mjs';
+import { acceptInstall, findMissing, installPackages } from './packages.mjs';
 import { node, runOrStop } from './run.mjs';
 import { openStamp } from './stamp.mjs';
 import { step } from './steps.mjs';
@@ -93,6 +93,7 @@ export function buildSite() {
 /** @type {() => boolean} Whether a developer has just run `npm install` or `npm ci` here. */
 function isOwnInstall() {
   const { npm_command = '', npm_config_global, npm_config_local_prefix } = process.env;
+  if (process.env.npm_config_dry_run === 'true' || process.env.npm_config_package_lock_only === 'true') return false;
   const isHere = npm_config_global !== 'true' && npm_config_local_prefix === root;
   return ['install', 'ci'].includes(npm_command) && isHere && fs.existsSync(path.join(root, 'node_modules/vitest'));
 }
@@ -111,7 +112,7 @@ export async function prepareForNpm() {
     packSite(builtFiles());
   } else if (isOwnInstall()) {
     // `npm install` does not repair a package that an interrupted install has left half unpacked.
-    if (process.env.npm_command === 'ci') acceptInstall();
+    if (process.env.npm_command === 'ci' && !findMissing()) acceptInstall();
     await prepareCommand();
   }
 }

@@ -52,9 +52,12 @@ test.each([
   }
 });
 
-test('a binary that npm drops in silence is named, and the next start installs again', async () => {
-  const { start } = newClone();
-  expect((await start({ DROP: 'binary' })).stderr).toMatch(/^fencepost: npm left out node_modules\/binary, .*\n$/);
+test('a binary that npm drops in silence is named, and installed again once a step fails without it', async () => {
+  const { start, write } = newClone();
+  expect((await start({ DROP: 'binary' })).stderr).toMatch(/^fencepost: npm left out node_modules\/binary\. .*\n$/);
+  expect(await start()).toMatchObject({ ...serves, steps: [] });
+  write('app/new.ts');
+  await start({ FAIL: 'build' });
   expect(await start()).toMatchObject({ ...serves, steps: expect.arrayContaining(['install']) });
 });
 
@@ -82,6 +85,7 @@ test('a developer’s own npm ci gets the generated code, and is not repeated', 
   const clone = newClone();
   expect(await stepsAfterInstall(clone), 'with --omit=dev').toEqual([]);
   await clone.node(['npm-cli.js', 'ci']);
+  expect(await stepsAfterInstall(clone, { npm_config_dry_run: 'true' })).toEqual([]);
   expect(await stepsAfterInstall(clone, { npm_config_global: 'true' })).toEqual([]);
   expect(await stepsAfterInstall(clone, { npm_config_local_prefix: os.tmpdir() })).toEqual([]);
   expect(await stepsAfterInstall(clone)).toEqual(['bundle', ...generate]);

@@ -3,6 +3,9 @@
 import { spawn } from 'node:child_process';
 import { killTree } from './processes.mjs';
 
+// npm renames itself, so `killall -9 node` misses it. It must miss this process too.
+process.title = 'fencepost-step';
+
 // A signal that can be caught is not enough: npm would go on for a minute, and then delete what it has installed.
 const killAll = () => killTree(process.pid);
 process.stdin.on('close', killAll).on('error', killAll).resume();
