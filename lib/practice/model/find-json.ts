@@ -4,15 +4,18 @@ import JSON5 from 'json5';
 
 export type JsonFields = Readonly<Record<string, unknown>>;
 
-/** `after` is the rest of the reply. */
-export type FoundJson = { readonly value: JsonFields; readonly after: string };
+/** `before` is the text since the previous value, and `after` is the rest of the reply. */
+export type FoundJson = { readonly value: JsonFields; readonly before: string; readonly after: string };
 
 /** Each try can read the whole text again. */
 const maxTries = 40;
 
-/** Those of Gemini and ChatGPT. A bare `[1]` is not among them, since Lua has `KEYS[1]`. */
+/** Those of Gemini, DeepSeek and ChatGPT. A bare `[1]` is not among them, since Lua has `KEYS[1]`. */
 const citationMark =
-  / ?(?:\[cite(?:_start|_end|:[\d ,–-]+)\]|【\d[^【】"]{0,80}】|:contentReference\[oaicite:\d+\]\{index=\d+\}|\ue200[\w\ue202-]+\ue201)/g;
+  / ?(?:\[cite(?:_start|_end|:[\d ,–-]+)\]|\[citation:[\d ,]+\]|【\d[^【】"]{0,80}】|:contentReference\[oaicite:\d+\]\{index=\d+\}|\ue200[\w\ue202-]+\ue201)/g;
+
+/** Gemini puts these around words, so the space before one belongs to the text. */
+const spanMark = /\[span_\d+\]\((?:start|end)_span\)/g;
 
 /** After a key, an object is only a part of something that could not be read. */
 const objectStart =
@@ -21,8 +24,18 @@ const objectStart =
 /** Texts and comments are matched whole, so that the brackets and colons in them do not count. */
 const token = /"(?:[^"\\]|\\.)*"?|'(?:[^'\\]|\\.)*'?|\/\/[^\n]*|\/\*.*?(?:\*\/|$)|[{}[\]:]/gs;
 
+/** Straight after a value, `[1]` can only be a footnote. */
+const tokenOrFootnotes = new RegExp(
+  String.raw`(?<=["'}]|true|false)((?: ?\[\d+\])+|, ?(?:\[\d+\])+)|${token.source}`,
+  'gs',
+);
+
+const withoutFootnotes = (json: string): string =>
+  json.replace(tokenOrFootnotes, (whole, notes?: string) => notes?.replace(/[^,]/g, '') ?? whole);
+
 /** A quotation can have quotes of its own, so a text ends only before the next key or a closing brace. */
-const field = /["“”„]([\w-]+)["“”] ?: ?(?:["“”„](.*?)(?:(?<!\\)["“”](?= ?(?:, ?["“”„][\w-]+["“”] ?:|,? ?\}))|$))?/g;
+const field =
+  /["“”„]([\w-]+)["“”] ?: ?(?:["“”„](.*?)(?:(?<!\\)["“”](?=(?: ?\[\d+\]){0,9} ?(?:, ?["“”„][\w-]+["“”] ?:|,? ?\}))|$))?/g;
 
 const unescaped = (text: string): string =>
   text.replace(/\\(?:["\\nrt]|u[\da-fA-F]{4})|\\(?=[“”/_*])/g, (sign) =>
@@ -50,12 +63,13 @@ function bracketedPartOf(text: string): string {
   return '';
 }
 
-function leadingJsonOf(text: string): FoundJson | null {
-  const json = bracketedPartOf(text);
+function leadingJsonOf(text: string): Omit<FoundJson, 'before'> | null {
+  const part = bracketedPartOf(text);
+  const json = withoutFootnotes(part);
   try {
     const value = JSON5.parse(json);
     // Of a repeated key only the last value is left, which could hide a flaw.
-    return keyCountOf(json) === keyCountOf(JSON.stringify(value)) ? { value, after: text.slice(json.length) } : null;
+    return keyCountOf(json) === keyCountOf(JSON.stringify(value)) ? { value, after: text.slice(part.length) } : null;
   } catch {
     return null;
   }
@@ -68,8 +82,10 @@ export const withoutThinking = (reply: string): string =>
 /** The outermost objects, or lists of objects, in their order. A model's thinking is left out. */
 export function findJson(reply: string): readonly FoundJson[] {
   const found: FoundJson[] = [];
+  let before = '';
   let rest = withoutThinking(reply)
     .replace(citationMark, '')
+    .replace(spanMark, '')
     // The marks of a block quote, and spaces without width.
     .replace(/^> |\u200b/gm, '')
     // JSON5 prints a warning about these.
@@ -79,7 +95,9 @@ export function findJson(reply: string): readonly FoundJson[] {
     if (!start) break;
     const text = rest.slice(start.index);
     const one = leadingJsonOf(text) ?? leadingJsonOf(repaired(text));
-    if (one) found.push(one);
+    before += rest.slice(0, start.index);
+    if (one) found.push({ ...one, before });
+    before = one ? '' : before + start[0];
     rest = one?.after ?? text.slice(start[0].length);
   }
   return found;

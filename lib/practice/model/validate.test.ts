@@ -44,6 +44,13 @@ const shapes = Object.entries({
   'Gemini’s citations': cited(' [cite: 4, 5]').replaceAll('"quote"', '[cite_start]"quote"'),
   'ChatGPT’s citations': cited('【4:0†source】:contentReference[oaicite:0]{index=0}\ue200cite\ue202turn0file0\ue201'),
   footnotes: cited(' [1][2]'),
+  'footnotes that touch a word': cited('[1][2]'),
+  'footnotes after a value': reply.replaceAll('"flawed"', '"flawed" [1]'),
+  'DeepSeek’s citations': cited('[citation:1]'),
+  'a link to a source': cited(' ([example.org](https://example.org/a))'),
+  'Gemini’s spans': cited('[span_0](end_span)').replaceAll('"quote"', '[span_0](start_span)"quote"'),
+  'its id in a part of its own': JSON.stringify({ meta: { answerId, usesLock }, points, whatIf }),
+  'its id in each entry of a list': JSON.stringify(listed.map((one) => ({ answerId, usesLock, whatIf, ...one }))),
   'nested points': JSON.stringify({ answerId, usesLock, requirements: points, whatIf }),
   'nested points first': JSON.stringify({ points, answerId, usesLock, whatIf }),
   'a list of points': JSON.stringify({ answerId, usesLock, whatIf, results: listed }),
@@ -63,6 +70,19 @@ test.each([
   ['a block quote and invisible spaces', reply.replace(/^/gm, '> \u200b')],
   ['the request after it', `${reply}\n${prompt}`],
   ['prose and a fence', `Sure! Here is {my} review:\n\n\`\`\`json\n${reply}\n\`\`\`\nAsk me about {anything}.`],
+  [
+    'a summary that agrees',
+    replyFor(
+      prompt,
+      { [id]: 'flawed' },
+      { summary: Object.fromEntries(listed.map((one) => [one.requirement, one.result])) },
+    ),
+  ],
+  [
+    'a question that names its point',
+    replyFor(prompt, { [id]: 'flawed' }, { whatIf: { point: id, question: whatIf } }),
+  ],
+  ['a note on empty cases', `${reply}\nI left \`"breakingCase": ""\` where there is no flaw.`],
   ['curly quotes', curly(reply)],
   ['Windows line ends and hard spaces', `\ufeff${reply.replaceAll('\n  ', '\r\n\u00a0\u00a0')}`],
   ['a comma at the end', reply.replace(/\n}$/, ',\n}')],
@@ -85,6 +105,11 @@ test.each([
   [{ quote: '' }, 'unsure'],
   [{ quote: 'The' }, 'unsure'],
   [{ breakingCase }, 'unsure'],
+  [{ breakingCase: [breakingCase] }, 'unsure'],
+  [{ breaking_case: breakingCase }, 'unsure'],
+  [{ revised: { result: 'flawed' } }, 'unsure'],
+  [{ correction: points[id] }, 'unsure'],
+  [{ reason: 'The hold has an end, as it should.' }, 'right'],
   [{ result: 'flawed', quote: 'I use no index' }, 'unsure'],
   [{ result: 'flawed', breakingCase: '' }, 'unsure'],
   [{ result: 'excellent' }, 'unsure'],
@@ -114,6 +139,18 @@ test('a whole draft does not stand in for its cut-off correction', () => {
   expect(validate(`${replyFor(prompt)}\nOn second thought:\n${reply.slice(0, -9)}`)).toBe('cut-off');
 });
 
+test.each([
+  ['is damaged', reply.replace('"flawed"', 'flawed')],
+  ['is cut off', `{"${id}": {"result": "fla`],
+  ['names no point', JSON.stringify(points[id])],
+])('a reply is refused if a flaw before or after it %s', (_, flaw) => {
+  for (const parts of [
+    [flaw, replyFor(prompt)],
+    [replyFor(prompt), flaw],
+  ])
+    expect(validate(parts.join('\nOr:\n'))).toBe('cut-off');
+});
+
 test('a stray brace does not drop the points after it', () => {
   expect(validate(reply.replace('  },', '  }},'))).toBe('cut-off');
 });
@@ -121,6 +158,9 @@ test('a stray brace does not drop the points after it', () => {
 test.each([
   ['an earlier reply', `${reply}\n${replyFor(prompt)}`],
   ['a later reply', `${replyFor(prompt)}\n${reply}`],
+  ['a bare correction', `${replyFor(prompt)}\n{"${id}": {"result": "flawed"}}`],
+  ['a correction with a miscopied id', `${replyFor(prompt)}\n${reply.replace(answerId, 'answer-1')}`],
+  ['a sentence', `${replyFor(prompt)}\nCorrection: ${id} is flawed.`],
   ['a nested part', replyFor(prompt, {}, { corrections: points })],
   ['a summary', replyFor(prompt, {}, { summary: { [id]: 'flawed' } })],
 ])('a point is not right if %s calls it flawed', (_, pasted) => {
