@@ -6,9 +6,10 @@ import { type ModelFailure, modelFailures } from '#lib/practice/model/service.ts
 import { plainLine } from '#lib/practice/model/validate.ts';
 import { mayBeHalved, wasCut } from './cut-prompt.ts';
 import type { LanguageModel } from './model.ts';
-import { firstOptionsOf, isSelfHosted, optionsAfter, type RequestOptions } from './options.ts';
+import { firstOptionsOf, hasLowCap, isSelfHosted, optionsAfter, type RequestOptions } from './options.ts';
 import { type ServerReply, send } from './send.ts';
 import type { ServerError } from './server-error.ts';
+import { withoutKey } from './without-key.ts';
 
 export type TokenUsage = { readonly input: number; readonly output: number };
 
@@ -25,6 +26,8 @@ const maxServerMessage = 500;
 const minKeyLength = 8;
 /** Before each retry, unless the server names a time. */
 const usualWaitsMs = [2_000, 4_000];
+/** In one request. A cap could fall without end. */
+const maxOptionChanges = 6;
 
 /** By model, so that a server has to refuse an option only once. */
 const acceptedOptions = new Map<string, RequestOptions>();
@@ -35,8 +38,8 @@ export const failureLineOf = ({ failure, serverMessage }: FailedRequest): string
 
 function failedRequestOf({ apiKey }: LanguageModel, { failure, message }: ServerError): FailedRequest {
   if (!message) return { failure };
-  const withoutKey = apiKey ? message.replaceAll(apiKey, '…') : message;
-  return { failure, serverMessage: plainLine(withoutKey).slice(0, maxServerMessage) };
+  const shown = apiKey ? withoutKey(message, apiKey) : message;
+  return { failure, serverMessage: plainLine(shown).slice(0, maxServerMessage) };
 }
 
 async function sendWithRetries(
@@ -46,14 +49,20 @@ async function sendWithRetries(
 ): Promise<ServerReply | ServerError> {
   const deadline = performance.now() + model.timeoutMs;
   let options = acceptedOptions.get(model.id) ?? firstOptionsOf(model);
-  for (let retries = 0; ; ) {
+  for (let retries = 0, changes = 0; ; ) {
     const reply = await send(model, request, options, signal);
     if (!('failure' in reply)) {
+      if (reply.finishReason === 'length' && hasLowCap(options)) {
+        // The balance has cut it, not the model. The next request may have more credit.
+        acceptedOptions.delete(model.id);
+        return { failure: 'no-credit' };
+      }
       acceptedOptions.set(model.id, options);
       return reply;
     }
     const changed = optionsAfter(options, reply);
-    if (changed) {
+    if (changed && changes < maxOptionChanges) {
+      changes += 1;
       options = changed;
       continue;
     }
@@ -96,6 +105,6 @@ export async function complete(model: LanguageModel, request: ModelRequest): Pro
   if (failure) return { failure, tokens };
   if (finishReason === 'length') return { failure: hasThought(reply) ? 'long-thinking' : 'cut-reply', tokens };
   if (finishReason === 'content-filter' || text === '') return { failure: 'refusal', tokens };
-  const withoutKey = apiKey && apiKey.length >= minKeyLength ? text.replaceAll(apiKey, '…') : text;
-  return { text: withoutThinking(withoutKey).slice(-maxReply), tokens };
+  const shown = apiKey && apiKey.length >= minKeyLength ? withoutKey(text, apiKey) : text;
+  return { text: withoutThinking(shown).slice(-maxReply), tokens };
 }

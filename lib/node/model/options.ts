@@ -25,11 +25,16 @@ export const firstOptionsOf = (model: LanguageModel): RequestOptions => ({
   ...(isSelfHosted(model) && { temperature: lowTemperature }),
 });
 
-/** Null if no other options can help. Each option changes only once. */
+export const hasLowCap = (options: RequestOptions): boolean =>
+  (options.maxOutputTokens ?? maxOutputTokens) < maxOutputTokens;
+
+/** Null if no other options can help. The cap falls with the balance, and the others change only once. */
 export function optionsAfter(options: RequestOptions, { failure, message = '' }: ServerError): RequestOptions | null {
   // Without a cap, OpenRouter wants credit for the longest reply that the model can write.
-  if (failure === 'no-credit' && message.includes('max_tokens') && !options.maxOutputTokens)
-    return { ...options, maxOutputTokens };
+  if (failure === 'no-credit' && message.includes('max_tokens')) {
+    const cap = Math.min(maxOutputTokens, Number(/can only afford (\d+)/.exec(message)?.[1] ?? maxOutputTokens));
+    return cap > 0 && cap < (options.maxOutputTokens ?? Infinity) ? { ...options, maxOutputTokens: cap } : null;
+  }
   if (failure !== 'bad-request') return null;
   const { temperature, ...others } = options;
   if (temperature !== undefined && /temperature/i.test(message)) return others;

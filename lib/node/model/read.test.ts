@@ -110,6 +110,15 @@ test.each([
     error(400, 'This response_format type is unavailable now'),
   ],
   [
+    'OpenRouter’s provider takes no schema',
+    (body) => body.response_format,
+    () =>
+      Response.json(
+        { error: { message: 'Provider returned error', metadata: { raw: 'No response_format' } } },
+        { status: 400 },
+      ),
+  ],
+  [
     'OpenRouter needs a cap',
     (body) => !body.max_tokens,
     error(402, 'This request requires more credits, or fewer max_tokens.'),
@@ -161,6 +170,32 @@ test.each([
 ])('a server’s message in %s becomes one short line without the key', async (_, bodyOf) => {
   fake.reply = () => new Response(bodyOf(`No\n\u001b${fakeKey} `.repeat(200)), { status: 400 });
   expect((await read()).serverMessage).toBe('No … '.repeat(100));
+});
+
+test.each(['\\/', '\\\\\\/', '\\u002F', '%2F'])('a key with %s for its slash is not shown', async (slash) => {
+  fake.reply = () => new Response(`{"detail":"Bad key sk-ab${slash}cd+123"}`, { status: 401 });
+  expect((await read({ apiKey: 'sk-ab/cd+123' })).serverMessage).toBe('{"detail":"Bad key …"}');
+});
+
+const affords = (tokens: number): Response => error(402, `Use fewer max_tokens. You can only afford ${tokens}.`)();
+
+test('the cap falls to what the balance affords, but not without end', async () => {
+  for (const tokens of [4000, 3500]) {
+    fake.reply = (prompt, body) => (body.max_tokens <= tokens ? replyFor(prompt) : affords(tokens));
+    expect(await read()).toHaveProperty('reading');
+  }
+  expect(fake.requests.map(({ body }) => body.max_tokens)).toEqual([undefined, 4000, 4000, 3500]);
+  fake.reply = (_, body) => affords(body.max_tokens - 1);
+  expect(await read()).toMatchObject({ failure: 'no-credit' });
+  expect(fake.requests).toHaveLength(11);
+});
+
+test('a reply that a low cap cuts is a lack of credit, and new credit lifts the cap', async () => {
+  fake.reply = (_, body) => (body.max_tokens ? completion('{', { finish: 'length' }) : affords(200));
+  expect(await read()).toMatchObject({ failure: 'no-credit' });
+  fake.reply = (prompt) => replyFor(prompt);
+  await read();
+  expect(fake.requests.at(-1).body).not.toHaveProperty('max_tokens');
 });
 
 test('a hanging server times out', async () => {

@@ -37,6 +37,11 @@ const byBody: readonly (readonly [status: number, words: RegExp, failure: ModelF
 const detailsSchema = z.object({
   message: z.string().catch(''),
   code: z.int().min(400).max(599).optional().catch(undefined),
+  // OpenRouter passes its provider's own error on here.
+  metadata: z
+    .object({ raw: z.unknown().transform((raw) => (raw && typeof raw === 'object' ? JSON.stringify(raw) : raw)) })
+    .optional()
+    .catch(undefined),
 });
 
 function detailsIn(body: string): z.output<typeof detailsSchema> | undefined {
@@ -72,7 +77,8 @@ export function serverErrorOf(error: unknown): ServerError {
     (status >= 500 ? 'server-error' : 'bad-request');
   return {
     failure,
-    message: details?.message || (status === 200 ? '' : responseBody),
+    message:
+      [details?.message, details?.metadata?.raw].filter(Boolean).join(': ') || (status === 200 ? '' : responseBody),
     isTemporary: failure === 'busy' || status >= 500,
     waitMs: waitMsOf(error),
   };

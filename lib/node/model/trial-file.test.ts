@@ -22,3 +22,18 @@ test('a damaged file starts a whole check', () => {
   writeFileSync(fileOf('damaged').name, '{"found":');
   expect(fileOf('damaged').read()).toEqual(newTrial(true));
 });
+
+// New requests, labels or bars change the hash. This sample must then give `newTrial(false)`, beside a new sample.
+test('a file in the released form is read', () => {
+  writeFileSync(
+    path.join(folder, 'model-check-released.json'),
+    '{"requestsHash":"a7cb94d75247ea160d9db1d84091535cf50d9696e5ecc7e3b9b6eabcd61df43a","found":9,"missed":1,"cleared":4,"rejected":2,"hasFailedBefore":false}',
+  );
+  expect(trialFileOf(folder, { id: 'released' }, trialAnswers()).read()).toEqual({
+    found: 9,
+    missed: 1,
+    cleared: 4,
+    rejected: 2,
+    hasFailedBefore: false,
+  });
+});
