@@ -7,6 +7,7 @@ import { paragraphs, splitFront, unfoldCard } from '../folds.ts';
 import { escaped } from '../formulas.ts';
 import { markdownOf } from '../html.ts';
 import { withoutMarks } from '../markup.ts';
+import { splitAtHtmlBlocks } from './html-blocks.ts';
 
 /** What the file says about its cells. Those of a `note` may be Markdown or plain text. */
 export type CellFormat = 'html' | 'text' | 'markdown' | 'note' | 'unknown';
@@ -58,8 +59,8 @@ function fromMarkdown(cell: string, find: FindMedia): string {
   const markdown = outsideCode(withoutMarks(fenced), (prose) =>
     prose.replace(/<br ?\/?>\n?/gi, '\n').replace(/!\[([^[\]]*)\]\(([^()]+)\)/g, picture),
   );
-  // One line is no heading: “# of nodes”.
-  return markdown.includes('\n') ? markdown.trim() : markdown.replace(/^[#>]/, '\\$&');
+  // One line is no heading: “# of nodes”. A quote of one line comes with an empty second one.
+  return markdown.includes('\n') ? markdown.trim().replace(/^(>.*)\n>$/, '$1') : markdown.replace(/^[#>]/, '\\$&');
 }
 
 /** Prices and shell variables have dollars too, so a formula must touch them on the inside only, and look like one. */
@@ -89,6 +90,15 @@ function fromNote(cell: string, side: Side, format: 'markdown' | 'note', find: F
   const inner = outsideCode(cell, (prose) =>
     prose.replace(/^(<br>)?<b>$|<\/b>(?=<\/details>)|<\/details>|<details>(?! \w)/gim, ''),
   ).trim();
+  const parts = format === 'markdown' ? splitAtHtmlBlocks(inner, withoutCode(inner)) : [];
+  // A row of a table must stay whole, and so must HTML around the blocks.
+  if (
+    parts.length > 1 &&
+    !/^\s*(\||~~~)/m.test(inner) &&
+    !parts.some((part, at) => at % 2 === 0 && hasHtmlBlocks(part))
+  ) {
+    return paragraphs(parts.map((part, at) => cellOf(part, side, at % 2 === 1 ? 'html' : format, find)));
+  }
   const isKnownMarkdown = format === 'markdown' && !hasHtmlBlocks(inner) && !loneSign.test(inner);
   if (!isKnownMarkdown && !isMarkdown(inner) && !blockSigns.test(inner)) return cellOf(inner, side, 'unknown', find);
   const closed = new Set(inner.toLowerCase().match(/(?<=<\/)\w+/g));

@@ -76,7 +76,10 @@ export function tableOf(sheet: Sheet, chosen: Partial<TextFormat>): SheetLayout 
   const namesAt = namesRow(sheet, chosen.firstRow);
   const stated = sheet.headers.get('columns')?.split(sheet.delimiter) ?? [];
   const names = sheet.rows[namesAt]?.cells ?? stated.map((name) => name.trim());
-  const rows = sheet.rows.slice(namesAt + 1);
+  // Each further table has its own row of names.
+  const repeatsNames = ({ isHead = false, cells }: TextRow): boolean =>
+    isHead && namesAt >= 0 && (cells.join() === names.join() || areNames(cells));
+  const rows = sheet.rows.slice(namesAt + 1).filter((row) => !repeatsNames(row));
   const roles = guessRoles(names, rows, sheet).map((role, at) => chosen.columns?.[at] ?? role);
   return { names, rows, roles, firstRow: namesAt < 0 ? 'card' : 'names' };
 }

@@ -242,6 +242,10 @@ test.each([
   ['<p>one</p><p>two</p>', '<p>two</p>'],
   ['def __init__(self):\n  pass', '<code>def __init__(self):'],
   ['one<br>\ntwo', 'one<br>\ntwo'],
+  ['    x = a*b*c', '<code>x = a*b*c'],
+  ['_One_ <ul><li>a</li></ul>', '<p><em>One</em></p>\n<ul>\n<li>a</li>'],
+  ['<ul><li>a</li></ul> _or_ <ol><li>b</li></ol>', '</ul>\n<p><em>or</em></p>\n<ol>'],
+  ['> A _quote_', '<blockquote>\n<p>A <em>quote</em>'],
   ['*', '<p>*</p>'],
   ['42.', '<p>42.</p>'],
 ])('the answer %j in a .md file keeps its meaning', (answer, html) => {
@@ -264,6 +268,30 @@ test.each([
   'A lease is a lock with an end, which the\nserver sets. When it pauses, the\nlease may end, so it checks a\ntoken, and refuses old writes.',
 ])('prose is refused, not cut at its commas: %#', (text) => {
   expect(read(text)).toMatchObject({ kind: 'refused', message: noKnownForm, format: { encoding: 'utf-8' } });
+});
+
+test.each(['x = a*b*c', '__init__(a)', 'SET lock:* a\n\n  KEYS *a*'])(
+  'the indented answer %j is code in a .md file',
+  (code) => {
+    const note = `## What?\n\n${code.replace(/^/gm, '    ')}\n\n## Why?\nSo.`;
+    expect(sidesIn(note, { name: 'a.md' })).toEqual([
+      ['What?', `\`\`\`\n${code}\n\`\`\``],
+      ['Why?', 'So.'],
+    ]);
+  },
+);
+
+test('indented prose stays prose in every form of a .md file', () => {
+  for (const form of Object.values(forms)) expect(sidesIn(noteIn(form, cards), { name: 'a.md' })).toEqual(cards);
+});
+
+test.each(['Q: How many?\nA: > half', '| Q | A |\n|---|---|\n| How many? | > half |'])('%j has no quote', (text) => {
+  expect(sidesIn(text, { name: 'a.md' })).toEqual([['How many?', '\\> half']]);
+});
+
+test.each(['|--|--|', '| :-: | - |', '|---|---|'])('the heads of two tables with the rule %s are no cards', (rule) => {
+  const tables = cards.map((sides) => `## Locks\n| Term | Meaning |\n${rule}\n| ${sides.join(' | ')} |`);
+  expect(sidesIn(tables.join('\n'), { name: 'a.md' })).toEqual(cards);
 });
 
 test('the example of the refusal works, and the learner can overrule the refusal', () => {

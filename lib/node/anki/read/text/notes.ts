@@ -3,7 +3,8 @@
 import { gapText } from '#lib/cards/gaps.ts';
 import { type Losses, leaveOut } from '#lib/cards/import.ts';
 import { allow, uncounted } from '#lib/node/reading/cpu-budget.ts';
-import { hasGap } from './cell.ts';
+import { withAnswerBlocks } from './answer-blocks.ts';
+import { type CellFormat, hasGap } from './cell.ts';
 import { type NoteLine, noteLines } from './note-lines.ts';
 import { asks, isHeading, questionCards, termCards } from './questions.ts';
 import { addRow, type TextRow, typedRow } from './rows.ts';
@@ -125,9 +126,14 @@ function cardsOf(lines: Lines, hasColons: boolean): readonly TextRow[] {
 }
 
 /** With `hasColons`, `::` divides cards also without other signs of Obsidian. */
-export function noteRows(texts: readonly string[], hasColons: boolean, losses: Losses): readonly TextRow[] {
+export function noteRows(
+  texts: readonly string[],
+  hasColons: boolean,
+  format: CellFormat,
+  losses: Losses,
+): readonly TextRow[] {
   const lines = noteLines(texts, losses);
-  const cards = uncounted(() => cardsOf(lines, hasColons));
+  const cards = uncounted(() => cardsOf(format === 'markdown' ? withAnswerBlocks(lines) : lines, hasColons));
   if (!hasCard(cards)) return [];
   const taken = linesIn(cards);
   for (const [at, line] of lines.entries()) {

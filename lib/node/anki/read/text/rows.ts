@@ -15,6 +15,8 @@ export type TextRow = {
   readonly source?: string;
   /** Whether the answer is to be asked too. */
   readonly isReversed?: boolean;
+  /** Whether the rule of a Markdown table follows it. */
+  readonly isHead?: boolean;
 };
 type Split = Omit<TextRow, 'line'>;
 
@@ -66,6 +68,9 @@ export function typedRow(lines: readonly string[], start: number, sign: string):
 /** Empty, or the rule below the head of a Markdown table. */
 const isEmpty = (cell: string): boolean => /^(:?-{3,}:?)?$/.test(cell);
 
+/** Between pipes, one dash is enough for a rule. */
+export const isTableRule = (line: string): boolean => /^[\s|:-]+$/.test(line) && /-[ :]*\|[ :]*-/.test(line);
+
 /** Leaves room for rows that turn out to be no cards. */
 export function addRow(rows: TextRow[], row: TextRow): void {
   if (rows.push(row) > 2 * maxOwnCards) throw new Refusal(tooManyCards);
@@ -74,10 +79,11 @@ export function addRow(rows: TextRow[], row: TextRow): void {
 export function rowsOf(lines: readonly string[], start: number, delimiter: string): readonly TextRow[] {
   const rows: TextRow[] = [];
   const split = typedSigns.includes(delimiter) ? typedRow : sheetRow;
+  const isRule = (at: number): boolean => delimiter === '|' && isTableRule(lines[at] ?? '');
   for (let at = start; at < lines.length; ) {
     const row = split(lines, at, delimiter);
     const cells = row.cells.map((cell) => cell.trim());
-    if (!cells.every(isEmpty)) addRow(rows, { ...row, cells, line: at + 1 });
+    if (!cells.every(isEmpty) && !isRule(at)) addRow(rows, { ...row, cells, line: at + 1, isHead: isRule(at + 1) });
     at += row.lineCount;
     allow('row', row.lineCount);
   }

@@ -2,7 +2,7 @@
 // commas of sentences for separators. Its choice stands unless another separator makes cards of more lines.
 import Papa from 'papaparse';
 import { areNames } from './column-names.ts';
-import { rowsOf, type TextRow, typedSigns } from './rows.ts';
+import { isTableRule, rowsOf, type TextRow, typedSigns } from './rows.ts';
 import { maskInLinks } from './wiki-links.ts';
 
 const sheetSigns = ['\t', ';', ',', '|'];
@@ -80,7 +80,8 @@ export function oddsOfSheet(lines: readonly string[], sign: string, hint: FileHi
   const rows = rowsOf(lines, 0, sign);
   const surenesses = rows.map((row) => surenessOf(row, lines, sign, hint));
   const sureShare = surenesses.filter((one) => one === sureness.sheetSign).length / rows.length;
-  const hasTable = sign === '|' && lines.some((line) => /^\|[ :]*---/.test(line));
+  const hasTable =
+    sign === '|' && lines.some((line) => /^\|[ :]*---/.test(line) || (line[0] === '|' && isTableRule(line)));
   const hasProse = rows.some(({ cells: [first, second] }) => second === undefined && first?.[0] !== '#');
   // Among prose, a table holds cards only if its head says so.
   if (hasTable && hasProse && !areNames(rows.find(({ cells }) => cells[1])?.cells ?? [])) return 'unlikely';

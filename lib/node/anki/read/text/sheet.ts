@@ -118,12 +118,14 @@ export function sheetOf(
   const delimiter = separator ? delimiterOf(separator) : delimiterIn(lines, headers, length, hint);
   const namedFormat = isMarkdownFile(name) ? 'markdown' : undefined;
   if (delimiter === separators.notes || delimiter === '::') {
+    const cellFormat = namedFormat ?? 'note';
     const rows = noteRows(
       lines.map((line, at) => (at < length ? '' : line)),
       delimiter === '::',
+      cellFormat,
       losses,
     );
-    return { headers, delimiter, rows, cellFormat: namedFormat ?? 'note', separatorLooksWrong: false };
+    return { headers, delimiter, rows, cellFormat, separatorLooksWrong: false };
   }
   const rows = withoutComments(rowsOf(lines, length, delimiter), lines, delimiter, losses);
   const wide = rows.find(({ cells }) => cells.findLastIndex(Boolean) >= maxColumns);
