@@ -71,9 +71,10 @@ const entriesOn = (id: string, objects: readonly JsonFields[]): readonly unknown
   objects.flatMap((one) => {
     if (id in one) return [one[id]];
     const isNamed = ['id', 'requirement', 'requirementId', 'name', 'point'].some((key) => one[key] === id);
+    if (!isNamed) return [];
     // A question may name the point that it aims at.
     const isQuestion = !('result' in one) && objects.some(({ whatIf }) => whatIf === one) && !statesFlaw(one);
-    return isNamed && !isQuestion ? [one] : [];
+    return isQuestion ? [] : [one];
   });
 
 /** A reply can judge a point twice, as in a draft and its correction. One “right” must not hide the other result. */
