@@ -8,13 +8,14 @@ import { lockFilesOf } from './program-files.ts';
 import { foldersUpFrom } from './project-folder.ts';
 
 /** Each of the `targets` prints its name. */
-function project(main, source, targets, manifest = {}, compilerOptions = null) {
+function project(main, source, targets, manifest = {}, compilerOptions = null, more = {}) {
   const folder = mkdtempSync(path.join(tmpdir(), 'resolver c#-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const files = {
     ...Object.fromEntries(targets.split(' ').map((name) => [name, `console.log('${name}');`])),
     ...(compilerOptions && { 'tsconfig.json': JSON.stringify({ compilerOptions, files: [main] }) }),
     'package.json': JSON.stringify(manifest),
+    ...Object.fromEntries(Object.entries(more).map(([name, json]) => [name, JSON.stringify(json)])),
     [main]: source,
   };
   for (const [name, text] of Object.entries(files)) {
@@ -87,4 +88,36 @@ test('a project ends below the temporary folder, also if that has a second name'
   for (const name of ['TMPDIR', 'TEMP']) vi.stubEnv(name, path.join(folder, 'link'));
   onTestFinished(() => void vi.unstubAllEnvs());
   expect(foldersUpFrom(path.join(folder, 'real/app'))).toHaveLength(1);
+});
+
+const aliasTo = (file) => ({ paths: { '@/a': [file] } });
+const build = (compilerOptions) => ({ 'tsconfig.build.json': { compilerOptions } });
+const suffixes = { moduleSuffixes: ['.server', ''] };
+const inherited = { 'tsconfig.json': { extends: './base.json' }, 'base.json': { compilerOptions: suffixes } };
+
+test.each([
+  ['a second tsconfig', '@/a', 'a.ts', 'b.ts', aliasTo('./a.ts'), build(aliasTo('./b.ts'))],
+  ['a suffix', './a', 'a.ts', 'a.server.ts', suffixes, {}],
+  ['a suffix before an ending', './a.js', 'a.ts', 'a.server.ts', suffixes, {}],
+  ['an inherited suffix', './a', 'a.ts', 'a.server.ts', null, inherited],
+  ['a bundler', './a', 'a/index.ts', 'a.mjs', null, {}],
+])('an import that %s leads to another file has a doubt', (_, name, file, other, options, more) => {
+  const { doubt } = project('lock.ts', `import '${name}';`, `${file} ${other}`, {}, options, more);
+  expect(doubt).toContain(`${file}, but may mean ${other}`);
+});
+
+test.each([
+  ['the same paths', aliasTo('./a.ts')],
+  ['no paths', {}],
+  ['a suffix that comes second', { ...aliasTo('./a'), moduleSuffixes: ['', '.server'] }],
+])('a second tsconfig with %s raises no doubt', (_, options) => {
+  const { file, doubt } = project(
+    'lock.ts',
+    "import '@/a';",
+    'a.ts a.server.ts',
+    {},
+    aliasTo('./a.ts'),
+    build(options),
+  );
+  expect([file, doubt]).toEqual(['a.ts', undefined]);
 });

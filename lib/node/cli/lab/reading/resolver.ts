@@ -5,6 +5,7 @@ import path from 'node:path';
 import { clientsAmong } from '#lib/code/entry/files/client-kind.ts';
 import type { ImportForm } from '#lib/code/entry/files/imports.ts';
 import { type LookupRules, lookUp, type ProblemReport } from './lookup.ts';
+import { findOtherBuilds } from './other-builds.ts';
 import { foldersUpFrom, hasFile, isInside, readManifest, readText } from './project-folder.ts';
 
 /** Real paths, which may be outside the project. */
@@ -24,6 +25,10 @@ const typeScriptRules: LookupRules = {
 };
 /** For an import that neither Node nor TypeScript finds. */
 const bundlerRules: LookupRules = { extensions: ['.mts', '.mjs', '.cts', '.cjs', '.json'] };
+/** A bundler may try those endings first, and takes any file before a folder. */
+const bundlerFirstRules: LookupRules = {
+  extensions: ['.mjs', '.mts', '.cjs', '.cts', '.ts', '.tsx', '.js', '.jsx', '.json'],
+};
 const nodeConditions = ['node', 'node-addons', 'module-sync'];
 /** No setting of a server turns these on or off. */
 const fixedConditions = [...nodeConditions, 'import', 'require', 'default', 'browser'];
@@ -96,6 +101,13 @@ export function findImport(
   if (!file || ![file, ...others].some(isOwn)) return null;
   const custom = name.startsWith('.') ? [] : [...new Set([...settings].flatMap(readConditions))];
   others.push(...custom.flatMap((one) => filesWith([one])));
+  const builds = config || isTypeScript(from) ? findOtherBuilds(folder, name, typeScriptRules, config) : [];
+  const mayBeBundled = config || isTypeScript(from) || loaders.includes('import');
+  for (const rules of [...builds, ...(mayBeBundled ? [{ ...bundlerFirstRules, tsconfig }] : [])]) {
+    const conditionNames = [...nodeConditions, ...loaders.slice(0, 1)];
+    // A config that the project may never use is not worth a warning.
+    others.push(lookUp(folder, name, { ...rules, conditionNames }, () => {}).file ?? file);
+  }
   return {
     file,
     other: others.find((one) => path.relative(file, one) !== '' && !/\.d\.[cm]?ts$/.test(one)),
