@@ -3,6 +3,7 @@ import type { LockReading } from '../question.ts';
 import { wordsOf } from '../source/syntax.ts';
 import { findFallbackLine } from './fallback-line.ts';
 import { gapsIn } from './gaps.ts';
+import { findOptionalOwners } from './optional-owners.ts';
 import type { WrapperCandidate } from './wrapper/candidate.ts';
 import type { LockEntry } from './wrapper/entries.ts';
 import { type Harness, runAside, runOf, type WrapperRun } from './wrapper/harness.ts';
@@ -34,7 +35,7 @@ const withOneOwner = (wrapper: string): string => `(ctx, work) => (${wrapper})({
 
 export function caveatsOf(
   harness: Harness,
-  { wrapper, run, assumed = [], owners: named = [], gaps: guessed = [] }: WrapperCandidate,
+  { wrapper, run, assumed = [], owners: named = [], optionalTexts = [], gaps: guessed = [] }: WrapperCandidate,
   known: LockCaveats = {},
 ): LockCaveats {
   const ways = Object.entries(run.notes.guards)
@@ -50,9 +51,12 @@ export function caveatsOf(
     .filter(([label]) => !isAboutConnection(label))
     .map(([label]) => `Assumed that “${shown(label)}” is set. Otherwise the code works without a lock in Redis.`);
   // An owner among options that were left out has got no value.
-  const owners = wrapper.includes('ctx.id') ? named : [];
-  const isShared = owners.length > 0 && !run.rival.gotIn && runAside(harness, withOneOwner(wrapper)).rival.gotIn;
-  const shared = isShared ? [`two calls with the same ${owners.join(' and ')} both get the lock`] : [];
+  const passed = wrapper.includes('ctx.id') ? named : [];
+  const isShared = passed.length > 0 && !run.rival.gotIn && runAside(harness, withOneOwner(wrapper)).rival.gotIn;
+  const optional = isShared || run.rival.gotIn ? [] : findOptionalOwners(harness, optionalTexts);
+  const same = isShared ? [passed.join(' and ')] : optional.filter((one) => one.letsBothIn).map(({ name }) => name);
+  const shared = same.map((name) => `two calls with the same ${name} both get the lock`);
+  const owners = passed.length > 0 ? passed : optional.filter((one) => !one.hasDefault).map(({ name }) => name);
   const gaps = [...shared, ...guessed, ...gapsIn(harness.project, run)];
   const unique = owners.map((name) => `Assumed that \`${name}\` differs for each call.`);
   const notes = [...unique, ...assumed, ...harness.project.replaced];

@@ -42,3 +42,34 @@ test('an owner with a random default needs no condition', () => {
   const source = `${client} export async function withLock(key, fn, token = crypto.randomUUID()) { ${around('fn()')} }`;
   expect(firstVerdictOf(source).headline).toBe('No bug found');
 });
+
+const reenter = `${take} || (await redis.get(key)) === token`;
+const orRandom = 'userId ?? crypto.randomUUID()';
+const wrapping = (parameter, owner, grant = take) => `${client}
+export async function withLock(key, fn, ${parameter}) { const token = ${owner};
+  if (${grant}) try { return await fn(); } finally { ${drop}; } }`;
+
+test.each([
+  ['a parameter', wrapping('userId', orRandom, reenter)],
+  ['an option', wrapping('{ userId } = {}', orRandom, reenter)],
+  ['an option called session', wrapping('{ session } = {}', 'session || crypto.randomUUID()', reenter)],
+  ['a parameter with a default', wrapping('userId = crypto.randomUUID()', 'userId', reenter)],
+  [
+    'a parameter of an acquire',
+    `${client}
+    export async function acquire(key, userId) { const token = ${orRandom}; return ${reenter} ? token : null; }
+    export async function release(key, token) { ${drop}; }`,
+  ],
+])('a lock that lets an optional owner in again is partly checked: %s', (_, source) => {
+  expect(firstVerdictOf(source).headline).toMatch(/^Partly checked: two calls with the same (userId|session) both get/);
+});
+
+test('the headline names an optional owner', () => {
+  expect(firstVerdictOf(wrapping('userId', orRandom)).headline).toBe('No bug found (if userId differs for each call)');
+});
+
+test('an optional text beside a random part is no owner', () => {
+  expect(firstVerdictOf(wrapping('userId', "(userId ?? '') + crypto.randomUUID()", reenter)).headline).toBe(
+    'No bug found',
+  );
+});

@@ -12,7 +12,7 @@ export type ArgumentChoices = {
   readonly unit: 'ms' | 's';
   /** By the parameter's name. */
   readonly uses: ReadonlyMap<string, TextUse>;
-  /** The optional parameters whose default is a setting that is not in the files. They get a value. */
+  /** The optional parameters that get a value, such as those whose default is a setting that is not in the files. */
   readonly unset: readonly LockParameter[];
   /** Each text gets a value of its own, which shows in the commands. */
   readonly marks: boolean;

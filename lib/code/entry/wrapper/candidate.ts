@@ -6,7 +6,15 @@ import { wordsOf } from '../../source/syntax.ts';
 import { type AcquireAnswers, failureTest, fenceIn, hasCount, writtenAnswer } from './answer.ts';
 import { type ArgumentChoices, argumentsFor } from './arguments.ts';
 import { decoratorIn, type LockEntry, sharedNames } from './entries.ts';
-import { assumedBy, findArguments, mayBeShared, preparedLines, takesLock } from './find-arguments.ts';
+import {
+  assumedBy,
+  findArguments,
+  mayBeShared,
+  type OptionalText,
+  optionalTextsOf,
+  preparedLines,
+  takesLock,
+} from './find-arguments.ts';
 import { functionOf, type Harness, runOf, type WrapperRun } from './harness.ts';
 import { otherCallsOf, releaseCallsOf } from './release.ts';
 import { renewalAmong } from './renewal.ts';
@@ -21,6 +29,7 @@ export type WrapperCandidate = {
   readonly workName?: string;
   /** The parameters that get `ctx.id`. */
   readonly owners?: readonly string[];
+  readonly optionalTexts?: readonly OptionalText[];
   /** A sentence for each other value that the wrapper has chosen for the caller. */
   readonly assumed?: readonly string[];
   /** A clause for each of its guesses that could hide a bug. */
@@ -103,6 +112,7 @@ function aroundWork(harness: Harness, entry: LockEntry, isLater: boolean): Wrapp
     words: entry.name,
     workName: entry.callback?.name,
     ...assumedBy(entry, choices),
+    optionalTexts: optionalTextsOf(entry, choices, (one) => linesOf(one, task)),
     gaps: !fence && (typeof answers.free.value === 'number' || hasCount(answers.free, run.taking)) ? [tokenGap] : [],
     run: failure ? runOf(harness, wrapper) : run,
     hasRelease: deletes.test(harness.project.main.code),
@@ -132,6 +142,7 @@ function decorating(harness: Harness, entry: LockEntry): WrapperCandidate {
     words: `@${entry.name}`,
     run,
     ...assumedBy(entry, choices),
+    optionalTexts: optionalTextsOf(entry, choices, linesOf),
     hasRelease: deletes.test(entry.take.body),
   };
 }
@@ -174,7 +185,8 @@ function pair(harness: Harness, entry: LockEntry, form: (typeof resultForms)[num
     ...(mayBeShared(entry, choices) ? ['no object was shared by several requests'] : []),
   ];
   const work = `await work(${fence});`;
-  const start = [...preparedLines(entry, choices), takeOf(choices), `if (${failure ?? `!${variable}`}) return false;`];
+  const refusal = `if (${failure ?? `!${variable}`}) return false;`;
+  const start = [...preparedLines(entry, choices), takeOf(choices), refusal];
   const wrapperWith = (release?: string, more = ''): string =>
     functionOf([
       ...start,
@@ -187,6 +199,7 @@ function pair(harness: Harness, entry: LockEntry, form: (typeof resultForms)[num
     words: call ? `${entry.name} and ${call.name}` : entry.name,
     run: own,
     ...assumedBy(entry, choices),
+    optionalTexts: optionalTextsOf(entry, choices, (one) => [takeOf(one), refusal, work]),
     gaps,
     hasRelease: call !== undefined,
   });

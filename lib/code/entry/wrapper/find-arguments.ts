@@ -67,6 +67,23 @@ export function assumedBy(
   return { owners: [...new Set(owners)], assumed: setting ? [`Assumed that \`${setting}\` is set to the lease.`] : [] };
 }
 
+/** A text that the entry's wrapper leaves out, and a wrapper in which all calls pass the same value for it. */
+export type OptionalText = { readonly parameter: LockParameter; readonly wrapper: string };
+
+export function optionalTextsOf(
+  entry: LockEntry,
+  choices: ArgumentChoices,
+  linesOf: TrialLines,
+): readonly OptionalText[] {
+  const wrapperWith = (more: readonly LockParameter[]): string => {
+    const marked = { ...choices, marks: true, unset: [...choices.unset, ...more] };
+    return functionOf([...preparedLines(entry, marked), ...linesOf(marked)]);
+  };
+  return textsIn([...entry.holder.preparations, entry.take].flatMap(({ parameters }) => parameters))
+    .map((parameter) => ({ parameter, wrapper: wrapperWith([parameter]) }))
+    .filter(({ wrapper }) => wrapper !== wrapperWith([]));
+}
+
 /** If no arguments work, it is the first run, which tells why. */
 export function findArguments(harness: Harness, entry: LockEntry, linesOf: TrialLines, minLevel = 0): TrialCall {
   const runs = new Map<string, WrapperRun>();

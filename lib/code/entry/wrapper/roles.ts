@@ -61,7 +61,9 @@ function withRole(project: LockProject, given: Parameter, body: string, depth: n
 /** Without a type, an option that is neither a key nor an owner is better left out. */
 const isUnderstood = ({ name, type, role, isOptional }: LockParameter): boolean =>
   type !== '' ||
-  (role === 'text' ? !isOptional || /(key|name|id|resource|owner|token|value)s?$/i.test(name) : role !== 'address');
+  (role === 'text'
+    ? !isOptional || /(key|name|id|resource|owner|holder|user|session|token|value)s?$/i.test(name)
+    : role !== 'address');
 
 function roleOf(project: LockProject, { name, type, about, pattern }: Parameter, body: string): ParameterRole {
   if (pattern) return 'options';
