@@ -86,8 +86,8 @@ export type Rejected = CodeFault & {
   readonly reading?: LockReading;
 };
 
-/** Lock code that never ran: a whole function with its name, or one line. */
-export type UnrunCode = { readonly name: string | null; readonly line: number };
+/** Lock code that never ran: a whole function with its name, one line, or the next round of a loop around the work. */
+export type UnrunCode = { readonly name: string | null; readonly line: number; readonly isLoop?: boolean };
 
 export type Checked = {
   readonly kind: 'checked';

@@ -10,9 +10,10 @@ import { nameOf } from '../source/names.ts';
 import { ancestorsOf, isFunction, isInside, lineAt, nodesIn, type Syntax, textOf } from '../source/syntax.ts';
 import { grantsBeside } from './coverage/grants.ts';
 import { isBookkeeping, isForOtherKey, type LockUse } from './coverage/other-writes.ts';
+import { untriedLoopsAround, waysBackTo } from './coverage/work-loops.ts';
 import { workStartsBeside } from './coverage/work-starts.ts';
 import type { Runner } from './runner.ts';
-import { type CodeTrial, requestsOf } from './trial.ts';
+import { type CodeTrial, requestsOf, trial } from './trial.ts';
 
 type Place = Pick<CallSite, 'file' | 'node'>;
 type Known = { readonly runner: Runner; readonly lockKey: string | null; readonly alone: CodeTrial };
@@ -58,13 +59,13 @@ export function unrunIn(sandbox: Sandbox, { runner, lockKey, alone }: Known, isS
   ]);
   const isDemo = (call: CallSite): boolean =>
     !commands.includes(call) && call.functions.some((one) => demoNames.includes(nameOf(call.file, one)));
+  const isOwn = ({ file }: Place): boolean => own.has(file);
+  const workStarts = workStartsBeside([...starts, ...taking].filter(isOwn), calls, workNames);
   const unrun = [
-    ...withCallers(calls, commands).filter((call) => !isDemo(call)),
-    ...[...starts, ...taking].flatMap((call) =>
-      workStartsBeside(call, calls, workNames).map((node) => ({ file: call.file, node })),
-    ),
-    ...taking.flatMap((call) => grantsBeside(call, works).map((node) => ({ file: call.file, node }))),
-  ].filter(({ file, node }) => own.has(file) && !marks.has(markOf(file, node)));
+    ...withCallers(calls, commands).filter((call) => isOwn(call) && !isDemo(call)),
+    ...workStarts.flatMap(({ file, node }) => [node, ...waysBackTo(node)].map((one) => ({ file, node: one }))),
+    ...taking.filter(isOwn).flatMap((call) => grantsBeside(call, works).map((node) => ({ file: call.file, node }))),
+  ].filter(({ file, node }) => !marks.has(markOf(file, node)));
   const scripts =
     unrun.length === 0 ? files.filter((file) => own.has(file)).flatMap((file) => unsentScripts(file, runner)) : [];
 
@@ -74,6 +75,13 @@ export function unrunIn(sandbox: Sandbox, { runner, lockKey, alone }: Known, isS
     const whole = ancestorsOf(node).findLast((one) => isFunction(one) && nameOf(file, one) && isUnrun(one));
     return { name: whole ? nameOf(file, whole) : null, line: lineOf(place, (whole ?? node).from) };
   });
+  if (isSurvey && found.length === 0) {
+    const isRetried = (): boolean => trial(runner, { lockKey, workFails: true }).events.beliefs.length > 1;
+    const lines = workStarts.flatMap((call) =>
+      untriedLoopsAround(call, taking, isRetried).map(({ from }) => lineOf(call, from)),
+    );
+    return lines.slice(0, 1).map((line) => ({ name: null, line, isLoop: true }));
+  }
   return found
     .filter((one, at) => found.findIndex(({ name, line }) => (name ?? line) === (one.name ?? one.line)) === at)
     .filter(({ name }) => isSurvey || (name && !calls.some((call) => call.name === name)))

@@ -1,6 +1,6 @@
 // @module-tag slow
 import { expect, test } from 'vitest';
-import { client, drop, fresh, take } from '../entry/locks.fixture.ts';
+import { client, drop, filesOf, fresh, take } from '../entry/locks.fixture.ts';
 import { firstVerdictOf } from '../verdicts.fixture.ts';
 
 const headlineOf = (body, head = '') =>
@@ -56,4 +56,60 @@ test.each([
 
 test('a lock that stays after the last try is a bug', () => {
   expect(headlineOf('await attempt().catch(attempt); await free();')).toMatch(/^1 bug.*(stays|release)/);
+});
+
+const recover = (parameters) =>
+  `function recover(${parameters}) { if (error.code === 'BUSY') return fn(); throw error; }`;
+const retry = (isLast) => `async function retry(fn) {
+  for (let i = 0; ; i++) try { return await fn(); } catch (error) { if (${isLast}) throw error; } }`;
+
+test.each([
+  ['around the release', 'return retry(() => attempt().finally(free));', retry("error.code !== 'BUSY'")],
+  ['in a handler', afterRelease('(error) => recover(error, job)'), recover('error, fn')],
+  ['with options', afterRelease('(error) => recover({ error, fn: job })'), recover('{ error, fn }')],
+  [
+    'behind another',
+    afterRelease('(e) => pass(job, e)'),
+    `${recover('error, fn')} const pass = (f, e) => recover(e, f);`,
+  ],
+])('work that a helper %s may run again is partly checked', (_, body, head) => {
+  expect(headlineOf(body, head)).toMatch(/^Partly checked: .*never ran/);
+});
+
+test.each([
+  ['{ recover as again }', 'export'],
+  ['again', 'export default'],
+])('the work is followed into a helper that is imported as %s', (names, exported) => {
+  const source = `${client} import ${names} from './helper.js';
+export async function withLock(key, job) { ${fresh} if (!(${take})) return null;
+  return job().finally(async () => { ${drop}; }).catch((error) => again(error, job)); }`;
+  const imported = { 'helper.js': `${exported} ${recover('error, fn')}` };
+  expect(firstVerdictOf(filesOf({ source, imported })).headline).toMatch(/^Partly checked: .*never ran/);
+});
+
+test.each([
+  ['tests the result', 'let r; do { r = await attempt().finally(free); } while (r?.retry);'],
+  ['returns early', 'for (;;) { const r = await attempt().finally(free); if (!r?.retry) return r; }'],
+  ['continues', 'for (;;) { const r = await attempt().finally(free); if (r?.retry) continue; return r; }'],
+  [
+    'tests the error',
+    'let e; do { try { return await attempt().finally(free); } catch (x) { e = x; } } while (e.code);',
+  ],
+])('work in a loop that %s is partly checked', (_, body) => {
+  expect(headlineOf(body)).toBe('Partly checked: the repeat of the work at line 5 never ran');
+});
+
+test('a helper that tries the work again under the same lock passes', () => {
+  expect(headlineOf('try { return await retry(attempt); } finally { await free(); }', retry('i > 1'))).toBe(
+    'No bug found',
+  );
+});
+
+test.each([
+  ['in each round passes', `held = ${take};`, /^No bug found$/],
+  ['only once is partly checked', `if (!held) held = ${take};`, /^Partly checked: the repeat/],
+])('a loop that takes the lock %s', (_, taking, headline) => {
+  const source = `${client} export async function withLock(key, job) { ${fresh} let held, r;
+  do { ${taking} if (!held) return null; try { r = await job(); } finally { ${drop}; } } while (r?.retry); }`;
+  expect(firstVerdictOf(source).headline).toMatch(headline);
 });

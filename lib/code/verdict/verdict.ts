@@ -79,7 +79,8 @@ const gapAdvice = ({ unrun = [] }: Checked): string =>
 const all = new Intl.ListFormat('en-GB');
 
 export function gapsOf({ unrun = [], unjudged = [], reading }: Checked, maxNamed = unrun.length): readonly string[] {
-  const places = unrun.map(({ name, line }) => {
+  const places = unrun.map(({ name, line, isLoop }) => {
+    if (isLoop) return `the repeat of the work at ${placeOf(line, reading)}`;
     const { file } = sourceOf(line, reading);
     return name ? `${name}${file ? ` in ${file}` : ''}` : placeOf(line, reading);
   });
