@@ -230,7 +230,7 @@ describe('signing up', () => {
     });
   });
 
-  test('adds an account to the guest of this browser, and leads to it', async () => {
+  test('adds an account to the guest of this browser, and leads to it', { tags: 'slow' }, async () => {
     const guest = await site.newUser();
     await startSession(guest);
     const moved = named('createAccount')(state, typed('Ada@example.org', 'correct horse'));

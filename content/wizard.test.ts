@@ -60,7 +60,7 @@ describe('every path through the wizard', () => {
     expect(reached.has('redlock')).toBe(false);
   });
 
-  it('rejects every other candidate once, with a reason', () => {
+  it('rejects every other candidate once, with a reason', { tags: 'slow' }, () => {
     for (const end of all) {
       const rejected = end.outcome.rejections.map((one) => one.candidate.id);
       const others = wizard.candidates.filter((one) => one.id !== end.outcome.candidate.id).map((one) => one.id);

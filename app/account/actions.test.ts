@@ -45,7 +45,7 @@ async function tokenFor(email: string, now = Date.now()): Promise<string> {
 }
 
 describe('old cookies end', () => {
-  test('at sign-up, and this browser stays signed in', async () => {
+  test('at sign-up, and this browser stays signed in', { tags: 'slow' }, async () => {
     const guest = await site.newUser();
     await startSession(guest);
     const opens = await oldCookieOf(guest);

@@ -175,7 +175,9 @@ test('a move that another tab saves while a reply is graded stays, and the reply
   expect(await send(id, 1, reply)).toMatchObject({ kind: 'stale', interview: { stage: 'findings', version: 2 } });
 });
 
-test('an answer, a reply and a repair are each read once, while the learner’s lock is free', async () => {
+test('an answer, a reply and a repair are each read once, while the learner’s lock is free', {
+  tags: 'slow',
+}, async () => {
   const { id: userId } = await viewerOrGuest();
   const texts = watchGrader(() => transact(userId, async () => {}));
   const id = await answer();

@@ -1,4 +1,5 @@
 // A mock and the untaught points, with the real grader and a real database.
+// @module-tag slow
 
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
@@ -57,7 +58,7 @@ async function finish(attemptId: string, question = questionId): Promise<void> {
 const cardsOf = async (userId: string) =>
   (await site.db.cardState.findMany({ where: { userId } })).map(({ cardId }) => cardId).join();
 
-test('the interviewer gives only the fact that was asked for, and makes no guest', { tags: 'slow' }, async () => {
+test('the interviewer gives only the fact that was asked for, and makes no guest', async () => {
   expect(await askInterviewer({ caseKey, inquiry: { text: 'How long does it take?' } })).toMatchObject({
     reply: told.duration,
     facts: [{ topic: 'duration', text: told.duration }],

@@ -45,7 +45,7 @@ describe.each(scenarios)('$id', { tags: 'slow', timeout: 60_000 }, (demo) => {
   });
 });
 
-test.each(lockIds)('Ann’s statement and the experiment have none with %s', (lock) => {
+test.each(lockIds)('Ann’s statement and the experiment have none with %s', { tags: 'slow' }, (lock) => {
   const settings = [settingOf(scenarioById('pause-fence-writes')), firstExperiment];
   expect(settings.flatMap((setting) => engineWordsAfter(setting, { lock }))).toEqual([]);
 });

@@ -1,4 +1,5 @@
 // The checker judges every program of the exercises, so that no right answer is marked wrong and no wrong one passes.
+// @module-tag slow
 
 import { describe, expect, test } from 'vitest';
 import type { Goal } from '#lib/code/question.ts';
@@ -51,11 +52,11 @@ test('a line of a review must occur exactly once in its program', () => {
   expect(() => linesOf('a', 'b')).toThrow('Not exactly once');
 });
 
-test('the free page opens with a lock that is right', { tags: 'slow' }, () => {
+test('the free page opens with a lock that is right', () => {
   expectToPass(starterSource, exercises[0]!.goals);
 });
 
-describe.each(exercises)('$id', { tags: 'slow' }, ({ source, goals, review, repairs }) => {
+describe.each(exercises)('$id', ({ source, goals, review, repairs }) => {
   test('offers three wrong and two right repairs, all different, in lines that fit a phone', () => {
     const sources = [source, ...repairs.map((repair) => repair.source)];
     expect(new Set(sources).size).toBe(sources.length);

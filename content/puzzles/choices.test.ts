@@ -35,10 +35,10 @@ function pressed({ scenario }: BreakPuzzle, labels: readonly string[]): Trace {
   );
 }
 
-describe.each(breakPuzzles)('$id', (puzzle) => {
+describe.each(breakPuzzles)('$id', { tags: 'slow' }, (puzzle) => {
   const system = compile(puzzle.scenario);
 
-  test('offers two to four different choices in plain words, at every turn of an open run', { tags: 'slow' }, () => {
+  test('offers two to four different choices in plain words, at every turn of an open run', () => {
     for (const turn of everyTurn(system).filter((choices) => choices.length > 0)) {
       const labels = turn.map(({ label }) => label);
       expect([2, 3, 4], labels.join(' | ')).toContain(labels.length);

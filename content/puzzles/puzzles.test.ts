@@ -48,7 +48,7 @@ describe.each(breakPuzzles)('$id', (puzzle) => {
     if (breaks === 'nobody-stuck') expect(puzzle.story).toContain(`within ${scenario.within} s`);
   });
 
-  test('can be searched to the end', () => {
+  test('can be searched to the end', { tags: 'slow' }, () => {
     expect(verdictOn(puzzle).kind).not.toBe('unknown');
   });
 

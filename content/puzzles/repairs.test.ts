@@ -18,7 +18,7 @@ test('no repair has the same name as a puzzle to break, since one table stores b
 });
 
 describe.each(repairPuzzles)('$id', (puzzle) => {
-  test('opens with settings that a schedule breaks, and that do not conflict', () => {
+  test('opens with settings that a schedule breaks, and that do not conflict', { tags: 'slow' }, () => {
     expect(arePicks(puzzle, puzzle.broken)).toBe(true);
     const judged = judge(puzzle, puzzle.broken);
     expect(judged.kind).toBe('fails');
@@ -79,7 +79,9 @@ describe.each(repairPuzzles)('$id', (puzzle) => {
   });
 });
 
-test('the search confirms the lessons of the puzzles: check tokens, and on reads too if there can be two pauses', () => {
+test('the search confirms the lessons of the puzzles: check tokens, and on reads too if there can be two pauses', {
+  tags: 'slow',
+}, () => {
   const settings = (id: string) => {
     const puzzle = repairPuzzles.find((one) => one.id === id);
     const best = puzzle && bestRepair(puzzle);

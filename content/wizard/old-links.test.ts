@@ -44,7 +44,9 @@ it('every released outcome keeps its advice, also in the links on its page', { t
   }
 });
 
-it('every path from before the opening question keeps its advice, and each part of it asks the same next question', () => {
+it('every path from before the opening question keeps its advice, and each part of it asks the same next question', {
+  tags: 'slow',
+}, () => {
   expect(general).toHaveLength(414);
   for (const { query, recommended, answers } of general) {
     expect(open(query), query).toMatchObject({ candidate: { id: recommended } });

@@ -70,7 +70,7 @@ const anyChoices: fc.Arbitrary<Choices> = fc.record(
 );
 const anyProperty = fc.constantFrom(...properties.map(({ id }) => id));
 
-test('any choices can be written to an address and read back', () => {
+test('any choices can be written to an address and read back', { tags: 'slow' }, () => {
   fc.assert(
     fc.property(anyChoices, anyProperty, (choices, property) => {
       const back = choicesFromQuery(queryOf(choicesToQuery(choices, property)));

@@ -27,7 +27,7 @@ function clicked(system: System, choices: readonly number[]): Trace {
   return trace;
 }
 
-test('any run and any moment can be read from its address', () => {
+test('any run and any moment can be read from its address', { tags: 'slow' }, () => {
   fc.assert(
     fc.property(
       fc.constantFrom(...small),

@@ -103,7 +103,7 @@ test('five Redlock servers and four clients fit at every step, with one line for
   expect(new Set(stories.map(({ height }) => height)).size).toBe(1);
 });
 
-test('a long run shows its latest steps', () => {
+test('a long run shows its latest steps', { tags: 'slow' }, () => {
   const stories = ofExperiment({ lock: 'redis', clients: 4, rounds: 3 });
   expect([stories[1].cursor.isCut, stories.at(-1).cursor.isCut]).toEqual([false, true]);
   expect(

@@ -1,4 +1,5 @@
 // The health of the site with good and bad databases. Each test loads the modules again, like a new server.
+// @module-tag slow
 import { mkdirSync, mkdtempSync, readdirSync, readlinkSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -73,7 +74,7 @@ test('a file that is no database is 503, and repeated requests leave no open fil
   expect(held).toEqual([]);
 });
 
-test('a full disk is 503 with advice in the log, until there is room again', { tags: 'slow' }, async () => {
+test('a full disk is 503 with advice in the log, until there is room again', async () => {
   const ask = await server(`file:${await migratedFile(mkdtempSync(`${folder}/`))}`);
   const limitPages = (count: number) => transact('', ({ query }) => query(`PRAGMA max_page_count = ${count}`, {}));
   await limitPages(1);

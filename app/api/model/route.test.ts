@@ -1,4 +1,5 @@
 // The site's use of a language model, with a real database and a fake server.
+// @module-tag slow
 import { randomUUID } from 'node:crypto';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
@@ -67,7 +68,7 @@ async function outcomeOf(wanted: object, address?: string): Promise<string> {
   return failure ?? kind;
 }
 
-test('the model picks a fact of ours for a clarifying question', { tags: 'slow' }, async () => {
+test('the model picks a fact of ours for a clarifying question', async () => {
   const [{ key: caseKey, facts }] = openableCases;
   const text = 'And how is it with the other thing?';
   fake.reply = () => JSON.stringify({ topics: [topics[2]], fact: 'We run on the moon.' });
@@ -83,7 +84,7 @@ test.each([
   ['the learner has declined', () => saveConsent({ modelId: fake.model.id, isAllowed: false })],
   ['the learner has allowed another model', () => saveConsent({ modelId: '0'.repeat(32), isAllowed: true })],
   ['the learner was not asked', () => site.cookies.clear()],
-])('nothing is sent if %s', { tags: 'slow' }, async (_, arrange) => {
+])('nothing is sent if %s', async (_, arrange) => {
   await arrange();
   expect(await outcomeOf(await answer())).toBe('off');
   expect(await outcomeOf({ caseKey: openableCases[0].key, text: 'How many?' })).toBe('off');
@@ -147,7 +148,7 @@ test('a running site uses a model that is written into .env later, once it has p
   expect(fake.requests).toMatchObject([{ headers: { authorization: `Bearer ${fakeKey}` } }]);
 });
 
-test('the daily limits hold for a learner, for new guests and for the site', { tags: 'slow' }, async () => {
+test('the daily limits hold for a learner, for new guests and for the site', async () => {
   const next = async (address?: string) => outcomeOf(await answer(), address);
   expect([await next(), await next(), await next('192.0.2.9')]).toEqual(['read', 'read', 'learner-limit']);
   await newGuest();

@@ -56,7 +56,7 @@ async function expectRefused(code: string, kind: string): Promise<void> {
   expect([await site.everything(), site.cookies]).toEqual(before);
 }
 
-test('a code opens its guest once, at the press and not before, and is not stored', async () => {
+test('a code opens its guest once, at the press and not before, and is not stored', { tags: 'slow' }, async () => {
   const id = await newGuest('fencing');
   const code = await scan();
   expect(await preview(code)).toEqual({ kind: 'ready', account: null, phone: 'new', plans: null });

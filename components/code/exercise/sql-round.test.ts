@@ -48,7 +48,7 @@ describe.each(sqlExercises)('$id', async ({ id, repairs }) => {
     expect(shortfall(ways[0]!, () => guess)).toMatch(/prediction/);
   });
 
-  test('a right repair always asks, and a wrong one is always shown breaking', () => {
+  test('a right repair always asks, and a wrong one is always shown breaking', { tags: 'slow' }, () => {
     for (const order of [[], ...orders]) {
       for (const [at, { isRight }] of repairs.entries()) {
         const round = roundOf(exercise, at + 1, turnsOf(order.join('')));

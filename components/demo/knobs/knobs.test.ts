@@ -62,25 +62,29 @@ const change: fc.Arbitrary<Partial<Choices>> = fc.oneof(
 );
 
 describe('every state of every demo is an address', () => {
-  test.each(scenarios.map(({ id }) => id))('%s opens at the same events and the same moment', (id) => {
-    const system = compile(scenarioById(id) as Scenario);
-    const trace = firstTrace(system);
-    // The opening run at its start, middle and end, and one that continues with another move.
-    const half = Math.floor(trace.steps.length / 2);
-    const here = trace.steps[half - 1]?.world ?? start(system);
-    const other = moves(system, here).at(-1);
-    const fork = other && replayScript(system, [...scriptOf(trace).slice(0, half), other.label]);
-    for (const [run, at] of [
-      [trace, 0],
-      [trace, half],
-      [trace, trace.steps.length],
-      ...(fork ? [[fork, fork.steps.length] as const] : []),
-    ] as const) {
-      const back = fromQuery(system, queryOf([toQuery(system, run, at).slice(1)]));
-      expect(back).toMatchObject({ kind: 'place', cursor: at });
-      if (back.kind === 'place') expect(traceHash(back.trace)).toBe(traceHash(run));
-    }
-  });
+  test.each(scenarios.map(({ id }) => id))(
+    '%s opens at the same events and the same moment',
+    { tags: 'slow' },
+    (id) => {
+      const system = compile(scenarioById(id) as Scenario);
+      const trace = firstTrace(system);
+      // The opening run at its start, middle and end, and one that continues with another move.
+      const half = Math.floor(trace.steps.length / 2);
+      const here = trace.steps[half - 1]?.world ?? start(system);
+      const other = moves(system, here).at(-1);
+      const fork = other && replayScript(system, [...scriptOf(trace).slice(0, half), other.label]);
+      for (const [run, at] of [
+        [trace, 0],
+        [trace, half],
+        [trace, trace.steps.length],
+        ...(fork ? [[fork, fork.steps.length] as const] : []),
+      ] as const) {
+        const back = fromQuery(system, queryOf([toQuery(system, run, at).slice(1)]));
+        expect(back).toMatchObject({ kind: 'place', cursor: at });
+        if (back.kind === 'place') expect(traceHash(back.trace)).toBe(traceHash(run));
+      }
+    },
+  );
 
   test('turned knobs can be read back, with the run and the moment', { tags: 'slow' }, () => {
     fc.assert(
@@ -111,7 +115,7 @@ describe('every state of every demo is an address', () => {
     expect(back.kind === 'place' && traceHash(back.trace)).toBe(traceHash(trace));
   });
 
-  test('an experiment can be read from its address, and its knobs from its choices', () => {
+  test('an experiment can be read from its address, and its knobs from its choices', { tags: 'slow' }, () => {
     const first: DemoSetting = { kind: 'experiment', choices: USUAL, property: 'no-lost-update' };
     fc.assert(
       fc.property(fc.array(change, { minLength: 1, maxLength: 3 }), (changes) => {

@@ -127,7 +127,9 @@ function openTab({ send }: Server): Tab {
   return tab;
 }
 
-test('with any failures and reloads in two tabs, all is written in order, and each tab hears its answers', async () => {
+test('with any failures and reloads in two tabs, all is written in order, and each tab hears its answers', {
+  tags: 'slow',
+}, async () => {
   const fates = fc.array(fc.constantFrom<Fate>('ok', 'down', 'lost', 'odd'), { size: 'medium', maxLength: 20 });
   const steps = fc.array(fc.tuple(fc.nat(1), fc.constantFrom('push', 'push', 'wait', 'reload')), {
     size: 'medium',

@@ -42,7 +42,9 @@ const lastMoment = ({ lastReview }: Memory, shownAt: number) =>
   lastReview === null ? shownAt + day : lastReview + (Math.round((shownAt - lastReview) / day) + 0.5) * day - 1;
 
 describe('the interval on a button is the interval that is applied', () => {
-  test('after any history, for each grade, also when the button is pressed some seconds after it was shown', () => {
+  test('after any history, for each grade, also when the button is pressed some seconds after it was shown', {
+    tags: 'slow',
+  }, () => {
     fc.assert(
       fc.property(cardId, history, gap, thinking, grade, (id, past, later, thought, given) => {
         const { memory, now } = lived(id, past);

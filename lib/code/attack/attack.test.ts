@@ -16,8 +16,8 @@ const withHeartbeat = (call) =>
 const told = ({ frames }) =>
   frames.map(({ words, cursors }) => `${cursors.map(({ line }) => line ?? '-').join(' ')} ${words}`);
 
-describe('a run points at the code', () => {
-  test('for a pause', { tags: 'slow' }, () => {
+describe('a run points at the code', { tags: 'slow' }, () => {
+  test('for a pause', () => {
     expect(told(runOf(getThenDelete, 'only-owner-releases pause'))).toMatchInlineSnapshot(`
       [
         "3 - A runs SET and gets OK. A has the lock.",
@@ -71,7 +71,7 @@ test('the first goal that is violated is the answer, also if a later one breaks 
   expect(findings.map(({ kind }) => kind)).toEqual(['holds', 'violated']);
 });
 
-test('“holds” states its bounds', () => {
+test('“holds” states its bounds', { tags: 'slow' }, () => {
   expect(attacked(lock(), 'nobody-stuck crash').bounds).toMatchInlineSnapshot(`
     [
       "Searched 2 clients with messages of 1 ms to 2 ms, and 3 clients with messages of 1 ms (earliest and latest times only), and 2 requests in one process: 1 crash.",

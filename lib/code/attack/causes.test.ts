@@ -42,10 +42,14 @@ test('an error that becomes a grant is blamed on its handler', () => {
   expect(checked(withLock(body), 'one-believer loss').headline).toMatch(/^1 bug, line 4: . treats an error/);
 });
 
-test.each([['nobody-stuck none'], ['one-believer none']])('a swallowed NOSCRIPT is told to use EVAL: %s', (goal) => {
-  const body = around.replace(drop, "await redis.evalsha('ab'.repeat(20), 1, key, token).catch(() => {})");
-  expect(checked(withLock(body), goal).bugs).toMatchObject([{ cause: 'missing-script', line: 3 }]);
-});
+test.each([['nobody-stuck none'], ['one-believer none']])(
+  'a swallowed NOSCRIPT is told to use EVAL: %s',
+  { tags: 'slow' },
+  (goal) => {
+    const body = around.replace(drop, "await redis.evalsha('ab'.repeat(20), 1, key, token).catch(() => {})");
+    expect(checked(withLock(body), goal).bugs).toMatchObject([{ cause: 'missing-script', line: 3 }]);
+  },
+);
 
 test('a promise that never settles is not told as a lock that stays taken', () => {
   const body = around.replace(take, `await new Promise((done) => {\n${take.slice(6)}.then(done); })`);

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest';
 import { around, behaviourOf, refusalOf } from '../entry/locks.fixture.ts';
 import { openLock } from '../entry/open-lock.ts';
@@ -39,7 +40,7 @@ const lock = (hasWon, release = 'client.del(key)') => `const client = require('r
 const usual = "client.set(key, 'a', { NX: true, PX: 9000 })";
 const notFalse = lock("(await client.multi().setNX(key, 'a').expire(key, 9, 'NX').exec())[0] !== false");
 
-test('the project’s version decides, and the answer says why', { tags: 'slow' }, () => {
+test('the project’s version decides, and the answer says why', () => {
   expect(checked(notFalse, [5]).headline).toMatch(/^1 bug[^(]*$/);
   expect(checked(notFalse, [4])).toMatchObject({
     headline: 'No bug found',
@@ -51,7 +52,7 @@ test('the project’s version decides, and the answer says why', { tags: 'slow' 
 test.each([
   ['5 or 6', '4', notFalse],
   ['4', '5 or 6', lock("client.set(key, 'a', { condition: 'NX', PX: 9000 })")],
-])('a bug with %s counts, although there is none with %s', { tags: 'slow' }, (wrong, right, source) => {
+])('a bug with %s counts, although there is none with %s', (wrong, right, source) => {
   const { headline, notes } = checked(source);
   expect(headline).toMatch(new RegExp(`^1 bug.*\\(found with node-redis ${wrong}\\)$`));
   expect(notes).toContain(`With node-redis ${right}, the search found no bug.`);
@@ -75,14 +76,10 @@ test.each([
     'node-redis 3',
     lock("require('util').promisify(client.set).call(client, key, 'a', 'PX', 9000, 'NX')"),
   ],
-])(
-  'a version that lacks %s which the code needs is named, and not counted',
-  { tags: 'slow' },
-  (_, versions, client, source) => {
-    const notes = expect.stringContaining(`With node-redis ${versions}, the code cannot run`);
-    expect(checked(source)).toMatchObject({ headline: 'No bug found', client, notes });
-  },
-);
+])('a version that lacks %s which the code needs is named, and not counted', (_, versions, client, source) => {
+  const notes = expect.stringContaining(`With node-redis ${versions}, the code cannot run`);
+  expect(checked(source)).toMatchObject({ headline: 'No bug found', client, notes });
+});
 
 test('a wrapper in the file is tried with each version too', () => {
   const source = `${lock("(await client.setNX(key, 'a')) === true")}

@@ -36,7 +36,7 @@ test('a setting without which there is no client is named', () => {
   expect(behaviourOf(source)).toMatchObject({ fallbacks: [], assumptions: [expect.stringContaining('REDIS_URL')] });
 });
 
-test('an owner that the caller gives is named', () => {
+test('an owner that the caller gives is named', { tags: 'slow' }, () => {
   const source = `${client} export const acquire = async (key, token) => ${take};
     export const release = async (key, token) => ${drop};`;
   expect(behaviourOf(source)).toMatchObject({

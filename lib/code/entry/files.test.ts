@@ -1,3 +1,4 @@
+// @module-tag slow
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { CodeError } from '#lib/lock/index.ts';
@@ -49,7 +50,7 @@ describe('a file runs as it is', () => {
         .slice(0, 60_000)
         .replace(/\n.*$/, ''),
     ],
-  ])('with %s', { tags: 'slow' }, (_, source) => {
+  ])('with %s', (_, source) => {
     expect(behaviourOf(source).isRight).toBe(true);
   });
 
@@ -102,7 +103,7 @@ describe('imported files', () => {
     expect(openWith(redis)).toMatchObject({ isRight: true, standIns: expect.arrayContaining(['../db/redis.js']) });
   });
 
-  test('give an injected service its own code', { tags: 'slow' }, () => {
+  test('give an injected service its own code', () => {
     const store = `${client} const timer = setInterval(() => {}, 10); export class Store {
       setNx(key, value, seconds) { return redis.set(key, value, 'EX', seconds, 'NX'); }
       del(key) { return redis.del(key); } }`;
@@ -189,7 +190,7 @@ describe('code that cannot run', () => {
   });
 });
 
-describe('with any text', { tags: 'slow' }, () => {
+describe('with any text', () => {
   const pieces = [
     ...`${client} @A(1) class B { c = <T>(d) => import.meta } await \n ${withLock}`.split(/(?=\W)/),
     '/*',

@@ -110,7 +110,7 @@ describe('a right lock is called rightly', { tags: 'slow' }, () => {
   });
 });
 
-describe('a lease', () => {
+describe('a lease', { tags: 'slow' }, () => {
   const leaseOf = (parameter: string, expiry: string): unknown =>
     behaviourOf(`${client} export const acquire = (key: string, ${parameter}) => redis.set(key, 1, ${expiry}, 'NX');
       export const release = (key: string) => redis.del(key);`).lease;
@@ -191,7 +191,7 @@ describe('the wrapper hides no bug', () => {
   });
 });
 
-test('an object that takes the key serves the process, unless it holds one lock at a time', () => {
+test('an object that takes the key serves the process, unless it holds one lock at a time', { tags: 'slow' }, () => {
   const madeBy = (parameter: string): string =>
     behaviourOf(`${client} export class Lock {
       acquire(key) { this.key = key; return redis.setnx(key, 1); }
@@ -200,7 +200,7 @@ test('an object that takes the key serves the process, unless it holds one lock 
   expect(madeBy('')).toContain('= new Lock();');
 });
 
-test('the work gets a token only if the code calls it a fencing token', () => {
+test('the work gets a token only if the code calls it a fencing token', { tags: 'slow' }, () => {
   const counted = (name: string): string => acquire(`return ok && { token, ${name}: await redis.incr('n') };`);
   expect(['fencingToken', 'attempt'].map((name) => behaviourOf(counted(name)).hasTokens)).toEqual([true, false]);
 });

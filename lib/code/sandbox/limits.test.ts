@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { attack } from '../attack/attack.ts';
 import { filesOf } from '../entry/locks.fixture.ts';
@@ -44,7 +45,7 @@ describe('time', () => {
     ['let deep = []; for (let i = 0; i < 1e5; i += 1) deep = [deep]; JSON.stringify(deep);', /too deeply|calls itself/],
     ['Buffer.alloc(1e7).toString("hex");', /more than 32 kB/],
     ['require("crypto").randomBytes(1e7);', /more than 16 kB/],
-  ])('%s is stopped', { tags: 'slow' }, (body, words) => {
+  ])('%s is stopped', (body, words) => {
     expect(rejection(body).words).toMatch(words);
   });
 

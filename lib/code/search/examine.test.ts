@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, test } from 'vitest';
 import { getThenDelete, lock, release, renew, take } from '../locks.fixture.ts';
 import { examine } from './examine.ts';
@@ -110,7 +111,7 @@ test.each([
     lock({ head: 'let isBusy = false;\n', before: `if (isBusy) return false; isBusy = true; ${take}` }),
     'nobody-stuck-none',
   ],
-])('%s', { tags: 'slow' }, (_, source, claims) => {
+])('%s', (_, source, claims) => {
   expect(verdictsOf(programOf(source), claims).replaceAll('~', '-')).toBe(claims);
 });
 
@@ -134,7 +135,7 @@ test('the lengths of faults come from the code’s own times', () => {
   expect(lengths(lock({ before: take.replace('ttl', '600_000') }))).toContain(700_000);
 });
 
-test('waiters that delete an old deadline need three clients to break', { tags: 'slow' }, () => {
+test('waiters that delete an old deadline need three clients to break', () => {
   const before = `if (!(await redis.setnx(key, ctx.now() + ttl))) {
     if (!(Number((await redis.get(key)) ?? Infinity) < ctx.now())) return false;
     await redis.del(key);
@@ -159,7 +160,7 @@ test('a waiter that loses patience is found with timers that are on time', () =>
   expect([kind, searched.setup.minBackOff]).toEqual(['violated', 1]);
 });
 
-test('a heartbeat that is never stopped still has a verdict', { tags: 'slow' }, () => {
+test('a heartbeat that is never stopped still has a verdict', () => {
   const program = programOf(lock({ before: heartbeat('redis.pexpire(key, ttl)') }));
   expect(answerOf(program, questionOf('none', ['one-believer'])).kind).toBe('holds');
 });

@@ -146,7 +146,9 @@ describe('in jeopardy', () => {
     expect(chronicle(trace).accesses.map(({ what }) => what)).toEqual(['read']);
   });
 
-  test('no other client gets the lock, however long the election: a new master gives each session a whole lease', () => {
+  test('no other client gets the lock, however long the election: a new master gives each session a whole lease', {
+    tags: 'slow',
+  }, () => {
     for (const election of [0, 20, 40]) {
       const two: Scenario = { ...leaderless(election, 45), clients: { A: works, B: waits } };
       expect(check(two, 'one-believer')).toMatchObject({ kind: 'holds', faults: 1 });

@@ -273,7 +273,7 @@ describe('F8: an unlock that is sent twice', () => {
   });
 });
 
-describe('F10: a holder that is cut off from etcd but not from the resource', () => {
+describe('F10: a holder that is cut off from etcd but not from the resource', { tags: 'slow' }, () => {
   const cutOff: Scenario = {
     ...even,
     clients: { A: adds(60, 10), B: adds(5, 10) },

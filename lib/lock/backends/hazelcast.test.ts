@@ -209,7 +209,7 @@ describe('a session', () => {
   });
 });
 
-describe('a group that restarts', () => {
+describe('a group that restarts', { tags: 'slow' }, () => {
   const restarted: Scenario = {
     ...base,
     options: { timeout: 20 },

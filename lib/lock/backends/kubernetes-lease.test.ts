@@ -1,5 +1,6 @@
 // What is particular to a Kubernetes Lease: optimistic updates, a lease timed only by the candidate's own clock, a
 // leader that stops before others may take over, and a token that only counts changes of holder.
+// @module-tag slow
 import { describe, expect, test, vi } from 'vitest';
 import { addOne, pausing, programOf, quiet } from '../examples.fixture.ts';
 import { check } from '../experiment/check.ts';
@@ -39,7 +40,7 @@ describe('the record', () => {
     ]);
   });
 
-  test('survives a restart of the API server, which times nothing and forgets nothing', { tags: 'slow' }, () => {
+  test('survives a restart of the API server, which times nothing and forgets nothing', () => {
     const scenario: Scenario = {
       ...base,
       clients: { A: addOne(30, 0), B: addOne(30, 60) },
@@ -136,7 +137,7 @@ describe('the token', () => {
   });
 });
 
-describe('a leader that cannot renew', { tags: 'slow' }, () => {
+describe('a leader that cannot renew', () => {
   const cutOff: FaultRule = { kind: 'partition', targets: ['A'], from: ['apiserver'], atMost: 1 };
   const leads = programOf({ ...acquire, renew: 10 }, { op: 'work', takes: [60, 60] }, { op: 'release' });
   const waits = programOf({ ...acquire, patience: 200 }, { op: 'release' });

@@ -107,7 +107,7 @@ describe.each(cases)('$backend.title $knobs', ({ backend, options }) => {
     expect(check({ ...crashed, within: 140 }, 'nobody-stuck')).toMatchObject({ kind: 'holds' });
   });
 
-  test('names one holder, and fencing works, through any random faults', () => {
+  test('names one holder, and fencing works, through any random faults', { tags: 'slow' }, () => {
     const stormy: Scenario = {
       ...two,
       // A restart must keep its data here; another test covers the loss (F12).

@@ -141,7 +141,7 @@ describe('a silent consumer is replaced', () => {
   });
 });
 
-test('a restarted broker still has its log, and delivers the commands that are not done', () => {
+test('a restarted broker still has its log, and delivers the commands that are not done', { tags: 'slow' }, () => {
   const scenario = two([crashing('broker'), restarting('broker')], { timeout: 30, onTimeout: 'ask-again' });
   expect(verdict(scenario, 'no-lost-update')).toBe('holds');
   expect(verdict(scenario, 'somebody-finishes')).toBe('holds');

@@ -104,7 +104,9 @@ describe('a majority', () => {
     expect(outcomes(crashing(many))).toEqual({ A: 'held' });
   });
 
-  test('is not lost when one of three servers dies: no other client gets in, and work continues', () => {
+  test('is not lost when one of three servers dies: no other client gets in, and work continues', {
+    tags: 'slow',
+  }, () => {
     const dying = under({ kind: 'crash', targets: ['redis2'], atMost: 1 });
     expect(check(dying, 'one-believer').kind).toBe('holds');
     expect(check(dying, 'somebody-finishes').kind).toBe('holds');
@@ -232,10 +234,10 @@ describe('a release', () => {
   });
 });
 
-describe('time', () => {
+describe('time', { tags: 'slow' }, () => {
   const jump: FaultRule = { kind: 'clockJump', targets: ['redis2'], by: [30], atMost: 1 };
 
-  test('F5: one clock that jumps on one server makes two majorities possible', { tags: 'slow' }, () => {
+  test('F5: one clock that jumps on one server makes two majorities possible', () => {
     expect(check(under(jump), 'one-believer')).toMatchObject({ kind: 'violated', faults: 1 });
     expect(check(under(jump), 'no-lost-update')).toMatchObject({ kind: 'violated', faults: 1 });
     // A clock that is set back ends no lease early.

@@ -56,7 +56,7 @@ test('a ZooKeeper client repeats a lost delete only if it cleans up', () => {
   expect(sent(`${flags} ${CLEANS_UP}`)).toEqual([...queued, withdrawal, withdrawal]);
 });
 
-test('a ZooKeeper client does not take the end of its old session for the end of its new one', () => {
+test('a ZooKeeper client does not take the end of its old session for the end of its new one', { tags: 'slow' }, () => {
   const flags = `--lock zookeeper --clients 1 --renew third --property nobody-stuck ${CLEANS_UP}`;
   expect(verdictOf(`${flags} --rounds 2 --fault partition:1=36 --timing corners`)).toBe('holds');
   expect(verdictOf(`${flags} --option reconnect=check-owner --fault loss:2`)).toBe('holds');

@@ -103,7 +103,9 @@ describe('a read-write transaction', () => {
     expect(trace.steps.at(-1)?.world.nodes.spanner?.memory).toMatchObject({ state: { transactions: [] } });
   });
 
-  test('keeps its place when it is requested again, and does not block itself after a lost answer (F7)', () => {
+  test('keeps its place when it is requested again, and does not block itself after a lost answer (F7)', {
+    tags: 'slow',
+  }, () => {
     const lossy = with_(
       { timeout: 6, onTimeout: 'ask-again' },
       { faults: [{ kind: 'loss', targets: ['A'], atMost: 1 }], within: 60 },
@@ -227,7 +229,7 @@ describe('a lease row for something outside', () => {
     expect(verdict(paused, 'rising-tokens')).toBe('holds');
   });
 
-  test('is committed, so a new leader knows it, and its tokens continue', () => {
+  test('is committed, so a new leader knows it, and its tokens continue', { tags: 'slow' }, () => {
     const changing = { ...outside, faults: [failing] };
     for (const property of ['one-believer', 'no-lost-update', 'rising-tokens']) {
       expect(verdict(changing, property)).toBe('holds');
@@ -303,7 +305,7 @@ describe('TrueTime', () => {
     });
   });
 
-  test('with a wrong bound they do not, although every commit waits', () => {
+  test('with a wrong bound they do not, although every commit waits', { tags: 'slow' }, () => {
     expect(check(groups({}, [-30]), 'external-consistency')).toMatchObject({ kind: 'violated', faults: 1 });
   });
 

@@ -92,7 +92,7 @@ describe('with the data in the transaction that locks', () => {
     expect(chronicle(alone).beliefs).toMatchObject([{ who: 'A', fence: 0, validUntil: null }]);
   });
 
-  test('a pause of 60 ms loses no update, whether the transaction is kept or ended (F2, F13)', () => {
+  test('a pause of 60 ms loses no update, whether the transaction is kept or ended (F2, F13)', { tags: 'slow' }, () => {
     for (const idleTimeout of [FOREVER, 20]) {
       const paused = with_({ idleTimeout }, [longPause]);
       expect(check(paused, 'no-lost-update')).toMatchObject({ kind: 'holds', faults: 1 });
@@ -109,7 +109,7 @@ describe('with the data in the transaction that locks', () => {
     expect(check(with_({ idleTimeout: 20 }, [longPause]), 'one-holder').kind).toBe('holds');
   });
 
-  test('a late statement or a broken connection loses no update (F3, F10)', () => {
+  test('a late statement or a broken connection loses no update (F3, F10)', { tags: 'slow' }, () => {
     const late: FaultRule = { kind: 'delay', targets: ['A'], atMost: 1, lasts: [40] };
     expect(check(with_({ idleTimeout: 20 }, [late]), 'no-lost-update').kind).toBe('holds');
     expect(check(with_({}, [strikes('disconnect', 'A')]), 'no-lost-update').kind).toBe('holds');
@@ -229,7 +229,7 @@ describe('a broken connection', () => {
     expect(a?.until).toBeLessThan(b?.from ?? 0);
   });
 
-  test('costs no update if its client waits, but can cost one if a write is on its way (F3)', () => {
+  test('costs no update if its client waits, but can cost one if a write is on its way (F3)', { tags: 'slow' }, () => {
     const choices = {
       ...USUAL,
       lock: 'sql',

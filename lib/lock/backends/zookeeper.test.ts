@@ -71,7 +71,7 @@ describe('the recipe', () => {
     expect(endings(trace)).toEqual({ A: 'done', B: 'done' });
   });
 
-  test('wakes one client for each release, in the order of the nodes, with rising tokens', () => {
+  test('wakes one client for each release, in the order of the nodes, with rising tokens', { tags: 'slow' }, () => {
     for (let seed = 1; seed <= 60; seed += 1) {
       const three: Scenario = { ...even, network: [1, 3], clients: { A: adds(5, 10), B: adds(5, 10), C: adds(5, 10) } };
       const trace = run(compile(three), seeded(seed, 0), 2000);
@@ -197,7 +197,7 @@ describe('the session', () => {
   });
 });
 
-describe('F10: a holder that is cut off from ZooKeeper but not from the resource', () => {
+describe('F10: a holder that is cut off from ZooKeeper but not from the resource', { tags: 'slow' }, () => {
   const cutOff: Scenario = {
     ...even,
     clients: { A: adds(60, 10), B: adds(5, 10) },
@@ -215,7 +215,7 @@ describe('F10: a holder that is cut off from ZooKeeper but not from the resource
     expect(endings(trace)).toEqual({ A: 'lost', B: 'done' });
   });
 
-  test('so no other client has the lock at the same time, whenever the cut happens', { tags: 'slow' }, () => {
+  test('so no other client has the lock at the same time, whenever the cut happens', () => {
     expect(check(cutOff, 'one-believer')).toMatchObject({ kind: 'holds', faults: 1 });
     expect(check(cutOff, 'no-lost-update')).toMatchObject({ kind: 'holds', faults: 1 });
   });

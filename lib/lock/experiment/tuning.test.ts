@@ -224,7 +224,7 @@ describe('what a knob does', () => {
     expect(withFaultCount(without, 'pause', 2, faults).faults).toEqual([{ ...faults[0], atMost: 2 }]);
   });
 
-  test('turning fencing on stops the late write after a pause', () => {
+  test('turning fencing on stops the late write after a pause', { tags: 'slow' }, () => {
     const paused = demo({ faults: [{ kind: 'pause', atMost: 1 }], timing: 'corners' });
     expect(check(paused, 'no-lost-update').kind).toBe('violated');
     expect(check(turn(paused, { fence: 'reads-and-writes' }), 'no-lost-update').kind).toBe('holds');

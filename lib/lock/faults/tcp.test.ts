@@ -1,4 +1,5 @@
 // On a connection, TCP sends a lost packet again, so neither a loss nor a partition leaves a lock behind.
+// @module-tag slow
 import { describe, expect, test } from 'vitest';
 import { backends } from '../backends/registry.ts';
 import { outcomesIn, storyOf, verdictOf } from '../questions.fixture.ts';

@@ -1,4 +1,5 @@
 // The laws of moves() and apply(), over random runs of a scenario with every fault.
+// @module-tag slow
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { quiet, stormy } from '../examples.fixture.ts';
@@ -26,7 +27,7 @@ function worldBefore(trace: Trace, index: number): World {
   return index === 0 ? trace.start : (trace.steps[index - 1] as TraceStep).world;
 }
 
-describe('apply', { tags: 'slow' }, () => {
+describe('apply', () => {
   test('gives the same result for the same input, and does not change its input', () => {
     fc.assert(
       fc.property(seeds, (seed) => {

@@ -125,7 +125,7 @@ describe('the search', () => {
     });
   });
 
-  test('says "holds" only if no random run breaks the property', () => {
+  test('says "holds" only if no random run breaks the property', { tags: 'slow' }, () => {
     expect(check(fenced, 'no-stale-write').kind).toBe('holds');
     const system = compile(fenced);
     fc.assert(

@@ -22,7 +22,7 @@ function worldAfter(
 }
 
 describe('a fingerprint', () => {
-  test('does not depend on the current time', () => {
+  test('does not depend on the current time', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(seeds, fc.integer({ min: 1, max: 1e6 }), (seed, by) => {
         for (const { world } of run(compile(stormy), seeded(seed, 0.15), 120).steps) {

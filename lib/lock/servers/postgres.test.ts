@@ -165,7 +165,7 @@ test('after a restart, the committed data is there and no client is connected', 
   expect(careless.say('A1', select)).toEqual(['A1 n = 0']);
 });
 
-describe('for any messages', () => {
+describe('for any messages', { tags: 'slow' }, () => {
   const statement = fc.constantFrom<PostgresStatement>(
     begin,
     commit,

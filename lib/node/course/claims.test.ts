@@ -1,4 +1,5 @@
 // What lessons and use cases claim is what the engine's search finds.
+// @module-tag slow
 import { expect, test } from 'vitest';
 import { checkClaim } from '#content/scenarios/claims.fixture.ts';
 import { lessons } from './course.fixture.ts';

@@ -46,7 +46,7 @@ describe.each(useCases.map((useCase, at) => [useCase.id, useCase, at] as const))
     expect(useCase.claims.some(({ scenario, is }) => scenario === useCase.cure && is === 'holds')).toBe(true);
   });
 
-  test('can be read in a few minutes and names at least three sources', async () => {
+  test('can be read in a few minutes and names at least three sources', { tags: 'slow' }, async () => {
     expect(words(parse(useCase.body))).toBeGreaterThanOrEqual(500);
     expect(words(parse(useCase.body))).toBeLessThanOrEqual(800);
     expect(useCase.cites.length).toBeGreaterThanOrEqual(3);

@@ -24,7 +24,7 @@ const interview = loneAnswer(question, 'One update takes the seat only if it is 
 const read = (settings = {}) => readByModel({ ...fake.model, ...settings }, question, interview);
 const error = (status: number, message: string) => () => Response.json({ error: { message } }, { status });
 
-test('a request to a local server has a plain schema and a low temperature', async () => {
+test('a request to a local server has a plain schema and a low temperature', { tags: 'slow' }, async () => {
   expect(await read()).toMatchObject({ reading: { model: 'fake-70b' }, tokens: { input: 1500, output: 300 } });
   const [{ path, headers, body }] = fake.requests;
   expect([path, headers.authorization]).toEqual(['/v1/chat/completions', `Bearer ${fakeKey}`]);

@@ -1,4 +1,5 @@
 // Where an installed Fencepost finds its settings and its data.
+// @module-tag slow
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -56,7 +57,7 @@ test.each([
   });
 });
 
-test('relative paths of certificates start at their .env, and others stay as they are', { tags: 'slow' }, () => {
+test('relative paths of certificates start at their .env, and others stay as they are', () => {
   const folder = folderWith(
     'DATABASE_URL=postgres://host/name?sslcert=my%20own.pem&sslkey=%2Fetc/key&sslrootcert=system',
   );
@@ -101,13 +102,13 @@ test.each([
   ['TRUSTED_PROXIES=127.0.0.1/33', 'TRUSTED_PROXIES must be'],
   ['SMTP_URL=user:hunter2@localhost', 'SMTP_URL must be'],
   ['SMTP_URL=smtp://localhost', 'needs MAIL_FROM'],
-])('%j stops the start', { tags: 'slow' }, (text, words) => {
+])('%j stops the start', (text, words) => {
   const result = fencepost(folderWith(text), ['start']);
   expectOneLine(result, words);
   expect(result.stderr).not.toContain('hunter2');
 });
 
-test('a folder or a huge file in the place of .env stops the start', { tags: 'slow' }, () => {
+test('a folder or a huge file in the place of .env stops the start', () => {
   const folder = newFolder();
   mkdirSync(path.join(folder, '.env'));
   expectOneLine(fencepost(folder, ['start']), 'is a folder');
@@ -116,7 +117,6 @@ test('a folder or a huge file in the place of .env stops the start', { tags: 'sl
 
 test.each(['~/x.db', 'x.db?connection_limit=1'])(
   'file:%s is x.db, unless an earlier release made the literal file',
-  { tags: 'slow' },
   (name) => {
     const folder = newFolder();
     const env = { DATABASE_URL: `file:${name}` };
@@ -149,7 +149,7 @@ test('--help, the manual and .env.example name every setting, even when a settin
   }
 });
 
-test('the manual’s table has every command of --help', { tags: 'slow' }, () => {
+test('the manual’s table has every command of --help', () => {
   const commands = fencepost(newFolder(), ['--help']).stdout.match(/(?<=^ {2})[a-z-]+/gm);
   const table = readFileSync('content/manual/running.md', 'utf8').match(/(?<=^\|.*`fencepost )[a-z][a-z-]+/gm);
   expect(table).toEqual(commands);

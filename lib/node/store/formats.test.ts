@@ -1,5 +1,6 @@
 // Databases of earlier releases open with all their rows. `prisma/formats` has a small one of each format as SQL, named
 // after the commit that wrote it. When you change the format, add one.
+// @module-tag slow
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -71,7 +72,7 @@ describe.each(formats)('a database of %s', (format) => {
     }
   });
 
-  test('can be read: each learner has their cards, their evenings and a plan', { tags: 'slow' }, async () => {
+  test('can be read: each learner has their cards, their evenings and a plan', async () => {
     const users = await db.user.findMany({ include: { _count: { select: { cardStates: true, evenings: true } } } });
     expect(users.length).toBeGreaterThan(1);
     for (const { id, _count } of users) {

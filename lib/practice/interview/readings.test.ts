@@ -137,7 +137,7 @@ test('the proposed question is the second “what if”, unless the browser skip
   ]);
 });
 
-test('whenever a reading arrives, the presses made without it apply and their checks stand', () => {
+test('whenever a reading arrives, the presses made without it apply and their checks stand', { tags: 'slow' }, () => {
   const anyId = fc.constantFrom(...ids);
   const press = fc.oneof(
     fc.constantFrom(next, keep),

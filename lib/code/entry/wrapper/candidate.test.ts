@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, test } from 'vitest';
 import { around, behaviourOf, client, drop, fresh, refusalOf, take } from '../locks.fixture.ts';
 
@@ -40,7 +41,7 @@ test.each([
   expect(behaviourOf(source)).toMatchObject({ entry: '@Exclusive', isRight: true });
 });
 
-describe('no wrapper is offered', { tags: 'slow' }, () => {
+describe('no wrapper is offered', () => {
   const grows = 'const all = []; for (;;) all.push(new Uint8Array(1e6));';
   const sourceOf = (step: string): string => `${client}
     export async function withLock(key, fn) { await redis.ping(); ${step} ${around} }

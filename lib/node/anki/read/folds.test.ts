@@ -42,7 +42,7 @@ test.each([
   expect(sidesIn(text)).toEqual([sides]);
 });
 
-test('however folds are nested, the front has the visible words and the back has all others', () => {
+test('however folds are nested, the front has the visible words and the back has all others', { tags: 'slow' }, () => {
   // “yes” is a visible word, and “no” a hidden one.
   const hide = (html: string): string => html.replaceAll('yes', 'no');
   const { part } = fc.letrec<{ part: string }>((tie) => ({

@@ -1,5 +1,6 @@
 // Tries every flag, option and fault with every lock. If it changes no run, the lab must refuse it or name it. The lab
 // compares samples and counts; this test walks through all runs of both experiments side by side.
+// @module-tag slow
 
 import { describe, expect, test, vi } from 'vitest';
 import {
@@ -108,7 +109,7 @@ const locks = lockIds.map((id) => (id === 'redlock' ? '--lock redlock --clients 
 const leaseRow = '--lock sql --option rowLock=lease-row';
 
 for (const lock of [...locks, leaseRow]) {
-  describe(lock, { tags: 'slow' }, () => {
+  describe(lock, () => {
     const usual = systemOf(lock) as System;
 
     test('names each flag and option that changes no run', async () => {

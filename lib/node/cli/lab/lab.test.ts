@@ -1,4 +1,5 @@
 // Tests the lab as a user would run it.
+// @module-tag slow
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
 import fc from 'fast-check';
@@ -30,7 +31,7 @@ test.each(['check', 'run'])(
   },
 );
 
-describe('lab check', { tags: 'slow' }, () => {
+describe('lab check', () => {
   test('finds the paused holder, gives the number of faults, and its script replays to the same violation', async () => {
     const knobs = ['--lock', 'redis', '--fault', 'pause:1', '--property', 'no-lost-update'];
     const verdict = await json('check', ...knobs);
@@ -100,7 +101,7 @@ describe('lab check', { tags: 'slow' }, () => {
   });
 });
 
-describe('an answer includes its command', { tags: 'slow' }, () => {
+describe('an answer includes its command', () => {
   const parsed = (command: string) => {
     const [npm, run, lab, dashes, check, ...words] = command.split(' ');
     expect([npm, run, lab, dashes, check]).toEqual(['npm', 'run', 'lab', '--', 'check']);
@@ -275,18 +276,14 @@ describe('lab list and --help', () => {
     }
   });
 
-  test.each(commandExamples.check ?? [])(
-    'the example of check runs and shows its point: %s',
-    { tags: 'slow' },
-    async (shows, words) => {
-      const reports = [await json('check', ...words.split(' '))].flat();
-      expect(reports[0].kind).toBe(/sent twice/.test(shows) ? 'holds' : 'violated');
-      const cure = shows.split('cure: ')[1];
-      if (cure === undefined) return;
-      const cured = `${words.replace(' --option reconnect=adopt-node', '')} ${cure}`;
-      expect((await json('check', ...cured.split(' '))).kind).toBe('holds');
-    },
-  );
+  test.each(commandExamples.check ?? [])('the example of check runs and shows its point: %s', async (shows, words) => {
+    const reports = [await json('check', ...words.split(' '))].flat();
+    expect(reports[0].kind).toBe(/sent twice/.test(shows) ? 'holds' : 'violated');
+    const cure = shows.split('cure: ')[1];
+    if (cure === undefined) return;
+    const cured = `${words.replace(' --option reconnect=adopt-node', '')} ${cure}`;
+    expect((await json('check', ...cured.split(' '))).kind).toBe('holds');
+  });
 
   test.each(commandExamples.run ?? [])('the example of run runs: %s', async (_, words) => {
     const split = (words.match(/'[^']*'|\S+/g) ?? []).map((word) => word.replaceAll("'", ''));
@@ -432,7 +429,7 @@ test.each([
   expect((refusal as UsageError).message).not.toContain('\n');
 });
 
-describe('as a separate process', { tags: 'slow' }, () => {
+describe('as a separate process', () => {
   const root = path.resolve(import.meta.dirname, '../../../..');
   const start = (...words: readonly string[]) =>
     spawnSync(

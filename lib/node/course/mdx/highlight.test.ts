@@ -8,7 +8,7 @@ const htmlOf = async (body: string) => renderToStaticMarkup(createElement(await 
 const block = (language: string, code: string) => `\`\`\`${language}\n${code}\n\`\`\``;
 const colouredIn = (html: string) => [...html.matchAll(/<span style[^>]*>(.*?)<\/span>/g)].map(([, text]) => text);
 
-test('SQL colours keywords in capitals, values and comments, but no column', async () => {
+test('SQL colours keywords in capitals, values and comments, but no column', { tags: 'slow' }, async () => {
   const html = await htmlOf(block('sql', "SET status = 'A b', owner = :first\nRETURNING name::text; -- NOT :this"));
   expect(colouredIn(html)).toEqual(['SET', '&#x27;A b&#x27;', ':first', 'RETURNING', '-- NOT :this']);
 });

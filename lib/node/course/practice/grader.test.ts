@@ -89,7 +89,7 @@ const faulty = [
   ['file', 'separate-check', 'I ask for the ETag, compare it, then do a plain put.'],
 ] as const;
 
-test('a plain mistake is named at least 9 times in 10', () => {
+test('a plain mistake is named at least 9 times in 10', { tags: 'slow' }, () => {
   const missed = faulty.filter(([id, mistake, text]) => !sure(hearAnswer(id, text).mistakes).includes(mistake));
   expect(missed.length / faulty.length, missed.join('\n')).toBeLessThanOrEqual(0.1);
 });

@@ -1,4 +1,5 @@
 // When the grader says “Wrong”, when it asks, and when it says nothing. All texts are model-labelled.
+// @module-tag slow
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { thresholds } from '#lib/practice/claim.ts';
@@ -41,7 +42,7 @@ describe('“Wrong”', () => {
     );
   });
 
-  test('is said of at most 3 in 100 right texts that sound like a mistake', { tags: 'slow' }, () => {
+  test('is said of at most 3 in 100 right texts that sound like a mistake', () => {
     expectAtMost(
       0.03,
       right.filter((one) => named(one).length > 0),
@@ -87,7 +88,7 @@ test.each([
   expect(hearAnswer(question, text).mistakes.map(({ id }) => id)).not.toContain(mistake);
 });
 
-test('a suspicion beside its credited fix is kept, but too faint to ask about', { tags: 'slow' }, () => {
+test('a suspicion beside its credited fix is kept, but too faint to ask about', () => {
   const suspicions = allQuestions().flatMap(({ id, points, mistakes }) => {
     const context = { ...contextOf(id), ideas: allIdeas().map((idea) => ({ ...idea, signs: [], opposites: [] })) };
     const mixed = samplesOf(id).filter(({ kind }) => kind === 'mixed');
@@ -106,7 +107,7 @@ test('a suspicion beside its credited fix is kept, but too faint to ask about', 
   expect(suspicions.filter(({ confidence }) => confidence < 0.1 || confidence >= thresholds.doubtful)).toEqual([]);
 });
 
-test('a fuller answer loses no point and gains no mistake, in at least 97 of 100 cases', { tags: 'slow' }, () => {
+test('a fuller answer loses no point and gains no mistake, in at least 97 of 100 cases', () => {
   const sentencesOf = (text: string) => text.split(/(?<=[.!?])\s+/);
   const cases = allQuestions().flatMap((question) => {
     const strong = sentencesOf(strongAnswer(question).join(' '));

@@ -213,7 +213,9 @@ describe('moving a guest into an account', () => {
     expect(contents(await kept(guest))).toEqual({ logs: [], read: [], answers: [], attempts: [] });
   });
 
-  test('moves the rows of every table that refers to users, including tables added later', async () => {
+  test('moves the rows of every table that refers to users, including tables added later', {
+    tags: 'slow',
+  }, async () => {
     const { id: account } = await withAccount();
     const guest = await site.newUser();
     await learn(guest, first, now);

@@ -1,4 +1,5 @@
 // Signing in and deleting take many transactions. Wherever they stop, nothing is lost and nothing stays for good.
+// @module-tag slow
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { database } from '#lib/node/store/database.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';

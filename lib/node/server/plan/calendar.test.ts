@@ -70,7 +70,9 @@ describe('the calendar file', () => {
     expect(read({ interview: '2026-04-02' }).at(-1)?.get('UID')).toBe(before.at(-1)?.get('UID'));
   });
 
-  test('has the chosen hour on every date, whatever this machine’s time zone, and keeps every letter', () => {
+  test('has the chosen hour on every date, whatever this machine’s time zone, and keeps every letter', {
+    tags: 'slow',
+  }, () => {
     const evening = fc.record({
       days: fc.integer({ min: 0, max: 800 }),
       minutes: fc.integer({ min: 5, max: 180 }),

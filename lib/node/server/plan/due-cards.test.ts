@@ -1,4 +1,5 @@
 // Today's cards on a real database: with and without a plan, with own cards, after an undo and after an import.
+// @module-tag slow
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { isOwnId } from '#lib/cards/card.ts';
@@ -55,7 +56,7 @@ describe.each([
   { name: 'a plan without a date', interview: null, isBegun: false },
   { name: 'a plan with a date', interview: '2026-03-28', isBegun: false },
   { name: 'an evening that was begun', interview: '2026-03-28', isBegun: true },
-])('a backlog in $name', { tags: 'slow' }, ({ interview, isBegun }) => {
+])('a backlog in $name', ({ interview, isBegun }) => {
   test('is the same share at home, in the review and offline, does not refill, and lets a new own card in', async () => {
     const user = await site.newUser();
     await makeDue(user, [

@@ -66,7 +66,7 @@ test('a point is untaught until its passage is read, and a skipped chapter teach
   expect((await untaughtPoints(await site.newUser())).size, 'without a plan').toBe(0);
 });
 
-test('a lesson that an older release split goes on at its heading', async () => {
+test('a lesson that an older release split goes on at its heading', { tags: 'slow' }, async () => {
   const userId = await newLearner();
   const part = { kind: 'lesson', slug: 'redis', minutes: 4 };
   await storeEvening(userId, addDays(today.date, -1), [
@@ -155,7 +155,7 @@ describe('a reader of the shorter chapters', () => {
   });
 });
 
-describe('the plan of release 00ed069', () => {
+describe('the plan of release 00ed069', { tags: 'slow' }, () => {
   const sample = new Sqlite(':memory:').exec(readFileSync('prisma/formats/00ed069.sql', 'utf8'));
   const evenings = sample
     .prepare("SELECT date, steps FROM Evening WHERE userId LIKE 'd52e%' ORDER BY date")
@@ -187,7 +187,7 @@ describe('the plan of release 00ed069', () => {
     expect(keys).toEqual(expect.arrayContaining([...whole, ...['sql', 'sagas', 'scale', 'decide'].flatMap(coreOf)]));
   });
 
-  test('shows its open evening with today’s text, and does not deal it again', { tags: 'slow' }, async () => {
+  test('shows its open evening with today’s text, and does not deal it again', async () => {
     const user = await upgraded();
     const { steps } = await runningEvening(user, open);
     expect(steps[1]).toMatchObject({ href: '/lessons/redis', passages: ['waiting-for-the-lock'], state: 'open' });

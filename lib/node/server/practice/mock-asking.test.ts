@@ -29,7 +29,7 @@ test('a question that gets no new fact is asked back', { tags: 'slow' }, async (
   for (const { reply } of exchanges.slice(1)) expect(reply).toMatch(/\?$/);
 });
 
-test('however a fair question is heard, saying what it meant credits its fact', async () => {
+test('however a fair question is heard, saying what it meant credits its fact', { tags: 'slow' }, async () => {
   const lost = [];
   for (const line of linesOf('held-out')) {
     const [, topic, text] = /^(.*?): (.*)/.exec(line);

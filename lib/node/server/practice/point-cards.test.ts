@@ -70,7 +70,9 @@ test('repeating it changes nothing, but missing the point in another attempt mak
   expect(await due(user, tomorrow)).toEqual([runKey]);
 });
 
-test('reading brings no such card, and tonight asks a missed point before hundreds of other new cards', async () => {
+test('reading brings no such card, and tonight asks a missed point before hundreds of other new cards', {
+  tags: 'slow',
+}, async () => {
   const user = await newLearner();
   for (const { slug } of allLessons()) await storeLessonRead(user, slug, now);
   expect((await deckCards(user, today)).filter(({ card }) => card.practice)).toEqual([]);

@@ -148,7 +148,7 @@ describe('an answer to a quiz question', () => {
   });
 });
 
-test('an account counts each question answered once, every attempt, and what is due', async () => {
+test('an account counts each question answered once, every attempt, and what is due', { tags: 'slow' }, async () => {
   const user = await site.newUser();
   const today = dayAt(now, 'UTC');
   expect(await loadCounts(user, today)).toEqual({ inDeck: 0, due: 0, read: 0, answered: 0, attempts: 0 });
@@ -180,7 +180,7 @@ test('a learner is returning once they have done more than keep a card, or some 
   expect(await isReturning(reader, 600_000, now)).toBe(true);
 });
 
-describe('two users', () => {
+describe('two users', { tags: 'slow' }, () => {
   const quiz = ofKind('single');
   const [card] = allCards();
 

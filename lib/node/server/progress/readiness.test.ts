@@ -87,7 +87,9 @@ describe('loadReadiness', () => {
     expect(await linksWith(null)).toEqual(['/practice/booking']);
   });
 
-  test('a learner who stops after the first of 12 evenings keeps every total to the end', async () => {
+  test('a learner who stops after the first of 12 evenings keeps every total to the end', {
+    tags: 'slow',
+  }, async () => {
     const user = await site.newUser();
     const interview = addDays(today.date, 12);
     await storeSettings(user, { interview, minutes: 25, level: 'senior', zone: 'UTC', kept: [] }, now);

@@ -1,5 +1,6 @@
 // A database of any earlier version is migrated without losing a row, even if the program is killed or the disk is
 // full.
+// @module-tag slow
 
 import { spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
@@ -107,7 +108,6 @@ test('a process that is killed at any point leaves the old database or the new o
 
 test.each(['WAL', 'DELETE'])(
   'a process that is killed while it writes to the disk (journal_mode = %s) loses nothing',
-  { tags: 'slow' },
   async (mode) => {
     const file = await databaseAfter(all.slice(0, -1));
     query(file, `PRAGMA journal_mode = ${mode}`);
@@ -201,7 +201,7 @@ test.each([
   },
 );
 
-test('a file that cannot be opened, or belongs to another program, is refused in one line', { tags: 'slow' }, () => {
+test('a file that cannot be opened, or belongs to another program, is refused in one line', () => {
   const foreign = path.join(folder, 'foreign.db');
   const db = new Sqlite(foreign);
   db.exec('CREATE TABLE Recipe (id TEXT)');

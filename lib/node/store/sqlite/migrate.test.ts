@@ -1,4 +1,5 @@
 // The command `node prisma/migrate.mjs`: its messages and exit codes, and the database that it leaves.
+// @module-tag slow
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
@@ -36,7 +37,7 @@ afterAll(async () => {
 });
 
 // `db` stays open, as it does while a server is running.
-describe('migrating', { tags: 'slow' }, () => {
+describe('migrating', () => {
   test('an empty file gets every migration in order, and the output names each', () => {
     const lines = migrations.map((name) => `Applied migration ${name}\n`).join('');
     expect(first).toEqual({ status: 0, stdout: lines, stderr: '' });
@@ -106,7 +107,7 @@ describe('migrating', { tags: 'slow' }, () => {
   });
 });
 
-test('--new writes the SQL that a changed schema needs, for both databases', { tags: 'slow' }, () => {
+test('--new writes the SQL that a changed schema needs, for both databases', () => {
   const project = path.join(folder, 'project');
   const prisma = path.join(project, 'prisma');
   for (const name of ['package.json', 'prisma', 'lib/node/install', 'lib/node/cli/migrate', 'lib/node/store']) {

@@ -1,4 +1,5 @@
 // After a power cut, the next start never gives up a whole file for a damaged one.
+// @module-tag slow
 import { copyFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { migrate } from './apply-migrations.ts';

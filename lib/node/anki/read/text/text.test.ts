@@ -219,7 +219,7 @@ test('any cells come back from CSV', () => {
   );
 });
 
-test('no text or bytes make the reader fail', () => {
+test('no text or bytes make the reader fail', { tags: 'slow' }, () => {
   const line = fc.tuple(
     fc.constantFrom('', 'sep=', '#columns:', '#tags column:', '#guid column:-9', 'front,back'),
     tricky,

@@ -61,7 +61,7 @@ test.each([
   ['depth', importing('./0'), (at: number) => importing(`./${at + 1}`), maxImportDepth],
   ['size', importingAll(2), (at: number) => ' '.repeat(maxSourceLength + at), 1],
   ['size in all', importingAll(5), () => ' '.repeat(maxTotalLength / 4), 3],
-])('imported files are limited in %s', (_, source, textOf, count) => {
+])('imported files are limited in %s', { tags: 'slow' }, (_, source, textOf, count) => {
   write({ 'src/lock.ts': source, ...numbered(40, textOf) });
   expect(Object.keys(imported())).toHaveLength(count);
 });

@@ -57,11 +57,15 @@ test.each([
   ['lock.cts', "import('#a');", 'a.cts a.mts', mapped(requireFirst)],
   ['lock.mts', "import a = require('#a');", 'a.cts a.mts', mapped(importFirst)],
   ['lock.ts', "import 'own';", 'a.js a.ts', { name: 'own', exports: './a.js' }],
-])('%s with %s among %s gets the file that TypeScript compiles', (main, source, targets, manifest) => {
-  const { file, node } = project(main, source, targets, manifest, { module: 'nodenext', noLib: true });
-  const listed = node(path.resolve('node_modules/typescript/bin/tsc'), '--listFilesOnly');
-  expect(listed.split(/\r?\n/).map((line) => line.replace(/.*resolver c#-\w+./, ''))).toEqual([file, main]);
-});
+])(
+  '%s with %s among %s gets the file that TypeScript compiles',
+  { tags: 'slow' },
+  (main, source, targets, manifest) => {
+    const { file, node } = project(main, source, targets, manifest, { module: 'nodenext', noLib: true });
+    const listed = node(path.resolve('node_modules/typescript/bin/tsc'), '--listFilesOnly');
+    expect(listed.split(/\r?\n/).map((line) => line.replace(/.*resolver c#-\w+./, ''))).toEqual([file, main]);
+  },
+);
 
 test.each([
   ['a.ts, but may mean a.js', "import './a.js';", 'a.js a.ts', {}, {}],

@@ -62,7 +62,7 @@ async function expectNoChange(file: Buffer): Promise<void> {
   expect(await site.everything()).toEqual(before);
 }
 
-test('a preview writes nothing and says what the import then does, once', async () => {
+test('a preview writes nothing and says what the import then does, once', { tags: 'slow' }, async () => {
   const file = fileWith({ ...studied([1, 5]), queue: -1 });
   const before = await site.everything();
   const preview = await importFile(userId, file, { write: false });
@@ -73,7 +73,7 @@ test('a preview writes nothing and says what the import then does, once', async 
   await expectNoChange(file);
 });
 
-test('reviews from both sides count, whichever came last', async () => {
+test('reviews from both sides count, whichever came last', { tags: 'slow' }, async () => {
   await importFile(userId, fileWith(studied([1, 5])));
   await forget(20);
   for (const older of [studied([1, 5]), studied([1]), {}]) await expectNoChange(fileWith(older));

@@ -79,7 +79,7 @@ test('a review never has a card that is not in the deck or is set aside, whateve
   expect(await loadStudy(user, { state: 'aside' }, today)).toMatchObject({ cards: [], chosen: null });
 });
 
-test('a review has at most fifty cards, and says how many there are', async () => {
+test('a review has at most fifty cards, and says how many there are', { tags: 'slow' }, async () => {
   const user = await site.newUser();
   for (const lesson of allLessons()) await storeLessonRead(user, lesson.slug, now);
   const study = await loadStudy(user, { of: 'all' }, today);

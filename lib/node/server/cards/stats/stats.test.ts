@@ -1,3 +1,4 @@
+// @module-tag slow
 import { randomUUID } from 'node:crypto';
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -59,7 +60,7 @@ test('the statistics see the same grades as a card’s history, in whatever orde
   await fc.assert(property, { numRuns: 40 });
 });
 
-test('the forecast of a backlog is what the review then asks, evening by evening', { tags: 'slow' }, async () => {
+test('the forecast of a backlog is what the review then asks, evening by evening', async () => {
   const userId = await site.newUser();
   for (const id of cardIds.slice(0, 160)) await importCard(userId, id, now - 5 * day);
   await importCard(userId, cardIds[160]!, today.end + 3 * day);
