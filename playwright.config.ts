@@ -8,6 +8,9 @@ import { findProgram } from './e2e/support/programs.ts';
 import { address, data, flags, onlyOnLinux, port } from './e2e/support/settings.ts';
 import { withSlashes } from './lib/testing/paths.fixture.ts';
 
+// Playwright forces colours in its workers. With both variables, each Node that a test starts would print a warning.
+if (process.env.FORCE_COLOR) delete process.env.NO_COLOR;
+
 const root = import.meta.dirname;
 const installs = '**/{git-install,package}.e2e.ts';
 
