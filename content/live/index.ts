@@ -11,27 +11,31 @@ import { seat } from './seat.ts';
 import { tokens } from './tokens.ts';
 import { transfer } from './transfer.ts';
 
-export const liveDemos: readonly LiveDemo[] = [
-  seat,
-  transfer,
-  charge,
-  report,
+const byChapter: Readonly<Record<string, LiveDemo>> = {
+  'seat-14a': seat,
+  sql: transfer,
+  idempotency: charge,
+  redis: report,
   fencing,
-  invoices,
-  leader,
-  order,
-  flashSale,
-  tokens,
-];
+  'redlock-debate': invoices,
+  'leader-election': leader,
+  'use-cases': invoices,
+  sagas: order,
+  scale: flashSale,
+  'trade-offs': tokens,
+  'common-mistakes': report,
+};
 
-/** The id is the chapter's, so that a shared run leads to the page on which it was played. */
-const shownAgain: readonly LiveDemo[] = [
-  { ...invoices, id: 'use-cases' },
-  { ...report, id: 'common-mistakes' },
-];
+export const liveDemos: readonly LiveDemo[] = [...new Set(Object.values(byChapter))];
 
-export function liveDemoOf(chapter: string): LiveDemo {
-  const demo = [...liveDemos, ...shownAgain].find(({ id }) => id === chapter);
-  if (!demo) throw new Error(`content/live has no demo for the chapter “${chapter}”`);
+export function liveDemoOf(id: string): LiveDemo {
+  const demo = liveDemos.find((one) => one.id === id);
+  if (!demo) throw new Error(`content/live has no demo called “${id}”`);
+  return demo;
+}
+
+export function demoOfChapter(slug: string): LiveDemo {
+  const demo = byChapter[slug];
+  if (!demo) throw new Error(`content/live has no demo for the chapter “${slug}”`);
   return demo;
 }

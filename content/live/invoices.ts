@@ -18,7 +18,7 @@ import {
 const servers = [1, 2, 3].map((number) => ({ name: `Redis ${number}`, server: `redis${number}` }));
 
 export const invoices: LiveDemo = {
-  id: 'redlock-debate',
+  id: 'nightly-job',
   goal: 'Can you send Ann two invoices?',
   length: 62_000,
   switches: [

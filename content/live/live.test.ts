@@ -5,13 +5,13 @@ import { describe, expect, test } from 'vitest';
 import { mainLessons } from '#content/path.ts';
 import { afterPress, designOf, play, runOf } from '#lib/demo/live/play.ts';
 import { searchLive } from '#lib/demo/live/search.ts';
-import { addressOf, readSetting } from '#lib/demo/live/setting.ts';
+import { queryOf, readSetting } from '#lib/demo/live/setting.ts';
 import { traceOf } from '#lib/lock/index.ts';
 import { framesOf } from '#lib/story/clock/frame.ts';
 import { frameSizes } from '#lib/story/clock/grid.ts';
 import { shownTime } from '#lib/story/clock/timeline.ts';
 import { layoutFaults } from '#lib/story/story.fixture.ts';
-import { liveDemoOf, liveDemos } from './index.ts';
+import { demoOfChapter, liveDemos } from './index.ts';
 import { designsOf } from './live.fixture.ts';
 
 /** What a sentence says of each demo's harm, and of nothing else. */
@@ -21,11 +21,11 @@ const harmWords = {
   idempotency: /pays €120/,
   redis: /ever free|deletes B’s/,
   fencing: /€\d+ is gone/,
-  'redlock-debate': /two invoices/,
+  'nightly-job': /two invoices/,
   'leader-election': /€8,000/,
   sagas: /for nothing|stays reserved/,
   scale: /time out/,
-  'trade-offs': /€\d+ is gone/,
+  'token-twice': /€\d+ is gone/,
 };
 
 /** Two lines on a phone. */
@@ -53,7 +53,7 @@ function tapped(demo, on, some) {
 
 function expectAgreement(demo, run) {
   const { timeline, statuses, setting, outcome } = run;
-  const address = addressOf(demo, setting);
+  const address = queryOf(setting);
   const query = new URL(address, 'http://localhost').searchParams;
   const { start, steps } = runOf(demo, readSetting(demo, query.get('on'), query.get('do'))).trace;
   const [violation] = traceOf(designOf(demo, setting.on).system, start, steps).violations;
@@ -84,7 +84,7 @@ function expectAgreement(demo, run) {
 }
 
 test('each chapter has a live demo, and each is one of those tested here', () => {
-  const designs = mainLessons.map((slug) => liveDemoOf(slug).design);
+  const designs = mainLessons.map((slug) => demoOfChapter(slug).design);
   expect([...new Set(designs)]).toEqual(liveDemos.map(({ design }) => design));
 });
 

@@ -21,17 +21,17 @@ test.each([
   ['sql', 'lock', 'start@3', '€100', 'The database aborts B.'],
   ['sql', 'lock', 'start@7', '€50', 'only after A’s commit'],
   ['redis', 'expiry,owner', 'freeze@8-28', 'yes', 'may delete only its own'],
-  ['redlock-debate', '', 'kill@12', '€90', 'before A’s lock is copied'],
-  ['redlock-debate', '', 'freeze@1-25', '€180', 'outlast its lock'],
+  ['nightly-job', '', 'kill@12', '€90', 'before A’s lock is copied'],
+  ['nightly-job', '', 'freeze@1-25', '€180', 'outlast its lock'],
   ['seat-14a', 'lock', 'freeze@4-9.3', '€180', 'That was luck.'],
   ['fencing', '', 'freeze@17-62', '€170', 'Freeze it sooner.'],
-  ['redlock-debate', 'redlock', 'kill@6', '€90', 'The two other servers'],
+  ['nightly-job', 'redlock', 'kill@6', '€90', 'The two other servers'],
   ['sagas', '', 'drop@7', '€600', 'Ann paid once'],
   ['sagas', 'undo', 'fail@3,crash@11', '€600', 'has forgotten the order'],
   ['sagas', 'undo,saved', 'fail@3,crash@13', '€0', 'her €600 back'],
   ['scale', 'split', 'crowd@3', 'up', 'which is enough'],
   ['scale', 'split', 'rush@3', 'down', 'time out'],
-  ['trade-offs', 'token', 'kill@6', '€150', 'token 34 again'],
+  ['token-twice', 'token', 'kill@6', '€150', 'token 34 again'],
 ])('%s with “%s” and %s ends at %s', (chapter, on, presses, total, words) => {
   const { statuses, timeline } = runOf(chapter, on, presses);
   expect(statuses.at(-1).stake.rows.at(-1).value).toBe(total);
@@ -70,17 +70,15 @@ test('a press before the run has begun comes in the middle of the work', () => {
 });
 
 test('a failover names the grant that it loses, and a repeated token shows twice', () => {
-  const { sentences } = runOf('trade-offs', 'token', 'kill@24.5').timeline;
+  const { sentences } = runOf('token-twice', 'token', 'kill@24.5').timeline;
   expect(sentences.find(({ at }) => at === 24_500).text).toContain('before the replica has a copy of B’s lock');
   expect(
-    lastFrame(runOf('trade-offs', 'token', 'kill@6')).labels.filter(({ text }) => text === 'token 34'),
+    lastFrame(runOf('token-twice', 'token', 'kill@6')).labels.filter(({ text }) => text === 'token 34'),
   ).toHaveLength(2);
 });
 
 test('of two switches that would each do, the safe one is the protection', () => {
-  expect(protectionOf(liveDemoOf('redlock-debate'), runOf('redlock-debate', 'redlock,row', 'kill@6').setting)).toBe(
-    'row',
-  );
+  expect(protectionOf(liveDemoOf('nightly-job'), runOf('nightly-job', 'redlock,row', 'kill@6').setting)).toBe('row');
   expect(protectionOf(fencing, runOf('fencing', 'token', 'crash@6').setting)).toBeUndefined();
 });
 

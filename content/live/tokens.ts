@@ -16,7 +16,7 @@ import {
 } from './parts.ts';
 
 export const tokens: LiveDemo = {
-  id: 'trade-offs',
+  id: 'token-twice',
   goal: 'Can you still make a payment vanish?',
   length: 62_000,
   switches: [

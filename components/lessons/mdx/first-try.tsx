@@ -14,13 +14,12 @@ import { OnScreens, type ScreenSpan } from './on-screens.tsx';
 
 type TryWay = { readonly says: string; readonly holds: boolean; readonly setting: LiveSetting };
 
-type Props = ScreenSpan & LiveFigureProps & { readonly ways: readonly TryWay[] };
+type Props = ScreenSpan & LiveFigureProps & { readonly slug: string; readonly ways: readonly TryWay[] };
 
-export function FirstTry({ ways, first, last, ...demo }: Props): ReactNode {
+export function FirstTry({ slug, ways, first, last, ...demo }: Props): ReactNode {
   const [sentence, setSentence] = useState('');
   const [chosen, setChosen] = useState<readonly TryWay[]>([]);
   const figure = useRef<HTMLDivElement>(null);
-  const slug = demo.controls.id;
   const second = String(Number(first) + 1);
 
   function choose(way: TryWay): void {

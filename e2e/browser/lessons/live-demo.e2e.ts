@@ -1,6 +1,6 @@
 // The live demo of each chapter, on a small phone.
 import { expect } from '@playwright/test';
-import { liveDemoOf } from '#content/live/index.ts';
+import { demoOfChapter } from '#content/live/index.ts';
 import { mainLessons } from '#content/path.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { screensOf } from '#lib/node/course/mdx/screens.ts';
@@ -12,7 +12,7 @@ import { collectErrors, holdScripts, hydrated } from '../../support/scripts.ts';
 import { beginEveningWith } from '../../support/site/shown-evening.ts';
 import { test } from '../../support/test.ts';
 
-const liveDemos = mainLessons.map(liveDemoOf);
+const liveDemos = mainLessons.map((slug) => ({ ...demoOfChapter(slug), id: slug }));
 const phone = { width: 390, height: 664 };
 const broken = 'Broken. Which switch prevents it?';
 const choiceHolds = 'Your choice holds. Now switch it off.';
@@ -179,7 +179,7 @@ for (const slug of ['use-cases', 'common-mistakes']) {
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
     const { heading, time, button } = await openDemo(page, slug);
     await time.press('End');
-    await button(liveDemoOf(slug).buttons[0].name).click();
+    await button(demoOfChapter(slug).buttons[0].name).click();
     await button('Share').click();
     await expect(button('Copied')).toBeVisible();
     const link = await page.evaluate(() => navigator.clipboard.readText());

@@ -32,7 +32,6 @@ export type LiveSetting = { readonly on: readonly string[]; readonly presses: re
 
 /** The part of a demo that a page needs before the engine is there. */
 export type LiveControls = {
-  /** The slug of its chapter. */
   readonly id: string;
   readonly goal: string;
   readonly switches: readonly LiveSwitch[];

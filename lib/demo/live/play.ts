@@ -4,7 +4,7 @@ import { makeMemo } from '#lib/memo.ts';
 import { grain, shownTime, type TimedSentence, type Timeline } from '#lib/story/clock/timeline.ts';
 import type { LiveDemo, LiveDesign, LivePress, LiveRun, LiveSetting, PressedRun } from './live-demo.ts';
 import { pressedRun } from './pressed-run.ts';
-import { addressOf, maxPresses, pauseAt, withSwitch } from './setting.ts';
+import { maxPresses, pauseAt, queryOf, withSwitch } from './setting.ts';
 
 const designs = makeMemo<LiveDesign>(100);
 
@@ -21,7 +21,7 @@ const tones = { harmed: 'broken', unharmed: 'held', waiting: null } as const;
 const runs = makeMemo<LiveRun>(20);
 
 export const play = (demo: LiveDemo, setting: LiveSetting): LiveRun =>
-  runs(addressOf(demo, setting), () => shownRun(demo, setting, runOf(demo, setting)));
+  runs(demo.id + queryOf(setting), () => shownRun(demo, setting, runOf(demo, setting)));
 
 /** Computes what the reader may ask for next. On a slow phone, a run takes as long as drawing it. */
 export function warmUp(demo: LiveDemo, { on, presses }: LiveSetting): void {

@@ -22,9 +22,9 @@ export function pauseAt({ buttons }: LiveControls, presses: readonly LivePress[]
   return made('crash').length > 0 ? undefined : made('pause').find(({ until }) => until === undefined || now < until);
 }
 
-export function addressOf({ id }: LiveControls, { on, presses }: LiveSetting): string {
+export function queryOf({ on, presses }: LiveSetting): string {
   const texts = presses.map((one) => `${one.id}@${one.at / 1000}${one.until ? `-${one.until / 1000}` : ''}`);
-  return `/lessons/${id}?on=${on.join(',')}&do=${texts.join(',')}#demo`;
+  return `?on=${on.join(',')}&do=${texts.join(',')}`;
 }
 
 const msOf = (seconds: string): Ms => Math.round(1000 * Number(seconds));

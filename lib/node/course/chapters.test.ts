@@ -1,6 +1,6 @@
 // The twelve chapters have one shape, and are light enough for an evening.
 import { describe, expect, test } from 'vitest';
-import { liveDemoOf } from '#content/live/index.ts';
+import { demoOfChapter } from '#content/live/index.ts';
 import { mainLessons, chapters as path } from '#content/path.ts';
 import { play, protectionOf } from '#lib/demo/live/play.ts';
 import { readSetting } from '#lib/demo/live/setting.ts';
@@ -90,7 +90,7 @@ describe.each(chapters.filter((_, at) => path[at].question))('$slug, which has a
     expect(elements(chapter.tree, 'Way')).toHaveLength(3);
   });
 
-  const demo = liveDemoOf(chapter.slug);
+  const demo = demoOfChapter(chapter.slug);
   const ways = elements(chapter.tree, 'Way')
     .map(attributes)
     .map((way) => readSetting(demo, way.on ?? '', way.do));

@@ -1,0 +1,69 @@
+// The switches and the buttons of a live demo.
+import type { ReactNode } from 'react';
+import { Button } from '#components/ui/button.tsx';
+import type { LiveControls, LiveSetting } from '#lib/demo/live/live-demo.ts';
+import { pauseAt, withSwitch } from '#lib/demo/live/setting.ts';
+import type { Live } from './use-live.ts';
+
+type PartProps = { readonly controls: LiveControls; readonly live: Live };
+
+const isBroken = ({ run, clock }: Live): boolean => run.outcome === 'harmed' && clock.now >= run.timeline.end;
+
+export function Switches({ controls, live, asked }: PartProps & { readonly asked: LiveSetting }): ReactNode {
+  const { on, presses } = live.run.setting;
+  const shown = controls.switches.filter(({ id, forTry }) => !forTry || asked.on.includes(id));
+  const isSafe = controls.safeWith.every((id) => on.includes(id));
+  const isNext = (id: string): boolean =>
+    isBroken(live) ? !on.includes(id) : isSafe && live.cause !== 'switch' && id === live.protection;
+  return (
+    <div
+      className={`flex flex-wrap @min-[52rem]:text-[0.9375rem] ${shown.length > 2 ? 'justify-between text-[0.8125rem]' : 'gap-x-6'}`}
+    >
+      {shown.map(({ id, name }) => (
+        <button
+          key={id}
+          type="button"
+          role="switch"
+          aria-checked={on.includes(id)}
+          onPointerDown={live.clock.hold}
+          onClick={() => live.show({ on: withSwitch(controls, on, id, !on.includes(id)), presses }, 'switch')}
+          className={`group/switch flex h-11 items-center gap-1.5 whitespace-nowrap ${isNext(id) ? 'text-accent' : ''}`}
+        >
+          <span
+            className={`flex w-8 rounded-full border border-muted p-0.5 group-aria-checked/switch:border-accent group-aria-checked/switch:justify-end group-aria-checked/switch:bg-accent ${isNext(id) ? 'ring-3 ring-accent/35' : ''}`}
+          >
+            <span className="rounded-full border-6 border-muted/60 group-aria-checked/switch:border-paper" />
+          </span>
+          {name}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+const pressClass = 'flex-1 -scroll-mb-6 px-1! py-0! leading-4 @min-[52rem]:min-h-13 @min-[52rem]:text-[0.9375rem]';
+
+export function Presses({ controls, live }: PartProps): ReactNode {
+  const { run, clock } = live;
+  const isOver = clock.now >= run.timeline.end && run.outcome !== 'waiting';
+  const pause = isOver ? undefined : pauseAt(controls, run.setting.presses, clock.now);
+  const next = run.setting.presses.length === 0 ? controls.buttons[0]?.id : pause?.until === undefined && pause?.id;
+  return (
+    <div className="flex gap-1.5">
+      {controls.buttons.map(({ id, name }) => (
+        <Button
+          key={id}
+          variant={id === next ? 'primary' : 'quiet'}
+          className={pressClass}
+          onPointerDown={() => live.touch(id)}
+          onClick={() => live.press(id)}
+        >
+          {id === pause?.id ? 'Wake A' : name}
+        </Button>
+      ))}
+      <Button className={pressClass} onClick={live.search}>
+        {live.notice === 'searching' ? 'Stop searching' : 'Break it for me'}
+      </Button>
+    </div>
+  );
+}
