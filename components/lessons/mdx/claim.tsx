@@ -20,8 +20,9 @@ export function addressOfClaim(id: string, property: PropertyId): string {
 
 type ClaimProps = Readonly<LessonClaim> & { readonly children?: ReactNode };
 
-export function Claim({ scenario, property, is, verdict, children }: ClaimProps) {
+export function Claim({ scenario, property, is, shown, verdict, children }: ClaimProps) {
   const href = addressOfClaim(scenario, property);
+  if (shown) return <span className="claim">{children}</span>;
   if (verdict) {
     // Links are green, which would make a broken guarantee look like good news.
     return (

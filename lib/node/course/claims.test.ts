@@ -5,7 +5,9 @@ import { checkClaim } from '#content/scenarios/claims.fixture.ts';
 import { lessons } from './course.fixture.ts';
 
 const claims = lessons.flatMap((text) => text.claims);
-const distinct = [...new Map(claims.map((claim) => [Object.values(claim).join(), claim])).values()];
+const distinct = [
+  ...new Map(claims.map((claim) => [[claim.scenario, claim.property, claim.is].join(), claim])).values(),
+];
 
 test.each(distinct)('$scenario: $property is $is', ({ scenario, property, is }) => {
   expect(checkClaim(scenario, property).kind).toBe(is);
