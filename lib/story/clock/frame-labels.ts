@@ -1,42 +1,46 @@
 // The labels of one moment of a timeline. A true axis cannot make room for them, so the most important ones choose
 // first, and one that finds no free place is left out. The sentence under the picture tells what it would have said.
 import type { Ms } from '#lib/lock/index.ts';
-import { fontPx, type StoryLabel } from '../story.ts';
-import { widthOf } from '../text-width.ts';
+import { placeLabels, rowHeight, type Spot, type Wish } from '../place-labels.ts';
+import type { StoryLabel } from '../story.ts';
 import type { Grid } from './grid.ts';
 import { latestAt, type TimedNote, type TimedSpan, type Timeline } from './timeline.ts';
-
-/** `side` is 1 for a label to the right of `x`, and -1 to the left. `room` is the most that it may take, as a share. */
-type Spot = { readonly x: number; readonly y: number; readonly side: -1 | 0 | 1; readonly room?: number };
-type Wish = Pick<StoryLabel, 'hue' | 'tone'> & { readonly labels: readonly string[]; readonly spots: readonly Spot[] };
-
-const margin = 4;
-const rowHeight = 15;
 
 /** What the frame has drawn: the stores' states, and the tips of arrows, which no label may cover. */
 type Drawn = { readonly states: readonly TimedSpan[]; readonly tips: readonly Pick<Spot, 'x' | 'y'>[] };
 
-export function labelsAt(timeline: Timeline, { states, tips }: Drawn, grid: Grid, now: Ms): StoryLabel[] {
+export function labelsAt(
+  timeline: Timeline,
+  { states, tips }: Drawn,
+  grid: Grid,
+  now: Ms,
+  first: readonly Wish[],
+): StoryLabel[] {
   const notes = timeline.notes.filter(({ at }) => at <= now).toReversed();
   const isUrgent = ({ tone, isFault }: TimedNote): boolean => Boolean(tone ?? isFault);
   const noteWish = (note: TimedNote): Wish => ({ ...note, spots: around(grid, note) });
   const spans = timeline.spans.filter(({ from }) => from <= now).toReversed();
-  return placed(grid, tips, [
-    ...timeline.lanes.flatMap(({ id, kind, name }): Wish | [] =>
-      kind === 'client'
-        ? []
-        : { labels: [name], hue: null, tone: 'muted', spots: [{ x: 0, y: grid.lane(id).y, side: 0 }] },
-    ),
-    ...ticks(timeline, grid),
-    ...states.map((state) => stateWish(grid, state)),
-    ...timeline.lanes.flatMap(({ id }): Wish | [] => {
-      const hand = timeline.hands.findLast(({ lane, at }) => lane === id && at <= now);
-      return hand ? { ...hand, tone: 'chip', spots: [{ x: grid.x(now), y: grid.lane(id).y, side: 1 }] } : [];
-    }),
-    ...notes.filter(isUrgent).map(noteWish),
-    ...spans.flatMap((span) => spanWishes(grid, span, now)),
-    ...notes.filter((note) => !isUrgent(note)).map(noteWish),
-  ]);
+  return placeLabels(
+    grid.width,
+    [
+      ...first,
+      ...timeline.lanes.flatMap(({ id, kind, name }): Wish | [] =>
+        kind === 'client'
+          ? []
+          : { labels: [name], hue: null, tone: 'muted', spots: [{ x: 0, y: grid.lane(id).y, side: 0 }] },
+      ),
+      ...ticks(timeline, grid),
+      ...states.map((state) => stateWish(grid, state)),
+      ...timeline.lanes.flatMap(({ id }): Wish | [] => {
+        const hand = timeline.hands.findLast(({ lane, at }) => lane === id && at <= now);
+        return hand ? { ...hand, tone: 'chip', spots: [{ x: grid.x(now), y: grid.lane(id).y, side: 1 }] } : [];
+      }),
+      ...notes.filter(isUrgent).map(noteWish),
+      ...spans.flatMap((span) => spanWishes(grid, span, now)),
+      ...notes.filter((note) => !isUrgent(note)).map(noteWish),
+    ],
+    tips,
+  );
 }
 
 function ticks({ length }: Timeline, grid: Grid): Wish[] {
@@ -108,24 +112,4 @@ function spanWishes(grid: Grid, span: TimedSpan, now: Ms): Wish[] {
     { hue, tone: 'strong', labels: [...left, ...ended, ...labels], spots: [top] },
     { hue: null, labels: token ? [token, token.replace(/\D/g, '')] : [], spots: [within] },
   ];
-}
-
-function placed({ width: across }: Grid, tips: Drawn['tips'], wishes: readonly Wish[]): StoryLabel[] {
-  const boxes = tips.map(({ x, y }) => ({ left: x * across - 1, right: x * across + margin, y }));
-  return wishes.flatMap(({ labels, spots, hue, tone }): StoryLabel | [] => {
-    for (const text of labels) {
-      const width = widthOf(text, tone !== undefined && tone !== 'muted') + (tone === 'chip' ? 2 * margin : 0);
-      for (const { x, y, side, room = 1 } of spots) {
-        const shift = side * (width / 2 + margin);
-        const left = Math.max(0, Math.min(across - width, x * across + shift - width / 2));
-        const right = left + width + margin;
-        const isTaken = boxes.some((box) => Math.abs(box.y - y) < rowHeight && left < box.right && box.left < right);
-        if (isTaken || width + margin > room * across) continue;
-        boxes.push({ left, right, y });
-        const size = { width: width / fontPx, shift: shift / fontPx };
-        return { text, hue, tone, x, y, ...size, pointsTo: null, since: 0, isEnding: false };
-      }
-    }
-    return [];
-  });
 }

@@ -1,5 +1,6 @@
 // The story of a timeline at one moment.
 import type { Ms } from '#lib/lock/index.ts';
+import type { Wish } from '../place-labels.ts';
 import type { Bar, Story, StoryFlight } from '../story.ts';
 import { labelsAt } from './frame-labels.ts';
 import { type FrameSize, type Grid, gridOf } from './grid.ts';
@@ -8,10 +9,13 @@ import { latestAt, type TimedArrow, type TimedSpan, type Timeline } from './time
 /** From the middle of a lane to the tip of an arrow that ends there. */
 const tipDistance = 18;
 
+/** For a picture with other lanes than the usual ones. Its wishes choose their spots first. */
+type OwnLayout = { readonly grid?: Grid; wishesAt?(now: Ms): readonly Wish[] };
+
 /** Lays out what stays the same once, and returns how to get each moment. */
-export function framesOf(timeline: Timeline, size: FrameSize): (now: Ms) => Story {
+export function framesOf(timeline: Timeline, size: FrameSize, own: OwnLayout = {}): (now: Ms) => Story {
   const { length, spans, arrows, notes } = timeline;
-  const grid = gridOf(timeline, size);
+  const grid = own.grid ?? gridOf(timeline, size);
   const lanes = timeline.lanes.map(({ id }) => grid.lane(id));
   const clientsBottom = lanes.findLast(({ kind }) => kind === 'client')?.y ?? 0;
 
@@ -47,7 +51,7 @@ export function framesOf(timeline: Timeline, size: FrameSize): (now: Ms) => Stor
       bars,
       arrows: arrived,
       faults,
-      labels: labelsAt(timeline, { states, tips }, grid, now),
+      labels: labelsAt(timeline, { states, tips }, grid, now, own.wishesAt?.(now) ?? []),
       states: [],
       ending: { x: grid.x(timeline.end), y: grid.axisY, isBroken, isAtStore: true },
       cursor: null,

@@ -1,6 +1,6 @@
 // The lock's part of a live run: its leases, who gets it and why, and what happens to its servers.
-import { type Belief, FOREVER, type Lease, type Ms } from '#lib/lock/index.ts';
-import { shownTime, type TimedNote, type TimedSentence, type TimedSpan } from '#lib/story/clock/timeline.ts';
+import { FOREVER, type Lease, type Ms } from '#lib/lock/index.ts';
+import { shownTime, type TimedNote, type TimedSpan } from '#lib/story/clock/timeline.ts';
 import { downSpans, type LiveMarks } from '../marks.ts';
 import { hueOf, otherThan, tokenWords, type WorkersRun, type WorkersScene } from './workers-scene.ts';
 
@@ -16,13 +16,8 @@ export function lockMarks(scene: WorkersScene, run: WorkersRun): readonly LiveMa
       lanes: [{ id: lane, kind: 'lock', name: key ? `row ${name}` : name, hue: null }],
       spans: [...own.map((lease) => spanOf(scene, run, lease, lane)), ...downSpans(run.events, lane)],
       notes: isUnused ? [{ lane, at: 0, hue: null, tone: 'muted', labels: ['no lock'] }] : [],
-      sentences: key
-        ? own.map(({ who, from }) => ({ at: from, tone: hueOf(who), text: `${who} locks ${name}’s row.` }))
-        : [],
     };
   });
-  const isOneLock = scene.locks.every(({ key }) => key === undefined);
-  const sentences = isOneLock ? beliefs.flatMap((belief) => holderSentences(scene, run, belief)) : [];
   // A thin lane has no room for a token, so it stands at its worker.
   const notes = (scene.token && lanes.length > 1 ? beliefs : []).map(
     ({ who, from, fence }): TimedNote => ({
@@ -33,7 +28,7 @@ export function lockMarks(scene: WorkersScene, run: WorkersRun): readonly LiveMa
       labels: [tokenWords(scene, run, fence)],
     }),
   );
-  return [...lanes, { sentences, notes }, ...releaseMarks(scene, run), ...serverMarks(scene, run)];
+  return [...lanes, { notes }, ...releaseMarks(scene, run), ...serverMarks(scene, run)];
 }
 
 function spanOf(scene: WorkersScene, run: WorkersRun, lease: Lease, lane: string): TimedSpan {
@@ -51,28 +46,6 @@ function spanOf(scene: WorkersScene, run: WorkersRun, lease: Lease, lane: string
   };
 }
 
-function holderSentences(scene: WorkersScene, run: WorkersRun, { who, from, fence }: Belief): TimedSentence[] {
-  const { leases, crashes } = run.events;
-  const tone = hueOf(who);
-  const own = leases.findLast((lease) => lease.who === who);
-  const before = leases.findLast((lease) => lease.who !== who && lease.from < from);
-  const token = tokenWords(scene, run, fence);
-  const [first, renewal] = leases.find((lease) => lease.who === who)?.terms ?? [];
-  const prize = token ? `the lock and ${token}` : 'the lock';
-  const lasts = first && first.until < FOREVER ? ` for ${Math.round(first.lasts / 1000)} s` : ' with no time limit';
-  let text = `${who} takes the lock${lasts}${token && `, and gets ${token}`}.`;
-  if (before?.ended === 'expired') text = `${before.who}’s lock has expired, so ${who} gets ${prize}.`;
-  else if (before?.ended === 'forgotten') text = `The replica knows of no holder, so ${who} gets ${prize} too.`;
-  else if (before) text = `${before.who} unlocks, and ${who} gets ${prize}.`;
-  const sentences = [{ at: from, tone, text: scene.says.lock?.(who, { isFirst: !before, token }) ?? text }];
-  const isOfFailover = [...crashes, ...run.events.failovers].some(({ step }) => step === renewal?.step);
-  if (renewal && !before && !isOfFailover) {
-    sentences.push({ at: renewal.at, tone, text: `${who}’s heartbeat renews its lock.` });
-  }
-  if (own?.ended === 'expired') sentences.push({ at: own.until, tone, text: `${who}’s lock expires.` });
-  return sentences;
-}
-
 /** A release that meets the other worker's lock, on a lock with one lane. */
 function releaseMarks({ locks }: WorkersScene, { events: { leases, failures } }: WorkersRun): readonly LiveMarks[] {
   const [lock, second] = locks;
@@ -85,11 +58,9 @@ function releaseMarks({ locks }: WorkersScene, { events: { leases, failures } }:
     if (at === undefined) return [];
     const hue = hueOf(who);
     const label = isDeleted ? `deletes ${holder}’s lock` : 'not its own';
-    const text = `${who} tries to unlock, but the lock is ${holder}’s now, so it stays.`;
     return {
       arrows: [{ kind: isDeleted ? 'write' : 'refused', lane: who, to: lock.server ?? lock.name, hue, sentAt: at, at }],
       notes: [{ lane: who, hue, at, tone: isDeleted ? 'broken' : 'held', labels: [label] }],
-      sentences: isDeleted ? [] : [{ at, text, tone: hue }],
     };
   });
 }
@@ -99,36 +70,27 @@ function serverMarks(scene: WorkersScene, { events }: WorkersRun): readonly Live
   const [primary = ''] = servers;
   const successor = failover[primary];
   const diesAt = [...events.failovers, ...events.crashes].find(({ who }) => who === primary)?.at ?? FOREVER;
-  const say = (text: string): LiveMarks => ({ sentences: [{ at: diesAt, text, tone: null }] });
-  if (successor === undefined) return [say('One server dies. The other two are still a majority.')];
+  if (successor === undefined) return [];
   if (successor === primary) {
     const notes = [{ lane: primary, hue: null, at: diesAt, isFault: true, labels: [] }];
-    return [{ notes }, say(`${primary} elects a new leader. A majority has stored every grant.`)];
+    return [{ notes }];
   }
   const lag = scene.delayOf({ from: primary, to: successor, name: 'copy' }) ?? 0;
   const grants = events.leases.filter(({ server }) => server === primary);
-  const lost = grants.find(({ from, ended }) => ended === 'forgotten' && diesAt < from + lag);
   return [
     {
       notes: [{ lane: primary, hue: null, at: 0, tone: 'muted', labels: [`the replica lags ${lag / 1000} s behind`] }],
     },
     ...grants.map((grant) => copyMarks(grant, successor, grant.from + lag)),
-    say(
-      lost
-        ? `The primary dies before the replica has a copy of ${lost.who}’s lock.`
-        : 'The primary dies, and the replica takes over.',
-    ),
   ];
 }
 
 function copyMarks({ who, from, until }: Lease, lane: string, arrivesAt: Ms): LiveMarks {
   const hue = hueOf(who);
-  const text = `Only now does the replica have a copy of ${who}’s lock.`;
   return {
     spans: [
       { kind: 'waiting', lane, hue, from, to: Math.min(arrivesAt, until), labels: ['no copy', 'lag'] },
       { kind: 'held', lane, hue, from: arrivesAt, to: until, labels: ['copy'] },
     ],
-    sentences: arrivesAt <= until ? [{ at: arrivesAt, tone: null, text }] : [],
   };
 }

@@ -1,38 +1,8 @@
 // The store's part of a live run: each read and write, what the store holds, and what each worker has in hand.
-import type { Access, Message, NodeId } from '#lib/lock/index.ts';
+import type { Access, Message } from '#lib/lock/index.ts';
 import { arrowOf, type LiveMarks, lostReply } from '../marks.ts';
-import {
-  hueOf,
-  isWriteOf,
-  type Ledger,
-  tokenNumber,
-  tokenWords,
-  type WorkersRun,
-  type WorkersScene,
-  workers,
-} from './workers-scene.ts';
-
-/** After this step of the run. */
-export function ledgerAt({ events, trace }: WorkersRun, step: number): Ledger {
-  const accesses = events.accesses.filter((one) => one.step <= step);
-  const read = new Map<NodeId, readonly NodeId[]>();
-  const writers: NodeId[] = [];
-  let kept: readonly NodeId[] = [];
-  for (const { who, what } of accesses.filter(({ accepted }) => accepted)) {
-    if (what === 'read') read.set(who, kept);
-    else {
-      writers.push(who);
-      kept = [...(read.get(who) ?? kept), who];
-    }
-  }
-  const stops = [...events.crashes, ...events.endings.filter(({ outcome }) => outcome !== 'done')];
-  const failed = workers.filter(
-    (who) =>
-      accesses.some((one) => one.who === who && !one.accepted) ||
-      (stops.some((one) => one.who === who && one.step <= step) && !events.messages.some((one) => isWriteOf(who, one))),
-  );
-  return { writers, kept, failed, harm: trace.violations.find((one) => one.step <= step)?.property };
-}
+import { ledgerAt } from './ledger.ts';
+import { hueOf, tokenNumber, type WorkersRun, type WorkersScene, workers } from './workers-scene.ts';
 
 export function storeMarks(scene: WorkersScene, run: WorkersRun): readonly LiveMarks[] {
   const { accesses, messages } = run.events;
@@ -70,7 +40,7 @@ export function storeMarks(scene: WorkersScene, run: WorkersRun): readonly LiveM
 
 function accessMarks(scene: WorkersScene, run: WorkersRun, access: Access, hasArrow: boolean): LiveMarks {
   const { who, what, at, step, accepted, fence, seen } = access;
-  const { labels, says, token } = scene;
+  const { labels, token } = scene;
   const lane = scene.store.node ?? 'store';
   const hue = hueOf(who);
   const ledger = ledgerAt(run, step);
@@ -80,22 +50,16 @@ function accessMarks(scene: WorkersScene, run: WorkersRun, access: Access, hasAr
     hands: [{ lane: who, hue, at, labels: hand ? [hand] : [] }],
   };
   if (accepted) {
-    const text =
-      what === 'read' ? (says.read?.(who, ledger, tokenWords(scene, run, fence)) ?? '') : says.write(who, ledger);
     return {
       ...marks,
       notes: [{ lane, hue, at, labels: [labels[what] ?? 'reads'] }],
-      sentences: [{ at, text, tone: hue }],
     };
   }
   const own = tokenNumber(scene, run, fence);
   const words = [labels.refused, ...(token ? [`${own} < ${tokenNumber(scene, run, seen)}`] : [])];
-  const text =
-    says.refused?.(who) ?? `The database has seen ${tokenWords(scene, run, seen)}, so it refuses ${who}’s ${own}.`;
   return {
     ...marks,
     notes: words.map((word) => ({ lane, hue, at, tone: 'held', labels: [word] })),
-    sentences: [{ at, text, tone: hue }],
   };
 }
 
@@ -108,17 +72,14 @@ function messageMarks(scene: WorkersScene, run: WorkersRun, message: Message, sl
   const marks: LiveMarks[] = [{ arrows: [arrowOf(message, takes, access?.accepted ? 'write' : 'refused', hue)] }];
   const before = slow.find((one) => one.from === from && one.sentAt < sentAt);
   if (before) {
-    const text = `After ${Math.round((sentAt - before.sentAt) / 1000)} s without a reply, ${from} sends it again.`;
     marks.push({
       notes: [{ lane: from, hue, at: sentAt, tone: 'strong', labels: ['retries'] }],
-      sentences: [{ at: sentAt, text, tone: hue }],
     });
   }
   // A request that the store knows by its key never reaches the data.
   if (deliveredAt !== null && !access) {
     marks.push({
       notes: [{ lane: to, hue, at: deliveredAt, tone: 'held', labels: [scene.labels.refused] }],
-      sentences: [{ at: deliveredAt, text: scene.says.refused?.(from) ?? '', tone: hue }],
     });
   }
   return marks;
