@@ -61,9 +61,11 @@ export function Presses({ controls, live }: PartProps): ReactNode {
           {id === pause?.id ? 'Wake A' : name}
         </Button>
       ))}
-      <Button className={pressClass} onClick={live.search}>
-        {live.notice === 'searching' ? 'Stop searching' : 'Break it for me'}
-      </Button>
+      {!controls.rows && (
+        <Button className={pressClass} onClick={live.search}>
+          {live.notice === 'searching' ? 'Stop searching' : 'Break it for me'}
+        </Button>
+      )}
     </div>
   );
 }

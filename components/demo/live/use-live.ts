@@ -19,6 +19,8 @@ export type Live = {
   readonly protection: string | undefined;
   notify(notice: LiveNotice): void;
   show(setting: LiveSetting, cause: LiveCause): void;
+  /** Opens or closes a row. The clock stays where it is. */
+  view(on: readonly string[]): void;
   /** A finger is on this button. The run of its press is ready before the finger lifts. */
   touch(id: string): void;
   press(id: string): void;
@@ -96,6 +98,13 @@ export function useLive({ id }: LiveControls, first: LiveRun): Live {
     protection,
     notify,
     show: (next, why) => withEngine(({ play }, demo) => start(play(demo, next), why)),
+    view: (on) =>
+      withEngine(({ play }, demo, at) => {
+        const next = play(demo, { ...setting, on });
+        const from = at < timeline.end ? at : next.timeline.end;
+        start(next, cause, from);
+        go(from, clock.isPlaying);
+      }),
     touch(button) {
       const at = clock.hold();
       engine?.afterPress(engine.liveDemoOf(id), run, button, at);

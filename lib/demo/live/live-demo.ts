@@ -13,8 +13,8 @@ export type LiveSwitch = {
 
 /** A press before the run has begun, or too late to do anything, is made at `usualAt` instead. */
 export type LiveButton = { readonly id: string; readonly name: string; readonly usualAt: Ms } & (
-  | /** The run waits for the reader at `wakeBy`, if the node is still frozen. */
-  { readonly kind: 'pause'; readonly node: NodeId; readonly wakeBy: Ms }
+  | /** The run waits for the reader at `wakeBy`, if the node is still frozen. With `lasts`, it wakes by itself. */
+  { readonly kind: 'pause'; readonly node: NodeId; readonly wakeBy: Ms; readonly lasts?: Ms }
   | { readonly kind: 'crash'; readonly node: NodeId; readonly restartsAfter?: Ms }
   /** Loses the next message that one of `from` sends to the node. */
   | { readonly kind: 'loss'; readonly node: NodeId; readonly from: readonly NodeId[] }
@@ -30,6 +30,8 @@ export type LivePress = { readonly id: string; readonly at: Ms; readonly until?:
 /** All that decides a run: the switches that are on, and the presses in their order. */
 export type LiveSetting = { readonly on: readonly string[]; readonly presses: readonly LivePress[] };
 
+export type LiveRow = { readonly id: string; readonly name: string };
+
 /** The part of a demo that a page needs before the engine is there. */
 export type LiveControls = {
   readonly id: string;
@@ -38,6 +40,10 @@ export type LiveControls = {
   readonly buttons: readonly LiveButton[];
   /** With these switches on, the chapter calls the design safe. */
   readonly safeWith: readonly string[];
+  /** Designs that run side by side, under one press. A row is open while its id is among those that are `on`. */
+  readonly rows?: readonly LiveRow[] | undefined;
+  /** What the comparison of its rows rests on. */
+  readonly assumes?: string | undefined;
 };
 
 export type LiveDemo = LiveControls & {
@@ -47,7 +53,11 @@ export type LiveDemo = LiveControls & {
   /** The harm grows after the first violation, so the run goes on. */
   readonly runsOn?: true;
   design(on: Readonly<Record<string, boolean>>): LiveDesign;
+  /** Makes one picture from the runs of its rows. */
+  compare?(runs: readonly RowRun[], setting: LiveSetting): Timeline;
 };
+
+export type RowRun = LiveRow & PressedRun & { readonly events: Chronicle; readonly timeline: Timeline };
 
 export type LiveDesign = {
   /** A run is harmed if it breaks one of the system's properties. */

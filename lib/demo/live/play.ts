@@ -4,7 +4,7 @@ import { makeMemo } from '#lib/memo.ts';
 import { grain, shownTime, type TimedSentence, type Timeline } from '#lib/story/clock/timeline.ts';
 import type { LiveDemo, LiveDesign, LivePress, LiveRun, LiveSetting, PressedRun } from './live-demo.ts';
 import { pressedRun } from './pressed-run.ts';
-import { maxPresses, pauseAt, queryOf, withSwitch } from './setting.ts';
+import { maxPressesOf, openRowOf, pauseAt, pressOf, queryOf, withSwitch } from './setting.ts';
 
 const designs = makeMemo<LiveDesign>(100);
 
@@ -21,17 +21,41 @@ const tones = { harmed: 'broken', unharmed: 'held', waiting: null } as const;
 const runs = makeMemo<LiveRun>(20);
 
 export const play = (demo: LiveDemo, setting: LiveSetting): LiveRun =>
-  runs(demo.id + queryOf(setting), () => shownRun(demo, setting, runOf(demo, setting)));
+  runs(demo.id + queryOf(setting), () =>
+    demo.rows && !openRowOf(demo, setting.on)
+      ? comparedRun(demo, setting)
+      : shownRun(demo, setting, toldRunOf(demo, setting)),
+  );
+
+type ToldRun = Parameters<LiveDesign['tell']>[0];
+
+function toldRunOf(demo: LiveDemo, setting: LiveSetting): ToldRun {
+  const run = runOf(demo, setting);
+  return { ...run, events: chronicle(run.trace, designOf(demo, setting.on).system) };
+}
+
+/** A press counts only if it strikes in every row. */
+function comparedRun(demo: LiveDemo, setting: LiveSetting): LiveRun {
+  const { on, presses } = setting;
+  const rows = (demo.rows ?? []).map((row) => {
+    const own = { on: [...on, row.id], presses };
+    const run = toldRunOf(demo, own);
+    return { ...row, ...run, timeline: shownRun(demo, own, run).timeline };
+  });
+  if (rows.some(({ strikes }) => strikes.length < presses.length)) return play(demo, { on, presses: [] });
+  const outcome = rows.some((row) => row.outcome === 'harmed') ? 'harmed' : 'unharmed';
+  return { setting, outcome, code: [], statuses: [], timeline: demo.compare!(rows, setting) };
+}
 
 /** Computes what the reader may ask for next. On a slow phone, a run takes as long as drawing it. */
 export function warmUp(demo: LiveDemo, { on, presses }: LiveSetting): void {
-  for (const { id, usualAt } of demo.buttons) play(demo, { on, presses: [{ id, at: usualAt }] });
+  for (const button of demo.buttons) play(demo, { on, presses: [pressOf(button, button.usualAt)] });
   for (const { id } of demo.switches) play(demo, { on: withSwitch(demo, on, id, !on.includes(id)), presses });
 }
 
-function shownRun(demo: LiveDemo, setting: LiveSetting, run: PressedRun): LiveRun {
-  const { system, code, tell } = designOf(demo, setting.on);
-  const told = tell({ ...run, events: chronicle(run.trace, system) });
+function shownRun(demo: LiveDemo, setting: LiveSetting, run: ToldRun): LiveRun {
+  const { code, tell } = designOf(demo, setting.on);
+  const told = tell(run);
   const end = shownTime(run.end);
   const shown = <T extends { readonly at: Ms }>(list: readonly T[]): T[] =>
     list
@@ -85,11 +109,11 @@ export function afterPress(demo: LiveDemo, before: LiveRun, id: string, now: Ms)
     const presses = earlier.map((press) => (press === pause ? { ...pause, until } : press));
     return { run: play(demo, { on, presses }), now: until };
   }
-  const press = { id, at: now };
+  const press = pressOf(button, now);
   const setting = { on, presses: [...earlier, press] };
-  const run = now === 0 || isOver || earlier.length >= maxPresses ? null : play(demo, setting);
+  const run = now === 0 || isOver || earlier.length >= maxPressesOf(demo) ? null : play(demo, setting);
   if (run?.setting.presses.length === setting.presses.length && now <= run.timeline.end) return { run, now };
-  return { run: play(demo, { on, presses: [{ id, at: button.usualAt }] }), now: button.usualAt };
+  return { run: play(demo, { on, presses: [pressOf(button, button.usualAt)] }), now: button.usualAt };
 }
 
 /** The switch without which the same presses do harm. If either of two would do, it is the safe one. */

@@ -1,18 +1,34 @@
 // The switches and presses of a live demo, and their address: `?on=heartbeat,token&do=freeze@8-62`, in seconds.
 import type { Ms } from '#lib/lock/index.ts';
-import type { LiveControls, LivePress, LiveSetting } from './live-demo.ts';
+import type { LiveButton, LiveControls, LivePress, LiveRow, LiveSetting } from './live-demo.ts';
 
 export const maxPresses = 6;
 
-/** Also turns on what the switch needs, and turns off what no longer fits. */
-export function withSwitch({ switches }: LiveControls, on: readonly string[], id: string, isOn: boolean): string[] {
+export const maxPressesOf = ({ rows }: LiveControls): number => (rows ? 1 : maxPresses);
+
+export const openRowOf = ({ rows }: LiveControls, on: readonly string[]): LiveRow | undefined =>
+  rows?.find(({ id }) => on.includes(id));
+
+export const pressOf = (button: LiveButton, at: Ms): LivePress =>
+  button.kind === 'pause' && button.lasts ? { id: button.id, at, until: at + button.lasts } : { id: button.id, at };
+
+/** Also turns on what the switch needs, and turns off what no longer fits. It opens and closes a row too. */
+export function withSwitch(controls: LiveControls, on: readonly string[], id: string, isOn: boolean): string[] {
+  const { switches } = controls;
+  const row =
+    (isOn && openRowOf(controls, [id])) ||
+    openRowOf(
+      controls,
+      on.filter((one) => one !== id),
+    );
   const turned = switches.find((one) => one.id === id);
-  return switches.flatMap((one) => {
+  const switched = switches.flatMap((one) => {
     if (one.id === id) return isOn ? id : [];
     if (isOn && one.id === turned?.needs) return one.id;
     const isExcluded = isOn ? one.forTry === 'alone' || turned?.forTry === 'alone' : one.needs === id;
     return on.includes(one.id) && !isExcluded ? one.id : [];
   });
+  return row ? [...switched, row.id] : switched;
 }
 
 /** The press that keeps a node frozen at this moment. A crash ends it. */
@@ -33,7 +49,7 @@ function readPress({ buttons }: LiveControls, text: string): LivePress | [] {
   const [, id, from, to] = /^([a-z]+)@(\d{1,2}(?:\.\d)?)(?:-(\d{1,2}(?:\.\d)?))?$/.exec(text) ?? [];
   const button = buttons.find((one) => one.id === id);
   if (!button || from === undefined) return [];
-  const press = { id: button.id, at: msOf(from) };
+  const press = pressOf(button, msOf(from));
   if (to === undefined) return press;
   return button.kind === 'pause' && msOf(to) > press.at ? { ...press, until: msOf(to) } : [];
 }
@@ -47,7 +63,8 @@ export function readSetting(controls: LiveControls, on: string, made: string): L
       .filter(Boolean);
   const ids = partsOf(on);
   const texts = partsOf(made);
-  if (texts.length > maxPresses || ids.length > controls.switches.length) return null;
+  if (texts.length > maxPressesOf(controls) || ids.length > controls.switches.length + (controls.rows ? 1 : 0))
+    return null;
   const presses = texts.flatMap((text) => readPress(controls, text)).sort((one, two) => one.at - two.at);
   const switched = ids.reduce<string[]>((sofar, id) => withSwitch(controls, sofar, id, true), []);
   return presses.length === texts.length && ids.every((id) => switched.includes(id)) ? { on: switched, presses } : null;
