@@ -15,6 +15,10 @@ export type StoryWords = {
   readonly lock?: string;
   readonly store?: string;
   readonly token?: string;
+  /** Names for the keys of its locks, which are part of the moves in links. */
+  readonly keys?: Readonly<Record<string, string>>;
+  /** The lock server, and the one that takes over. */
+  readonly servers?: readonly [string, string];
   /** Added to each token, where the lesson's story starts later than at 1. */
   readonly earlierGrants?: number;
   /** A millisecond is told as one, and not as a second. By default, the length of the lease decides. */
