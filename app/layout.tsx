@@ -3,6 +3,7 @@ import type { Metadata, Viewport } from 'next';
 import localFont from 'next/font/local';
 import type { ReactNode } from 'react';
 import { EveningBar } from '#components/plan/evening-bar.tsx';
+import { KeepRouterState } from '#components/shell/keep-router-state.tsx';
 import { ReplayEarlyInput } from '#components/shell/replay-early-input.tsx';
 import { SiteHeader } from '#components/shell/site-header.tsx';
 import { SaveNotice } from '#components/sync/save-notice.tsx';
@@ -104,6 +105,7 @@ export default function RootLayout({ children }: { children: ReactNode }) {
         </main>
         <script dangerouslySetInnerHTML={{ __html: foldScript }} />
         <Sync />
+        <KeepRouterState />
         <ReplayEarlyInput />
       </body>
     </html>

@@ -15,19 +15,8 @@ function followSection(links: Readonly<Record<string, string>>): void {
     window.location.replace(`#${encodeURIComponent(section)}`);
 }
 
-/** A jump to an anchor makes an entry without the router's state, and Back to it would leave the next page showing. */
-function keepRouterState(): () => void {
-  const { state } = window.history;
-  const restore = (): void => {
-    if (window.history.state === null) window.history.replaceState(state, '');
-  };
-  window.addEventListener('hashchange', restore);
-  return () => window.removeEventListener('hashchange', restore);
-}
-
 /** `links` has the present address of each former anchor. */
 export function Forwards({ links }: { links: Readonly<Record<string, string>> }) {
-  useEffect(keepRouterState, []);
   useEffect(() => {
     const follow = (): void => {
       const anchor = window.location.hash.slice(1);
