@@ -6,6 +6,7 @@ import path from 'node:path';
 import { mainLessons } from '#content/path.ts';
 import { scenarios } from '#content/scenarios/index.ts';
 import type { Build } from '#lib/browser/worker/build.ts';
+import { formerDemos, livePathOf } from '#lib/demo/live/address.ts';
 import { redirectOf, removedLessons } from '#lib/node/course/moved.ts';
 
 export const dynamic = 'force-static';
@@ -41,6 +42,7 @@ function thisBuild(): Build {
   const pages = [
     ...new Set(Object.values(fallbacks)),
     ...mainLessons.map((slug) => `/lessons/${slug}`),
+    ...Object.values(formerDemos).map(livePathOf),
     '/lessons',
     '/find.json',
     '/manifest.webmanifest',

@@ -1,7 +1,7 @@
 // Opens the run that the address names, and keeps the reader's run there once it rests, for a reload or Back.
 import { useEffect, useEffectEvent } from 'react';
+import { keptAddressOf, linkedRunOf } from '#lib/demo/live/address.ts';
 import type { LiveControls, LiveRun, LiveSetting } from '#lib/demo/live/live-demo.ts';
-import { queryOf, readSetting } from '#lib/demo/live/setting.ts';
 import type { Live } from './use-live.ts';
 
 export function useRunInAddress(
@@ -11,21 +11,21 @@ export function useRunInAddress(
   open: (setting: LiveSetting) => void,
 ): void {
   const openLink = useEffectEvent(() => {
-    const query = new URLSearchParams(location.search);
-    if (!query.has('on') && !query.has('do')) return;
-    const setting = readSetting(controls, query.get('on') ?? '', query.get('do') ?? '');
-    if (setting) open(setting);
-    else notify('bad link');
+    const linked = linkedRunOf(controls, new URL(location.href));
+    if (linked.kind === 'here') open(linked.setting);
+    if (linked.kind === 'unreadable') notify('bad link');
+    // Replaces the address, or Back would return here and be sent on again.
+    if (linked.kind === 'elsewhere') location.replace(linked.address);
   });
   useEffect(() => openLink(), []);
 
   const { stage, isPlaying, isInSight } = clock;
   const isAtRest = run !== opening && !isPlaying && isInSight && notice === null;
-  const address = `${queryOf(run.setting)}#demo`;
   useEffect(() => {
     // In an evening, the anchor would lead back to a screen that the reader has just left.
     if (!isAtRest || !stage.current?.offsetParent) return;
+    const address = keptAddressOf(location.pathname, controls.id, run.setting);
     // With a new state, the router would drop a navigation that is under way.
-    history.replaceState(history.state, '', address);
-  }, [isAtRest, address, stage]);
+    if (address) history.replaceState(history.state, '', address);
+  }, [isAtRest, controls.id, run.setting, stage]);
 }
