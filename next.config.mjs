@@ -75,6 +75,12 @@ export default {
     })),
     // The browser keeps the anchor, which names a drill.
     { source: '/drills', destination: '/quiz?kind=drills', permanent: true },
+    ...['lock', 'use', 'fault', 'breaks'].map((key) => ({
+      source: '/demos',
+      has: [{ type: 'query', key }],
+      destination: '/demos/scripted',
+      permanent: true,
+    })),
     { source: '/demos/:list(break|fix)', destination: '/practice/puzzles', permanent: true },
     { source: '/practice/code', destination: '/practice/puzzles', permanent: true },
     ...Object.entries(removedLessons).map(([slug, now]) => ({

@@ -22,7 +22,6 @@ const columns = 'gap-x-16 lg:columns-2';
 
 const beside = [
   { href: '/demos', name: 'Demos' },
-  { href: '/demos/matrix', name: 'Matrix' },
   { href: '/cheat-sheet', name: 'Cheat sheet' },
   { href: '/sources', name: 'Sources' },
 ] as const;

@@ -57,9 +57,9 @@ export const livePages: readonly LivePage[] = [
   {
     id: 'redlock-debate',
     title: 'Is Redlock safe?',
-    story: 'Workers A and B each need the lock on three of five Redis servers. Only one may hold it.',
+    story: 'Workers A and B must send Ann only one invoice. Each needs the lock on three of five servers.',
     chapter: 'redlock-debate',
-    picture: ['', ''],
+    picture: ['check', 'jump@8'],
   },
   {
     id: 'leader-election',
@@ -99,8 +99,8 @@ export const livePages: readonly LivePage[] = [
   {
     id: 'long-ttl',
     title: 'A long TTL to be safe',
-    story: 'Workers A and B share a lock. Its TTL must cover slow work, and also a crash.',
+    story: 'Ann waits for a report. Worker A renders it, and B takes over if A’s lock expires.',
     chapter: 'common-mistakes',
-    picture: ['', ''],
+    picture: ['long', 'crash@5'],
   },
 ];

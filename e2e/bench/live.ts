@@ -2,7 +2,9 @@
 // the lifted finger to the next painted frame (Event Timing), and a frame from one animation frame to the next.
 
 import { type Browser, chromium, type Page } from '@playwright/test';
-import { liveDemos } from '#content/live/index.ts';
+import { demoOfChapter, liveDemos } from '#content/live/index.ts';
+import { mainLessons } from '#content/path.ts';
+import { livePathOf } from '#lib/demo/live/address.ts';
 import type { LiveDemo } from '#lib/demo/live/live-demo.ts';
 import { liveDemoOn } from '../support/live-demo.ts';
 import { findProgram } from '../support/programs.ts';
@@ -50,7 +52,8 @@ async function measure(page: Page, { id, buttons, switches }: LiveDemo): Promise
   }
   // Otherwise the index of Find is built as soon as the demo rests, and would count as its work.
   await saveData(page.context());
-  await page.goto(`/lessons/${id}#demo`, { waitUntil: 'networkidle' });
+  const chapter = mainLessons.find((slug) => demoOfChapter(slug).id === id);
+  await page.goto(`${chapter ? `/lessons/${chapter}` : livePathOf(id)}#demo`, { waitUntil: 'networkidle' });
   // Playwright looks for elements on the page's thread, so that is done before the measuring begins.
   const controls = [button(buttons[0]!.name), ...switches.flatMap(({ name, forTry }) => (forTry ? [] : toggle(name)))];
   const boxes = await Promise.all([...controls, sentence].map((control) => control.boundingBox()));
@@ -66,7 +69,11 @@ async function measure(page: Page, { id, buttons, switches }: LiveDemo): Promise
   const frames = await watched.evaluate((seen) => Object.assign(seen, { isOver: true }).frames);
 
   await tap(boxes[1]!);
-  await page.evaluate(() => scrollTo(0, 0));
+  // A demo may stand at the top of its page, and its own page is too short to scroll it away.
+  await page.evaluate(() => {
+    document.body.style.paddingBottom = '100vh';
+    scrollTo(0, document.body.scrollHeight);
+  });
   await page.waitForTimeout(1500);
   await session.send('Performance.enable');
   await page.waitForTimeout(2000);

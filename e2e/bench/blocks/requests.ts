@@ -86,7 +86,7 @@ export const firstRequests: Requests = {
     ]),
   ),
   'the wizard': pages('/wizard', allAnswered(0), allAnswered(1), allAnswered(-1)),
-  'the list of demos': pages('/demos', '/demos?lock=redlock', '/demos/matrix'),
+  'the list of demos': pages('/demos', '/demos/live/five-locks', '/demos/scripted?lock=redlock', '/demos/matrix'),
   'every demo': pages(...scenarios.map(({ id }) => `/demos/${id}`)),
   'demos with long runs': (setting) => pages(...scenarios.map((one) => `/demos/${one.id}?${longRunOf(one)}`))(setting),
   'experiments with long runs': (setting) => pages(...lockIds.flatMap(busyExperiment))(setting),

@@ -55,7 +55,7 @@ test('an opened cell and the list of demos are for everybody, in both themes', a
   await page.goto('/demos/matrix');
   const cell = page.getByRole('link', { name: /^broken.*Redis, one server, client pause, without fencing/ });
   const address = (await cell.getAttribute('href')) ?? '';
-  for (const place of [address, '/demos?breaks=nothing']) {
+  for (const place of [address, '/demos/scripted?breaks=nothing']) {
     await page.goto(place);
     await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
     expect(await objectionsInBothThemes(page)).toEqual([]);
@@ -93,6 +93,17 @@ test('fencing and order are chosen by keyboard, are in the address, and stay for
   await page.getByRole('link', { name: 'No client is stuck' }).press('Enter');
   await expect(page).toHaveURL('/demos/matrix/nobody-stuck?fencing=on&order=by-5');
   await expect(page.getByLabel('Order', { exact: true })).toHaveValue('by-5');
+});
+
+test('Back returns to the matrix after a jump to its guide', async ({ page }) => {
+  await page.goto('/demos/matrix');
+  const jump = page.getByRole('link', { name: 'How to read the table' });
+  await hydrated(jump);
+  await jump.click();
+  await page.getByRole('link', { name: 'Scripted runs' }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Scripted runs');
+  await page.goBack();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Every lock against every fault');
 });
 
 test('a phone shows at most five screens before “Show all”, and a link to a later lock unfolds it', async ({

@@ -39,6 +39,7 @@ const ofEachKind = [
   '/review/cards/pauses-gap',
   '/demos/break',
   '/demos',
+  '/demos/live/five-locks',
   '/demos/redlock-clock-jump',
   '/practice/code/from-scratch',
   '/progress',
@@ -54,6 +55,7 @@ const ofEachKind = [
 ];
 /** Axe sees these, or pages of the same parts, in the tests of their feature or above. */
 const others = [
+  '/demos/scripted',
   '/demos/pause-no-fence',
   '/demos/matrix/nobody-stuck',
   '/demos/break/paused-holder',
@@ -182,6 +184,8 @@ test('every page has a title of its own', async ({ request }) => {
     '/progress',
     '/lessons',
     '/demos',
+    '/demos/scripted',
+    '/demos/live/fencing',
     '/quiz',
     '/review',
     '/review/deck',

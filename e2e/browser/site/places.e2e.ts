@@ -64,17 +64,6 @@ test('a small phone shows the four chapters that stand alone, above all twelve i
   await expect(rows).toContainText(mainLessons.map((slug, at) => `${at + 1}${lessonBySlug(slug)!.title}`));
 });
 
-test('demos and the matrix are reached from Lessons', async ({ page }) => {
-  for (const [name, path] of [
-    ['Demos', '/demos'],
-    ['Matrix', '/demos/matrix'],
-  ] as const) {
-    await page.goto('/lessons');
-    await page.getByRole('link', { name, exact: true }).click();
-    await expect(page).toHaveURL(path);
-  }
-});
-
 test('the menu has Find, the account and the manual, and closes when one is chosen', async ({ page }) => {
   await page.goto('/lessons');
   const header = page.getByRole('banner');
@@ -95,8 +84,8 @@ test('no list is longer than five phone screens, also with a plan of three month
     .fill(new Date(Date.now() + 90 * 86_400_000).toISOString().slice(0, 10));
   await page.getByRole('button', { name: /^Plan my evenings/ }).click();
   await expect(page.getByText(/days to your interview/)).toBeVisible();
-  const lists = `/ /plan /plan/evenings /progress /lessons /demos /demos/matrix /demos/matrix/nobody-stuck
-    /sources /quiz /review/deck /review/stats /practice /practice/puzzles /manual /decisions`;
+  const lists = `/ /plan /plan/evenings /progress /lessons /demos /demos/scripted /demos/matrix
+    /demos/matrix/nobody-stuck /sources /quiz /review/deck /review/stats /practice /practice/puzzles /manual /decisions`;
   for (const route of lists.split(/\s+/)) {
     await page.goto(route);
     expect.soft(await heightOf(page), route).toBeLessThanOrEqual(5 * phone.height);

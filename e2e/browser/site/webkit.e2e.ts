@@ -89,7 +89,7 @@ test('in WebKit, each live demo plays, takes a press, and is broken by the searc
   const endKey = '\uE010';
   try {
     for (const { id, buttons } of liveDemos) {
-      await browser.open(`${baseURL}/lessons/${id}#demo`);
+      await browser.open(`${baseURL}/demos/live/${id}#demo`);
       await browser.waitFor("//input[@aria-label = 'Time'][@aria-valuetext != '0 seconds']");
       await browser.press(button(buttons[0].name));
       await browser.waitFor(button('Share'));

@@ -46,7 +46,7 @@ export function networkUrlsOf(
 }
 
 /** Null for an address that would lead a phone to itself. */
-function sharedUrlOf(address: string): URL | null {
+export function sharedUrlOf(address: string): URL | null {
   if (!URL.canParse(address)) return null;
   const url = new URL(address);
   return isLoopback(url.hostname) || /\.localhost$|^0\.0\.0\.0$|^\[::\]$/.test(url.hostname) ? null : url;

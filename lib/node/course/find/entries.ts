@@ -2,10 +2,12 @@
 
 import { drills } from '#content/drills.ts';
 import { histories } from '#content/histories.ts';
+import { livePages } from '#content/live/pages.ts';
 import { chapters, standaloneChapters } from '#content/path.ts';
 import { allPuzzles } from '#content/puzzles/list.ts';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
 import { sources } from '#content/sources.ts';
+import { livePathOf } from '#lib/demo/live/address.ts';
 import type { FindEntry } from '#lib/find/entry.ts';
 import { indexedWordsOf } from '#lib/find/words.ts';
 import { puzzleKindNames } from '#lib/puzzles/listed.ts';
@@ -32,7 +34,8 @@ const pages: readonly (readonly [href: string, title: string, text: string])[] =
   ['/review/import', 'Import cards or progress', 'anki apkg colpkg csv tsv spreadsheet upload json move'],
   ['/quiz', 'Quiz me', 'mixed questions clock confidence'],
   ['/quiz/history', 'Judge a history', 'safe trace run step refused checker'],
-  ['/demos', 'Demos', 'runs catalogue'],
+  ['/demos', 'Demos', 'live gallery'],
+  ['/demos/scripted', 'Scripted runs', 'demos catalogue'],
   ['/demos/matrix', 'The matrix', 'lock fault fencing table'],
   ['/demos/experiment', 'Experiment', 'any lock any fault knobs'],
   ['/cheat-sheet', 'Cheat sheet', 'print one page numbers recall'],
@@ -130,6 +133,15 @@ function lessonEntries(lesson: Lesson): readonly FindEntry[] {
 export function allEntries(): readonly FindEntry[] {
   return [
     ...allLessons().flatMap(lessonEntries),
+    ...livePages.map(
+      ({ id, title, story }): FindEntry => ({
+        id: `live demo ${id}`,
+        kind: 'demo',
+        title,
+        text: story,
+        href: livePathOf(id),
+      }),
+    ),
     ...scenarios.map(
       ({ id, title, point }): FindEntry => ({
         id: `demo ${id}`,

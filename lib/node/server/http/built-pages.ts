@@ -9,6 +9,7 @@ import { gzipSync } from 'node:zlib';
 import { makeMemo } from '#lib/memo.ts';
 import { codeTools } from './code-tools.ts';
 import { hashesIn, policyAt } from './policy.ts';
+import { previewImageTag, withPreviewOrigin } from './preview-image.ts';
 
 type BuiltPage = {
   readonly body: Buffer;
@@ -18,6 +19,7 @@ type BuiltPage = {
   readonly policy: string;
   /** Those of the scripts before they were joined, for when Next sends the page. */
   readonly originalHashes: readonly string[];
+  readonly hasPreviewImage?: boolean;
   zipped?: Buffer;
 };
 
@@ -29,7 +31,14 @@ function readPage(file: string, pathname: string): BuiltPage {
   const text = original.replaceAll('])</script><script>self.', ']);self.');
   const body = Buffer.from(text);
   const policy = policyAt(pathname, hashesIn(text));
-  return { body, type: 'text/html; charset=utf-8', etag: etagOf(body), policy, originalHashes: hashesIn(original) };
+  return {
+    body,
+    type: 'text/html; charset=utf-8',
+    etag: etagOf(body),
+    policy,
+    originalHashes: hashesIn(original),
+    hasPreviewImage: text.includes(previewImageTag),
+  };
 }
 
 function readTool(file: string, pathname: string, type: string): BuiltPage {
@@ -53,7 +62,13 @@ export function builtPages(folder: string): (pathname: string) => BuiltPage | un
 const acceptsGzip = ({ headers }: IncomingMessage): boolean =>
   /\bgzip\b(?!;\s*q=0(?!\.0*[1-9]))/.test(`${headers['accept-encoding']}`);
 
-export function sendBuiltPage(page: BuiltPage, request: IncomingMessage, response: ServerResponse): void {
+function withPreview(page: BuiltPage, site: URL, { headers }: IncomingMessage): BuiltPage {
+  const body = Buffer.from(withPreviewOrigin(page.body.toString(), site, headers));
+  return { ...page, body, etag: etagOf(body) };
+}
+
+export function sendBuiltPage(built: BuiltPage, site: URL, request: IncomingMessage, response: ServerResponse): void {
+  const page = built.hasPreviewImage ? withPreview(built, site, request) : built;
   response.setHeader('Content-Security-Policy', page.policy);
   // The router asks the same address for its data, with the header RSC.
   response

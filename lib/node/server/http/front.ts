@@ -112,9 +112,10 @@ export function front(next: RequestListener, dev: boolean): RequestListener {
     for (const [name, value] of always) response.setHeader(name, value);
     closeIfUnread(request, response);
     const pathname = pathOf(request);
-    const mayBeBuilt = method === 'GET' && !headers.rsc && !request.url?.startsWith('/_');
+    // Next redirects /demos if its query is a filter of the scripted runs.
+    const mayBeBuilt = method === 'GET' && !headers.rsc && !/^\/(_|demos\?)/.test(request.url ?? '');
     const page = mayBeBuilt && builtPage(request.url?.replace(/\?.*/, '') ?? '');
-    if (page) return sendBuiltPage(page, request, response);
+    if (page) return sendBuiltPage(page, site, request, response);
     withRequest(context, () => throughNext(request, response, context, pathname));
   };
 }

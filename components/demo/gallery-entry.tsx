@@ -1,0 +1,84 @@
+// A live demo in the gallery: its title, its story, and the end of one run. The whole entry leads to the demo's page.
+import type { ReactNode } from 'react';
+import { StoryPicture } from '#components/story/story-picture.tsx';
+import { HoverPrefetchLink } from '#components/ui/hover-prefetch-link.tsx';
+import { liveDemoOf } from '#content/live/index.ts';
+import type { LivePage } from '#content/live/pages.ts';
+import { livePathOf } from '#lib/demo/live/address.ts';
+import { play } from '#lib/demo/live/play.ts';
+import { readSetting } from '#lib/demo/live/setting.ts';
+import { framesOf } from '#lib/story/clock/frame.ts';
+import { type FrameSize, frameSizes } from '#lib/story/clock/grid.ts';
+import type { Timeline } from '#lib/story/clock/timeline.ts';
+import { withUnits } from '#lib/units.ts';
+
+type Props = { readonly page: LivePage };
+
+const maxLowLanes = 4;
+/** The scrubber's knob reaches this far above the axis. */
+const knobRadius = 8;
+
+function timelineOf({ id, picture }: LivePage): Timeline {
+  const demo = liveDemoOf(id);
+  return play(demo, readSetting(demo, ...picture)!).timeline;
+}
+
+const endingOf = ({ sentences }: Timeline): string => withUnits(sentences.at(-1)!.text);
+
+export function LeadingEntry({ page }: Props): ReactNode {
+  const timeline = timelineOf(page);
+  return (
+    <li className="relative border-t border-ink pt-4 pb-6 md:pt-6 md:pb-12">
+      <Title page={page} className="text-[1.625rem]/8 md:text-[2rem]/10" />
+      <p className="mt-1 mb-3 font-serif text-muted md:mb-6 md:text-xl">{page.story}</p>
+      <LastFrame timeline={timeline} size={frameSizes.narrow} className="lg:hidden" />
+      <LastFrame timeline={timeline} size={frameSizes.wide} className="max-lg:hidden" />
+      <p aria-hidden="true" className="mt-3 font-serif md:text-xl">
+        {endingOf(timeline)}
+      </p>
+    </li>
+  );
+}
+
+export function GalleryEntry({ page }: Props): ReactNode {
+  const timeline = timelineOf(page);
+  return (
+    <li className="relative grid gap-x-14 border-t border-line py-3 md:grid-cols-[2fr_3fr] md:py-8">
+      <div className="font-serif md:text-lg">
+        <Title page={page} className="text-xl md:text-2xl" />
+        <p className="my-2 text-muted max-md:hidden">{page.story}</p>
+        <p>{liveDemoOf(page.id).goal}</p>
+      </div>
+      <div>
+        <LastFrame timeline={timeline} size={frameSizes[timeline.lanes.length > maxLowLanes ? 'narrow' : 'low']} />
+        <p aria-hidden="true" className="mt-2 text-sm text-muted max-md:hidden">
+          {endingOf(timeline)}
+        </p>
+      </div>
+    </li>
+  );
+}
+
+function Title({ page: { id, title }, className }: Props & { readonly className: string }): ReactNode {
+  return (
+    <h2 className={`font-serif font-[620] ${className}`}>
+      <HoverPrefetchLink href={livePathOf(id)} className="after:absolute after:inset-0 after:z-1">
+        {title}
+      </HoverPrefetchLink>
+    </h2>
+  );
+}
+
+type FrameProps = { readonly timeline: Timeline; readonly size: FrameSize; readonly className?: string };
+
+/** It ends above the axis, which would look like a scrubber that does not work. */
+function LastFrame({ timeline, size, className }: FrameProps): ReactNode {
+  const story = framesOf(timeline, size)(timeline.end);
+  const height = story.clock!.origin.y - knobRadius;
+  const labels = story.labels.filter(({ y }) => y < height);
+  return (
+    <div className={className}>
+      <StoryPicture story={{ ...story, height, labels }} label={endingOf(timeline)} />
+    </div>
+  );
+}
