@@ -5,6 +5,8 @@ import type { PropertyId } from '#lib/lock/index.ts';
 export type CellMark =
   /** `href` opens the run that breaks it, or the bounds of the search. */
   | { readonly kind: 'holds' | 'broken' | 'unknown'; readonly href: string }
+  /** It holds, but the same fault can leave a client stuck. `href` opens that run. */
+  | { readonly kind: 'stuck'; readonly href: string }
   /** The question makes no sense here, and `why` is a sentence. */
   | { readonly kind: 'senseless'; readonly why: string };
 

@@ -30,7 +30,7 @@ import {
   replay,
   USUAL,
 } from '#lib/lock/index.ts';
-import { markOf, rowFor } from '#lib/node/course/matrix/answers.ts';
+import { markOf, rowFor, rowsFor } from '#lib/node/course/matrix/answers.ts';
 import { knownAnswer } from '#lib/node/course/matrix/verdicts.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
@@ -88,6 +88,36 @@ test('every property that is asked has a page of its own', () => {
   expect(questions.map(({ id }) => id)).toEqual([...ASKED]);
   expect(questions.map(({ id }) => id)).toContain(first);
   expect(new Set(ASKED.map(addressOf)).size).toBe(ASKED.length);
+});
+
+describe('the view that the matrix opens on', () => {
+  const rows = sorted(rowsFor(first), usualView);
+  const rejected = [
+    'none',
+    'mutex',
+    'redis-no-expiry',
+    'zookeeper-orphan',
+    'sql-pooled',
+    'sql-no-detection',
+    'semaphore',
+  ];
+  const rowOf = (id) => rows.find(({ lock }) => lock === id);
+  const hasOnlyTicks = (line) => !sharedWhy(line) && line.every(({ kind }) => kind === 'holds' || kind === 'senseless');
+
+  test('has the rejected answers last, and none of them has a line of only ticks', () => {
+    expect(rows.slice(-rejected.length).map(({ lock }) => lock)).toEqual(rejected);
+    expect(rejected.filter((id) => [rowOf(id).off, rowOf(id).on].some(hasOnlyTicks))).toEqual([]);
+    expect([rowOf('sql').off, rowOf('etcd').on, rowOf('zookeeper').on].every(hasOnlyTicks)).toBe(true);
+  });
+
+  test('says “stuck” only where no write is lost, and links to the run in which a client is stuck', () => {
+    for (const { lock, off } of ['mutex', 'sql-pooled'].map(rowOf)) {
+      const kinds = off.map(({ kind }) => (kind === 'stuck' ? 'holds' : kind));
+      expect(kinds).toEqual(rowFor(lock, 'no-lost-update').off.map(({ kind }) => kind));
+    }
+    const crash = MATRIX_FAULTS.indexOf('holder crash');
+    expect(rowOf('mutex').off[crash]).toEqual({ ...rowFor('mutex', 'nobody-stuck').off[crash], kind: 'stuck' });
+  });
 });
 
 const anyMark: fc.Arbitrary<CellMark> = fc.oneof(

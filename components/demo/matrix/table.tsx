@@ -1,6 +1,6 @@
 'use client';
-// The matrix of one property as a table of ticks and crosses. Without JavaScript the whole table is shown in the order
-// of the course. With it, the reader chooses fencing and order, and the address changes with them.
+// The matrix of one property as a table of ticks and crosses. Without JavaScript the whole table is shown in its default
+// order. With it, the reader chooses fencing and order, and the address changes with them.
 import Link from 'next/link';
 import { useCallback, useEffect, useId, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
@@ -41,8 +41,14 @@ export function MatrixTable({ property, rows, troubles }: MatrixProps) {
       <Properties property={property} search={searchOf(view)} />
       <p className="mb-3 max-w-[42rem] font-serif text-xl leading-snug text-pretty">{takeaway}</p>
       <p className="mb-5 text-sm text-muted">
-        <Sign kind="holds" /> holds. <Sign kind="broken" /> broken: {failure}. A dash: does not apply. Select a mark to
-        see its experiment. <a href="#guide">How to read the table</a>.
+        <Sign kind="holds" /> holds. <Sign kind="broken" /> broken: {failure}.{' '}
+        {rows.some(({ off }) => off.some(({ kind }) => kind === 'stuck')) && (
+          <>
+            <Sign kind="stuck" />
+            <span className="sr-only">Stuck</span>: holds, but a client can be left waiting.{' '}
+          </>
+        )}
+        A dash: does not apply. Select a mark to see its experiment. <a href="#guide">How to read the table</a>.
       </p>
       <Choosers view={view} look={look} troubles={troubles} />
       <details className="mb-6 border-y border-line sm:hidden">
@@ -200,7 +206,7 @@ function orderWords(order: Order, troubles: readonly string[]): string {
 /** Eight columns fit a phone only with their names on end. */
 const upright = 'max-lg:rotate-180 max-lg:whitespace-nowrap max-lg:[writing-mode:vertical-rl]';
 
-/** A column head sorts by its column. A second press restores the order of the course. */
+/** A column head sorts by its column. A second press restores the default order. */
 function Head({ order, view, look, children }: Looking & { order: Order; children: string }) {
   const on = view.order === order;
   const sort = order === 'name' ? 'ascending' : 'descending';
@@ -329,7 +335,7 @@ function Cell({ mark, label }: { mark: CellMark; label: string }) {
       <a
         href={mark.href}
         aria-label={`${mark.kind}: ${label}`}
-        className={`flex min-h-11 items-center justify-center border border-transparent bg-clip-padding text-lg no-underline hover:border-ink sm:min-h-9 ${mark.kind === 'broken' ? 'bg-broken-soft' : ''}`}
+        className={`flex min-h-11 items-center justify-center border border-transparent bg-clip-padding text-lg no-underline hover:border-ink sm:min-h-9 ${mark.kind === 'broken' || mark.kind === 'stuck' ? 'bg-broken-soft' : ''}`}
       >
         <Sign kind={mark.kind} />
       </a>
@@ -340,6 +346,7 @@ function Cell({ mark, label }: { mark: CellMark; label: string }) {
 const signs = {
   holds: { sign: '✓', look: 'text-held' },
   broken: { sign: '✗', look: 'text-broken' },
+  stuck: { sign: 'stuck', look: 'text-xs tracking-tight text-broken' },
   unknown: { sign: '?', look: 'text-muted' },
 };
 

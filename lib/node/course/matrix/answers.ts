@@ -1,11 +1,31 @@
 // The rows of the matrix for one property.
 import { experimentLink } from '#lib/demo/choices-url.ts';
 import type { CellMark, MatrixLine } from '#lib/demo/matrix-cell.ts';
-import { type CellResult, cells, matrixRows, type PropertyId } from '#lib/lock/index.ts';
+import { type CellResult, cells, MATRIX_FAULTS, matrixRows, type PropertyId } from '#lib/lock/index.ts';
 import { knownAnswer } from './verdicts.ts';
 
-export const rowsFor = (property: PropertyId): readonly MatrixLine[] =>
-  matrixRows().map(({ row }) => rowFor(row, property));
+/**
+ * A lock that is never freed loses no write and has no second holder, so it would look best. Its cells say that clients
+ * are stuck, and it comes last, with the locks that fail without any fault.
+ */
+export function rowsFor(property: PropertyId): readonly MatrixLine[] {
+  const rows = matrixRows().map(({ row }) => rowFor(row, property));
+  if (property === 'nobody-stuck') return rows;
+  return rows.map(withStuckCells).sort((one, other) => Number(isUnusable(one)) - Number(isUnusable(other)));
+}
+
+const isUnusable = ({ off }: MatrixLine): boolean =>
+  off[MATRIX_FAULTS.indexOf('no fault')]?.kind === 'broken' || off.some(({ kind }) => kind === 'stuck');
+
+function withStuckCells(row: MatrixLine): MatrixLine {
+  const waits = rowFor(row.lock, 'nobody-stuck');
+  const marksOf = (fencing: 'off' | 'on'): readonly CellMark[] =>
+    row[fencing].map((mark, column) => {
+      const wait = waits[fencing][column];
+      return mark.kind === 'holds' && wait?.kind === 'broken' ? { kind: 'stuck', href: wait.href } : mark;
+    });
+  return { ...row, off: marksOf('off'), on: marksOf('on') };
+}
 
 /** One row. Exported for the tests. */
 export function rowFor(name: string, property: PropertyId): MatrixLine {
