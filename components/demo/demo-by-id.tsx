@@ -1,14 +1,14 @@
 // A demo in a lesson. The server draws the story of its run, so the page needs no engine.
-import Link from 'next/link';
 import type { ReactNode } from 'react';
-import { moreClass } from '#components/story/story-figure.tsx';
 import { mainLessons } from '#content/path.ts';
 import { asToldIn } from '#content/scenarios/catalogue/scenes.ts';
 import { scenarioById } from '#content/scenarios/index.ts';
+import { replayOf } from '#lib/demo/replay.ts';
 import { storyOf, storyWithWrites } from '#lib/demo/story.ts';
 import { pose } from '#lib/quiz/prediction.ts';
 import { DemoStoryFigure } from './demo-story.tsx';
 import { AskFirst } from './prediction.tsx';
+import { ReplayFigure } from './replay/replay-figure.tsx';
 
 export type DemoProps = {
   readonly id: string;
@@ -29,17 +29,17 @@ export function Demo({
   if (!demo) return <p>There is no demo called “{id}”.</p>;
   const scenario = asToldIn(lesson, demo);
   const story = predict === 'final-value' ? storyWithWrites(scenario) : storyOf(scenario);
-  // A chapter has its live demo instead.
-  const more = !mainLessons.includes(lesson) && (
-    <Link href={`/demos/${id}`} prefetch={false} data-whole-lesson="" className={moreClass}>
-      Step through it<span className="sr-only">: {scenario.title}</span>
-    </Link>
-  );
+  // A chapter has its live demo instead, and a crowd's picture has no steps.
+  const isStill = mainLessons.includes(lesson) || story.tickets;
   const told = (
     <div className="*:not-first:mt-[1.1em] [&>.claim]:block">
       <div data-demo-story="" className="clear-right min-[70rem]:w-[44rem]">
         <p className="mb-2 font-sans text-base font-semibold">{scenario.title}</p>
-        <DemoStoryFigure story={story} happened={scenario.point} more={more} />
+        {isStill ? (
+          <DemoStoryFigure story={story} happened={scenario.point} />
+        ) : (
+          <ReplayFigure replay={replayOf(scenario, story.picture)} />
+        )}
       </div>
       {children}
     </div>

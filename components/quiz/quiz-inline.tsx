@@ -1,8 +1,7 @@
 'use client';
 // One question of a lesson. The page judges the answer at once and explains every option; the answer is saved in the
 // background.
-import Link from 'next/link';
-import { useEffect, useId, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useId, useRef, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { useTask } from '#components/ui/lesson-screen.ts';
 import { pressOnce } from '#components/ui/press-once.ts';
@@ -15,7 +14,8 @@ import { askForAnswer, firstControl } from './ask-for-answer.ts';
 import { QuestionFrame } from './question-frame.tsx';
 import { saveAnswer } from './save-answer.ts';
 
-export function QuizInline({ quiz, lesson }: { quiz: Quiz; lesson: string }) {
+/** `children` show once it is answered. */
+export function QuizInline({ quiz, lesson, children }: { quiz: Quiz; lesson: string; children?: ReactNode }) {
   const me = useMe(lesson);
   const savedAnswer = me?.answers.find((answer) => answer.quizId === quiz.id)?.given;
   const [chosen, setChosen] = useState<QuizResponse | null>(null);
@@ -93,13 +93,9 @@ export function QuizInline({ quiz, lesson }: { quiz: Quiz; lesson: string }) {
         )}
       </div>
       {answer !== null && (
-        <p
-          role="status"
-          data-whole-lesson=""
-          className="mt-3 flex min-h-9 flex-wrap items-center gap-x-5 pointer-coarse:min-h-11"
-        >
-          {quiz.kind === 'predict' && quiz.demo && <Link href={`/demos/${quiz.demo}`}>Run it and see</Link>}
-        </p>
+        <div data-whole-lesson="" className="mt-3 min-h-9 pointer-coarse:min-h-11">
+          {children}
+        </div>
       )}
     </QuestionFrame>
   );

@@ -21,6 +21,7 @@ import { aboutLesson } from '#lib/cards/note.ts';
 import { backingOf } from '#lib/node/course/backing.ts';
 import { puzzlesOfLesson } from '#lib/node/course/lesson-puzzles.ts';
 import { allLessons, lessonBySlug } from '#lib/node/course/lessons.ts';
+import { markClaims } from '#lib/node/course/mdx/mark-claims.ts';
 import { render } from '#lib/node/course/mdx/mdx.ts';
 import { minutesAt } from '#lib/node/course/mdx/minutes.ts';
 import { screensOf } from '#lib/node/course/mdx/screens.ts';
@@ -54,7 +55,7 @@ export default async function LessonPage({ params }: Props) {
   const chapter = chapters.find((one) => one.lesson === lesson.slug);
   const question = questionById(chapter?.question ?? chapter?.related ?? '');
   const screens = screensOf(lesson.tree);
-  const Body = await render(lesson.body, wrapScreens(screens));
+  const Body = await render(lesson.body, wrapScreens(screens), markClaims);
   return (
     <article data-lesson="" data-early-press="" className="page relative min-[70rem]:max-w-[72rem] min-[70rem]:px-72">
       <PageHeader

@@ -1,11 +1,11 @@
 // Steps through a run that breaks the code: the picture, the line that each client is on, and one sentence.
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { StepSentence } from '#components/story/step-sentence.tsx';
 import { StoryPicture } from '#components/story/story-picture.tsx';
 import { Button } from '#components/ui/button.tsx';
-import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Heading } from '#components/ui/screen.tsx';
 import { isShortcut, keyOf } from '#components/ui/shortcut.ts';
-import type { BrokenRun, ViolatedFinding } from '#lib/code/question.ts';
+import type { ViolatedFinding } from '#lib/code/question.ts';
 import { guaranteeWords } from '#lib/code/verdict/guarantee-words.ts';
 import type { Lines } from '../listing/tokens.ts';
 import { RunningCode } from './running-code.tsx';
@@ -50,7 +50,7 @@ export function RunScreen({ violation: { guarantee, run }, lines, leave }: Props
         <StoryPicture story={run.story} until={run.frames[at]?.until} />
         <RunningCode lines={lines} frame={run.frames[at]} />
         <div className="min-w-0 pt-2">
-          <Sentence run={run} at={at} />
+          <StepSentence steps={run.frames} at={at} isBroken />
           <div ref={buttons} className="flex items-center gap-2 py-2">
             <Button aria-disabled={at === 0} className="min-h-13" onClick={() => move(-1)}>
               Back
@@ -79,26 +79,5 @@ export function RunScreen({ violation: { guarantee, run }, lines, leave }: Props
         </div>
       </div>
     </>
-  );
-}
-
-/** All sentences share one cell, so that the buttons below stay where they are. */
-function Sentence({ run: { frames }, at }: { run: BrokenRun; at: number }): ReactNode {
-  const cell = 'col-start-1 row-start-1 border-l-[3px] pl-3 font-medium';
-  return (
-    <div className="grid">
-      {frames.map(({ words }, place) => (
-        <p key={place} aria-hidden="true" className={`${cell} invisible`}>
-          <InlineCode text={words} />
-        </p>
-      ))}
-      <p
-        role="status"
-        data-frame={at}
-        className={`${cell} ${at === frames.length - 1 ? 'border-broken' : 'border-line'}`}
-      >
-        <InlineCode text={frames[at]?.words ?? ''} />
-      </p>
-    </div>
   );
 }

@@ -32,12 +32,6 @@ export function CardInline({ card, isGraded = false, children }: CardProps): Rea
       </summary>
       <p tabIndex={-1} className="mt-2 pl-[1.125rem] outline-none">
         <InlineCode text={card.answer} />
-        {card.demo && (
-          <span data-whole-lesson="">
-            {' '}
-            <a href={`/demos/${card.demo}`}>See it run</a>.
-          </span>
-        )}
       </p>
     </>
   );

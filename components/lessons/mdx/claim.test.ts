@@ -1,50 +1,92 @@
-// Every claim of the course links to the demo that shows it, and a claim that something can break links to the moment
-// of the break.
+// The run that plays under a claim shows that claim, and no lesson sends its reader away to see a run.
+// @module-tag slow
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, test } from 'vitest';
-import { firstState } from '#components/demo/player/use-demo.ts';
+import { mainLessons } from '#content/path.ts';
+import { asToldIn } from '#content/scenarios/catalogue/scenes.ts';
 import { scenarioById } from '#content/scenarios/index.ts';
-import { fromQuery } from '#lib/demo/demo-url.ts';
+import { firstTrace } from '#lib/demo/trace-of.ts';
 import { compile } from '#lib/lock/index.ts';
+import { replayIn } from '#lib/node/course/lesson-replay.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
-import { addressOfClaim, Claim } from './claim.tsx';
+import { markClaims, markedClaims } from '#lib/node/course/mdx/mark-claims.ts';
+import { attributes, render } from '#lib/node/course/mdx/mdx.ts';
+import { layoutFaults } from '#lib/story/story.fixture.ts';
+import { registry } from './registry.tsx';
 
-const claims = allLessons().flatMap(({ slug, claims: made }) => made.map((claim) => ({ ...claim, slug })));
-
-test('the course makes claims', () => {
-  expect(claims.length).toBeGreaterThan(20);
+const lessons = allLessons();
+const claims = lessons.flatMap(({ slug, claims: made }) => made.map((claim) => ({ ...claim, slug })));
+const marked = lessons.flatMap(({ slug, tree }) => markedClaims(tree).map((node) => ({ ...attributes(node), slug })));
+const played = lessons.flatMap(({ slug, cards, quizzes }) => {
+  const ids = [
+    ...marked.flatMap((claim) => (claim.slug === slug ? claim.scenario : [])),
+    ...[...cards, ...quizzes.filter(({ kind }) => kind === 'predict')].flatMap(({ demo }) => demo ?? []),
+  ];
+  return [...new Set(ids)].map((id) => [slug, id]);
 });
 
-describe.each(claims)('$slug: $scenario, $property is $is', ({ scenario: id, property, is }) => {
-  const [path = '', query = ''] = addressOfClaim(id, property).split('?');
-  const demo = scenarioById(path.replace('/demos/', ''));
+test('the course has claims with a mark, and claims that a demo shows', () => {
+  expect(marked.length).toBeGreaterThan(20);
+  expect(claims.length - marked.length).toBeGreaterThan(20);
+});
 
-  test('links to a demo that expects the same', () => {
-    expect(path).toBe(`/demos/${id}`);
-    expect(demo?.expect[property]).toBe(is);
+test.each(claims)('$slug: in the run of $scenario, $property is $is', ({ slug, scenario: id, property, is }) => {
+  const scenario = asToldIn(slug, scenarioById(id));
+  const { broken, steps } = firstTrace(compile(scenario));
+  expect(scenario.expect[property]).toBe(is);
+  expect(broken.includes(property)).toBe(is === 'violated');
+  // A guarantee that holds in a calm run would show nothing.
+  const hasFault = scenario.words?.lateClock || steps.some(({ move }) => move.kind === 'fault');
+  if (is === 'holds' && scenario.faults.length > 0) expect(hasFault).toBe(true);
+});
+
+test.each(marked)('$slug: the picture of $scenario is red only if $property breaks', ({ slug, scenario, is }) => {
+  expect(replayIn(slug, scenario).picture.ending.isBroken).toBe(is === 'violated');
+});
+
+describe.each(played)('in %s, the run of %s', (slug, id) => {
+  test('opens on something to see, only grows, and ends whole on its point', () => {
+    const { picture, steps } = replayIn(slug, id);
+    const shares = steps.map(({ until }) => until);
+    const starts = [...picture.bars.map(({ from }) => from), ...picture.labels.map(({ since }) => since)];
+    expect(Math.min(...starts)).toBeLessThan(shares[0]);
+    expect(shares).toEqual(shares.toSorted((one, two) => one - two));
+    expect(steps.at(-1)).toEqual({ words: asToldIn(slug, scenarioById(id)).point, until: 1 });
   });
 
-  test('opens at the break, if there is one', () => {
-    if (!demo || is === 'holds') return;
-    const system = compile(demo);
-    const place = fromQuery(system, Object.fromEntries(new URLSearchParams(query)));
-    const shown = place.kind === 'place' ? place : firstState(system);
-    const broken = shown.trace.violations.find((violation) => violation.property === property);
-    expect(shown.cursor).toBe((broken?.step ?? Number.NaN) + 1);
+  test('fits a phone, and in a chapter has no bare counter or name of the engine', () => {
+    const replay = replayIn(slug, id);
+    expect(layoutFaults(replay.picture)).toEqual([]);
+    if (mainLessons.includes(slug)) expect(JSON.stringify(replay)).not.toMatch(/counter:|value:|\br\d|alice|bob/);
   });
 });
+
+test('no lesson links to the page of a scripted run', () => {
+  const ids = lessons.flatMap(({ body }) => [...body.matchAll(/\]\(\/demos\/([\w-]+)/g)].map(([, id]) => id));
+  expect(ids.filter((id) => scenarioById(id))).toEqual([]);
+});
+
+const claim = '<Claim scenario="pause-no-fence" property="no-lost-update" is="violated">It is lost.</Claim>';
+const demo = '<Demo id="pause-no-fence" />';
+const fold = (text: string): string => `<Depth level="staff">\n\n### More\n\n${text}\n\n</Depth>`;
 
 test.each([
-  ['zookeeper-pause', 'violated', true],
-  ['zookeeper-failover', 'holds', false],
-] as const)('the verdict on %s is a link, and is red only if the guarantee breaks', (scenario, is, isRed) => {
-  const claim = createElement(Claim, { scenario, property: 'no-lost-update', is, verdict: true }, 'Outcome');
-  const html = renderToStaticMarkup(claim);
-  expect(html).toMatch(/^<a [^>]+>Outcome<\/a>$/);
-  expect(html.includes('text-broken')).toBe(isRed);
+  ['in a paragraph', `So: ${claim}`, true],
+  ['in a list', `- So: ${claim}`, true],
+  ['in a table', `| A |\n| - |\n| ${claim} |`, true],
+  ['that a live demo shows', claim.replace('<Claim', '<Claim shown'), false],
+  ['before its demo', `${claim}\n\n${demo}`, false],
+  ['in a fold below its demo', `${demo}\n\n${fold(claim)}`, false],
+  ['whose demo is in a fold', `${claim}\n\n${fold(demo)}`, true],
+  ['whose demo is in another section', `${demo}\n\n## Next\n\n${claim}`, true],
+])('a claim %s has a mark only if it needs one', async (_, body, hasMark) => {
+  const { Claim, ReplayBelow } = registry(lessons[0]);
+  const components = { Claim, ReplayBelow, Demo: 'figure', Depth: 'details' };
+  const html = renderToStaticMarkup(createElement(await render(body, markClaims), { components }));
+  expect(html.includes('aria-label="Play the run: ')).toBe(hasMark);
 });
 
 test('a claim about an unknown demo stops the build with its name', () => {
-  expect(() => addressOfClaim('pause-with-luck', 'one-believer')).toThrow('“pause-with-luck”');
+  expect(() => replayIn('fencing', 'pause-with-luck')).toThrow('“pause-with-luck”');
 });

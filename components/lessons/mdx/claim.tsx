@@ -1,47 +1,40 @@
-// A sentence that the tests have checked by searching all schedules of a scenario. It links to the demo.
-import Link from 'next/link';
+// A sentence that the tests have checked by searching all schedules of a scenario. Its mark plays one of them.
 import type { ReactNode } from 'react';
-import { scenarioById } from '#content/scenarios/index.ts';
-import { firstTrace } from '#lib/demo/trace-of.ts';
-import { compile, type PropertyId } from '#lib/lock/index.ts';
+import { ReplayButton } from '#components/demo/replay/replay-below.tsx';
+import type { Replay } from '#lib/demo/replay.ts';
+import { replayIn } from '#lib/node/course/lesson-replay.ts';
 import type { LessonClaim } from '#lib/node/course/schema.ts';
 
-/**
- * The address of the demo that shows a claim, at the moment of the break if there is one. A claim that names an unknown
- * scenario stops the build.
- */
-export function addressOfClaim(id: string, property: PropertyId): string {
-  const scenario = scenarioById(id);
-  if (!scenario) throw new Error(`a claim names the scenario “${id}”, and there is none`);
-  const { violations } = firstTrace(compile(scenario));
-  const broken = violations.find((violation) => violation.property === property);
-  return broken ? `/demos/${id}?at=${broken.step + 1}` : `/demos/${id}`;
-}
+export type ClaimProps = Readonly<LessonClaim> & { readonly children?: ReactNode };
 
-type ClaimProps = Readonly<LessonClaim> & { readonly children?: ReactNode };
-
-export function Claim({ scenario, property, is, shown, verdict, children }: ClaimProps) {
-  const href = addressOfClaim(scenario, property);
-  if (shown) return <span className="claim">{children}</span>;
-  if (verdict) {
-    // Links are green, which would make a broken guarantee look like good news.
-    return (
-      <Link href={href} prefetch={false} className={is === 'violated' ? 'font-semibold text-broken' : undefined}>
-        {children}
-      </Link>
-    );
-  }
+export function Claim({ lesson, scenario, shown, children }: ClaimProps & { readonly lesson: string }): ReactNode {
   return (
     <span className="claim">
-      {children}{' '}
-      <Link
-        href={href}
-        prefetch={false}
-        data-whole-lesson=""
-        className="font-sans text-[0.8125rem] whitespace-nowrap print:hidden"
+      {children}
+      {!shown && <Mark replay={replayIn(lesson, scenario)} />}
+    </span>
+  );
+}
+
+/** Its target reaches back over the last word, clear of a cite that may follow. U+2060 keeps it on that word's line. */
+function Mark({ replay }: { readonly replay: Replay }): ReactNode {
+  return (
+    <span className="whitespace-nowrap select-none noscript:hidden print:hidden">
+      {'\u2060'}
+      <ReplayButton
+        replay={replay}
+        aria-label={`Play the run: ${replay.title}`}
+        title="Play the run"
+        className="group/mark relative -my-3.5 mr-0.5 -ml-5.5 inline-flex size-11 items-center justify-end align-middle text-accent outline-none!"
       >
-        See the demo
-      </Link>
+        <svg
+          viewBox="0 0 16 16"
+          aria-hidden="true"
+          className="mb-0.5 size-[1.0625rem] rounded-full border border-accent/60 outline-offset-2 outline-accent group-hover/mark:border-accent group-focus-visible/mark:outline-2 group-aria-expanded/mark:bg-accent group-aria-expanded/mark:text-paper"
+        >
+          <path d="M5.8 4.2v7.6L12 8z" fill="currentColor" />
+        </svg>
+      </ReplayButton>
     </span>
   );
 }

@@ -1,14 +1,19 @@
 // The cards and questions of a lesson. Those of its core show in place; the others are folded at its end.
+
+import type { ReactNode } from 'react';
 import { CardBacking } from '#components/cards/card-backing.tsx';
 import { LazyNote } from '#components/cards/lazy-note.tsx';
+import { ReplayBelow, ReplayButton } from '#components/demo/replay/replay-below.tsx';
 import { Picture } from '#components/diagram/picture.tsx';
 import { QuizInline } from '#components/quiz/quiz-inline.tsx';
 import { TraceInLesson } from '#components/quiz/trace-in-lesson.tsx';
+import { moreClass } from '#components/story/story-figure.tsx';
 import { Fold } from '#components/ui/fold.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import type { Backing } from '#lib/cards/backing.ts';
 import type { Card } from '#lib/cards/card.ts';
 import { aboutCard } from '#lib/cards/note.ts';
+import { replayIn } from '#lib/node/course/lesson-replay.ts';
 import type { Quiz } from '#lib/quiz/quiz.ts';
 import { CardInline, type CardProps } from './card-inline.tsx';
 
@@ -33,10 +38,21 @@ export function RecallCard(props: CardProps) {
   );
 }
 
+function SeeItRun({ lesson, demo }: { lesson: string; demo: string }): ReactNode {
+  return (
+    <ReplayBelow>
+      <ReplayButton replay={replayIn(lesson, demo)} className={`${moreClass} noscript:hidden`}>
+        See it run
+      </ReplayButton>
+    </ReplayBelow>
+  );
+}
+
 export function LessonCard({ card, lesson }: { card: Card; lesson: Exercises }) {
   const backing = lesson.backing?.(card);
   return (
     <RecallCard card={card} isGraded={card.core === true}>
+      {card.demo && <SeeItRun lesson={lesson.slug} demo={card.demo} />}
       {backing && <CardBacking {...backing} />}
       <LazyNote about={aboutCard(card.id)} />
     </RecallCard>
@@ -44,12 +60,17 @@ export function LessonCard({ card, lesson }: { card: Card; lesson: Exercises }) 
 }
 
 export function LessonQuiz({ quiz, lesson }: { quiz: Quiz; lesson: Exercises }) {
-  const Question = quiz.kind === 'trace' ? TraceInLesson : QuizInline;
   const [firstCase, secondCase] = lesson.quizzes.filter(({ pair }) => pair);
   return (
     <>
       {firstCase && quiz === secondCase && <FirstCase quiz={firstCase} />}
-      <Question quiz={quiz} lesson={lesson.slug} />
+      {quiz.kind === 'trace' ? (
+        <TraceInLesson quiz={quiz} lesson={lesson.slug} />
+      ) : (
+        <QuizInline quiz={quiz} lesson={lesson.slug}>
+          {quiz.kind === 'predict' && quiz.demo && <SeeItRun lesson={lesson.slug} demo={quiz.demo} />}
+        </QuizInline>
+      )}
     </>
   );
 }

@@ -2,6 +2,7 @@
 // looked up in its data.
 import { Children, type ComponentType, type ReactNode } from 'react';
 import { Demo, type DemoProps } from '#components/demo/demo-by-id.tsx';
+import { ReplayBelow } from '#components/demo/replay/replay-below.tsx';
 import { Figure } from '#components/diagram/figure.tsx';
 import { Cite, CiteNotes } from '#components/sources/cite.tsx';
 import { sourceByKey } from '#content/sources.ts';
@@ -9,7 +10,7 @@ import type { Depth } from '#lib/cards/card.ts';
 import { lessonFigure } from '#lib/node/course/diagrams/drawings.ts';
 import { ChapterDemo } from './chapter-demo.tsx';
 import { ChapterTry, figureOf } from './chapter-try.tsx';
-import { Claim } from './claim.tsx';
+import { Claim, type ClaimProps } from './claim.tsx';
 import { DepthPassage } from './depth-passage.tsx';
 import { type Exercises, LessonCard, LessonQuiz } from './exercises.tsx';
 import { SectionHead, Subheading } from './headings.tsx';
@@ -58,7 +59,8 @@ export function registry(parts: LessonParts): Record<string, ComponentType<never
     SayThis,
     DontSay,
     Depth: DepthFold,
-    Claim,
+    Claim: (props: ClaimProps) => <Claim {...props} lesson={parts.slug} />,
+    ReplayBelow,
     Demo: (props: DemoProps) => <Demo {...props} lesson={parts.slug} nth={nthOf(props.id, props.predict)} />,
     Diagram: ({ id }: { id: string }) => <Figure figure={lessonFigure(id)} />,
     Orders,

@@ -7,7 +7,7 @@ import { compile, replay } from '#lib/lock/index.ts';
 import { layoutFaults } from '#lib/story/story.fixture.ts';
 import { read } from '#lib/testing/sources.fixture.ts';
 import { scenarioById } from '../index.ts';
-import { asToldIn, scenes } from './scenes.ts';
+import { asToldIn, replayScenes, scenes } from './scenes.ts';
 
 function demosOf(slug) {
   const file = readdirSync('content/lessons').find((name) => name.slice(4) === `${slug}.mdx`);
@@ -47,7 +47,7 @@ test.each(mainLessons.flatMap((slug) => demosOf(slug).map((id) => [slug, id])))(
   },
 );
 
-test.each(Object.entries(scenes))('%s has scenes only for demos that exist', (_, own) => {
+test.each([scenes, replayScenes].flatMap(Object.entries))('%s has scenes only for demos that exist', (_, own) => {
   expect(Object.keys(own).filter((id) => !scenarioById(id))).toEqual([]);
 });
 

@@ -165,7 +165,85 @@ export const scenes: Readonly<Record<string, Readonly<Record<string, Scene>>>> =
   },
 };
 
+const twoBuyers = { r1: 'A', r2: 'B' };
+
+const lateReport: Scene = {
+  title: 'A holder that outlasts its lock',
+  point: 'A’s lock expires before A has finished, so both render the report, and A saves over B’s.',
+  words: { ...report, harm: { 'no-lost-update': 'rendered twice' } },
+};
+
+const upload: SceneWords = { store: 'Ann’s statement', balance: { start: 100, changes: [20, 50] } };
+
+/** For the runs of claims, cards and questions. Some fit only a demo's first run, so its own page uses none. */
+export const replayScenes: typeof scenes = {
+  sql: { 'deadlock-detected': { words: { keys: { alice: 'Ann', bob: 'Ben' } } } },
+  idempotency: { 'seat-14a-two': { names: twoBuyers, words: seat } },
+  redis: {
+    'worker-hangs': {
+      title: 'A watchdog for a render that hangs',
+      point: 'The watchdog renews the lock for as long as the render hangs. Here that is 5 min, but it has no limit.',
+      words: worker,
+    },
+    'safe-delete': { words: worker },
+    'pause-no-fence': lateReport,
+    'long-ttl': { words: report },
+  },
+  fencing: {
+    'pause-fence-writes': { words: statement },
+    'two-pauses-fence-writes': { words: statement },
+    'pause-fence-seal': { words: statement },
+  },
+  'use-cases': {
+    'seat-14a-two': { names: twoBuyers, words: seat },
+    'seat-14a-paused': { words: seat },
+    'charge-under-a-lock': { point: unrecordedCharge, words: charge },
+    'charge-with-key': { words: charge },
+    'two-leaders': scenes['leader-election']!['two-leaders']!,
+    'rate-limit-race': { words: { reads: 'reads 41', writes: 'writes 42', tally: ['41', '42', 'still 42'] } },
+    'queue-one-consumer': { words: { tally: ['41', '42', '43'] } },
+    'slow-upload': { words: upload },
+    'file-if-match': { words: upload },
+  },
+  'trade-offs': {
+    'crash-holder': { words: statement },
+    'redlock-restart': { words: statement },
+    'database-transaction': { words: statement },
+  },
+  'common-mistakes': {
+    'no-expiry': { words: report },
+    'blind-delete': { words: report },
+    'safe-delete': { words: worker },
+    'failover-forgets': {
+      point: 'The replica never received A’s lock, so it grants the lock again, and both workers render the report.',
+      words: { ...lateReport.words, servers: ['primary', 'replica'] },
+    },
+    'etcd-pause': {
+      title: 'A heartbeat freezes with its holder',
+      point: 'A’s heartbeat stops too, so its lease expires. Then A wakes up and saves over B’s total.',
+      words: statement,
+    },
+    'pause-no-fence': { words: statement },
+    'seat-14a-conditional': { words: seat },
+    'seat-14a-locked-two': { names: twoBuyers, words: seat },
+    'charge-under-a-lock': { point: unrecordedCharge, words: charge },
+  },
+  leases: {
+    'crash-holder': {
+      point: 'A crashes before it has saved anything, and a dead holder overwrites nothing, so B’s update stands.',
+      words: statement,
+    },
+  },
+  queues: {
+    'two-leaders': {
+      title: 'Two consumers of one shard',
+      point: 'The queue has given A’s shard to B, but the store checks nothing and accepts A’s stale write.',
+      words: { client: 'consumer', lock: 'lock on the shard' },
+    },
+  },
+};
+
 export function asToldIn(lesson: string, scenario: Scenario): Scenario {
-  const scene = scenes[lesson]?.[scenario.id];
+  const scene = replayScenes[lesson]?.[scenario.id] ?? scenes[lesson]?.[scenario.id];
   return scene ? inScene(scenario, scene) : scenario;
 }

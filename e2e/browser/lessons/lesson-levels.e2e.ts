@@ -56,14 +56,13 @@ test('a link opens the fold that it leads into', async ({ page }) => {
 test('going back returns to the fold that the reader had opened', async ({ page }) => {
   await page.addInitScript(() => localStorage.setItem('fencepost-depth', 'mid'));
   await page.goto('/lessons/redis-client');
-  const withDemo = page.locator('[data-passage=senior]:has([data-demo])').first();
-  await hydrated(withDemo);
-  await withDemo.locator('> summary').click();
-  // The claim explains a prediction, so it shows only after that.
-  await withDemo.locator('[data-demo] summary').first().click();
-  const link = withDemo.locator('.claim a').first();
+  const away = '> .blocks > p a[href^="/lessons/"]';
+  const withLink = page.locator(`[data-passage=senior]:has(${away})`).first();
+  await hydrated(withLink);
+  await withLink.locator('> summary').click();
+  const link = withLink.locator(away).first();
   await link.click();
-  await expect(page).toHaveURL(/\/demos\//);
+  await expect(page).not.toHaveURL(/redis-client/);
   await page.goBack();
   await expect(link).toBeInViewport();
 });

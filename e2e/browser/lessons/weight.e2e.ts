@@ -74,13 +74,11 @@ test('a lesson with three demos ships at most 45 kB of JavaScript beyond the fra
 test.describe('without script', () => {
   test.use({ javaScriptEnabled: false });
 
-  test('a lesson shows the story of a demo, which leads to its own page', async ({ page }) => {
+  test('a lesson shows the story of a demo, and no button to play it', async ({ page }) => {
     await page.goto(lesson);
     const demo = page.locator('[data-demo=token-again]');
     await demo.getByText('Skip the prediction').click();
     await expect(demo.getByRole('img', { name: /redis1|primary|replica/i })).toBeVisible();
-    await demo.getByRole('link', { name: /^Step through it/ }).click();
-    await expect(page).toHaveURL(/\/demos\//);
-    await expect(page.locator('[data-story]')).toBeVisible();
+    await expect(demo.getByRole('button', { name: /^Play/ })).toHaveCount(0);
   });
 });

@@ -45,13 +45,13 @@ export function parse(body: string): MdxNode {
 }
 
 /**
- * Evaluates a body written by the course's authors (never by a user: MDX can run code). `wrap` changes its tree first.
+ * Evaluates a body written by the course's authors (never by a user: MDX can run code). `wraps` change its tree first.
  */
 export async function render(
   body: string,
-  wrap?: (root: MdxNode) => void,
+  ...wraps: readonly ((root: MdxNode) => void)[]
 ): Promise<ComponentType<{ components: MdxComponents }>> {
-  const plugins = [() => wrap, ...remarkPlugins];
+  const plugins = [...wraps.map((wrap) => () => wrap), ...remarkPlugins];
   const { default: Body } = await evaluate(body, { ...runtime, remarkPlugins: plugins, rehypePlugins });
   return Body as ComponentType<{ components: MdxComponents }>;
 }

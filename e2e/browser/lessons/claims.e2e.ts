@@ -1,0 +1,24 @@
+// A claim's run plays in its lesson.
+import { expect } from '@playwright/test';
+import { hydrated } from '../../support/scripts.ts';
+import { test } from '../../support/test.ts';
+
+test('a claim plays below its paragraph, by keyboard and without a network', async ({ page, context }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('/lessons/use-cases');
+  const mark = page.getByRole('button', { name: 'Play the run: Seat 14A, two requests' });
+  const run = page.getByRole('region', { name: /^The run: Seat 14A/ });
+  await hydrated(mark);
+  await context.setOffline(true);
+  await mark.press('Enter');
+  await expect(run).toBeFocused();
+  await expect(run.getByRole('status')).toHaveText('A sees that the seat is free.');
+  await page.keyboard.press('Tab');
+  for (let step = 0; step < 4; step += 1) await page.keyboard.press('Enter');
+  await expect(run.getByRole('status')).toContainText('sold twice');
+  await expect(run.getByRole('img')).toContainText('2 tickets');
+  await expect(run.getByRole('button', { name: 'Replay' })).toBeFocused();
+  await page.keyboard.press('Escape');
+  await expect(run).toHaveCount(0);
+  await expect(mark).toBeFocused();
+});
