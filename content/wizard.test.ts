@@ -7,9 +7,8 @@ import { flipOf } from '#lib/wizard/flip.ts';
 import { choicesOn, meets } from '#lib/wizard/given.ts';
 import type { Answers, Condition, Simpler } from '#lib/wizard/tree.ts';
 import { lookAhead, verdictOn, walk } from '#lib/wizard/walk.ts';
-import { scenarioById } from './scenarios/index.ts';
 import { sources } from './sources.ts';
-import { designOfAdvice } from './wizard/designs.ts';
+import { designOfAdvice } from './wizard/designs.fixture.ts';
 import { type End, ends, outcomeOf } from './wizard/ends.fixture.ts';
 import { wizard } from './wizard.ts';
 
@@ -322,7 +321,6 @@ describe('what the wizard says', () => {
     one.because,
     one.watch,
     one.cost,
-    one.demo.shows,
     ...one.alternatives.map((it) => it.when),
     ...Object.values(one.verdicts).flatMap((of) => Object.values(of).map((it) => it.why)),
   ]);
@@ -371,8 +369,7 @@ describe('what the wizard says', () => {
   it('ends its sentences, and does not shout', () => {
     for (const text of texts) expect(text).not.toMatch(/!|\s$|\.\.$/);
     for (const one of variants) {
-      for (const text of [one.say, one.detail, one.because, one.watch, one.cost, one.demo.shows])
-        expect(text).toMatch(/[.?]$/);
+      for (const text of [one.say, one.detail, one.because, one.watch, one.cost]) expect(text).toMatch(/[.?]$/);
     }
   });
 
@@ -407,10 +404,6 @@ describe('what the wizard says', () => {
       expect(one.cites.length).toBeGreaterThan(0);
       for (const key of one.cites) expect(keys, one.id).toContain(key);
     }
-  });
-
-  it('runs demos that exist', () => {
-    for (const one of variants) expect(scenarioById(one.demo.id)?.id, one.id).toBe(one.demo.id);
   });
 
   it('gives every TTL a heartbeat', () => {

@@ -1,7 +1,7 @@
 // What the wizard hands to the template passes there, or is asked for the blanks that it lacks. The test is in this
 // folder because wizard and practice do not import each other.
 import { describe, expect, it } from 'vitest';
-import { designOfAdvice } from '#content/wizard/designs.ts';
+import { designOfAdvice } from '#content/wizard/designs.fixture.ts';
 import { ends as allEnds } from '#content/wizard/ends.fixture.ts';
 import { wizard } from '#content/wizard.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
@@ -37,7 +37,7 @@ describe.each(links)('$name', (link) => {
     expect(verdictOfBlanks(completed(...handedOver(link, level))).isMet).toBe(true);
   });
 
-  it('names ways that exist, and opens with no other design than the wizard shows', () => {
+  it('names ways that exist, and opens with no other design than the wizard advises', () => {
     const [template, choices] = handedOver(link, 'staff');
     for (const [point, way] of Object.entries(link.blanks.ways ?? {}))
       expect(template.points.find(({ id }) => id === point)?.ways.map(({ id }) => id)).toContain(way);
@@ -51,12 +51,12 @@ describe.each(links)('$name', (link) => {
 
 it('the template asks for the lock again only where its question does not offer the advised one', () => {
   const asked = links.filter((link) => firstOpen(blanksOf(...handedOver(link, 'senior')))?.name === 'lock');
-  expect(asked.map(({ name }) => name).sort()).toEqual([
-    'home-region on cron',
-    'queue on cron',
-    'queue on leader',
-    'spanner on transfer',
-  ]);
+  expect(asked.map(({ name }) => name).sort()).toEqual(['queue on cron', 'queue on leader']);
+});
+
+it('a question about one database is never offered as the case of several regions that write', () => {
+  expect(ends.some(({ candidate }) => candidate.id === 'spanner')).toBe(false);
+  expect(ends.some(({ candidate, practice }) => candidate.id === 'home-region' && !practice.isSimilar)).toBe(false);
 });
 
 it.each([

@@ -1,6 +1,6 @@
 'use client';
 // The one screen for a design: a few choices change its diagram and its sentence together, and one button attacks it.
-// The wizard and a “fix it” puzzle each bring their own choices as data.
+// A “fix it” puzzle brings its choices as data.
 import { type ReactNode, useEffect, useRef } from 'react';
 import { Picture } from '#components/diagram/picture.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
@@ -22,10 +22,6 @@ type Props<State> = {
   readonly attack: AttackControl<AttackReport>;
   /** Why this design cannot be attacked. */
   readonly obstacle: string | null;
-  /** On a laptop, a run that breaks the design goes below both columns, at their full width. */
-  readonly hasWideRun?: boolean;
-  /** A short button beside the main one. */
-  readonly otherAction?: ReactNode;
   /** The main button once the design holds. */
   readonly onward: ReactNode;
   /** They follow the sentence and the buttons, so that the buttons cover no field on a wide screen. */
@@ -39,9 +35,10 @@ const statusWords: Partial<Record<AttackControl<unknown>['status'], string>> = {
 };
 
 export function DesignScreen<State>(props: Props<State>): ReactNode {
-  const { diagram, choices, onChoose, sentence, attack, obstacle, otherAction, onward, children } = props;
+  const { diagram, choices, onChoose, sentence, attack, obstacle, onward, children } = props;
   const { status, result, start, stop } = attack;
-  const isWide = props.hasWideRun && result?.run;
+  // On a laptop, a run that breaks the design goes below both columns, at their full width.
+  const isWide = result?.run;
   const line = useRef<HTMLParagraphElement>(null);
   const words = obstacle ?? statusWords[status];
   const press = (): void => {
@@ -85,10 +82,7 @@ export function DesignScreen<State>(props: Props<State>): ReactNode {
           {result?.verdict === 'holds' ? (
             onward
           ) : (
-            <>
-              <MainButton onClick={press}>{status === 'searching' ? 'Stop' : 'Attack this design'}</MainButton>
-              {otherAction}
-            </>
+            <MainButton onClick={press}>{status === 'searching' ? 'Stop' : 'Attack this design'}</MainButton>
           )}
         </Actions>
         {children}

@@ -53,7 +53,6 @@ export function RepairPlay({ puzzle, place, best, children }: Props): ReactNode 
         choices={choicesOfRepair(puzzle, picks)}
         onChoose={choose}
         attack={attack}
-        hasWideRun
         onward={<NextPuzzleButton place={place} />}
       >
         <RepairCost cost={cost} best={best} own={useBestResult(puzzle.id)} />

@@ -1,22 +1,23 @@
-// The recommendation: the sentence to say, the likely objection and the path that led here. An example to attack
-// follows, and the longer texts are folded below it.
+// The recommendation: the sentence to say, the likely objection and the path that led here. Its live demo follows,
+// if it has one, and the longer texts are folded below it.
 import Link from 'next/link';
 import type { ReactNode } from 'react';
+import { LazyLiveFigure } from '#components/demo/live/lazy-figure.ts';
 import { StepEnd } from '#components/plan/step-end.tsx';
 import { SourceList } from '#components/sources/cite.tsx';
-import { buttonClass } from '#components/ui/button.tsx';
 import { Fold } from '#components/ui/fold.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Actions, MainLink } from '#components/ui/screen.tsx';
+import { liveDemoOf } from '#content/live/index.ts';
 import { sourceByKey } from '#content/sources.ts';
+import { livePathOf } from '#lib/demo/live/address.ts';
+import { figureOf } from '#lib/demo/live/figure.ts';
 import { practiceHref, wizardHref } from '#lib/wizard/address.ts';
 import { flipOf } from '#lib/wizard/flip.ts';
 import { askedOn } from '#lib/wizard/page.ts';
-import type { Answers, Tree } from '#lib/wizard/tree.ts';
+import type { Answers, Tree, WizardDemo } from '#lib/wizard/tree.ts';
 import type { Recommendation } from '#lib/wizard/walk.ts';
-import { exampleOf } from './example.ts';
 import { PathDrawing } from './path-drawing.tsx';
-import { RecommendedDesign } from './recommended-design.tsx';
 import { Rejections } from './rejections.tsx';
 
 type Props = {
@@ -27,12 +28,10 @@ type Props = {
 };
 
 export function WizardOutcome({ tree, answers, outcome, lessonTitle }: Props): ReactNode {
-  const { candidate, alternative, path, objection, reasons } = outcome;
+  const { candidate, alternative, path, objection, reasons, demo } = outcome;
   const links = [
     [`/lessons/${candidate.lesson}`, `Lesson: ${lessonTitle}`],
-    [`/demos/${candidate.demo.id}`, 'Run the demo'],
-    ['/demos/matrix', 'Compare all locks under faults'],
-    ['/demos/experiment', 'Set up your own experiment'],
+    [livePathOf('five-locks'), 'Compare five locks under one fault'],
     [wizardHref(tree, {}), 'Start again'],
   ] as const;
   return (
@@ -73,6 +72,7 @@ export function WizardOutcome({ tree, answers, outcome, lessonTitle }: Props): R
         />
       </div>
       <Onward outcome={outcome} />
+      {demo && <Example key={wizardHref(tree, answers)} {...demo} />}
       <div className="mt-4 lg:mt-10 grid grid-cols-1 gap-x-14 lg:grid-cols-[minmax(0,1fr)_20rem]">
         <div>
           <Part title="The longer answer">
@@ -107,11 +107,6 @@ export function WizardOutcome({ tree, answers, outcome, lessonTitle }: Props): R
               <Link href={href} prefetch={false} className="inline-flex min-h-11 items-center">
                 {label}
               </Link>
-              {href.endsWith(`/demos/${candidate.demo.id}`) && (
-                <p className="text-sm text-muted">
-                  <InlineCode text={candidate.demo.shows} />
-                </p>
-              )}
             </li>
           ))}
         </ul>
@@ -128,47 +123,29 @@ function eyebrowOf({ path }: Recommendation, answers: Answers): string {
   return `Recommendation after ${parts.filter(Boolean).join(' and ')}`;
 }
 
-/** The way to the practice question, on the design screen if the engine can attack the advice. */
 function Onward({ outcome }: { outcome: Recommendation }): ReactNode {
   const { candidate, practice, blanks } = outcome;
-  const example = exampleOf(outcome);
   // During an evening, its next step takes the place of the link.
   const href = practice ? practiceHref(practice, blanks) : `/lessons/${candidate.lesson}`;
   const label = practice ? `Practise ${practice.isSimilar ? 'a similar case' : 'it'}` : 'Read the lesson';
-  const onward = (isMain: boolean): ReactNode => (
-    <>
-      <StepEnd kind="wizard" isMain={isMain} isInBar />
-      <span data-silent-tonight="" className="contents">
-        {isMain ? (
-          <MainLink href={href}>{label}</MainLink>
-        ) : (
-          <Link href={href} prefetch={false} className={`${buttonClass()} min-h-13`}>
-            {label}
-          </Link>
-        )}
-      </span>
-    </>
-  );
-  if (!example?.isShown) return <Actions>{onward(true)}</Actions>;
-  const { questionId, useCase, design, words } = example;
-  // The example starts near the window's lower edge, where sticky buttons would cover its first lines.
   return (
-    <section
-      aria-labelledby="example"
-      className="mt-6 border-t border-line pt-4 sm:[&_[data-bottom-bar]]:static lg:mt-10"
-    >
-      <h2 id="example" className="mb-3 font-[600]">
-        Try it on an example: {useCase}
+    <Actions>
+      <StepEnd kind="wizard" isMain isInBar />
+      <span data-silent-tonight="" className="contents">
+        <MainLink href={href}>{label}</MainLink>
+      </span>
+    </Actions>
+  );
+}
+
+function Example({ id, on, story }: WizardDemo): ReactNode {
+  return (
+    <section aria-labelledby="example" className="mt-6 border-t border-line pt-4 lg:mt-10">
+      <h2 id="example" className="text-sm text-muted">
+        This design in an example
       </h2>
-      <RecommendedDesign
-        // Another recommendation starts afresh.
-        key={JSON.stringify([questionId, design])}
-        recommended={design}
-        questionId={questionId}
-        words={words}
-        otherAction={onward(false)}
-        onward={onward(true)}
-      />
+      <p className="mt-1 mb-4 font-serif text-base/[1.45] lg:text-lg/[1.6]">{story}</p>
+      <LazyLiveFigure {...figureOf({ ...liveDemoOf(id), opensWith: on })} tried={null} />
     </section>
   );
 }

@@ -89,11 +89,6 @@ export const stateMachine: Candidate = {
     },
   ],
   lesson: 'idempotency',
-  demo: {
-    id: 'crash-holder',
-    shows:
-      'A holder crashes halfway through. Its lock expires without a trace, whereas a claim would show the unfinished work.',
-  },
   blanks: {
     lock: 'conditional-update',
   },
@@ -144,10 +139,6 @@ export const proxy: Candidate = {
     },
   ],
   lesson: 'sealing',
-  demo: {
-    id: 'pause-fence-writes',
-    shows: 'The store remembers the highest token and refuses a late write. Your proxy would do the same.',
-  },
   blanks: {
     lock: 'etcd',
     ttl: 30,
@@ -205,10 +196,6 @@ export const cutOff: Candidate = {
     },
   ],
   lesson: 'sealing',
-  demo: {
-    id: 'pause-no-fence',
-    shows: 'The old holder has not been cut off. It wakes up, and the store accepts its write.',
-  },
   blanks: {
     lock: 'etcd',
     ttl: 30,

@@ -61,7 +61,6 @@ export const redis: Candidate = {
       say: 'A second run only wastes work, so I’d use a Redis SET with NX, PX and the scheduled time in the key, and let the key expire instead of deleting it, so a late server skips that run.',
       detail:
         'Every server tries one atomic SET with NX and PX on a key made of the job’s name and its scheduled time, and only the winner runs the job. I don’t delete the key afterwards, or a server whose clock is behind would run the job again. If the winner crashes, that run is skipped. After a Redis failover it may run twice, and both are acceptable here.',
-      demo: { id: 'cron-two-clocks', shows: 'A job runs twice when its lock is released before a late server starts.' },
     },
     {
       when: { guarded: ['role'] },
@@ -103,10 +102,6 @@ export const redis: Candidate = {
     },
   ],
   lesson: 'redis',
-  demo: {
-    id: 'safe-delete',
-    shows: 'The release checks the lock’s value, so a slow client cannot delete the next holder’s lock.',
-  },
   blanks: {
     lock: 'redis',
     ttl: 30,
@@ -216,7 +211,6 @@ export const bestEffortLease: Candidate = {
     },
   ],
   lesson: 'redis',
-  demo: { id: 'crash-holder', shows: 'A holder crashes, and the lock becomes free when its lease expires.' },
   blanks: {
     lock: 'etcd',
     ttl: 30,
@@ -248,10 +242,6 @@ export const redlock: Candidate = {
   cases: unfencedCases,
   alternatives: [{ id: 'redis', when: 'Use a single Redis node if a duplicate only wastes work.' }],
   lesson: 'redlock-debate',
-  demo: {
-    id: 'pause-no-fence',
-    shows: 'A holder pauses until its lock expires. Having a majority would not prevent this.',
-  },
   blanks: {
     lock: 'redlock',
     ttl: 30,

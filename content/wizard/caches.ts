@@ -29,11 +29,6 @@ export const singleFlight: Candidate = {
     { id: 'redis', when: 'Add this if one rebuild per process is still too much for the database.' },
   ],
   lesson: 'caches',
-  demo: {
-    id: 'crash-holder',
-    shows:
-      'A holder crashes, and the next client waits for the lock to expire. With a stale value, readers would not wait.',
-  },
   blanks: {
     lock: 'redis',
     ttl: 30,
@@ -72,7 +67,6 @@ export const versionedEntry: Candidate = {
     },
   ],
   lesson: 'caches',
-  demo: { id: 'file-if-match', shows: 'A store compares versions and refuses the late writer.' },
   blanks: {
     lock: 'conditional-update',
   },
@@ -129,7 +123,6 @@ export const sharedRefresh: Candidate = {
     },
   ],
   lesson: 'redis',
-  demo: { id: 'charge-under-a-lock', shows: 'A call to a provider takes effect twice, even under a lock.' },
   blanks: {
     lock: 'conditional-update',
   },

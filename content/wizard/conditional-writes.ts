@@ -82,7 +82,6 @@ export const conditionalUpdate: Candidate = {
       watch:
         'A plain transaction does not help at read committed, and an ORM’s save may write every column back. A retry adds twice, so record the request’s id if that matters. All writes to the row must go to one primary. A version check refuses the loser only after its calls to other services, so make those safe to repeat.',
       verdicts: { conflict: { lost: yes('The database applies each change to the latest value.') } },
-      demo: { id: 'rate-limit-race', shows: 'Two requests read the same number and write it back, so one is lost.' },
     },
     {
       when: { entry: ['lost'] },
@@ -101,7 +100,6 @@ export const conditionalUpdate: Candidate = {
           when: 'Use this if the value must be replaced as a whole. Write only if the version is the one you read, and otherwise read again.',
         },
       ],
-      demo: { id: 'rate-limit-race', shows: 'Two requests read the same number and write it back, so one is lost.' },
     },
     {
       when: { entry: ['issued'] },
@@ -151,10 +149,6 @@ export const conditionalUpdate: Candidate = {
           when: 'Use this if one budget is charged thousands of times a second. Each server spends from its own share.',
         },
       ],
-      demo: {
-        id: 'rate-limit-race',
-        shows: 'Two requests read the same number and write it back, so one is never counted.',
-      },
     },
     {
       when: { regions: ['global'], crowd: ['few'] },
@@ -172,10 +166,6 @@ export const conditionalUpdate: Candidate = {
     },
   ],
   lesson: 'seat-14a',
-  demo: {
-    id: 'seat-14a',
-    shows: 'Without the condition, 47 requests read “available” before the first one writes.',
-  },
   blanks: {
     lock: 'conditional-update',
   },
@@ -223,7 +213,6 @@ export const versionColumn: Candidate = {
     },
   ],
   lesson: 'sql',
-  demo: { id: 'file-if-match', shows: 'A store compares versions and refuses the late writer.' },
   blanks: {
     lock: 'conditional-update',
   },
@@ -290,10 +279,6 @@ export const conditionalPut: Candidate = {
     },
   ],
   lesson: 'use-cases',
-  demo: {
-    id: 'pause-no-fence',
-    shows: 'Without the condition, a paused writer wakes up and overwrites a newer version.',
-  },
   blanks: {
     lock: 'conditional-update',
   },

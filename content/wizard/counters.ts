@@ -58,11 +58,6 @@ export const escrow: Candidate = {
     },
   ],
   lesson: 'scale',
-  demo: {
-    id: 'seat-14a-locked',
-    shows:
-      'A lock gives the correct result, but every request waits for one holder. It would not make a hot row faster.',
-  },
   blanks: {
     lock: 'conditional-update',
   },
@@ -135,7 +130,6 @@ export const atomicCounter: Candidate = {
     },
   ],
   lesson: 'rate-limits',
-  demo: { id: 'seat-14a-two', shows: 'Two clients read, check and write back. An atomic increment avoids this race.' },
   blanks: {
     lock: 'atomic-counter',
   },
@@ -172,10 +166,6 @@ export const shardedCounter: Candidate = {
     },
   ],
   lesson: 'rate-limits',
-  demo: {
-    id: 'rate-limit-race',
-    shows: 'Two requests read the same number and write it back, so one is never counted.',
-  },
   blanks: {
     lock: 'atomic-counter',
   },

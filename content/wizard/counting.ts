@@ -47,7 +47,6 @@ export const counterRow: Candidate = {
     },
   ],
   lesson: 'scale',
-  demo: { id: 'rate-limit-race', shows: 'Two requests read the same number and both use it.' },
   blanks: { lock: 'sql' },
   cites: ['pg-sequence', 'pg-locking'],
 };
@@ -71,7 +70,6 @@ export const sequence: Candidate = {
     { id: 'counter-row', when: 'Use this if the numbers must not have gaps, or each customer needs a series.' },
   ],
   lesson: 'scale',
-  demo: counterRow.demo,
   blanks: { lock: 'none' },
   cites: ['pg-sequence'],
 };
@@ -130,10 +128,6 @@ export const semaphore: Candidate = {
     { id: 'queue', when: 'Use this if the work can wait. A queue with exactly N consumers needs no permits.' },
   ],
   lesson: 'lock-service',
-  demo: {
-    id: 'semaphore-one-too-many',
-    shows: 'Three clients share two permits, and one pauses until its permit expires.',
-  },
   blanks: { lock: 'redis' },
   cites: ['redis-locks', 'kleppmann'],
 };

@@ -44,11 +44,6 @@ export const doNothing: Candidate = {
     },
   ],
   lesson: 'trade-offs',
-  demo: {
-    id: 'seat-14a-two',
-    shows:
-      'Two requests run without a lock, and both write. That does harm here, so check that it would not in your system.',
-  },
   blanks: {
     lock: 'none',
   },
@@ -153,10 +148,6 @@ export const uniqueConstraint: Candidate = {
     },
   ],
   lesson: 'seat-14a',
-  demo: {
-    id: 'seat-14a',
-    shows: 'Without the constraint, many requests see the seat as free, and they all book it.',
-  },
   blanks: {
     lock: 'unique-constraint',
   },
@@ -215,10 +206,6 @@ export const uniqueRun: Candidate = {
     },
   ],
   lesson: 'use-cases',
-  demo: {
-    id: 'seat-14a-two',
-    shows: 'Two clients both check first and then act. The same race makes a job run twice.',
-  },
   blanks: {
     lock: 'unique-constraint',
   },
@@ -290,7 +277,6 @@ export const idempotencyKey: Candidate = {
           when: 'Add this if events for one key must be handled in order. The consumer still records the ids.',
         },
       ],
-      demo: { id: 'charge-with-key', shows: 'A request arrives twice. The receiver knows its id and applies it once.' },
     },
     {
       when: { guarded: ['task'] },
@@ -331,11 +317,6 @@ export const idempotencyKey: Candidate = {
     },
   ],
   lesson: 'idempotency',
-  demo: {
-    id: 'slow-packet',
-    shows:
-      'A delayed request arrives after its lock has expired. A lock cannot cancel a request that was already sent.',
-  },
   blanks: {
     lock: 'idempotency-key',
   },

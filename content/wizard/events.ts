@@ -45,7 +45,6 @@ export const newerWins: Candidate = {
     { id: 'queue', when: 'Use this if you are also the sender, and can publish each key’s events in order.' },
   ],
   lesson: 'queues',
-  demo: { id: 'slow-packet', shows: 'A delayed write arrives out of order and replaces a newer one.' },
   blanks: { lock: 'conditional-update' },
   cites: ['pg-isolation', 'ddia'],
 };
@@ -85,10 +84,6 @@ export const outbox: Candidate = {
   ],
   alternatives: [{ id: 'saga', when: 'Add this if the receiver can refuse, and your change must then be undone.' }],
   lesson: 'sagas',
-  demo: {
-    id: 'charge-with-key',
-    shows: 'A request arrives twice, as an event can. The receiver knows its id and applies it once.',
-  },
   blanks: { lock: 'none' },
   cites: ['brandur'],
 };
@@ -117,7 +112,6 @@ export const saga: Candidate = {
   ),
   alternatives: [{ id: 'outbox', when: 'Use this alone if you can put the only step that may be refused first.' }],
   lesson: 'sagas',
-  demo: { id: 'charge-with-key', shows: 'A step is sent twice after a lost reply, and its key makes it count once.' },
   blanks: { lock: 'none' },
   cites: ['azure-saga'],
 };

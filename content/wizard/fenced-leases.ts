@@ -70,11 +70,6 @@ export const etcd: Candidate = {
     },
   ],
   lesson: 'leader-election',
-  demo: {
-    id: 'pause-fence-seal',
-    shows:
-      'The store checks the token on reads and writes. After a pause, two clients think that they hold the lock, but no update is lost.',
-  },
   blanks: {
     lock: 'etcd',
     ttl: 30,
@@ -126,10 +121,6 @@ export const zookeeper: Candidate = {
     },
   ],
   lesson: 'leader-election',
-  demo: {
-    id: 'pause-fence-writes',
-    shows: 'A paused client wakes up and thinks that it still holds the lock. The store refuses its token.',
-  },
   blanks: {
     lock: 'zookeeper',
     ttl: 30,
@@ -196,7 +187,6 @@ export const k8sLease: Candidate = {
         check: { yes: yes('The API server checks each object’s version.') },
       },
       lesson: 'kubernetes-lease',
-      demo: { id: 'two-leaders', shows: 'A paused leader wakes up and keeps working after another has taken over.' },
       cites: ['clientgo-le', 'k8s-leases'],
     },
   ],
@@ -207,10 +197,6 @@ export const k8sLease: Candidate = {
     },
   ],
   lesson: 'kubernetes-lease',
-  demo: {
-    id: 'pause-fence-writes',
-    shows: 'An old leader wakes up, and the store refuses its write because its epoch is too low.',
-  },
   blanks: {
     lock: 'kubernetes-lease',
     ttl: 15,
@@ -266,11 +252,6 @@ export const leaseRow: Candidate = {
     },
   ],
   lesson: 'fencing',
-  demo: {
-    id: 'two-pauses-fence-writes',
-    shows:
-      'An update is lost even though the store checks the token on writes. This is why you write the token before your first read.',
-  },
   blanks: {
     lock: 'lease-row',
     ttl: 30,
@@ -316,7 +297,6 @@ export const storeLease: Candidate = {
     },
   ],
   lesson: 'other-services',
-  demo: { id: 'dynamodb-own-clock', shows: 'A waiting client times the lease on its own clock, and then takes over.' },
   blanks: {
     lock: 'lease-row',
     ttl: 20,

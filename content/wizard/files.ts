@@ -61,10 +61,6 @@ export const localLock: Candidate = {
     { id: 'best-effort-lease', when: 'Use this once you have a second machine, if a rare overlap does no harm.' },
   ],
   lesson: 'in-process',
-  demo: {
-    id: 'seat-14a-two',
-    shows: 'Two clients read and then write. Two threads on one machine have the same race.',
-  },
   blanks: { lock: 'none' },
   cites: ['flock'],
 };
@@ -92,7 +88,6 @@ export const atomicPublish: Candidate = {
     },
   ],
   lesson: 'fencing',
-  demo: { id: 'file-if-match', shows: 'A whole object is replaced in one step, and a late writer is refused.' },
   blanks: { lock: 'none' },
   cites: ['delta-storage', 's3-cond'],
 };

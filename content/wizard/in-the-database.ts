@@ -105,10 +105,6 @@ export const selectForUpdate: Candidate = {
     },
   ],
   lesson: 'sql',
-  demo: {
-    id: 'pause-no-fence',
-    shows: 'A lease in a separate system expires, and the old holder still writes. A transaction would prevent this.',
-  },
   blanks: {
     lock: 'sql',
   },
@@ -180,10 +176,6 @@ export const serializable: Candidate = {
     },
   ],
   lesson: 'isolation',
-  demo: {
-    id: 'seat-14a-two',
-    shows: 'Two clients both read and then write. At serializable isolation, the database would abort one of them.',
-  },
   blanks: {
     lock: 'serializable',
   },
@@ -297,11 +289,6 @@ export const advisoryLock: Candidate = {
     },
   ],
   lesson: 'sql-locks',
-  demo: {
-    id: 'crash-holder',
-    shows:
-      'A holder crashes, and the next client waits for the lease to expire. An advisory lock would be released when the connection closes.',
-  },
   blanks: {
     lock: 'advisory',
   },
@@ -347,7 +334,6 @@ export const exclusionConstraint: Candidate = {
     },
   ],
   lesson: 'isolation',
-  demo: { id: 'seat-14a-unique', shows: 'A constraint refuses the second booking, however long a client pauses.' },
   blanks: {
     lock: 'unique-constraint',
   },

@@ -114,10 +114,6 @@ export const jobClaim: Candidate = {
       watch:
         'Send the new epoch before you read the device’s state. The device must keep the highest epoch across a restart. An epoch does not undo a command that has already started, so bring the device to a known state first.',
       lesson: 'fencing',
-      demo: {
-        id: 'pause-fence-writes',
-        shows: 'An old holder wakes up, and its write is refused because its number is too low.',
-      },
     },
     {
       when: { length: ['long'] },
@@ -155,10 +151,6 @@ export const jobClaim: Candidate = {
     },
   ],
   lesson: 'fencing',
-  demo: {
-    id: 'worker-hangs',
-    shows: 'A worker hangs while its heartbeat keeps renewing. This is why you renew only after progress.',
-  },
   blanks: {
     lock: 'lease-row',
     ttl: 30,
@@ -197,10 +189,6 @@ export const importOnce: Candidate = {
     },
   ],
   lesson: 'idempotency',
-  demo: {
-    id: 'cron-unique-row',
-    shows: 'Two servers start the same work, and a unique row lets only one of them do it.',
-  },
   blanks: {
     lock: 'unique-constraint',
   },
@@ -235,7 +223,6 @@ export const cronJob: Candidate = {
   },
   alternatives: [{ id: 'unique-run', when: 'Add this if a second run could do harm.' }],
   lesson: 'use-cases',
-  demo: { id: 'cron-two-clocks', shows: 'Two schedulers run the same job twice, even with a lock.' },
   blanks: { lock: 'none' },
   cites: ['k8s-cronjob'],
 };
@@ -311,10 +298,6 @@ export const lockObject: Candidate = {
     { id: 'queue', when: 'Add this if all runs can go through one pipeline. Keep the lock for runs that bypass it.' },
   ],
   lesson: 'use-cases',
-  demo: {
-    id: 'pause-no-fence',
-    shows: 'A lock expires while its holder is paused, and both clients write. This is why your lock has no expiry.',
-  },
   blanks: {
     lock: 'conditional-update',
   },

@@ -2,30 +2,31 @@
 // about the lock, and the rule adds the ways of its question that the advice stands for.
 import type { PracticeRule } from '#lib/wizard/tree.ts';
 
-function opening(question: string, useCase: string, ways: Readonly<Record<string, string>>): PracticeRule {
-  return { question, useCase, blanks: { ways } };
+function opening(question: string, ways: Readonly<Record<string, string>>): PracticeRule {
+  return { question, blanks: { ways } };
 }
 
-const booking = opening('booking', 'booking a seat', { 'conditional-update': 'if-free' });
-const hotelStay = opening('hotel-stay', 'booking several nights together', { 'guarded-write': 'room-left' });
-const flashSale = opening('flash-sale', 'selling an item in heavy demand', { decrement: 'some-left' });
-const transfer = opening('transfer', 'spending from a balance', { 'guarded-debit': 'covers' });
-const payments = opening('payments', 'a call to a payment provider', { 'same-key': 'stored-key' });
-const orderSaga = opening('order-saga', 'an order across three services', {
+const booking = opening('booking', { 'conditional-update': 'if-free' });
+const hotelStay = opening('hotel-stay', { 'guarded-write': 'room-left' });
+const flashSale = opening('flash-sale', { decrement: 'some-left' });
+const transfer = opening('transfer', { 'guarded-debit': 'covers' });
+const lockedTransfer = opening('transfer', { 'guarded-debit': 'row-lock' });
+const payments = opening('payments', { 'same-key': 'stored-key' });
+const orderSaga = opening('order-saga', {
   undo: 'compensate',
   'repeat-safe': 'step-key',
 });
-const cron = opening('cron', 'a scheduled job', { 'run-key': 'unique-row' });
-const rateLimit = opening('rate-limit', 'limiting requests per minute', {
+const cron = opening('cron', { 'run-key': 'unique-row' });
+const rateLimit = opening('rate-limit', {
   'no-lock': 'atomic',
   'atomic-count': 'one-step',
 });
-const file = opening('file', 'updating one shared object', { 'conditional-put': 'etag-read' });
-const leader = opening('leader', 'electing one leader', { 'epoch-check': 'refuses-lower', 'epoch-first': 'seal' });
-const operator = opening('kubernetes-leader', 'choosing an operator’s leader', { 'stable-key': 'uid-key' });
-const longJob = opening('long-job', 'giving long work one owner', { claim: 'atomic-update', fence: 'own-attempt' });
-const stampede = opening('cache-stampede', 'rebuilding a cache entry', { 'serve-stale': 'old-copy' });
-const redisLock = opening('redis-lock', 'costly work that is safe to repeat', {
+const file = opening('file', { 'conditional-put': 'etag-read' });
+const leader = opening('leader', { 'epoch-check': 'refuses-lower', 'epoch-first': 'seal' });
+const operator = opening('kubernetes-leader', { 'stable-key': 'uid-key' });
+const longJob = opening('long-job', { claim: 'atomic-update', fence: 'own-attempt' });
+const stampede = opening('cache-stampede', { 'serve-stale': 'old-copy' });
+const redisLock = opening('redis-lock', {
   'atomic-acquire': 'one-set',
   'safe-release': 'one-step',
 });
@@ -52,6 +53,8 @@ export const practices: readonly PracticeRule[] = [
   { when: { claims: ['many'] }, question: null },
   { when: { gaps: ['sent'] }, question: null },
   { candidates: ['queue'], when: { epoch: ['no'] }, question: null },
+  // Every question about rows has one database in one region.
+  { candidates: ['spanner'], question: null },
   { candidates: ['unique-run'], ...cron },
   {
     candidates: ['import-once'],
@@ -59,6 +62,10 @@ export const practices: readonly PracticeRule[] = [
   },
   // Like the nightly job, a migration is started by every instance and must run once.
   { candidates: ['advisory-lock', 'lock-object', 'home-region'], when: { row: ['none'] }, ...similar(cron) },
+  // A question can only train what happens inside the home region.
+  { candidates: ['home-region'], when: { hold: ['work'] }, question: null },
+  { candidates: ['home-region'], when: { conflict: ['condition'] }, ...similar(booking) },
+  { candidates: ['home-region'], when: { guarded: ['counter'] }, ...similar(transfer) },
   { when: { count: ['total'] }, ...similar(rateLimit) },
   { candidates: ['atomic-counter', 'sharded-counter'], ...rateLimit },
   { when: { crowd: ['flood', 'single'] }, ...flashSale },
@@ -102,10 +109,7 @@ export const practices: readonly PracticeRule[] = [
     when: { conflict: ['unique'], hold: ['moment'] },
     ...similar(adapted(booking, { ways: { 'conditional-update': 'insert' } })),
   },
-  { candidates: ['home-region'], when: { conflict: ['condition'] }, ...booking },
-  {
-    candidates: ['select-for-update', 'spanner', 'home-region'],
-    ...adapted(transfer, { ways: { 'guarded-debit': 'row-lock' } }),
-  },
+  { candidates: ['select-for-update'], ...lockedTransfer },
+  { candidates: ['home-region'], ...similar(lockedTransfer) },
   booking,
 ];

@@ -109,7 +109,6 @@ export const queue: Candidate = {
           when: 'Use this if your jobs are in a table. A worker may only claim the oldest unfinished job of a key.',
         },
       ],
-      demo: { id: 'queue-one-consumer', shows: 'One consumer applies the commands in order.' },
     },
     {
       when: { events: ['every'], where: ['one'] },
@@ -179,10 +178,6 @@ export const queue: Candidate = {
           when: 'Use this alone if a cache can turn most requests away, such as bids below the current price.',
         },
       ],
-      demo: {
-        id: 'queue-one-consumer',
-        shows: 'One consumer applies the commands in order, and the database refuses a replaced consumer.',
-      },
     },
     {
       when: { guarded: ['device'] },
@@ -214,10 +209,6 @@ export const queue: Candidate = {
         'I’d give each device one queue and one consumer, so commands run in order. Each new consumer gets a higher epoch and sends it with every command. The device refuses an older epoch, and skips a command whose id it has already seen.',
       watch:
         'The device must keep the highest epoch and the recent ids across a restart. Give commands a deadline, so that a device that was offline skips old ones.',
-      demo: {
-        id: 'queue-one-consumer',
-        shows: 'One consumer applies the commands in order, and a replaced consumer is refused.',
-      },
     },
   ],
   alternatives: [
@@ -227,7 +218,6 @@ export const queue: Candidate = {
     },
   ],
   lesson: 'queues',
-  demo: { id: 'slow-packet', shows: 'A delayed write arrives out of order, even though no client pauses.' },
   blanks: {
     lock: 'queue',
   },

@@ -53,10 +53,6 @@ export const spanner: Candidate = {
     },
   ],
   lesson: 'other-services',
-  demo: {
-    id: 'pause-no-fence',
-    shows: 'A lease in a separate system expires, and the old holder still writes. A transaction would prevent this.',
-  },
   blanks: {
     lock: 'spanner',
   },
@@ -180,10 +176,6 @@ export const homeRegion: Candidate = {
         claims: { many: yes('One server sees both claims, so it can refuse the second.') },
       },
       alternatives: [{ id: 'queue', when: 'Use this if one worker for each type of job is fast enough.' }],
-      demo: {
-        id: 'seat-14a-two',
-        shows: 'Two clients both find an item free and take it, as two servers would with one job.',
-      },
     },
     {
       when: { commit: ['many'], action: ['claim'] },
@@ -209,10 +201,6 @@ export const homeRegion: Candidate = {
     },
   ],
   lesson: 'other-services',
-  demo: {
-    id: 'seat-14a',
-    shows: 'Many requests all see the same seat as free. Locking the row in one place would prevent this.',
-  },
   blanks: {
     lock: 'sql',
   },

@@ -99,10 +99,6 @@ export const reservation: Candidate = {
     { id: 'state-machine', when: 'Use this if you can skip the hold, and claim the item only when the user pays.' },
   ],
   lesson: 'seat-14a',
-  demo: {
-    id: 'pause-no-fence',
-    shows: 'A lease expires, and the old holder still writes. A conditional confirmation would refuse that write.',
-  },
   blanks: {
     lock: 'conditional-update',
   },

@@ -97,7 +97,6 @@ export function choicesOfRepair({ knobs }: RepairPuzzle, picks: Picks): readonly
     options: knob.settings.map(({ label }, setting) => ({
       value: String(setting),
       label,
-      isCommon: true,
       leadsTo: picks.with(at, setting),
     })),
   }));

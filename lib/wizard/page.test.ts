@@ -17,7 +17,6 @@ const candidate = (id: string, verdicts: Candidate['verdicts'], other: string): 
   verdicts,
   alternatives: [{ id: other, when: '' }],
   lesson: 'decide',
-  demo: { id: 'seat-14a', shows: '' },
   blanks: { lock: 'none' },
   cites: [],
 });
@@ -37,7 +36,7 @@ const tree: Tree = {
     candidate('sleep', {}, 'cook'),
   ],
   askedAbout: [],
-  practices: [{ when: {}, question: 'cron', useCase: '' }],
+  practices: [{ when: {}, question: 'cron' }],
 };
 
 const at = (query: string) => pageOf(tree, parseAddress(tree, new URLSearchParams(query)));

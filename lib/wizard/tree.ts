@@ -86,7 +86,6 @@ export type Candidate = {
   /** In order of preference. The page shows the first that the answers do not rule out. */
   readonly alternatives: readonly { readonly id: string; readonly when: string }[];
   readonly lesson: string;
-  readonly demo: { readonly id: string; readonly shows: string };
   readonly blanks: WizardBlanks;
   /** Every case whose condition holds is applied, in order. */
   readonly cases?: readonly CandidateCase[];
@@ -120,6 +119,11 @@ export type OutcomeRule = { readonly when?: Condition; readonly candidates?: rea
 export type PracticeRule = OutcomeRule &
   (Practice | { readonly question: null }) & { readonly blanks?: Partial<WizardBlanks> };
 
+/** A live demo, with the switches that make it the recommended design. `story` says who A and B are. */
+export type WizardDemo = { readonly id: string; readonly on: readonly string[]; readonly story: string };
+
+export type DemoRule = OutcomeRule & (WizardDemo | { readonly id: null });
+
 /** The interviewer's likely next question, with its answer. The outcome shows it without a fold. */
 export type Objection = OutcomeRule & { readonly question: string; readonly answer: string };
 
@@ -145,17 +149,17 @@ export type Tree = {
   readonly practices: readonly PracticeRule[];
   /** The first that fits the outcome applies. */
   readonly objections?: readonly Objection[];
+  /** The first that fits the outcome applies. */
+  readonly demos?: readonly DemoRule[];
   /** The most instructive comes first. */
   readonly turningPoints?: readonly TurningPoint[];
   readonly opening?: Opening;
   readonly oldLinks?: OldLinks;
 };
 
-/** A practice question, and the name of its use case. */
 export type Practice = {
   readonly question: string;
-  readonly useCase: string;
-  /** It trains the same design on another case than the learner's, so the outcome does not show it as an example. */
+  /** It trains the same design on another case than the learner's. */
   readonly isSimilar?: true;
 };
 

@@ -19,7 +19,6 @@ function candidate(id: string, verdicts: Candidate['verdicts'], alternatives: re
     verdicts,
     alternatives: alternatives.map((one) => ({ id: one, when: `${one} now and then` })),
     lesson: 'decide',
-    demo: { id: 'seat-14a', shows: id },
     blanks: { lock: 'none' },
     cites: [],
   };
@@ -60,8 +59,8 @@ const tree: Tree = {
   ],
   askedAbout: [],
   practices: [
-    { when: { rain: ['yes'] }, question: 'wet', useCase: 'walking in rain' },
-    { when: {}, question: 'dry', useCase: '' },
+    { when: { rain: ['yes'] }, question: 'wet' },
+    { when: {}, question: 'dry' },
   ],
 };
 
@@ -186,7 +185,7 @@ describe('the address', () => {
   });
 
   it('links to practice with only the blanks that make sense', () => {
-    const practice = { question: 'cron', useCase: 'a nightly job' };
+    const practice = { question: 'cron' };
     const href = practiceHref(practice, { lock: 'redis', ttl: 30, heartbeat: 10 });
     const url = new URL(href, 'http://localhost');
     expect(url.pathname).toBe('/practice/cron/build');

@@ -14,6 +14,7 @@ import {
   type Practice,
   type Tree,
   type WizardBlanks,
+  type WizardDemo,
   type WizardQuestion,
   type WizardVerdict,
 } from './tree.ts';
@@ -52,6 +53,8 @@ export type Recommendation = {
   /** Why the answers support the recommendation. */
   readonly reasons: readonly string[];
   readonly objection: Objection | null;
+  /** Null if no live demo has this design. */
+  readonly demo: WizardDemo | null;
   readonly alternative: { readonly candidate: Candidate; readonly when: string };
   readonly rejections: readonly Rejection[];
   /** The three rejections that an interviewer is most likely to ask about. */
@@ -174,12 +177,14 @@ function conclude(tree: Tree, path: readonly WizardAnswer[]): Recommendation {
   const second = tree.candidates.find((other) => other.id === alternative?.id);
   if (alternative === undefined || second === undefined)
     throw new Error(`no alternative is left for ${describe(path)}`);
+  const demo = tree.demos?.find((rule) => fits(rule, candidate, choices));
   return {
     kind: 'outcome',
     path,
     candidate,
     reasons: path.flatMap((given) => verdictOn(candidate, given)?.why ?? given.choice.means ?? []),
     objection: tree.objections?.find((rule) => fits(rule, candidate, choices)) ?? null,
+    demo: demo?.id ? demo : null,
     alternative: { candidate: second, when: alternative.when },
     rejections,
     askedAbout: tree.askedAbout.flatMap((id) => rejections.filter((one) => one.candidate.id === id)).slice(0, 3),
@@ -214,9 +219,9 @@ function practiceFor(
   const rule = tree.practices.find((one) => fits(one, candidate, choices));
   if (rule === undefined) throw new Error(`no practice rule fits ${describe(path)}`);
   if (rule.question === null) return { practice: null, blanks: candidate.blanks };
-  const { question, useCase, isSimilar, blanks } = rule;
+  const { question, isSimilar, blanks } = rule;
   return {
-    practice: { question, useCase, ...(isSimilar && { isSimilar }) },
+    practice: { question, ...(isSimilar && { isSimilar }) },
     blanks: { ...candidate.blanks, ...blanks },
   };
 }

@@ -97,7 +97,7 @@ test('"Something else" asks what is protected, challenges a cheap duplicate paym
 test('advice that fits no practice question links to none', async ({ page }) => {
   await page.goto('/wizard?guarded=file&harm=nothing');
   await expect(page.getByRole('link', { name: 'Read the lesson' })).toBeVisible();
-  await expect(page.getByRole('button', { name: 'Attack this design' })).toHaveCount(0);
+  await expect(page.getByRole('region', { name: 'Live demo' })).toHaveCount(0);
   await expect(page.locator('main a[href^="/practice"]')).toHaveCount(0);
 });
 
@@ -122,38 +122,33 @@ test('"None of these" says that there is no advice, and leads back or on', async
   await expect(heading).toHaveText(/one queue partition for each key/);
 });
 
-test('the recommended design holds, and breaks with a token on writes only', async ({ page }) => {
-  await page.goto('/wizard?guarded=role&harm=wrong&check=yes&run=etcd');
-  const attack = page.getByRole('button', { name: 'Attack this design' });
-  const result = page.getByRole('region', { name: 'Result of the attack' });
-  const sentence = page.getByRole('region', { name: 'Your design in words' });
-  await expect(sentence).toHaveText('The recommended design: etcd lock, 30 s, renewed every 10 s, fencing token.');
-  await hydrated(attack);
-  await page.getByLabel('More: What does the store check?').selectOption('write-token');
-  await expect(sentence).toHaveText(/^Your design: etcd lock.*on writes only/);
-  await attack.click();
-  await expect(result).toContainText(/It breaks.*Design: etcd lock.*on writes only.*old token still passed/s);
-  await page.getByRole('button', { name: 'Back to the recommended design' }).click();
-  await attack.click();
-  await expect(result).toContainText(/Nothing broke.*Design: etcd lock.*stored before reading/s);
-  await expect(result).not.toContainText('It works');
+test('the recommended design holds in its live demo, which leaves the address alone', async ({ page }) => {
+  const address = '/wizard?guarded=role&harm=wrong&check=yes&run=etcd';
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto(address);
+  const demo = page.getByRole('region', { name: 'Live demo' });
+  const search = demo.getByRole('button', { name: 'Break it for me' });
+  await expect(demo.getByRole('switch', { checked: true })).toHaveText(['etcd', 'Fencing token']);
+  await hydrated(search);
+  await search.click();
+  await expect(demo.getByRole('status')).toContainText('no harm');
+  await demo.getByRole('switch', { name: 'Fencing token' }).click();
+  await expect(demo.getByRole('switch', { checked: true })).toHaveText(['etcd']);
+  await expect(page).toHaveURL(address);
   await page.getByRole('link', { name: 'Practise it' }).click();
   await expect(page).toHaveURL(/practice.leader/);
   await expect(page.getByRole('main')).toContainText('heartbeat renewal every 10 s');
 });
 
-test('a laptop shows one sentence to say, and no button covers the example at any scroll position', async ({
-  page,
-}) => {
+test('a laptop shows one sentence to say, and its main button above the example', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
   await page.goto('/wizard?need=correctness&risk=sale&hold=moment');
   await expect(page.getByText(/I’d/).filter({ visible: true })).toHaveCount(1);
-  await expect(page.locator('[data-bottom-bar]')).toHaveCSS('position', 'static');
+  await expect(page.getByRole('link', { name: 'Practise it' })).toBeInViewport();
+  await expect(page.locator('[data-bottom-bar] ~ [aria-labelledby=example]')).toBeVisible();
 });
 
-test('the keyboard alone leads to a result, to the answer that changes it, and through the attack', async ({
-  page,
-}) => {
+test('the keyboard alone leads to a result, to the answer that changes it, and on to practice', async ({ page }) => {
   const press = async (target: Locator): Promise<void> => {
     await hydrated(target);
     for (let tabs = 0; tabs < 40 && !(await target.evaluate((one) => one === document.activeElement)); tabs += 1)
@@ -167,17 +162,8 @@ test('the keyboard alone leads to a result, to the answer that changes it, and t
     await press(answers(page).getByRole('link', { name }));
   await press(drawing(page).getByRole('link', { name: /^Instead/ }));
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^A reservation/);
-  await press(page.getByRole('button', { name: 'Attack this design' }));
-  await expect(page.getByRole('region', { name: 'Result of the attack' })).toContainText('Nothing broke');
   await press(page.getByRole('link', { name: 'Practise it' }));
   await expect(page).toHaveURL(/practice.booking/);
-});
-
-test('an example that is not modelled is neither drawn nor attacked', async ({ page }) => {
-  await page.goto('/wizard?guarded=external&harm=wrong&key=yes');
-  await expect(page.getByRole('link', { name: 'Practise it' })).toBeVisible();
-  await expect(page.getByRole('img', { name: /^Diagram/ })).toHaveCount(0);
-  await expect(page.getByRole('button', { name: 'Attack this design' })).toHaveCount(0);
 });
 
 test('an outcome gives one recommendation, an alternative, reasons, the answer that would change it, and ways on', async ({
@@ -189,7 +175,7 @@ test('an outcome gives one recommendation, an alternative, reasons, the answer t
   for (const name of ['Say this', 'The longer answer', 'Why not the others']) {
     await expect(main.getByRole('heading', { name })).toBeVisible();
   }
-  for (const place of ['lessons/', 'demos/', 'demos/matrix', 'demos/experiment', 'practice/']) {
+  for (const place of ['lessons/', 'demos/live/five-locks', 'practice/']) {
     await expect(main.locator(`a[href^="/${place}"]`).first()).toBeVisible();
   }
   const outcome = await page.getByRole('heading', { level: 1 }).textContent();

@@ -7,47 +7,47 @@ import { answerWithLock, answerWithoutLock } from '#content/cheat-sheet.ts';
 import { describe } from '#lib/diagram/describe.ts';
 import { svgOf } from '#lib/diagram/svg.ts';
 import { shortDuration } from '#lib/units.ts';
-import { checks, type Design, emptyDesign, isLeased, lockNames, locks } from '../attack/design.ts';
+import {
+  checks,
+  type Design,
+  emptyDesign,
+  isCacheRefresh,
+  isLeased,
+  lacksLock,
+  lockNames,
+  locks,
+} from '../attack/design.ts';
 import { expectAgreement } from './agreement.fixture.ts';
-import { choicesOfDesign, type DesignChoice, obstacleOf } from './choices.ts';
 import { diagramOfDesign } from './diagram.ts';
 import { sentenceOfDesign } from './sentence.ts';
 import { storeCheckOf } from './store-check.ts';
 
 const words = targetOf('booking');
-const presses = fc.array(fc.tuple(fc.nat(), fc.nat()), { minLength: 1, maxLength: 8 });
+const lengths = [1, 5, 10, 15, 30, 60, 300, 600, 1800, 3600];
+const choices = fc.record({
+  lock: fc.constantFrom(...locks.filter((lock) => !isCacheRefresh(lock))),
+  check: fc.constantFrom(...checks),
+  leaseSeconds: fc.constantFrom(null, 'forever', ...lengths),
+  renews: fc.boolean(),
+  renewSeconds: fc.constantFrom(undefined, ...lengths),
+});
 const seeded = { seed: 48, numRuns: 200 };
-
-/** Each press must leave its own option chosen. */
-function after<State>(
-  first: State,
-  choicesOf: (state: State) => readonly DesignChoice<State>[],
-  pressed: readonly (readonly [number, number])[],
-): State {
-  return pressed.reduce((state, [choice, option]) => {
-    const choices = choicesOf(state);
-    const { name, options } = choices[choice % choices.length];
-    const { value, leadsTo } = options[option % options.length];
-    expect(choicesOf(leadsTo).find((one) => one.name === name)?.value).toBe(value);
-    return leadsTo;
-  }, first);
-}
 
 function expectDrawn(design: Design): void {
   const diagram = diagramOfDesign(design, words);
   expect(svgOf(diagram, 'whole')).not.toMatch(/NaN|undefined/);
   expect(diagram.boxes.store.check).toBe(storeCheckOf(design, words));
-  if (obstacleOf(design)) return;
+  if (lacksLock(design)) return;
   expect(diagram.boxes.lock.name.toLowerCase()).toContain(lockNames[design.lock].toLowerCase());
   if (design.lock === 'none') expect(diagram.arrows.map(({ to }) => to)).toEqual(['store', 'store']);
 }
 
 test('a chosen design is the one that is drawn and said', () => {
-  const property = fc.property(presses, (pressed) => {
-    const design = after(emptyDesign, (one) => choicesOfDesign(one, words), pressed);
+  const property = fc.property(choices, (chosen) => {
+    const design = { ...emptyDesign, ...chosen };
     const sentence = sentenceOfDesign(design, words);
     expectDrawn(design);
-    if (!obstacleOf(design)) expect(sentence).toContain(lockNames[design.lock]);
+    if (!lacksLock(design)) expect(sentence).toContain(lockNames[design.lock]);
     expect(sentence).toContain(storeCheckOf(design, words) ?? 'checks nothing');
     expect(/TTL|never expires/.test(sentence)).toBe(isLeased(design.lock));
     if (isLeased(design.lock) && typeof design.leaseSeconds === 'number')

@@ -17,7 +17,6 @@ const designs: Readonly<Record<string, Check>> = {
   'atomic-counter': 'atomic',
   'select-for-update': 'none',
   serializable: 'none',
-  spanner: 'none',
   'advisory-lock on cron': 'unique',
   'advisory-lock on file': 'conditional',
   'queue on flash-sale': 'conditional',

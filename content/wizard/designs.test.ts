@@ -1,12 +1,15 @@
 // The design at each end of the wizard, against its advice and its attack.
 import { expect, test } from 'vitest';
 import { targetOf } from '#content/attacks.ts';
-import { ends } from '#content/wizard/ends.fixture.ts';
 import { attacked } from '#lib/practice/attack/attack.fixture.ts';
 import { expectAgreement } from '#lib/practice/design/agreement.fixture.ts';
-import { exampleOf } from './example.ts';
+import { designOfAdvice } from './designs.fixture.ts';
+import { ends } from './ends.fixture.ts';
 
-const advice = ends().map(({ outcome }) => ({ ...outcome, example: exampleOf(outcome) }));
+const advice = ends().map(({ outcome }) => {
+  const design = designOfAdvice(outcome);
+  return { ...outcome, example: design && { questionId: outcome.practice.question, design } };
+});
 const examples = [
   ...new Map(advice.flatMap(({ example }) => (example ? [[JSON.stringify(example), example]] : []))).values(),
 ];
@@ -23,26 +26,6 @@ test('only a harmless duplicate goes unchecked', () => {
     expect(example.design.check === 'owner', candidate.id).toBe(candidate.id === 'redis');
 });
 
-test('a row shows an example only if it is the learner’s own case', () => {
-  const shown = advice.flatMap(({ path, example }) =>
-    path[0].choice.id !== 'other' && example?.isShown ? `${path[1].choice.short}: ${example.useCase}` : [],
-  );
-  expect([...new Set(shown)]).toEqual([
-    'A cron job: a scheduled job',
-    'A costly call: costly work that is safe to repeat',
-    'No double sale: booking a seat',
-    'No split brain: electing one leader',
-    'Take it if it is free: booking a seat',
-    'Claim the next job: giving long work one owner',
-    'One cron job for all regions: a scheduled job',
-    'One leader for all regions: electing one leader',
-    'An operator: choosing an operator’s leader',
-    'A leader of your service: electing one leader',
-    'A scheduled job: a scheduled job',
-    'Pods sell the same item: booking a seat',
-  ]);
-});
-
 test.each([
   ['owner', /I release it with compare-and-delete/],
   ['idempotency-key', /Calls outside the cluster get an idempotency key/],
@@ -54,7 +37,7 @@ test.each([
   expect(new Set(saying.map(({ example }) => example.design.check))).toEqual(new Set([check]));
 });
 
-test('advice that no design describes is not shown as something else', () => {
+test('advice that no design describes is not tested as something else', () => {
   const ids = advice.flatMap(({ candidate, practice, example }) => (practice && !example ? candidate.id : []));
   expect([...new Set(ids)].sort().join(' ')).toBe(
     'cut-off escrow exclusion-constraint home-region job-claim lock-object proxy reservation sharded-counter single-flight versioned-entry',
