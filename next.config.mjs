@@ -19,7 +19,7 @@ const removedLessons = {
   'jepsen-etcd': 'etcd?section=what-jepsen-found',
   'need-a-lock': 'use-cases?section=start-with-the-rule',
   numbers: 'leases?section=choosing-the-number',
-  options: 'trade-offs?section=side-by-side',
+  options: 'trade-offs?section=five-locks-one-fault',
   'other-mistakes': 'common-mistakes',
   pauses: 'sealing?section=five-causes-of-pauses',
   properties: 'lock-service',

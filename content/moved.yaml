@@ -117,7 +117,7 @@ decide:
   redis-quiz-healthy: common-mistakes#redis-quiz-healthy
   redis-quiz-predict: common-mistakes#redis-quiz-predict
   several-regions: trade-offs#several-regions
-  side-by-side: trade-offs#side-by-side
+  side-by-side: trade-offs#five-locks-one-fault
   the-api-and-the-data: trade-offs#design-your-own-lock-service
   the-report: trade-offs#four-questions-in-this-order
   the-seat-and-the-card: trade-offs#four-questions-in-this-order
@@ -364,11 +364,11 @@ options:
   follow-ups-on-etcd: leader-election#electing-a-leader-with-a-lease
   how-long-a-crash-blocks-other-clients: leases#the-wait-after-a-crash
   how-much-faster-is-redis: etcd#how-much-slower-is-etcd-than-redis
-  intro: trade-offs#side-by-side
+  intro: trade-offs#five-locks-one-fault
   locking-a-row-that-does-not-exist: sql#where-a-row-lock-does-nothing
   redis-one-node: redis#acquire
   redlock: redlock-debate#what-redlock-is
-  side-by-side: trade-offs#side-by-side
+  side-by-side: trade-offs#five-locks-one-fault
   the-database: sql#lock-the-row
   two-follow-ups-on-redis: redis#acquire
   waiting-and-tokens-in-zookeeper: leader-election#the-zookeeper-lock
@@ -430,8 +430,8 @@ rate-limits:
 recall-table:
   and-the-eighth-several-regions: trade-offs#several-regions
   check-yourself: trade-offs#check-yourself
-  eight-short-answers: trade-offs#side-by-side
-  follow-ups-on-choosing-a-lock: trade-offs#side-by-side
+  eight-short-answers: trade-offs#five-locks-one-fault
+  follow-ups-on-choosing-a-lock: trade-offs#five-locks-one-fault
   follow-ups-on-fencing: fencing#what-the-resource-must-do
   follow-ups-on-the-ttl: redis#too-short-or-too-long
   how-to-fix-the-ttl-dilemma: redis#too-short-or-too-long
@@ -446,7 +446,7 @@ recall-table:
   recall-ttl-too-short: redis#recall-ttl-too-short
   safest-distributed-lock: fencing#would-a-better-lock-help
   simplest-distributed-lock: redis#acquire
-  the-whole-table: trade-offs#side-by-side
+  the-whole-table: trade-offs#five-locks-one-fault
   ttl-too-long: redis#too-short-or-too-long
   ttl-too-short: redis#too-short-or-too-long
   what-if-the-old-holder-writes-first: fencing#when-the-old-write-arrives-first
@@ -607,6 +607,9 @@ three-mistakes:
   three-locks-solve-all-concurrency-problems: common-mistakes#locks-solve-all-concurrency-problems
   two-set-a-long-ttl-to-be-safe: common-mistakes#set-a-long-ttl-to-be-safe
   when-to-renew-and-when-to-stop: redis#when-the-work-takes-longer-than-the-lease
+trade-offs:
+  side-by-side: trade-offs#five-locks-one-fault
+  what-safe-means-in-the-table: trade-offs#what-the-comparison-assumes
 use-cases:
   counting-in-one-redis-command: rate-limits#counting-in-one-redis-command
   cron-jobs: use-cases#one-row-for-each-run

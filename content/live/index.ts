@@ -2,6 +2,7 @@
 import type { LiveDemo } from '#lib/demo/live/live-demo.ts';
 import { charge } from './charge.ts';
 import { fencing } from './fencing.ts';
+import { fiveLocks } from './five-locks.ts';
 import { flashSale } from './flash-sale.ts';
 import { invoices } from './invoices.ts';
 import { leader } from './leader.ts';
@@ -22,11 +23,11 @@ const byChapter: Readonly<Record<string, LiveDemo>> = {
   'use-cases': invoices,
   sagas: order,
   scale: flashSale,
-  'trade-offs': tokens,
+  'trade-offs': fiveLocks,
   'common-mistakes': report,
 };
 
-export const liveDemos: readonly LiveDemo[] = [...new Set(Object.values(byChapter))];
+export const liveDemos: readonly LiveDemo[] = [...new Set(Object.values(byChapter)), tokens];
 
 export function liveDemoOf(id: string): LiveDemo {
   const demo = liveDemos.find((one) => one.id === id);

@@ -1,10 +1,12 @@
 'use client';
 // A chapter's live demo: the reader causes the fault, and a switch replays it under another design.
-import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
+import { type ReactNode, useEffect, useEffectEvent, useMemo, useState } from 'react';
 import { useMedia } from '#components/ui/use-media.ts';
 import type { LiveControls, LiveRun, LiveSetting } from '#lib/demo/live/live-demo.ts';
 import { frameSizes } from '#lib/story/clock/grid.ts';
 import { latestAt } from '#lib/story/clock/timeline.ts';
+import { withUnits } from '#lib/units.ts';
+import { openRowHeight, RowButtons } from './comparison.tsx';
 import { Presses, Switches } from './controls.tsx';
 import { headingOf } from './heading.ts';
 import { CodePane, StakePane } from './panes.tsx';
@@ -37,7 +39,11 @@ export function LiveFigure({
     if (tried) openTry(tried);
   }, [tried]);
 
-  const status = latestAt(run.statuses, clock.now)!;
+  const size = useMemo(
+    () => ({ ...frameSizes[isWide ? 'wide' : 'narrow'], ...(controls.rows && { height: openRowHeight }) }),
+    [isWide, controls],
+  );
+  const status = controls.rows ? undefined : latestAt(run.statuses, clock.now);
   return (
     <section aria-label="Live demo" className="@container font-sans text-sm/5 break-inside-avoid">
       <div className="relative flex items-center justify-between gap-2">
@@ -52,18 +58,30 @@ export function LiveFigure({
       <Stage
         timeline={run.timeline}
         clock={clock}
-        size={frameSizes[isWide ? 'wide' : 'narrow']}
+        size={size}
         isAnnounced={live.cause !== 'opening' || !clock.isPlaying}
         reset={presses.length > 0 ? () => live.show({ on, presses: [] }, 'opening') : undefined}
-      />
-      <div className="grid gap-x-1.5 @min-[20rem]:grid-cols-[minmax(0,1fr)_7.125rem] @min-[52rem]:grid-cols-[minmax(0,1fr)_12.5rem_25.5rem] @min-[52rem]:gap-x-7">
-        <CodePane code={run.code} lines={status.lines} />
-        <StakePane stake={status.stake} />
-        <div className="flex flex-col justify-between @max-[52rem]:col-span-full print:hidden">
-          <Switches controls={controls} live={live} asked={asked} />
-          <Presses controls={controls} live={live} />
+      >
+        <RowButtons controls={controls} live={live} />
+      </Stage>
+      {status ? (
+        <div className="grid gap-x-1.5 @min-[20rem]:grid-cols-[minmax(0,1fr)_7.125rem] @min-[52rem]:grid-cols-[minmax(0,1fr)_12.5rem_25.5rem] @min-[52rem]:gap-x-7">
+          <CodePane code={run.code} lines={status.lines} />
+          <StakePane stake={status.stake} />
+          <div className="flex flex-col justify-between @max-[52rem]:col-span-full print:hidden">
+            <Switches controls={controls} live={live} asked={asked} />
+            <Presses controls={controls} live={live} />
+          </div>
         </div>
-      </div>
+      ) : (
+        <div className="grid items-center gap-x-7 @min-[52rem]:grid-cols-2 @min-[52rem]:gap-y-3">
+          <div className="contents print:hidden">
+            <Presses controls={controls} live={live} />
+            <Switches controls={controls} live={live} asked={asked} />
+          </div>
+          <p className="col-span-full text-xs text-muted @min-[52rem]:text-sm">{withUnits(controls.assumes ?? '')}</p>
+        </div>
+      )}
     </section>
   );
 }

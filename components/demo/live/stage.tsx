@@ -4,6 +4,7 @@ import { colourOf, percent, verdictColours } from '#components/story/marks.tsx';
 import { StoryPicture } from '#components/story/story-picture.tsx';
 import { framesOf } from '#lib/story/clock/frame.ts';
 import { type FrameSize, gutter } from '#lib/story/clock/grid.ts';
+import { rowsOf } from '#lib/story/clock/rows.ts';
 import { nextSentenceAt, type TimedSentence, type Timeline } from '#lib/story/clock/timeline.ts';
 import { withUnits } from '#lib/units.ts';
 import type { Clock } from './use-clock.ts';
@@ -16,6 +17,8 @@ type Props = {
   readonly isAnnounced: boolean;
   /** Takes the place of “Replay” at the end. */
   readonly reset?: (() => void) | undefined;
+  /** Buttons that belong to the picture. */
+  readonly children?: ReactNode;
 };
 
 export const toneColour = (tone: TimedSentence['tone']): string =>
@@ -30,7 +33,7 @@ const icons = {
   Replay: back,
 };
 
-export function Stage({ timeline, clock, size, isAnnounced, reset }: Props): ReactNode {
+export function Stage({ timeline, clock, size, isAnnounced, reset, children }: Props): ReactNode {
   const { now, tick, isPlaying, isStill, go } = clock;
   const frameAt = useMemo(() => framesOf(timeline, size), [timeline, size]);
   const glide = useMemo(
@@ -51,10 +54,11 @@ export function Stage({ timeline, clock, size, isAnnounced, reset }: Props): Rea
   return (
     <div className="@container relative">
       <div ref={clock.stage} className="relative">
+        {children}
         <StoryPicture
           story={frameAt(now)}
           glide={glide}
-          label={`Over time: ${timeline.lanes.map(({ name }) => name).join(', ')}`}
+          label={`Over time: ${[...timeline.lanes, ...rowsOf(timeline)].flatMap(({ name }) => name || []).join(', ')}`}
         />
         <button
           type="button"

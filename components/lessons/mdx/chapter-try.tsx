@@ -1,19 +1,13 @@
 // The server's part of a <Try>: the first run of the chapter's live demo, and the engine's verdict on each <Way>.
 import { Children, isValidElement, type ReactNode } from 'react';
-import type { LiveFigureProps } from '#components/demo/live/live-figure.tsx';
 import { demoOfChapter } from '#content/live/index.ts';
-import { play, runOf } from '#lib/demo/live/play.ts';
+import { figureOf } from '#lib/demo/live/figure.ts';
+import { runOf } from '#lib/demo/live/play.ts';
 import { readSetting } from '#lib/demo/live/setting.ts';
 import { FirstTry } from './first-try.tsx';
 import type { ScreenSpan } from './on-screens.tsx';
 
 type WayProps = { readonly says: string; readonly on?: string; readonly do: string };
-
-export function figureOf(slug: string): LiveFigureProps {
-  const demo = demoOfChapter(slug);
-  const { id, goal, switches, buttons, safeWith, opensWith = [] } = demo;
-  return { controls: { id, goal, switches, buttons, safeWith }, opening: play(demo, { on: opensWith, presses: [] }) };
-}
 
 export function ChapterTry({ slug, children, ...span }: ScreenSpan & { slug: string; children: ReactNode }): ReactNode {
   const demo = demoOfChapter(slug);
@@ -24,5 +18,5 @@ export function ChapterTry({ slug, children, ...span }: ScreenSpan & { slug: str
     if (!setting) throw new Error(`${slug}: the live demo cannot run the way “${says}”`);
     return { says, setting, holds: runOf(demo, setting).outcome === 'unharmed' };
   });
-  return <FirstTry {...span} slug={slug} ways={ways} {...figureOf(slug)} />;
+  return <FirstTry {...span} slug={slug} ways={ways} {...figureOf(demo)} />;
 }

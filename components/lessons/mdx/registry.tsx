@@ -5,11 +5,13 @@ import { Demo, type DemoProps } from '#components/demo/demo-by-id.tsx';
 import { ReplayBelow } from '#components/demo/replay/replay-below.tsx';
 import { Figure } from '#components/diagram/figure.tsx';
 import { Cite, CiteNotes } from '#components/sources/cite.tsx';
+import { demoOfChapter } from '#content/live/index.ts';
 import { sourceByKey } from '#content/sources.ts';
 import type { Depth } from '#lib/cards/card.ts';
+import { figureOf } from '#lib/demo/live/figure.ts';
 import { lessonFigure } from '#lib/node/course/diagrams/drawings.ts';
 import { ChapterDemo } from './chapter-demo.tsx';
-import { ChapterTry, figureOf } from './chapter-try.tsx';
+import { ChapterTry } from './chapter-try.tsx';
 import { Claim, type ClaimProps } from './claim.tsx';
 import { DepthPassage } from './depth-passage.tsx';
 import { type Exercises, LessonCard, LessonQuiz } from './exercises.tsx';
@@ -79,7 +81,7 @@ export function registry(parts: LessonParts): Record<string, ComponentType<never
     Try: (props: ScreenSpan & { children: ReactNode }) => <ChapterTry {...props} slug={parts.slug} />,
     // Part of a <Try>, which reads its properties.
     Way: nothing,
-    LiveDemo: () => <ChapterDemo {...figureOf(parts.slug)} tried={null} />,
+    LiveDemo: () => <ChapterDemo {...figureOf(demoOfChapter(parts.slug))} tried={null} />,
     OnScreens,
   };
   return components as unknown as Record<string, ComponentType<never>>;

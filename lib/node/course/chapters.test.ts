@@ -83,33 +83,42 @@ describe.each(chapters)('$slug', (chapter) => {
   });
 });
 
-describe.each(chapters.filter((_, at) => path[at].question))('$slug, which has a question,', (chapter) => {
-  test('has a try of three ways in its evening', () => {
-    const { passage } = screensOf(chapter.tree).find(({ decision }) => decision === 'way');
-    expect(dealtOf(chapter.slug)).toContain(`${chapter.slug}#${passage}`);
-    expect(elements(chapter.tree, 'Way')).toHaveLength(3);
-  });
-
-  const demo = demoOfChapter(chapter.slug);
-  const ways = elements(chapter.tree, 'Way')
-    .map(attributes)
-    .map((way) => readSetting(demo, way.on ?? '', way.do));
-  const right = ways.filter(({ on }) => demo.safeWith.every((id) => on.includes(id)));
-
-  test('runs a design of its own for each way, and only the safe one is unharmed', () => {
-    const runs = ways.map((way) => play(demo, way));
-    expect(new Set(runs.map(({ code }) => code.join())).size).toBe(3);
-    expect(right).toHaveLength(1);
-    expect(runs.map(({ outcome }) => outcome)).toEqual(ways.map((way) => (way === right[0] ? 'unharmed' : 'harmed')));
-  });
-
-  test('has a right way that meets a wrong way’s fault, survives those of both, and breaks without its protection', () => {
-    const faults = ways.filter((way) => way !== right[0]).map(({ presses }) => presses);
-    expect(faults).toContainEqual(right[0].presses);
-    for (const presses of faults) expect(play(demo, { on: right[0].on, presses }).outcome).toBe('unharmed');
-    expect(demo.safeWith).toContain(protectionOf(demo, right[0]));
-  });
+test('the trade-offs open on the five locks', () => {
+  const first = screensOf(chapters.find(({ slug }) => slug === 'trade-offs').tree).find(({ decision }) => decision);
+  expect(first).toMatchObject({ decision: 'demo', passage: 'five-locks-one-fault' });
 });
+
+// A comparison runs every answer at once, so there is none to choose first.
+describe.each(chapters.filter(({ slug }, at) => path[at].question && !demoOfChapter(slug).rows))(
+  '$slug, which has a question,',
+  (chapter) => {
+    test('has a try of three ways in its evening', () => {
+      const { passage } = screensOf(chapter.tree).find(({ decision }) => decision === 'way');
+      expect(dealtOf(chapter.slug)).toContain(`${chapter.slug}#${passage}`);
+      expect(elements(chapter.tree, 'Way')).toHaveLength(3);
+    });
+
+    const demo = demoOfChapter(chapter.slug);
+    const ways = elements(chapter.tree, 'Way')
+      .map(attributes)
+      .map((way) => readSetting(demo, way.on ?? '', way.do));
+    const right = ways.filter(({ on }) => demo.safeWith.every((id) => on.includes(id)));
+
+    test('runs a design of its own for each way, and only the safe one is unharmed', () => {
+      const runs = ways.map((way) => play(demo, way));
+      expect(new Set(runs.map(({ code }) => code.join())).size).toBe(3);
+      expect(right).toHaveLength(1);
+      expect(runs.map(({ outcome }) => outcome)).toEqual(ways.map((way) => (way === right[0] ? 'unharmed' : 'harmed')));
+    });
+
+    test('has a right way that meets a wrong way’s fault, survives those of both, and breaks without its protection', () => {
+      const faults = ways.filter((way) => way !== right[0]).map(({ presses }) => presses);
+      expect(faults).toContainEqual(right[0].presses);
+      for (const presses of faults) expect(play(demo, { on: right[0].on, presses }).outcome).toBe('unharmed');
+      expect(demo.safeWith).toContain(protectionOf(demo, right[0]));
+    });
+  },
+);
 
 test('the first evening has an answer and its attack within five minutes', () => {
   const screens = screensOf(chapters[0].tree);

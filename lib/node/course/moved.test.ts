@@ -41,7 +41,7 @@ function endOf(address: string): string {
 
 test.each([
   ['options', '/lessons/trade-offs'],
-  ['options#side-by-side', '/lessons/trade-offs#side-by-side'],
+  ['options#side-by-side', '/lessons/trade-offs#five-locks-one-fault'],
   ['options#zookeeper', '/lessons/leader-election#the-zookeeper-lock'],
   ['options#options-release', '/lessons/redis#options-release'],
   ['recall-table#recall-fencing-token', '/lessons/fencing#recall-fencing-token'],

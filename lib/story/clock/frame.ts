@@ -4,6 +4,7 @@ import type { Wish } from '../place-labels.ts';
 import type { Bar, Story, StoryFlight } from '../story.ts';
 import { labelsAt } from './frame-labels.ts';
 import { type FrameSize, type Grid, gridOf } from './grid.ts';
+import { rowsLayoutOf } from './rows-layout.ts';
 import { latestAt, type TimedArrow, type TimedSpan, type Timeline } from './timeline.ts';
 
 /** From the middle of a lane to the tip of an arrow that ends there. */
@@ -13,7 +14,11 @@ const tipDistance = 18;
 type OwnLayout = { readonly grid?: Grid; wishesAt?(now: Ms): readonly Wish[] };
 
 /** Lays out what stays the same once, and returns how to get each moment. */
-export function framesOf(timeline: Timeline, size: FrameSize, own: OwnLayout = {}): (now: Ms) => Story {
+export function framesOf(
+  timeline: Timeline,
+  size: FrameSize,
+  own: OwnLayout = rowsLayoutOf(timeline, size),
+): (now: Ms) => Story {
   const { length, spans, arrows, notes } = timeline;
   const grid = own.grid ?? gridOf(timeline, size);
   const lanes = timeline.lanes.map(({ id }) => grid.lane(id));
@@ -46,7 +51,7 @@ export function framesOf(timeline: Timeline, size: FrameSize, own: OwnLayout = {
     ];
     const tips = arrived.map(({ from, to }) => ({ x: to.x, y: to.y - Math.sign(to.y - from.y) * tipDistance }));
     return {
-      height: size.height,
+      height: grid.height,
       lanes,
       bars,
       arrows: arrived,

@@ -1,0 +1,137 @@
+// @module-tag slow
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { comparedHeading } from '#lib/demo/live/compared-heading.ts';
+import { afterPress, designOf, play, runOf } from '#lib/demo/live/play.ts';
+import { queryOf, readSetting, withSwitch } from '#lib/demo/live/setting.ts';
+import { chronicle } from '#lib/lock/index.ts';
+import { framesOf } from '#lib/story/clock/frame.ts';
+import { frameSizes } from '#lib/story/clock/grid.ts';
+import { layoutFaults } from '#lib/story/story.fixture.ts';
+import { fiveLocks } from './five-locks.ts';
+
+const runAt = (on, presses) => play(fiveLocks, readSetting(fiveLocks, on, presses));
+const both = '€170 Both saved';
+const retry = '€150 Safe; A must retry';
+const down = '€100 Safe, but down';
+
+test.each([
+  ['', '', [both, both, both, both, both]],
+  ['', 'freeze@8', [...Array(4).fill('€120 €50 erased'), retry]],
+  ['token', 'freeze@8', [retry, '€120 €50 erased', retry, retry, retry]],
+  ['', 'kill@6', ['€150 €20 erased', both, both, both, down]],
+  ['token', 'kill@6', ['€150 €20 erased', both, both, both, down]],
+  ['', 'crash@8', Array(5).fill(retry)],
+  ['token', 'crash@8', Array(5).fill(retry)],
+])('on=%s do=%s ends as the chapter says', (on, presses, results) => {
+  const { rows } = runAt(on, presses).timeline;
+  expect(rows.map(({ totals, verdict }) => `${totals.at(-1).labels[0]} ${verdict.text}`)).toEqual(results);
+});
+
+test('a link names one fault and one row at most', () => {
+  expect(readSetting(fiveLocks, 'etcd,token', 'kill@6').on).toEqual(['token', 'etcd']);
+  expect(readSetting(fiveLocks, '', 'kill@6,crash@8')).toBeNull();
+  expect(readSetting(fiveLocks, 'etcd,sql', '')).toBeNull();
+  expect(readSetting(fiveLocks, '', 'freeze@8-9')).toBeNull();
+});
+
+/** From the engine alone: each worker saves what it has read, plus its payment. */
+function factsOf(id, { on, presses }) {
+  const { trace } = runOf(fiveLocks, { on: [...on, id], presses });
+  const events = chronicle(trace, designOf(fiveLocks, [...on, id]).system);
+  const inHand = {};
+  let total = 100;
+  let owed = 100;
+  for (const { who, what } of events.accesses.filter(({ accepted }) => accepted)) {
+    const payment = who === 'A' ? 20 : 50;
+    if (what === 'read') inHand[who] = total;
+    else {
+      total = inHand[who] + payment;
+      owed += payment;
+    }
+  }
+  const grantOf = (who) => events.beliefs.find((one) => one.who === who);
+  return {
+    id,
+    total,
+    erased: owed - total,
+    isRefused: events.accesses.some(({ accepted }) => !accepted),
+    hasOneToken: grantOf('A').fence === grantOf('B')?.fence,
+    waited: Math.round((grantOf('B')?.from - presses[0]?.at - 99) / 1000),
+  };
+}
+
+const losers = (facts) => facts.flatMap(({ id, erased }) => (erased ? id : [])).join();
+
+/** Every ending, with what makes it true. */
+const endings = [
+  [/all five end on €170/, (facts) => facts.every(({ total }) => total === 170)],
+  [
+    /^B waits for a timer, except/,
+    (facts) => facts.every(({ id, waited }) => (id === 'sql' ? waited === 0 : waited > 9)),
+  ],
+  [/lucky/, (facts) => losers(facts) === ''],
+  [/^Only Redis/, (facts) => losers(facts) === 'redis'],
+  [/^Redis loses €20 even/, (facts) => losers(facts) === 'redis' && facts[0].erased === 20 && facts[0].hasOneToken],
+  [/^The store refuses/, (facts) => losers(facts) === 'redlock' && [0, 2, 3].every((at) => facts[at].isRefused)],
+  [/^Four locks lose the same €50/, (facts) => facts.map(({ erased }) => erased).join() === '50,50,50,50,0'],
+  [/^Four locks lose a payment/, (facts) => losers(facts) === 'redis,redlock,zookeeper,etcd'],
+  [/^Redis and Redlock lose/, (facts) => losers(facts) === 'redis,redlock'],
+];
+
+function expectTruth(run) {
+  const { setting, timeline } = run;
+  const address = queryOf(setting);
+  const facts = fiveLocks.rows.map(({ id }) => factsOf(id, setting));
+  for (const [at, { id, total, erased, isRefused, waited }] of facts.entries()) {
+    const { verdict, totals, reason } = timeline.rows[at];
+    const isDown = id === 'sql' && setting.presses[0]?.id === 'kill';
+    const unharmed = isDown ? 'Safe, but down' : { 170: 'Both saved', 150: 'Safe; A must retry' }[total];
+    expect(verdict.text, address).toBe(erased ? `€${erased} erased` : unharmed);
+    expect(totals.at(-1).labels, address).toEqual([`€${total}`]);
+    if (/refused/.test(reason[0])) expect(isRefused, address).toBe(true);
+    if (/waited/.test(reason[0])) expect(reason[0], address).toBe(`B waited ${waited} s`);
+    const opened = play(fiveLocks, { ...setting, on: withSwitch(fiveLocks, setting.on, id, true) });
+    expect(opened.timeline.sentences.at(-1).text.includes(`€${erased} is gone`), address).toBe(erased > 0);
+    expect(comparedHeading(opened)).toBe(`This run erases ${erased ? 'a' : 'no'} payment.`);
+    expect(
+      [timeline, opened.timeline].flatMap(({ sentences }) => sentences.filter(({ text }) => text.length > 80)),
+    ).toEqual([]);
+  }
+  const { text } = timeline.sentences.at(-1);
+  expect(endings.find(([words]) => words.test(text))?.[1](facts), `${address}: ${text}`).toBe(true);
+  const count = ['no payment', 'One', 'Two', 'Three', 'Four'][facts.filter(({ erased }) => erased).length];
+  expect(comparedHeading(run), address).toContain(count);
+  for (const size of [frameSizes.narrow, frameSizes.wide]) {
+    const frames = timeline.sentences.map(({ at }) => at).map(framesOf(timeline, size));
+    expect(
+      frames.flatMap((frame) => layoutFaults(frame, size.width)),
+      address,
+    ).toEqual([]);
+    const labels = frames.at(-1).labels.map((label) => label.text);
+    expect(
+      labels.filter((label) => /^(Safe|Both|€\d+ erased)/.test(label)),
+      address,
+    ).toHaveLength(5);
+  }
+}
+
+test('after any presses and switches, each row, the sentence and the heading agree with the engine', () => {
+  const step = fc.tuple(fc.constantFrom('freeze', 'kill', 'crash', 'token'), fc.noBias(fc.nat(240)));
+  const property = fc.property(fc.array(step, { minLength: 1, maxLength: 4 }), (steps) => {
+    let run = runAt('', '');
+    for (const [id, tenths] of steps) {
+      const { on, presses } = run.setting;
+      if (id === 'token') run = play(fiveLocks, { on: withSwitch(fiveLocks, on, id, on.length === 0), presses });
+      else run = afterPress(fiveLocks, run, id, 100 * tenths).run;
+      expect(run.setting.presses).toMatchObject(id === 'token' ? presses : [{ id }]);
+      expectTruth(run);
+    }
+  });
+  fc.assert(property, { seed: 5, numRuns: 25 });
+});
+
+test.each(['freeze@2', 'freeze@15', 'kill@0.1', 'kill@9.9'])('%s, which a hint suggests, does harm', (press) => {
+  expect(runAt('', press).outcome).toBe('harmed');
+  expectTruth(runAt('token', press));
+});

@@ -1,0 +1,80 @@
+// Where the rows of a comparison lie, and where their words would like to stand.
+import type { Ms } from '#lib/lock/index.ts';
+import type { Wish } from '../place-labels.ts';
+import { minWidth, type StoryLane } from '../story.ts';
+import { type FrameSize, type Grid, gridOf } from './grid.ts';
+import { partOf, rowsOf, type TimedRow } from './rows.ts';
+import { latestAt, type Timeline } from './timeline.ts';
+
+/** In pixels. The lane of the fault is above the rows, and the axis below them. */
+export const rowsSize = { top: 42, row: 49, height: 324 } as const;
+
+const barHeight = 19;
+/** From the middle of a row's bar to its line of words. */
+const wordsAbove = 20;
+
+function rowsGrid(timeline: Timeline, { width }: FrameSize): Grid {
+  const usual = gridOf(timeline, { width, height: rowsSize.height });
+  const lanes = new Map(
+    rowsOf(timeline).flatMap(({ id }, at): [string, StoryLane][] => {
+      const y = rowsSize.top + at * rowsSize.row + 33;
+      const lane = (down: number, height = 0): StoryLane => ({ ...usual.lane(id), y: y + down, height });
+      return [
+        [id, lane(0, barHeight)],
+        [partOf(id, 'from'), lane(-9)],
+        [partOf(id, 'to'), lane(21)],
+      ];
+    }),
+  );
+  return { ...usual, lane: (id) => lanes.get(id) ?? { ...usual.lane(id), y: 28, nameY: 28, height: barHeight } };
+}
+
+function rowWishes(grid: Grid, row: TimedRow, now: Ms): Wish[] {
+  const { id, name, end, verdict, reason, totals } = row;
+  const { y } = grid.lane(id);
+  const above = y - wordsAbove;
+  const total = latestAt(totals, now);
+  const isOver = now >= end;
+  return [
+    { hue: null, tone: 'strong', labels: [`${name} ›`], spots: [{ x: 0, y: above, side: 0 }] },
+    {
+      hue: null,
+      tone: total?.isHarmed ? 'broken' : 'muted',
+      labels: total?.labels ?? [],
+      spots: [{ x: 0, y, side: 0 }],
+    },
+    { hue: null, tone: verdict.tone, labels: isOver ? [verdict.text] : [], spots: [{ x: 1, y: above, side: 0 }] },
+    {
+      hue: null,
+      labels: isOver && !total?.isHarmed ? reason : [],
+      spots: [{ x: grid.x(end) + 0.02, y: y - 1, side: 1, room: 0.98 - grid.x(end) }],
+    },
+  ];
+}
+
+/** On a phone, the name and the verdict are all that stands above a bar. */
+function eventWishes(grid: Grid, { id, losses, writes }: TimedRow, now: Ms): Wish[] {
+  const { y } = grid.lane(id);
+  const isPast = ({ at }: { readonly at: Ms }): boolean => at <= now;
+  if (grid.width <= minWidth) {
+    const own = writes.filter((write) => isPast(write) && write.isHolder);
+    return own.map(({ at }) => ({ hue: null, labels: ['saves'], spots: [{ x: grid.x(at), y, side: -1 }] }));
+  }
+  const above = (at: Ms): Wish['spots'] =>
+    ([0, 1, -1] as const).map((side) => ({ x: grid.x(at), y: y - wordsAbove, side }));
+  return [
+    ...losses.filter(isPast).map(({ at, labels }): Wish => ({ hue: null, tone: 'muted', labels, spots: above(at) })),
+    ...writes.filter(isPast).map(({ at, hue, who }) => ({ hue, labels: [`${who} saves`], spots: above(at) })),
+  ];
+}
+
+/** Empty for a timeline without rows. */
+export function rowsLayoutOf(timeline: Timeline, size: FrameSize): { grid?: Grid; wishesAt?(now: Ms): Wish[] } {
+  const rows = rowsOf(timeline);
+  if (rows.length === 0) return {};
+  const grid = rowsGrid(timeline, size);
+  return {
+    grid,
+    wishesAt: (now) => rows.flatMap((row) => [...rowWishes(grid, row, now), ...eventWishes(grid, row, now)]),
+  };
+}

@@ -1,0 +1,94 @@
+// Several runs on one axis, a row for each. A row is its run's lanes folded into one: who holds the lock, and what
+// becomes of each write.
+import type { Ms } from '#lib/lock/index.ts';
+import type { TimedArrow, TimedSpan, TimedState, Timeline } from './timeline.ts';
+
+/** The best wording first and the shortest last. */
+export type RowWords = { readonly at: Ms; readonly labels: readonly string[] };
+
+export type RowTelling = {
+  readonly id: string;
+  readonly name: string;
+  /** Once its run is over: how it has ended, and why. */
+  readonly verdict: { readonly text: string; readonly tone: 'broken' | 'held' | 'strong' };
+  readonly reason: readonly string[];
+  /** How a holder lost the lock without releasing it. */
+  readonly losses: readonly RowWords[];
+};
+
+export type TimedRow = RowTelling & {
+  readonly end: Ms;
+  readonly totals: readonly TimedState[];
+  readonly writes: readonly (Pick<TimedArrow, 'at' | 'hue'> & { readonly who: string; readonly isHolder: boolean })[];
+};
+export type RowsTimeline = Timeline & { readonly rows: readonly TimedRow[] };
+
+export const rowsOf = (timeline: Timeline | RowsTimeline): readonly TimedRow[] =>
+  'rows' in timeline ? timeline.rows : [];
+
+/** The lanes of a row besides its own: where its arrows begin and point to. */
+export const partOf = (row: string, part: 'from' | 'to'): string => `${row} ${part}`;
+
+/** One bar for each holder. That is true of a majority too, as long as only one of its servers fails. */
+function holdsOf({ spans, end }: Timeline, lane: string): TimedSpan[] {
+  const held = spans.filter(({ kind }) => kind === 'held').toSorted((one, two) => one.from - two.from);
+  return [...new Set(held.map(({ hue }) => hue))].map((hue) => {
+    const own = held.filter((span) => span.hue === hue);
+    const to = Math.min(end, Math.max(...own.map((span) => span.to)));
+    return { ...own[0]!, lane, to };
+  });
+}
+
+function folded({ timeline, ...told }: RowTelling & { readonly timeline: Timeline }): Omit<RowsTimeline, 'sentences'> {
+  const { id, reason } = told;
+  const { lanes, states, end } = timeline;
+  const nameOf = (hue: number | null): string => lanes.find((lane) => lane.hue === hue)?.name ?? '';
+  const store = lanes.find(({ kind }) => kind === 'store')?.id;
+  const harms = states.filter(({ isHarmed }) => isHarmed);
+  const writes = timeline.arrows.filter(({ kind, to, at }) => kind !== 'read' && to === store && at <= end);
+  const harmless = writes.filter(({ at, hue }) => !harms.some((harm) => harm.at === at && harm.hue === hue));
+  const holds = holdsOf(timeline, id).map(({ token, ...hold }) => {
+    const who = nameOf(hold.hue);
+    return { ...hold, labels: token ? [`${who}, ${token}`, who] : [`${who} holds it`, who] };
+  });
+  const saves = harmless.filter(({ kind }) => kind === 'write');
+  return {
+    ...timeline,
+    lanes: [{ id, kind: 'lock', name: '', hue: null }],
+    spans: holds,
+    arrows: harmless.map((write) => ({ ...write, lane: partOf(id, 'from'), to: partOf(id, 'to'), sentAt: write.at })),
+    states: harms.map((harm) => ({ ...harm, lane: id, labels: reason })),
+    rows: [
+      {
+        ...told,
+        end,
+        totals: states,
+        writes: saves.map(({ at, hue }) => ({
+          at,
+          hue,
+          who: nameOf(hue),
+          isHolder: holds.some((hold) => hold.hue === hue && at <= hold.to),
+        })),
+      },
+    ],
+  };
+}
+
+/** `shared` is what all the runs have in common: the lane of the fault, and the sentences. */
+export function sideBySide(
+  runs: readonly (RowTelling & { readonly timeline: Timeline })[],
+  shared: Pick<Timeline, 'lanes' | 'spans' | 'notes' | 'sentences'>,
+): RowsTimeline {
+  const rows = runs.map(folded);
+  return {
+    ...shared,
+    length: Math.max(...rows.map(({ length }) => length)),
+    end: Math.max(...rows.map(({ end }) => end)),
+    lanes: [shared, ...rows].flatMap(({ lanes }) => lanes),
+    spans: [shared, ...rows].flatMap(({ spans }) => spans),
+    arrows: rows.flatMap(({ arrows }) => arrows),
+    states: rows.flatMap(({ states }) => states),
+    hands: [],
+    rows: rows.flatMap((row) => row.rows),
+  };
+}
