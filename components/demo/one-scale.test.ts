@@ -9,8 +9,8 @@ import { changeSetting, type DemoSetting, firstExperiment, knobsOfSetting } from
 import { ttlStops } from '#lib/demo/knobs-words.ts';
 import { engineWordsIn, textsOfRun } from '#lib/demo/text/wording.fixture.ts';
 import { firstTrace } from '#lib/demo/trace-of.ts';
-import { isRealLength } from '#lib/demo/wording.ts';
 import { type Choices, compile, lockIds, type Scenario } from '#lib/lock/index.ts';
+import { isRealLength } from '#lib/story/terms.ts';
 import { DemoAtFullWidth, ExperimentAtFullWidth } from './demo-page.tsx';
 
 const textOf = (page: ReactElement): string =>

@@ -35,7 +35,7 @@ type Props = {
 export function PuzzleMore({ puzzle, run: { system, state, send }, par, claim, lesson }: Props): ReactNode {
   const { id, title, scenario, breaks } = puzzle;
   const { trace, cursor, running, redo } = state;
-  const { say } = useWording();
+  const wording = useWording();
   const rows = useMemo(() => toldRowsOf(system, trace), [trace, system]);
   const row = rows[cursor] ?? rows[0];
   const moment = row ? sentence(row) : '';
@@ -56,7 +56,7 @@ export function PuzzleMore({ puzzle, run: { system, state, send }, par, claim, l
           <p role="note" aria-live={running ? 'off' : 'polite'} className="my-1.5 min-h-12 text-[0.9375rem]">
             {moment}
           </p>
-          {!isOver && <Moves moves={offered} next={next} send={send} />}
+          {!isOver && <Moves system={system} position={calm} moves={offered} next={next} send={send} />}
           {/* Not `disabled`, which would drop the focus. */}
           <Button size="small" className="mt-2" aria-disabled={redo.length === 0} onClick={() => send({ do: 'redo' })}>
             Redo
@@ -67,7 +67,7 @@ export function PuzzleMore({ puzzle, run: { system, state, send }, par, claim, l
             <MorePart title="Think it cannot be broken?">
               <p className="mb-2">
                 The guarantee is: <q>{propertyById(breaks)?.title}</q> Faults allowed:{' '}
-                {say(budgetWords(scenario.faults))}.
+                {budgetWords(scenario.faults, wording)}.
               </p>
               <Button size="small" {...claim.button} />
               <p className="mt-2">{claim.words}</p>

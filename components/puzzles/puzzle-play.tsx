@@ -13,7 +13,7 @@ import { mainButtonClass } from '#components/ui/screen.tsx';
 import { save } from '#lib/browser/save.ts';
 import { isAboutMessages } from '#lib/demo/story.ts';
 import { outcomeOf } from '#lib/demo/text/scene-words.ts';
-import { wordingOf } from '#lib/demo/wording.ts';
+import { toldTrace } from '#lib/demo/wording.ts';
 import { scriptOf, traceOf } from '#lib/lock/index.ts';
 import { choicesAfter } from '#lib/puzzles/choices.ts';
 import type { PuzzlePlace } from '#lib/puzzles/listed.ts';
@@ -93,7 +93,7 @@ export function PuzzlePlay({ puzzle, par, place, lesson, takeaway }: Props): Rea
       return (
         <>
           <strong className="font-semibold">{fromLink ? 'Broken.' : 'Solved: you broke it.'}</strong>{' '}
-          <span className="text-broken">{wordingOf(puzzle.scenario).say(broken.words)}</span>
+          <span className="text-broken">{toldTrace(system, soFar).violations[0]?.words}</span>
           {fromLink && ' This run came from a link, so it does not count as your win.'}
         </>
       );

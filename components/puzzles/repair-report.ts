@@ -2,12 +2,13 @@
 
 import type { AttackReport } from '#components/design/attack-report.tsx';
 import { addressOf } from '#components/design/run-attack.ts';
-import { lessonTokens, msPerSecondOf, wordingOf } from '#lib/demo/wording.ts';
-import { chronicle, compile, propertyById, replay, verdictWords } from '#lib/lock/index.ts';
+import { lessonTokens, wordingOf } from '#lib/demo/wording.ts';
+import { chronicle, compile, propertyById, replay, retell, verdictWords } from '#lib/lock/index.ts';
 import { choicesWith, type Picks, type RepairPuzzle, repaired } from '#lib/puzzles/repair.ts';
 import { describeRepair } from '#lib/puzzles/repair-design.ts';
 import { costOf, finishes, type Judged } from '#lib/puzzles/repair-judgement.ts';
 import { layOut } from '#lib/story/layout.ts';
+import { msPerSecondOf } from '#lib/story/terms.ts';
 
 /** `best` is the cost of the cheapest repair. */
 export function reportOfRepair(puzzle: RepairPuzzle, picks: Picks, judged: Judged, best: number): AttackReport {
@@ -21,11 +22,11 @@ function verdictOn(puzzle: RepairPuzzle, picks: Picks, judged: Judged, best: num
   const made = repaired(puzzle, picks, finishes);
   if (made.kind === 'refused') return verdictOn(puzzle, picks, made, best);
   const words = { ...lessonTokens, ...puzzle.scene };
-  const { say } = wordingOf({ ...made.scenario, words });
+  const wording = wordingOf({ ...made.scenario, words });
   const results = judged.kind === 'holds' ? judged.promises : [judged];
   const notes = results.map(
     ({ promise, verdict }) =>
-      `“${propertyById(promise)?.title}” ${say(verdictWords(verdict, promise === finishes ? 'sometimes' : 'always'))}`,
+      `“${propertyById(promise)?.title}” ${verdictWords(verdict, promise === finishes ? 'sometimes' : 'always', wording)}`,
   );
   if (judged.kind === 'holds') {
     const total = costOf(puzzle, picks)?.total ?? best;
@@ -62,6 +63,7 @@ function verdictOn(puzzle: RepairPuzzle, picks: Picks, judged: Judged, best: num
     words,
     msPerSecond: msPerSecondOf(asked.scenario),
   });
-  const run = { story, happened: say(verdict.words), href: addressOf({ choices, property, script: verdict.script }) };
+  const happened = retell(system, trace, wording).violations.find((one) => one.property === property)!.words;
+  const run = { story, happened, href: addressOf({ choices, property, script: verdict.script }) };
   return { verdict: 'broken', title: 'It breaks', run, conclusion, notes: [] };
 }

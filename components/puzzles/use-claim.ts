@@ -5,7 +5,6 @@ import { useState } from 'react';
 import type { ClaimAnswer } from '#components/demo/player/search.worker.ts';
 import { useSearchWorker } from '#components/demo/player/search-client.ts';
 import { save } from '#lib/browser/save.ts';
-import { wordingOf } from '#lib/demo/wording.ts';
 import { count } from '#lib/lock/index.ts';
 import type { BreakPuzzle } from '#lib/puzzles/puzzle.ts';
 
@@ -34,7 +33,7 @@ export function useClaim(puzzle: BreakPuzzle): HoldsClaim {
   function words(): string | null {
     if (busy) return `Trying every order of events${progress ? `: ${count(progress.states, 'state')}` : ''}`;
     if (answer?.kind === 'breaks') return 'It does not hold: you can break it with the faults allowed. Keep looking.';
-    return answer ? wordingOf(puzzle.scenario).say(answer.words) : failure;
+    return answer ? answer.words : failure;
   }
 
   return {

@@ -11,7 +11,7 @@ function systemOf(choices: Partial<Choices>): System {
 }
 
 function said(system: System): string {
-  return troubleWords(system.scenario, firstTrace(system));
+  return troubleWords(system, firstTrace(system));
 }
 
 test('the opening run of an experiment is called quiet, and possible faults are named with their length', () => {
@@ -21,7 +21,7 @@ test('the opening run of an experiment is called quiet, and possible faults are 
       { kind: 'crash', atMost: 2 },
     ],
   });
-  expect(said(system)).toMatch(/^No fault has happened yet\. Allowed: pause \(45 ms\) once, crash up to twice\./);
+  expect(said(system)).toMatch(/^No fault has happened yet\. Allowed: pause \(45 s\) once, crash up to twice\./);
 });
 
 test('the summary says so if no fault is allowed', () => {
@@ -34,11 +34,9 @@ test('a run that breaks without a fault is not called quiet', () => {
 
 test('faults that have happened are named in their order', () => {
   const system = systemOf({ faults: [{ kind: 'pause', atMost: 2 }] });
-  const trace = replayScript(system, ['A: acquire', 'pause A for 60 ms', 'pause B for 60 ms']);
+  const trace = replayScript(system, ['A: acquire', 'pause A for 60 s', 'pause B for 60 s']);
   if (!trace) throw new Error('these moves are on offer');
-  expect(troubleWords(system.scenario, trace)).toBe(
-    'What goes wrong in this run: pause A for 60 ms, then pause B for 60 ms.',
-  );
+  expect(troubleWords(system, trace)).toBe('What goes wrong in this run: pause A for 60 s, then pause B for 60 s.');
   const scenario = scenarioById('pause-no-fence') as Scenario;
   expect(said(compile(scenario))).toMatch(/^What goes wrong in this run: pause A for \d+ ms\.$/);
 });

@@ -7,18 +7,20 @@ import {
   count,
   type FaultKind,
   type FencePolicy,
-  FOREVER,
   faultCount,
   faultKinds,
   hasLease,
   LIMITS,
   type Ms,
+  questionOf,
   renewsEvery,
   type Scenario,
   type TimeWindow,
   takesLock,
+  type Wording,
 } from '#lib/lock/index.ts';
-import { isRealLength, minRealLength } from './wording.ts';
+import { isRealLength, minRealLength, termsOf } from '#lib/story/terms.ts';
+import { wordingOf } from './wording.ts';
 
 export const lockTitles: { readonly [id: BackendId]: string } = Object.fromEntries(
   Object.values(backends).map(({ id, title }) => [id, title]),
@@ -48,6 +50,9 @@ export type KnobPhrase = { readonly text: string; readonly turned: boolean };
 /** The settings of a scenario in a line, with those marked that are not as in `base`. */
 export function summaryOf(scenario: Scenario, base: Choices, choices: Choices): readonly KnobPhrase[] {
   const { lock, clients, ttl, hold, fence, release, network } = choices;
+  const wording = wordingOf(scenario);
+  const { time } = wording;
+  const limit = timeLimitOf(scenario);
   const said = (text: string, isTurned: boolean): KnobPhrase => ({ text, turned: isTurned });
   const faults = faultKinds.filter((kind) => faultCount(choices, kind) > 0 || faultCount(base, kind) > 0);
   const renew = renewsEvery(choices);
@@ -58,17 +63,17 @@ export function summaryOf(scenario: Scenario, base: Choices, choices: Choices): 
   return [
     said(lockTitles[lock] ?? lock, lock !== base.lock),
     said(count(clients, 'client'), clients !== base.clients),
-    ...(locks && (hasLease(scenario) || ttl !== base.ttl) ? [said(`lease ${lengthWords(ttl)}`, ttl !== base.ttl)] : []),
+    ...(limit && hasLease(scenario) ? [said(`${limit} ${time(ttl)}`, ttl !== base.ttl)] : []),
     ...(renew === null && !isExpected
       ? []
-      : [said(renew === null ? 'no heartbeat' : `heartbeat every ${lengthWords(renew)}`, renew !== renewedBefore)]),
-    said(hold === 0 ? 'no work' : `work ${lengthWords(hold)}`, hold !== base.hold),
+      : [said(renew === null ? 'no heartbeat' : `heartbeat every ${time(renew)}`, renew !== renewedBefore)]),
+    said(hold === 0 ? 'no work' : `work ${time(hold)}`, hold !== base.hold),
     // Without a lock, the store's own rule is the answer, and the line names it already.
     ...(!locks && fence === 'none' && base.fence === 'none' ? [] : [said(checked[fence], fence !== base.fence)]),
     ...(release === 'blind' || base.release === 'blind'
       ? [said(release === 'blind' ? 'released by a bare DEL' : 'released only by its owner', release !== base.release)]
       : []),
-    said(`messages take ${rangeWords(network)}`, networkText(network) !== networkText(base.network)),
+    said(`messages take ${rangeWords(network, wording)}`, network.join() !== base.network.join()),
     ...(faults.length === 0 ? [said('no faults', false)] : []),
     ...faults.map((kind) => {
       const atMost = faultCount(choices, kind);
@@ -77,16 +82,21 @@ export function summaryOf(scenario: Scenario, base: Choices, choices: Choices): 
   ];
 }
 
+/** What the setting `ttl` is in this system. Null if it has no effect. */
+export function timeLimitOf(scenario: Scenario): string | null {
+  const { backend, options, idles } = questionOf(scenario, 'no-lost-update');
+  if (!takesLock(scenario) || !backend.expires(options)) return null;
+  if (idles) return backend.holdsData?.(options) ? null : 'idle timeout';
+  const { hold } = termsOf({ backend: backend.id, options });
+  return hold === 'session' ? 'session timeout' : hold;
+}
+
 const checked: { readonly [policy in FencePolicy]: string } = {
   none: 'the store checks nothing',
   writes: 'the store checks tokens on writes',
   'reads-and-writes': 'the store checks tokens on reads and writes',
   compare: 'the store compares values',
 };
-
-export function lengthWords(length: Ms): string {
-  return length >= FOREVER ? 'forever' : `${length.toLocaleString('en-US')} ms`;
-}
 
 export function timesWords(n: number): string {
   return n === 0 ? 'never' : n === 1 ? 'once' : n === 2 ? 'twice' : `${n} times`;
@@ -121,15 +131,10 @@ const networkChoices: readonly TimeWindow[] = [
 ];
 
 export function networks(now: TimeWindow): readonly TimeWindow[] {
-  const known = networkChoices.some((one) => networkText(one) === networkText(now));
+  const known = networkChoices.some((one) => one.join() === now.join());
   return known ? networkChoices : [...networkChoices, now].sort((a, b) => a[0] - b[0] || a[1] - b[1]);
 }
 
-export function networkText([from, to]: TimeWindow): string {
-  const speed = to - from >= 15 ? 'variable' : to >= 20 ? 'slow' : to >= 5 ? 'medium' : 'fast';
-  return from === to ? `always ${from} ms` : `${from} to ${to} ms, ${speed}`;
-}
-
-function rangeWords([from, to]: TimeWindow): string {
-  return from === to ? `${from} ms` : `${from} to ${to} ms`;
+export function rangeWords([from, to]: TimeWindow, { time, scale }: Wording): string {
+  return from === to ? time(to) : `${scale > 1 ? from : time(from)} to ${time(to)}`;
 }

@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest';
-import { scenarios } from '#content/scenarios/index.ts';
+import { scenarioById, scenarios } from '#content/scenarios/index.ts';
 import { type Choices, experiment, type Program, USUAL } from '#lib/lock/index.ts';
 import { codeOf } from './program-code.ts';
 
-function programOf(choices: Partial<Choices>): Program {
+function linesOf(choices: Partial<Choices>): readonly string[] {
   const made = experiment({ ...USUAL, ...choices }, 'no-lost-update');
   if (made.kind === 'refused') throw new Error(made.why);
-  return Object.values(made.scenario.clients)[0] as Program;
+  return codeOf(made.scenario, made.scenario.clients.A);
 }
 
 test('the lines that an if guards are indented', () => {
-  expect(codeOf(programOf({})).join('\n')).toBe(
+  expect(linesOf({}).join('\n')).toBe(
     [
-      'const lease = await lock.acquire({ ttl: 30 });',
-      'const n = await store.read(lease.token);',
+      'const lease = await lock.acquire({ ttl: 30_000 });',
+      'const n = await store.read();',
       'const next = n + 1;',
       'if (lease.stillMine())',
       '  await store.write(next, lease.token);',
@@ -23,10 +23,10 @@ test('the lines that an if guards are indented', () => {
 });
 
 test('an if that guards more than one line has braces, and each brace is closed', () => {
-  expect(codeOf(programOf({ task: 'book' })).join('\n')).toBe(
+  expect(linesOf({ task: 'book' }).join('\n')).toBe(
     [
-      'const lease = await lock.acquire({ ttl: 30 });',
-      'const seat = await store.read(lease.token);',
+      'const lease = await lock.acquire({ ttl: 30_000 });',
+      'const seat = await store.read();',
       'if (seat.available) {',
       '  await fillIn(form);',
       '  if (lease.stillMine())',
@@ -38,7 +38,7 @@ test('an if that guards more than one line has braces, and each brace is closed'
 });
 
 test('without the work and the check of the clock, no brace is left over', () => {
-  const code = codeOf(programOf({ task: 'book', hold: 0, recheck: false }));
+  const code = linesOf({ task: 'book', hold: 0, recheck: false });
   expect(code.join('\n')).not.toMatch(/[{}]$/m);
   expect(code[3]).toBe('  await store.write(taken, lease.token); // ticket');
 });
@@ -51,17 +51,17 @@ test('an if that ends the program by itself guards nothing', () => {
       { text: 'await store.write(next);', run: { op: 'write' } },
     ],
   };
-  expect(codeOf(careful)).toEqual(careful.lines.map(({ text }) => text));
+  expect(codeOf(scenarioById('pause-no-fence'), careful)).toEqual(careful.lines.map(({ text }) => text));
 });
 
 test.each(scenarios)(
   '$id: each line keeps its text, every brace is closed, and no if is without its line',
-  ({ clients }) => {
-    for (const program of new Set(Object.values(clients))) {
-      const code = codeOf(program);
+  (scenario) => {
+    for (const program of new Set(Object.values(scenario.clients))) {
+      const code = codeOf(scenario, program);
       expect(code).toHaveLength(program.lines.length);
       program.lines.forEach(({ text }, at) => {
-        expect(code[at]).toContain(text.trim());
+        for (const part of [text].flat()) if (typeof part === 'string') expect(code[at]).toContain(part.trim());
       });
       const lines = code.join('\n').split('\n');
       const opened = lines.filter((line) => / \{$/.test(line)).length;
@@ -73,3 +73,13 @@ test.each(scenarios)(
     }
   },
 );
+
+test.each<[Partial<Choices>, string]>([
+  [{ ttl: 45, renew: 15 }, 'const lease = await lock.acquire({ ttl: 45_000, renewEvery: 15_000 });'],
+  [{ twoLocks: 'same-order' }, "const lease = await lock.acquireInOrder(['lock', 'other'], { ttl: 30_000 });"],
+  [{ lock: 'zookeeper', renew: 'none' }, 'const session = await lock.acquire({ sessionTimeout: 30_000 });'],
+  [{ lock: 'sql' }, 'const tx = await lock.acquire();'],
+  [{ lock: 'none' }, '// no lock to take'],
+])('the first line follows the settings %j', (choices, line) => {
+  expect(linesOf(choices)[0]).toBe(line);
+});

@@ -9,15 +9,17 @@ import {
   type System,
   type Trace,
   USUAL,
+  type Wording,
 } from '#lib/lock/index.ts';
 import { layOut } from '#lib/story/layout.ts';
 import { lockPlanOf } from '#lib/story/lock-plan.ts';
 import { moment, type Stepping, type StoryRun } from '#lib/story/run.ts';
 import { maxLaneClients, type Rush, rushAt } from '#lib/story/rush.ts';
 import type { Story } from '#lib/story/story.ts';
+import { msPerSecondOf } from '#lib/story/terms.ts';
 import { actOf, worldBefore } from './acts.ts';
 import { firstTrace, isFirstRun, type RunPosition } from './trace-of.ts';
-import { msPerSecondOf, type Wording, wordingOf } from './wording.ts';
+import { toldTrace, wordingOf } from './wording.ts';
 
 /** Only the story of a crowd has tickets. */
 export type DemoStory = {
@@ -68,7 +70,7 @@ function runOf(system: System, trace: Trace): Omit<StoryRun, 'words'> {
 const leases = new WeakMap<Trace, readonly Lease[]>();
 
 function leasesOf(system: System, trace: Trace): readonly Lease[] {
-  const found = leases.get(trace) ?? chronicle(trace, system).leases;
+  const found = leases.get(trace) ?? chronicle(toldTrace(system, trace), system).leases;
   leases.set(trace, found);
   return found;
 }
@@ -90,7 +92,12 @@ export function storyAt(system: System, { trace, cursor }: RunPosition, telling:
   const { scenario } = system;
   const violations = trace.violations.filter(({ step }) => step < cursor);
   const broken = violations.map(({ property }) => property);
-  const run = runOf(system, { start: trace.start, steps: trace.steps.slice(0, cursor), violations, broken });
+  const run = runOf(system, {
+    start: trace.start,
+    steps: toldTrace(system, trace).steps.slice(0, cursor),
+    violations,
+    broken,
+  });
   const plan = lockPlanOf(system, [leasesOf(system, firstTrace(system)), leasesOf(system, trace)]);
   const { fine, ...words } = scenario.words ?? {};
   const isOwnRun = isFirstRun(system, trace);
@@ -103,14 +110,15 @@ export function storyAt(system: System, { trace, cursor }: RunPosition, telling:
       withMessages,
       checks: passedChecks(system, run.trace),
       withTokens: 'rising-tokens' in scenario.expect,
-      outcomeWords: (outcome) => outcomeWords(scenario, outcome),
+      outcomeWords: (outcome) => outcomeWords(scenario, outcome, wordingOf(scenario)),
     },
   });
   return reworded(story, wordingOf(scenario));
 }
 
 /** A story has the lesson's numbers already, but the engine's names for nodes and messages. */
-function reworded(story: Story, { name, say }: Wording): Story {
+function reworded(story: Story, wording: Wording): Story {
+  const name = (text: string): string => text.replace(/\w+/g, wording.name);
   const { lanes, labels, states, captions, cursor } = story;
   return {
     ...story,
@@ -118,7 +126,7 @@ function reworded(story: Story, { name, say }: Wording): Story {
     labels: labels.map((label) => ({ ...label, text: name(label.text) })),
     states: states.map((state) => ({ ...state, text: name(state.text) })),
     captions: captions.map((caption) => ({ ...caption, words: name(caption.words) })),
-    cursor: cursor && { ...cursor, words: cursor.words?.map(say) ?? null },
+    cursor: cursor && { ...cursor, words: cursor.words?.map(name) ?? null },
   };
 }
 

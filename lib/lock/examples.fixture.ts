@@ -4,6 +4,7 @@ import { redis } from './backends/redis.ts';
 import { compile } from './experiment/system.ts';
 import { optionsOf } from './model/options.ts';
 import { at, FOREVER } from './model/time.ts';
+import { PLAIN } from './model/words.ts';
 import { observersOf } from './properties/index.ts';
 import { run } from './run/run.ts';
 import { natural } from './run/schedulers.ts';
@@ -131,5 +132,5 @@ export function saidOf(
   }
   if (JSON.stringify(JSON.parse(JSON.stringify(state))) !== JSON.stringify(state))
     throw new Error('it keeps no plain JSON');
-  return property.holds(state, world, ended(world)) ? 'holds' : property.violation(state, world);
+  return property.holds(state, world, ended(world)) ? 'holds' : property.violation(state, world, PLAIN);
 }

@@ -36,7 +36,7 @@ export { FENCES, LIMITS, RELEASES, readChoices, settingTexts, writeChoices } fro
 export { type Choices, type Experiment, experiment, optionsFor, USUAL } from './experiment/experiment.ts';
 export { asReleased } from './experiment/experiment-defaults.ts';
 export { type FaultChoice, idleDetail } from './experiment/experiment-faults.ts';
-export { type ProgramOutline, standardOutline } from './experiment/experiment-program.ts';
+export { code, type ProgramOutline, standardOutline } from './experiment/experiment-program.ts';
 export { renewsEvery } from './experiment/heartbeats.ts';
 export {
   ASKED,
@@ -65,7 +65,16 @@ export {
 export { faultKinds } from './faults/index.ts';
 export { resourceActor } from './model/resource.ts';
 export { FOREVER } from './model/time.ts';
-export { count, faultWords, listed, nameInWords, outcomeWords, verdictWords } from './model/words.ts';
+export {
+  capitalized,
+  count,
+  faultWords,
+  listed,
+  outcomeWords,
+  PLAIN,
+  pendingWords,
+  verdictWords,
+} from './model/words.ts';
 export { properties, propertyById } from './properties/index.ts';
 export {
   type Access,
@@ -79,6 +88,7 @@ export {
   type Pause,
 } from './report/chronicle.ts';
 export { type NarrationRow, rowsOf, sentence, tokenNote } from './report/narration.ts';
+export { retell } from './report/retell.ts';
 export { boundsOf, start } from './run/assemble.ts';
 export { labelsOf, replay, run, scriptOf, traceOf } from './run/run.ts';
 export { natural, scripted, seeded } from './run/schedulers.ts';

@@ -113,7 +113,7 @@ function actOptions(system: System, world: World, ways: readonly (WayToAct | nul
     const lateMs = quick ? timeOf(way) - timeOf(quick) : 0;
     // Without a lock, nothing expires.
     return lateMs >= minLateMs && system.scenario.backend !== 'none'
-      ? { label: `${label}, ${lateMs} ms later`, ...way }
+      ? { label: `${label}, ${wordingOf(system.scenario).time(lateMs)} later`, ...way }
       : [];
   });
 }
@@ -189,11 +189,11 @@ export function choicesAfter(system: System, trace: Trace): readonly PuzzleChoic
     .filter(({ label }, index, all) => all.findIndex((other) => other.label === label) === index)
     .slice(0, maxChoices - acts.length)
     .sort((a, b) => a.label.localeCompare(b.label, 'en'));
-  const { say } = wordingOf(system.scenario);
+  const { name } = wordingOf(system.scenario);
   const choices = [...acts, ...faults].map(({ label, steps, act }) => {
     const after = extended(system, trace, steps);
     const isCutShort = after.steps.length < trace.steps.length + steps.length;
-    return { label: say(isCutShort && act?.kind === 'lock' ? `${act.who} waits for the lock` : label), trace: after };
+    return { label: isCutShort && act?.kind === 'lock' ? `${name(act.who)} waits for the lock` : label, trace: after };
   });
   return choices.length > 1 ? choices : [...choices, playOut()];
 }

@@ -1,5 +1,5 @@
 // Describes the faults of a puzzle: the budget, and what is left of it.
-import type { FaultKind, FaultRule } from '#lib/lock/index.ts';
+import type { FaultKind, FaultRule, Wording } from '#lib/lock/index.ts';
 
 const names: { readonly [kind in FaultKind]: readonly [one: string, many: string] } = {
   pause: ['pause', 'pauses'],
@@ -25,12 +25,12 @@ export function faultName(kind: FaultKind, n: number): string {
   return n === 1 ? `one ${one}` : `${n === 0 ? 'no' : n} ${n === 0 ? one : many}`;
 }
 
-/** The budget in words: 'one pause of 60 ms', 'none (you control only the order and timing of events)'. */
-export function budgetWords(faults: readonly FaultRule[]): string {
+/** The budget in words: 'one pause of 60 s', 'none (you control only the order and timing of events)'. */
+export function budgetWords(faults: readonly FaultRule[], { time, name }: Wording): string {
   if (faults.length === 0) return 'none (you control only the order and timing of events)';
   const words = faults.map(({ kind, atMost, lasts, targets }) => {
-    const length = lasts?.length === 1 && kind !== 'delay' ? ` of ${lasts[0]} ms` : '';
-    const whom = targets.length === 1 ? ` (${targets[0]})` : '';
+    const length = lasts?.length === 1 && kind !== 'delay' ? ` of ${time(lasts[0]!)}` : '';
+    const whom = targets.length === 1 ? ` (${name(targets[0]!)})` : '';
     return `${faultName(kind, atMost)}${length}${whom}`;
   });
   return words.join(', ');

@@ -6,6 +6,7 @@ import {
   compile,
   type LockEvent,
   type Move,
+  PLAIN,
   type PropertyId,
   properties,
   rowsOf,
@@ -20,6 +21,7 @@ import {
   type Violation,
 } from '#lib/lock/index.ts';
 import { chance } from '#lib/seeded-random.ts';
+import { termsOf } from '#lib/story/terms.ts';
 
 export type HistoryLine = {
   readonly at: number;
@@ -98,9 +100,10 @@ function shortRun(system: System, property: PropertyId, next: (below: number) =>
   const tooMany = shown[maxLines];
   const trace = tooMany === undefined ? whole : traceOf(system, whole.start, whole.steps.slice(0, tooMany));
   const kept = new Set(shown.slice(0, maxLines));
-  const lines = rowsOf(trace, system).flatMap(({ position, at, who, what }): HistoryLine[] => {
+  const rows = rowsOf(trace, system, { ...PLAIN, hold: termsOf(system.scenario).hold });
+  const lines = rows.flatMap(({ position, at, who, gist }): HistoryLine[] => {
     const step = position - 1;
-    return kept.has(step) ? [{ at, step, text: shortText(who, what) }] : [];
+    return kept.has(step) ? [{ at, step, text: who === null ? `${gist}.` : `${who} ${gist}.` }] : [];
   });
   return { trace, lines, violation: trace.violations.find((one) => one.property === property) ?? null };
 }
@@ -146,17 +149,6 @@ function isNotable(event: LockEvent): boolean {
     default:
       return true;
   }
-}
-
-/** The engine's sentence without its messages, except requests to the store, since they name the client. */
-function shortText(who: string | null, what: string): string {
-  // A message may have the separator in its name, which stands in quotes.
-  const clauses = what.split(/; (?![^“]*”)/);
-  const atStore = clauses.some((clause) => /^(reads|writes|refuses) /.test(clause));
-  const passing = atStore ? /^(\S+ )?(answers|sends) “/ : /^(gets|(\S+ )?(answers|sends)) “|^runs: |^ends: /;
-  const kept = clauses.filter((clause) => !passing.test(clause));
-  const said = (kept.length > 0 ? kept : clauses).join('; ');
-  return `${who === null ? said : `${who} ${said}`}.`;
 }
 
 /** The same seed for this question in every build. */

@@ -1,5 +1,5 @@
 // The messages that are on their way at the end of a run so far.
-import { type Message, type NodeId, nameInWords } from '#lib/lock/index.ts';
+import type { Message, NodeId } from '#lib/lock/index.ts';
 import { type Flight, isClient, type LockPlan, moment, type StoryRun } from './run.ts';
 
 const isInFlight = ({ endedIn }: Message): boolean => endedIn === null;
@@ -20,7 +20,7 @@ export function flightsOf(run: StoryRun, plan: LockPlan): Flight[] {
 
 /** Without the key and the unique value: 'SET lock A1 NX PX 30' becomes 'SET NX PX 30'. */
 export function shortName(name: string): string {
-  const bare = nameInWords(name).replace(/-0{5,}(?=\d)/g, '-');
+  const bare = name.replace(/-0{5,}(?=\d)/g, '-');
   return bare.replace(/^([A-Z]{2,}) \S+ [A-Za-z]\w*\d+(\.\d+)?(?= |$)/, '$1');
 }
 

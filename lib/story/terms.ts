@@ -1,13 +1,20 @@
 // What each system calls its parts. A sentence takes its nouns from here, so it names no part that the system lacks.
-import { type BackendId, type Fence, FOREVER, type Ms, type NodeId, type Scenario } from '#lib/lock/index.ts';
+import {
+  type BackendId,
+  type Fence,
+  FOREVER,
+  type Ms,
+  type NodeId,
+  type Scenario,
+  type Wording,
+} from '#lib/lock/index.ts';
 import { shortDuration } from '#lib/units.ts';
 import { maxLaneClients } from './rush.ts';
 
 export type Terms = {
   /** 'Redis', 'the queue'. */
   readonly service: string;
-  /** What keeps the lock for its holder. A plain 'lock' lasts until it is released. Null without a lock. */
-  readonly hold: 'lease' | 'session' | 'transaction' | 'visibility timeout' | 'lock' | null;
+  readonly hold: Wording['hold'];
   /** How a hold ends without a release: 'key expires'. Null if it cannot. */
   readonly ends: string | null;
   /** The system's own name for its fencing token. */
@@ -45,7 +52,7 @@ const systems: { readonly [id: BackendId]: Terms } = {
   queue: { ...noLock, service: 'the broker', token: 'epoch', afterDeath: 'standby' },
 };
 
-type Setup = Pick<Scenario, 'backend' | 'options' | 'madeFrom'>;
+type Setup = Pick<Scenario, 'backend' | 'options'> & Partial<Pick<Scenario, 'clients'>>;
 
 function termsWithOptions({ backend, options = {} }: Setup): Terms {
   // A learner's own lock runs on Redis.
@@ -57,7 +64,8 @@ function termsWithOptions({ backend, options = {} }: Setup): Terms {
 
 export function termsOf(setup: Setup): Terms {
   const terms = termsWithOptions(setup);
-  const lastsForever = terms.hold === 'lease' && setup.madeFrom?.choices.ttl === FOREVER;
+  const lines = Object.values(setup.clients ?? {})[0]?.lines ?? [];
+  const lastsForever = terms.hold === 'lease' && lines.some(({ run }) => run.op === 'acquire' && run.ttl >= FOREVER);
   return lastsForever ? { ...terms, hold: 'lock', ends: null } : terms;
 }
 

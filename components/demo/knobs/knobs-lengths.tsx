@@ -5,8 +5,9 @@ import { useId } from 'react';
 import { useWording } from '#components/demo/player/use-wording.ts';
 import type { DemoSetting } from '#lib/demo/knobs-setting.ts';
 import { faultTexts, stops, timesWords } from '#lib/demo/knobs-words.ts';
-import { countsRealTime, minRealLength } from '#lib/demo/wording.ts';
+import { countsRealTime } from '#lib/demo/wording.ts';
 import { backends, type Choices, type FaultKind, LIMITS, type Ms } from '#lib/lock/index.ts';
+import { minRealLength } from '#lib/story/terms.ts';
 
 type Experiment = Extract<DemoSetting, { kind: 'experiment' }>;
 

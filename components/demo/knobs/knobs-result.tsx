@@ -5,7 +5,7 @@ import { useMemo, useRef } from 'react';
 import { isOver } from '#components/demo/player/use-demo.ts';
 import { Button } from '#components/ui/button.tsx';
 import { continueNaturally } from '#lib/demo/trace-of.ts';
-import { wordingOf } from '#lib/demo/wording.ts';
+import { toldTrace, wordingOf } from '#lib/demo/wording.ts';
 import { chronicle, count, type System, scriptOf, type Trace } from '#lib/lock/index.ts';
 
 export function KnobsResult({ system, trace }: { system: System; trace: Trace }) {
@@ -46,16 +46,16 @@ export function resultOf(system: System, whole: Trace): KnobsOutcome {
   const refused = accesses.filter(({ accepted }) => !accepted).length;
   const done = endings.filter(({ outcome }) => outcome === 'done').length;
   const clients = Object.keys(system.scenario.clients).length;
-  const [first] = whole.violations;
+  const { time } = wordingOf(system.scenario);
+  const [first] = toldTrace(system, whole).violations;
   const at = first && whole.steps[first.step]?.at.$at;
   const all = done === clients ? 'and all clients finished' : `and ${done} of ${count(clients, 'client')} finished`;
-  const headline = first ? `Broken at ${at} ms: ${first.words}` : `Nothing is broken in this run, ${all}.`;
+  const headline = first ? `Broken at ${time(at ?? 0)}: ${first.words}` : `Nothing is broken in this run, ${all}.`;
   const rest = [
     ...(whole.violations.length > 1 ? [`${whole.violations.length} guarantees broken`] : []),
     ...(refused > 0 ? [`${refused} refused`] : []),
-    `ends at ${endsAt} ms`,
+    `ends at ${time(endsAt)}`,
     count(messages.length, 'message'),
   ];
-  const { say } = wordingOf(system.scenario);
-  return { headline: say(headline), broken: first !== undefined, rest: say(`${rest.join(', ')}.`) };
+  return { headline, broken: first !== undefined, rest: `${rest.join(', ')}.` };
 }

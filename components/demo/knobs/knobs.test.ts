@@ -15,8 +15,9 @@ import {
   settingFromQuery,
   systemOf,
 } from '#lib/demo/knobs-setting.ts';
-import { faultTexts, networks, networkText, stops } from '#lib/demo/knobs-words.ts';
+import { faultTexts, networks, rangeWords, stops } from '#lib/demo/knobs-words.ts';
 import { firstTrace, replayScript } from '#lib/demo/trace-of.ts';
+import { wordingOf } from '#lib/demo/wording.ts';
 import {
   boundsOf,
   type Choices,
@@ -339,8 +340,9 @@ describe('words', () => {
     expect(stops(0, 0, 10)).toEqual([0, 1, 2, 3, 5, 8, 10]);
     const list = stops(30_000, 1, 60_000);
     expect([...list].sort((a, b) => a - b)).toEqual(list);
-    expect(networks([7, 9]).map(networkText)).toContain('7 to 9 ms, medium');
-    expect(new Set(networks([7, 9]).map(networkText)).size).toBe(networks([7, 9]).length);
+    const texts = networks([7, 9]).map((one) => rangeWords(one, wordingOf(scenarioById('pause-no-fence'))));
+    expect(texts).toContain('7 to 9 s');
+    expect(new Set(texts).size).toBe(networks([7, 9]).length);
     expect(Object.values(faultTexts).every(([name, what]) => name.length > 0 && what.length > 0)).toBe(true);
   });
 });

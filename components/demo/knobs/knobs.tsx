@@ -12,14 +12,16 @@ import {
   lockTitles,
   maxWork,
   networks,
-  networkText,
+  rangeWords,
   stops,
   summaryOf,
+  timeLimitOf,
   timesWords,
   ttlStops,
 } from '#lib/demo/knobs-words.ts';
 import {
   type Choices,
+  capitalized,
   type FaultKind,
   FENCES,
   type FencePolicy,
@@ -32,16 +34,17 @@ import {
   renewsEvery,
   type Scenario,
   settingTexts,
-  takesLock,
   withFaultCount,
 } from '#lib/lock/index.ts';
 import { FaultLengths } from './knobs-lengths.tsx';
 import type { KnobsHook } from './knobs-state.ts';
 
 export function KnobsPane({ setting, knobs, notes, set, replace }: KnobsHook) {
-  const { say, time } = useWording();
+  const wording = useWording();
+  const { time } = wording;
   const made = scenarioOf(setting);
   const scenario = made.kind === 'scenario' ? made.scenario : null;
+  const limit = scenario ? timeLimitOf(scenario) : 'lease';
   const base = baseOf(setting);
   const can = (change: Partial<Choices>) => fits(setting, { ...knobs, faults: [], ...change });
   const every = renewsEvery(knobs);
@@ -64,11 +67,19 @@ export function KnobsPane({ setting, knobs, notes, set, replace }: KnobsHook) {
           say={(n) => `${n}`}
           choose={(clients) => set({ clients })}
         />
-        {scenario && !takesLock(scenario) ? (
-          <Absent name={wordsOf('ttl').name}>This approach uses no lock, so there is no lease to expire.</Absent>
+        {limit === null ? (
+          <Absent name="Time limit">
+            {wording.hold === null
+              ? 'This approach uses no lock, so there is none.'
+              : 'This lock has none that you can set here.'}
+          </Absent>
         ) : (
           <Slider
             {...wordsOf('ttl')}
+            {...(limit !== 'lease' && {
+              name: capitalized(limit),
+              help: 'A silent holder loses the lock after this time.',
+            })}
             values={ttlStops(knobs.ttl)}
             value={knobs.ttl}
             say={time}
@@ -78,6 +89,7 @@ export function KnobsPane({ setting, knobs, notes, set, replace }: KnobsHook) {
         {knobs.ttl > 1 && (every !== null || can({ renew: 1 })) && (
           <Slider
             {...wordsOf('renew')}
+            help="How often the holder tells the service that it is alive."
             values={[0, ...stops(every ?? 1, 1, knobs.ttl - 1)]}
             value={every ?? 0}
             say={(length) => (length === 0 ? 'never' : `every ${time(length)}`)}
@@ -110,10 +122,10 @@ export function KnobsPane({ setting, knobs, notes, set, replace }: KnobsHook) {
         )}
         <Choice
           {...wordsOf('network')}
-          value={networkText(knobs.network)}
-          options={networks(knobs.network).map((network) => [networkText(network), say(networkText(network))])}
+          value={knobs.network.join('-')}
+          options={networks(knobs.network).map((network) => [network.join('-'), rangeWords(network, wording)])}
           choose={(text) => {
-            const network = networks(knobs.network).find((one) => networkText(one) === text);
+            const network = networks(knobs.network).find((one) => one.join('-') === text);
             if (network) set({ network });
           }}
         />
@@ -125,7 +137,7 @@ export function KnobsPane({ setting, knobs, notes, set, replace }: KnobsHook) {
           {setting.kind === 'experiment' ? 'Restore the defaults' : 'Restore the lesson’s settings'}
         </Button>
         <p role="status" className="min-w-0 flex-1 basis-60 text-sm">
-          {say(notes.join(' '))}
+          {notes.join(' ')}
         </p>
       </div>
     </div>
@@ -360,8 +372,7 @@ export function KnobsSummary({
   knobs,
   scenario,
 }: Pick<KnobsHook, 'setting' | 'knobs'> & { scenario: Scenario }) {
-  const { say } = useWording();
-  const parts = summaryOf(scenario, baseOf(setting), knobs).map((part) => ({ ...part, text: say(part.text) }));
+  const parts = summaryOf(scenario, baseOf(setting), knobs);
   const whole = setting.kind === 'experiment';
   return (
     <p className="min-h-6 text-sm leading-6 text-muted">

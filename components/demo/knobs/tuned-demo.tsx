@@ -10,7 +10,6 @@ import { troubleWords } from '#lib/demo/fault-summary.ts';
 import { carriedOver, type DemoSetting, modelOf, pairsOf, pathOf, systemOf } from '#lib/demo/knobs-setting.ts';
 import { traceText } from '#lib/demo/text/copy-text.ts';
 import type { ToldRow } from '#lib/demo/text/told-rows.ts';
-import { wordingOf } from '#lib/demo/wording.ts';
 import {
   compile,
   count,
@@ -77,7 +76,7 @@ export function TunedDemo({ scenario: base, setting: asked, trouble: misread, qu
     return `${pathOf(setting)}${query && `?${query}`}`;
   };
   // While a run plays, the panels may update a little later.
-  const calm = useDeferredValue(state);
+  const calm = useDeferredValue(useMemo(() => ({ system, trace }), [system, trace]));
   const trouble = useMemo(() => {
     const place = fromQuery(opening, query);
     return misread ?? (place.kind === 'bad' ? place.why : null);
@@ -101,9 +100,7 @@ export function TunedDemo({ scenario: base, setting: asked, trouble: misread, qu
     <>
       <KnobsSummary {...knobs} scenario={system.scenario} />
       {setting.kind === 'experiment' && (
-        <p className="min-h-6 text-sm leading-6">
-          {wordingOf(system.scenario).say(troubleWords(system.scenario, calm.trace))}
-        </p>
+        <p className="min-h-6 text-sm leading-6">{troubleWords(calm.system, calm.trace)}</p>
       )}
     </>
   );
@@ -125,7 +122,7 @@ export function TunedDemo({ scenario: base, setting: asked, trouble: misread, qu
           searched={searched}
           knobs={
             <>
-              <KnobsResult system={system} trace={calm.trace} />
+              <KnobsResult {...calm} />
               <KnobsPane {...knobs} />
               {summary}
             </>
@@ -152,7 +149,7 @@ const signs = {
 
 /** The earlier result, above everything else. Once a knob is turned, it says that the result no longer applies. */
 function Answered({ property, verdict, still }: SearchedAnswer & { still: boolean }) {
-  const { say } = useWording();
+  const wording = useWording();
   const { sign, word, look, edge } = signs[verdict.kind];
   const kind = propertyById(property)?.kind ?? 'always';
   return (
@@ -165,7 +162,7 @@ function Answered({ property, verdict, still }: SearchedAnswer & { still: boolea
           </strong>{' '}
           {verdict.kind === 'violated'
             ? `${enough(verdict.faults)}. The shortest failing run has ${count(verdict.script.length, 'move')} and is shown below.`
-            : say(verdictWords(verdict, kind))}
+            : verdictWords(verdict, kind, wording)}
         </>
       ) : (
         <>You changed a setting, so the search result no longer applies. Press Undo to go back.</>

@@ -47,9 +47,9 @@ export function DemoView(props: DemoViewProps): ReactNode {
   const [isMoreOpen, setMoreOpen] = useState(false);
   const note = tokenNote(rows, system);
   // “More” may lag a little behind while a run plays; the picture may not.
-  const calm = useDeferredValue(state);
+  const calm = useDeferredValue(useMemo(() => ({ system, trace, cursor }), [system, trace, cursor]));
   const calmWorld = worldAt(calm);
-  const offered = useMemo(() => moves(system, calmWorld), [system, calmWorld]);
+  const offered = useMemo(() => moves(calm.system, calmWorld), [calm.system, calmWorld]);
   const picture = useRef<HTMLDivElement>(null);
   const moment = row ? sentence(row) : '';
 
@@ -125,7 +125,13 @@ export function DemoView(props: DemoViewProps): ReactNode {
           <p ref={firstOfMore} role="note" className="mb-1.5 min-h-18 text-[0.9375rem]/6">
             {moment}
           </p>
-          <Moves moves={offered} next={calm.trace.steps[calm.cursor]?.move.label ?? null} send={send} />
+          <Moves
+            system={calm.system}
+            position={calm}
+            moves={offered}
+            next={calm.trace.steps[calm.cursor]?.move.label ?? null}
+            send={send}
+          />
           <p className="mt-2 flex gap-2">
             <Button size="small" aria-disabled={state.undo.length === 0} onClick={() => send({ do: 'undo' })}>
               Undo

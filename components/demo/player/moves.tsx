@@ -3,21 +3,28 @@
 
 import { memo, type ReactNode, useRef } from 'react';
 import { moveWords } from '#lib/demo/move-words.ts';
-import type { Move, Ms } from '#lib/lock/index.ts';
+import { type RunPosition, worldAt } from '#lib/demo/trace-of.ts';
+import { toldTrace } from '#lib/demo/wording.ts';
+import type { Move, Ms, System } from '#lib/lock/index.ts';
 import type { DemoAction } from './use-demo.ts';
 import { useWording } from './use-wording.ts';
 
 export const Moves = memo(function Moves({
+  system,
+  position,
   moves,
   next,
   send,
 }: {
+  system: System;
+  position: RunPosition;
   moves: readonly Move[];
   /** The move that the run on screen makes next. */
   next: string | null;
   send: (action: DemoAction) => void;
 }) {
-  const { say } = useWording();
+  const world = worldAt({ ...position, trace: toldTrace(system, position.trace) });
+  const wordsOf = (move: Move): string => moveWords(system, world, move);
   const group = useRef<HTMLFieldSetElement>(null);
   const take = (move: Move, at: Ms) => {
     send({ do: 'take', move, at });
@@ -37,10 +44,12 @@ export const Moves = memo(function Moves({
             className="mt-0! flex items-stretch gap-x-1 border-t border-line text-[0.9375rem] last:border-b"
           >
             <Take move={move} at={move.window[0].$at} take={take}>
-              <span className="min-w-0 [overflow-wrap:anywhere]">{say(moveWords(move))}</span>{' '}
+              <span className="min-w-0 [overflow-wrap:anywhere]">{wordsOf(move)}</span>{' '}
               {move.label === next && <span className="text-xs whitespace-nowrap text-muted">comes next</span>}
             </Take>
-            {move.window[1].$at > move.window[0].$at && <Take move={move} at={move.window[1].$at} take={take} late />}
+            {move.window[1].$at > move.window[0].$at && (
+              <Take move={move} at={move.window[1].$at} take={take} late={wordsOf(move)} />
+            )}
           </li>
         ))}
       </ul>
@@ -52,21 +61,22 @@ function Take({
   move,
   at,
   take,
-  late = false,
+  late,
   children,
 }: {
   move: Move;
   at: Ms;
   take: (move: Move, at: Ms) => void;
-  late?: boolean;
+  /** The move in words, on the button for the end of its window. */
+  late?: string;
   children?: ReactNode;
 }) {
-  const { say, time } = useWording();
+  const { time } = useWording();
   return (
     <button
       type="button"
       onClick={() => take(move, at)}
-      aria-label={late ? `or ${time(at)}: ${say(moveWords(move))}` : undefined}
+      aria-label={late ? `or ${time(at)}: ${late}` : undefined}
       className={`flex min-h-9 items-center gap-2 px-1.5 py-1 text-left text-accent hover:bg-accent-soft pointer-coarse:min-h-11 ${late ? 'shrink-0' : 'min-w-0 grow'}`}
     >
       {children}{' '}

@@ -44,7 +44,7 @@ test('the table names the tokens, the refusal and the broken guarantee', () => {
 test('every first move of a scenario has a text', () => {
   for (const scenario of scenarios) {
     const system = compile(scenario);
-    for (const move of moves(system, start(system))) expect(moveWords(move)).toMatch(/^[A-Z]/);
+    for (const move of moves(system, start(system))) expect(moveWords(system, start(system), move)).toMatch(/^[A-Z]/);
   }
 });
 

@@ -13,14 +13,19 @@ export const ProgramPane = memo(function ProgramPane({ scenario, world }: { scen
     return (
       <div>
         <p className="mb-2 text-sm text-muted">Each of the {clients.length} requests runs this code.</p>
-        <Code lines={codeOf(first[1])} lit={null} hue={0} label={`${scenario.title}: program of each request`} />
+        <Code
+          lines={codeOf(scenario, first[1])}
+          lit={null}
+          hue={0}
+          label={`${scenario.title}: program of each request`}
+        />
       </div>
     );
   }
   return (
     <div className="grid grid-cols-[repeat(auto-fit,minmax(min(24rem,100%),1fr))] gap-x-8 gap-y-5">
       {clients.map(([id, program], hue) => (
-        <Client key={id} title={scenario.title} id={id} hue={hue % 4} world={world} lines={codeOf(program)} />
+        <Client key={id} title={scenario.title} id={id} hue={hue % 4} world={world} lines={codeOf(scenario, program)} />
       ))}
     </div>
   );
@@ -39,13 +44,14 @@ function Client({
   world: World;
   lines: readonly string[];
 }) {
-  const { say, name } = useWording();
-  const { line, waits } = programState(world, id);
+  const wording = useWording();
+  const { name } = wording;
+  const { line, waits } = programState(world, id, wording);
   return (
     <div className="min-w-0">
       <p className="mb-1.5 flex items-baseline gap-2 text-sm">
         <ClientSign hue={hue} id={name(id)} />
-        <span className="text-muted">{say(waits ?? 'ready')}</span>
+        <span className="text-muted">{waits ?? 'ready'}</span>
       </p>
       <Code lines={lines} lit={line} hue={hue} label={`${title}: program of client ${name(id)}`} />
     </div>
@@ -63,7 +69,6 @@ function Code({
   hue: number;
   label: string;
 }) {
-  const { code } = useWording();
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scroll container must be reachable by keyboard
     <section className="overflow-x-auto" tabIndex={0} aria-label={label}>
@@ -75,7 +80,7 @@ function Code({
             className="mt-0! border-l-2 border-line pr-2 pl-2.5 whitespace-pre"
             style={at === lit ? { borderColor: ink(hue), background: soft(hue) } : undefined}
           >
-            {code(text)}
+            {text}
           </li>
         ))}
       </ol>

@@ -3,6 +3,7 @@
 import { liveDemoOf } from '#content/live/index.ts';
 import { searchLive } from '#lib/demo/live/search.ts';
 import { firstTrace } from '#lib/demo/trace-of.ts';
+import { wordingOf } from '#lib/demo/wording.ts';
 import {
   boundsOf,
   compile,
@@ -58,11 +59,11 @@ const jobs = {
   },
   /** A sentence for each fault that had no room to strike. */
   withoutRoom: (scenario: Scenario, property: PropertyId): readonly string[] =>
-    untriggeredFaults(scenario, property).map(({ text }) => text),
+    untriggeredFaults(scenario, property, wordingOf(scenario)).map(({ text }) => text),
   claim({ scenario, breaks }: BreakPuzzle): ClaimAnswer {
     const verdict = searchAll(scenario, breaks);
     if (verdict.kind === 'violated') return { kind: 'breaks' };
-    return { kind: verdict.kind, words: verdictWords(verdict, 'always') };
+    return { kind: verdict.kind, words: verdictWords(verdict, 'always', wordingOf(scenario)) };
   },
   live: (chapter: string, on: readonly string[]) => searchLive(liveDemoOf(chapter), on),
   advice: adviceFor,

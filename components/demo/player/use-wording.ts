@@ -1,8 +1,8 @@
 'use client';
 // Gives every part of a demo or a puzzle the same seconds, tokens and names.
 import { createContext, useContext, useMemo } from 'react';
-import { type Wording, wordingOf } from '#lib/demo/wording.ts';
-import type { Scenario } from '#lib/lock/index.ts';
+import { wordingOf } from '#lib/demo/wording.ts';
+import type { Scenario, Wording } from '#lib/lock/index.ts';
 
 export const ShownScenario = createContext<Scenario | null>(null);
 

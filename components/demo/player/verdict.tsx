@@ -18,6 +18,7 @@ import {
   type Trace,
   type Verdict,
   verdictWords,
+  type Wording,
 } from '#lib/lock/index.ts';
 import { isOver } from './use-demo.ts';
 import { type Searching, useSearch } from './use-search.ts';
@@ -47,6 +48,7 @@ export function VerdictPane({
   const asked = ids.includes(chosen) ? chosen : (ids[0] ?? '');
   const searched = model?.system.scenario ?? scenario;
   const { searching, found, withoutRoom, failure, search, stop } = useSearch(searched);
+  const wording = useWording();
   const name = useId();
   const row = useRef<HTMLDivElement>(null);
   return (
@@ -80,7 +82,7 @@ export function VerdictPane({
                   <Basis
                     notes={[
                       ...(found[id].kind === 'holds' ? (withoutRoom[id] ?? []) : []),
-                      ...omissions(searched, id, found[id].kind).map(({ text }) => text),
+                      ...omissions(searched, id, found[id].kind, wording).map(({ text }) => text),
                     ]}
                   />
                 )}
@@ -159,7 +161,7 @@ function Answer({
   show: (script: readonly string[]) => void;
 }) {
   const kind = propertyById(property)?.kind ?? 'always';
-  const { say } = useWording();
+  const wording = useWording();
   const script = 'script' in verdict ? verdict.script : undefined;
   // A script that reaches a 'sometimes' property is good news.
   const look = verdict.kind === 'violated' ? 'text-broken' : verdict.kind === 'holds' ? 'text-held' : 'text-muted';
@@ -167,7 +169,7 @@ function Answer({
     <div className="mt-1 text-sm">
       <p>
         <span className="text-muted">Search: </span>
-        <span className={`font-medium ${look}`}>{say(answerWords(verdict, kind))}</span>
+        <span className={`font-medium ${look}`}>{answerWords(verdict, kind, wording)}</span>
       </p>
       {script !== undefined &&
         script.length > 0 &&
@@ -186,7 +188,6 @@ function Answer({
 
 /** What a verdict rests on: faults that had no room to strike, and what the model leaves out. */
 function Basis({ notes }: { notes: readonly string[] }) {
-  const { say } = useWording();
   if (notes.length === 0) return null;
   return (
     <ul
@@ -195,7 +196,7 @@ function Basis({ notes }: { notes: readonly string[] }) {
     >
       {notes.map((note) => (
         <li key={note} className="mt-1! first:mt-0!">
-          {say(note)}
+          {note}
         </li>
       ))}
     </ul>
@@ -212,7 +213,6 @@ function Suggestions({
   verdict: Verdict;
   search: (within: Partial<Bounds>) => void;
 }) {
-  const { say } = useWording();
   const suggestions = suggestSearches(scenario, verdict);
   if (!suggestions) return null;
   return (
@@ -222,14 +222,14 @@ function Suggestions({
           {text}
         </Button>
       ))}
-      {suggestions.smaller && <p className="text-muted">{say(suggestions.smaller)}</p>}
+      {suggestions.smaller && <p className="text-muted">{suggestions.smaller}</p>}
     </div>
   );
 }
 
 /** Like `verdictWords`, but for a broken guarantee it introduces the run that follows. */
-function answerWords(verdict: Verdict, kind: 'always' | 'sometimes'): string {
-  if (verdict.kind !== 'violated' || verdict.script.length === 0) return verdictWords(verdict, kind);
+function answerWords(verdict: Verdict, kind: 'always' | 'sometimes', wording: Wording): string {
+  if (verdict.kind !== 'violated' || verdict.script.length === 0) return verdictWords(verdict, kind, wording);
   const way = count(verdict.script.length, 'move');
   const broken = `Broken with ${faultWords(verdict.faults)}`;
   return verdict.mayBeLonger

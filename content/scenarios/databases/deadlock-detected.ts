@@ -1,6 +1,6 @@
 // Two transfers lock the same two rows in opposite order. PostgreSQL sees both waits, so it can find the cycle and
 // abort one transaction.
-import type { ProgramOutline, Scenario } from '#lib/lock/index.ts';
+import { code, type ProgramOutline, type Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
 import { transferWords } from '../programs/words.ts';
 
@@ -9,7 +9,7 @@ export const transfer: ProgramOutline = {
   key: 'alice',
   otherKey: 'bob',
   steps: [
-    { op: 'acquire', text: 'const both = await lock.acquire({ ttl: 30 });' },
+    { op: 'acquire', text: code`const both = await lock.${'acquire'};` },
     { op: 'work', text: 'await checkLimits();' },
     { op: 'write', text: 'await db.moveMoney();' },
     { op: 'release', text: 'await lock.release(both);' },
@@ -25,7 +25,7 @@ export const deadlockDetected: Scenario = standard(
     lesson: 'sql',
     point: 'Each transfer has one row and waits for the other, until PostgreSQL aborts A and lets B go on.',
     words: { ...transferWords, fine: 'B has both rows' },
-    says: { acquire: "const tx = await rows.acquire({ for: 'update' });", release: 'await tx.commit();' },
+    says: { acquire: code`const tx = await rows.${'acquire'};`, release: 'await tx.commit();' },
     outcomes: { done: 'money moved' },
     expect: { 'nobody-stuck': 'holds', 'somebody-finishes': 'holds' },
     states: 40,

@@ -1,6 +1,6 @@
 // A session-level advisory lock belongs to the connection, and PostgreSQL grants it again to the connection that has
 // it. No fault is needed.
-import { FOREVER, type Scenario } from '#lib/lock/index.ts';
+import { code, FOREVER, type Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
 
 export const pooledConnection: Scenario = standard(
@@ -19,7 +19,7 @@ export const pooledConnection: Scenario = standard(
     words: { client: 'thread', lock: 'lock of the shared connection' },
     says: {
       acquire: 'await pool.query("SELECT pg_advisory_lock(hashtext(\'lock\'))");',
-      read: 'const n = await store.read();',
+      read: code`const ${'n'} = await store.read();`,
       write: 'await store.write(next);',
       release: 'await pool.query("SELECT pg_advisory_unlock(hashtext(\'lock\'))");',
     },

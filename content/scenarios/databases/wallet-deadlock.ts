@@ -1,6 +1,6 @@
 // The transfers of deadlock-detected, before the database has looked for the cycle. The model leaves that search out,
 // so both wait until they give up.
-import { FOREVER, type Scenario } from '#lib/lock/index.ts';
+import { code, FOREVER, type Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
 import { transfer } from './deadlock-detected.ts';
 
@@ -20,7 +20,7 @@ export const walletDeadlock: Scenario = standard(
     lesson: 'sql',
     point: 'Each transfer holds its sender’s row and waits for the other row, and here nothing detects the deadlock.',
     words: { client: 'transfer', expires: 'rolled back', harm: { 'nobody-stuck': 'both are stuck' } },
-    says: { acquire: "const tx = await rows.acquire({ for: 'update' });", release: 'await tx.commit();' },
+    says: { acquire: code`const tx = await rows.${'acquire'}; // FOR UPDATE`, release: 'await tx.commit();' },
     outcomes: { done: 'money moved' },
     expect: { 'nobody-stuck': 'violated' },
     states: 25,

@@ -1,6 +1,6 @@
 // A request for seat 14A: check whether it is available, then take it. 47 requests fit into the gap between check and
 // write. Each accepted write is a ticket, so the register counts 0 as available and anything else as sold.
-import type { NodeId, ProgramOutline, Scenario } from '#lib/lock/index.ts';
+import { code, type NodeId, type ProgramOutline, type Scenario } from '#lib/lock/index.ts';
 
 export const bookingWithoutLock: ProgramOutline = {
   name: 'book seat 14A',
@@ -15,11 +15,11 @@ export const bookingWithLock: ProgramOutline = {
   name: 'book seat 14A under a lock',
   key: 'seat:14A',
   steps: [
-    { op: 'acquire', text: "const lease = await lock.tryAcquire('seat:14A', { ttl: 30_000 });" },
+    { op: 'acquire', text: code`const ${'held'} = await lock.tryAcquire('seat:14A', ${'options'});` },
     { op: 'read', text: "const seat = await db.read('14A');" },
     { op: 'ifFree', text: 'if (seat.available)' },
     { op: 'write', text: "  await db.write('14A', { available: false }); // ticket" },
-    { op: 'release', text: 'await lock.release(lease);' },
+    { op: 'release', text: code`await lock.release(${'held'});` },
   ],
 };
 
@@ -28,11 +28,11 @@ export const bookingWithShortLease: ProgramOutline = {
   name: 'book seat 14A under a short lease',
   key: 'seat:14A',
   steps: [
-    { op: 'acquire', text: "const lease = await lock.acquire('seat:14A', { ttl: 30 });" },
+    { op: 'acquire', text: code`const ${'held'} = await lock.acquire('seat:14A', ${'options'});` },
     { op: 'read', text: "const seat = await db.read('14A');" },
     { op: 'ifFree', text: 'if (seat.available)' },
-    { op: 'write', text: "  await db.write('14A', { available: false }, lease.token); // ticket" },
-    { op: 'release', text: 'await lock.release(lease);' },
+    { op: 'write', text: code`  await db.write('14A', { available: false }${'token'}); // ticket` },
+    { op: 'release', text: code`await lock.release(${'held'});` },
   ],
 };
 

@@ -1,18 +1,18 @@
 // The client of most demos: it adds one to a number under a lock. Read, work, write back: this is the smallest program
 // that goes wrong when two clients run it at the same time, and most critical sections look like it.
 // The client is careful and checks its own clock just before it writes, but a pause after the check makes that useless.
-import { type Choices, type ProgramOutline, USUAL } from '#lib/lock/index.ts';
+import { type Choices, code, type ProgramOutline, USUAL } from '#lib/lock/index.ts';
 
 export const addOne: ProgramOutline = {
   name: 'add one',
   endsWhenExpired: true,
   steps: [
-    { op: 'acquire', text: 'const lease = await lock.acquire({ ttl: 30 });' },
-    { op: 'read', text: 'const n = await store.read(lease.token);' },
-    { op: 'work', text: 'const next = n + 1;' },
-    { op: 'stillMine', text: 'if (!lease.stillMine()) return;' },
-    { op: 'write', text: 'await store.write(next, lease.token);' },
-    { op: 'release', text: 'await lock.release(lease);' },
+    { op: 'acquire', text: code`const ${'held'} = await lock.${'acquire'};` },
+    { op: 'read', text: code`const ${'n'} = await store.read(${'readToken'});` },
+    { op: 'work', text: code`const next = ${'n'} + ${'one'};` },
+    { op: 'stillMine', text: code`if (!${'held'}.stillMine()) return;` },
+    { op: 'write', text: code`await store.write(next${'token'});` },
+    { op: 'release', text: code`await lock.release(${'held'});` },
   ],
 };
 

@@ -4,6 +4,7 @@ import { type FailureId, failures } from '#content/failures.ts';
 import {
   backends,
   type Choices,
+  type CodeText,
   experiment,
   type NodeId,
   type ProgramOutline,
@@ -20,7 +21,7 @@ export type ScenarioHeader = Pick<Scenario, 'id' | 'title' | 'lesson' | 'point' 
   Partial<Pick<Scenario, 'outcomes' | 'words' | 'groups' | 'linePace'>> & {
     /** The name of the program in this demo, and the code of each step. */
     readonly does?: string;
-    readonly says?: { readonly [op in Op]?: string };
+    readonly says?: { readonly [op in Op]?: CodeText };
     /** Clients with another program than in the standard experiment. */
     readonly outline?: ProgramOutline;
     /** By default A and B. */

@@ -1,6 +1,6 @@
 // The lock has no TTL and its holder is only slow. An operator takes it for stuck and deletes the key, which does not
 // stop the holder.
-import { type Choices, FOREVER, type Scenario } from '#lib/lock/index.ts';
+import { type Choices, code, FOREVER, type Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
 
 const brokenLock: Choices = {
@@ -16,7 +16,7 @@ export const brokenByHand: Scenario = standard(brokenLock, {
   title: 'A lock that is broken by hand',
   lesson: 'scale',
   point: 'An operator deletes the lock while A is still working, so B gets in and one update is lost.',
-  says: { work: 'const next = await slowJob(n);' },
+  says: { work: code`const next = await slowJob(${'n'});` },
   expect: { 'no-lost-update': 'violated', 'one-believer': 'violated' },
   states: 301,
   script: [

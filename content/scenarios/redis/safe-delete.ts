@@ -1,14 +1,14 @@
 // The same pause with a release that compares the value first: `DELEX lock IFEQ A1`, or a Lua script before Redis 8.4.
 // That is one atomic step; between a GET and a DEL the lock could change hands. The answer 0 tells the client that it
 // had lost the lock.
-import type { Scenario } from '#lib/lock/index.ts';
+import { code, type Scenario } from '#lib/lock/index.ts';
 import { addOne } from '../programs/increment.ts';
 import { standard } from '../programs/standard.ts';
 import { shortPause } from './blind-delete.ts';
 
 export const safeDelete: Scenario = standard(shortPause, {
   outline: addOne,
-  says: { release: "await redis.delex('lock', { ifeq: lease.value });" },
+  says: { release: code`await redis.delex('lock', { ifeq: ${'held'}.value });` },
   id: 'safe-delete',
   title: 'Release by compare-and-delete',
   lesson: 'redis',

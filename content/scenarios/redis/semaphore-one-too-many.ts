@@ -1,13 +1,13 @@
 // Each permit is a lease. Redis never counts more than two, but a paused holder still uses the connection of its
 // expired permit.
-import type { ProgramOutline, Scenario } from '#lib/lock/index.ts';
+import { code, type ProgramOutline, type Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
 
 const call: ProgramOutline = {
   name: 'use one of two connections',
   key: 'legacy',
   steps: [
-    { op: 'acquire', text: 'const permit = await semaphore.acquire({ ttl: 30 });' },
+    { op: 'acquire', text: code`const permit = await semaphore.${'acquire'};` },
     { op: 'work', text: 'const report = await legacy.query();' },
     { op: 'write', text: 'await store.append(report);' },
     { op: 'release', text: 'await semaphore.release(permit);' },

@@ -1,6 +1,6 @@
 // “Locks solve it” is one of the three mistakes, and a charge shows why. Both workers have the same order to charge.
 // The lock keeps them from charging at the same time, so they charge one after the other.
-import type { ProgramOutline, Scenario } from '#lib/lock/index.ts';
+import { code, type ProgramOutline, type Scenario } from '#lib/lock/index.ts';
 import { quiet } from '../programs/increment.ts';
 import { standard } from '../programs/standard.ts';
 import { chargeWords } from '../programs/words.ts';
@@ -9,9 +9,9 @@ const charge: ProgramOutline = {
   name: 'charge order 42 under a lock',
   key: 'order:42',
   steps: [
-    { op: 'acquire', text: "const lease = await lock.acquire('order:42', { ttl: 30 });" },
+    { op: 'acquire', text: code`const ${'held'} = await lock.acquire('order:42', ${'options'});` },
     { op: 'write', text: 'await payments.charge(order); // the provider checks no token' },
-    { op: 'release', text: 'await lock.release(lease);' },
+    { op: 'release', text: code`await lock.release(${'held'});` },
   ],
 };
 

@@ -1,6 +1,6 @@
 // ShedLock's `lockAtLeastFor`: the release of a quick job only shortens the lease. The minimum is longer than the
 // clocks differ.
-import type { Choices, Scenario } from '#lib/lock/index.ts';
+import { type Choices, code, type Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
 import { cronWords } from '../programs/words.ts';
 import { cronHosts } from './cron-two-clocks.ts';
@@ -15,10 +15,10 @@ export const cronMinimumHold: Scenario = standard(minimumHold, {
   words: { ...cronWords, fine: `held for at least ${minimumHold.minHold} s: B skips` },
   does: 'run the job of 02:00',
   says: {
-    acquire: "const lease = await lock.acquire('backup', { ttl: 30 });",
+    acquire: code`const ${'held'} = await lock.acquire('backup', ${'options'});`,
     work: 'await backUp();',
     write: "await db.append('backup ran');",
-    release: 'await lock.release(lease, { atLeastFor: 20 });',
+    release: code`await lock.release(${'held'}, { atLeastFor: ${'minHold'} });`,
   },
   outcomes: { done: 'ran the job', held: 'skipped the job' },
   groups: cronHosts,

@@ -1,6 +1,6 @@
 // The job is done and the lock is free again before the slower clock reaches two (failure F17). Nothing fails and the
 // lease is long enough; but a lock says nothing about what has already happened.
-import type { Scenario } from '#lib/lock/index.ts';
+import { code, type Scenario } from '#lib/lock/index.ts';
 import { failing } from '../programs/standard.ts';
 import { cronWords } from '../programs/words.ts';
 
@@ -14,9 +14,9 @@ export const cronTwoClocks: Scenario = failing('F17', {
   words: cronWords,
   does: 'run the job of 02:00',
   says: {
-    acquire: "const lease = await lock.acquire('backup', { ttl: 30 });",
-    read: 'const log = await db.read(lease.token);',
-    write: "await db.append('backup ran', lease.token);",
+    acquire: code`const ${'held'} = await lock.acquire('backup', ${'options'});`,
+    read: code`const log = await db.read(${'readToken'});`,
+    write: code`await db.append('backup ran'${'token'});`,
   },
   outcomes: { done: 'ran the job' },
   groups: cronHosts,

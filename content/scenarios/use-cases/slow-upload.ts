@@ -1,7 +1,7 @@
 // A file is uploaded under a lock with a timeout (failure F15). The check says “still mine”, which is true, but the
 // upload takes longer than the rest of the lease. Two solutions: limit the upload to the rest of the lease, and let the
 // store compare tokens.
-import type { Scenario } from '#lib/lock/index.ts';
+import { code, type Scenario } from '#lib/lock/index.ts';
 import { failing } from '../programs/standard.ts';
 import { fileWords } from '../programs/words.ts';
 
@@ -13,7 +13,7 @@ export const slowUpload: Scenario = failing('F15', {
   words: fileWords,
   does: 'append to a file',
   says: {
-    acquire: "const lease = await lock.acquire('report.lock', { ttl: 30 });",
+    acquire: code`const ${'held'} = await lock.acquire('report.lock', ${'options'});`,
     read: "const body = await files.read('report');",
     work: 'const next = body + line;',
     write: "await files.write('report', next);",

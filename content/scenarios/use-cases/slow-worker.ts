@@ -1,6 +1,6 @@
 // A visibility timeout is a lease on a message. The job takes longer than the timeout, so the queue hands it to a
 // second worker.
-import type { Choices, Scenario } from '#lib/lock/index.ts';
+import { type Choices, code, type Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
 
 export const longJob: Choices = {
@@ -28,7 +28,7 @@ export const slowWorker: Scenario = standard(longJob, {
   },
   does: 'process one message',
   says: {
-    acquire: 'const message = await queue.receive({ ttl: 30 });',
+    acquire: code`const message = await queue.receive(${'options'});`,
     work: 'const invoice = await render(message);',
     write: 'await mail.send(invoice);',
     release: 'await queue.delete(message.receipt);',

@@ -1,7 +1,7 @@
 // Leader election uses a lease, and a lease stops no process. As in client-go, the leader renews, and stops when it
 // learns that it has lost the lease. But a paused leader learns nothing. The library's documentation says so: it does
 // not guarantee that only one client acts as leader. The lengths are scaled down: 30 ms for 15 s.
-import type { Choices, Scenario } from '#lib/lock/index.ts';
+import { type Choices, code, type Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
 import { leaderWords } from '../programs/words.ts';
 
@@ -15,7 +15,7 @@ export const leaders: Choices = {
 export const leading = {
   does: 'lead',
   says: {
-    acquire: 'await election.lead({ leaseMs: 30, renewEvery: 10 });',
+    acquire: code`await election.lead({ leaseMs: ${'ttl'}, renewEvery: ${'renew'} });`,
     read: 'const state = await storage.read(epoch);',
     work: 'const next = decide(state);',
     stillMine: 'if (election.isLeader())',

@@ -2,7 +2,7 @@
 import { chronicle, type System, type Trace } from '#lib/lock/index.ts';
 import { isCrowd, storyAt } from '../story.ts';
 import { keyMomentCursor } from '../trace-of.ts';
-import { wordingOf } from '../wording.ts';
+import { toldTrace } from '../wording.ts';
 import { toldStepsOf } from './scene-words.ts';
 
 /** It shows from its cursor on. Only the last one of a run has a verdict. */
@@ -17,9 +17,8 @@ const opening: RunCaption = {
 type Ending = { readonly point: string | null; readonly isOver: boolean };
 
 export function captionsOf(system: System, trace: Trace, ending: Ending): readonly RunCaption[] {
-  const { say } = wordingOf(system.scenario);
   const last = lastCaption(system, trace, ending);
-  const breaks = trace.violations.map(({ step, words }) => ({ step, words: say(words) }));
+  const breaks = toldTrace(system, trace).violations;
   // Of several sentences for one step, the last one stays.
   const told = new Map([...toldStepsOf(system, trace), ...breaks].map(({ step, words }) => [step + 1, words]));
   const earlier = [...told]
@@ -35,8 +34,8 @@ const showsHarm = (system: System, trace: Trace): boolean =>
   isCrowd(system.scenario) || storyAt(system, { trace, cursor: trace.steps.length }, { isOver: true }).ending.isBroken;
 
 function lastCaption(system: System, trace: Trace, { point, isOver }: Ending): RunCaption | null {
-  const violation = trace.violations.toSorted((a, b) => a.step - b.step).at(-1);
-  const harm = violation && showsHarm(system, trace) && wordingOf(system.scenario).say(violation.words);
+  const violation = toldTrace(system, trace).violations.at(-1);
+  const harm = violation && showsHarm(system, trace) && violation.words;
   if (harm)
     return { cursor: Math.max(keyMomentCursor(trace), violation.step + 1), words: point ?? harm, verdict: 'broken' };
   if (point !== null) return { cursor: keyMomentCursor(trace), words: point, verdict: 'held' };

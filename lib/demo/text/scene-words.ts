@@ -1,8 +1,10 @@
 // The words of the scene: what a choice is called, and what has just happened. A choice never tells how it turns out.
 
 import {
+  capitalized,
   chronicle,
   type Fault,
+  listed,
   type NodeId,
   type Pending,
   type System,
@@ -13,39 +15,46 @@ import {
 import { never, type SceneWords } from '#lib/story/run.ts';
 import { verbsOf } from '#lib/story/store-lane.ts';
 import { effectWords } from '#lib/story/store-state.ts';
+import { namesOf, termsOf } from '#lib/story/terms.ts';
 import { type Act, actOf, currentOp, senderOf, worldBefore } from '../acts.ts';
 import { wordingOf } from '../wording.ts';
 
-const serverNames: { readonly [id: NodeId]: string } = {
-  redis: 'Redis',
-  zookeeper: 'ZooKeeper',
-  postgres: 'Postgres',
-  dynamodb: 'DynamoDB',
-};
-const nameOf = (node: NodeId): string => serverNames[node] ?? node;
+/** A lone server goes by the name of its service. */
+function nameOf({ scenario, servers }: System, node: NodeId): string {
+  if (servers.length === 1 && node === servers[0]) return termsOf(scenario).service;
+  return namesOf(scenario)(node);
+}
+
+/** etcd and the requests of a crowd keep their small letter at the start of a sentence. */
+function subjectOf(system: System, node: NodeId): string {
+  const name = nameOf(system, node);
+  return node === 'etcd' || node in system.scenario.clients ? name : capitalized(name);
+}
 
 const sellsSeat = ({ scenario }: System): boolean => scenario.words?.writes === 'sells';
 
 /** `steps` lead up to the act. */
 export function actLabel(system: System, act: Act, steps: readonly TraceStep[]): string {
-  const { who } = act;
+  const who = nameOf(system, act.who);
+  const { hold } = termsOf(system.scenario);
   const words: SceneWords = system.scenario.words ?? {};
   switch (act.kind) {
     case 'lock': {
-      if (act.server) return `${who} locks ${act.server}`;
+      if (hold === null) return `${who} starts`;
+      if (act.server) return `${who} locks ${nameOf(system, act.server)}`;
       const [former] = steps
         .flatMap(({ events }) => events)
         .flatMap((event) => (event.kind === 'freed' && event.by === null ? event.whose : []));
       // A lock that lasts as long as a connection does not expire.
-      const hasExpired = former && former !== who && !system.backend.connections;
-      return hasExpired ? `${former}’s lock expires, ${who} takes it` : `${who} takes the lock`;
+      const hasExpired = former && former !== act.who && !system.backend.connections;
+      return hasExpired ? `${nameOf(system, former)}’s lock expires, ${who} takes it` : `${who} takes the lock`;
     }
     case 'read':
       return `${who} reads the ${sellsSeat(system) ? 'seat' : 'total'}`;
     case 'write':
       return sellsSeat(system) ? `${who} sells the seat` : `${who} ${words.writes ?? 'writes'}`;
     case 'check':
-      return `${who} checks its lease`;
+      return hold === null ? `${who} goes on` : `${who} checks its ${hold}`;
     case 'release':
       return `${who} releases the lock`;
     case 'give up':
@@ -71,22 +80,25 @@ export function accessWordsOf(system: System, trace: Trace): readonly AccessWord
     const isDown = run.events.crashes.some(
       (one) => one.who === who && one.step < step && step < (one.restartedIn ?? never),
     );
-    return { step, value, words: isDown ? `${who}’s last ${what} still arrives.` : `${who} ${verb}${object}.` };
+    const name = nameOf(system, who);
+    return { step, value, words: isDown ? `${name}’s last ${what} still arrives.` : `${name} ${verb}${object}.` };
   });
 }
 
-function actOutcome(act: Act, access: AccessWords | undefined): string {
-  const { who } = act;
+function actOutcome(system: System, act: Act, access: AccessWords | undefined): string {
+  const who = nameOf(system, act.who);
+  const { hold } = termsOf(system.scenario);
+  if (hold === null && act.kind !== 'read' && act.kind !== 'write') return '';
   switch (act.kind) {
     case 'lock':
-      return act.server ? `${who} has locked ${act.server}.` : `${who} has the lock.`;
+      return act.server ? `${who} has locked ${nameOf(system, act.server)}.` : `${who} has the lock.`;
     case 'read':
     case 'write':
       return act.isAccepted && access ? access.words : `The store refuses ${who}’s ${act.kind}.`;
     case 'check':
       return act.isStillHolder
-        ? `${who} checks, and finds that its lock has not expired.`
-        : `${who} sees that its lease is over, and stops.`;
+        ? `${who} checks, and believes that it still has the lock.`
+        : `${who} sees that its ${hold} is over, and stops.`;
     case 'release':
       return `${who} has sent its release.`;
     case 'give up':
@@ -98,14 +110,40 @@ function actOutcome(act: Act, access: AccessWords | undefined): string {
 function messageName(system: System, world: World, message: Pending | undefined): string {
   const sender = message && senderOf(message);
   if (!message || !sender) return 'a message';
-  if (message.to in system.scenario.clients) return `the reply to ${message.to}`;
+  if (message.to in system.scenario.clients) return `the reply to ${nameOf(system, message.to)}`;
   const op = currentOp(system, world, sender);
-  return `${sender}’s ${op === 'read' || op === 'write' || op === 'release' ? op : 'request'}`;
+  return `${nameOf(system, sender)}’s ${op === 'read' || op === 'write' || op === 'release' ? op : 'request'}`;
 }
 
+function cutOffFrom(system: System, { node, cuts }: Extract<Fault, { kind: 'partition' }>): string {
+  const others = new Set(cuts.map(({ from, to }) => nameOf(system, from === node ? to : from)));
+  return others.size === Object.keys(system.actors).length - 1 ? 'the network' : listed([...others]);
+}
+
+function failoverWords(system: System, { node, to }: Extract<Fault, { kind: 'failover' }>): FaultWords {
+  const [dead, next] = [nameOf(system, node), nameOf(system, to ?? system.failover[node] ?? node)];
+  switch (termsOf(system.scenario).afterDeath) {
+    case 'replica':
+      return {
+        label: `Crash the ${dead}`,
+        outcome: `The ${dead} is down. ${to ? capitalized(next) : `The ${next}`} takes over.`,
+      };
+    case 'standby':
+      return { label: 'Crash the consumer', outcome: 'The consumer is down. Another one takes over.' };
+    default:
+      return {
+        label: `Crash ${dead}’s leader`,
+        outcome: `${subjectOf(system, node)}’s leader is down. The other servers elect a new one.`,
+      };
+  }
+}
+
+type FaultWords = { readonly label: string; readonly outcome: string };
+
 /** A fault as a choice, and as a sentence afterwards. Null for the kinds that no puzzle allows. */
-export function faultWordsOf(system: System, world: World, fault: Fault): { label: string; outcome: string } | null {
-  const node = 'node' in fault ? nameOf(fault.node) : '';
+export function faultWordsOf(system: System, world: World, fault: Fault): FaultWords | null {
+  const { time } = wordingOf(system.scenario);
+  const [node, subject] = 'node' in fault ? [nameOf(system, fault.node), subjectOf(system, fault.node)] : [];
   const message =
     'id' in fault
       ? messageName(
@@ -116,25 +154,23 @@ export function faultWordsOf(system: System, world: World, fault: Fault): { labe
       : '';
   switch (fault.kind) {
     case 'pause':
-      return { label: `Freeze ${node}`, outcome: `${node} is frozen for ${fault.lasts} ms.` };
+      return { label: `Freeze ${node}`, outcome: `${subject} is frozen for ${time(fault.lasts)}.` };
     case 'crash':
-      return { label: `Crash ${node}`, outcome: `${node} has crashed.` };
+      return { label: `Crash ${node}`, outcome: `${subject} has crashed.` };
     case 'restart':
-      return { label: `Restart ${node}`, outcome: `${node} is running again.` };
-    case 'failover': {
-      const { servers: [main, next] = ['primary', 'replica'] }: SceneWords = system.scenario.words ?? {};
-      return { label: `Crash the ${main}`, outcome: `The ${main} is down. The ${next} takes over.` };
-    }
+      return { label: `Restart ${node}`, outcome: `${subject} is running again.` };
+    case 'failover':
+      return failoverWords(system, fault);
     case 'partition':
-      return { label: `Cut ${node} off`, outcome: `${node} cannot reach the lock service.` };
+      return { label: `Cut ${node} off`, outcome: `${subject} is cut off from ${cutOffFrom(system, fault)}.` };
     case 'loss':
       return { label: `Lose ${message}`, outcome: `The network has lost ${message}.` };
     case 'delay':
-      return { label: `Delay ${message}`, outcome: `The network holds ${message} for ${fault.lasts} ms.` };
+      return { label: `Delay ${message}`, outcome: `The network holds ${message} for ${time(fault.lasts)}.` };
     case 'clockJump':
       return {
-        label: `Jump ${node}’s clock ahead`,
-        outcome: `${node}’s clock has jumped ${Math.abs(fault.by)} ms ${fault.by < 0 ? 'back' : 'ahead'}.`,
+        label: `Jump ${node}’s clock ${fault.by < 0 ? 'back' : 'ahead'}`,
+        outcome: `${subject}’s clock has jumped ${time(Math.abs(fault.by))} ${fault.by < 0 ? 'back' : 'ahead'}.`,
       };
     case 'clockRate': {
       const [verb, speed] = fault.rate[0] > fault.rate[1] ? ['Speed up', 'fast'] : ['Slow down', 'slow'];
@@ -167,27 +203,27 @@ export function toldStepsOf(system: System, trace: Trace): readonly ToldStep[] {
 }
 
 /** By step, for the grants that “has the lock” would not fit: a renewal, and one lock of two. */
-function grantWordsOf(trace: Trace): ReadonlyMap<number, string> {
+function grantWordsOf({ scenario }: System, trace: Trace): ReadonlyMap<number, string> {
+  const { name, hold } = wordingOf(scenario);
   const { leases, beliefs } = chronicle(trace);
   const hasKeys = new Set(leases.map(({ key }) => key)).size > 1;
   const told = trace.steps.flatMap(({ events }, step): [number, string][] => {
     const grant = events.find((event) => event.kind === 'granted');
     if (!grant || events.some(({ kind }) => kind === 'accessed')) return [];
     const isNew = leases.some(({ fromStep }) => fromStep === step);
-    if (isNew) return hasKeys ? [[step, `${grant.who} has locked “${grant.key}”.`]] : [];
+    if (isNew) return hasKeys ? [[step, `${name(grant.who)} has locked “${name(grant.key)}”.`]] : [];
     // A service also extends the session of a client that is still asking for the lock.
     const hasLock = beliefs.some(
       ({ who, fromStep, untilStep }) => who === grant.who && fromStep < step && step < (untilStep ?? never),
     );
-    return [[step, hasLock || hasKeys ? `${grant.who}’s lease is renewed.` : '']];
+    return [[step, hasLock || hasKeys ? `${name(grant.who)}’s ${hold} is renewed.` : '']];
   });
   return new Map(told);
 }
 
 function tellSteps(system: System, trace: Trace): readonly ToldStep[] {
-  const { say } = wordingOf(system.scenario);
   const accesses = accessWordsOf(system, trace);
-  const grants = grantWordsOf(trace);
+  const grants = grantWordsOf(system, trace);
   return trace.steps.flatMap((taken, step) => {
     const { move, events } = taken;
     const before = worldBefore(trace.start, trace.steps, step);
@@ -195,17 +231,11 @@ function tellSteps(system: System, trace: Trace): readonly ToldStep[] {
     const fault =
       move.kind === 'fault' && (faultWordsOf(system, before, move.fault)?.outcome ?? otherFaults[move.fault.kind]);
     const [loser] = events.flatMap((event) => (event.kind === 'freed' && event.by === null ? event.whose : []));
-    const loss = loser && system.backend.id !== 'redlock' && `${loser} has lost the lock.`;
+    const loss = loser && system.backend.id !== 'redlock' && `${nameOf(system, loser)} has lost the lock.`;
     const access = accesses.find((one) => one.step === step);
-    const done = grants.get(step) ?? (act && actOutcome(act, access));
-    const words = say(fault || [loss, done].filter(Boolean).join(' '));
-    return words
-      ? {
-          step,
-          words: words.replace(/^(?!r\d|etcd)./, (first) => first.toUpperCase()),
-          isRelease: act?.kind === 'release',
-        }
-      : [];
+    const done = grants.get(step) ?? (act && actOutcome(system, act, access));
+    const words = fault || [loss, done].filter(Boolean).join(' ');
+    return words ? { step, words, isRelease: act?.kind === 'release' } : [];
   });
 }
 

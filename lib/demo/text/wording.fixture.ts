@@ -1,25 +1,29 @@
 // Collects what a reader can see of a run, and finds the engine's own units and names in it.
 import { moves, programState, type Scenario, type System, type Trace } from '#lib/lock/index.ts';
 import type { SceneWords } from '#lib/story/run.ts';
+import { msPerSecondOf } from '#lib/story/terms.ts';
 import { moveWords } from '../move-words.ts';
+import { codeOf } from '../program-code.ts';
 import { isCrowd, storyAt } from '../story.ts';
-import { msPerSecondOf, wordingOf } from '../wording.ts';
+import { toldTrace, wordingOf } from '../wording.ts';
 import { captionsOf } from './caption.ts';
 import { traceText } from './copy-text.ts';
 import { toldRowsOf } from './told-rows.ts';
 
 export function textsOfRun(system: System, trace: Trace): string[] {
-  const { say, code } = wordingOf(system.scenario);
+  const wording = wordingOf(system.scenario);
   const { clients } = system.scenario;
-  const ofSteps = (isCrowd(system.scenario) ? [] : trace.steps.slice(0, 150)).flatMap(({ world }, step) => [
-    JSON.stringify(storyAt(system, { trace, cursor: step + 1 }, { isOver: false })),
-    ...moves(system, world).map((move) => say(moveWords(move))),
-    ...Object.keys(clients).map((id) => say(programState(world, id).waits ?? '')),
-  ]);
+  const ofSteps = (isCrowd(system.scenario) ? [] : toldTrace(system, trace).steps.slice(0, 150)).flatMap(
+    ({ world }, step) => [
+      JSON.stringify(storyAt(system, { trace, cursor: step + 1 }, { isOver: false })),
+      ...moves(system, world).map((move) => moveWords(system, world, move)),
+      ...Object.keys(clients).map((id) => programState(world, id, wording).waits ?? ''),
+    ],
+  );
   return [
     ...ofSteps,
     ...captionsOf(system, trace, { point: null, isOver: true }).map(({ words }) => words),
-    ...Object.values(clients).flatMap(({ lines }) => lines.map(({ text }) => code(text))),
+    ...Object.values(clients).flatMap((program) => codeOf(system.scenario, program)),
     traceText({ title: '', rows: toldRowsOf(system, trace), trace, address: '' }),
   ];
 }

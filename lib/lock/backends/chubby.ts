@@ -35,6 +35,7 @@ import type {
   LockResult,
   Ms,
   NodeId,
+  Phrase,
   Reaction,
 } from '../types/index.ts';
 
@@ -85,7 +86,7 @@ function cell(options: BackendOptions): Actor {
   const serve = (state: Cell, from: NodeId, request: ChubbyRequest, clock: LocalClock): Reaction<Cell> => {
     const { tag, session: id } = request;
     const session = state.sessions[id];
-    const answer = (done: Reaction<Cell>, name: string, body: ChubbyReply): Reaction<Cell> => {
+    const answer = (done: Reaction<Cell>, name: Phrase, body: ChubbyReply): Reaction<Cell> => {
       if (tag === null) return done;
       return {
         state: done.state,
@@ -115,7 +116,10 @@ function cell(options: BackendOptions): Actor {
         const mine: Lock = { session: id, generation, lockDelay, freeFrom: null };
         const after: Cell = { ...state, locks: { ...state.locks, [key]: mine } };
         const done = { state: after, commands: [granted(after, key, clock)] };
-        return answer(done, `acquired, generation ${generation}`, { says: 'acquired', generation });
+        return answer(done, (wording) => `acquired, generation ${wording.token(generation)}`, {
+          says: 'acquired',
+          generation,
+        });
       }
       case 'Release': {
         const { key } = request;

@@ -34,6 +34,7 @@ import type {
   LockResult,
   Ms,
   NodeId,
+  Phrase,
   Reaction,
 } from '../types/index.ts';
 
@@ -89,7 +90,7 @@ function cluster({ sweep, election }: BackendOptions): Actor {
     const session = state.sessions[id];
     const answer = (
       after: Cluster,
-      name: string,
+      name: Phrase,
       body: ConsulReply,
       before: readonly Command[] = [],
     ): Reaction<Cluster> => ({
@@ -124,7 +125,7 @@ function cluster({ sweep, election }: BackendOptions): Actor {
         const lockIndex = before?.session === id ? before.lockIndex : (before?.lockIndex ?? 0) + 1;
         const { [key]: _over, ...delays } = state.delays;
         const after = { ...state, keys: { ...state.keys, [key]: { session: id, lockIndex } }, delays };
-        const name = `true LockIndex ${lockIndex}`;
+        const name: Phrase = (wording) => `true LockIndex ${wording.token(lockIndex)}`;
         return answer(after, name, { says: 'acquired', lockIndex }, [granted(after, key, clock)]);
       }
       case 'release': {

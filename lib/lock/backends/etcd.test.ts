@@ -8,6 +8,7 @@ import { problems } from '../experiment/problems.ts';
 import { compile } from '../experiment/system.ts';
 import { optionsOf } from '../model/options.ts';
 import { at, FOREVER } from '../model/time.ts';
+import { textOf } from '../model/words.ts';
 import { chronicle } from '../report/chronicle.ts';
 import { run } from '../run/run.ts';
 import { natural, seeded } from '../run/schedulers.ts';
@@ -231,7 +232,7 @@ describe('F8: an unlock that is sent twice', () => {
       const done = server.on(state, input, clock);
       state = done.state;
       const sent = done.commands.find((command) => command.do === 'send');
-      return sent?.do === 'send' ? sent.name : null;
+      return sent?.do === 'send' ? textOf(sent.name) : null;
     });
   };
   const clock = { monotonic: at(0), wall: at(0) };

@@ -37,7 +37,7 @@ import {
   type Op,
   type TxnAnswer,
 } from '../servers/etcd.ts';
-import type { Backend, BackendOptions, DataOp, DataResult, Deadline, LocalClock, Ms } from '../types/index.ts';
+import type { Backend, BackendOptions, DataOp, DataResult, Deadline, LocalClock, Ms, Phrase } from '../types/index.ts';
 
 /** The key of the protected data, if it is in etcd. */
 const DATA = 'n';
@@ -236,7 +236,7 @@ function onKeyCreated(settings: Settings, own: Own, answer: TxnAnswer, context: 
 function findPredecessor(settings: Settings, own: Own, context: RecipeContext): Next<Own> {
   if (own.hurried) return withdraw(settings, own, context);
   const last: Op = { op: 'lastBefore', prefix: `${own.folder}/`, revision: own.create };
-  const name = `Get ${own.folder}/ last before ${own.create}`;
+  const name: Phrase = (wording) => `Get ${own.folder}/ last before ${wording.token(own.create)}`;
   return { ...txn({ ...own, step: 'before' }, name, [], [last], []), alarm: null };
 }
 
@@ -312,7 +312,7 @@ function unlock(settings: Settings, own: Own, { unique }: RecipeContext, why: St
   // A client that cleans up may never have learned its revision.
   if (settings.release === 'delete' || own.create === 0) return txn(step, `Delete ${key}`, [], remove, []);
   const isMine: Compare = { key, target: 'create', is: '=', revision: own.create };
-  return txn(step, `Txn create(${key})=${own.create} ? delete`, [isMine], remove, []);
+  return txn(step, (wording) => `Txn create(${key})=${wording.token(own.create)} ? delete`, [isMine], remove, []);
 }
 
 function onUnlocked(settings: Settings, own: Own, { results }: TxnAnswer, context: RecipeContext): Next<Own> {
@@ -343,7 +343,8 @@ function accessData(own: Own, { op: what, known }: DataOp, { unique }: RecipeCon
   const isUnchanged: Compare = { key: DATA, target: 'mod', is: '=', revision: own.readAt };
   const compare = what === 'write' ? [isMine] : [isMine, isUnchanged];
   const put: Op = { op: 'put', key: DATA, value: known + 1, lease: null };
-  const name = `Txn create(${key})=${own.create} ? ${accessName(what, known)}`;
+  const name: Phrase = (wording) =>
+    `Txn create(${key})=${wording.token(own.create)} ? ${accessName(what, known, wording)}`;
   return txn(own, name, compare, [put], [{ op: 'get', key }, get], noted(known + 1));
 }
 
@@ -398,13 +399,13 @@ function watch({ key, seenAt }: { readonly key: string; readonly seenAt: number 
   return { to: ETCD, name: `Watch ${key}`, body: { rpc: 'Watch', key, from: seenAt } };
 }
 
-function ask(own: Own, name: string, body: Ask['body']): Next<Own> {
+function ask(own: Own, name: Phrase, body: Ask['body']): Next<Own> {
   return { do: 'ask', own, step: own.step, asks: [{ to: ETCD, name, body }] };
 }
 
 function txn(
   own: Own,
-  name: string,
+  name: Phrase,
   compare: readonly Compare[],
   success: readonly Op[],
   failure: readonly Op[],

@@ -7,7 +7,18 @@
 import { conversation, type Next, type Recipe } from '../client/conversation.ts';
 import { FOREVER } from '../model/time.ts';
 import { type ByKey, withoutRow, withRow } from '../servers/table.ts';
-import type { Actor, Backend, BackendOptions, Command, Json, Ms, NodeId, TimeWindow } from '../types/index.ts';
+import type {
+  Actor,
+  Backend,
+  BackendOptions,
+  Command,
+  Json,
+  Ms,
+  NodeId,
+  Phrase,
+  TimeWindow,
+  Wording,
+} from '../types/index.ts';
 
 const AT_ONCE: TimeWindow = [0, 0];
 
@@ -96,7 +107,7 @@ function gives(server: NodeId, key: string, thread: Thread): readonly Command[] 
   ];
 }
 
-function answers(to: NodeId, tag: string | null, yes: boolean, name: string): Command {
+function answers(to: NodeId, tag: string | null, yes: boolean, name: Phrase): Command {
   return { do: 'send', to, name, body: { tag, yes }, after: AT_ONCE };
 }
 
@@ -137,7 +148,7 @@ type Own = { readonly key: string };
 
 function recipe(options: BackendOptions): Recipe<Own, MutexReply> {
   // A call has no timeout; it returns when there is an answer.
-  const call = (own: Own, unique: string, name: string, body: { readonly [field: string]: Json }): Next<Own> => {
+  const call = (own: Own, unique: string, name: Phrase, body: { readonly [field: string]: Json }): Next<Own> => {
     const to = homeOf(nameIn(unique), processes(options));
     const asks = [{ to, name, body: { key: own.key, unique, ...body }, after: AT_ONCE }];
     return { do: 'ask', own, queued: true, asks };
@@ -147,8 +158,8 @@ function recipe(options: BackendOptions): Recipe<Own, MutexReply> {
     begin(own, { op, unique }) {
       if (op.op === 'acquire') {
         const { key, patience } = op;
-        const limit = patience >= FOREVER ? '' : ` for ${patience} ms`;
-        const name = patience === 0 ? `trylock ${key}` : `lock ${key}${limit}`;
+        const limit = ({ time }: Wording) => (patience >= FOREVER ? '' : ` for ${time(patience)}`);
+        const name: Phrase = patience === 0 ? `trylock ${key}` : (wording) => `lock ${key}${limit(wording)}`;
         return call({ key }, unique, name, { call: 'lock', patience });
       }
       if (own === null) throw new Error(`a thread cannot ${op.op} before it asked for a lock`);

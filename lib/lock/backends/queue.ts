@@ -8,9 +8,10 @@
 // The consumer timeout (max.poll.interval.ms) is 5 minutes in Kafka and 30 ms here.
 import { conversation, type Next, type Recipe, type RecipeContext } from '../client/conversation.ts';
 import { FOREVER } from '../model/time.ts';
+import { counted } from '../model/words.ts';
 import { BROKER, broker, CONSUMERS } from '../servers/broker.ts';
 import { consumer, DATABASE, database } from '../servers/consumer.ts';
-import type { Backend, BackendOptions } from '../types/index.ts';
+import type { Backend, BackendOptions, Phrase } from '../types/index.ts';
 
 /** The number of commands that the client has sent. */
 type Own = { readonly sent: number };
@@ -25,7 +26,8 @@ function recipe({ onTimeout }: BackendOptions): Recipe<Own, QueueReply> {
       case 'write':
       case 'compareAndWrite': {
         const where = op.op === 'write' ? null : op.known;
-        const name = `produce n + 1${where === null ? '' : ` if n = ${where}`}`;
+        const name: Phrase = (wording) =>
+          `produce n + ${counted(1, wording)}${where === null ? '' : ` if n = ${counted(where, wording)}`}`;
         const step = `command ${own.sent}`;
         const body = { say: 'produce', count: own.sent, where };
         return { do: 'ask', own, step, asks: [{ to: BROKER, name, body }] };

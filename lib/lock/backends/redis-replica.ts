@@ -21,7 +21,7 @@ import { withLateGrants } from '../client/late-grant.ts';
 import { deadline, FOREVER, instantOf, isOver, later } from '../model/time.ts';
 import { counterOf, type RedisAnswer, type Reply, requests } from '../servers/redis-commands.ts';
 import { replicatedRedis } from '../servers/redis-replication.ts';
-import type { Backend, BackendOptions, Deadline, Fence, LockOp, LockResult, NodeId } from '../types/index.ts';
+import type { Backend, BackendOptions, Deadline, Fence, LockOp, LockResult, NodeId, Wording } from '../types/index.ts';
 
 const PRIMARY: NodeId = 'redis1';
 const REPLICA: NodeId = 'redis2';
@@ -65,7 +65,7 @@ function recipe(options: BackendOptions): Recipe<Own, RedisAnswer> {
       whose: () => requests.whose(primary, key),
       wait: () => ({
         to: primary,
-        name: `WAIT ${waitFor} ${wait}`,
+        name: ({ scale }: Wording) => `WAIT ${waitFor} ${wait * scale}`,
         body: { command: 'wait', ms: waitTimeout, ...copies },
       }),
       'give back': () => requests.release(primary, key, value, release),

@@ -34,7 +34,7 @@ import {
   type ZookeeperWatchEvent,
   zookeeperServer,
 } from '../servers/zookeeper.ts';
-import type { Backend, BackendOptions, Json, Ms } from '../types/index.ts';
+import type { Backend, BackendOptions, Json, Ms, Phrase } from '../types/index.ts';
 
 /** The last request of the client, or its state: waiting in the queue or holding the lock. */
 type Step = 'connect' | 'create' | 'list' | 'stat' | 'watch' | 'queue' | 'held' | 'delete' | 'withdraw' | 'discard';
@@ -292,7 +292,7 @@ function numberOf(name: string): number {
   return Number(name.slice(-10));
 }
 
-function ask(own: Own, { unique }: RecipeContext, name: string, body: { readonly [key: string]: Json }): Next<Own> {
+function ask(own: Own, { unique }: RecipeContext, name: Phrase, body: { readonly [key: string]: Json }): Next<Own> {
   return {
     do: 'ask',
     own,

@@ -4,7 +4,8 @@ import { USUAL } from '../experiment/choices.ts';
 import { timeoutForOutages } from '../faults/tcp.ts';
 import { keepsSession } from '../model/options.ts';
 import { FOREVER } from '../model/time.ts';
-import type { BackendId, Program, PropertyId, Scenario, Verdict } from '../types/index.ts';
+import { PLAIN } from '../model/words.ts';
+import type { BackendId, Program, PropertyId, Scenario, Verdict, Wording } from '../types/index.ts';
 import { clockNotes } from './clocks.ts';
 import { type BasisNote, type BasisQuestion, questionOf } from './question.ts';
 
@@ -13,7 +14,7 @@ type Omission = {
   readonly locks?: readonly BackendId[];
   /** Left out: 'holds'. */
   readonly beside?: 'violated';
-  note(question: BasisQuestion): BasisNote | false;
+  note(question: BasisQuestion, wording: Wording): BasisNote | false;
 };
 
 const SESSIONS: readonly BackendId[] = ['zookeeper', 'etcd', 'consul', 'hazelcast', 'chubby'];
@@ -31,11 +32,11 @@ const OMISSIONS: readonly Omission[] = [
       },
   },
   {
-    note: ({ property, patience, scenario: { within = 0, latecomer } }) =>
+    note: ({ property, patience, scenario: { within = 0, latecomer } }, { time }) =>
       property === 'nobody-stuck' &&
       patience <= within &&
       !latecomer && {
-        text: `Each client gives up after ${patience} ms, before it would count as stuck.`,
+        text: `Each client gives up after ${time(patience)}, before it would count as stuck.`,
         change: { patience: FOREVER },
       },
   },
@@ -425,9 +426,9 @@ const OMISSIONS: readonly Omission[] = [
       },
   },
   {
-    note: ({ property, scenario }) => {
+    note: ({ property, scenario }, { time }) => {
       const minHold = Object.values(scenario.clients)[0]?.minHold;
-      const text = `The minimum holding time keeps out only clients that start less than ${minHold} ms later and do not wait.`;
+      const text = `The minimum holding time keeps out only clients that start less than ${time(minHold ?? 0)} later and do not wait.`;
       return property === 'no-double-effect' && minHold !== undefined && { text };
     },
   },
@@ -446,12 +447,17 @@ function firstLockOf({ lines }: Program): string {
   return acquire?.other?.first ? 'other' : 'main';
 }
 
-export function omissions(scenario: Scenario, property: PropertyId, verdict: Verdict['kind']): readonly BasisNote[] {
+export function omissions(
+  scenario: Scenario,
+  property: PropertyId,
+  verdict: Verdict['kind'],
+  wording = PLAIN,
+): readonly BasisNote[] {
   const question = questionOf(scenario, property);
   // A 'sometimes' property only shows that something can happen.
   const all = property === 'somebody-finishes' ? [] : OMISSIONS;
   const leftOut = all.flatMap(({ locks, beside = 'holds', note }) =>
-    beside === verdict && (locks?.includes(scenario.backend) ?? true) ? note(question) || [] : [],
+    beside === verdict && (locks?.includes(scenario.backend) ?? true) ? note(question, wording) || [] : [],
   );
   return [...clockNotes(question), ...leftOut];
 }

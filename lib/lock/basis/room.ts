@@ -4,6 +4,7 @@
 // second one tries as many other runs as a limit allows.
 import { toTheEnd } from '../experiment/check.ts';
 import { compile } from '../experiment/system.ts';
+import { PLAIN } from '../model/words.ts';
 import { explore } from '../search/explore.ts';
 import type {
   FaultKind,
@@ -15,6 +16,7 @@ import type {
   Scenario,
   TimeWindow,
   Verdict,
+  Wording,
 } from '../types/index.ts';
 import { endsLease } from './clocks.ts';
 import { type BasisNote, type BasisQuestion, longWork, questionOf } from './question.ts';
@@ -31,7 +33,7 @@ const MISSED: { readonly [kind in FaultKind]?: string } = {
   clockRate: 'still working',
 };
 
-export function untriggeredFaults(scenario: Scenario, property: PropertyId): readonly BasisNote[] {
+export function untriggeredFaults(scenario: Scenario, property: PropertyId, wording = PLAIN): readonly BasisNote[] {
   const question = questionOf(scenario, property);
   return scenario.faults.flatMap((rule) => {
     const isTimed = isAboutTime(question, rule);
@@ -48,7 +50,7 @@ export function untriggeredFaults(scenario: Scenario, property: PropertyId): rea
     }
     return [
       isTimed
-        ? timedNote(question, rule)
+        ? timedNote(question, rule, wording)
         : { text: `The ${rule.kind} had no room to strike: it could happen in no run.` },
     ];
   });
@@ -66,15 +68,18 @@ function isClientRate(question: BasisQuestion, rule: FaultRule): boolean {
 }
 
 /** A suggestion must not break the guarantee by itself, as work that outlasts a lease without heartbeats would. */
-function timedNote(question: BasisQuestion, rule: FaultRule): BasisNote {
+function timedNote(question: BasisQuestion, rule: FaultRule, { time, hold }: Wording): BasisNote {
   const { lease, work, renews, backend } = question;
   const { kind, lasts, by } = rule;
   const ttl = lease ?? 0;
   const length = (lasts ?? by)?.[0];
-  const missed = `The ${kind} had no room to strike: no run had the holder ${MISSED[kind]} while its lease ran out.`;
+  const limit = hold === 'lease' ? hold : 'timeout';
+  const missed = `The ${kind} had no room to strike: no run had the holder ${MISSED[kind]} while its ${limit} ran out.`;
   const leases = (backend.ttlsUntilExpiry ?? 1) + 1;
   if (length !== undefined && length < leases * ttl) {
-    return { text: `${missed} Make it ${leases * ttl} ms, ${leases === 2 ? 'twice' : `${leases} times`} the lease.` };
+    return {
+      text: `${missed} Make it ${time(leases * ttl)}, ${leases === 2 ? 'twice' : `${leases} times`} the ${limit}.`,
+    };
   }
   if (work >= longWork(ttl, backend))
     return { text: renews ? `${missed} Its heartbeats always came in time.` : missed };

@@ -32,6 +32,7 @@ type Client = {
   readonly program: Program;
   readonly lock: LockClient;
   readonly self: NodeId;
+  readonly name: string;
   /** The data is in the lock server, so reads and writes go through the lock client. */
   readonly dataInside: boolean;
 };
@@ -52,14 +53,15 @@ export function programIsOver(memory: Json): boolean {
   return typeof memory === 'object' && memory !== null && (memory as { over?: Json }).over === true;
 }
 
-/** `self` makes lock values unique for each client. */
+/** `name` makes lock values unique for each client. */
 export function programActor(
   program: Program,
   lock: LockClient,
   self: NodeId,
   dataInside = false,
+  name = self,
 ): Actor<ProgramMemory> {
-  const client: Client = { program, lock, self, dataInside };
+  const client: Client = { program, lock, self, name, dataInside };
   return {
     on(state, input, clock): Reaction<ProgramMemory> {
       if (input.kind === 'start') return start(client, input.disk as Disk | null);
@@ -202,8 +204,8 @@ function accessData(client: Client, state: RunningProgram, op: DataOp, clock: Lo
 }
 
 /** 'A1', but 'r1-1': without the dash, the 11th value of r1 would equal the first of r11. */
-function uniqueValue({ self }: Client, { tries }: RunningProgram): string {
-  return /\d$/.test(self) ? `${self}-${tries}` : `${self}${tries}`;
+function uniqueValue({ name }: Client, { tries }: RunningProgram): string {
+  return /\d$/.test(name) ? `${name}-${tries}` : `${name}${tries}`;
 }
 
 // ---- handle results and news

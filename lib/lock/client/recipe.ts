@@ -14,13 +14,14 @@ import type {
   Ms,
   News,
   NodeId,
+  Phrase,
   TimeWindow,
 } from '../types/index.ts';
 
 /** A request to a server. `after`, `anew` and `repeats` mean the same as in a 'send' command (types/actor.ts). */
 export type Ask = {
   readonly to: NodeId;
-  readonly name: string;
+  readonly name: Phrase;
   readonly body: { readonly [key: string]: Json };
   readonly after?: TimeWindow;
   readonly anew?: true;

@@ -44,5 +44,5 @@ export const onlyOwnersRelease = (lease?: Ms): Property<Owners> => ({
     };
   },
   holds: ({ broken }) => broken === null,
-  violation: ({ broken }, world) => onlyOwnerReleases.violation(broken, world),
+  violation: ({ broken }, world, wording) => onlyOwnerReleases.violation(broken, world, wording),
 });

@@ -29,7 +29,8 @@ export const tokenOrder: Property<Order> = {
     };
   },
   holds: (state) => brokenPair(state) === null,
-  violation: (state, world) => risingTokens.violation({ highest: {}, broken: brokenPair(state) }, world),
+  violation: (state, world, wording) =>
+    risingTokens.violation({ highest: {}, broken: brokenPair(state) }, world, wording),
 };
 
 function brokenPair({ grants }: Order): { readonly first: Grant; readonly second: Grant } | null {

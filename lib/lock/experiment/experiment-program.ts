@@ -1,8 +1,7 @@
-// The program of the clients in an experiment, as a list of steps. Settings decide how long they take and whether there
-// is a lock.
-import { FOREVER } from '../model/time.ts';
 import type {
   Backend,
+  CodeSlot,
+  CodeText,
   Instruction,
   Ms,
   NodeId,
@@ -18,9 +17,15 @@ export type { ProgramOutline } from '../types/index.ts';
 
 type Step = ProgramOutline['steps'][number];
 
+/** A line of code with slots. It is plain data, since a scenario is sent to the page and to the search worker. */
+export function code(texts: TemplateStringsArray, ...slots: readonly CodeSlot[]): CodeText {
+  return texts.flatMap((text, at) => (slots[at] ? [text, { slot: slots[at] }] : [text]));
+}
+
 export const ABOUT_LOCKS: readonly Instruction['op'][] = ['acquire', 'stillMine', 'release'];
-export const ACQUIRE: Step = { op: 'acquire', text: 'const lease = await lock.acquire({ ttl: 30 });' };
-export const RELEASE: Step = { op: 'release', text: 'await lock.release(lease);' };
+export const ACQUIRE: Step = { op: 'acquire', text: code`const ${'held'} = await lock.${'acquire'};` };
+export const CHECK: Step = { op: 'stillMine', text: code`if (${'held'}.stillMine())` };
+export const RELEASE: Step = { op: 'release', text: code`await lock.release(${'held'});` };
 
 /**
  * By default each client adds one to a number, which shows every lost update. For an effect that may happen only once,
@@ -44,7 +49,7 @@ export function standardOutline(choices: Choices, backend: Backend, property: Pr
     const steps: readonly (Step | false)[] = [
       locks && ACQUIRE,
       hold > 0 && { op: 'work', text: 'await prepare(order);' },
-      locks && recheck && { op: 'stillMine', text: 'if (lease.stillMine())' },
+      locks && recheck && CHECK,
       { op: 'write', text: 'await payments.charge(order); // all clients have the same order' },
       locks && RELEASE,
     ];
@@ -52,14 +57,19 @@ export function standardOutline(choices: Choices, backend: Backend, property: Pr
   }
   const steps: readonly (Step | false)[] = [
     locks && ACQUIRE,
-    { op: 'read', text: `const ${books ? 'seat' : 'n'} = await store.read(lease.token);` },
+    {
+      op: 'read',
+      text: books
+        ? code`const seat = await store.read(${'readToken'});`
+        : code`const ${'n'} = await store.read(${'readToken'});`,
+    },
     books && { op: 'ifFree', text: 'if (seat.available)' },
-    hold > 0 && { op: 'work', text: books ? 'await fillIn(form);' : 'const next = n + 1;' },
-    locks && recheck && { op: 'stillMine', text: 'if (lease.stillMine())' },
+    hold > 0 && { op: 'work', text: books ? 'await fillIn(form);' : code`const next = ${'n'} + ${'one'};` },
+    locks && recheck && CHECK,
     {
       // Without a lock, the write itself has to check that the seat is still free.
       op: books && !locks ? 'compareAndWrite' : 'write',
-      text: `await store.write(${books ? 'taken, lease.token); // ticket' : 'next, lease.token);'}`,
+      text: books ? code`await store.write(taken${'token'}); // ticket` : code`await store.write(next${'token'});`,
     },
     locks && RELEASE,
   ];
@@ -83,7 +93,7 @@ export function programsOf(
       const key = keys[index % keys.length];
       const reversed = choices.twoLocks === 'opposite-order' && index % 2 === 1;
       const same = `${key} at ${begins}, ${reversed}`;
-      const own = key === undefined ? outline : withKey(outline, key);
+      const own = key === undefined ? outline : { ...outline, key };
       const program = made.get(same) ?? programOf(own, choices, begins, reversed);
       made.set(same, program);
       return [id, program];
@@ -91,24 +101,11 @@ export function programsOf(
   );
 }
 
-function withKey(outline: ProgramOutline, key: string): ProgramOutline {
-  const steps = outline.steps.map((step) =>
-    step.op === 'acquire' ? { ...step, text: step.text.replace('acquire(', `acquire('${key}', `) } : step,
-  );
-  return { ...outline, key, steps };
-}
-
 function programOf(outline: ProgramOutline, choices: Choices, begins: Ms, reversed: boolean): Program {
   const { name, key = 'lock', otherKey = 'other', steps, endsWhenExpired } = outline;
   const { ttl, hold, patience, margin, bound, onLost, minHold, rounds = 1 } = choices;
   const renew = renewsEvery(choices);
-  const lease = renew === null ? `{ ttl: ${digits(ttl)} }` : `{ ttl: ${digits(ttl)}, renewEvery: ${renew} }`;
   const other = choices.twoLocks ? { other: { key: otherKey, first: reversed } } : {};
-  const both = reversed ? `'${otherKey}', '${key}'` : `'${key}', '${otherKey}'`;
-  const codeOf = (text: string) => {
-    const leased = text.replace(/\{ ttl: [^}]*\}/, lease);
-    return choices.twoLocks ? leased.replace(/\.acquire\(('[^']*', )?/, `.acquireInOrder([${both}], `) : leased;
-  };
   const begun = begins > 0 ? 1 : 0;
   const write = steps.findIndex(({ op }) => op === 'write' || op === 'compareAndWrite');
   const end = begun + rounds * steps.length;
@@ -136,9 +133,9 @@ function programOf(outline: ProgramOutline, choices: Choices, begins: Ms, revers
     }
   };
   const lines = Array.from({ length: rounds }).flatMap((_, round) =>
-    steps.map(({ op, text }) => ({ text: codeOf(text), run: lineOf(op, round) })),
+    steps.map(({ op, text }) => ({ text, run: lineOf(op, round) })),
   );
-  const sleep = { text: `await sleep(${begins});`, run: { op: 'work', takes: [begins, begins] } } as const;
+  const sleep = { text: code`await sleep(${'takes'});`, run: { op: 'work', takes: [begins, begins] } } as const;
   return {
     name,
     lines: begins > 0 ? [sleep, ...lines] : lines,
@@ -146,10 +143,4 @@ function programOf(outline: ProgramOutline, choices: Choices, begins: Ms, revers
     ...(minHold ? { minHold } : {}),
     ...(onLost === 'stop' ? {} : { onLost }),
   };
-}
-
-/** `30_000`, as in code. */
-function digits(length: Ms): string {
-  if (length >= FOREVER) return 'null';
-  return `${length}`.replace(/\B(?=(\d{3})+$)/g, '_');
 }

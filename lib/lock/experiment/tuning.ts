@@ -28,7 +28,7 @@ import {
   whyPropertyDoesNotApply,
 } from './experiment.ts';
 import { type FaultChoice, isReturn, targetsOf } from './experiment-faults.ts';
-import { ABOUT_LOCKS, ACQUIRE, type ProgramOutline, RELEASE } from './experiment-program.ts';
+import { ABOUT_LOCKS, ACQUIRE, CHECK, code, type ProgramOutline, RELEASE } from './experiment-program.ts';
 import { renewsEvery } from './heartbeats.ts';
 
 export const KNOBS = [
@@ -93,10 +93,13 @@ export function withChoices(scenario: Scenario, choices: Choices): Experiment {
   if (conflict !== null) return { kind: 'refused', why: conflict };
   // The author's number of states and script apply only to the original.
   const { states: _, script: __, searchOn: ___, madeFrom: ____, ...story } = scenario;
+  // These name parts of the author's lock.
+  const { lock: _lock, expires: _expires, servers: _servers, ...words } = scenario.words ?? {};
   const [first] = Object.values(made.clients);
   return checked(
     {
       ...story,
+      ...(choices.lock !== before.lock && scenario.words && { words }),
       backend: made.backend,
       options: made.options ?? {},
       // A new client starts at the same time as the first.
@@ -161,17 +164,13 @@ function outlineWith(outline: ProgramOutline, before: Choices, choices: Choices,
     const place = steps.findLastIndex(({ op }) => op === 'acquire' || op === 'read') + 1;
     steps = steps.toSpliced(place, 0, { op: 'work', text: 'await work();' });
   }
+  const blind = `await redis.del('${outline.key ?? 'lock'}');`;
+  const unchecked = backend.id.startsWith('red') ? blind : 'await lock.delete();';
+  const release = choices.release === 'blind' ? { ...RELEASE, text: unchecked } : RELEASE;
+  const check = outline.endsWhenExpired ? { ...CHECK, text: code`if (!${'held'}.stillMine()) return;` } : CHECK;
   // Code that names one product would be wrong for another.
-  const plain = (text: string, usual: string) => (isMoved && !/\block\./.test(text) ? usual : text);
-  const release = choices.release === 'blind' ? `await redis.del('${outline.key ?? 'lock'}');` : RELEASE.text;
-  return {
-    ...outline,
-    steps: steps.map(({ op, text }) => {
-      if (op === 'acquire') return { op, text: plain(text, ACQUIRE.text) };
-      if (op !== 'release') return { op, text };
-      return { op, text: choices.release === before.release ? plain(text, release) : release };
-    }),
-  };
+  const plain = isMoved ? [ACQUIRE, check, release] : choices.release === before.release ? [] : [release];
+  return { ...outline, steps: steps.map((step) => plain.find(({ op }) => op === step.op) ?? step) };
 }
 
 /** The timeout must be long enough for a slow answer. If a new fault can prevent an answer, it must not be infinite. */

@@ -3,8 +3,9 @@
 // locking" (2016). With 'reads-and-writes', a read also installs its token, so it shuts out older holders (Junqueira's
 // "mark first", BookKeeper's fencing, HDFS's newEpoch). 'compare' checks no token, but that the value is still the one
 // that the writer read.
-import type { Actor, Command, Fence, FencePolicy, Instant, NodeId } from '../types/index.ts';
+import type { Actor, Command, Fence, FencePolicy, Instant, NodeId, Phrase, Wording } from '../types/index.ts';
 import { deadline, isOver } from './time.ts';
+import { tokenWords } from './words.ts';
 
 /** There is a resource unless the lock server holds the data itself. */
 export const RESOURCE: NodeId = 'store';
@@ -30,13 +31,17 @@ export type StoreReply = {
 export function storeRequest(what: What, known: number, fence: Fence, life: number, expires: Instant | null): Command {
   const value = what === 'read' ? known : known + 1;
   const body: StoreRequest = { what, expected: known, value, fence, life, expires };
-  const token = fence === 0 ? '' : ` (token ${fence})`;
-  return { do: 'send', to: RESOURCE, name: `${accessName(what, known)}${token}`, body };
+  const name: Phrase = (wording) => {
+    const hasToken = fence !== 0 && (what !== 'read' || wording.showsReadToken);
+    return `${accessName(what, known, wording)}${hasToken ? ` (${tokenWords(fence, wording)})` : ''}`;
+  };
+  return { do: 'send', to: RESOURCE, name, body };
 }
 
 /** For example 'read', 'write 1' or 'write 1 if 0'. */
-export function accessName(what: What, known: number): string {
+export function accessName(what: What, known: number, { showsCounter }: Wording): string {
   if (what === 'read') return 'read';
+  if (!showsCounter) return what === 'write' ? 'write' : 'write if unchanged';
   return what === 'write' ? `write ${known + 1}` : `write ${known + 1} if ${known}`;
 }
 
@@ -74,15 +79,12 @@ function access(policy: FencePolicy, store: Store, who: NodeId, request: StoreRe
   const seen = checked && !stale ? Math.max(fence, store.seen) : store.seen;
   const why = stale || tooLate ? 'refused' : conflict ? 'conflict' : null;
   const reply: StoreReply = { life, value, why };
-  const name = stale
-    ? `refused: token ${fence} < ${store.seen}`
-    : tooLate
-      ? 'refused: too late'
-      : conflict
-        ? `refused: value is ${store.value}`
-        : what === 'read'
-          ? `value ${value}`
-          : `written ${value}`;
+  const name: Phrase = (wording) => {
+    if (stale) return `refused: ${tokenWords(fence, wording)} < ${wording.token(store.seen)}`;
+    if (tooLate) return 'refused: too late';
+    if (conflict) return `refused: value ${wording.showsCounter ? `is ${store.value}` : 'has changed'}`;
+    return `${what === 'read' ? 'value' : 'written'}${wording.showsCounter ? ` ${value}` : ''}`;
+  };
   const commands: Command[] = [
     accessNote({
       who,

@@ -1,23 +1,55 @@
 // Outcomes and verdicts in words, for pages, the terminal and screen readers.
-import type { OpOutcome, Scenario, Verdict } from '../types/index.ts';
+import type { Fence, OpOutcome, Pending, Phrase, Scenario, Verdict, Wording } from '../types/index.ts';
 
-const OUTCOMES: Record<OpOutcome, string> = {
+/** The engine's own units and names, as the terminal shows them. */
+export const PLAIN: Wording = {
+  time: (ms) => `${ms} ms`,
+  scale: 1,
+  token: (fence) => fence,
+  tokenName: 'token',
+  name: (id) => id,
+  hold: 'lease',
+  showsCounter: true,
+  showsReadToken: true,
+  isLabel: false,
+};
+
+const LABELS: Wording = { ...PLAIN, isLabel: true };
+
+export function textOf(phrase: Phrase, wording = LABELS): string {
+  return typeof phrase === 'string' ? phrase : phrase(wording);
+}
+
+export function tokenWords(fence: Fence, { tokenName, token }: Wording): string {
+  return `${tokenName} ${token(fence)}`;
+}
+
+/** The store's counter, or what is added to it, in a statement. */
+export function counted(value: number, { showsCounter }: Wording): string {
+  return showsCounter ? `${value}` : '…';
+}
+
+const OUTCOMES: Record<Exclude<OpOutcome, 'lost'>, string> = {
   done: 'done',
   taken: 'finds it taken',
   held: 'gives up: held',
-  lost: 'lease lost',
   timeout: 'gives up: no answer',
   refused: 'refused',
   conflict: 'conflict',
   deadlock: 'aborted: deadlock',
 };
 
-export function outcomeWords(scenario: Scenario, outcome: OpOutcome): string {
-  return scenario.outcomes?.[outcome] ?? OUTCOMES[outcome];
+export function outcomeWords(scenario: Scenario, outcome: OpOutcome, { hold } = PLAIN): string {
+  const lost = hold === 'lease' ? 'lease lost' : hold === null ? 'connection lost' : 'lock lost';
+  return scenario.outcomes?.[outcome] ?? (outcome === 'lost' ? lost : OUTCOMES[outcome]);
 }
 
 export function count(n: number, one: string, many = `${one}s`): string {
   return `${n.toLocaleString('en-US')} ${n === 1 ? one : many}`;
+}
+
+export function capitalized(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 /** 'A, B and C'. */
@@ -36,9 +68,9 @@ const TIMINGS = {
 } as const;
 
 /** A verdict with its basis: the number of states, and the instants that were tried. */
-export function verdictWords(verdict: Verdict, kind: 'always' | 'sometimes'): string {
+export function verdictWords(verdict: Verdict, kind: 'always' | 'sometimes', { scale } = PLAIN): string {
   const states = count(verdict.states, 'state');
-  const timing = TIMINGS[verdict.timing];
+  const timing = verdict.timing === 'every-ms' && scale > 1 ? 'trying every second' : TIMINGS[verdict.timing];
   switch (verdict.kind) {
     case 'holds': {
       if (kind === 'sometimes')
@@ -61,10 +93,22 @@ export function verdictWords(verdict: Verdict, kind: 'always' | 'sometimes'): st
   }
 }
 
-/**
- * The name of a message as people see it. Redis has no fencing tokens, so the text says that the number comes from a
- * counter. The name itself must not change, because links and saved scripts contain it.
- */
-export function nameInWords(name: string): string {
-  return name.replace(/\bOK token (\d+)/g, 'OK, INCR → $1').replace('patience is over', 'time to give up');
+/** Timers whose key is hard to read. The key itself is part of a move's label. */
+const TIMERS: { readonly [key: string]: string } = {
+  'patience is over': 'time to give up',
+  'second lock: patience is over': 'second lock: time to give up',
+  'stop before the lease ends': 'stop before the lock expires',
+};
+
+/** Lines that do nothing without a lock. */
+const IDLE_LINES: { readonly [name: string]: string } = {
+  acquire: 'start without a lock',
+  'still mine?': 'nothing to check',
+  release: 'nothing to release',
+};
+
+/** The name of a timer or a line, as people see it. */
+export function pendingWords({ name, input }: Pending, { hold }: Wording): string {
+  if (input.kind === 'timer') return TIMERS[name] ?? name;
+  return hold === null ? (IDLE_LINES[name] ?? name) : name;
 }

@@ -47,10 +47,10 @@ export const externalConsistency: Property<Stamps> = {
     }
   },
   holds: ({ broken }) => broken === null,
-  violation({ broken }) {
+  violation({ broken }, _, { name }) {
     if (!broken) return '';
     const { first, second } = broken;
-    return `${second.who}’s transaction started after ${first.who}’s finished, but its timestamp ${second.at.$at} is not later than ${first.at.$at}.`;
+    return `${name(second.who)}’s transaction started after ${name(first.who)}’s finished, but its timestamp ${second.at.$at} is not later than ${first.at.$at}.`;
   },
 };
 

@@ -48,7 +48,7 @@ export function observersOf({ within, latecomer, faults }: Scenario, options: Ba
   const waiting = nobodyStuck(within ?? 0);
   const stuck = (latecomer ? withLatecomer(waiting, options, latecomer === 'impatient') : waiting) as Property;
   const fitted = [
-    faults.some(({ kind }) => kind === 'evict' || kind === 'break') ? withRemovals(believers) : believers,
+    faults.some(({ kind }) => kind === 'evict' || kind === 'break') ? withRemovals(believers, holders) : believers,
     holders > 1 ? atMostHolders(holders) : oneHolder,
     options.lateGrant === 'wait' ? stuck : withWatchdog(stuck, within ?? 0),
   ] as readonly Property[];

@@ -3,7 +3,8 @@
 // blocked forever.
 import { keepsSession } from '../model/options.ts';
 import { FOREVER } from '../model/time.ts';
-import type { BackendOptions, LockEvent, NodeId, Property } from '../types/index.ts';
+import { capitalized } from '../model/words.ts';
+import type { BackendOptions, LockEvent, NodeId, Property, Wording } from '../types/index.ts';
 import type { Waiting } from './nobody-stuck.ts';
 
 /** `lasts`: the grant does not end by itself. */
@@ -46,26 +47,32 @@ export function withLatecomer(
       return { waiting, ...after };
     },
     holds: ({ waiting }, world, ended) => stuck.holds(waiting, world, ended),
-    violation(state, world) {
+    violation(state, world, wording) {
+      const { wishes, stuck: late } = state.waiting;
       // It is named only if no client of the run waits.
-      const all = stuck.violation(state.waiting, world);
-      const words = all.replace(` and ${NEXT}`, '').replace(`${NEXT} and `, '').replace(/^the/, 'The');
-      const deadlock = deadlockWords(state);
+      const isAlone = (late ?? wishes.map(({ who }) => who)).every((who) => who === NEXT);
+      const others = {
+        wishes: wishes.filter(({ who }) => who !== NEXT),
+        stuck: late?.filter((who) => who !== NEXT) ?? null,
+      };
+      const told = stuck.violation({ ...state.waiting, ...(!isAlone && others) }, world, wording);
+      const words = isAlone ? capitalized(told) : told;
+      const deadlock = deadlockWords(state, wording);
       if (deadlock !== null) return deadlock;
       const orphan = orphanOf(state, holders);
       if (orphan === null || state.waiting.holder !== null) return words;
       const why = world.nodes[orphan.who]?.up ? 'no longer wants it' : 'has crashed';
-      return `${words} The server still keeps it for ${orphan.who}, which ${why}.`;
+      return `${words} The server still keeps it for ${wording.name(orphan.who)}, which ${why}.`;
     },
   };
 }
 
-function deadlockWords({ entries, waiting }: Watched): string | null {
+function deadlockWords({ entries, waiting }: Watched, { name }: Wording): string | null {
   const ofWaiters = entries.filter(({ who }) => waiting.wishes.some((wish) => wish.who === who));
   const [one] = ofWaiters;
   const other = ofWaiters.find(({ who, key }) => who !== one?.who && key !== one?.key);
   if (!one || !other) return null;
-  return `Deadlock: ${one.who} has “${one.key}” and ${other.who} has “${other.key}”, and each waits for the other’s lock.`;
+  return `Deadlock: ${name(one.who)} has “${one.key}” and ${name(other.who)} has “${other.key}”, and each waits for the other’s lock.`;
 }
 
 function orphanOf({ entries, users }: Omit<Watched, 'waiting'>, holders: number): Entry | null {

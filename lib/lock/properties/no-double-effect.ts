@@ -16,10 +16,11 @@ export const noDoubleEffect: Property<Confirmed> = {
     return { ...state, count, second: state.second ?? event.who };
   },
   holds: (state) => state.count <= 1,
-  violation({ count, first, second }) {
+  violation({ count, first, second }, _, { name }) {
+    if (first === null || second === null) return '';
     if (count > 2)
-      return `${count} requests succeeded, but only one should. The first two were ${first} and ${second}.`;
-    if (first === second) return `${first}’s request took effect twice, but it should only once.`;
-    return `${first} and ${second} both succeeded, but only one should.`;
+      return `${count} requests succeeded, but only one should. The first two were ${name(first)} and ${name(second)}.`;
+    if (first === second) return `${name(first)}’s request took effect twice, but it should only once.`;
+    return `${name(first)} and ${name(second)} both succeeded, but only one should.`;
   },
 };

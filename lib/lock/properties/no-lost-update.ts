@@ -19,7 +19,9 @@ export const noLostUpdate: Property<Counted> = {
     return { accepted, last: event.who, lost: { by: event.who, whose: state.last, value: event.value } };
   },
   holds: (state) => state.lost === null,
-  violation({ lost, accepted }) {
-    return `${accepted} increments were accepted, but the value is ${lost?.value}: ${lost?.by} overwrote ${lost?.whose}’s update without reading it.`;
+  violation({ lost, accepted }, _, { name, showsCounter }) {
+    if (!lost) return '';
+    const sum = showsCounter ? `${accepted} increments were accepted, but the value is ${lost.value}: ` : '';
+    return `${sum}${name(lost.by)} overwrote ${name(lost.whose ?? 'another client')}’s update without reading it.`;
   },
 };

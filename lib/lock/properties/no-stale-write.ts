@@ -1,5 +1,7 @@
 // An older holder's write must not arrive after a newer holder's (the example in Kleppmann's article). It needs tokens
 // to tell.
+
+import { tokenWords } from '../model/words.ts';
 import type { Fence, NodeId, Property } from '../types/index.ts';
 
 type Writes = {
@@ -19,7 +21,9 @@ export const noStaleWrite: Property<Writes> = {
     return { ...state, highest: event.fence, by: event.who };
   },
   holds: (state) => state.stale === null,
-  violation({ stale, highest, by }) {
-    return `The store accepted ${stale?.who}’s write with token ${stale?.fence} after ${by}’s write with token ${highest}.`;
+  violation({ stale, highest, by }, _, wording) {
+    if (!stale || by === null) return '';
+    const write = (who: NodeId, fence: Fence) => `${wording.name(who)}’s write with ${tokenWords(fence, wording)}`;
+    return `The store accepted ${write(stale.who, stale.fence)} after ${write(by, highest)}.`;
   },
 };

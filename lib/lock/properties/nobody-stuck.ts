@@ -100,17 +100,17 @@ export function nobodyStuck(within: Ms): Property<Waiting> {
       const cutForEver = state.cut !== null && state.cut.$until >= FOREVER;
       return !(ended && state.wishes.length > 0 && !cutForEver);
     },
-    violation({ wishes, holder, stuck }, world) {
-      const names = (stuck ?? wishes.map(({ who }) => who)).join(' and ');
+    violation({ wishes, holder, stuck }, world, { name, time }) {
+      const names = (stuck ?? wishes.map(({ who }) => who)).map(name).join(' and ');
       const ended = stuck === null && world.pending.length === 0;
       const waits = ended
         ? `${names} will wait for the lock forever`
-        : `After ${within} ms without a fault, ${names} still cannot get the lock`;
+        : `After ${time(within)} without a fault, ${names} still cannot get the lock`;
       if (holder === null) return `${waits}, although no client is using it.`;
-      if (holder.dead && holder.who === names) return `${waits}: it held the lock itself before it crashed.`;
+      if (holder.dead && name(holder.who) === names) return `${waits}: it held the lock itself before it crashed.`;
       return holder.dead
-        ? `${waits}: ${holder.who} crashed while holding it.`
-        : `${waits}: ${holder.who} has not released it.`;
+        ? `${waits}: ${name(holder.who)} crashed while holding it.`
+        : `${waits}: ${name(holder.who)} has not released it.`;
     },
   };
 }

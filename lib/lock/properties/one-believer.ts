@@ -3,7 +3,7 @@
 // property; the course shows how it breaks.
 import { deadline, isOver } from '../model/time.ts';
 import { listed } from '../model/words.ts';
-import type { Deadline, NodeId, Property, Removal } from '../types/index.ts';
+import type { Deadline, NodeId, Property, Removal, Wording, World } from '../types/index.ts';
 
 type Believer = {
   readonly who: NodeId;
@@ -46,19 +46,27 @@ export const oneBeliever: Property<readonly Believer[]> = {
     }
   },
   holds: (state) => state.length <= 1,
-  violation([first, second], world) {
-    if (!first || !second) return '';
-    const a = first.who;
-    const both = `${a} and ${second.who} both believe they hold the lock`;
-    if (first.cause === 'its lock was deleted') return `${both}: another client deleted ${a}’s lock.`;
-    if (first.cause === 'the service ended it')
-      return `${both}: the service ended ${a}’s lock, and ${a} does not know yet.`;
-    if (first.cause === 'its lease ended in a pause') return `${both}: ${a}’s lease ended while it was paused.`;
-    if (first.until === null) return `${both}: nothing kept ${second.who} out.`;
-    if (isOver(first.until, world.now)) return `${both}: ${a}’s lease ended and ${a} has not noticed.`;
-    return `${both}: ${second.who} got it before ${a}’s lease expired.`;
-  },
+  violation: (state, world, wording) => `${believersWords(state, 1, wording)}: ${causeWords(state, world, wording)}.`,
 };
+
+function believersWords(believers: readonly Believer[], holders: number, { name, hold }: Wording): string {
+  const names = believers.map(({ who }) => name(who));
+  if (holders > 1) return `${listed(names)} all believe they hold a permit, but there are only ${holders}`;
+  const both = listed(names.slice(0, 2));
+  return hold === null ? `${both} both work on the data` : `${both} both believe they hold the lock`;
+}
+
+function causeWords([first, second]: readonly Believer[], { now }: World, { name, hold }: Wording): string {
+  if (!first || !second) return '';
+  const [a, b] = [name(first.who), name(second.who)];
+  if (first.cause === 'its lock was deleted') return `another client deleted ${a}’s lock`;
+  if (first.cause === 'the service ended it') return `the service ended ${a}’s lock, and ${a} does not know yet`;
+  if (first.cause === 'its lease ended in a pause') return `${a}’s ${hold} ended while it was paused`;
+  if (first.until === null) return `nothing kept ${b} out`;
+  return isOver(first.until, now)
+    ? `${a}’s ${hold} ended and ${a} has not noticed`
+    : `${b} got it before ${a}’s ${hold} expired`;
+}
 
 /** The same claim for a semaphore. */
 export function atMostBelievers(holders: number): Property<readonly Believer[]> {
@@ -66,8 +74,7 @@ export function atMostBelievers(holders: number): Property<readonly Believer[]> 
     ...oneBeliever,
     title: `At most ${holders} clients believe that they hold a permit.`,
     holds: (state) => state.length <= holders,
-    violation: (state) =>
-      `${listed(state.map(({ who }) => who))} all believe they hold a permit, but there are only ${holders}.`,
+    violation: (state, _, wording) => `${believersWords(state, holders, wording)}.`,
   };
 }
 
@@ -79,7 +86,7 @@ const REMOVALS = {
 };
 
 /** Also remembers that a server lost the lock, which may happen before its holder has the answer. */
-export function withRemovals(claim: Property<readonly Believer[]>): Property<WithCause> {
+export function withRemovals(claim: Property<readonly Believer[]>, holders: number): Property<WithCause> {
   return {
     ...claim,
     start: { believers: claim.start, removed: null },
@@ -88,10 +95,10 @@ export function withRemovals(claim: Property<readonly Believer[]>): Property<Wit
       removed: event.kind === 'removed' ? event.how : removed,
     }),
     holds: ({ believers }, world, ended) => claim.holds(believers, world, ended),
-    violation({ believers, removed }, world) {
-      const words = claim.violation(believers, world);
-      return removed === null ? words : words.replace(/(: .*|\.)$/, `: ${REMOVALS[removed]}.`);
-    },
+    violation: ({ believers, removed }, world, wording) =>
+      removed === null
+        ? claim.violation(believers, world, wording)
+        : `${believersWords(believers, holders, wording)}: ${REMOVALS[removed]}.`,
   };
 }
 

@@ -41,14 +41,14 @@ export const oneHolder: Property<readonly Entry[]> = {
     }
   },
   holds: (state) => state.length <= 1 || named(state).length <= 1,
-  violation(state) {
+  violation(state, _, { name }) {
     const [first, second] = named(state);
     if (!first || !second) return '';
-    const a = first.servers.join(', ');
-    const b = second.servers.join(', ');
-    if (a === b) return `${a} records two holders at the same time: ${first.who} and ${second.who}.`;
+    const a = first.servers.map(name).join(', ');
+    const b = second.servers.map(name).join(', ');
+    if (a === b) return `${a} records two holders at the same time: ${name(first.who)} and ${name(second.who)}.`;
     const verb = (servers: readonly NodeId[]) => (servers.length === 1 ? 'names' : 'name');
-    return `${a} ${verb(first.servers)} ${first.who} as the holder, and ${b} ${verb(second.servers)} ${second.who}.`;
+    return `${a} ${verb(first.servers)} ${name(first.who)} as the holder, and ${b} ${verb(second.servers)} ${name(second.who)}.`;
   },
 };
 

@@ -11,5 +11,8 @@ export const onlyOwnerReleases: Property<{ readonly by: NodeId; readonly whose: 
     return { by: event.by, whose: event.whose };
   },
   holds: (state) => state === null,
-  violation: (state) => `${state?.by} deleted ${state?.whose}’s lock: a bare delete does not check the owner.`,
+  violation: (state, _, { name }) =>
+    state === null
+      ? ''
+      : `${name(state.by)} deleted ${name(state.whose)}’s lock: a bare delete does not check the owner.`,
 };

@@ -24,12 +24,12 @@ export const risingTokens: Property<Tokens> = {
     return { ...state, highest: { ...state.highest, [key]: { who, fence } } };
   },
   holds: ({ broken }) => broken === null,
-  violation({ broken }) {
+  violation({ broken }, _, { name, token, tokenName }) {
     if (!broken) return '';
     const { first, second } = broken;
-    const came = `${second.who}’s grant came after ${first.who}’s`;
+    const came = `${name(second.who)}’s grant came after ${name(first.who)}’s`;
     return second.fence === first.fence
-      ? `${came}, but both have token ${second.fence}.`
-      : `${came}, but its token ${second.fence} is lower than ${first.who}’s ${first.fence}.`;
+      ? `${came}, but both have ${tokenName} ${token(second.fence)}.`
+      : `${came}, but its ${tokenName} ${token(second.fence)} is lower than ${name(first.who)}’s ${token(first.fence)}.`;
   },
 };

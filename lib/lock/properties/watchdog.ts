@@ -30,9 +30,9 @@ export function withWatchdog(stuck: Property, within: Ms): Property<Renewed> {
       return { ...state, orphan: { who: event.who, due: deadline(later(now, within + 1)) } };
     },
     holds: ({ inner, broken }, world, ended) => !broken && stuck.holds(inner, world, ended),
-    violation: ({ inner, orphan, broken }, world) =>
+    violation: ({ inner, orphan, broken }, world, wording) =>
       broken && orphan
-        ? `After ${within} ms, the next client still cannot get the lock: ${orphan.who} gave up before its grant arrived, and its watchdog keeps renewing the lease.`
-        : stuck.violation(inner, world),
+        ? `After ${wording.time(within)}, the next client still cannot get the lock: ${wording.name(orphan.who)} gave up before its grant arrived, and its watchdog keeps renewing the lease.`
+        : stuck.violation(inner, world, wording),
   };
 }

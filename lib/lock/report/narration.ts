@@ -5,9 +5,8 @@ import { takesTwoLocks } from '../client/two-locks.ts';
 import { optionsOf } from '../model/options.ts';
 import { isMessage } from '../model/pending.ts';
 import { FOREVER } from '../model/time.ts';
-import { nameInWords, outcomeWords } from '../model/words.ts';
+import { capitalized, outcomeWords, PLAIN, pendingWords, tokenWords } from '../model/words.ts';
 import type {
-  Backend,
   Cut,
   Fault,
   Fence,
@@ -17,12 +16,13 @@ import type {
   Pending,
   PropertyId,
   Rate,
-  Scenario,
   System,
   Trace,
   TraceStep,
+  Wording,
   World,
 } from '../types/index.ts';
+import { retell } from './retell.ts';
 
 export type NarrationRow = {
   /** The number of steps so far, including this one; 0 is the start. */
@@ -31,16 +31,28 @@ export type NarrationRow = {
   /** The node that acts; null at the start and for faults of the network. */
   readonly who: NodeId | null;
   readonly what: string;
+  /** The same without lines and messages, except requests to the store, since they name the client. */
+  readonly gist: string;
   readonly token: Fence | null;
   readonly broken: readonly { readonly property: PropertyId; readonly words: string }[];
 };
 
-export function rowsOf(trace: Trace, system: System): readonly NarrationRow[] {
+/** `values`: what the store holds after each access that it accepts, if that is not the engine's counter. */
+export function rowsOf(
+  run: Trace,
+  system: System,
+  wording = PLAIN,
+  values: readonly string[] = [],
+): readonly NarrationRow[] {
+  const trace = retell(system, run, wording);
+  const accepted = trace.steps.flatMap(({ events }) => events.filter((one) => one.kind === 'accessed' && one.accepted));
+  const telling: Telling = { ...system, wording, values: new Map(accepted.map((event, at) => [event, values[at]])) };
   const first: NarrationRow = {
     position: 0,
     at: trace.start.now.$at,
     who: null,
     what: 'Start',
+    gist: 'Start',
     token: null,
     broken: [],
   };
@@ -49,7 +61,7 @@ export function rowsOf(trace: Trace, system: System): readonly NarrationRow[] {
     ...trace.steps.map((step, index) => {
       const before = index === 0 ? trace.start : (trace.steps[index - 1] as TraceStep).world;
       const broken = trace.violations.filter((violation) => violation.step === index);
-      return { position: index + 1, at: step.at.$at, ...tell(step, before, system), broken };
+      return { position: index + 1, at: step.at.$at, ...tell(step, before, telling), broken };
     }),
   ];
 }
@@ -67,22 +79,23 @@ export function sentence(row: NarrationRow): string {
   return [said, ...row.broken.map(({ words }) => `Broken: ${words}`)].join(' ');
 }
 
-type Clause = { readonly subject: NodeId | null; readonly words: string };
+type Telling = System & { readonly wording: Wording; readonly values: ReadonlyMap<LockEvent, string | undefined> };
+type Clause = { readonly subject: NodeId | null; readonly words: string; readonly isDetail?: boolean };
 
-function tell(
-  step: TraceStep,
-  before: World,
-  { scenario, backend }: System,
-): Pick<NarrationRow, 'who' | 'what' | 'token'> {
+function tell(step: TraceStep, before: World, telling: Telling): Pick<NarrationRow, 'who' | 'what' | 'gist' | 'token'> {
+  const { scenario, wording } = telling;
   const { move, world, events } = step;
   const taken = move.kind === 'take' ? before.pending.find(({ id }) => id === move.id) : undefined;
   const fault = move.kind === 'fault' ? move.fault : null;
   const who = taken?.to ?? (fault && struckBy(fault));
-  const clauses: Clause[] = taken ? [{ subject: who, words: takenWords(taken, before, world) }] : [];
-  for (const event of events)
-    clauses.push(...eventClauses(event, { scenario, backend, taken, fault, label: move.label, world }));
+  const isAtStore = events.some(({ kind }) => kind === 'accessed');
+  const isRoutine = taken?.input.kind === 'message' || (taken?.input.kind === 'line' && !isQuestion(taken, wording));
+  const clauses: Clause[] = taken
+    ? [{ subject: who, words: takenWords(taken, before, world, wording), isDetail: isRoutine && !isAtStore }]
+    : [];
+  for (const event of events) clauses.push(...eventClauses(event, { ...telling, taken, fault, world }));
   for (const message of vanished(before, step)) {
-    clauses.push({ subject: null, words: `${quoted(message)} is lost too` });
+    clauses.push({ subject: null, words: `${quoted({ ...message, from: message.input.from }, wording)} is lost too` });
   }
   const heard = taken !== undefined && isMessage(taken) ? taken.input.from : null;
   for (const message of world.pending) {
@@ -90,9 +103,17 @@ function tell(
     const { from } = message.input;
     // A client does not "answer" a server; its message is the next request.
     const verb = from === who && message.to === heard && !(from in scenario.clients) ? 'answers' : 'sends';
-    clauses.push({ subject: from, words: `${verb} “${message.name}” to ${message.to}` });
+    clauses.push({ subject: from, words: `${verb} “${message.name}” to ${wording.name(message.to)}`, isDetail: true });
   }
-  return { who, what: nameInWords(joined(who, clauses) || move.label), token: tokenOf(events) };
+  const what = joined(who, clauses, wording) || move.label;
+  const main = clauses.filter(({ isDetail }) => !isDetail);
+  const fence = tokenOf(events);
+  return {
+    who: who && wording.name(who),
+    what,
+    gist: joined(who, main, wording) || what,
+    token: fence && wording.token(fence),
+  };
 }
 
 function struckBy(fault: Fault): NodeId | null {
@@ -101,25 +122,30 @@ function struckBy(fault: Fault): NodeId | null {
 }
 
 /** Joins the clauses. `who` is already in the column beside the text, so only other nodes are named. */
-function joined(who: NodeId | null, clauses: readonly Clause[]): string {
+function joined(who: NodeId | null, clauses: readonly Clause[], { name }: Wording): string {
   let last = who;
   const said = clauses.map(({ subject, words }) => {
-    const named = subject !== null && subject !== last ? `${subject} ${words}` : words;
+    const named = subject !== null && subject !== last ? `${name(subject)} ${words}` : words;
     last = subject ?? last;
     return named;
   });
   const text = said.join('; ');
-  return who === null ? text.charAt(0).toUpperCase() + text.slice(1) : text;
+  return who === null ? capitalized(text) : text;
 }
 
-function takenWords(taken: Pending, before: World, world: World): string {
+function isQuestion(line: Pending, wording: Wording): boolean {
+  return pendingWords(line, wording).endsWith('?');
+}
+
+function takenWords(taken: Pending, before: World, world: World, wording: Wording): string {
+  const what = pendingWords(taken, wording);
   switch (taken.input.kind) {
     case 'message':
-      return `gets “${taken.name}” from ${taken.input.from}`;
+      return `gets “${taken.name}” from ${wording.name(taken.input.from)}`;
     case 'timer':
-      return `wakes up: ${taken.name}`;
+      return `wakes up: ${what}`;
     case 'closed':
-      return `learns that its connection to ${taken.input.from} is gone`;
+      return `learns that its connection to ${wording.name(taken.input.from)} is gone`;
     case 'failover':
       return 'takes over';
     case 'start':
@@ -127,9 +153,7 @@ function takenWords(taken: Pending, before: World, world: World): string {
     case 'remove':
       return 'loses its locks';
     case 'line':
-      return taken.name.endsWith('?')
-        ? `asks: ${taken.name} ${answerOf(before, world, taken.to)}`
-        : `runs: ${taken.name}`;
+      return isQuestion(taken, wording) ? `asks: ${what} ${answerOf(before, world, taken.to)}` : `runs: ${what}`;
   }
 }
 
@@ -147,22 +171,19 @@ function vanished(
   });
 }
 
-function quoted({ name, to, input }: { name: string; to: NodeId; input: { from: NodeId } }): string {
-  return `“${name}” from ${input.from} to ${to}`;
+function quoted(message: { name: string; from: NodeId; to: NodeId }, { name }: Wording): string {
+  return `“${message.name}” from ${name(message.from)} to ${name(message.to)}`;
 }
 
-type StepContext = {
-  readonly scenario: Scenario;
-  readonly backend: Backend;
+type StepContext = Telling & {
   readonly taken: Pending | undefined;
   readonly fault: Fault | null;
-  readonly label: string;
   readonly world: World;
 };
 
 function eventClauses(event: LockEvent, context: StepContext): Clause[] {
   const words = eventWords(event, context);
-  return words === null ? [] : [{ subject: subjectOf(event, context), words }];
+  return words === null ? [] : [{ subject: subjectOf(event, context), words, isDetail: event.kind === 'finished' }];
 }
 
 /** The node that acts in an event; null if there is none or if the words name it. */
@@ -184,62 +205,67 @@ function subjectOf(event: LockEvent, { taken, fault }: StepContext): NodeId | nu
   }
 }
 
+const ABOUT_LOCKS: readonly LockEvent['kind'][] = ['asked', 'answered', 'left', 'granted', 'freed'];
+
 /** Null if another clause has already said it. */
 function eventWords(event: LockEvent, context: StepContext): string | null {
+  const { wording, fault } = context;
+  const { name, time, hold } = wording;
+  if (hold === null && ABOUT_LOCKS.includes(event.kind)) return null;
   switch (event.kind) {
     case 'asked':
       return context.taken?.input.kind === 'line' ? null : `begins to ${event.op} the lock`;
     case 'answered':
-      return answeredWords(event);
+      return answeredWords(event, wording);
     case 'left':
       return 'stops believing that it holds the lock';
     case 'granted':
-      if (event.until.$at >= FOREVER) return `gives ${lockName(event.key, context)} to ${event.who}`;
-      if (context.backend.timedByClients) return `records ${event.who} as the holder and does not time the lease`;
-      return `leases ${lockName(event.key, context)} to ${event.who} until ${event.until.$at} ms${isOff(context.world, event.server) ? ' on its own clock' : ''}`;
+      if (event.until.$at >= FOREVER) return `gives ${lockName(event.key, context)} to ${name(event.who)}`;
+      if (context.backend.timedByClients) return `records ${name(event.who)} as the holder and does not time the lease`;
+      return `${hold === 'lease' ? `leases ${lockName(event.key, context)} to` : `keeps ${lockName(event.key, context)} for`} ${name(event.who)} until ${time(event.until.$at)}${isOff(context.world, event.server) ? ' on its own clock' : ''}`;
     case 'removed':
       return event.how === 'evict' ? 'runs out of memory' : 'gets an operator’s order to break the lock';
     case 'freed':
-      if (context.fault?.kind === 'evict') return `evicts ${event.whose}’s lock`;
-      if (context.fault?.kind === 'break') return `drops ${event.whose}’s lock`;
+      if (fault?.kind === 'evict') return `evicts ${name(event.whose)}’s lock`;
+      if (fault?.kind === 'break') return `drops ${name(event.whose)}’s lock`;
       if (event.by === null && context.backend.timedByClients)
-        return `lets ${event.whose}’s record be replaced, because it has not changed while the next client waited`;
-      if (event.by === null) return `finds that ${event.whose}’s ${endedWords(context)}`;
+        return `lets ${name(event.whose)}’s record be replaced, because it has not changed while the next client waited`;
+      if (event.by === null) return `finds that ${name(event.whose)}’s ${endedWords(context)}`;
       return event.rightful
-        ? `deletes ${event.whose}’s lock`
-        : `deletes ${event.whose}’s lock at ${event.by}’s request`;
+        ? `deletes ${name(event.whose)}’s lock`
+        : `deletes ${name(event.whose)}’s lock at ${name(event.by)}’s request`;
     case 'accessed':
-      return accessWords(event, context.taken);
+      return accessWords(event, context);
     case 'committed':
-      return `commits ${event.who}’s transaction at timestamp ${event.timestamp.$at}`;
+      return `commits ${name(event.who)}’s transaction at timestamp ${event.timestamp.$at}`;
     case 'finished':
-      return `ends: ${outcomeWords(context.scenario, event.outcome)}`;
+      return `ends: ${outcomeWords(context.scenario, event.outcome, wording)}`;
     case 'paused':
-      return `is paused until ${event.until.$at} ms and does not notice`;
+      return `is paused until ${time(event.until.$at)} and does not notice`;
     case 'crashed':
       return 'crashes';
     case 'restarted':
-      return context.fault?.kind === 'wipe' ? 'restarts with an empty disk' : 'restarts';
+      return fault?.kind === 'wipe' ? 'restarts with an empty disk' : 'restarts';
     case 'failedOver': {
-      const successor = /fails over to (\S+)/.exec(context.label)?.[1];
-      return successor === undefined ? 'elects a new leader' : `fails over to ${successor}`;
+      const successor = (fault?.kind === 'failover' && fault.to) || (context.failover[event.who] ?? event.who);
+      return successor === event.who ? 'elects a new leader' : `fails over to ${name(successor)}`;
     }
     case 'disconnected':
       return 'loses its connection';
     case 'cut':
-      return cutWords(event.who, event.cuts);
+      return cutWords(event.who, event.cuts, wording);
     case 'healed':
       return 'the network recovers';
     case 'jumped':
-      return `has its clock set ${event.by < 0 ? `back ${-event.by}` : `forward ${event.by}`} ms`;
+      return `has its clock set ${event.by < 0 ? 'back' : 'forward'} ${time(Math.abs(event.by))}`;
     case 'drifted':
-      return `has a clock that ${rateWords(event.rate)} from now on`;
+      return `has a clock that ${rateWords(event.rate, wording)} from now on`;
     case 'delayed':
-      return `“${event.name}” from ${event.from} to ${event.to} ${event.resent ? 'loses a packet, and TCP sends it again' : 'is delayed'}: it arrives by ${event.until.$at} ms`;
+      return `${quoted(event, wording)} ${event.resent ? 'loses a packet, and TCP sends it again' : 'is delayed'}: it arrives by ${time(event.until.$at)}`;
     case 'duplicated':
-      return `“${event.name}” from ${event.from} to ${event.to} is duplicated`;
+      return `${quoted(event, wording)} is duplicated`;
     case 'lost':
-      return `“${event.name}” from ${event.from} to ${event.to} is lost`;
+      return `${quoted(event, wording)} is lost`;
   }
 }
 
@@ -248,9 +274,9 @@ function lockName(key: string, { scenario }: StepContext): string {
   return Object.values(scenario.clients).some(takesTwoLocks) ? `the lock “${key}”` : 'the lock';
 }
 
-function endedWords({ scenario, backend }: StepContext): string {
+function endedWords({ scenario, backend, wording }: StepContext): string {
   const what = backend.endsWith?.(optionsOf(scenario, backend)) ?? 'lease';
-  return what === 'lease' ? 'lease has expired' : `${what} has ended`;
+  return what === 'lease' ? `${wording.hold} has expired` : `${what} has ended`;
 }
 
 /** Does the node's clock show a wrong time? */
@@ -259,15 +285,15 @@ function isOff({ nodes }: World, id: NodeId): boolean {
   return node !== undefined && (node.wallOffset !== 0 || node.drift !== null);
 }
 
-function answeredWords({ op, result }: Extract<LockEvent, { kind: 'answered' }>): string {
+function answeredWords({ op, result }: Extract<LockEvent, { kind: 'answered' }>, wording: Wording): string {
   if (op === 'release') {
     if (result.ok) return 'has released the lock';
     if (result.why === 'timeout') return 'times out and cannot tell whether the lock was released';
     return 'learns that it no longer held the lock';
   }
   if (result.ok) {
-    const token = result.fence === 0 ? '' : ` with token ${result.fence}`;
-    return op === 'extend' ? 'has its lease extended' : `believes that it holds the lock${token}`;
+    const token = result.fence === 0 ? '' : ` with ${tokenWords(result.fence, wording)}`;
+    return op === 'extend' ? `has its ${wording.hold} extended` : `believes that it holds the lock${token}`;
   }
   if (result.why === 'timeout') return 'times out and cannot tell whether the request succeeded';
   if (result.why === 'taken') return 'learns that the job is done';
@@ -275,35 +301,38 @@ function answeredWords({ op, result }: Extract<LockEvent, { kind: 'answered' }>)
   return result.why === 'held' ? 'learns that the lock is already held' : 'learns that it has lost the lock';
 }
 
-function accessWords(event: Extract<LockEvent, { kind: 'accessed' }>, taken: Pending | undefined): string {
+function accessWords(event: Extract<LockEvent, { kind: 'accessed' }>, { taken, wording, values }: StepContext): string {
+  const { name, token } = wording;
   const thing = event.what === 'read' ? 'read' : 'write';
   const sender = taken !== undefined && isMessage(taken) ? taken.input.from : null;
   // After one client's request, a server may continue with another client that has waited.
-  const whose = sender === null || sender === event.who ? '' : ` for ${event.who}`;
+  const whose = sender === null || sender === event.who ? '' : ` for ${name(event.who)}`;
   if (!event.accepted && event.fence < event.seen) {
-    return `refuses the ${thing}${whose}: token ${event.fence} is lower than ${event.seen}`;
+    return `refuses the ${thing}${whose}: ${tokenWords(event.fence, wording)} is lower than ${token(event.seen)}`;
   }
   if (!event.accepted) return `refuses the ${thing}${whose}${reasonIn(taken)}`;
-  return event.what === 'read' ? `reads ${event.value}${whose}` : `writes ${event.value}${whose}`;
+  const value = values.get(event);
+  return `${thing}s ${value === undefined ? event.value : `“${value}”`}${whose}`;
 }
 
 /** A conditional write is refused only because the value has changed. */
 function reasonIn(taken: Pending | undefined): string {
-  return taken !== undefined && / if \d+/.test(taken.name) ? ': the value has changed' : '';
+  const body = taken?.input.kind === 'message' ? (taken.input.body as { readonly what?: string } | null) : null;
+  return body?.what === 'compareAndWrite' ? ': the value has changed' : '';
 }
 
-function cutWords(who: NodeId, cuts: readonly Cut[]): string {
-  const deaf = cuts.filter(({ to }) => to === who).map(({ from }) => from);
-  const mute = cuts.filter(({ from }) => from === who).map(({ to }) => to);
+function cutWords(who: NodeId, cuts: readonly Cut[], { name, time }: Wording): string {
+  const deaf = cuts.filter(({ to }) => to === who).map(({ from }) => name(from));
+  const mute = cuts.filter(({ from }) => from === who).map(({ to }) => name(to));
   const until = Math.max(...cuts.map((cut) => cut.until.$at));
-  const long = until >= FOREVER ? 'until the network is healed' : `until ${until} ms`;
+  const long = until >= FOREVER ? 'until the network is healed' : `until ${time(until)}`;
   if (mute.length === 0) return `hears nothing from ${deaf.join(', ')} ${long}`;
   if (deaf.length === 0) return `cannot reach ${mute.join(', ')} ${long}`;
   return `is cut off from ${[...new Set([...deaf, ...mute])].join(', ')} ${long}`;
 }
 
-function rateWords([ticks, per]: Rate): string {
-  return `ticks ${ticks} ms in ${per} ms`;
+function rateWords([ticks, per]: Rate, { time }: Wording): string {
+  return `ticks ${time(ticks)} in ${time(per)}`;
 }
 
 function tokenOf(events: readonly LockEvent[]): Fence | null {

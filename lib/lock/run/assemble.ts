@@ -4,6 +4,7 @@ import { takesTwoLocks, twoLocks } from '../client/two-locks.ts';
 import { optionsOf } from '../model/options.ts';
 import { RESOURCE, resourceActor } from '../model/resource.ts';
 import { ZERO } from '../model/time.ts';
+import { PLAIN } from '../model/words.ts';
 import { observersOf } from '../properties/index.ts';
 import type { Actor, Backend, Bounds, Json, NodeId, NodeState, Scenario, System, World } from '../types/index.ts';
 import { begin } from './step.ts';
@@ -14,13 +15,13 @@ export function boundsOf(scenario: Scenario): Bounds {
   return { ...DEFAULT_BOUNDS, ...scenario.bounds };
 }
 
-export function assemble(scenario: Scenario, backend: Backend): System {
+export function assemble(scenario: Scenario, backend: Backend, nameOf = PLAIN.name): System {
   const options = optionsOf(scenario, backend);
   const dataInside = backend.holdsData?.(options) ?? false;
   const actors: { [id: NodeId]: Actor } = {};
   for (const [id, program] of Object.entries(scenario.clients)) {
     const client = backend.client(options);
-    actors[id] = programActor(program, takesTwoLocks(program) ? twoLocks(client) : client, id, dataInside);
+    actors[id] = programActor(program, takesTwoLocks(program) ? twoLocks(client) : client, id, dataInside, nameOf(id));
   }
   const observers = observersOf(scenario, options);
   const servers = backend.servers(options);

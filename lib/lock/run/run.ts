@@ -1,5 +1,7 @@
 // Runs a system: a scheduler picks moves until it picks none. The trace keeps every world, so the interface can step
 // back.
+
+import { PLAIN } from '../model/words.ts';
 import type { Scheduler, System, Trace, TraceStep, Violation, World } from '../types/index.ts';
 import { start } from './assemble.ts';
 import { choose, scriptLine } from './schedulers.ts';
@@ -59,7 +61,7 @@ export function traceOf(system: System, first: World, steps: readonly TraceStep[
     );
     const world = steps[step]?.world;
     if (!world) continue;
-    const words = property.violation(world.observed[property.id] ?? null, world);
+    const words = property.violation(world.observed[property.id] ?? null, world, system.wording ?? PLAIN);
     violations.push({ property: property.id, step, words });
   }
   violations.sort((a, b) => a.step - b.step);

@@ -7,6 +7,7 @@ import { faultMakers, offers } from '../faults/index.ts';
 import { acrossCut } from '../faults/tcp.ts';
 import { labelOf } from '../model/pending.ts';
 import { drifted, FOREVER, later, latest, localClock } from '../model/time.ts';
+import { textOf } from '../model/words.ts';
 import type {
   Command,
   Cut,
@@ -155,7 +156,8 @@ function obey(system: System, draft: Draft, id: NodeId, command: Command): void 
 }
 
 function send(system: System, draft: Draft, id: NodeId, command: Command & { readonly do: 'send' }): void {
-  const { to, name, body, after, anew, repeats } = command;
+  const { to, body, after, anew, repeats } = command;
+  const name = textOf(command.name, system.wording);
   const cut = cutBetween(draft, id, to);
   const takes = cut ? acrossCut(system, cut, draft.now) : (after ?? system.scenario.network);
   // After a timeout a client needs a new connection, and it cannot open one while either direction is cut.

@@ -7,6 +7,8 @@
 // (search/probe.ts). The folder search/ has the compact form of the states and the moves between them.
 // Left out: partial-order reduction, which skips different orders of independent moves. In a test with two pauses it
 // saved 10 of 140,359 states, and some counterexamples became one move longer.
+
+import { PLAIN } from '../model/words.ts';
 import { start } from '../run/assemble.ts';
 import type { Bounds, Property, PropertyId, SearchProgress, System, Timing, Verdict, World } from '../types/index.ts';
 import { judgeOf } from './judge.ts';
@@ -93,7 +95,13 @@ export function* search(
     if (round.truncated) return stopped('depth');
   } while (nextRound(round));
   if (property?.kind !== 'sometimes') return { kind: 'holds', timing, ...progress() };
-  return { kind: 'violated', timing, script: [], words: property.violation(property.start, root), ...progress() };
+  return {
+    kind: 'violated',
+    timing,
+    script: [],
+    words: property.violation(property.start, root, PLAIN),
+    ...progress(),
+  };
 }
 
 function stateOf({ locals, mirrors, spare }: Successors, world: World): StateVector {
@@ -118,6 +126,6 @@ function verdictOf(property: Property | null, shown: Witness, timing: Timing, pr
 }
 
 function violation(property: Property, { script, world }: Witness, timing: Timing, progress: SearchProgress): Violated {
-  const words = property.violation(world.observed[property.id] ?? null, world);
+  const words = property.violation(world.observed[property.id] ?? null, world, PLAIN);
   return { kind: 'violated', timing, script, words, ...progress };
 }

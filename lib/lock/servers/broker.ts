@@ -8,7 +8,9 @@
 // idempotency key. Kafka's broker only confirms that it has stored the command. It recognises a repeated one only
 // within one session of an idempotent producer, and a restarted producer gets a new id.
 // Left out: more partitions, replicas of the log, and offsets that are committed before the command is applied.
-import type { Actor, Json, Ms, NodeId, Command as Order } from '../types/index.ts';
+
+import { counted } from '../model/words.ts';
+import type { Actor, Json, Ms, NodeId, Command as Order, Phrase } from '../types/index.ts';
 import { type ByKey, withRow } from './table.ts';
 
 export const BROKER: NodeId = 'broker';
@@ -67,7 +69,8 @@ export function broker(idleTimeout: Ms): Actor<Log, BrokerRequest> {
     const { who, count, where } = first;
     const { epoch, offset } = log;
     const body: ToConsumer = { say: 'record', epoch, offset, command: { who, count, where } };
-    const name = `record ${offset}: ${who} n + 1, epoch ${epoch}`;
+    const name: Phrase = (wording) =>
+      `record ${offset}: ${wording.name(who)} n + ${counted(1, wording)}, epoch ${wording.token(epoch)}`;
     return [
       { do: 'send', to: log.consumer, name, body },
       { do: 'setTimer', key: SESSION, after: [idleTimeout, idleTimeout] },
@@ -110,7 +113,12 @@ export function broker(idleTimeout: Ms): Actor<Log, BrokerRequest> {
 
   const giveUp = (log: Log) => {
     const body: ToConsumer = { say: 'rebalance', epoch: log.epoch + 1 };
-    const notice: Order = { do: 'send', to: log.consumer, name: `rebalance, epoch ${log.epoch + 1}`, body };
+    const notice: Order = {
+      do: 'send',
+      to: log.consumer,
+      name: (wording) => `rebalance, epoch ${wording.token(log.epoch + 1)}`,
+      body,
+    };
     if (!log.spare) return { state: { ...log, epoch: log.epoch + 1, nobody: true }, orders: [notice] };
     const { state, orders } = assign(log, otherThan(log.consumer), false);
     return { state, orders: [notice, ...orders] };
@@ -154,7 +162,7 @@ function reply(to: NodeId, tag: string | null, { applied, value }: CommandResult
   return {
     do: 'send',
     to,
-    name: applied ? `applied: n = ${value}` : `not applied: n = ${value}`,
+    name: (wording) => `${applied ? 'applied' : 'not applied'}: n = ${counted(value, wording)}`,
     body: { tag, applied, value },
   };
 }

@@ -5,7 +5,8 @@
 // database recognises a repeated command.
 // Without `fenced`, both consumers can write, and a command that was applied but not committed is applied again.
 import { accessNote } from '../model/resource.ts';
-import type { Actor, NodeId, Command as Order } from '../types/index.ts';
+import { counted } from '../model/words.ts';
+import type { Actor, NodeId, Command as Order, Phrase } from '../types/index.ts';
 import { BROKER, type BrokerCommand, type BrokerRequest, type CommandResult, type ToConsumer } from './broker.ts';
 
 export const DATABASE: NodeId = 'database';
@@ -44,7 +45,10 @@ export function consumer(fenced: boolean): Actor<Writer> {
     const { epoch, known } = writer;
     if (known === null) {
       const body: DatabaseRequest = { run: 'select', tag: null, epoch };
-      return { state: { ...writer, task }, commands: [send(DATABASE, `SELECT n, next (epoch ${epoch})`, body)] };
+      return {
+        state: { ...writer, task },
+        commands: [send(DATABASE, (wording) => `SELECT n, next (epoch ${wording.token(epoch)})`, body)],
+      };
     }
     const { offset, command } = task;
     const { who, where } = command;
@@ -59,7 +63,8 @@ export function consumer(fenced: boolean): Actor<Writer> {
     }
     const n = known.n + 1;
     const body: DatabaseRequest = { run: 'update', epoch, offset, n, who };
-    const name = `UPDATE n = ${n}, next = ${offset + 1}${fenced ? ` WHERE epoch <= ${epoch}` : ''}`;
+    const name: Phrase = (wording) =>
+      `UPDATE n = ${counted(n, wording)}, next = ${offset + 1}${fenced ? ` WHERE epoch <= ${wording.token(epoch)}` : ''}`;
     return { state: { ...writer, task }, commands: [send(DATABASE, name, body)] };
   };
 
@@ -113,7 +118,7 @@ function rejoin(epoch: number, instead: boolean): { readonly state: Writer; read
   return { state: { epoch, known: null, task: null }, commands: [send(BROKER, 'join', body)] };
 }
 
-function send(to: NodeId, name: string, body: BrokerRequest | DatabaseRequest): Order {
+function send(to: NodeId, name: Phrase, body: BrokerRequest | DatabaseRequest): Order {
   return { do: 'send', to, name, body };
 }
 
@@ -135,11 +140,10 @@ export function database(fenced: boolean): Actor<ConsumerRow, DatabaseRequest> {
       const tag = run === 'select' ? input.body.tag : null;
       const { n, next } = after;
       const body: DatabaseAnswer = { tag, run, refused, epoch: epoch ?? 0, n, next };
-      const name = refused
-        ? `refused: epoch ${epoch} < ${row.epoch}`
-        : run === 'select'
-          ? `n = ${n}`
-          : `1 row, n = ${n}`;
+      const name: Phrase = (wording) =>
+        refused
+          ? `refused: epoch ${wording.token(body.epoch)} < ${wording.token(row.epoch)}`
+          : `${run === 'select' ? '' : '1 row, '}n = ${counted(n, wording)}`;
       return {
         state: after,
         commands: [

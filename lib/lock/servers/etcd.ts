@@ -9,7 +9,17 @@
 // are raised (F14). An election takes no time, since for a client it is just a delay of messages.
 import { accessNote } from '../model/resource.ts';
 import { deadline, isOver, later } from '../model/time.ts';
-import type { Actor, BackendOptions, Command, Deadline, LocalClock, Ms, NodeId } from '../types/index.ts';
+import type {
+  Actor,
+  BackendOptions,
+  Command,
+  Deadline,
+  LocalClock,
+  Ms,
+  NodeId,
+  Phrase,
+  Wording,
+} from '../types/index.ts';
 import { type First, folderOf, queueService } from './queue.ts';
 import { type ByKey, mapRows, withoutRow, withRow } from './table.ts';
 
@@ -114,7 +124,7 @@ export function etcdServer({ durable, sweep }: BackendOptions): Actor<EtcdData, 
 
   const serve = (data: EtcdData, from: NodeId, request: EtcdRequest, clock: LocalClock, commands: Command[]) => {
     const { tag } = request;
-    const answer = (name: string, body: EtcdAnswer) => {
+    const answer = (name: Phrase, body: EtcdAnswer) => {
       if (tag !== null) commands.push({ do: 'send', to: from, name, body: { tag, ...body } });
     };
     switch (request.rpc) {
@@ -150,7 +160,7 @@ export function etcdServer({ durable, sweep }: BackendOptions): Actor<EtcdData, 
       case 'Txn': {
         const done = transact(data, request.compare, request.success, request.failure, commands);
         if (request.access) commands.push(noteAccess(from, request.access, done.answer));
-        answer(nameOf(done.answer, request.compare.length > 0), done.answer);
+        answer((wording) => nameOf(done.answer, request.compare.length > 0, wording), done.answer);
         return done.data;
       }
       case 'Watch': {
@@ -281,11 +291,11 @@ function shown(key: string, { value, create, mod }: EtcdRow): KeyValue {
   return { key, value, create, mod };
 }
 
-function nameOf({ succeeded, results, error }: TxnAnswer, compared: boolean): string {
+function nameOf({ succeeded, results, error }: TxnAnswer, compared: boolean, { token }: Wording): string {
   if (error !== null) return error;
   const found = results.map(({ kvs: [kv], deleted }) => {
     if (deleted > 0) return `deleted ${deleted}`;
-    return kv ? `${kv.key} at ${kv.create}` : '';
+    return kv ? `${kv.key} at ${token(kv.create)}` : '';
   });
   const said = [...(compared ? [succeeded ? 'yes' : 'no'] : []), ...found.filter((text) => text !== '')];
   return said.length > 0 ? said.join(', ') : 'none';

@@ -16,6 +16,7 @@ import type {
   LocalClock,
   Ms,
   NodeId,
+  Phrase,
   Reaction,
 } from '../types/index.ts';
 import { replicated } from './replicated.ts';
@@ -80,7 +81,7 @@ export function hazelcastGroup(options: BackendOptions): Actor {
     }
     const { tag, session: id } = request;
     const session = draft.state.sessions[id];
-    const answer = (name: string, body: HazelcastReply) => {
+    const answer = (name: Phrase, body: HazelcastReply) => {
       if (tag !== null) draft.commands.push({ do: 'send', to: from, name, body: { tag, ...body } });
       return draft;
     };
@@ -101,11 +102,11 @@ export function hazelcastGroup(options: BackendOptions): Actor {
         const lock = draft.state.locks[key] ?? FREE;
         // The client repeats a call because the answer was lost; nothing changes (F7).
         if (lock.owner?.uid === uid)
-          return answer(`fence ${lock.owner.fence}`, { says: 'fence', fence: lock.owner.fence });
+          return answer(fenceName(lock.owner.fence), { says: 'fence', fence: lock.owner.fence });
         if (lock.owner?.session === id) {
           const { fence, again = 0 } = lock.owner;
           setLock(draft, key, { ...lock, owner: { ...lock.owner, uid, again: again + 1 } });
-          return answer(`fence ${fence}`, { says: 'fence', fence });
+          return answer(fenceName(fence), { says: 'fence', fence });
         }
         const waiting = lock.queue.some((one) => one.uid === uid);
         if (lock.owner !== null && wait === 0 && !waiting) {
@@ -186,7 +187,7 @@ function next(draft: Draft, key: string): void {
   setLock(draft, key, { owner: { session, uid, fence }, queue, fence });
   granted(draft, key);
   draft.commands.push({ do: 'cancelTimer', key: `wait ${uid}` });
-  reply(draft, session, tag, `fence ${fence}`, { says: 'fence', fence });
+  reply(draft, session, tag, fenceName(fence), { says: 'fence', fence });
 }
 
 function free(draft: Draft, key: string, by: NodeId | null): void {
@@ -233,7 +234,7 @@ function forget(draft: Draft, id: string): void {
   draft.commands.push({ do: 'cancelTimer', key: `session ${id}` });
 }
 
-function reply(draft: Draft, session: string, tag: string | null, name: string, body: HazelcastReply): void {
+function reply(draft: Draft, session: string, tag: string | null, name: Phrase, body: HazelcastReply): void {
   const client = draft.state.sessions[session]?.client;
   if (client !== undefined && tag !== null)
     draft.commands.push({ do: 'send', to: client, name, body: { tag, ...body } });
@@ -249,4 +250,8 @@ function granted(draft: Draft, key: string): void {
     do: 'note',
     event: { kind: 'granted', server: GROUP, key, who, fence, until: instantOf(until) },
   });
+}
+
+function fenceName(fence: Fence): Phrase {
+  return ({ token }) => `fence ${token(fence)}`;
 }

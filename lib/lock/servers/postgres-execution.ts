@@ -3,7 +3,9 @@
 // a row checks its condition again. An error rolls the transaction back at once, so its locks are free before the
 // client sends ROLLBACK. Left out: in PostgreSQL, transactions that wait for a row compete for its new version; here
 // they keep their order.
-import type { Fence, Json, NodeId } from '../types/index.ts';
+
+import { counted } from '../model/words.ts';
+import type { Fence, Json, NodeId, Phrase } from '../types/index.ts';
 import { deadlockKey, isDeadlocked, startWaiting } from './postgres-deadlocks.ts';
 import { executeOnLeases } from './postgres-leases.ts';
 import {
@@ -73,11 +75,11 @@ export function checkForDeadlock(draft: PostgresDraft, connection: string): void
 
 // ---- one message --------------------------------------------------------------------------------------------------
 
-type Done = { readonly rows: number; readonly value: Json; readonly said: string; readonly token?: Fence };
+type Done = { readonly rows: number; readonly value: Json; readonly said: Phrase; readonly token?: Fence };
 type StatementOutcome = Done | { readonly waitsFor: string } | { readonly code: SqlState };
 
 function proceed(draft: PostgresDraft, connection: string): void {
-  let said = '';
+  let said: Phrase = '';
   for (;;) {
     const session = sessionIn(draft, connection);
     const running = session.running as RunningQuery;
@@ -106,7 +108,7 @@ function proceed(draft: PostgresDraft, connection: string): void {
   }
 }
 
-function finish(draft: PostgresDraft, connection: string, code: SqlState | null, said: string): void {
+function finish(draft: PostgresDraft, connection: string, code: SqlState | null, said: Phrase): void {
   if (sessionIn(draft, connection).transaction?.explicit === false) commit(draft, connection);
   const { running, gone, ...session } = sessionIn(draft, connection);
   const { tag, results, token } = running as RunningQuery;
@@ -159,7 +161,7 @@ function execute(draft: PostgresDraft, connection: string, statement: PostgresSt
     case 'select': {
       const row = rowSeen(draft, connection, statement.row);
       noteAccess(draft, connection, 'read', true, row.n);
-      return done(`n = ${row.n}`, 1, row);
+      return done((wording) => `n = ${counted(row.n, wording)}`, 1, row);
     }
     case 'select for update': {
       const item = `row ${statement.row}`;
@@ -169,7 +171,7 @@ function execute(draft: PostgresDraft, connection: string, statement: PostgresSt
       }
       take(draft, connection, item, statement.as, 'transaction');
       const row = rowSeen(draft, connection, statement.row);
-      return done(`n = ${row.n}`, 1, row);
+      return done((wording) => `n = ${counted(row.n, wording)}`, 1, row);
     }
     case 'update':
       return update(draft, connection, statement);
@@ -180,14 +182,14 @@ function execute(draft: PostgresDraft, connection: string, statement: PostgresSt
       const row = rowSeen(draft, connection, statement.row);
       const version = row.version + 1;
       stage(draft, connection, statement.row, { ...row, version });
-      return { ...done(`token ${version}`, 1, version), token: version };
+      return { ...done((wording) => `token ${wording.token(version)}`, 1, version), token: version };
     }
     case 'nextval': {
       const { database } = draft;
       const token = database.data.sequence + 1;
       draft.database = { ...database, data: { ...database.data, sequence: token } };
       inTransaction(draft, connection, { ...openIn(draft, connection), drew: true });
-      return { ...done(`token ${token}`, 1, token), token };
+      return { ...done((wording) => `token ${wording.token(token)}`, 1, token), token };
     }
     case 'insert':
       return insert(draft, connection, statement);
@@ -288,6 +290,6 @@ function unlock(draft: PostgresDraft, connection: string, item: string): Stateme
   return done('t', 1, true);
 }
 
-function done(said: string, rows = 0, value: Json = null): Done {
+function done(said: Phrase, rows = 0, value: Json = null): Done {
   return { rows, value, said };
 }

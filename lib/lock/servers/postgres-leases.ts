@@ -2,7 +2,7 @@
 // so a row outlives its owner's connection, and nothing happens when it expires. Each statement is a transaction of its
 // own and never waits. e2e/conformance/postgres/lease-row.test.ts has the SQL and compares it with a real server.
 import { deadline, FOREVER, instantOf, isDeadline, later } from '../model/time.ts';
-import type { Command, Deadline, Fence, Instant, Json, Ms, NodeId } from '../types/index.ts';
+import type { Command, Deadline, Fence, Instant, Json, Ms, NodeId, Phrase } from '../types/index.ts';
 import { type LeaseStatement, POSTGRES } from './postgres-statements.ts';
 import { type ByKey, withRow } from './table.ts';
 
@@ -15,7 +15,7 @@ type LeaseRow = { readonly token: Fence; readonly holder: Holder | null };
 export type Leases = ByKey<LeaseRow>;
 
 type Change = { readonly leases: Leases; readonly notes: readonly Command[] };
-type Executed = Change & { readonly rows: number; readonly value: Json; readonly said: string };
+type Executed = Change & { readonly rows: number; readonly value: Json; readonly said: Phrase };
 
 const FREE: LeaseRow = { token: 0, holder: null };
 
@@ -36,7 +36,11 @@ export function executeOnLeases(leases: Leases, client: NodeId, statement: Lease
         holder: { owner: statement.owner, client, expiresAt: expiryOf(statement, wall) },
       };
       const notes = [...freed(key, row, null), ...granted(key, taken)];
-      return { ...updated(taken, notes), value: taken.token, said: `UPDATE 1 token ${taken.token}` };
+      return {
+        ...updated(taken, notes),
+        value: taken.token,
+        said: (wording) => `UPDATE 1 token ${wording.token(taken.token)}`,
+      };
     }
     case 'renew lease': {
       // An expired lease can be renewed as long as no other client has taken the row.

@@ -3,7 +3,8 @@
 // open one themselves. The client chooses the name of a `connection`. Left out: logging in, and portals.
 import type { Ask } from '../client/conversation.ts';
 import { FOREVER } from '../model/time.ts';
-import type { Instant, Json, Ms, NodeId } from '../types/index.ts';
+import { counted } from '../model/words.ts';
+import type { Instant, Json, Ms, NodeId, Phrase, Wording } from '../types/index.ts';
 
 export const POSTGRES: NodeId = 'postgres';
 /** The row with the protected number, if that is in the database. */
@@ -94,7 +95,7 @@ export type PostgresReply = {
 
 /** `anew`: the client has closed its earlier connection. */
 export function query(connection: string, statements: readonly PostgresStatement[], opens: boolean, anew = false): Ask {
-  const name = statements.map(sqlOf).join('; ');
+  const name: Phrase = (wording) => statements.map((statement) => sqlOf(statement, wording)).join('; ');
   const body = { connection, command: 'query', opens, statements: statements as Json };
   return { to: POSTGRES, name, body, ...(anew ? { anew } : {}) };
 }
@@ -105,7 +106,7 @@ export function close(connection: string, early: boolean): Ask {
 }
 
 /** The statement as short SQL, without `WHERE id = …`. */
-function sqlOf(statement: PostgresStatement): string {
+function sqlOf(statement: PostgresStatement, wording: Wording): string {
   switch (statement.run) {
     case 'begin':
       return 'BEGIN';
@@ -124,7 +125,9 @@ function sqlOf(statement: PostgresStatement): string {
     case 'update': {
       const { to, where } = statement;
       const version = where?.column === 'version' ? ', version = version + 1' : '';
-      return `UPDATE t SET n = ${to}${version}${where ? ` WHERE ${where.column} = ${where.is}` : ''}`;
+      const value = to === 'n + 1' ? `n + ${counted(1, wording)}` : counted(to, wording);
+      const expected = where?.column === 'n' ? counted(where.is, wording) : where?.is;
+      return `UPDATE t SET n = ${value}${version}${where ? ` WHERE ${where.column} = ${expected}` : ''}`;
     }
     case 'raise version':
       return 'UPDATE t SET version = version + 1';

@@ -3,6 +3,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { at, FOREVER } from '../model/time.ts';
+import { textOf } from '../model/words.ts';
 import type { Actor, BackendOptions, Command, Input, Json, LockEvent, Ms } from '../types/index.ts';
 import { postgresServer } from './postgres.ts';
 import type { PostgresState } from './postgres-sessions.ts';
@@ -20,7 +21,7 @@ function database(idleTimeout: Ms = FOREVER, durable = true) {
   const obey = (command: Command) => {
     if (command.do === 'send') {
       const { code, connection } = command.body as unknown as PostgresReply;
-      heard.push(`${connection} ${code ?? command.name}`);
+      heard.push(`${connection} ${code ?? textOf(command.name)}`);
     }
     if (command.do === 'save') disk = command.disk;
     if (command.do === 'setTimer') timers.add(command.key);

@@ -4,7 +4,7 @@
 // wrong order.
 import type { Ask } from '../client/conversation.ts';
 import { FOREVER } from '../model/time.ts';
-import type { Ms, NodeId } from '../types/index.ts';
+import type { Ms, NodeId, Phrase } from '../types/index.ts';
 
 type RedisCommand =
   /**
@@ -43,7 +43,7 @@ type HowReleased = 'compare-and-delete' | 'delete';
 /** The requests of a lock client. */
 export const requests = {
   set: (to: NodeId, key: string, value: string, ttl: Ms, counter: string | null): Ask => {
-    return ask(to, `SET ${key} ${value} NX${ttl >= FOREVER ? '' : ` PX ${ttl}`}`, {
+    return ask(to, ({ scale }) => `SET ${key} ${value} NX${ttl >= FOREVER ? '' : ` PX ${ttl * scale}`}`, {
       command: 'set',
       key,
       value,
@@ -52,7 +52,12 @@ export const requests = {
     });
   },
   extend: (to: NodeId, key: string, value: string, ttl: Ms): Ask => {
-    return ask(to, `SET ${key} ${value} IFEQ ${value} PX ${ttl}`, { command: 'extend', key, value, ttl });
+    return ask(to, ({ scale }) => `SET ${key} ${value} IFEQ ${value} PX ${ttl * scale}`, {
+      command: 'extend',
+      key,
+      value,
+      ttl,
+    });
   },
   release: (to: NodeId, key: string, value: string, how: HowReleased): Ask => {
     return how === 'delete'
@@ -65,6 +70,6 @@ export const requests = {
   },
 };
 
-function ask(to: NodeId, name: string, body: RedisCommand): Ask {
+function ask(to: NodeId, name: Phrase, body: RedisCommand): Ask {
   return { to, name, body };
 }

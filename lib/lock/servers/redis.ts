@@ -8,7 +8,7 @@
 // out: `appendfsync everysec`, an evicted counter, and a fence counter that is not a number.
 // This file serves the requests of the built-in clients. The keys and the commands themselves are in redis/.
 import { FOREVER, isOver } from '../model/time.ts';
-import type { Actor, Command, LocalClock, NodeId } from '../types/index.ts';
+import type { Actor, Command, LocalClock, NodeId, Phrase } from '../types/index.ts';
 import { timeToLive } from './redis/expiry.ts';
 import {
   EMPTY,
@@ -30,7 +30,7 @@ import type { RedisRequest, Reply } from './redis-commands.ts';
 type Executed = {
   readonly keys: Keyspace;
   readonly reply: Reply;
-  readonly name: string;
+  readonly name: Phrase;
   readonly notes: readonly Command[];
 };
 
@@ -80,11 +80,21 @@ function lifetimeOf(ttl: number): readonly string[] {
   return ttl >= FOREVER ? [] : ['PX', String(ttl)];
 }
 
-function nameOf({ command }: RedisRequest, reply: Reply): string {
+function nameOf({ command }: RedisRequest, reply: Reply): Phrase {
   if (reply === null) return 'nil';
-  if (typeof reply === 'object') return 'error' in reply ? reply.error : reply.map((one) => one ?? 'nil').join(' ');
-  if (command === 'set' && typeof reply === 'number') return reply === 0 ? 'nil' : `OK token ${reply}`;
+  if (typeof reply === 'object') return 'error' in reply ? reply.error : holderName(reply);
+  if (command === 'set' && typeof reply === 'number') return reply === 0 ? 'nil' : grantName(reply);
   return command === 'del' || command === 'delex' ? `deleted ${reply}` : String(reply);
+}
+
+/** Redis has no fencing tokens, so people read that the number comes from a counter. */
+function grantName(fence: number): Phrase {
+  return ({ isLabel, token }) => `${isLabel ? 'OK token' : 'OK, INCR →'} ${token(fence)}`;
+}
+
+/** The answer to `requests.whose`. */
+function holderName([holder, fence]: readonly (string | null)[]): Phrase {
+  return ({ token }) => `${holder ?? 'nil'} ${fence ? token(Number(fence)) : 'nil'}`;
 }
 
 function timeAt({ wall }: Pick<LocalClock, 'wall'>): ServerTime {

@@ -2,7 +2,8 @@
 // the first answer. A statement and its commit are one message here, since nothing is decided between the two. Left
 // out: sessions, the front ends between client and leader, and read-only transactions.
 import type { Ask } from '../client/conversation.ts';
-import type { Fence, Json, Ms, NodeId } from '../types/index.ts';
+import { counted } from '../model/words.ts';
+import type { Fence, Json, Ms, NodeId, Wording } from '../types/index.ts';
 
 /** A statement that runs when its transaction commits. */
 export type SpannerStatement =
@@ -37,10 +38,10 @@ export type SpannerReply = {
 type Body = { readonly id: string; readonly key: string; readonly [field: string]: Json };
 
 export function ask(to: NodeId, request: Body & { readonly rpc: SpannerRequest['rpc'] }): Ask {
-  return { to, name: nameOf(request as never), body: request };
+  return { to, name: (wording) => nameOf(request as never, wording), body: request };
 }
 
-function nameOf(request: SpannerRequest): string {
+function nameOf(request: SpannerRequest, wording: Wording): string {
   switch (request.rpc) {
     case 'begin':
       return 'BeginTransaction';
@@ -51,18 +52,18 @@ function nameOf(request: SpannerRequest): string {
     case 'ping':
       return 'SELECT 1';
     case 'commit':
-      return request.statement === null ? 'Commit' : `Commit ${sqlOf(request.statement)}`;
+      return request.statement === null ? 'Commit' : `Commit ${sqlOf(request.statement, wording)}`;
     case 'run':
-      return `${sqlOf(request.statement)}; Commit`;
+      return `${sqlOf(request.statement, wording)}; Commit`;
     case 'rollback':
       return 'Rollback';
   }
 }
 
-function sqlOf(statement: SpannerStatement): string {
+function sqlOf(statement: SpannerStatement, wording: Wording): string {
   switch (statement.run) {
     case 'update n':
-      return `n = ${statement.to}${statement.where === null ? '' : ` WHERE n = ${statement.where}`}`;
+      return `n = ${counted(statement.to, wording)}${statement.where === null ? '' : ` WHERE n = ${counted(statement.where, wording)}`}`;
     case 'take':
       return `lease.owner = ${statement.owner}, fence + 1 WHERE free or over`;
     case 'renew':

@@ -10,6 +10,7 @@
 // snapshot reads.
 import { accessNote } from '../model/resource.ts';
 import { deadline, FOREVER, instantOf, isOver, later } from '../model/time.ts';
+import { counted } from '../model/words.ts';
 import type {
   Actor,
   BackendOptions,
@@ -19,6 +20,7 @@ import type {
   LocalClock,
   LockEvent,
   NodeId,
+  Phrase,
 } from '../types/index.ts';
 import { replicated } from './replicated.ts';
 import type { SpannerRequest, SpannerStatement } from './spanner-requests.ts';
@@ -120,7 +122,7 @@ function receive(draft: Draft, who: NodeId, request: SpannerRequest): void {
         if (known) extend(draft, known);
         const { n } = draft.group.rows;
         draft.commands.push(accessNote({ who, what: 'read', fence: 0, seen: 0, accepted: true, value: n }));
-        answer(draft, who, tag, `n = ${n}`, { ...NOTHING, value: n });
+        answer(draft, who, tag, (wording) => `n = ${counted(n, wording)}`, { ...NOTHING, value: n });
       }
       break;
     case 'ping':
@@ -208,7 +210,7 @@ function serveWaiting(draft: Draft, row: string | null): void {
 function answerLocked(draft: Draft, holding: Transaction): void {
   extend(draft, holding);
   const { n } = draft.group.rows;
-  answer(draft, holding.who, holding.tag, `n = ${n}`, { ...NOTHING, value: n });
+  answer(draft, holding.who, holding.tag, (wording) => `n = ${counted(n, wording)}`, { ...NOTHING, value: n });
 }
 
 /** Starts the idle timeout again after a request. The lock lasts at least that long. */
@@ -269,7 +271,13 @@ function finish(draft: Draft, one: Transaction): void {
   draft.group = { ...group, rows: after, committed };
   note(draft, { kind: 'committed', server, who, timestamp: commit.at });
   draft.commands.push(...notes);
-  answer(draft, who, tag, statement.run === 'update n' ? 'committed' : `1 row, fence ${found.value}`, found);
+  answer(
+    draft,
+    who,
+    tag,
+    statement.run === 'update n' ? 'committed' : (wording) => `1 row, fence ${wording.token(found.value)}`,
+    found,
+  );
   leave(draft, one, who);
 }
 
@@ -296,7 +304,7 @@ function stopIdling({ settings: { idleTimeout }, commands }: Draft, id: string):
   if (idleTimeout < FOREVER) commands.push({ do: 'cancelTimer', key: idleKey(id) });
 }
 
-function answer(draft: Draft, to: NodeId, tag: string | null, name: string, found: SpannerResult = NOTHING): void {
+function answer(draft: Draft, to: NodeId, tag: string | null, name: Phrase, found: SpannerResult = NOTHING): void {
   const { rows, value, owner } = found;
   draft.commands.push({ do: 'send', to, name, body: { tag, aborted: false, rows, value, owner } });
 }

@@ -9,7 +9,7 @@
 // Left out: connections, and so the move of a session to another server; all other kinds of nodes; watches for anything
 // but a deletion. The folder of a lock exists from the start.
 import { deadline, later } from '../model/time.ts';
-import type { Actor, BackendOptions, Command, Deadline, LocalClock, Ms, NodeId } from '../types/index.ts';
+import type { Actor, BackendOptions, Command, Deadline, LocalClock, Ms, NodeId, Phrase } from '../types/index.ts';
 import { type First, folderOf, queueService } from './queue.ts';
 import { type ByKey, mapRows, withoutRow, withRow } from './table.ts';
 
@@ -92,7 +92,7 @@ export function zookeeperServer({ durable, sweep }: BackendOptions): Actor<Zooke
     commands: Command[],
   ): ZookeeperData => {
     const { tag, session: id } = request;
-    const answer = (name: string, said: Partial<ZookeeperAnswer> = {}) => {
+    const answer = (name: Phrase, said: Partial<ZookeeperAnswer> = {}) => {
       if (tag === null) return;
       const { error = null, path = null, czxid = 0, children = [], ...more } = said;
       commands.push({ do: 'send', to: from, name, body: { tag, error, path, czxid, children, ...more } });
@@ -122,7 +122,7 @@ export function zookeeperServer({ durable, sweep }: BackendOptions): Actor<Zooke
         const number = data.created[folder] ?? 0;
         const path = `${request.path}${String(number).padStart(10, '0')}`;
         const czxid = data.zxid + 1;
-        answer(`${path} czxid ${czxid}`, { path, czxid });
+        answer((wording) => `${path} czxid ${wording.token(czxid)}`, { path, czxid });
         return {
           ...data,
           zxid: czxid,
@@ -141,8 +141,12 @@ export function zookeeperServer({ durable, sweep }: BackendOptions): Actor<Zooke
       case 'exists': {
         const node = data.nodes[request.path];
         if (!node) answer(NO_NODE, { error: NO_NODE });
-        else if (!request.owner) answer(`czxid ${node.czxid}`, { czxid: node.czxid });
-        else answer(`czxid ${node.czxid}, owner ${node.session}`, { czxid: node.czxid, owner: node.session });
+        else if (!request.owner) answer((wording) => `czxid ${wording.token(node.czxid)}`, { czxid: node.czxid });
+        else
+          answer((wording) => `czxid ${wording.token(node.czxid)}, owner ${node.session}`, {
+            czxid: node.czxid,
+            owner: node.session,
+          });
         if (!node || !request.watch || node.watchers.includes(id)) return data;
         const watched: Node = { ...node, watchers: [...node.watchers, id] };
         return { ...data, nodes: withRow(data.nodes, request.path, watched) };

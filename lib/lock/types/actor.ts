@@ -4,6 +4,7 @@ import type { LockEvent } from './event.ts';
 import type { Removal } from './fault.ts';
 import type { LocalClock, TimeWindow } from './time.ts';
 import type { Json, NodeId } from './value.ts';
+import type { Phrase } from './wording.ts';
 
 export type Input<M extends Json = Json> =
   /** `again` is set on a restart. The operator knows that it is one, even if the disk was replaced. */
@@ -27,7 +28,7 @@ export type Command<M extends Json = Json> =
   | {
       readonly do: 'send';
       readonly to: NodeId;
-      readonly name: string;
+      readonly name: Phrase;
       readonly body: M;
       readonly after?: TimeWindow;
       readonly anew?: true;

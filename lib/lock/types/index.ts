@@ -15,4 +15,5 @@ export type * from './search.ts';
 export type * from './settings.ts';
 export type * from './time.ts';
 export type * from './value.ts';
+export type * from './wording.ts';
 export type * from './world.ts';

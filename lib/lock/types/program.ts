@@ -23,10 +23,15 @@ export type Instruction =
   | { readonly op: 'work'; readonly takes: TimeWindow }
   | { readonly op: 'goto'; readonly line: number };
 
+/** What a line of code takes from the settings and the scene. lib/demo/program-code.ts writes them. */
+export type CodeSlot =
+  'acquire' | 'held' | 'options' | 'ttl' | 'renew' | 'minHold' | 'takes' | 'token' | 'readToken' | 'n' | 'one';
+export type CodeText = string | readonly (string | { readonly slot: CodeSlot })[];
+
 /** Each line has the code that is shown (`text`) and the operation that runs (`run`). */
 export type Program = {
   readonly name: string;
-  readonly lines: readonly { readonly text: string; readonly run: Instruction }[];
+  readonly lines: readonly { readonly text: CodeText; readonly run: Instruction }[];
   /** What the program does when its lock client reports that the lock is lost. Default: 'stop'. */
   readonly onLost?: 'stop' | 'ignore';
   /** The program stops when no more than this is left of its lease, unless the lease has been renewed by then. */

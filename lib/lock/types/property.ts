@@ -2,6 +2,7 @@
 import type { LockEvent } from './event.ts';
 import type { Instant } from './time.ts';
 import type { Json, PropertyId } from './value.ts';
+import type { Wording } from './wording.ts';
 import type { World } from './world.ts';
 
 export type Property<S extends Json = Json> = {
@@ -15,5 +16,5 @@ export type Property<S extends Json = Json> = {
   observe(state: S, event: LockEvent, now: Instant): S;
   holds(state: S, world: World, ended: boolean): boolean;
   /** One sentence that says what went wrong. Called only if `holds` is false. */
-  violation(state: S, world: World): string;
+  violation(state: S, world: World, wording: Wording): string;
 };

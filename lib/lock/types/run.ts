@@ -7,6 +7,7 @@ import type { Property } from './property.ts';
 import type { Scenario } from './scenario.ts';
 import type { Instant } from './time.ts';
 import type { NodeId, PropertyId } from './value.ts';
+import type { Wording } from './wording.ts';
 import type { World } from './world.ts';
 
 /** `label` is unique among the moves of one world. `window` is the earliest and the latest instant for the move. */
@@ -68,4 +69,6 @@ export type System = {
   readonly properties: readonly Property[];
   /** All properties that a search of this scenario can check. */
   readonly observers: readonly Property[];
+  /** Only while a run is retold (report/retell.ts). */
+  readonly wording?: Wording;
 };

@@ -2,7 +2,7 @@
 import type { BackendId } from './backend.ts';
 import type { FaultKind, Rate } from './fault.ts';
 import type { BackendOptions } from './options.ts';
-import type { Instruction } from './program.ts';
+import type { CodeText, Instruction } from './program.ts';
 import type { Timing } from './search.ts';
 import type { Ms, TimeWindow } from './time.ts';
 import type { NodeId } from './value.ts';
@@ -74,7 +74,7 @@ export type FaultChoice = {
   readonly losesWrites?: true;
 };
 
-type Step = { readonly op: Instruction['op']; readonly text: string };
+type Step = { readonly op: Instruction['op']; readonly text: CodeText };
 
 export type ProgramOutline = {
   readonly name: string;

@@ -1,4 +1,6 @@
 // Gives single messages their own time on the way, such as the call to a payment provider.
+
+import { textOf } from '../model/words.ts';
 import type { Actor, Ms, NodeId, System } from '../types/index.ts';
 
 /** Undefined keeps the message's usual time. */
@@ -16,7 +18,7 @@ export function withDelays(system: System, delayOf: DelayOf): System {
         state,
         commands: commands.map((command) => {
           if (command.do !== 'send') return command;
-          const takes = delayOf({ from, to: command.to, name: command.name });
+          const takes = delayOf({ from, to: command.to, name: textOf(command.name) });
           return takes === undefined ? command : { ...command, after: [takes, takes] };
         }),
       };

@@ -35,7 +35,7 @@ export function runCommand(flags: Flags, print: Print): void {
       `move ${index + 1} of the script, '${label}', is ${why}; possible moves: ${offered.join(' | ')}`,
     );
   }
-  const rows = rowsOf(trace, system);
+  const rows = rowsOf(trace, system).map(({ gist: _, ...row }) => row);
   const isCalm = flags.given.has('fault') && flags.seed === null && flags.script === null;
   const notes = [
     ...flagNotesOf(flags, property),
