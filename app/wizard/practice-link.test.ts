@@ -51,7 +51,7 @@ describe.each(links)('$name', (link) => {
 
 it('the template asks for the lock again only where its question does not offer the advised one', () => {
   const asked = links.filter((link) => firstOpen(blanksOf(...handedOver(link, 'senior')))?.name === 'lock');
-  expect(asked.map(({ name }) => name).sort()).toEqual(['queue on cron', 'queue on leader']);
+  expect(asked.map(({ name }) => name).sort()).toEqual(['home-region on cron', 'queue on cron', 'queue on leader']);
 });
 
 it('a question about one database is never offered as the case of several regions that write', () => {
