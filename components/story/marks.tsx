@@ -35,7 +35,9 @@ export const LaneLines = memo(function LaneLines({
   lanes: readonly StoryLane[];
   from: number;
 }): ReactNode {
-  return lanes.map(({ y }) => <line key={y} x1={percent(from)} x2="100%" y1={y} y2={y} stroke="var(--line)" />);
+  return lanes
+    .filter(({ isBare }) => !isBare)
+    .map(({ y }) => <line key={y} x1={percent(from)} x2="100%" y1={y} y2={y} stroke="var(--line)" />);
 });
 
 export function Bars({ bars }: { bars: readonly Bar[] }): ReactNode {

@@ -127,7 +127,10 @@ const isOnColour = ({ x, y }: StoryLabel, bars: readonly Bar[]): boolean =>
 const backingClass = (label: StoryLabel, bars: readonly Bar[]): string | undefined =>
   isOnColour(label, bars) ? undefined : `bg-paper py-px ${label.pointsTo === null ? 'px-1' : ''}`;
 
+/** Its width is only an estimate, so a label at an edge is set flush with it. */
 function styleOf({ x, y, width, shift }: StoryLabel, color: string): CSSProperties {
+  const isAtEdge = (x === 0 || x === 1) && Math.abs(shift) < width / 2 + 0.5;
+  if (isAtEdge) return { [x === 0 ? 'left' : 'right']: 0, translate: '0 -50%', top: y, color };
   return { left: `clamp(${width / 2}em, ${percent(x)} + ${shift}em, 100% - ${width / 2}em)`, top: y, color };
 }
 
@@ -204,13 +207,13 @@ function Store({ lane: { name, y, height }, state, isHarmed }: StoreProps): Reac
   );
 }
 
-function Legend({ story: { bars, cursor } }: { story: Story }): ReactNode {
+function Legend({ story: { bars, lanes, cursor } }: { story: Story }): ReactNode {
   return (
     <p className="flex h-5 items-center gap-1 text-xs whitespace-nowrap text-muted">
       {bars.some(isBelief) && (
         <>
           <span className="h-1.5 w-3.5 shrink-0 bg-client-a opacity-55" />
-          <span className="mr-1.5">thinks it holds the lock</span>
+          <span className="mr-1.5">{lanes[0]?.kind === 'lock' ? 'thinks it holds the lock' : 'at work'}</span>
         </>
       )}
       {bars.some(({ left }) => left !== null) && (

@@ -3,7 +3,6 @@ import { expect, test } from 'vitest';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
 import { pauseNoFence } from '#content/scenarios/leases/pause-no-fence.ts';
 import { type Choices, compile, type System } from '#lib/lock/index.ts';
-import { shortName } from '#lib/story/in-flight.ts';
 import { layoutFaults } from '#lib/story/story.fixture.ts';
 import type { Story } from '#lib/story/story.ts';
 import { scenarioOf } from './runs.fixture.ts';
@@ -45,17 +44,9 @@ test('a message is in flight from the step that sends it to the step that delive
       .map(({ cursor }) => cursor.words),
   ).toEqual([
     [],
-    ['A → redis: SET NX PX 30000'],
-    ['A → redis: SET NX PX 30000', 'B → redis: SET NX PX 30000'],
-    ['B → redis: SET NX PX 30000', 'redis → A: OK, INCR → 1'],
-  ]);
-});
-
-test('a message is named without its key and unique value', () => {
-  expect(['SET seat:14A r12 NX PX 30', 'SELECT n FROM t', 'write 1'].map(shortName)).toEqual([
-    'SET NX PX 30',
-    'SELECT n FROM t',
-    'write 1',
+    ['A → redis: SET lock A1 NX PX 30000'],
+    ['A → redis: SET lock A1 NX PX 30000', 'B → redis: SET lock B1 NX PX 30000'],
+    ['B → redis: SET lock B1 NX PX 30000', 'redis → A: OK, INCR → 1'],
   ]);
 });
 
@@ -98,7 +89,7 @@ test('five Redlock servers and four clients fit at every step, with one line for
 }, () => {
   const stories = ofExperiment({ lock: 'redlock', clients: 4, options: { replicas: 5 } });
   expect(stories[0].lanes.flatMap(({ number }) => number ?? [])).toEqual([1, 2, 3, 4, 5]);
-  expect(stories[1].cursor.words).toEqual(['A → 5 servers: SET NX PX 30000']);
+  expect(stories[1].cursor.words).toEqual(['A → 5 servers: SET lock A1 NX PX 30000']);
   expect(stories.flatMap((story) => layoutFaults(story))).toEqual([]);
   expect(new Set(stories.map(({ height }) => height)).size).toBe(1);
 });

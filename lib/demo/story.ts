@@ -9,15 +9,14 @@ import {
   type System,
   type Trace,
   USUAL,
-  type Wording,
 } from '#lib/lock/index.ts';
-import { layOut } from '#lib/story/layout.ts';
-import { lockPlanOf } from '#lib/story/lock-plan.ts';
-import { moment, type Stepping, type StoryRun } from '#lib/story/run.ts';
+import type { StoryRun } from '#lib/story/run.ts';
 import { maxLaneClients, type Rush, rushAt } from '#lib/story/rush.ts';
+import { layOut } from '#lib/story/still/layout.ts';
+import { lockPlanOf } from '#lib/story/still/lock-plan.ts';
 import type { Story } from '#lib/story/story.ts';
 import { msPerSecondOf } from '#lib/story/terms.ts';
-import { actOf, worldBefore } from './acts.ts';
+import { passedChecks } from './passed-checks.ts';
 import { firstTrace, isFirstRun, type RunPosition } from './trace-of.ts';
 import { toldTrace, wordingOf } from './wording.ts';
 
@@ -55,13 +54,18 @@ function tellFirst(scenario: Scenario, options: Pick<StoryRun, 'withWrites'>): D
 
 export const isCrowd = ({ clients }: Scenario): boolean => Object.keys(clients).length > maxLaneClients;
 
-function runOf(system: System, trace: Trace): Omit<StoryRun, 'words'> {
+function runOf(system: System, trace: Trace): Omit<StoryRun, 'words' | 'voice'> {
   const { scenario } = system;
   return {
     trace,
     events: chronicle(trace, system),
     clients: Object.keys(scenario.clients),
-    choices: { ...(scenario.madeFrom?.choices ?? USUAL), fence: scenario.resource },
+    choices: {
+      ...(scenario.madeFrom?.choices ?? USUAL),
+      lock: scenario.backend,
+      options: scenario.options ?? {},
+      fence: scenario.resource,
+    },
     broken: trace.violations,
     msPerSecond: msPerSecondOf(scenario),
   };
@@ -78,14 +82,6 @@ function leasesOf(system: System, trace: Trace): readonly Lease[] {
 /** `isOver`: no step follows the cursor. */
 type Telling = { readonly isOver: boolean; readonly withMessages?: boolean };
 
-/** A check that fails shows as the client's giving up. */
-function passedChecks(system: System, { start, steps }: Trace): Stepping['checks'] {
-  return steps.flatMap((step, index) => {
-    const act = actOf(system, worldBefore(start, steps, index), step);
-    return act?.kind === 'check' && act.isStillHolder ? { who: act.who, at: moment(step.at.$at, index) } : [];
-  });
-}
-
 /** Of a run up to its cursor. */
 export function storyAt(system: System, { trace, cursor }: RunPosition, telling: Telling): Story {
   const { isOver, withMessages = true } = telling;
@@ -101,7 +97,7 @@ export function storyAt(system: System, { trace, cursor }: RunPosition, telling:
   const plan = lockPlanOf(system, [leasesOf(system, firstTrace(system)), leasesOf(system, trace)]);
   const { fine, ...words } = scenario.words ?? {};
   const isOwnRun = isFirstRun(system, trace);
-  const story = layOut({
+  return layOut({
     ...run,
     words: { ...words, ...(isOwnRun && fine !== undefined && { fine }) },
     stepping: {
@@ -113,21 +109,6 @@ export function storyAt(system: System, { trace, cursor }: RunPosition, telling:
       outcomeWords: (outcome) => outcomeWords(scenario, outcome, wordingOf(scenario)),
     },
   });
-  return reworded(story, wordingOf(scenario));
-}
-
-/** A story has the lesson's numbers already, but the engine's names for nodes and messages. */
-function reworded(story: Story, wording: Wording): Story {
-  const name = (text: string): string => text.replace(/\w+/g, wording.name);
-  const { lanes, labels, states, captions, cursor } = story;
-  return {
-    ...story,
-    lanes: lanes.map((lane) => ({ ...lane, name: name(lane.name) })),
-    labels: labels.map((label) => ({ ...label, text: name(label.text) })),
-    states: states.map((state) => ({ ...state, text: name(state.text) })),
-    captions: captions.map((caption) => ({ ...caption, words: name(caption.words) })),
-    cursor: cursor && { ...cursor, words: cursor.words?.map(name) ?? null },
-  };
 }
 
 /** In other scenarios, messages in flight only distract. */

@@ -19,6 +19,8 @@ export type StoryLane = Hued & {
   readonly y: number;
   readonly height: number;
   readonly nameY: number;
+  /** It has no line. */
+  readonly isBare?: boolean;
 };
 export type Bar = Hued & {
   readonly kind: BarKind | ClockBarKind;

@@ -24,7 +24,7 @@ test('the arrow keys step the picture from an empty run to the refusal, and its 
   await expect(page.locator('[data-ending], [data-in-flight]')).toHaveCount(0);
   await page.keyboard.press('ArrowRight');
   await expect(page.locator('[data-in-flight]')).toHaveCount(1);
-  await expect(picture(page)).toContainText('A → redis: SET NX PX 30');
+  await expect(picture(page)).toContainText(/A → redis: SET \S+ A1 NX PX 30/);
   for (let step = 2; step <= refusal; step += 1) {
     await page.keyboard.press('ArrowRight');
     expect((await picture(page).boundingBox()).height).toBe(height);

@@ -1,7 +1,7 @@
 // What a reader gets for a run that breaks a guarantee: one sentence, the story, and its frames.
 import { type Chronicle, chronicle, FOREVER, type Lease, listed, type Ms, type Trace } from '#lib/lock/index.ts';
-import { layOutWithPlaces } from '#lib/story/layout.ts';
 import { moment, type StoryRun } from '#lib/story/run.ts';
+import { layOutWithPlaces } from '#lib/story/still/layout.ts';
 import type { BrokenRun, Guarantee } from '../question.ts';
 import type { CodeProgram } from '../search/program.ts';
 import { durationOf, ticksOf } from '../search/scale.ts';
@@ -28,6 +28,8 @@ export function brokenRunOf(
     events,
     clients,
     choices: {
+      lock: 'redis',
+      options: {},
       fence: program.hasTokens ? setup.fence : 'none',
       hold: setup.hold,
       stagger: 0,

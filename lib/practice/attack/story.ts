@@ -1,6 +1,6 @@
 // The story of an attack's run, in the words of its question.
 import type { NodeId, StoryWords, Trace } from '#lib/lock/index.ts';
-import { layOut } from '#lib/story/layout.ts';
+import { layOut } from '#lib/story/still/layout.ts';
 import type { Story } from '#lib/story/story.ts';
 import type { AttackFinding } from './wording.ts';
 

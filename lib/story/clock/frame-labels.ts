@@ -3,11 +3,12 @@
 import type { Ms } from '#lib/lock/index.ts';
 import { placeLabels, rowHeight, type Spot, type Wish } from '../place-labels.ts';
 import type { StoryLabel } from '../story.ts';
-import type { Grid } from './grid.ts';
+import { widthOf } from '../text-width.ts';
+import { type Grid, isThin } from './grid.ts';
 import { latestAt, type TimedNote, type TimedSpan, type Timeline } from './timeline.ts';
 
-/** What the frame has drawn: the stores' states, and the tips of arrows, which no label may cover. */
-type Drawn = { readonly states: readonly TimedSpan[]; readonly tips: readonly Pick<Spot, 'x' | 'y'>[] };
+/** What the frame has drawn: the stores' states, and the faults and the tips of arrows, which no label may cover. */
+type Drawn = { readonly states: readonly TimedSpan[]; readonly tips: readonly Pick<StoryLabel, 'x' | 'y' | 'hue'>[] };
 
 export function labelsAt(
   timeline: Timeline,
@@ -18,7 +19,7 @@ export function labelsAt(
 ): StoryLabel[] {
   const notes = timeline.notes.filter(({ at }) => at <= now).toReversed();
   const isUrgent = ({ tone, isFault }: TimedNote): boolean => Boolean(tone ?? isFault);
-  const noteWish = (note: TimedNote): Wish => ({ ...note, spots: around(grid, note) });
+  const wishOf = (note: TimedNote): Wish => noteWish(timeline, tips, grid, note);
   const spans = timeline.spans.filter(({ from }) => from <= now).toReversed();
   return placeLabels(
     grid.width,
@@ -35,9 +36,9 @@ export function labelsAt(
         const hand = timeline.hands.findLast(({ lane, at }) => lane === id && at <= now);
         return hand ? { ...hand, tone: 'chip', spots: [{ x: grid.x(now), y: grid.lane(id).y, side: 1 }] } : [];
       }),
-      ...notes.filter(isUrgent).map(noteWish),
+      ...notes.filter(isUrgent).map(wishOf),
       ...spans.flatMap((span) => spanWishes(grid, span, now)),
-      ...notes.filter((note) => !isUrgent(note)).map(noteWish),
+      ...notes.filter((note) => !isUrgent(note)).map(wishOf),
     ],
     tips,
   );
@@ -58,12 +59,36 @@ function above(grid: Grid, lane: string): number {
   return y - height / 2 - 10;
 }
 
-/** A refusal has a second row for its reason. */
-function around(grid: Grid, { lane, at, tone }: TimedNote): Spot[] {
-  const rows = tone === 'held' ? [0, rowHeight] : [0];
-  return ([1, -1] as const).flatMap((side) =>
-    rows.map((up) => ({ x: grid.x(at) + side * 0.012, y: above(grid, lane) - up, side })),
+/** In pixels: a label that is nearer to an arrow reads as that arrow's. */
+const arrowGap = 14;
+
+/** A refusal is not in its client's colour. So it keeps clear of the others' arrows, or else says whose it is. */
+function noteWish({ lanes }: Timeline, tips: Drawn['tips'], grid: Grid, note: TimedNote): Wish {
+  const { lane, hue, at, tone, labels } = note;
+  const { kind, y, height } = grid.lane(lane);
+  const x = grid.x(at);
+  const beside = (...rows: number[]): Spot[] =>
+    ([1, -1] as const).flatMap((side) => rows.map((row) => ({ x: x + side * 0.012, y: row, side })));
+  if (kind === 'lock' && note.isOfServer) {
+    if (!isThin(grid.lane(lane))) return { ...note, spots: beside(y + height / 2 + 10) };
+    const name = lanes.find(({ id }) => id === lane)?.name;
+    const top = above(grid, lanes[0]?.id ?? lane);
+    const spots: Spot[] = [{ x, y: top, side: 0 }, ...beside(top), { x: 1, y: top, side: -1 }];
+    return { ...note, labels: labels.map((label) => `${name}: ${label}`), spots };
+  }
+  const row = above(grid, lane);
+  if (tone !== 'held') return { ...note, spots: beside(row) };
+  // A refusal has a second row for its reason, and at the right edge a third, since its own bar takes the first.
+  const reach = (widthOf(labels[0] ?? '', true) + arrowGap) / grid.width;
+  const rows = (x + reach > 1 ? [0, 1, 2] : [0, 1]).map((up) => row - up * rowHeight);
+  const spots = beside(...rows).map((spot) => ({ ...spot, nudge: 4 * spot.side }));
+  const foreign = tips.filter((tip) => tip.hue !== null && tip.hue !== hue && Math.abs(tip.y - row) < rowHeight);
+  const clear = spots.filter(
+    ({ side }) => !foreign.some((tip) => side * (tip.x - x) > 0 && side * (tip.x - x) < reach),
   );
+  if (hue === null || clear.length > 0) return { ...note, spots: hue === null ? spots : clear };
+  const who = lanes.find((one) => one.hue === hue)?.name;
+  return { ...note, labels: labels.map((label) => `${who}: ${label}`), spots };
 }
 
 function inside(grid: Grid, { lane, from }: TimedSpan, to: Ms): Spot {
@@ -89,7 +114,7 @@ function spanWishes(grid: Grid, span: TimedSpan, now: Ms): Wish[] {
       },
     ];
   if (kind === 'both') {
-    const spot: Spot = { x: grid.x((from + to) / 2), y: within.y + 21, side: 0 };
+    const spot: Spot = { x: grid.x((from + to) / 2), y: within.y + grid.lane(lane).height / 2 + 11, side: 0 };
     return [
       {
         hue: null,
@@ -103,13 +128,13 @@ function spanWishes(grid: Grid, span: TimedSpan, now: Ms): Wish[] {
   const middle: Spot = { ...within, x: grid.x((from + to) / 2), side: 0 };
   if (kind === 'waiting') return [{ hue: null, tone: 'muted', labels, spots: [middle] }];
   if (kind !== 'held') return [{ hue: null, labels, spots: [within] }];
-  // Thin lanes lie too close for a label between them. A long name of the lane takes the start of its first bar.
-  if (grid.lane(lane).height < 20) return [{ hue: null, labels, spots: [within, middle] }];
+  // A long name of the lane takes the start of its first bar.
+  if (isThin(grid.lane(lane))) return [{ hue: null, labels, spots: [within, middle] }];
   const until = latestAt(terms ?? [], now)?.until;
   const left = until !== undefined && now < span.to ? [`${labels[0]}: ${Math.ceil((until - now) / 1000)} s left`] : [];
   const ended = until !== undefined && until <= to ? [`${labels[0]} ended`] : [];
   return [
     { hue, tone: 'strong', labels: [...left, ...ended, ...labels], spots: [top] },
-    { hue: null, labels: token ? [token, token.replace(/\D/g, '')] : [], spots: [within] },
+    { hue: null, labels: token ? [token, `${span.tokenNumber}`] : [], spots: [within] },
   ];
 }

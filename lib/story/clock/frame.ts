@@ -1,9 +1,9 @@
 // The story of a timeline at one moment.
 import type { Ms } from '#lib/lock/index.ts';
 import type { Wish } from '../place-labels.ts';
-import type { Bar, Story, StoryFlight } from '../story.ts';
+import type { Bar, Story, StoryArrow, StoryFlight } from '../story.ts';
 import { labelsAt } from './frame-labels.ts';
-import { type FrameSize, type Grid, gridOf } from './grid.ts';
+import { type Axes, type FrameSize, type Grid, gridOf, isThin } from './grid.ts';
 import { rowsLayoutOf } from './rows-layout.ts';
 import { latestAt, type TimedArrow, type TimedSpan, type Timeline } from './timeline.ts';
 
@@ -25,16 +25,12 @@ export function framesOf(
   const clientsBottom = lanes.findLast(({ kind }) => kind === 'client')?.y ?? 0;
 
   function barOf(span: TimedSpan): Bar {
-    const { kind, hue, from } = span;
-    const to = Math.min(span.to, length);
-    const { y, height } = grid.lane(span.lane);
-    const bar = { kind, hue, from: grid.x(from), to: grid.x(to), y, height, left: null };
-    if (kind === 'both') return { ...bar, y: (y + clientsBottom) / 2, height: clientsBottom - y + height + 4 };
-    const levels = span.levels ?? drainOf({ ...span, to });
-    return levels ? { ...bar, levels: levels.map(({ at, level }) => [(at - from) / (to - from || 1), level]) } : bar;
+    const bar = barOn(grid, span, length);
+    const { y, height } = bar;
+    return span.kind === 'both' ? { ...bar, y: (y + clientsBottom) / 2, height: clientsBottom - y + height + 4 } : bar;
   }
   const bars = spans.map(barOf);
-  const whole = arrows.map((arrow) => ({ ...flightOf(grid, arrow, arrow.at), kind: arrow.kind }));
+  const whole = arrows.map((arrow) => arrowOn(grid, arrow));
 
   return (now) => {
     const states = statesAt(timeline, now);
@@ -49,14 +45,30 @@ export function framesOf(
       ),
       ...underWay.flatMap((arrow) => (arrow.lostAt !== undefined && arrow.lostAt <= now ? soFar(arrow).to : [])),
     ];
-    const tips = arrived.map(({ from, to }) => ({ x: to.x, y: to.y - Math.sign(to.y - from.y) * tipDistance }));
+    const tips = arrived.map(({ from, to, hue }) => ({
+      hue,
+      x: to.x,
+      y: to.y - Math.sign(to.y - from.y) * tipDistance,
+    }));
     return {
       height: grid.height,
       lanes,
       bars,
       arrows: arrived,
       faults,
-      labels: labelsAt(timeline, { states, tips }, grid, now, own.wishesAt?.(now) ?? []),
+      labels: labelsAt(
+        timeline,
+        {
+          states,
+          tips: [
+            ...tips,
+            ...faults.filter(({ y }) => lanes.some((lane) => lane.y === y)).map((fault) => ({ ...fault, hue: null })),
+          ],
+        },
+        grid,
+        now,
+        own.wishesAt?.(now) ?? [],
+      ),
       states: [],
       ending: { x: grid.x(timeline.end), y: grid.axisY, isBroken, isAtStore: true },
       cursor: null,
@@ -71,6 +83,21 @@ export function framesOf(
     };
   };
 }
+
+/** `length` is that of the axis. */
+export function barOn(axes: Axes, span: TimedSpan, length: Ms): Bar {
+  const { kind, hue, from, left = null } = span;
+  const to = Math.max(from, Math.min(span.to, length));
+  const { y, height } = axes.lane(span.lane);
+  const bar = { kind, hue, from: axes.x(from), to: axes.x(to), y, height, left };
+  const levels = span.levels ?? drainOf({ ...span, to });
+  return levels ? { ...bar, levels: levels.map(({ at, level }) => [(at - from) / (to - from || 1), level]) } : bar;
+}
+
+export const arrowOn = (axes: Axes, arrow: TimedArrow): StoryArrow => ({
+  ...flightOf(axes, arrow, arrow.at),
+  kind: arrow.kind,
+});
 
 /** A lease is full after each renewal, and empty at the end of its term. */
 function drainOf({ terms, to }: TimedSpan): TimedSpan['levels'] {
@@ -98,12 +125,12 @@ function statesAt({ states, length }: Timeline, now: Ms): readonly TimedSpan[] {
 }
 
 /** Words fill a server's lane, so marks sit on its lower edge, or its upper one if `down` is negative. */
-function edgeOf(grid: Grid, lane: string, down: number): number {
+function edgeOf(grid: Axes, lane: string, down: number): number {
   const { kind, y, height } = grid.lane(lane);
-  return kind === 'client' ? y : y + (Math.sign(down) * height) / 2;
+  return kind === 'client' || isThin(grid.lane(lane)) ? y : y + (Math.sign(down) * height) / 2;
 }
 
-function flightOf(grid: Grid, { lane, to, hue, sentAt, at }: TimedArrow, now: Ms): StoryFlight {
+function flightOf(grid: Axes, { lane, to, hue, sentAt, at }: TimedArrow, now: Ms): StoryFlight {
   const share = at === sentAt ? 1 : (now - sentAt) / (at - sentAt);
   const y = edgeOf(grid, lane, grid.lane(to).y - grid.lane(lane).y);
   return { hue, from: { x: grid.x(sentAt), y }, to: { x: grid.x(now), y: y + share * (grid.lane(to).y - y) } };

@@ -13,8 +13,8 @@ export const frameSizes = {
   low: { width: minWidth, height: 208 },
 } as const satisfies Record<string, FrameSize>;
 
-export type Grid = FrameSize & {
-  readonly axisY: number;
+export type Grid = FrameSize & Axes & { readonly axisY: number };
+export type Axes = {
   x(at: Ms): number;
   lane(id: string): StoryLane;
 };
@@ -25,11 +25,16 @@ export const gutter = 0.16;
 const axisRoom = 38;
 
 const firstGap = 19;
-const tightGap = 3;
+/** The heights of the lanes, and the gap between two lanes of the lock. */
+const roomy = { client: 20, store: 24, tightGap: 3 };
+const crowded = { lock: 14, client: 14, store: 22, tightGap: 2 };
+
+/** Such lanes of a lock lie too close for a label between them. */
+export const isThin = ({ height }: StoryLane): boolean => height < 20;
 
 export function gridOf({ lanes, length }: Timeline, size: FrameSize): Grid {
   const countOf = (kind: StoryLane['kind']): number => lanes.filter((lane) => lane.kind === kind).length;
-  const heights = { lock: countOf('lock') > 1 ? 18 : 28, client: 20, store: 24 };
+  const { tightGap, ...heights } = countOf('lock') > 3 ? crowded : { ...roomy, lock: countOf('lock') > 1 ? 18 : 28 };
   const isTight = lanes.map(({ kind }, at) => kind === 'lock' && lanes[at - 1]?.kind === 'lock');
   const taken = lanes.reduce((sum, { kind }, at) => sum + heights[kind] + (isTight[at] ? tightGap : 0), firstGap);
   const gap = (size.height - axisRoom - taken) / (isTight.filter((one) => !one).length - 1);

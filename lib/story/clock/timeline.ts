@@ -1,4 +1,5 @@
-// A whole run on a true time axis, as plain JSON. It is made once for each run; frame.ts draws one moment of it.
+// A whole run with its words, as plain JSON. frame.ts draws one moment of it on a true time axis, and a still story
+// draws its end on a compressed one.
 import type { Ms } from '#lib/lock/index.ts';
 import type { Bar, StoryArrow, StoryLabel, StoryLane } from '../story.ts';
 
@@ -19,7 +20,11 @@ export type TimedSpan = OnLane & {
   /** Of a lease that drains: when it was granted or renewed, and until when. */
   readonly terms?: readonly { readonly at: Ms; readonly until: Ms }[];
   readonly levels?: readonly { readonly at: Ms; readonly level: number }[];
+  /** On a compressed axis: the share of its lease that is left at its end. */
+  readonly left?: number | null;
+  /** 'token 34', and 34. */
   readonly token?: string | undefined;
+  readonly tokenNumber?: number;
 };
 
 /** A message from `lane`. One that is lost stays where it was at `lostAt`. */
@@ -32,7 +37,13 @@ export type TimedArrow = OnLane & {
 };
 
 export type TimedNote = OnLane &
-  Pick<StoryLabel, 'tone'> & { readonly at: Ms; readonly labels: readonly string[]; readonly isFault?: boolean };
+  Pick<StoryLabel, 'tone'> & {
+    readonly at: Ms;
+    readonly labels: readonly string[];
+    readonly isFault?: boolean;
+    /** It tells what happens to one lock server, so it must not read as a label of the whole lock. */
+    readonly isOfServer?: boolean;
+  };
 
 /** What a store holds, or a client has in hand, until its lane's next state. An empty hand has no labels. */
 export type TimedState = OnLane & { readonly at: Ms; readonly labels: readonly string[]; readonly isHarmed?: boolean };

@@ -1,8 +1,10 @@
 // Gives each moment of a story its place across. A message takes a millisecond and a pause many seconds, so moments
 // keep their order and get the room that their labels need.
-import { type Moment, type Plot, storeLane } from './run.ts';
-import { minWidth } from './story.ts';
-import { widthOf } from './text-width.ts';
+
+import { type Moment, storeLane } from '../run.ts';
+import { minWidth } from '../story.ts';
+import { widthOf } from '../text-width.ts';
+import type { StillTimeline } from './still-account.ts';
 
 export const barPadding = 10;
 /** Beyond the cursor, for the messages in flight. */
@@ -19,14 +21,17 @@ type Need = readonly [from: Moment, to: Moment, px: number];
  * A moment's share of the width. What comes after the story is at the right edge. If there is room, arrows start
  * beyond the names of the lanes.
  */
-export function spread({ spans, happenings, ending, cursor }: Plot, nameWidth: number): (at: Moment) => number {
+export function spread(
+  { spans, arrows, notes, ending, end, cursor }: StillTimeline,
+  nameWidth: number,
+): (at: Moment) => number {
   const { first, last, minGap, maxExtra } = cursor ? growing : finished;
-  const end = cursor?.at ?? Math.max(ending.at, ...happenings.map(({ at }) => at));
   const labelled = spans.filter(({ labels }) => labels.length > 0);
   const all = [
     leftEdge,
     ...labelled.flatMap(({ from, to }) => [from, to]),
-    ...happenings.flatMap(({ at, from }) => [at, from?.at ?? at]),
+    ...notes.map(({ at }) => at),
+    ...arrows.map(({ sentAt }) => sentAt),
     ending.at,
     end,
   ];
@@ -50,13 +55,13 @@ export function spread({ spans, happenings, ending, cursor }: Plot, nameWidth: n
       to,
       widthOf(labels.at(pick) ?? labels[0] ?? '') + barPadding + (cursor ? 8 : 2),
     ]);
-  const atStore = happenings.filter(({ lane }) => lane === storeLane);
-  const storeNeeds = atStore.slice(1).map(({ at, label }, index): Need => {
-    const before = atStore[index] ?? { at, label };
-    return [before.at, at, (widthOf(before.label ?? '') + widthOf(label ?? '')) / (cursor ? 3 : 2) + 8];
+  const atStore = notes.filter(({ lane }) => lane === storeLane);
+  const storeNeeds = atStore.slice(1).map(({ at, labels }, index): Need => {
+    const before = atStore[index] ?? { at, labels };
+    return [before.at, at, (widthOf(before.labels[0] ?? '') + widthOf(labels[0] ?? '')) / (cursor ? 3 : 2) + 8];
   });
   const beforeEnding: Need = [moments[moments.indexOf(ending.at) - 1] ?? ending.at, ending.at, 26];
-  const firstArrow = Math.min(ending.at, ...happenings.flatMap(({ from }) => from?.at ?? []));
+  const firstArrow = Math.min(ending.at, ...arrows.map(({ sentAt }) => sentAt));
   const beyondNames: Need = [leftEdge, firstArrow, nameWidth];
   const needs = cursor
     ? [...barNeeds(-1), beyondNames, ...storeNeeds.toReversed(), ...barNeeds(-2), ...barNeeds(0)]

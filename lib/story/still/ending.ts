@@ -1,18 +1,20 @@
-// How a story ends: where its run breaks a guarantee, or else where the design does its job.
-import type { NodeId } from '#lib/lock/index.ts';
-import { changeBy, euros } from './balance.ts';
-import type { Hold } from './lock-lanes.ts';
+import { bothWords } from '../account/labels.ts';
+import { marksOfKind, type RunMark } from '../account/marks.ts';
+import type { StoreAttempt } from '../account/store.ts';
+import { changeBy, euros } from '../balance.ts';
 import {
-  duration,
-  type Happening,
   type Moment,
   moment,
   type StoryEnding,
   type StoryRun,
+  showsTokens,
   storeLane,
   tokenName,
-} from './run.ts';
-import { unseenWrite, type WriteAttempt } from './store-lane.ts';
+  tokenValue,
+} from '../run.ts';
+import { unseenWrite } from '../store-lane.ts';
+import type { StillAccount } from './still-account.ts';
+import { prizeOf } from './words.ts';
 
 /**
  * `about` decides what else the story shows. `move` is a last arrow that no other part draws. At `blockedAt`, a
@@ -20,21 +22,16 @@ import { unseenWrite, type WriteAttempt } from './store-lane.ts';
  */
 export type StoryOutcome = StoryEnding & {
   readonly about: 'data' | 'lock' | 'waiting';
-  readonly move?: Happening;
+  readonly move?: RunMark;
   readonly blockedAt?: Moment;
 };
 
-type Parts = { readonly run: StoryRun; readonly holds: readonly Hold[]; readonly attempts: readonly WriteAttempt[] };
-type Broken = (parts: Parts, step: number) => Omit<StoryOutcome, 'isBroken'> | undefined;
+type Broken = (account: StillAccount, step: number) => Omit<StoryOutcome, 'isBroken'> | undefined;
 
 const momentOf = ({ trace }: StoryRun, step: number): Moment => moment(trace.steps[step]?.at.$at ?? 0, step);
 
 /** Leaves room for what begins at that moment. */
 const justAfter = (at: Moment): Moment => at + 0.000_01;
-
-export function toLock(who: NodeId, { lane }: Hold, at: Moment, kind: 'write' | 'refused', verb: string): Happening {
-  return { kind, lane, at, from: { lane: who, at }, who, label: `${who} ${verb}`, says: `${who} ${verb}.` };
-}
 
 const atStore =
   (otherwise: string, losesWrite = true): Broken =>
@@ -43,22 +40,33 @@ const atStore =
     if (!write) return undefined;
     const at = moment(write.at, write.step);
     const victim = losesWrite ? unseenWrite(run, write)?.who : undefined;
-    const lost = victim && (run.words.balance ? euros(changeBy(run, victim)) : `${victim}’s write`);
+    const lost = victim && (run.words.balance ? euros(changeBy(run, victim)) : `${run.voice.name(victim)}’s write`);
     return { about: 'data', lane: storeLane, at, label: lost ? `${lost} is lost` : otherwise };
   };
 
-const foreignRelease: Broken = ({ run, holds }, step) => {
-  const hold = holds.find(({ untilStep }) => untilStep === step);
-  const who = run.events.messages.find(({ endedIn }) => endedIn === step)?.from;
-  if (!hold || !who) return undefined;
-  const isAgain = holds.some((one) => one.who === who && one.ended === 'released');
-  const move = toLock(who, hold, hold.end, 'write', isAgain ? 'releases again' : 'releases');
-  return { about: 'lock', lane: hold.lane, at: hold.end, label: `${hold.who}’s lock is deleted`, move };
+const foreignRelease: Broken = ({ run, marks }, step) => {
+  const move = marksOfKind(marks, 'release').find(({ arrow, hold }) => arrow === 'write' && hold.untilStep === step);
+  return (
+    move && {
+      about: 'lock',
+      lane: move.lane,
+      at: move.at,
+      label: `${run.voice.name(move.hold.who)}’s lock is deleted`,
+      move,
+    }
+  );
 };
 
 const foreignRenewal: Broken = ({ run, holds }, step) => {
   const hold = holds.findLast(({ fromStep }) => fromStep < step);
-  return hold && { about: 'lock', lane: hold.lane, at: momentOf(run, step), label: `${hold.who}’s lease is changed` };
+  return (
+    hold && {
+      about: 'lock',
+      lane: hold.lane,
+      at: momentOf(run, step),
+      label: `${run.voice.name(hold.who)}’s lease is changed`,
+    }
+  );
 };
 
 const sameToken: Broken = ({ run, holds }, step) => {
@@ -74,8 +82,8 @@ const sameToken: Broken = ({ run, holds }, step) => {
 /** Two believers do no harm in a run in which the store turns one of them away. */
 const twoBelievers: Broken = ({ run, attempts }, step) => {
   const belief = run.events.beliefs.findLast(({ fromStep }) => fromStep <= step);
-  if (!belief || attempts.some(({ why }) => why !== null)) return undefined;
-  return { about: 'lock', lane: belief.who, at: momentOf(run, step), label: 'both think they hold it' };
+  if (!belief || attempts.some(({ arrow }) => arrow === 'refused')) return undefined;
+  return { about: 'lock', lane: belief.who, at: momentOf(run, step), label: bothWords(run.voice) };
 };
 
 const stuck: Broken = ({ run, holds }, step) => {
@@ -97,7 +105,7 @@ const stuck: Broken = ({ run, holds }, step) => {
   if (served) {
     const asked = messages.find(({ from }) => from === who)?.sentAt ?? 0;
     const end = Math.max(moment(served.from, served.fromStep), wait.blockedAt);
-    return { ...wait, at: end, label: `blocked for ${duration(run, roughly(run, Math.floor(end) - asked))}` };
+    return { ...wait, at: end, label: `blocked for ${run.voice.duration(roughly(run, Math.floor(end) - asked))}` };
   }
   return { ...wait, at: gaveUp ? moment(gaveUp.at, gaveUp.step) : at, label: 'still blocked' };
 };
@@ -126,58 +134,70 @@ const otherHarms: { readonly [property: string]: string } = {
   'external-consistency': 'commits out of order',
 };
 
-export function endingOf(parts: Parts): StoryOutcome {
-  const { run, attempts } = parts;
+export function endingOf(account: StillAccount): StoryOutcome {
+  const { run, attempts } = account;
   for (const [property, find] of harms) {
     const step = run.broken.find((one) => one.property === property)?.step;
-    const found = step === undefined ? undefined : find(parts, step);
+    const found = step === undefined ? undefined : find(account, step);
     if (found) return { ...found, isBroken: true, label: run.words.harm?.[property] ?? found.label };
   }
-  const refusal = attempts.find(({ why }) => why !== null);
+  const refusal = attempts.find(({ arrow }) => arrow === 'refused');
   const unexplained = run.broken.find(({ property }) => !(refusal && property === 'one-believer'));
   if (unexplained) {
     const at = momentOf(run, unexplained.step);
     const label = otherHarms[unexplained.property] ?? 'a guarantee breaks';
     return { about: 'lock', isBroken: true, lane: run.clients[0] ?? storeLane, at, label };
   }
-  if (refusal?.why) return { about: 'data', isBroken: false, lane: storeLane, at: refusal.at, label: refusal.why };
-  return { ...(harmlessRelease(parts) ?? tooLittle(parts) ?? orderlyEnd(parts)), isBroken: false };
+  if (refusal)
+    return { about: 'data', isBroken: false, lane: storeLane, at: refusal.at, label: refusalWords(run, refusal) };
+  return { ...(harmlessRelease(account) ?? tooLittle(account) ?? orderlyEnd(account)), isBroken: false };
 }
 
-function harmlessRelease({ run, holds }: Parts): Omit<StoryOutcome, 'isBroken'> | undefined {
-  const failure = run.events.failures.find(({ op, why }) => op === 'release' && why === 'lost');
-  const request = run.events.messages.findLast(
-    ({ from, endedIn }) => from === failure?.who && endedIn !== null && endedIn < failure.step,
+function refusalWords(run: StoryRun, attempt: StoreAttempt): string {
+  if (attempt.kind === 'access' && showsTokens(run)) {
+    return `refused: ${tokenValue(run, attempt.access.fence)} < ${tokenValue(run, attempt.access.seen)}`;
+  }
+  return run.words.refused ?? (attempt.kind === 'repeat' ? 'not done again' : 'refused');
+}
+
+function harmlessRelease({ run, marks }: StillAccount): Omit<StoryOutcome, 'isBroken'> | undefined {
+  const move = marksOfKind(marks, 'release').find(({ arrow }) => arrow === 'refused');
+  return (
+    move && {
+      about: 'lock',
+      lane: move.lane,
+      at: move.at,
+      label: `${run.voice.name(move.hold.who)} keeps its lock`,
+      move,
+    }
   );
-  const at = moment(request?.deliveredAt ?? 0, request?.endedIn ?? null);
-  const hold = holds.find(({ who, start, end }) => who !== failure?.who && start < at && at < end);
-  if (!failure || !hold) return undefined;
-  const move = toLock(failure.who, hold, at, 'refused', 'tries to release');
-  return { about: 'lock', lane: hold.lane, at, label: `${hold.who} keeps its lock`, move };
 }
 
 /** A client has waited its turn, reads the new balance and writes nothing. */
-function tooLittle({ run: { words }, attempts }: Parts): Omit<StoryOutcome, 'isBroken'> | undefined {
+function tooLittle({ run: { words }, attempts }: StillAccount): Omit<StoryOutcome, 'isBroken'> | undefined {
   const last = attempts.at(-1);
-  if (!words.balance || !words.fine || last?.kind !== 'read') return undefined;
+  if (!words.balance || !words.fine || last?.arrow !== 'read') return undefined;
   return { about: 'waiting', lane: storeLane, at: last.at, label: words.fine };
 }
 
 /** The next client gets the lock or is turned away. Without a second client at the lock, the last write ends it. */
-function orderlyEnd({ run, holds, attempts }: Parts): Omit<StoryOutcome, 'isBroken'> {
-  const { beliefs, failures, endsAt } = run.events;
+function orderlyEnd({ run, holds, marks, attempts }: StillAccount): Omit<StoryOutcome, 'isBroken'> {
+  const { beliefs, endsAt } = run.events;
   const [first] = holds;
   const next = beliefs.find(({ who }) => first && who !== first.who);
   if (next) {
-    const label = run.words.fine ?? `${next.who} gets the lock`;
+    const label = run.words.fine ?? `${run.voice.name(next.who)} gets ${prizeOf(run)}`;
     return { about: 'waiting', lane: next.who, at: justAfter(moment(next.from, next.fromStep)), label };
   }
-  const refused = failures.find(({ op, why }) => op === 'acquire' && why === 'held');
-  if (refused && first) {
-    const at = moment(refused.at, refused.step);
-    const move = toLock(refused.who, first, at, 'refused', 'asks');
-    return { about: 'lock', lane: first.lane, at, label: run.words.fine ?? `${refused.who} is turned away`, move };
-  }
+  const [move] = marksOfKind(marks, 'turned away');
+  if (move)
+    return {
+      about: 'lock',
+      lane: move.lane,
+      at: move.at,
+      label: run.words.fine ?? `${run.voice.name(move.who)} is turned away`,
+      move,
+    };
   const at = attempts.at(-1)?.at ?? moment(endsAt, run.trace.steps.length);
   return { about: 'data', lane: storeLane, at, label: run.words.fine ?? 'nothing breaks' };
 }

@@ -1,0 +1,143 @@
+// The labels and captions of a still story, in the words of its scene.
+import { FOREVER } from '#lib/lock/index.ts';
+import { drains, usualLabels } from '../account/labels.ts';
+import type { Hold, MarkOf, RunMark } from '../account/marks.ts';
+import type { MarkWords } from '../account/timeline-of.ts';
+import { amountOf, euros } from '../balance.ts';
+import { type Moment, never, type StoryRun, showsTokens, tokenName, tokenValue } from '../run.ts';
+import { showsValues, verbsOf } from '../store-lane.ts';
+import { captionOf } from './captions.ts';
+
+/** Renewals are named only if they keep a client waiting at `blockedAt`. */
+type Shown = {
+  readonly run: StoryRun;
+  readonly holds: readonly Hold[];
+  readonly end: Moment;
+  readonly blockedAt?: Moment | undefined;
+};
+
+const tokenWords = (run: StoryRun, fence: number): string => `${tokenName(run)} ${tokenValue(run, fence)}`;
+const told = (label: string, says = `${label}.`): MarkWords => ({ labels: [label], says });
+
+export function stillWords(mark: RunMark, shown: Shown): MarkWords {
+  const { run, end } = shown;
+  const { words, voice, choices } = run;
+  const who = voice.name(mark.who);
+  const does = (label: string): MarkWords => told(label, `${who} ${label}.`);
+  const writes = words.writes ?? 'writes';
+  switch (mark.kind) {
+    case 'held':
+      return heldWords(mark.hold, shown);
+    case 'access':
+      return accessWords(mark, run);
+    case 'aborted write':
+      return mark.isSent
+        ? told(`${who} ${writes}`, `${who} ${writes}, but is refused.`)
+        : told(`${who} cannot commit`, `${who}’s transaction has ended, so it cannot commit.`);
+    case 'repeat': {
+      const verb = mark.isRetry ? 'retries' : writes;
+      return told(`${who} ${verb}, same key`, `${who} ${verb} with the same key, which has no effect.`);
+    }
+    case 'release':
+      return told(
+        `${who} ${mark.arrow === 'refused' ? 'tries to release' : mark.isAgain ? 'releases again' : 'releases'}`,
+      );
+    case 'turned away':
+      return told(`${who} asks`, `${who} asks, and is turned away.`);
+    case 'command':
+      return told(`${who} ${mark.verb}`);
+    case 'late request':
+      return told(`${who}’s ${words.request ?? 'request'} arrives late`);
+    case 'waiting':
+      if (mark.key !== null) return does(`waits for ${voice.name(mark.key)}`);
+      return mark.givesUp && mark.to <= end
+        ? told('waits, gives up', `${who} waits, and then gives up.`)
+        : does('waits');
+    case 'busy':
+      return does(`${words.busy} ${voice.duration(mark.lasts)}`);
+    case 'late clock':
+      return told(
+        `clock ${voice.duration(mark.lasts)} behind`,
+        `${who}’s clock is ${voice.duration(mark.lasts)} behind.`,
+      );
+    case 'token':
+      return told(tokenWords(run, mark.fence), `${who} draws ${tokenWords(run, mark.fence)}.`);
+    case 'check':
+      return voice.terms.hold === 'lease' && choices.ttl < FOREVER
+        ? told('checks: time left', `${who} checks its lease.`)
+        : told('checks: still its own', `${who} checks that it still has ${prizeOf(run)}.`);
+    case 'giving up': {
+      const label = run.stepping?.outcomeWords(mark.outcome) ?? 'gives up';
+      return told(label, `${who}: ${label}.`);
+    }
+    default: {
+      const usual = usualLabels(mark, voice);
+      const isWholeTerm =
+        mark.kind === 'expiry' && mark.hold.terms.length === 1 && mark.hold.until - mark.hold.from === choices.ttl;
+      const labels = usual.labels
+        .slice(0, 1)
+        .map((label) => (isWholeTerm ? `${label} after ${voice.duration(choices.ttl)}` : label));
+      return { ...usual, labels, says: captionOf(mark, labels[0] ?? '', voice) };
+    }
+  }
+}
+
+export function prizeOf({ voice: { terms }, choices }: StoryRun): string {
+  if (choices.lock === 'semaphore') return 'a permit';
+  return terms.hold === null ? 'its turn' : terms.hold === 'visibility timeout' ? 'the message' : 'the lock';
+}
+
+/** In a finished story, only such an expiry is worth drawing. */
+export const letsAnotherIn = ({ ended, end, who }: Hold, holds: readonly Hold[]): boolean =>
+  ended === 'expired' && holds.some((other) => other.start >= end && other.who !== who);
+
+function heldWords(hold: Hold, { run, holds, blockedAt = never }: Shown): MarkWords {
+  const { fence, start, end, terms, of, ended, until } = hold;
+  const { voice } = run;
+  const who = voice.name(hold.who);
+  const token = showsTokens(run) && fence !== 0 ? tokenWords(run, fence) : null;
+  const isRenewed = drains(voice) && start <= blockedAt && blockedAt < end && terms.length > 2;
+  const labels = token
+    ? [`${who}, ${token}`]
+    : [...(isRenewed ? [`${who} keeps renewing it`, `${who} renews`] : []), `${who} holds it`, who];
+  const says = `${grantWords(hold, run, holds)}${token ? `, with ${token}` : ''}.`;
+  if (!run.stepping)
+    return { labels, says, left: drains(voice) && letsAnotherIn(hold, holds) && terms.length === 1 ? 0 : null };
+  // A key on one server of several is not the lock yet.
+  const names = [...new Set([...(of > 1 ? [`${who}’s key`] : labels), who])];
+  const term = terms.at(-1);
+  if (!drains(voice) || !term || term.until >= FOREVER || term.lasts <= 0) return { labels: names, says };
+  const leftMs = ended === 'expired' ? 0 : term.until - (end === never ? run.events.endsAt : until);
+  const timed = end === never ? [`${names[0]}, ${voice.duration(leftMs)} left`] : [];
+  return { labels: [...timed, ...names], says, left: Math.max(0, Math.min(1, leftMs / term.lasts)) };
+}
+
+function grantWords({ who, key, server, of, fromStep }: Hold, run: StoryRun, holds: readonly Hold[]): string {
+  const { name, terms } = run.voice;
+  const { failovers, endings, beliefs } = run.events;
+  if (failovers.some((one) => one.step === fromStep && one.to === server && one.who !== server))
+    return `The ${name(server)} has a copy of ${name(who)}’s lock`;
+  const hasLeft =
+    endings.some((one) => one.who === who && one.step < fromStep) && !beliefs.some((one) => one.who === who);
+  if (hasLeft) return `${name(who)} has given up, but its old request gets ${prizeOf(run)}`;
+  if (holds.some((one) => one.key !== key)) return `${name(who)} gets the lock on ${name(key)}`;
+  const hasServers = holds.some((one) => one.server !== server);
+  if (of > 1 && (hasServers || run.stepping)) return `${name(who)} gets the key on ${name(server)}`;
+  return `${name(who)} gets ${prizeOf(run)}${hasServers && terms.afterDeath === 'replica' ? ` from the ${name(server)}` : ''}`;
+}
+
+function accessWords({ access, from, at }: MarkOf<'access'>, run: StoryRun): MarkWords {
+  const { what, accepted, fence, value } = access;
+  const { words, choices, voice } = run;
+  const who = voice.name(access.who);
+  const hasRefusal = run.events.accesses.some((one) => !one.accepted);
+  const isChecked = showsTokens(run) && (what === 'write' || (choices.fence === 'reads-and-writes' && hasRefusal));
+  const amount = words.balance ? euros(amountOf(run, access)) : showsValues(run) && accepted ? value : null;
+  const [verb, longVerb] = verbsOf(run, access);
+  const details = `${amount === null ? '' : ` ${amount}`}${isChecked ? `, ${tokenWords(run, fence)}` : ''}`;
+  const delay = from.at < at ? `${voice.duration(access.at - Math.floor(from.at))} on the way` : '';
+  return told(
+    `${who} ${verb}${details}${delay && `, ${delay}`}`,
+    `${who} ${longVerb}${details}${delay && `, after ${delay}`}${accepted ? '' : ', but is refused'}.`,
+  );
+}
