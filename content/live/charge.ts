@@ -20,8 +20,8 @@ export const charge: LiveDemo = {
   goal: 'Can you make Ann pay twice?',
   length: 25_000,
   switches: [
-    { id: 'lock', name: 'Lock' },
-    { id: 'key', name: 'Idempotency key' },
+    { id: 'lock', name: 'Lock', forTry: true },
+    { id: 'key', name: 'Idempotency key', isFor: 'a lost reply' },
   ],
   buttons: [{ id: 'drop', name: 'Drop the reply', kind: 'loss', node: 'A', from: [provider], usualAt: 7000 }],
   safeWith: ['key'],

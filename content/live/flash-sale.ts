@@ -64,8 +64,8 @@ export const flashSale: LiveDemo = {
   length: 20_000,
   switches: [
     { id: 'lock', name: 'Redis lock', forTry: 'alone' },
-    { id: 'split', name: 'Split stock' },
-    { id: 'room', name: 'Waiting room' },
+    { id: 'split', name: 'Split stock', isFor: '1,000 buyers' },
+    { id: 'room', name: 'Waiting room', isFor: '9,000 buyers' },
   ],
   buttons: Object.entries(surges).map(([id, count]) => ({
     id,

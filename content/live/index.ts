@@ -1,11 +1,13 @@
 // The live demos, in the order of their chapters.
 import type { LiveDemo } from '#lib/demo/live/live-demo.ts';
 import { charge } from './charge.ts';
+import { debate } from './debate.ts';
 import { fencing } from './fencing.ts';
 import { fiveLocks } from './five-locks.ts';
 import { flashSale } from './flash-sale.ts';
 import { invoices } from './invoices.ts';
 import { leader } from './leader.ts';
+import { longTtlDemo } from './long-ttl.ts';
 import { order } from './order.ts';
 import { report } from './report.ts';
 import { seat } from './seat.ts';
@@ -18,16 +20,16 @@ const byChapter: Readonly<Record<string, LiveDemo>> = {
   idempotency: charge,
   redis: report,
   fencing,
-  'redlock-debate': invoices,
+  'redlock-debate': debate,
   'leader-election': leader,
   'use-cases': invoices,
   sagas: order,
   scale: flashSale,
   'trade-offs': fiveLocks,
-  'common-mistakes': report,
+  'common-mistakes': longTtlDemo,
 };
 
-export const liveDemos: readonly LiveDemo[] = [...new Set(Object.values(byChapter)), tokens];
+export const liveDemos: readonly LiveDemo[] = [...Object.values(byChapter), tokens];
 
 export function liveDemoOf(id: string): LiveDemo {
   const demo = liveDemos.find((one) => one.id === id);

@@ -1,13 +1,14 @@
-// Chapters 6 and 8: the nightly job. Redlock has three servers here, since five would not fit a phone.
+// Chapter 8: the nightly job. Three servers are enough to show that Redlock survives the death of one.
 import type { LiveDemo } from '#lib/demo/live/live-demo.ts';
 import { workersDesign } from '#lib/demo/live/workers/workers-design.ts';
-import type { CodeLine } from '#lib/demo/live/workers/workers-scene.ts';
+import type { CodeLine, WorkersScene } from '#lib/demo/live/workers/workers-scene.ts';
 import {
   acquire,
   freeze,
   paidEachTime,
   primaryAndReplica,
   read,
+  redlockServers,
   refusedIn,
   release,
   slowWrites,
@@ -15,15 +16,32 @@ import {
   write,
 } from './parts.ts';
 
-const servers = [1, 2, 3].map((number) => ({ name: `Redis ${number}`, server: `redis${number}` }));
+/** Ann must get one invoice for €90. */
+export const inbox: Pick<WorkersScene, 'store' | 'labels' | 'stake'> & {
+  readonly says: Pick<WorkersScene['says'], 'read' | 'write'>;
+} = {
+  store: { name: 'inbox' },
+  labels: {
+    write: 'sends',
+    refused: 'row exists',
+    state: ({ writers }) => [['empty'], ['1 invoice', '1'], ['2 invoices', 'two']][writers.length] ?? [],
+    hand: (_, { kept }) => (kept.length === 0 ? '€90' : undefined),
+  },
+  stake: paidEachTime('Ann’s invoices', 'sent', 90),
+  says: {
+    read: (who, { kept }) =>
+      kept.length === 0 ? `${who} finds nothing sent, and prepares the invoice.` : `${who} finds the invoice sent.`,
+    write: (who) => `${who} sends the invoice.`,
+  },
+};
 
 export const invoices: LiveDemo = {
   id: 'nightly-job',
   goal: 'Can you send Ann two invoices?',
   length: 62_000,
   switches: [
-    { id: 'redlock', name: 'Redlock' },
-    { id: 'row', name: 'Unique row' },
+    { id: 'redlock', name: 'Redlock', isFor: 'a failover' },
+    { id: 'row', name: 'Unique row', isFor: 'a long freeze' },
   ],
   buttons: [{ id: 'kill', name: 'Kill a Redis', kind: 'failover', usualAt: 6000 }, freeze(8000, 44_000)],
   safeWith: ['row'],
@@ -35,6 +53,7 @@ export const invoices: LiveDemo = {
       ['unlock()', 1000, release],
     ];
     return workersDesign({
+      ...inbox,
       code,
       system: twoWorkers(code, {
         backend: redlock ? 'redlock' : 'redis-replica',
@@ -45,18 +64,9 @@ export const invoices: LiveDemo = {
       }),
       // Each of Redlock's servers is a little further away than the one before.
       delayOf: (message) => (redlock && { redis2: 3, redis3: 5 }[message.to]) || slowWrites(message),
-      locks: redlock ? servers : primaryAndReplica,
-      store: { name: 'inbox' },
-      labels: {
-        write: 'sends',
-        refused: 'row exists',
-        state: ({ writers }) => [['empty'], ['1 invoice', '1'], ['2 invoices', 'two']][writers.length] ?? [],
-        hand: (_, { kept }) => (kept.length === 0 ? '€90' : undefined),
-      },
-      stake: paidEachTime('Ann’s invoices', 'sent', 90),
+      locks: redlock ? redlockServers(3) : primaryAndReplica,
       says: {
-        read: (who, { kept }) =>
-          kept.length === 0 ? `${who} finds nothing sent, and prepares the invoice.` : `${who} finds the invoice sent.`,
+        ...inbox.says,
         write: (who) => `${who} ${row ? 'inserts tonight’s row, and ' : ''}sends the invoice.`,
         refused: (who) => `Tonight’s row exists, so ${who} sends nothing.`,
         harm: (_, { events }) =>

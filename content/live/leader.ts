@@ -22,8 +22,8 @@ export const leader: LiveDemo = {
   goal: 'Can you get Ann’s shop paid twice?',
   length: 76_000,
   switches: [
-    { id: 'long', name: 'Longer lease' },
-    { id: 'epoch', name: 'Epoch' },
+    { id: 'long', name: 'Longer lease', isFor: 'a 20 s freeze' },
+    { id: 'epoch', name: 'Epoch', isFor: 'a long freeze' },
   ],
   buttons: [freeze(8000, 54_000), crash],
   safeWith: ['epoch'],

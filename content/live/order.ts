@@ -117,8 +117,8 @@ export const order: LiveDemo = {
   switches: [
     { id: 'transaction', name: 'Transaction', forTry: 'alone' },
     { id: 'lock', name: 'Lock', forTry: 'alone' },
-    { id: 'undo', name: 'Undo' },
-    { id: 'saved', name: 'Saved steps' },
+    { id: 'undo', name: 'Undo', isFor: 'a failed step' },
+    { id: 'saved', name: 'Saved steps', isFor: 'a crash' },
   ],
   buttons: [
     { id: 'fail', name: 'Fail shipping', kind: 'start', node: 'shipping', usualAt: 7000 },

@@ -1,6 +1,13 @@
 // What several live demos share. Their work takes seconds instead of milliseconds, so that a thumb can hit it.
 import type { LiveButton, Stake } from '#lib/demo/live/live-demo.ts';
-import { type CodeLine, hueOf, type Ledger, programOf, type WorkersRun } from '#lib/demo/live/workers/workers-scene.ts';
+import {
+  type CodeLine,
+  hueOf,
+  type Ledger,
+  programOf,
+  type WorkersRun,
+  type WorkersScene,
+} from '#lib/demo/live/workers/workers-scene.ts';
 import {
   compile,
   type DelayOf,
@@ -50,6 +57,9 @@ export const primaryAndReplica = [
   { name: 'primary', server: 'redis1' },
   { name: 'replica', server: 'redis2' },
 ] as const;
+
+export const redlockServers = (count: number): WorkersScene['locks'] =>
+  Array.from({ length: count }, (_, at) => ({ name: `Redis ${at + 1}`, server: `redis${at + 1}` }));
 
 type Setup = Partial<Scenario> & { readonly harms: readonly PropertyId[]; readonly secondStartsIn?: TimeWindow } & Pick<
     Program,

@@ -1,18 +1,24 @@
 // Chapter 4: a lock on one Redis. A second render only wastes €2, so the harm is a lock that blocks or is taken away.
 import type { LiveDemo } from '#lib/demo/live/live-demo.ts';
 import { workersDesign } from '#lib/demo/live/workers/workers-design.ts';
-import { type CodeLine, hueOf } from '#lib/demo/live/workers/workers-scene.ts';
+import { type CodeLine, hueOf, type WorkersScene } from '#lib/demo/live/workers/workers-scene.ts';
 import { FOREVER } from '#lib/lock/index.ts';
 import { acquire, crash, freeze, hasCrashed, read, release, slowWrites, twoWorkers, write } from './parts.ts';
+
+export const rendering: Pick<WorkersScene['says'], 'read' | 'write'> = {
+  read: (who, { kept }) =>
+    kept.length === 0 ? `${who} starts to render Ann’s report.` : `${who} finds the report ready.`,
+  write: (who) => `${who} saves the report.`,
+};
 
 export const report: LiveDemo = {
   id: 'redis',
   goal: 'Can you lock B out, or take its lock?',
   length: 76_000,
   switches: [
-    { id: 'expiry', name: 'Expiry' },
+    { id: 'expiry', name: 'Expiry', isFor: 'a crash' },
     { id: 'renew', name: 'Renewal', needs: 'expiry', forTry: true },
-    { id: 'owner', name: 'Owner check' },
+    { id: 'owner', name: 'Owner check', isFor: 'a long freeze' },
   ],
   buttons: [crash, freeze(8000, 42_000)],
   safeWith: ['expiry', 'owner'],
@@ -54,9 +60,7 @@ export const report: LiveDemo = {
         ],
       }),
       says: {
-        read: (who, { kept }) =>
-          kept.length === 0 ? `${who} starts to render Ann’s report.` : `${who} finds the report ready.`,
-        write: (who) => `${who} saves the report.`,
+        ...rendering,
         harm({ harm, writers }) {
           if (harm !== 'nobody-stuck')
             return 'A’s plain DEL deletes B’s lock, so a third worker could get in beside B.';

@@ -38,8 +38,8 @@ export const seat: LiveDemo = {
   goal: 'Can you sell seat 14A twice?',
   length: 30_000,
   switches: [
-    { id: 'lock', name: 'Lock' },
-    { id: 'condition', name: 'Conditional update' },
+    { id: 'lock', name: 'Lock', isFor: 'a race' },
+    { id: 'condition', name: 'Conditional update', isFor: 'a long freeze' },
   ],
   buttons: [{ id: 'send', name: 'Send Ben now', kind: 'start', node: 'B', usualAt: 3000 }, freeze(4000, 21_000)],
   safeWith: ['condition'],

@@ -9,8 +9,8 @@ export const tokens: LiveDemo = {
   goal: 'Can you still make a payment vanish?',
   length: 62_000,
   switches: [
-    { id: 'etcd', name: 'etcd' },
-    { id: 'token', name: 'Fencing token' },
+    { id: 'etcd', name: 'etcd', isFor: 'a failover' },
+    { id: 'token', name: 'Fencing token', isFor: 'a long freeze' },
   ],
   opensWith: ['token'],
   buttons: [{ id: 'kill', name: 'Kill the primary', kind: 'failover', usualAt: 6000 }, freeze(8000, 44_000)],

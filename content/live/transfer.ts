@@ -13,8 +13,8 @@ export const transfer: LiveDemo = {
   goal: 'Can you make a transfer go wrong?',
   length: 27_000,
   switches: [
-    { id: 'lock', name: 'Row locks' },
-    { id: 'order', name: 'Same order', needs: 'lock' },
+    { id: 'lock', name: 'Row locks', isFor: 'lost updates' },
+    { id: 'order', name: 'Same order', isFor: 'a deadlock', needs: 'lock' },
   ],
   buttons: [{ id: 'start', name: 'Start Ben’s transfer', kind: 'start', node: 'B', usualAt: 3000 }],
   safeWith: ['lock', 'order'],

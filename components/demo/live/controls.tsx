@@ -2,19 +2,17 @@
 import type { ReactNode } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import type { LiveControls, LiveSetting } from '#lib/demo/live/live-demo.ts';
-import { pauseAt, withSwitch } from '#lib/demo/live/setting.ts';
+import { pauseAt } from '#lib/demo/live/setting.ts';
 import type { Live } from './use-live.ts';
 
 type PartProps = { readonly controls: LiveControls; readonly live: Live };
 
-const isBroken = ({ run, clock }: Live): boolean => run.outcome === 'harmed' && clock.now >= run.timeline.end;
-
 export function Switches({ controls, live, asked }: PartProps & { readonly asked: LiveSetting }): ReactNode {
-  const { on, presses } = live.run.setting;
+  const { on } = live.run.setting;
   const shown = controls.switches.filter(({ id, forTry }) => !forTry || asked.on.includes(id));
-  const isSafe = controls.safeWith.every((id) => on.includes(id));
-  const isNext = (id: string): boolean =>
-    isBroken(live) ? !on.includes(id) : isSafe && live.cause !== 'switch' && id === live.protection;
+  const isNext = (id: string): boolean => live.verdict?.next.includes(id) ?? false;
+  // Three long names fit into one row only if each takes two lines.
+  const wraps = shown.filter(({ name }) => name.includes(' ')).length > 2;
   return (
     <div
       className={`flex flex-wrap @min-[52rem]:text-[0.9375rem] ${shown.length > 2 ? 'justify-between text-[0.8125rem]' : 'gap-x-6'}`}
@@ -26,7 +24,7 @@ export function Switches({ controls, live, asked }: PartProps & { readonly asked
           role="switch"
           aria-checked={on.includes(id)}
           onPointerDown={live.clock.hold}
-          onClick={() => live.show({ on: withSwitch(controls, on, id, !on.includes(id)), presses }, 'switch')}
+          onClick={() => live.toggle(id)}
           className={`group/switch flex h-11 items-center gap-1.5 whitespace-nowrap ${isNext(id) ? 'text-accent' : ''}`}
         >
           <span
@@ -34,7 +32,7 @@ export function Switches({ controls, live, asked }: PartProps & { readonly asked
           >
             <span className="rounded-full border-6 border-muted/60 group-aria-checked/switch:border-paper" />
           </span>
-          {name}
+          <span className={wraps ? 'w-min text-left leading-4 whitespace-normal' : undefined}>{name}</span>
         </button>
       ))}
     </div>

@@ -1,4 +1,4 @@
-// The line above a live demo, which says what to do next. Only a safe design is said to hold.
+// The line above a live demo.
 import type { LiveControls } from '#lib/demo/live/live-demo.ts';
 import type { Live, LiveCause, LiveNotice } from './use-live.ts';
 
@@ -17,18 +17,18 @@ const whilePlaying: Partial<Record<LiveCause, string>> = {
   violated: 'The search found this run',
 };
 
-export function headingOf({ goal, safeWith }: LiveControls, { run, cause, notice, clock, protection }: Live): string {
+/** What comes before any other heading: a notice, or why the last press was moved. */
+export function noticeOf({ run, notice, moved, clock }: Live): string | undefined {
   if (notice) return notices[notice];
+  return clock.now < run.timeline.end ? moved : undefined;
+}
+
+export function headingOf({ goal }: LiveControls, live: Live): string {
+  const { run, cause, verdict } = live;
+  const notice = noticeOf(live);
+  if (notice) return notice;
   if (cause === 'holds') return 'The search finds no harm in these faults.';
   if (cause === 'unknown') return 'The search could not decide.';
   if (run.setting.presses.length === 0) return goal;
-  if (clock.now < run.timeline.end) return whilePlaying[cause] ?? goal;
-  // On a phone the chosen answer is out of sight, so the verdict says whose it is.
-  if (cause === 'try' && run.outcome === 'harmed') return 'Your choice broke. Which switch helps?';
-  if (run.outcome === 'harmed') return 'Broken. Which switch prevents it?';
-  if (!protection) return goal;
-  const isSafe = safeWith.every((id) => run.setting.on.includes(id));
-  if (!isSafe) return 'That helped. Can you still break it?';
-  if (cause === 'try') return 'Your choice holds. Now switch it off.';
-  return cause === 'switch' ? 'Cured. This design holds.' : 'It holds. Now take its protection away.';
+  return verdict?.heading ?? whilePlaying[cause] ?? goal;
 }

@@ -29,8 +29,9 @@ const maxHold: Ms = 400;
 
 const reducedMotion = '(prefers-reduced-motion: reduce)';
 
-/** Where a replay begins. With reduced motion, that is its result. */
-export const replayStartOf = ({ end }: Timeline): Ms => (matchMedia(reducedMotion).matches ? end : 0);
+/** Where a replay begins: at the last sentence before `news`. With reduced motion, it begins at its result. */
+export const replayStartOf = ({ end, sentences }: Timeline, news: Ms = 0): Ms =>
+  matchMedia(reducedMotion).matches ? end : (sentences.findLast(({ at }) => at < Math.min(news, end))?.at ?? 0);
 
 /** A run starts by itself only when this much of it shows. It goes on while any of it does. */
 const mostOfIt = 0.7;

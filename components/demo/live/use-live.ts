@@ -1,6 +1,8 @@
 // The run of a live demo, and what changes it. The first run comes with the page and plays without the engine.
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { LiveControls, LiveDemo, LiveRun, LiveSetting } from '#lib/demo/live/live-demo.ts';
+import { withSwitch } from '#lib/demo/live/setting.ts';
+import type { Flip, RunVerdict } from '#lib/demo/live/verdict.ts';
 import type { Ms } from '#lib/lock/index.ts';
 import { type Clock, replayStartOf, useClock } from './use-clock.ts';
 
@@ -15,10 +17,14 @@ export type Live = {
   readonly cause: LiveCause;
   readonly notice: LiveNotice | null;
   readonly clock: Clock;
-  /** Once an unharmed run is over: the switch that it owes that to. */
-  readonly protection: string | undefined;
+  /** Why the last press was made at another moment. */
+  readonly moved?: string | undefined;
+  /** Once the run is over. A demo with rows has none. */
+  readonly verdict: RunVerdict | undefined;
   notify(notice: LiveNotice): void;
   show(setting: LiveSetting, cause: LiveCause): void;
+  /** Moves a switch, and replays the same presses. */
+  toggle(id: string): void;
   /** Opens or closes a row. The clock stays where it is. */
   view(on: readonly string[]): void;
   /** A finger is on this button. The run of its press is ready before the finger lifts. */
@@ -26,6 +32,8 @@ export type Live = {
   press(id: string): void;
   search(): void;
 };
+
+type Shown = Pick<Live, 'run' | 'cause' | 'moved'> & { readonly flip?: Flip };
 
 /** By then, the last press has been drawn. */
 const warmUpAfter: Ms = 500;
@@ -37,10 +45,10 @@ async function loadEngine(): Promise<Engine> {
   return engine;
 }
 
-export function useLive({ id }: LiveControls, first: LiveRun): Live {
-  const [{ run, cause }, setShown] = useState<Pick<Live, 'run' | 'cause'>>({ run: first, cause: 'opening' });
+export function useLive({ id, rows }: LiveControls, first: LiveRun): Live {
+  const [{ run, cause, moved, flip }, setShown] = useState<Shown>({ run: first, cause: 'opening' });
   const [notice, notify] = useState<LiveNotice | null>(null);
-  const { setting, timeline, outcome } = run;
+  const { setting, timeline } = run;
   const clock = useClock(timeline, (now) => {
     if (setting.presses.length === 0) return now < timeline.length / 3 ? 'slow' : 'steady';
     return cause === 'switch' ? 'fast' : 'steady';
@@ -78,16 +86,16 @@ export function useLive({ id }: LiveControls, first: LiveRun): Live {
     }
   }
 
-  function start(next: LiveRun, why: LiveCause, from?: Ms): void {
-    setShown({ run: next, cause: why });
+  function start(next: LiveRun, why: LiveCause, from?: Ms, more?: Partial<Shown>): void {
+    setShown({ run: next, cause: why, ...more });
     notify(null);
     go(from ?? (next.setting.presses.length > 0 ? replayStartOf(next.timeline) : 0), true);
   }
 
-  const hasHeld = now >= timeline.end && outcome === 'unharmed' && setting.presses.length > 0;
-  const protection = useMemo(
-    () => (hasHeld ? engine?.protectionOf(engine.liveDemoOf(id), setting) : undefined),
-    [hasHeld, id, setting],
+  const hasVerdict = now >= timeline.end && !rows;
+  const verdict = useMemo(
+    () => (hasVerdict ? engine?.verdictOf(engine.liveDemoOf(id), run, cause === 'try' ? cause : flip) : undefined),
+    [hasVerdict, id, run, cause, flip],
   );
 
   return {
@@ -95,9 +103,17 @@ export function useLive({ id }: LiveControls, first: LiveRun): Live {
     cause,
     notice,
     clock,
-    protection,
+    moved,
+    verdict,
     notify,
     show: (next, why) => withEngine(({ play }, demo) => start(play(demo, next), why)),
+    toggle: (switched) =>
+      withEngine(({ play }, demo) => {
+        const on = withSwitch(demo, setting.on, switched, !setting.on.includes(switched));
+        const next = play(demo, { ...setting, on });
+        const [fault] = next.setting.presses;
+        start(next, 'switch', fault && replayStartOf(next.timeline, fault.at), { flip: { id: switched, before: run } });
+      }),
     view: (on) =>
       withEngine(({ play }, demo, at) => {
         const next = play(demo, { ...setting, on });
@@ -112,7 +128,7 @@ export function useLive({ id }: LiveControls, first: LiveRun): Live {
     press: (button) =>
       withEngine(({ afterPress }, demo, at) => {
         const next = afterPress(demo, run, button, at);
-        start(next.run, 'press', next.now);
+        start(next.run, 'press', next.now, { moved: next.moved });
       }),
     search: () =>
       withEngine(async ({ withSearchWorker, play }, demo, at, signal) => {

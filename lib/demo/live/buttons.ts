@@ -10,6 +10,7 @@ function rulesOf(button: LiveButton, { servers, failover }: System, maxPauses: n
   }
   const rule = { kind: button.kind, targets: [button.node], atMost: 1 };
   if (button.kind === 'pause') return [{ ...rule, atMost: maxPauses, lasts: [button.wakeBy - button.usualAt] }];
+  if (button.kind === 'clockJump') return [{ ...rule, by: [button.by] }];
   if (button.kind === 'loss') return [{ ...rule, from: button.from, oneWay: 'in' }];
   return button.restartsAfter ? [rule, { ...rule, kind: 'restart' }] : [rule];
 }
@@ -22,8 +23,10 @@ export function withButtons(system: System, buttons: readonly LiveButton[], maxP
 
 export function isMoveOf(button: LiveButton, move: Move, { servers }: System, { pending }: World): boolean {
   if (move.kind === 'fault') {
-    const isAtServer = 'node' in move.fault && servers.includes(move.fault.node);
-    return button.kind === (isAtServer ? 'failover' : move.fault.kind);
+    const { fault } = move;
+    if (!('node' in fault)) return button.kind === fault.kind;
+    if (button.kind === 'failover') return servers.includes(fault.node);
+    return button.kind === fault.kind && button.node === fault.node;
   }
   if (button.kind !== 'start') return false;
   const taken = pending.find(({ id }) => id === move.id);

@@ -5,8 +5,11 @@ import type { TimedSentence, Timeline } from '#lib/story/clock/timeline.ts';
 export type LiveSwitch = {
   readonly id: string;
   readonly name: string;
-  /** A switch that must be on with it. */
+  /** The fault that it cures: 'a crash'. */
+  readonly isFor?: string;
+  /** A switch that must be on with it, and one that must be off. */
   readonly needs?: string;
+  readonly excludes?: string;
   /** It shows only after a first try or a link has turned it on. With `alone`, it goes with no other switch. */
   readonly forTry?: true | 'alone';
 };
@@ -16,6 +19,7 @@ export type LiveButton = { readonly id: string; readonly name: string; readonly 
   | /** The run waits for the reader at `wakeBy`, if the node is still frozen. With `lasts`, it wakes by itself. */
   { readonly kind: 'pause'; readonly node: NodeId; readonly wakeBy: Ms; readonly lasts?: Ms }
   | { readonly kind: 'crash'; readonly node: NodeId; readonly restartsAfter?: Ms }
+  | { readonly kind: 'clockJump'; readonly node: NodeId; readonly by: Ms }
   /** Loses the next message that one of `from` sends to the node. */
   | { readonly kind: 'loss'; readonly node: NodeId; readonly from: readonly NodeId[] }
   /** Kills the first lock server. Another takes over, if the lock has one that can. */
@@ -38,13 +42,16 @@ export type LiveControls = {
   readonly goal: string;
   readonly switches: readonly LiveSwitch[];
   readonly buttons: readonly LiveButton[];
-  /** With these switches on, the chapter calls the design safe. */
-  readonly safeWith: readonly string[];
+  /** With these switches on, the chapter calls the design safe. Null if no design is. */
+  readonly safeWith: readonly string[] | null;
   /** Designs that run side by side, under one press. A row is open while its id is among those that are `on`. */
   readonly rows?: readonly LiveRow[] | undefined;
   /** What the comparison of its rows rests on. */
   readonly assumes?: string | undefined;
 };
+
+/** Headings for a harm that a switch can or cannot prevent, and for a switch that makes a design better or safe. */
+export type VerdictWords = Readonly<Record<'broken' | 'incurable' | 'helped' | 'cured', string>>;
 
 export type LiveDemo = LiveControls & {
   /** The least length of its axis. */
@@ -52,6 +59,7 @@ export type LiveDemo = LiveControls & {
   readonly opensWith?: readonly string[];
   /** The harm grows after the first violation, so the run goes on. */
   readonly runsOn?: true;
+  readonly verdicts?: Partial<VerdictWords>;
   design(on: Readonly<Record<string, boolean>>): LiveDesign;
   /** Makes one picture from the runs of its rows. */
   compare?(runs: readonly RowRun[], setting: LiveSetting): Timeline;

@@ -97,8 +97,11 @@ function shownRun(demo: LiveDemo, setting: LiveSetting, run: ToldRun): LiveRun {
 
 const hasStruck = ({ strikes }: PressedRun, press: LivePress): boolean => strikes.some((one) => one.press === press);
 
+/** `moved` says why the press was made at its usual moment instead. */
+type AfterPress = { readonly run: LiveRun; readonly now: Ms; readonly moved?: string };
+
 /** The run after a press at `now`, and the moment from which it plays on. Later presses are forgotten. */
-export function afterPress(demo: LiveDemo, before: LiveRun, id: string, now: Ms): { run: LiveRun; now: Ms } {
+export function afterPress(demo: LiveDemo, before: LiveRun, id: string, now: Ms): AfterPress {
   const { on } = before.setting;
   const button = demo.buttons.find((one) => one.id === id)!;
   const earlier = before.setting.presses.filter(({ at }) => at <= now);
@@ -109,16 +112,16 @@ export function afterPress(demo: LiveDemo, before: LiveRun, id: string, now: Ms)
     const presses = earlier.map((press) => (press === pause ? { ...pause, until } : press));
     return { run: play(demo, { on, presses }), now: until };
   }
-  const press = pressOf(button, now);
-  const setting = { on, presses: [...earlier, press] };
-  const run = now === 0 || isOver || earlier.length >= maxPressesOf(demo) ? null : play(demo, setting);
-  if (run?.setting.presses.length === setting.presses.length && now <= run.timeline.end) return { run, now };
-  return { run: play(demo, { on, presses: [pressOf(button, button.usualAt)] }), now: button.usualAt };
-}
-
-/** The switch without which the same presses do harm. If either of two would do, it is the safe one. */
-export function protectionOf(demo: LiveDemo, { on, presses }: LiveSetting): string | undefined {
-  const isHarmedWith = (rest: readonly string[]): boolean => runOf(demo, { on: rest, presses }).outcome === 'harmed';
-  const needed = on.findLast((id) => isHarmedWith(withSwitch(demo, on, id, false)));
-  return needed ?? on.findLast((id) => demo.safeWith.includes(id) && isHarmedWith([]));
+  const moved = (why: string): AfterPress => ({
+    run: play(demo, { on, presses: [pressOf(button, button.usualAt)] }),
+    now: button.usualAt,
+    moved: `${why}. ${now === 0 ? 'Skipping to' : 'Restarting at'} ${button.usualAt / 1000} s.`,
+  });
+  if (now === 0) return moved('Nothing had begun');
+  if (isOver) return moved('The run was over');
+  if (earlier.length >= maxPressesOf(demo)) return moved(demo.rows ? 'One fault at a time' : 'Too many faults');
+  const run = play(demo, { on, presses: [...earlier, pressOf(button, now)] });
+  if (run.setting.presses.length > earlier.length && now <= run.timeline.end) return { run, now };
+  if (button.kind !== 'pause' && earlier.some((press) => press.id === id)) return moved('Only once in a run');
+  return moved(pause && button.kind === 'start' && button.node === 'A' ? 'A was frozen' : 'That came too late');
 }

@@ -47,6 +47,8 @@ export function pressedRun({ buttons, runsOn }: LiveDemo, plain: System, presses
       const reply = fault?.kind === 'loss' && world.pending.find(({ id }) => id === fault.id);
       return reply ? { ...due, at: Math.max(world.now.$at, reply.latest.$at - lostBeforeArrival) } : [];
     }
+    // A frozen node starts nothing.
+    if (!fault && due.at < move.window[0].$at) return [];
     if (fault?.kind !== 'pause' || button.kind !== 'pause') return due;
     if (press.at >= button.wakeBy) return [];
     // A pause needs its length in advance, so one that the reader has not ended lasts beyond the end of the run.
@@ -59,7 +61,7 @@ export function pressedRun({ buttons, runsOn }: LiveDemo, plain: System, presses
     else if (move.kind === 'fault') restartAt = never;
     if (button?.kind === 'pause' && press?.until === undefined) waitsAt = endOfMoment(button.wakeBy);
     if (button?.kind !== 'crash') return;
-    waitsAt = never;
+    if (button.node in system.scenario.clients) waitsAt = never;
     restartAt = at + (button.restartsAfter ?? never);
   }
 

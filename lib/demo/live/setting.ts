@@ -9,6 +9,9 @@ export const maxPressesOf = ({ rows }: LiveControls): number => (rows ? 1 : maxP
 export const openRowOf = ({ rows }: LiveControls, on: readonly string[]): LiveRow | undefined =>
   rows?.find(({ id }) => on.includes(id));
 
+export const isSafe = ({ safeWith }: LiveControls, on: readonly string[]): boolean =>
+  safeWith?.every((id) => on.includes(id)) ?? false;
+
 export const pressOf = (button: LiveButton, at: Ms): LivePress =>
   button.kind === 'pause' && button.lasts ? { id: button.id, at, until: at + button.lasts } : { id: button.id, at };
 
@@ -25,16 +28,19 @@ export function withSwitch(controls: LiveControls, on: readonly string[], id: st
   const switched = switches.flatMap((one) => {
     if (one.id === id) return isOn ? id : [];
     if (isOn && one.id === turned?.needs) return one.id;
-    const isExcluded = isOn ? one.forTry === 'alone' || turned?.forTry === 'alone' : one.needs === id;
+    const clashes = one.forTry === 'alone' || turned?.forTry === 'alone' || one.excludes === id;
+    const isExcluded = isOn ? clashes : one.needs === id;
     return on.includes(one.id) && !isExcluded ? one.id : [];
   });
   return row ? [...switched, row.id] : switched;
 }
 
-/** The press that keeps a node frozen at this moment. A crash ends it. */
+/** The press that keeps A frozen at this moment. Its crash ends that. */
 export function pauseAt({ buttons }: LiveControls, presses: readonly LivePress[], now: Ms): LivePress | undefined {
-  const made = (kind: string): readonly LivePress[] =>
-    presses.filter(({ id, at }) => at <= now && buttons.some((one) => one.id === id && one.kind === kind));
+  const made = (kind: 'crash' | 'pause'): readonly LivePress[] =>
+    presses.filter(
+      ({ id, at }) => at <= now && buttons.some((one) => one.id === id && one.kind === kind && one.node === 'A'),
+    );
   return made('crash').length > 0 ? undefined : made('pause').find(({ until }) => until === undefined || now < until);
 }
 

@@ -2,8 +2,9 @@
 import { describe, expect, test } from 'vitest';
 import { demoOfChapter } from '#content/live/index.ts';
 import { mainLessons, chapters as path } from '#content/path.ts';
-import { play, protectionOf } from '#lib/demo/live/play.ts';
+import { play } from '#lib/demo/live/play.ts';
 import { readSetting } from '#lib/demo/live/setting.ts';
+import { protectionOf } from '#lib/demo/live/verdict.ts';
 import { type Lesson, lessonBySlug, passageOf } from './lessons.ts';
 import { shownAt } from './mdx/folds.ts';
 import { attributes, elements, type MdxNode, plainText } from './mdx/mdx.ts';

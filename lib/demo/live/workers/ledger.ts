@@ -16,10 +16,13 @@ export function ledgerAt({ events, trace }: WorkersRun, step: number): Ledger {
     }
   }
   const stops = [...events.crashes, ...events.endings.filter(({ outcome }) => outcome !== 'done')];
-  const failed = workers.filter(
-    (who) =>
-      accesses.some((one) => one.who === who && !one.accepted) ||
-      (stops.some((one) => one.who === who && one.step <= step) && !events.messages.some((one) => isWriteOf(who, one))),
-  );
+  const failed = workers.filter((who) => {
+    // A worker that retries starts afresh with its next lock.
+    const since = events.beliefs.findLast((one) => one.who === who && one.fromStep <= step)?.fromStep ?? 0;
+    const isOfTurn = (one: { who: NodeId; step: number }): boolean =>
+      one.who === who && since <= one.step && one.step <= step;
+    const hasSent = events.messages.some((one) => isWriteOf(who, one) && isOfTurn({ who, step: one.sentIn ?? 0 }));
+    return accesses.some((one) => isOfTurn(one) && !one.accepted) || (stops.some(isOfTurn) && !hasSent);
+  });
   return { writers, kept, failed, harm: trace.violations.find((one) => one.step <= step)?.property };
 }

@@ -1,9 +1,10 @@
 // The sentences under the picture of a live run. Of those at one moment, the last one stays.
-import { type Belief, FOREVER, type Ms, type NodeId, type Pause } from '#lib/lock/index.ts';
-import { grain, shownTime, type TimedSentence, type TimedSpan } from '#lib/story/clock/timeline.ts';
+import { FOREVER, type Ms, type NodeId, type Pause } from '#lib/lock/index.ts';
+import { grain, type TimedSentence, type TimedSpan } from '#lib/story/clock/timeline.ts';
 import { actOf, worldBefore } from '../../acts.ts';
 import { lostReply } from '../marks.ts';
 import { ledgerAt } from './ledger.ts';
+import { holdOf, lockSentences } from './lock-sentences.ts';
 import { firstStepOf } from './statuses.ts';
 import {
   hueOf,
@@ -21,11 +22,10 @@ export function sentencesOf(scene: WorkersScene, run: WorkersRun, spans: readonl
   const cast = workers.filter((who) => who in scene.system.scenario.clients);
   return [
     ...lockSentences(scene, run),
-    ...releaseSentences(scene, run),
-    ...serverSentences(scene, run),
     ...cast.flatMap((who) => workerSentences(scene, run, who, spans)),
     ...messageSentences(scene, run),
     ...accessSentences(scene, run),
+    ...(scene.marks?.(run).sentences ?? []),
   ];
 }
 
@@ -39,74 +39,6 @@ export function endingOf({ says }: WorkersScene, run: WorkersRun): string {
   return latePauses.length === run.strikes.length
     ? 'A had already sent its write. Freeze it sooner.'
     : says.noHarm(ledger, run);
-}
-
-function lockSentences(scene: WorkersScene, run: WorkersRun): TimedSentence[] {
-  const { beliefs, leases } = run.events;
-  if (scene.locks.every(({ key }) => key === undefined))
-    return beliefs.flatMap((one) => holderSentences(scene, run, one));
-  // A deadlock is told as it stands, without the grant that its abort makes possible.
-  const told = leases.filter(({ from }) => run.outcome !== 'harmed' || from < shownTime(run.end));
-  return scene.locks.flatMap(({ name, key }) =>
-    told
-      .filter((one) => one.key === key)
-      .map(({ who, from }) => ({ at: from, tone: hueOf(who), text: `${who} locks ${name}’s row.` })),
-  );
-}
-
-function holderSentences(scene: WorkersScene, run: WorkersRun, { who, from, fence }: Belief): TimedSentence[] {
-  const { leases, crashes } = run.events;
-  const tone = hueOf(who);
-  const own = leases.findLast((lease) => lease.who === who);
-  const before = leases.findLast((lease) => lease.who !== who && lease.from < from);
-  const token = tokenWords(scene, run, fence);
-  const [first, renewal] = leases.find((lease) => lease.who === who)?.terms ?? [];
-  const prize = token ? `the lock and ${token}` : 'the lock';
-  const lasts = first && first.until < FOREVER ? ` for ${Math.round(first.lasts / 1000)} s` : ' with no time limit';
-  let text = `${who} takes the lock${lasts}${token && `, and gets ${token}`}.`;
-  if (before?.ended === 'expired') text = `${before.who}’s lock has expired, so ${who} gets ${prize}.`;
-  else if (before?.ended === 'forgotten') text = `The replica knows of no holder, so ${who} gets ${prize} too.`;
-  else if (before) text = `${before.who} unlocks, and ${who} gets ${prize}.`;
-  const sentences = [{ at: from, tone, text: scene.says.lock?.(who, { isFirst: !before, token }) ?? text }];
-  const isOfFailover = [...crashes, ...run.events.failovers].some(({ step }) => step === renewal?.step);
-  if (renewal && !before && !isOfFailover) {
-    sentences.push({ at: renewal.at, tone, text: `${who}’s heartbeat renews its lock.` });
-  }
-  if (own?.ended === 'expired') sentences.push({ at: own.until, tone, text: `${who}’s lock expires.` });
-  return sentences;
-}
-
-function releaseSentences({ locks }: WorkersScene, { events: { leases, failures } }: WorkersRun): TimedSentence[] {
-  if (locks.length !== 1) return [];
-  return leases.flatMap(({ who: holder, from, until, ended }) => {
-    const who = otherThan(holder);
-    const refusal = failures.find((one) => one.who === who && one.op === 'release' && from < one.at && one.at < until);
-    const text = `${who} tries to unlock, but the lock is ${holder}’s now, so it stays.`;
-    return refusal && ended !== 'deleted by another' ? { at: refusal.at, text, tone: hueOf(who) } : [];
-  });
-}
-
-function serverSentences(scene: WorkersScene, { events }: WorkersRun): TimedSentence[] {
-  const { servers, failover } = scene.system;
-  const [primary = ''] = servers;
-  const successor = failover[primary];
-  const diesAt = [...events.failovers, ...events.crashes].find(({ who }) => who === primary)?.at ?? FOREVER;
-  const say = (text: string, at: Ms = diesAt): TimedSentence => ({ at, text, tone: null });
-  if (successor === undefined) return [say('One server dies. The other two are still a majority.')];
-  if (successor === primary) return [say(`${primary} elects a new leader. A majority has stored every grant.`)];
-  const lag = scene.delayOf({ from: primary, to: successor, name: 'copy' }) ?? 0;
-  const grants = events.leases.filter(({ server }) => server === primary);
-  const lost = grants.find(({ from, ended }) => ended === 'forgotten' && diesAt < from + lag);
-  return [
-    ...grants
-      .filter(({ from, until }) => from + lag <= until)
-      .map(({ who, from }) => say(`Only now does the replica have a copy of ${who}’s lock.`, from + lag)),
-    say(
-      lost
-        ? `The primary dies before the replica has a copy of ${lost.who}’s lock.`
-        : 'The primary dies, and the replica takes over.',
-    ),
-  ];
 }
 
 export const isSavingAt = ({ delayOf }: WorkersScene, { events }: WorkersRun, who: NodeId, at: Ms): boolean =>
@@ -124,15 +56,17 @@ function workerSentences(
   const from = trace.steps[firstStepOf(run, who)]?.at.$at;
   if (from === undefined) return [];
   const crash = events.crashes.find((one) => one.who === who);
-  const ending = events.endings.find((one) => one.who === who);
-  const to = (crash ?? ending)?.at ?? FOREVER;
+  const to = (crash ?? events.endings.findLast((one) => one.who === who && one.outcome === 'done'))?.at ?? FOREVER;
   const say = (at: Ms, text: string | undefined): TimedSentence[] => (text ? [{ at, text, tone: hueOf(who) }] : []);
   const waits = spans.filter((span) => span.lane === who && span.kind === 'waiting' && span.from >= grain);
-  const isSaving = isSavingAt(scene, run, who, to);
-  const stop = isSaving
-    ? 'sends its write, and only then learns that its lock is gone'
-    : 'learns that its lock is gone, and stops';
-  const afterCrash = isSaving ? `, ${tooLate}` : leaseAt(run, who, to) ? ', but the lock stays taken' : '';
+  const hold = holdOf(scene);
+  const losses = events.endings.filter((one) => one.who === who && one.outcome === 'lost');
+  const stopWords = (at: Ms): string =>
+    isSavingAt(scene, run, who, at)
+      ? `${who} sends its write, and only then learns that its ${hold} is gone.`
+      : `${who} learns that its ${hold} is gone, and stops.`;
+  const staysTaken = hold !== 'transaction' && leaseAt(run, who, to) ? ', but the lock stays taken' : '';
+  const afterCrash = isSavingAt(scene, run, who, to) ? `, ${tooLate}` : staysTaken;
   return [
     ...say(from, scene.says.start?.(who)),
     ...waits.flatMap((wait) => say(wait.from, `${who} waits for ${otherThan(who)}’s lock.`)),
@@ -143,7 +77,7 @@ function workerSentences(
         ...(pause.until <= to ? say(pause.until, wakeWords(run, pause)) : []),
       ]),
     ...say(to, crash && `${who} crashes${afterCrash}.`),
-    ...say(to, ending?.outcome === 'lost' ? `${who} ${stop}.` : undefined),
+    ...losses.flatMap(({ at }) => say(at, stopWords(at))),
     ...checkSentences(scene, run, who),
   ];
 }
@@ -153,15 +87,17 @@ const leaseAt = ({ events }: WorkersRun, who: NodeId, at: Ms) =>
 
 function freezeWords(scene: WorkersScene, run: WorkersRun, { who, from }: Pause): string {
   if (isSavingAt(scene, run, who, from)) return `${who} freezes, ${tooLate}.`;
+  if (holdOf(scene) === 'transaction') return `${who} freezes, and leaves its transaction idle.`;
   const drains = (leaseAt(run, who, from)?.terms[0]?.until ?? FOREVER) < FOREVER;
-  if (!drains) return `${who} freezes.`;
   const renews = scene.system.scenario.clients[who]?.lines.some((line) => 'renew' in line.run);
-  return `${who} freezes, ${renews ? 'and its heartbeat freezes with it' : 'but its lock keeps draining'}.`;
+  if (renews && leaseAt(run, who, from)) return `${who} freezes, and its heartbeat freezes with it.`;
+  return `${who} freezes${drains ? ', but its lock keeps draining' : ''}.`;
 }
 
 function wakeWords(run: WorkersRun, { who, until }: Pause): string {
   if (run.events.leases.length === 0) return `${who} wakes up and goes on.`;
-  return `${who} wakes up ${leaseAt(run, who, until) ? 'while the lock is still its own' : 'without the lock, and goes on'}.`;
+  const held = run.events.leases.filter((one) => one.who === who && one.from <= until && until < one.until);
+  return `${who} wakes up ${held.some(({ of }) => held.length >= of) ? 'while the lock is still its own' : 'without the lock, and goes on'}.`;
 }
 
 function checkSentences(
@@ -187,7 +123,7 @@ function messageSentences(scene: WorkersScene, { events }: WorkersRun): TimedSen
     if (tone === null) return lostAt ? (lostReply(to, lostAt).sentences ?? []) : [];
     const sentences: TimedSentence[] = [];
     const before = slow.find((one) => one.from === from && one.sentAt < sentAt);
-    if (before) {
+    if (before && slow.some((one) => one.to === from && one.lostAt)) {
       const text = `After ${Math.round((sentAt - before.sentAt) / 1000)} s without a reply, ${from} sends it again.`;
       sentences.push({ at: sentAt, text, tone });
     }

@@ -12,7 +12,7 @@ export function workersDesign(scene: WorkersScene): LiveDesign {
     system: withDelays(scene.system, scene.delayOf),
     code: scene.code.map(([text]) => text),
     tell: (run) => {
-      const marks = merged([pictureOf(scene, run)]);
+      const marks = merged([pictureOf(scene, run), scene.marks?.(run) ?? {}]);
       return {
         ...marks,
         sentences: sentencesOf(scene, run, marks.spans),

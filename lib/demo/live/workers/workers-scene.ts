@@ -12,6 +12,7 @@ import type {
   TimeWindow,
 } from '#lib/lock/index.ts';
 import type { PressedRun, Stake } from '../live-demo.ts';
+import type { LiveMarks } from '../marks.ts';
 
 /** A line as the reader sees it, and what it runs. A number is work of that length. */
 export type CodeLine = readonly [text: string, ...runs: (Instruction | Ms | 'ifFree' | 'stillMine')[]];
@@ -48,11 +49,17 @@ export type WorkersScene = {
     /** What a worker takes from a read. */
     hand?(who: NodeId, ledger: Ledger): string | undefined;
   };
+  /** What only this scene draws and says. */
+  marks?(run: WorkersRun): LiveMarks;
   stake(ledger: Ledger): Stake;
   /** `ledger` includes the access. */
   readonly says: {
     start?(who: NodeId): string | undefined;
-    lock?(who: NodeId, lease: { readonly isFirst: boolean; readonly token: string }): string;
+    lock?(
+      who: NodeId,
+      lease: { readonly isFirst: boolean; readonly token: string },
+      run: WorkersRun,
+    ): string | undefined;
     read?(who: NodeId, ledger: Ledger, token: string): string;
     write(who: NodeId, ledger: Ledger): string;
     /** Without a token to compare. */

@@ -1,0 +1,149 @@
+// Chapter 6: the buttons are Kleppmann's cases against Redlock, and the switches are antirez's answers. The resource is
+// an inbox, which checks nothing: according to antirez, that is where a lock is needed most.
+import type { LiveDemo } from '#lib/demo/live/live-demo.ts';
+import type { LiveMarks } from '#lib/demo/live/marks.ts';
+import { workersDesign } from '#lib/demo/live/workers/workers-design.ts';
+import type { CodeLine, WorkersRun } from '#lib/demo/live/workers/workers-scene.ts';
+import { type DelayOf, FOREVER, type Lease, type Ms } from '#lib/lock/index.ts';
+import { debateSystem, faultyServer, ttl, unreachable } from './debate-system.ts';
+import { inbox } from './invoices.ts';
+import { acquire, freeze, read, redlockServers, release, slowWrites, write } from './parts.ts';
+
+type Switches = Readonly<Record<string, boolean>>;
+
+const repliesTake: Ms = 4000;
+
+/** Each server is a little further away than the one before, which leaves the search fewer orders to try. */
+const delayOf: DelayOf = (message) => {
+  const { to, name } = message;
+  if (to === 'A' && name === 'OK') return repliesTake;
+  return to.startsWith('redis') ? Number(to.at(-1)) : slowWrites(message);
+};
+
+const keyOfA = ({ events }: WorkersRun, server: string): Lease | undefined =>
+  events.leases.find((lease) => lease.who === 'A' && lease.server === server);
+
+/** No fault touches server 1, so its key lasts for as long as A's lock should. */
+const isTurnOfA = (run: WorkersRun, at: Ms = FOREVER): boolean => at < (keyOfA(run, 'redis1')?.until ?? 0);
+
+const grantOf = ({ events }: WorkersRun, worker: string): Ms | undefined =>
+  events.beliefs.find(({ who }) => who === worker)?.from;
+
+const gaveUpAt = ({ events }: WorkersRun): Ms | undefined => events.failures.find(({ op }) => op === 'acquire')?.at;
+
+function marksOf(run: WorkersRun, { monotonic, delay }: Switches): LiveMarks {
+  const { clocks, crashes, leases, pauses } = run.events;
+  const say = (at: Ms | null | undefined, text: string, tone: number | null = null) => ({
+    at: at ?? FOREVER,
+    text,
+    tone,
+  });
+  const absent = (lane: string, from: Ms, to: Ms, labels: string[]) =>
+    ({ kind: 'waiting', lane, hue: null, from, to, labels }) as const;
+  const loses = (step: number | undefined, verb: string): string => {
+    const lost = leases.find(({ untilStep }) => untilStep === step);
+    return lost ? `, and ${verb} ${lost.who}’s key` : '';
+  };
+  const [jump] = clocks;
+  const [crash] = crashes;
+  const backAt = crash?.restartedAt ?? FOREVER;
+  const afterJump = monotonic ? ', but its keys expire by a monotonic clock' : loses(jump?.step, 'expires');
+  const isFrozenEarly = pauses.some(({ from }) => from < repliesTake / 2);
+  return {
+    spans: [
+      ...unreachable.map((lane) =>
+        absent(lane, 0, grantOf(run, 'B') ?? FOREVER, ['A cannot reach it', 'cut off from A', 'cut off']),
+      ),
+      ...(delay ? [absent(faultyServer, backAt, backAt + ttl, ['stays out for 30 s', 'stays out'])] : []),
+    ],
+    sentences: [
+      say(0, 'A asks all five servers, but cannot reach 4 and 5. B can reach them all.', 0),
+      say(isFrozenEarly ? null : repliesTake / 2, 'Servers 1 to 3 said yes. Their replies are on the way.'),
+      say(jump?.at, `Server 3’s clock jumps ahead${afterJump}.`),
+      say(crash?.at, `Server 3 crashes${loses(crash?.step, 'forgets')}.`),
+      say(backAt, `Server 3 restarts empty, ${delay ? 'but stays out for a whole TTL' : 'and votes again at once'}.`),
+      say(gaveUpAt(run), 'A wakes up and checks the time. Its keys have expired, so it gives up.', 0),
+    ],
+  };
+}
+
+function grantWords(who: string, run: WorkersRun, { check }: Switches): string | undefined {
+  if (who === 'A')
+    return `A counts three of five, a majority. It ${check ? 'checks the time, and has some left' : 'does not check the time'}.`;
+  return isTurnOfA(run, grantOf(run, who)) ? 'B gets servers 3, 4 and 5, which are a majority too.' : undefined;
+}
+
+function harmWords(run: WorkersRun): string {
+  if (isTurnOfA(run, grantOf(run, 'B'))) {
+    const fault = keyOfA(run, faultyServer)?.ended === 'forgotten' ? 'empty restart' : 'clock jump';
+    return `Kleppmann’s case: one ${fault} makes two majorities, and two invoices.`;
+  }
+  return isTurnOfA(run, grantOf(run, 'A'))
+    ? 'Both sides agree: a freeze can outlast any expiring lock. Ann gets two invoices.'
+    : 'Kleppmann’s case: A trusted replies that were too old. Ann gets two invoices.';
+}
+
+function noHarmWords(run: WorkersRun, { monotonic, delay }: Switches): string {
+  const { clocks, crashes, pauses } = run.events;
+  if (gaveUpAt(run)) return 'Antirez’s time check catches this freeze. Now freeze A after that check.';
+  if (pauses.length > 0) return 'No harm this time. Freeze A after its read, until B has read too.';
+  if (delay && isTurnOfA(run, crashes[0]?.at) && !isTurnOfA(run, grantOf(run, 'B')))
+    return 'Antirez’s answer: server 3 stays out until A’s lock is over. Now freeze A.';
+  if (monotonic && isTurnOfA(run, clocks[0]?.at) && crashes.length === 0)
+    return 'Antirez’s answer: a monotonic clock never jumps. But Redis expiry lacks one.';
+  return 'No harm this time, because B read after A had sent. Strike sooner.';
+}
+
+export const debate: LiveDemo = {
+  id: 'redlock-debate',
+  goal: 'Is Redlock safe? Try Kleppmann’s cases.',
+  length: 58_000,
+  switches: [
+    { id: 'monotonic', name: 'Monotonic clock', isFor: 'a clock jump' },
+    { id: 'delay', name: 'Delayed restart', isFor: 'a restart' },
+    { id: 'check', name: 'Time check', isFor: 'early freezes' },
+  ],
+  // The check has always been a step of Redlock.
+  opensWith: ['check'],
+  buttons: [
+    { id: 'jump', name: 'Jump a clock', kind: 'clockJump', node: faultyServer, by: 2 * ttl, usualAt: 11_000 },
+    {
+      id: 'restart',
+      name: 'Restart a server',
+      kind: 'crash',
+      node: faultyServer,
+      restartsAfter: 2000,
+      usualAt: 11_000,
+    },
+    freeze(8000, 40_000),
+  ],
+  safeWith: null,
+  verdicts: {
+    broken: 'Redlock broke. What is antirez’s answer?',
+    helped: 'That helped. Which case still breaks it?',
+  },
+  design(on) {
+    const settings = [...(on.monotonic ? ['*monotonic*'] : []), ...(on.delay ? ['*delay*'] : [])];
+    const code: CodeLine[] = [
+      [`fiveServers(${settings.join(', ')})`],
+      [`if (votes >= 3${on.check ? ' *&& took < 30*' : ''})`, acquire(ttl)],
+      ['  if (!isSent()) send()', 2000, read, 'ifFree', 13_000, write],
+      ['unlock()', 1000, release],
+    ];
+    return workersDesign({
+      ...inbox,
+      code,
+      system: debateSystem(code, on),
+      delayOf,
+      locks: redlockServers(5),
+      marks: (run) => marksOf(run, on),
+      says: {
+        ...inbox.says,
+        lock: (who, _, run) => grantWords(who, run, on),
+        harm: (_, run) => harmWords(run),
+        calm: 'One majority at a time, and one invoice. Now jump a clock.',
+        noHarm: (_, run) => noHarmWords(run, on),
+      },
+    });
+  },
+};
