@@ -62,7 +62,7 @@ function marksOf(run: WorkersRun, { monotonic, delay }: Switches): LiveMarks {
       say(jump?.at, `Server 3’s clock jumps ahead${afterJump}.`),
       say(crash?.at, `Server 3 crashes${loses(crash?.step, 'forgets')}.`),
       say(backAt, `Server 3 restarts empty, ${delay ? 'but stays out for a whole TTL' : 'and votes again at once'}.`),
-      say(gaveUpAt(run), 'A wakes up and checks the time. Its keys have expired, so it gives up.', 0),
+      say(gaveUpAt(run), 'A counts a majority, but checks the time. Its 30 s are over, so it gives up.', 0),
     ],
   };
 }
@@ -90,14 +90,14 @@ function noHarmWords(run: WorkersRun, { monotonic, delay }: Switches): string {
   if (delay && isTurnOfA(run, crashes[0]?.at) && !isTurnOfA(run, grantOf(run, 'B')))
     return 'Antirez’s answer: server 3 stays out until A’s lock is over. Now freeze A.';
   if (monotonic && isTurnOfA(run, clocks[0]?.at) && crashes.length === 0)
-    return 'Antirez’s answer: a monotonic clock never jumps. But Redis expiry lacks one.';
+    return 'Antirez’s answer: avoid jumps. But real Redis still expires by the wall clock.';
   return 'No harm this time, because B read after A had sent. Strike sooner.';
 }
 
 export const debate: LiveDemo = {
   id: 'redlock-debate',
   goal: 'Is Redlock safe? Try Kleppmann’s cases.',
-  length: 58_000,
+  length: 59_000,
   switches: [
     { id: 'monotonic', name: 'Monotonic clock', isFor: 'a clock jump' },
     { id: 'delay', name: 'Delayed restart', isFor: 'a restart' },

@@ -5,12 +5,14 @@ import { describe, expect, test } from 'vitest';
 import { mainLessons } from '#content/path.ts';
 import { afterPress, designOf, play, runOf } from '#lib/demo/live/play.ts';
 import { searchLive } from '#lib/demo/live/search.ts';
-import { queryOf, readSetting } from '#lib/demo/live/setting.ts';
+import { isSafe, queryOf, readSetting, withSwitch } from '#lib/demo/live/setting.ts';
 import { traceOf } from '#lib/lock/index.ts';
 import { framesOf } from '#lib/story/clock/frame.ts';
 import { frameSizes } from '#lib/story/clock/grid.ts';
+import { nextTick } from '#lib/story/clock/pace.ts';
 import { shownTime } from '#lib/story/clock/timeline.ts';
 import { layoutFaults } from '#lib/story/story.fixture.ts';
+import { expectTrueHeading } from './headings.fixture.ts';
 import { demoOfChapter, liveDemos } from './index.ts';
 import { designsOf } from './live.fixture.ts';
 
@@ -23,6 +25,8 @@ const harmWords = {
   fencing: /€\d+ is gone/,
   'nightly-job': /two invoices/,
   'leader-election': /€8,000/,
+  'redlock-debate': /two invoices/,
+  'long-ttl': /outage|rendered twice/,
   sagas: /for nothing|stays reserved/,
   scale: /time out/,
   'token-twice': /€\d+ is gone/,
@@ -31,24 +35,50 @@ const harmWords = {
 /** Two lines on a phone. */
 const maxLetters = 80;
 
-/** `wait` is the share of the rest of the run that passes before the press. */
-const taps = fc.array(fc.record({ button: fc.nat(5), wait: fc.noBias(fc.nat(110)) }), { minLength: 1, maxLength: 5 });
+/** `wait` is the share of the rest of the run that passes before the press. `flips` are switches after it. */
+const taps = fc.array(
+  fc.record({ button: fc.nat(5), wait: fc.noBias(fc.nat(110)), flips: fc.array(fc.nat(11), { maxLength: 2 }) }),
+  { minLength: 1, maxLength: 5 },
+);
 
 function tapped(demo, on, some) {
   let shown = { run: play(demo, { on, presses: [] }), now: 0 };
-  for (const { button, wait } of some) {
+  for (const { button, wait, flips } of some) {
     const { timeline } = shown.run;
     const now = shownTime(shown.now + (timeline.end - shown.now) * Math.min(1, wait / 100));
-    const { id, usualAt } = demo.buttons[button % demo.buttons.length];
+    const { id } = demo.buttons[button % demo.buttons.length];
     shown = afterPress(demo, shown.run, id, now);
     const saidBefore = ({ sentences }) => sentences.filter(({ at }) => at < now);
-    if (shown.now !== usualAt) expect(saidBefore(shown.run.timeline), 'the past stays').toEqual(saidBefore(timeline));
+    if (!shown.moved) expect(saidBefore(shown.run.timeline), 'the past stays').toEqual(saidBefore(timeline));
     expect(
       shown.run.setting.presses.map((press) => press.id),
       'no button is dead',
     ).toContain(id);
+    if (!shown.moved) expect(Math.abs(shown.now - now), 'no press moves without a word').toBeLessThan(500);
+    for (const flip of flips) {
+      const { id: switched } = demo.switches[flip % demo.switches.length];
+      const { run: before } = shown;
+      const { on: were, presses } = before.setting;
+      const run = play(demo, { on: withSwitch(demo, were, switched, !were.includes(switched)), presses });
+      expectTrueHeading(demo, run, { id: switched, before });
+      shown = { run, now: Math.min(shown.now, run.timeline.end) };
+    }
   }
   return shown.run;
+}
+
+/** The sentences that leave before a reader of 200 words a minute is done. The ending replaces those of its moment. */
+function hurriedIn(timeline, pace) {
+  const shownFor = new Map();
+  for (let now = 0; now < timeline.end; ) {
+    const said = timeline.sentences.findLast(({ at }) => at <= now);
+    const tick = nextTick(timeline, now, pace);
+    shownFor.set(said, (shownFor.get(said) ?? 0) + tick.after);
+    now = tick.at;
+  }
+  return timeline.sentences.filter(
+    (one) => one.at < timeline.end && (shownFor.get(one) ?? 0) < (one.text.split(' ').length * 60_000) / 200,
+  );
 }
 
 function expectAgreement(demo, run) {
@@ -80,12 +110,20 @@ function expectAgreement(demo, run) {
   ).toEqual([]);
   const isOdd = ({ text }) => text.length > maxLetters || !/^\S.*\.$/.test(text) || /undefined|NaN/.test(text);
   expect(timeline.sentences.filter(isOdd), address).toEqual([]);
-  if (demo.safeWith.every((id) => setting.on.includes(id))) expect(harms, address).toEqual([]);
+  expect(
+    ['slow', 'steady', 'fast'].flatMap((pace) => hurriedIn(timeline, pace)),
+    address,
+  ).toEqual([]);
+  if (demo.id === 'fencing' && outcome === 'unharmed' && !address.includes('crash'))
+    expect(statuses.at(-1).stake.rows.at(-1).value, address).toBe('€170');
+  expectTrueHeading(demo, run);
+  if (isSafe(demo, setting.on)) expect(harms, address).toEqual([]);
 }
 
-test('each chapter has a live demo, and each is one of those tested here', () => {
-  const designs = mainLessons.map((slug) => demoOfChapter(slug).design);
-  expect([...new Set(designs)]).toEqual(liveDemos.map(({ design }) => design));
+test('each chapter has a live demo of its own', () => {
+  const demos = mainLessons.map(demoOfChapter);
+  expect(new Set(demos.map(({ design }) => design)).size).toBe(mainLessons.length);
+  expect(liveDemos).toEqual(expect.arrayContaining(demos));
 });
 
 describe.each(liveDemos)('$id', (demo) => {
@@ -101,7 +139,7 @@ describe.each(liveDemos)('$id', (demo) => {
     }
   });
 
-  test('after any presses and under every design, sentence, picture and stake agree with the engine', () => {
+  test('after any presses and switches, heading, sentence, picture and stake agree with the engine', () => {
     const outcomes = new Set();
     const property = fc.property(fc.constantFrom(...designs), taps, (first, some) => {
       const { presses } = tapped(demo, first, some).setting;
@@ -117,7 +155,7 @@ describe.each(liveDemos)('$id', (demo) => {
   test('the search breaks every design except the safe ones', () => {
     for (const on of designs) {
       const { kind, presses } = searchLive(demo, on);
-      expect(kind, on.join()).toBe(demo.safeWith.every((id) => on.includes(id)) ? 'holds' : 'violated');
+      expect(kind, on.join()).toBe(isSafe(demo, on) ? 'holds' : 'violated');
       if (presses) expectAgreement(demo, play(demo, { on, presses }));
     }
   });

@@ -44,7 +44,7 @@ function blockMarks(run: WorkersRun): LiveMarks {
 
 export const longTtlDemo: LiveDemo = {
   id: 'long-ttl',
-  goal: 'Which TTL survives slow work and a crash?',
+  goal: 'Can you find a TTL for both faults?',
   length: 147_000,
   switches: [
     { id: 'long', name: 'Long TTL', isFor: 'slow work', excludes: 'heartbeat' },

@@ -1,7 +1,7 @@
 // Pinned runs of the live demos, and their addresses.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { afterPress, play, protectionOf } from '#lib/demo/live/play.ts';
+import { afterPress, play } from '#lib/demo/live/play.ts';
 import { readSetting, withSwitch } from '#lib/demo/live/setting.ts';
 import { framesOf } from '#lib/story/clock/frame.ts';
 import { frameSizes } from '#lib/story/clock/grid.ts';
@@ -15,9 +15,21 @@ const fencing = liveDemoOf('fencing');
 test.each([
   ['fencing', '', 'freeze@8-62', '€120', 'A saves its €120 over B’s €150. The payment of €50 is gone.'],
   ['fencing', '', 'freeze@8-35', '€150', 'B saves its €150 over A’s €120. The payment of €20 is gone.'],
-  ['fencing', 'token', 'freeze@8-35', '€150', 'refused A’s old token'],
+  ['fencing', 'token', 'freeze@8-35', '€170', 'refused A’s old token'],
+  ['fencing', 'heartbeat,token', 'freeze@8-62', '€170', 'A retried'],
+  ['fencing', 'token', 'slow@8', '€170', 'A retried'],
+  ['fencing', 'heartbeat', 'slow@8', '€170', 'A kept its lock'],
+  ['seat-14a', 'lock,condition', 'freeze@4-21', '€180', 'the second sale is refused'],
+  ['redlock-debate', 'check', 'jump@11', '€180', 'one clock jump'],
+  ['redlock-debate', 'monotonic', 'jump@5,restart@11', '€180', 'one empty restart'],
+  ['redlock-debate', '', 'freeze@2-40', '€180', 'replies that were too old'],
+  ['redlock-debate', 'check', 'freeze@2-40', '€90', 'time check catches'],
+  ['redlock-debate', 'monotonic,delay,check', 'freeze@8-40', '€180', 'Both sides agree'],
+  ['long-ttl', '', 'slow@5', '€4', 'rendered twice'],
+  ['long-ttl', 'long', 'crash@5', '120 s', 'blocks B for 115 s'],
+  ['long-ttl', 'heartbeat', 'crash@5', '€2', 'for only 25 s'],
   ['fencing', 'heartbeat', 'freeze@12-35', '€170', 'No harm this time.'],
-  ['fencing', 'check', 'freeze@8-62', '€150', 'A noticed in time.'],
+  ['fencing', 'check', 'freeze@8-62', '€170', 'A noticed in time'],
   ['sql', 'lock', 'start@3', '€100', 'The database aborts B.'],
   ['sql', 'lock', 'start@7', '€50', 'only after A’s commit'],
   ['redis', 'expiry,owner', 'freeze@8-28', 'yes', 'may delete only its own'],
@@ -58,15 +70,9 @@ test('a run with a frozen worker waits for the reader, and the same button wakes
   expect(afterPress(fencing, frozen, 'freeze', 62_000).run).toEqual(runOf('fencing', '', 'freeze@8-62'));
 });
 
-test('a press after A has finished goes back into its work', () => {
-  expect(afterPress(fencing, runOf('fencing', '', ''), 'crash', 30_000)).toEqual({
-    run: runOf('fencing', '', 'crash@8'),
-    now: 8000,
-  });
-});
-
-test('a press before the run has begun comes in the middle of the work', () => {
-  expect(afterPress(fencing, runOf('fencing', '', ''), 'freeze', 0).now).toBe(8000);
+test('a press that shares its moment with a sentence goes on from its own', () => {
+  const { run, now } = afterPress(fencing, runOf('fencing', '', ''), 'freeze', 2000);
+  expect(run.timeline.sentences.find(({ at }) => at === now).text).toContain('A freezes');
 });
 
 test('a failover names the grant that it loses, and a repeated token shows twice', () => {
@@ -77,9 +83,30 @@ test('a failover names the grant that it loses, and a repeated token shows twice
   ).toHaveLength(2);
 });
 
-test('of two switches that would each do, the safe one is the protection', () => {
-  expect(protectionOf(liveDemoOf('nightly-job'), runOf('nightly-job', 'redlock,row', 'kill@6').setting)).toBe('row');
-  expect(protectionOf(fencing, runOf('fencing', 'token', 'crash@6').setting)).toBeUndefined();
+test.each([
+  ['seat-14a', 'lock', 'send@5.2', 'unharmed', 10.3, '€180'],
+  ['seat-14a', 'lock', 'freeze@0.1-17.9', 'harmed', 25, '€360'],
+  ['sql', 'lock,order', 'start@7.4', 'unharmed', 20, '€50'],
+  ['sql', 'lock', 'start@5', 'harmed', 12.1, '€100'],
+  ['idempotency', 'lock,key', 'drop@3.2', 'unharmed', 19, '€60'],
+  ['idempotency', 'lock', 'drop@6.5', 'harmed', 15, '€120'],
+  ['redis', 'expiry', 'freeze@0-6.8', 'unharmed', 28, 'yes'],
+  ['redis', 'owner', 'freeze@7.1-33.7,crash@12', 'harmed', 70, 'stuck'],
+  ['fencing', 'heartbeat,check', 'crash@3.3', 'unharmed', 49.7, '€150'],
+  ['fencing', 'heartbeat', 'freeze@13.7-47.7', 'harmed', 58.2, '€150'],
+  ['nightly-job', 'redlock,row', 'freeze@7.9-26.1', 'unharmed', 32, '€90'],
+  ['nightly-job', 'redlock', 'freeze@10.1-36.9,kill@12.7', 'harmed', 48, '€180'],
+  ['leader-election', 'long,epoch', 'freeze@9.2-45.6', 'unharmed', 54, '€4,000'],
+  ['leader-election', 'long', 'freeze@0.6-7.9,freeze@10.1-44.4', 'harmed', 52.5, '€8,000'],
+  ['sagas', 'undo,saved', 'fail@13.7', 'unharmed', 12, '€600'],
+  ['sagas', 'saved', 'fail@2', 'harmed', 12, '€600'],
+  ['scale', 'lock', 'rush@0.4,crowd@6.3', 'harmed', 5, 'down'],
+  ['scale', 'room', 'rush@5.4,crowd@1.9', 'unharmed', 13, 'up'],
+  ['token-twice', 'etcd', 'freeze@18-40.3', 'unharmed', 59.5, '€170'],
+  ['token-twice', 'token', 'freeze@11.4-34.3,kill@8', 'harmed', 36.3, '€120'],
+])('the released link to %s with “%s” and %s still ends %s, at %d s and %s', (id, on, presses, ...ending) => {
+  const { outcome, timeline, statuses } = runOf(id, on, presses);
+  expect([outcome, timeline.end / 1000, statuses.at(-1).stake.rows.at(-1).value]).toEqual(ending);
 });
 
 test('the home page sells 47 tickets, then one, two and one', () => {

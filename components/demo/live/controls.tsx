@@ -46,12 +46,15 @@ export function Presses({ controls, live }: PartProps): ReactNode {
   const isOver = clock.now >= run.timeline.end && run.outcome !== 'waiting';
   const pause = isOver ? undefined : pauseAt(controls, run.setting.presses, clock.now);
   const next = run.setting.presses.length === 0 ? controls.buttons[0]?.id : pause?.until === undefined && pause?.id;
+  // Rows take one fault at a time, so their buttons are a choice.
+  const chosen = controls.rows && run.setting.presses[0]?.id;
   return (
     <div className="flex gap-1.5">
       {controls.buttons.map(({ id, name }) => (
         <Button
           key={id}
-          variant={id === next ? 'primary' : 'quiet'}
+          variant={id === (chosen ?? next) ? 'primary' : 'quiet'}
+          aria-pressed={controls.rows && id === chosen}
           className={pressClass}
           onPointerDown={() => live.touch(id)}
           onClick={() => live.press(id)}

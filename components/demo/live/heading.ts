@@ -7,7 +7,6 @@ const notices: Record<LiveNotice, string> = {
   searching: 'Searching for a harmful moment…',
   failed: 'It did not load. Reload the page.',
   'bad link': 'The run in this link cannot be read.',
-  'not copied': 'The link is in the address bar.',
 };
 
 const whilePlaying: Partial<Record<LiveCause, string>> = {

@@ -10,7 +10,7 @@ type Engine = typeof import('./engine.ts');
 
 /** What has led to the run on screen. The last three are verdicts of the search. */
 export type LiveCause = 'opening' | 'press' | 'switch' | 'try' | 'link' | 'violated' | 'holds' | 'unknown';
-export type LiveNotice = 'loading' | 'searching' | 'failed' | 'bad link' | 'not copied';
+export type LiveNotice = 'loading' | 'searching' | 'failed' | 'bad link';
 
 export type Live = {
   readonly run: LiveRun;

@@ -1,6 +1,7 @@
 // The runs of a live demo. Each press or switch computes one whole run; playing it only draws.
 import { chronicle, type Ms } from '#lib/lock/index.ts';
 import { makeMemo } from '#lib/memo.ts';
+import { oneAtATime } from '#lib/story/clock/pace.ts';
 import { grain, shownTime, type TimedSentence, type Timeline } from '#lib/story/clock/timeline.ts';
 import type { LiveDemo, LiveDesign, LivePress, LiveRun, LiveSetting, PressedRun } from './live-demo.ts';
 import { pressedRun } from './pressed-run.ts';
@@ -88,7 +89,10 @@ function shownRun(demo: LiveDemo, setting: LiveSetting, run: ToldRun): LiveRun {
       ({ at, lane }, index, all) => all[index + 1]?.at !== at || all[index + 1]?.lane !== lane,
     ),
     hands: shown(told.hands),
-    sentences: shown([...told.sentences, ...doomed, { at: run.end, text: told.ending, tone: tones[run.outcome] }]),
+    sentences: oneAtATime(
+      shown([...told.sentences, ...doomed, { at: run.end, text: told.ending, tone: tones[run.outcome] }]),
+      end,
+    ),
   };
   const statuses = shown(told.statuses).filter(({ at }, index, all) => all[index + 1]?.at !== at);
   const presses = setting.presses.filter((press) => press.at > end || hasStruck(run, press));
@@ -96,6 +100,14 @@ function shownRun(demo: LiveDemo, setting: LiveSetting, run: ToldRun): LiveRun {
 }
 
 const hasStruck = ({ strikes }: PressedRun, press: LivePress): boolean => strikes.some((one) => one.press === press);
+
+/** The sentence about a press waits for others of the same moment. The reader who has pressed skips those. */
+function fromPress(run: LiveRun, before: LiveRun, now: Ms): AfterPress {
+  const saidAt = ({ timeline }: LiveRun, at: Ms): string | undefined =>
+    timeline.sentences.find((one) => one.at === at)?.text;
+  const isOld = saidAt(run, now) && saidAt(run, now) === saidAt(before, now) && saidAt(run, now + grain);
+  return isOld ? fromPress(run, before, now + grain) : { run, now };
+}
 
 /** `moved` says why the press was made at its usual moment instead. */
 type AfterPress = { readonly run: LiveRun; readonly now: Ms; readonly moved?: string };
@@ -110,7 +122,7 @@ export function afterPress(demo: LiveDemo, before: LiveRun, id: string, now: Ms)
   if (button.kind === 'pause' && pause && !isOver) {
     const until = Math.max(now, pause.at + grain);
     const presses = earlier.map((press) => (press === pause ? { ...pause, until } : press));
-    return { run: play(demo, { on, presses }), now: until };
+    return fromPress(play(demo, { on, presses }), before, until);
   }
   const moved = (why: string): AfterPress => ({
     run: play(demo, { on, presses: [pressOf(button, button.usualAt)] }),
@@ -121,7 +133,7 @@ export function afterPress(demo: LiveDemo, before: LiveRun, id: string, now: Ms)
   if (isOver) return moved('The run was over');
   if (earlier.length >= maxPressesOf(demo)) return moved(demo.rows ? 'One fault at a time' : 'Too many faults');
   const run = play(demo, { on, presses: [...earlier, pressOf(button, now)] });
-  if (run.setting.presses.length > earlier.length && now <= run.timeline.end) return { run, now };
+  if (run.setting.presses.length > earlier.length && now <= run.timeline.end) return fromPress(run, before, now);
   if (button.kind !== 'pause' && earlier.some((press) => press.id === id)) return moved('Only once in a run');
   return moved(pause && button.kind === 'start' && button.node === 'A' ? 'A was frozen' : 'That came too late');
 }

@@ -38,9 +38,10 @@ export function pressedRun({ buttons, runsOn }: LiveDemo, plain: System, presses
   let waitsAt = never;
 
   function dueOf(press: LivePress, offered: readonly Move[], world: World): Due | [] {
+    if (strikes.some((one) => one.press === press)) return [];
     const button = buttons.find(({ id }) => id === press.id);
     const move = button && offered.find((one) => isMoveOf(button, one, system, world));
-    if (!move || strikes.some((one) => one.press === press)) return [];
+    if (!move) return [];
     const due = { move, at: endOfMoment(press.at), press, button };
     const fault = move.kind === 'fault' ? move.fault : null;
     if (due.at < world.now.$at) {

@@ -35,12 +35,13 @@ export function withSwitch(controls: LiveControls, on: readonly string[], id: st
   return row ? [...switched, row.id] : switched;
 }
 
-/** The press that keeps A frozen at this moment. Its crash ends that. */
+/** The press that keeps A frozen at this moment, if the reader can wake A. Its crash ends that. */
 export function pauseAt({ buttons }: LiveControls, presses: readonly LivePress[], now: Ms): LivePress | undefined {
   const made = (kind: 'crash' | 'pause'): readonly LivePress[] =>
     presses.filter(
       ({ id, at }) => at <= now && buttons.some((one) => one.id === id && one.kind === kind && one.node === 'A'),
     );
+  if (buttons.some((one) => one.kind === 'pause' && one.lasts)) return undefined;
   return made('crash').length > 0 ? undefined : made('pause').find(({ until }) => until === undefined || now < until);
 }
 
@@ -56,8 +57,8 @@ function readPress({ buttons }: LiveControls, text: string): LivePress | [] {
   const button = buttons.find((one) => one.id === id);
   if (!button || from === undefined) return [];
   const press = pressOf(button, msOf(from));
-  if (to === undefined) return press;
-  return button.kind === 'pause' && msOf(to) > press.at ? { ...press, until: msOf(to) } : [];
+  if (to === undefined || msOf(to) === press.until) return press;
+  return button.kind === 'pause' && !button.lasts && msOf(to) > press.at ? { ...press, until: msOf(to) } : [];
 }
 
 /** From the values of `on` and `do`. Null if they name something that the demo does not have. */

@@ -1,5 +1,6 @@
 // The twelve chapters have one shape, and are light enough for an evening.
 import { describe, expect, test } from 'vitest';
+import { expectTrueHeading } from '#content/live/headings.fixture.ts';
 import { demoOfChapter } from '#content/live/index.ts';
 import { mainLessons, chapters as path } from '#content/path.ts';
 import { play } from '#lib/demo/live/play.ts';
@@ -117,6 +118,7 @@ describe.each(chapters.filter(({ slug }, at) => path[at].question && !demoOfChap
       expect(faults).toContainEqual(right[0].presses);
       for (const presses of faults) expect(play(demo, { on: right[0].on, presses }).outcome).toBe('unharmed');
       expect(demo.safeWith).toContain(protectionOf(demo, right[0]));
+      for (const way of ways) expectTrueHeading(demo, play(demo, way), 'try');
     });
   },
 );

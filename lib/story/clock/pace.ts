@@ -1,6 +1,6 @@
 // How fast a timeline plays. The clock slows down so that each sentence can be read; the axis is never stretched.
 import type { Ms } from '#lib/lock/index.ts';
-import { grain, latestAt, nextSentenceAt, shownTime, type Timeline } from './timeline.ts';
+import { grain, latestAt, nextSentenceAt, shownTime, type TimedSentence, type Timeline } from './timeline.ts';
 
 /** `slow` leaves time to press, and `fast` is for a run that the reader has seen. */
 export type Pace = 'slow' | 'steady' | 'fast';
@@ -13,6 +13,16 @@ const readingMs = (text: string): Ms => 300 * Math.max(4, text.split(' ').length
 
 /** Labels such as a countdown change about this often. Faster, they could not be read. */
 const tickMs: Ms = 800;
+
+/** Only one sentence shows at a time, so one that shares its moment waits for the next. The last one sums up the end. */
+export function oneAtATime(sentences: readonly TimedSentence[], end: Ms): TimedSentence[] {
+  let free = 0;
+  return sentences.map((sentence) => {
+    const at = Math.min(end, Math.max(free, sentence.at));
+    free = at + grain;
+    return { ...sentence, at };
+  });
+}
 
 export type Tick = { readonly at: Ms; readonly after: Ms };
 

@@ -34,7 +34,7 @@ function handoverOf(scene: WorkersScene, { events }: WorkersRun, { who, ended, u
   const hold = holdOf(scene);
   const hasCrashed = events.crashes.some((one) => one.who === who && one.at <= until);
   if (hold === 'transaction') {
-    if (hasCrashed) return `${who} crashes, and its connection closes. So`;
+    if (hasCrashed) return `${who}’s connection has closed, so`;
     return ended === 'released' ? `${who} commits, and` : `The idle timeout rolls ${who} back, so`;
   }
   if (ended === 'forgotten') return 'The replica knows of no holder, so';

@@ -1,4 +1,4 @@
-// The sentences under the picture of a live run. Of those at one moment, the last one stays.
+// The sentences under the picture of a live run.
 import { FOREVER, type Ms, type NodeId, type Pause } from '#lib/lock/index.ts';
 import { grain, type TimedSentence, type TimedSpan } from '#lib/story/clock/timeline.ts';
 import { actOf, worldBefore } from '../../acts.ts';
@@ -21,10 +21,10 @@ import {
 export function sentencesOf(scene: WorkersScene, run: WorkersRun, spans: readonly TimedSpan[]): TimedSentence[] {
   const cast = workers.filter((who) => who in scene.system.scenario.clients);
   return [
-    ...lockSentences(scene, run),
     ...cast.flatMap((who) => workerSentences(scene, run, who, spans)),
     ...messageSentences(scene, run),
     ...accessSentences(scene, run),
+    ...lockSentences(scene, run),
     ...(scene.marks?.(run).sentences ?? []),
   ];
 }
