@@ -8,11 +8,11 @@ export const ttl: Ms = 30_000;
 export const faultyServer: NodeId = 'redis3';
 export const unreachable: readonly NodeId[] = ['redis4', 'redis5'];
 
-/** The replies to A's request take seconds, so that a thumb can freeze A meanwhile. A waits for them with no timeout. */
+/** The replies to A's request take seconds, so that a thumb can freeze A meanwhile. So A sets no timeout. */
 const cutOff = (client: Actor): Actor => ({
   on(before, input, clock) {
     const { state, commands } = client.on(before, input, clock);
-    const asks = commands.some((one) => one.do === 'send' && one.name.startsWith('SET'));
+    const asks = commands.some((one) => one.do === 'note' && one.event.kind === 'asked' && one.event.op === 'acquire');
     const isDropped = (one: Command): boolean =>
       one.do === 'send' ? unreachable.includes(one.to) : asks && one.do === 'setTimer';
     return { state, commands: commands.filter((one) => !isDropped(one)) };

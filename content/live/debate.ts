@@ -78,9 +78,12 @@ function harmWords(run: WorkersRun): string {
     const fault = keyOfA(run, faultyServer)?.ended === 'forgotten' ? 'empty restart' : 'clock jump';
     return `Kleppmann’s case: one ${fault} makes two majorities, and two invoices.`;
   }
-  return isTurnOfA(run, grantOf(run, 'A'))
-    ? 'Both sides agree: a freeze can outlast any expiring lock. Ann gets two invoices.'
-    : 'Kleppmann’s case: A trusted replies that were too old. Ann gets two invoices.';
+  const checkedAt = grantOf(run, 'A') ?? FOREVER;
+  if (!isTurnOfA(run, checkedAt))
+    return 'Kleppmann’s case: A trusted replies that were too old. Ann gets two invoices.';
+  return run.events.pauses.some(({ from }) => from >= checkedAt)
+    ? 'Ann gets two invoices. Kleppmann and antirez agree: a freeze can outlast a lock.'
+    : 'A’s work took longer than the time that was left. Ann gets two invoices.';
 }
 
 function noHarmWords(run: WorkersRun, { monotonic, delay }: Switches): string {

@@ -64,7 +64,8 @@ export const fencing: LiveDemo = {
         noHarm({ kept }, run) {
           const { beliefs, pauses } = run.events;
           if (kept.includes('A') && beliefs.filter(({ who }) => who === 'A').length > 1) {
-            if (refusedIn(run)) return 'The database refused A’s old token. A retried, and Ann has her €170.';
+            if (refusedIn(run))
+              return 'A’s old token was refused, so the €50 is safe. A retried, and Ann has her €170.';
             return `A noticed in time, and retried.${token ? '' : ' But it can also freeze just before it saves.'}`;
           }
           if (refusedIn(run)) return 'The database refused A’s old token, so Ann’s €50 is safe. A’s €20 is still due.';

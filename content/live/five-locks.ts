@@ -48,7 +48,7 @@ export const fiveLocks: LiveDemo = {
     { id: 'kill', name: 'Kill a server', kind: 'failover', usualAt: 6000 },
     crash,
   ],
-  safeWith: ['token', 'etcd'],
+  safeWith: null,
   design(on) {
     const lock = rows.find(({ id }) => on[id])?.id ?? 'redis';
     const checksTokens = Boolean(on.token);

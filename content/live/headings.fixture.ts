@@ -3,11 +3,11 @@ import { expect } from 'vitest';
 import type { LiveDemo, LiveRun } from '#lib/demo/live/live-demo.ts';
 import { play } from '#lib/demo/live/play.ts';
 import { queryOf, withSwitch } from '#lib/demo/live/setting.ts';
-import { type Flip, verdictOf } from '#lib/demo/live/verdict.ts';
+import { type MovedSwitch, verdictOf } from '#lib/demo/live/verdict.ts';
 
 const order = /(^|\. )(Now|Freeze|Kill|Send|Start|Strike|Wake|Try) /;
 
-export function expectTrueHeading(demo: LiveDemo, run: LiveRun, cause?: Flip | 'try'): void {
+export function expectTrueHeading(demo: LiveDemo, run: LiveRun, cause?: MovedSwitch | 'try'): void {
   const { on, presses } = run.setting;
   const { heading, next } = verdictOf(demo, run, cause);
   const flip = typeof cause === 'object' ? cause : undefined;

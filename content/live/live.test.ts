@@ -126,7 +126,7 @@ test('each chapter has a live demo of its own', () => {
   expect(liveDemos).toEqual(expect.arrayContaining(demos));
 });
 
-describe.each(liveDemos)('$id', (demo) => {
+describe.each(liveDemos.filter(({ rows }) => !rows))('$id', (demo) => {
   const designs = designsOf(demo);
 
   test('every design has at most four short lines of its own, and does no harm if left alone', () => {

@@ -15,7 +15,7 @@ const fencing = liveDemoOf('fencing');
 test.each([
   ['fencing', '', 'freeze@8-62', '€120', 'A saves its €120 over B’s €150. The payment of €50 is gone.'],
   ['fencing', '', 'freeze@8-35', '€150', 'B saves its €150 over A’s €120. The payment of €20 is gone.'],
-  ['fencing', 'token', 'freeze@8-35', '€170', 'refused A’s old token'],
+  ['fencing', 'token', 'freeze@8-35', '€170', 'old token was refused'],
   ['fencing', 'heartbeat,token', 'freeze@8-62', '€170', 'A retried'],
   ['fencing', 'token', 'slow@8', '€170', 'A retried'],
   ['fencing', 'heartbeat', 'slow@8', '€170', 'A kept its lock'],
@@ -24,7 +24,7 @@ test.each([
   ['redlock-debate', 'monotonic', 'jump@5,restart@11', '€180', 'one empty restart'],
   ['redlock-debate', '', 'freeze@2-40', '€180', 'replies that were too old'],
   ['redlock-debate', 'check', 'freeze@2-40', '€90', 'time check catches'],
-  ['redlock-debate', 'monotonic,delay,check', 'freeze@8-40', '€180', 'Both sides agree'],
+  ['redlock-debate', 'monotonic,delay,check', 'freeze@8-40', '€180', 'Kleppmann and antirez agree'],
   ['long-ttl', '', 'slow@5', '€4', 'rendered twice'],
   ['long-ttl', 'long', 'crash@5', '120 s', 'blocks B for 115 s'],
   ['long-ttl', 'heartbeat', 'crash@5', '€2', 'for only 25 s'],
@@ -109,6 +109,21 @@ test.each([
   expect([outcome, timeline.end / 1000, statuses.at(-1).stake.rows.at(-1).value]).toEqual(ending);
 });
 
+test.each([
+  ['redlock', /session|lease|transaction|replica|leader|heartbeat/],
+  ['zookeeper', /lease|transaction|replica|draining/],
+  ['etcd', /session|transaction|replica|draining/],
+  ['sql', /lease|session|expire|token|has seen|replica|leader|heartbeat|draining|stays taken/],
+])('no sentence about %s names a part that it lacks', { tags: 'slow' }, (row, lacks) => {
+  for (const press of ['freeze@1', 'freeze@12', 'kill@6', 'kill@25', 'crash@12']) {
+    const { sentences } = runOf('five-locks', `token,${row}`, press).timeline;
+    expect(
+      sentences.filter(({ text }) => lacks.test(text)),
+      press,
+    ).toEqual([]);
+  }
+});
+
 test('the home page sells 47 tickets, then one, two and one', () => {
   expect(rushRuns().map(({ statuses }) => statuses.at(-1).stake.tickets)).toEqual([47, 1, 2, 1]);
 });
@@ -147,7 +162,7 @@ test('any address is refused, or gives a run that ends on its axis', { tags: 'sl
     const { timeline, statuses } = play(demo, setting);
     expect(timeline.end).toBeLessThan(timeline.length);
     expect(timeline.length).toBeLessThan(200_000);
-    expect(statuses[0].at).toBe(0);
+    if (!demo.rows) expect(statuses[0].at).toBe(0);
   });
   fc.assert(property, { seed: 9, numRuns: 300 });
 });

@@ -2,7 +2,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { LiveControls, LiveDemo, LiveRun, LiveSetting } from '#lib/demo/live/live-demo.ts';
 import { withSwitch } from '#lib/demo/live/setting.ts';
-import type { Flip, RunVerdict } from '#lib/demo/live/verdict.ts';
+import type { MovedSwitch, RunVerdict } from '#lib/demo/live/verdict.ts';
 import type { Ms } from '#lib/lock/index.ts';
 import { type Clock, replayStartOf, useClock } from './use-clock.ts';
 
@@ -33,7 +33,7 @@ export type Live = {
   search(): void;
 };
 
-type Shown = Pick<Live, 'run' | 'cause' | 'moved'> & { readonly flip?: Flip };
+type Shown = Pick<Live, 'run' | 'cause' | 'moved'> & { readonly flip?: MovedSwitch };
 
 /** By then, the last press has been drawn. */
 const warmUpAfter: Ms = 500;

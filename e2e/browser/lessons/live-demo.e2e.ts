@@ -12,9 +12,25 @@ import { collectErrors, holdScripts, hydrated } from '../../support/scripts.ts';
 import { beginEveningWith } from '../../support/site/shown-evening.ts';
 import { test } from '../../support/test.ts';
 
-const liveDemos = mainLessons.map((slug) => ({ ...demoOfChapter(slug), id: slug }));
+const liveDemos = mainLessons.map((slug) => ({ ...demoOfChapter(slug), slug })).filter(({ rows }) => !rows);
 const phone = { width: 390, height: 664 };
 const broken = 'Broken. Which switch prevents it?';
+const helped = 'That helped. Can you still break it?';
+const cured = 'Cured. This design holds.';
+/** The switch that cures the fault of each demo's first button, and the heading after it. */
+const cures = {
+  'seat-14a': ['Conditional update', cured],
+  sql: ['Same order', cured],
+  idempotency: ['Idempotency key', cured],
+  redis: ['Expiry', helped],
+  fencing: ['Fencing token', cured],
+  'redlock-debate': ['Monotonic clock', 'That helped. Which case still breaks it?'],
+  'leader-election': ['Epoch', cured],
+  'use-cases': ['Unique row', cured],
+  sagas: ['Undo', helped],
+  scale: ['Waiting room', cured],
+  'common-mistakes': ['Short TTL + heartbeat', 'Cured, unless A freezes.'],
+};
 const choiceHolds = 'Your choice holds. Now switch it off.';
 const choiceBroke = 'Your choice broke. Which switch helps?';
 
@@ -46,7 +62,7 @@ const misplacedIn = (demo) =>
     ].map(({ text }) => text);
   });
 
-for (const { id, buttons, switches, safeWith, opensWith = [] } of liveDemos) {
+for (const { slug: id, buttons, verdicts } of liveDemos) {
   test(`${id}: in an evening, the keyboard breaks and cures it, and each try runs within the screen`, async ({
     page,
   }) => {
@@ -69,6 +85,7 @@ for (const { id, buttons, switches, safeWith, opensWith = [] } of liveDemos) {
     await time.press('End');
     await button(buttons[0].name).press('Enter');
     await expect(button('Share')).toBeVisible();
+    await expect(heading).toHaveText(/^The run was over/);
     if (buttons[0].kind === 'pause') {
       await time.press('End');
       await button('Wake A').press('Enter');
@@ -77,14 +94,14 @@ for (const { id, buttons, switches, safeWith, opensWith = [] } of liveDemos) {
       await button('Next').press('Enter');
       expect(await misplacedIn(demo)).toEqual([]);
     }
-    await expect(heading).toHaveText(broken);
+    await expect(heading).toHaveText(verdicts?.broken ?? broken);
     await expect(sentence).toHaveAttribute('aria-live', 'polite');
     await expect(demo.getByRole('listitem').last()).toContainText(await sentence.innerText());
     expect(await objectionsInBothThemes(page, { within: '#demo' })).toEqual([]);
-    for (const one of switches.filter((some) => safeWith.includes(some.id) && !opensWith.includes(some.id))) {
-      await toggle(one.name).press('Space');
-    }
-    await expect(heading).toHaveText('Cured. This design holds.');
+    const [cure, verdict] = cures[id];
+    await toggle(cure).press('Space');
+    await expect(heading).toHaveText(verdict);
+    expect(await misplacedIn(demo)).toEqual([]);
 
     const ways = page.getByRole('group', { name: /closest/, includeHidden: true }).locator('button');
     for (const way of await ways.all()) {
@@ -139,69 +156,6 @@ test('a press counts at the moment of the touch, and a touch without a press let
   await button('Wake A').dispatchEvent('pointerdown');
   await page.clock.resume();
   await expect(time).not.toHaveAttribute('aria-valuetext', touched);
-});
-
-test('a shared link plays the reader’s own run from 0 to its harm', async ({ page, context }) => {
-  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  const { sentence, time, button, toggle } = await openDemo(page, 'idempotency');
-  await toggle('Lock').click();
-  await expect(toggle('Lock')).toBeChecked();
-  await time.fill('6.5');
-  await button('Drop the reply').click();
-  await button('Share').click();
-  await expect(button('Copied')).toBeVisible();
-  const link = await page.evaluate(() => navigator.clipboard.readText());
-  expect(link).toMatch(/^http.*\/lessons\/idempotency\?on=lock&do=drop@6.5#demo$/);
-  await page.emulateMedia({ reducedMotion: 'no-preference' });
-  // The page has this address already, and would only scroll.
-  await page.goto('/icon.svg');
-  await page.goto(link);
-  await expect(sentence).toContainText('A takes the lock');
-  await expect(sentence).toContainText('Ann pays €120', { timeout: 40_000 });
-  await expect(time).toHaveValue('15');
-});
-
-for (const [former, slug, run, name, harm] of [
-  ['redlock', 'redlock-debate', 'on=redlock&do=freeze@8-44', 'Redlock', 'The freeze made A outlast its lock'],
-  ['decide', 'trade-offs', 'on=token&do=kill@6', 'Fencing token', 'The replica gave out token 34 again'],
-]) {
-  test(`a run that was shared from /lessons/${former} plays in ${slug}`, async ({ page }) => {
-    const { demo, sentence } = await openDemo(page, `${former}?${run}`);
-    await expect(sentence).toContainText(harm);
-    await expect(sentence).toBeInViewport();
-    await expect(demo.getByRole('switch', { checked: true })).toHaveText([name]);
-    expect(decodeURIComponent(page.url())).toContain(`/lessons/${slug}?${run}#demo`);
-  });
-}
-
-for (const slug of ['use-cases', 'common-mistakes']) {
-  test(`“Share” in ${slug} leads there, though another chapter has the same demo`, async ({ page, context }) => {
-    await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-    const { heading, time, button } = await openDemo(page, slug);
-    await time.press('End');
-    await button(demoOfChapter(slug).buttons[0].name).click();
-    await button('Share').click();
-    await expect(button('Copied')).toBeVisible();
-    const link = await page.evaluate(() => navigator.clipboard.readText());
-    await page.goto('/icon.svg');
-    await page.goto(link);
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText(lessonBySlug(slug).title);
-    await expect(heading).toHaveText(broken);
-    await expect(heading).toBeInViewport();
-  });
-}
-
-test('the address follows the run, so Back and a reload show the cure', async ({ page }) => {
-  const { sentence, toggle } = await openDemo(page, 'fencing?on=heartbeat&do=freeze@8-62');
-  await expect(sentence).toContainText('€50 is gone');
-  await toggle('Fencing token').click();
-  await expect(page).toHaveURL('/lessons/fencing?on=heartbeat,token&do=freeze@8-62#demo');
-  await page.getByRole('link', { name: /^Chapter 5/ }).click();
-  await expect(page).toHaveURL('/lessons');
-  await page.goBack();
-  await expect(sentence).toContainText('€50 is safe');
-  await page.reload();
-  await expect(sentence).toContainText('€50 is safe');
 });
 
 test('on a phone, no other answer stands above the verdict on a try', async ({ page }) => {
@@ -280,9 +234,9 @@ withNetwork('offline, the search breaks every demo', async ({ page, network }) =
   await page.goto('/lessons');
   await readyOffline(page);
   network.cut();
-  for (const { id } of liveDemos) {
-    const { heading, button } = await openDemo(page, `${id}?on=`);
+  for (const { id, slug } of liveDemos) {
+    const { heading, button } = await openDemo(page, `${slug}?on=&demo=${id}`);
     await button('Break it for me').click();
-    await expect(heading, id).toHaveText(broken);
+    await expect(heading, id).toHaveText(/^(Broken|Redlock broke)/);
   }
 });

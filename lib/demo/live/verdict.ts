@@ -4,7 +4,7 @@ import { runOf } from './play.ts';
 import { isSafe, withSwitch } from './setting.ts';
 
 /** The switch that the reader has moved, and the run before that. */
-export type Flip = { readonly id: string; readonly before: LiveRun };
+export type MovedSwitch = { readonly id: string; readonly before: LiveRun };
 
 /** `next` are the switches to highlight. */
 export type RunVerdict = { readonly heading: string; readonly next: readonly string[] };
@@ -26,7 +26,7 @@ export const protectionOf = (demo: LiveDemo, setting: LiveSetting): string | und
 const switchOf = ({ switches }: LiveDemo, id: string): LiveSwitch => switches.find((one) => one.id === id)!;
 
 /** Nothing, if there is no more to say than about the new run alone. */
-function flipHeading(demo: LiveDemo, { setting, outcome }: LiveRun, { id, before }: Flip): string | undefined {
+function flipHeading(demo: LiveDemo, { setting, outcome }: LiveRun, { id, before }: MovedSwitch): string | undefined {
   if (before.outcome === 'waiting') return undefined;
   const { name, isFor } = switchOf(demo, id);
   const isOn = setting.on.includes(id);
@@ -41,7 +41,7 @@ function flipHeading(demo: LiveDemo, { setting, outcome }: LiveRun, { id, before
   return isSafe(demo, before.setting.on) ? 'Not needed. It held before, too.' : `Not needed here.${purpose}`;
 }
 
-export function verdictOf(demo: LiveDemo, run: LiveRun, cause?: Flip | 'try'): RunVerdict {
+export function verdictOf(demo: LiveDemo, run: LiveRun, cause?: MovedSwitch | 'try'): RunVerdict {
   const { setting, outcome } = run;
   if (setting.presses.length === 0 || outcome === 'waiting') return { heading: demo.goal, next: [] };
   const ofFlip = typeof cause === 'object' ? flipHeading(demo, run, cause) : undefined;

@@ -14,7 +14,7 @@ const readingMs = (text: string): Ms => 300 * Math.max(4, text.split(' ').length
 /** Labels such as a countdown change about this often. Faster, they could not be read. */
 const tickMs: Ms = 800;
 
-/** Only one sentence shows at a time, so one that shares its moment waits for the next. The last one sums up the end. */
+/** A sentence that shares its moment waits for the next moment. At the end, the last sentence sums up the others. */
 export function oneAtATime(sentences: readonly TimedSentence[], end: Ms): TimedSentence[] {
   let free = 0;
   return sentences.map((sentence) => {

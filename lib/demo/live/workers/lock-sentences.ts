@@ -54,7 +54,8 @@ function holderSentences(scene: WorkersScene, run: WorkersRun, belief: Belief): 
   const granted = own.findLast((one) => one.from <= from);
   const before = leases.findLast((one) => one.who !== who && one.from < from);
   const token = tokenWords(scene, run, fence);
-  const [first, renewal] = granted?.terms ?? [];
+  const first = granted?.terms[0];
+  const renewal = granted?.terms.find(({ at }) => at > from);
   const prize = token ? `the lock and ${token}` : 'the lock';
   const seconds = first && first.until < FOREVER ? Math.round(first.lasts / 1000) : null;
   let lasts = seconds ? `for ${seconds} s` : 'with no time limit';

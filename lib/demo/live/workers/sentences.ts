@@ -141,6 +141,8 @@ function accessSentences(scene: WorkersScene, run: WorkersRun): TimedSentence[] 
     .filter(({ who }) => workers.includes(who))
     .map(({ who, what, at, step, accepted, fence, seen }) => {
       const say = (text: string): TimedSentence => ({ at, text, tone: hueOf(who) });
+      if (!accepted && holdOf(scene) === 'transaction')
+        return say(`${who}’s transaction is over, so it saves nothing.`);
       if (!accepted) {
         const own = tokenNumber(scene, run, fence);
         return say(
