@@ -5,9 +5,9 @@ import type { LiveMarks } from '#lib/demo/live/marks.ts';
 import { workersDesign } from '#lib/demo/live/workers/workers-design.ts';
 import type { CodeLine, WorkersRun } from '#lib/demo/live/workers/workers-scene.ts';
 import { type DelayOf, FOREVER, type Lease, type Ms } from '#lib/lock/index.ts';
+import { inbox } from '../invoices.ts';
+import { acquire, freeze, read, redlockServers, release, slowWrites, write } from '../parts.ts';
 import { debateSystem, faultyServer, ttl, unreachable } from './debate-system.ts';
-import { inbox } from './invoices.ts';
-import { acquire, freeze, read, redlockServers, release, slowWrites, write } from './parts.ts';
 
 type Switches = Readonly<Record<string, boolean>>;
 

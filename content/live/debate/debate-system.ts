@@ -1,7 +1,7 @@
 // Kleppmann's example against Redlock: A reaches only three of five servers, so one lost key costs it the majority.
 import { type CodeLine, programOf } from '#lib/demo/live/workers/workers-scene.ts';
 import type { Actor, Command, Ms, NodeId, System } from '#lib/lock/index.ts';
-import { acquire, twoWorkers } from './parts.ts';
+import { acquire, twoWorkers } from '../parts.ts';
 
 export const ttl: Ms = 30_000;
 /** The server that the reader disturbs, and those that A cannot reach. */
