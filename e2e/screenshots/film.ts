@@ -1,4 +1,4 @@
-// Films chapter 5's live demo as a GIF: a freeze loses €50, and the token saves it. The page is stepped by its
+// Films the five locks as a GIF: a freeze without and with tokens, and a dead server. The page is stepped by its
 // scrubber, so every machine gets the same frames.
 import { expect, type Page } from '@playwright/test';
 import sharp from 'sharp';
@@ -10,7 +10,7 @@ const margin = 20;
 
 export async function filmLiveDemo(page: Page, file: string): Promise<void> {
   const { demo, sentence, time, button, toggle } = liveDemoOn(page);
-  await page.goto('/lessons/fencing#demo');
+  await page.goto('/lessons/trade-offs#demo');
   await hydrated(time);
   await page.waitForLoadState('networkidle');
   await page.evaluate(() => document.fonts.ready);
@@ -29,21 +29,22 @@ export async function filmLiveDemo(page: Page, file: string): Promise<void> {
       await page.mouse.move(0, 0);
       const text = await sentence.innerText();
       frames.push(await page.screenshot({ clip }));
-      delay.push(text === said ? 60 : (await button('Reset').isVisible()) ? 3000 : readingMs);
+      delay.push(text === said ? 60 : (await button('Reset').isVisible()) ? 5000 : readingMs);
       said = text;
     }
   }
 
-  await play(0, 8, 1100);
   await button('Freeze A').click();
-  await expect(button('Wake A')).toBeVisible();
-  await play(8, 61, 1100);
-  await button('Wake A').click();
-  await play(61, 64, 1100);
-  await expect(sentence).toContainText('€50 is gone');
-  await toggle('Fencing token').click();
-  await play(0, 64, 500);
-  await expect(sentence).toContainText('€50 is safe');
+  await expect(button('Share')).toBeVisible();
+  // The result comes first, for a viewer that shows only one frame.
+  await play(56, 56, 0);
+  await expect(sentence).toContainText('Four locks lose the same €50');
+  await toggle('The store checks fencing tokens').click();
+  await play(0, 56, 2500);
+  await expect(sentence).toContainText('Redlock has no token');
+  await button('Kill a server').click();
+  await play(6, 40, 2500);
+  await expect(sentence).toContainText('Redis loses €20');
   const { size } = await sharp(frames, { join: { animated: true } })
     .gif({ delay, dither: 0, interPaletteMaxError: 0 })
     .toFile(file);

@@ -1,12 +1,9 @@
 'use client';
-// A chapter's live demo in its place on the page. On a laptop it passes over the table of contents.
-import dynamic from 'next/dynamic';
 import type { ReactNode, Ref } from 'react';
+// A chapter's live demo in its place on the page. On a laptop it passes over the table of contents.
+import { LazyLiveFigure } from '#components/demo/live/lazy-figure.ts';
 import type { LiveFigureProps } from '#components/demo/live/live-figure.tsx';
 import type { LiveSetting } from '#lib/demo/live/live-demo.ts';
-
-/** Only chapters load it. */
-const LiveFigure = dynamic(() => import('#components/demo/live/live-figure.tsx').then((file) => file.LiveFigure));
 
 type Props = LiveFigureProps & { readonly ref?: Ref<HTMLDivElement>; readonly tried: LiveSetting | null };
 
@@ -18,7 +15,7 @@ export function ChapterDemo({ ref, ...demo }: Props): ReactNode {
       tabIndex={-1}
       className="relative clear-both mt-8 scroll-my-4 bg-paper outline-none not-print:min-[70rem]:-mx-[16.875rem] not-print:min-[70rem]:px-[3.625rem] min-[70rem]:py-2"
     >
-      <LiveFigure {...demo} />
+      <LazyLiveFigure {...demo} />
     </div>
   );
 }

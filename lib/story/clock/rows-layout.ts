@@ -18,7 +18,7 @@ function rowsGrid(timeline: Timeline, { width }: FrameSize): Grid {
   const lanes = new Map(
     rowsOf(timeline).flatMap(({ id }, at): [string, StoryLane][] => {
       const y = rowsSize.top + at * rowsSize.row + 33;
-      const lane = (down: number, height = 0): StoryLane => ({ ...usual.lane(id), y: y + down, height });
+      const lane = (down: number, height = 0): StoryLane => ({ ...usual.lane(id), y: y + down, height, isBare: true });
       return [
         [id, lane(0, barHeight)],
         [partOf(id, 'from'), lane(-9)],
@@ -47,7 +47,7 @@ function rowWishes(grid: Grid, row: TimedRow, now: Ms): Wish[] {
     {
       hue: null,
       labels: isOver && !total?.isHarmed ? reason : [],
-      spots: [{ x: grid.x(end) + 0.02, y: y - 1, side: 1, room: 0.98 - grid.x(end) }],
+      spots: [{ x: grid.x(end) + 0.02, y, side: 1, room: 0.98 - grid.x(end) }],
     },
   ];
 }
