@@ -47,23 +47,21 @@ function rowWishes(grid: Grid, row: TimedRow, now: Ms): Wish[] {
     {
       hue: null,
       labels: isOver && !total?.isHarmed ? reason : [],
-      spots: [{ x: grid.x(end) + 0.02, y, side: 1, room: 0.98 - grid.x(end) }],
+      // Off the lane's middle, a label covers the cursor's line.
+      spots: [{ x: grid.x(end) + 0.02, y: y - 0.5, side: 1, room: 0.98 - grid.x(end) }],
     },
   ];
 }
 
-/** On a phone, the name and the verdict are all that stands above a bar. */
+/** A phone has no room to say how a lock was lost. */
 function eventWishes(grid: Grid, { id, losses, writes }: TimedRow, now: Ms): Wish[] {
   const { y } = grid.lane(id);
   const isPast = ({ at }: { readonly at: Ms }): boolean => at <= now;
-  if (grid.width <= minWidth) {
-    const own = writes.filter((write) => isPast(write) && write.isHolder);
-    return own.map(({ at }) => ({ hue: null, labels: ['saves'], spots: [{ x: grid.x(at), y, side: -1 }] }));
-  }
+  const named = grid.width > minWidth ? losses : [];
   const above = (at: Ms): Wish['spots'] =>
-    ([0, 1, -1] as const).map((side) => ({ x: grid.x(at), y: y - wordsAbove, side }));
+    ([0, -1, 1] as const).map((side) => ({ x: grid.x(at), y: y - wordsAbove, side }));
   return [
-    ...losses.filter(isPast).map(({ at, labels }): Wish => ({ hue: null, tone: 'muted', labels, spots: above(at) })),
+    ...named.filter(isPast).map(({ at, labels }): Wish => ({ hue: null, tone: 'muted', labels, spots: above(at) })),
     ...writes.filter(isPast).map(({ at, hue, who }) => ({ hue, labels: [`${who} saves`], spots: above(at) })),
   ];
 }

@@ -19,7 +19,7 @@ export type RowTelling = {
 export type TimedRow = RowTelling & {
   readonly end: Ms;
   readonly totals: readonly TimedState[];
-  readonly writes: readonly (Pick<TimedArrow, 'at' | 'hue'> & { readonly who: string; readonly isHolder: boolean })[];
+  readonly writes: readonly (Pick<TimedArrow, 'at' | 'hue'> & { readonly who: string })[];
 };
 export type RowsTimeline = Timeline & { readonly rows: readonly TimedRow[] };
 
@@ -63,12 +63,7 @@ function folded({ timeline, ...told }: RowTelling & { readonly timeline: Timelin
         ...told,
         end,
         totals: states,
-        writes: saves.map(({ at, hue }) => ({
-          at,
-          hue,
-          who: nameOf(hue),
-          isHolder: holds.some((hold) => hold.hue === hue && at <= hold.to),
-        })),
+        writes: saves.map(({ at, hue }) => ({ at, hue, who: nameOf(hue) })),
       },
     ],
   };
