@@ -34,7 +34,7 @@ test('a run that breaks without a fault is not called quiet', () => {
 
 test('faults that have happened are named in their order', () => {
   const system = systemOf({ faults: [{ kind: 'pause', atMost: 2 }] });
-  const trace = replayScript(system, ['A: acquire', 'pause A for 60 s', 'pause B for 60 s']);
+  const trace = replayScript(system, ['A: acquire', 'pause A for 60 ms', 'pause B for 60 ms']);
   if (!trace) throw new Error('these moves are on offer');
   expect(troubleWords(system, trace)).toBe('What goes wrong in this run: pause A for 60 s, then pause B for 60 s.');
   const scenario = scenarioById('pause-no-fence') as Scenario;

@@ -13,7 +13,7 @@ test.each(['zookeeper-cut-off', 'zookeeper-check-owner', 'worker-hangs'])(
     const told = toldStepsOf(system, firstTrace(system))
       .map(({ words }) => words)
       .join(' ');
-    const renewals = [...told.matchAll(/(\w)’s lease is renewed/g)];
+    const renewals = [...told.matchAll(/(\w)’s (?:lease|session) is renewed/g)];
     expect(renewals).not.toEqual([]);
     for (const { index, 1: who } of renewals) expect(told.slice(0, index)).toContain(`${who} has the lock.`);
   },

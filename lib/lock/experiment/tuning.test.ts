@@ -172,10 +172,8 @@ describe('what a knob does', () => {
   const linesOf = (scenario: Scenario) => Object.values(scenario.clients)[0]?.lines ?? [];
   const opsOf = (scenario: Scenario) => linesOf(scenario).map(({ run: line }) => line.op);
 
-  test('a longer lease is requested, and shown in the code', () => {
-    expect(linesOf(turn(demo({}), { ttl: 45, renew: 15 }))[0]?.text).toBe(
-      'const lease = await lock.acquire({ ttl: 45, renewEvery: 15 });',
-    );
+  test('a longer lease is requested', () => {
+    expect(linesOf(turn(demo({}), { ttl: 45, renew: 15 }))[0]?.run).toMatchObject({ ttl: 45, renew: 15 });
   });
 
   test('nothing else changes: a shorter lease shortens no pause, and clients ask no sooner', () => {

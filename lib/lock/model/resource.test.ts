@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Actor, FencePolicy, Json, LocalClock, LockEvent } from '../types/index.ts';
 import { resourceActor, storeRequest } from './resource.ts';
+import { textOf } from './words.ts';
 
 const clock: LocalClock = { monotonic: { $at: 0 }, wall: { $at: 0 } };
 type Access = { readonly what: 'read' | 'write' | 'compareAndWrite'; readonly known: number; readonly fence: number };
@@ -18,7 +19,7 @@ function visit(policy: FencePolicy, accesses: readonly Access[]) {
     const reaction = actor.on(state, { kind: 'message', from: 'A', body: request.body }, clock);
     state = reaction.state;
     for (const command of reaction.commands) {
-      if (command.do === 'send') answers.push(command.name);
+      if (command.do === 'send') answers.push(textOf(command.name));
       if (command.do === 'note' && command.event.kind === 'accessed') events.push(command.event);
     }
   }
