@@ -9,7 +9,7 @@ import { changeSetting, type DemoSetting, firstExperiment, knobsOfSetting } from
 import { ttlStops } from '#lib/demo/knobs-words.ts';
 import { engineWordsIn, textsOfRun } from '#lib/demo/text/wording.fixture.ts';
 import { firstTrace } from '#lib/demo/trace-of.ts';
-import { type Choices, compile, lockIds, type Scenario } from '#lib/lock/index.ts';
+import { type Choices, lockIds, type Scenario } from '#lib/lock/index.ts';
 import { isRealLength } from '#lib/story/terms.ts';
 import { DemoAtFullWidth, ExperimentAtFullWidth } from './demo-page.tsx';
 
@@ -33,9 +33,10 @@ function engineWordsAfter(setting: DemoSetting, turn: Partial<Choices>): string[
 }
 
 describe.each(scenarios)('$id', { tags: 'slow', timeout: 60_000 }, (demo) => {
-  test('opens at its start, and its page has none of the engine’s units and names', () => {
-    const pages = [pageOf(demo), pageOf(demo, { at: `${firstTrace(compile(demo)).steps.length}` })];
-    expect(pages[0]).toContain('Nothing has happened yet.');
+  test('opens at its outcome, and its page has none of the engine’s units and names', () => {
+    const pages = [pageOf(demo), pageOf(demo, { at: '0' })];
+    for (const words of [asToldOnItsPage(demo).point, 'Replay'])
+      expect(pages[0].replaceAll('\u00a0', ' ')).toContain(words);
     expect(engineWordsIn(asToldOnItsPage(demo), pages)).toEqual([]);
   });
 
@@ -83,6 +84,18 @@ test('an experiment with a real lease keeps its real times', () => {
   const page = textOf(createElement(ExperimentAtFullWidth, { query: { lock: 'redis', ttl: '30000', network: '1-1' } }));
   expect(page).toContain('lease 30 s');
   expect(page).toContain('messages take 1 ms');
+});
+
+test('the failover loses Ann’s payment, as the lesson that leads to it says', () => {
+  const page = pageOf(scenarioById('failover-forgets'));
+  expect(page).toContain('€100');
+  expect(page).not.toContain('invoice');
+});
+
+test('an experiment opens on its whole run, and does not praise a lock that met no fault', () => {
+  const page = textOf(createElement(ExperimentAtFullWidth, { query: {} }));
+  expect(page).toContain('Nothing broke in this run, which had no fault.');
+  expect(page).not.toContain('It works');
 });
 
 test('the slider of the lease never changes the scale', () => {

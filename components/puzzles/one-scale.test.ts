@@ -6,8 +6,8 @@ import { breakPuzzles, repairPuzzles } from '#content/puzzles/index.ts';
 import { engineWordsIn, textsOfRun } from '#lib/demo/text/wording.fixture.ts';
 import { firstTrace } from '#lib/demo/trace-of.ts';
 import { lessonTokens } from '#lib/demo/wording.ts';
-import { compile, replay } from '#lib/lock/index.ts';
-import { choicesAfter, shortestWin } from '#lib/puzzles/choices.ts';
+import { chronicle, compile, replay } from '#lib/lock/index.ts';
+import { calmRun, choicesAfter, shortestWin } from '#lib/puzzles/choices.ts';
 import { allPicks, repaired } from '#lib/puzzles/repair.ts';
 import { choicesOfRepair, showRepair } from '#lib/puzzles/repair-design.ts';
 import { finishes, judge } from '#lib/puzzles/repair-judgement.ts';
@@ -26,6 +26,13 @@ test.each(breakPuzzles)(
     expect(engineWordsIn(scenario, [title, story, goal, ...hints, ...puzzleCards[id], ...choices, ...run])).toEqual([]);
   },
 );
+
+test.each(breakPuzzles)('$id opens on a run that has a write and gives nothing away', ({ scenario }) => {
+  const calm = calmRun(compile(scenario));
+  const { accesses } = chronicle(calm);
+  expect(accesses.map(({ what }) => what)).toContain('write');
+  expect([calm.broken, accesses.filter(({ accepted }) => !accepted)]).toEqual([[], []]);
+});
 
 test.each(repairPuzzles)('$id has none in any design, or in the report of its break', (puzzle) => {
   const { story, broken } = puzzle;

@@ -15,7 +15,7 @@ import { isAboutMessages } from '#lib/demo/story.ts';
 import { outcomeOf } from '#lib/demo/text/scene-words.ts';
 import { toldTrace } from '#lib/demo/wording.ts';
 import { scriptOf, traceOf } from '#lib/lock/index.ts';
-import { choicesAfter } from '#lib/puzzles/choices.ts';
+import { calmRun, choicesAfter } from '#lib/puzzles/choices.ts';
 import type { PuzzlePlace } from '#lib/puzzles/listed.ts';
 import type { BreakPuzzle } from '#lib/puzzles/puzzle.ts';
 import { BadLinkNotice } from './bad-link-notice.tsx';
@@ -55,6 +55,8 @@ export function PuzzlePlay({ puzzle, par, place, lesson, takeaway }: Props): Rea
   const isSolved = broken !== undefined || claim.isRight;
   const hint = useHint(puzzle, running || isSolved ? null : script);
   const [isMoreOpen, setMoreOpen] = useState(false);
+  const calm = useMemo(() => calmRun(system), [system]);
+  const showsCalm = cursor === 0 && !isMoreOpen && !isSolved && !claim.words;
 
   // A run that came with a link is not saved, since the learner did not make it.
   const isOwnWin = broken !== undefined && !fromLink;
@@ -107,6 +109,7 @@ export function PuzzlePlay({ puzzle, par, place, lesson, takeaway }: Props): Rea
       );
     }
     if (claim.words) return claim.words;
+    if (showsCalm) return 'Above is a run that goes well. In your own, you choose what happens first.';
     const outcome = outcomeOf(system, soFar, Math.min(undo.at(-1)?.cursor ?? 0, cursor - 1));
     if (choices.length > 0) return cursor === 0 ? 'You choose what happens first.' : outcome;
     return (
@@ -181,8 +184,8 @@ export function PuzzlePlay({ puzzle, par, place, lesson, takeaway }: Props): Rea
         <div className={`min-w-0 bg-paper ${isMoreOpen ? stickyPicture : ''}`}>
           <RunPicture
             system={system}
-            trace={trace}
-            cursor={cursor}
+            trace={showsCalm ? calm : trace}
+            cursor={showsCalm ? calm.steps.length : cursor}
             over={choices.length === 0}
             withMessages={isMoreOpen || isAboutMessages(puzzle.scenario)}
             label={`${puzzle.title}: a picture of the run. “As text”, under “More”, lists the same events.`}

@@ -15,6 +15,7 @@ import {
   type Pending,
   programState,
   type System,
+  start,
   type Trace,
   type TraceStep,
   traceOf,
@@ -196,6 +197,21 @@ export function choicesAfter(system: System, trace: Trace): readonly PuzzleChoic
     return { label: isCutShort && act?.kind === 'lock' ? `${name(act.who)} waits for the lock` : label, trace: after };
   });
   return choices.length > 1 ? choices : [...choices, playOut()];
+}
+
+/** A run without faults in which the clients take turns. It shows the design, and nothing of the solution. */
+export function calmRun(system: System): Trace {
+  const first = start(system);
+  const steps: TraceStep[] = [];
+  for (const client of clientsOf(system)) {
+    const turn = stepsFrom(worldAfter(first, steps), (world) =>
+      programState(world, client).line === null
+        ? null
+        : (earliestStep(system, world, (one) => concerns(one, client)) ?? overdueStep(system, world)),
+    );
+    steps.push(...turn);
+  }
+  return traceOf(system, first, steps);
 }
 
 /** The fewest choices that break the guarantee from the end of this run; null if none do. */

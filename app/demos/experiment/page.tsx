@@ -27,7 +27,7 @@ export default async function ExperimentPage({ searchParams }: Props) {
         <PageHeader
           eyebrow={
             <>
-              <HoverPrefetchLink href="/demos">Demos</HoverPrefetchLink>
+              <HoverPrefetchLink href="/demos/scripted">Scripted runs</HoverPrefetchLink>
               <span aria-hidden="true"> / </span>
               {/* A page load makes the row the `:target`, which unfolds the matrix on a phone. */}
               <a href={cell.address}>Back to this row of the matrix</a>
@@ -46,8 +46,14 @@ export default async function ExperimentPage({ searchParams }: Props) {
           <p>{cell.asks}</p>
         </PageHeader>
       ) : (
-        <PageHeader eyebrow={<HoverPrefetchLink href="/demos">Demos</HoverPrefetchLink>} title="Your own experiment">
-          <p>Each client adds one to a shared number, under the lock that you choose.</p>
+        <PageHeader
+          eyebrow={<HoverPrefetchLink href="/demos/scripted">Scripted runs</HoverPrefetchLink>}
+          title="Your own experiment"
+        >
+          <p>
+            Each client adds one to a shared number, under the lock that you choose. Allow a fault, then search for a
+            run that breaks it.
+          </p>
         </PageHeader>
       )}
       <ExperimentAtFullWidth

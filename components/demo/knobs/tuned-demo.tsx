@@ -8,6 +8,7 @@ import { ShownScenario, useWording } from '#components/demo/player/use-wording.t
 import { type DemoQuery, fromQuery, toQuery } from '#lib/demo/demo-url.ts';
 import { troubleWords } from '#lib/demo/fault-summary.ts';
 import { carriedOver, type DemoSetting, modelOf, pairsOf, pathOf, systemOf } from '#lib/demo/knobs-setting.ts';
+import { outcomeCursor } from '#lib/demo/text/caption.ts';
 import { traceText } from '#lib/demo/text/copy-text.ts';
 import type { ToldRow } from '#lib/demo/text/told-rows.ts';
 import {
@@ -41,10 +42,15 @@ type TunedProps = {
 
 export type SearchedAnswer = { readonly property: PropertyId; readonly verdict: Verdict };
 
-/** At the start, unless the address names a moment. */
+/** At the outcome, unless the address names a moment. */
 function openAt(system: System, query: DemoQuery): DemoState {
   const asked = fromQuery(system, query);
-  return { ...firstState(system), ...(asked.kind === 'place' && { trace: asked.trace, cursor: asked.cursor }) };
+  const first = firstState(system);
+  return {
+    ...first,
+    cursor: outcomeCursor(system, first.trace),
+    ...(asked.kind === 'place' && { trace: asked.trace, cursor: asked.cursor }),
+  };
 }
 
 /** The server has already checked the address. If the settings are still impossible, this shows the original demo. */
@@ -91,7 +97,7 @@ export function TunedDemo({ scenario: base, setting: asked, trouble: misread, qu
       {trouble && (
         <p role="alert" className="mb-4 border-l-2 border-ink pl-3">
           {trouble} {setting.kind === 'experiment' ? 'The default experiment' : 'The original demo'} is shown instead.{' '}
-          <a href={pathOf(setting)}>Continue with it</a>, or <a href="/demos">choose another demo</a>.
+          <a href={pathOf(setting)}>Continue with it</a>, or <a href="/demos/scripted">choose another demo</a>.
         </p>
       )}
     </>
@@ -127,6 +133,7 @@ export function TunedDemo({ scenario: base, setting: asked, trouble: misread, qu
               {summary}
             </>
           }
+          showsKnobs={setting.kind === 'experiment' && !answer}
           share={share}
           above={above}
           point={setting.kind === 'scenario' && setting.knobs === null ? base.point : null}

@@ -21,6 +21,7 @@ export function Controls({
   describe,
   done = false,
   over,
+  replays = false,
   children,
 }: {
   state: DemoState;
@@ -31,6 +32,8 @@ export function Controls({
   done?: boolean;
   /** Step has nothing to do. By default, the run decides. */
   over?: boolean | undefined;
+  /** The outcome is on screen, so the run plays from its start. */
+  replays?: boolean;
   /** Comes after the buttons. */
   children?: ReactNode;
 }) {
@@ -50,7 +53,7 @@ export function Controls({
         }}
       >
         <Button type="submit" variant={done ? 'quiet' : 'primary'} className="min-w-22">
-          {running ? 'Pause' : 'Run'}
+          {running ? 'Pause' : replays ? 'Replay' : 'Run'}
         </Button>
       </form>
       <Button aria-disabled={cursor === 0} onClick={() => send({ do: 'back' })}>

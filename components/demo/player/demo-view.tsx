@@ -4,7 +4,7 @@ import { type ReactNode, useDeferredValue, useEffect, useMemo, useRef, useState 
 import { StoryCaption } from '#components/story/story-figure.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { isAboutMessages } from '#lib/demo/story.ts';
-import { captionAt, captionsOf } from '#lib/demo/text/caption.ts';
+import { captionAt, captionsOf, outcomeCursor } from '#lib/demo/text/caption.ts';
 import { type ToldRow, toldRowsOf } from '#lib/demo/text/told-rows.ts';
 import { isFirstRun, worldAt } from '#lib/demo/trace-of.ts';
 import { moves, type System, sentence, tokenNote } from '#lib/lock/index.ts';
@@ -27,6 +27,8 @@ type DemoViewProps = {
   /** The system to search in its place. */
   readonly searched: SearchedSystem | null;
   readonly knobs: ReactNode;
+  /** The settings and the search are the point of the page, so they are not behind “More”. */
+  readonly showsKnobs: boolean;
   readonly share: (rows: readonly ToldRow[]) => ReactNode;
   readonly above: ReactNode;
   /** What the lesson's own run shows. Null in an experiment, and with other settings than the lesson's. */
@@ -34,7 +36,7 @@ type DemoViewProps = {
 };
 
 export function DemoView(props: DemoViewProps): ReactNode {
-  const { system, state, send, searched, knobs, share, above, point } = props;
+  const { system, state, send, searched, knobs, showsKnobs, share, above, point } = props;
   const { scenario } = system;
   const { trace, cursor, running } = state;
   const rows = useMemo(() => toldRowsOf(system, trace), [trace, system]);
@@ -56,7 +58,12 @@ export function DemoView(props: DemoViewProps): ReactNode {
   // On a low screen the buttons would cover the picture, and “More” would open out of sight.
   const stage = useRef<HTMLDivElement>(null);
   const firstOfMore = useRef<HTMLParagraphElement>(null);
-  const hasBegun = cursor > 0;
+  const [opened] = useState(state);
+  const hasBegun = trace === opened.trace && cursor !== opened.cursor;
+  const hasSide = isMoreOpen || showsKnobs;
+  const isAtOutcome =
+    caption.verdict !== undefined ||
+    (cursor > 0 && isFirstRun(system, trace) && cursor >= outcomeCursor(system, trace));
   useEffect(() => {
     if (isMoreOpen) firstOfMore.current?.scrollIntoView({ block: 'nearest' });
   }, [isMoreOpen]);
@@ -75,18 +82,25 @@ export function DemoView(props: DemoViewProps): ReactNode {
     const next = action.do === 'step' ? stops.find((stop) => stop > cursor) : undefined;
     const to = action.do === 'back' ? stops.findLast((stop) => stop < cursor) : next;
     // After the outcome, Run would play only the last releases.
-    if (action.do === 'run' && caption.verdict) send({ do: 'seek', to: 0 });
+    if (action.do === 'run' && isAtOutcome) send({ do: 'seek', to: 0 });
     send(to === undefined ? action : { do: 'seek', to });
   }
+
+  const settings = <MorePart title="Change the settings">{knobs}</MorePart>;
+  const search = (
+    <MorePart title="Search for a failure">
+      <VerdictPane system={system} model={searched} trace={trace} cursor={cursor} show={show} />
+    </MorePart>
+  );
 
   return (
     <section
       data-demo=""
       aria-label={scenario.title}
       onKeyDown={playerKeys(state, (action) => (action.do === 'run' ? press(action) : send(action)))}
-      className={`grid items-start gap-x-12 gap-y-4 ${isMoreOpen ? 'lg:grid-cols-2' : ''}`}
+      className={`grid items-start gap-x-12 gap-y-4 ${hasSide ? 'lg:grid-cols-2' : ''}`}
     >
-      <div ref={stage} className={`top-4 min-w-0 ${isMoreOpen ? 'lg:[@media(min-height:40rem)]:sticky' : ''}`}>
+      <div ref={stage} className={`top-4 min-w-0 ${hasSide ? 'lg:[@media(min-height:40rem)]:sticky' : ''}`}>
         {above}
         <div ref={picture} data-picture="" tabIndex={-1} className="scroll-mt-4 outline-none">
           <RunPicture
@@ -108,53 +122,55 @@ export function DemoView(props: DemoViewProps): ReactNode {
             aria-live={running ? 'off' : 'polite'}
             className="mb-2 min-h-18 sm:min-h-12 lg:text-lg/6"
           >
-            {caption.verdict ? (
+            {caption.verdict && caption.verdict !== 'open' ? (
               <StoryCaption happened={caption.words} isBroken={caption.verdict === 'broken'} />
             ) : (
               <p>{caption.words}</p>
             )}
           </div>
-          <Controls state={state} send={press} describe={moment}>
+          <Controls state={state} send={press} describe={moment} replays={isAtOutcome}>
             <MoreButton isOpen={isMoreOpen} setOpen={setMoreOpen} />
           </Controls>
         </div>
       </div>
-      {/* Hidden instead of removed, since it also keeps the run in the address. */}
-      <div id={moreId} className={`min-w-0 space-y-9 ${isMoreOpen ? '' : '[@media(scripting:enabled)]:hidden'}`}>
-        <MorePart title="Choose what happens next">
-          <p ref={firstOfMore} role="note" className="mb-1.5 min-h-18 text-[0.9375rem]/6">
-            {moment}
-          </p>
-          <Moves
-            system={calm.system}
-            position={calm}
-            moves={offered}
-            next={calm.trace.steps[calm.cursor]?.move.label ?? null}
-            send={send}
-          />
-          <p className="mt-2 flex gap-2">
-            <Button size="small" aria-disabled={state.undo.length === 0} onClick={() => send({ do: 'undo' })}>
-              Undo
-            </Button>
-            <Button size="small" aria-disabled={state.redo.length === 0} onClick={() => send({ do: 'redo' })}>
-              Redo
-            </Button>
-            <Button size="small" onClick={() => send({ do: 'reset' })}>
-              Reset
-            </Button>
-          </p>
-        </MorePart>
-        <MorePart title="Search for a failure">
-          <VerdictPane system={system} model={searched} trace={trace} cursor={cursor} show={show} />
-        </MorePart>
-        <MorePart title="Change the settings">{knobs}</MorePart>
-        <MorePart title="The clients’ code">
-          <ProgramPane scenario={scenario} world={calmWorld} />
-        </MorePart>
-        {share(rows)}
-        <MorePart title="As text">
-          <AsText title={scenario.title} rows={rows} cursor={cursor} send={send} note={note} />
-        </MorePart>
+      <div className="grid min-w-0 grid-cols-1 gap-y-9">
+        {showsKnobs && settings}
+        {showsKnobs && search}
+        {/* Hidden instead of removed, since it also keeps the run in the address. */}
+        <div id={moreId} className={`min-w-0 space-y-9 ${isMoreOpen ? '' : '[@media(scripting:enabled)]:hidden'}`}>
+          <MorePart title="Choose what happens next">
+            <p ref={firstOfMore} role="note" className="mb-1.5 min-h-18 text-[0.9375rem]/6">
+              {moment}
+            </p>
+            <Moves
+              system={calm.system}
+              position={calm}
+              moves={offered}
+              next={calm.trace.steps[calm.cursor]?.move.label ?? null}
+              send={send}
+            />
+            <p className="mt-2 flex gap-2">
+              <Button size="small" aria-disabled={state.undo.length === 0} onClick={() => send({ do: 'undo' })}>
+                Undo
+              </Button>
+              <Button size="small" aria-disabled={state.redo.length === 0} onClick={() => send({ do: 'redo' })}>
+                Redo
+              </Button>
+              <Button size="small" onClick={() => send({ do: 'reset' })}>
+                Reset
+              </Button>
+            </p>
+          </MorePart>
+          {!showsKnobs && search}
+          {!showsKnobs && settings}
+          <MorePart title="The clients’ code">
+            <ProgramPane scenario={scenario} world={calmWorld} />
+          </MorePart>
+          {share(rows)}
+          <MorePart title="As text">
+            <AsText title={scenario.title} rows={rows} cursor={cursor} send={send} note={note} />
+          </MorePart>
+        </div>
       </div>
     </section>
   );

@@ -27,10 +27,13 @@ const otherScenes: Readonly<Record<string, Scene>> = {
   'pause-fence-seal': { words: statement },
 };
 
+/** Several lessons tell these. The page follows the one whose picture leads to it. */
+const firstScenes: Readonly<Record<string, Scene>> = { 'failover-forgets': { words: statement } };
+
 /** The clients keep their ids, since a link contains a hash of its run. */
 export function asToldOnItsPage(scenario: Scenario): Scenario {
   const { id, lesson, point, words, resource } = scenario;
-  const scene = [scenes[lesson], ...Object.values(scenes), otherScenes].find((told) => told?.[id])?.[id];
+  const scene = [firstScenes, scenes[lesson], ...Object.values(scenes), otherScenes].find((told) => told?.[id])?.[id];
   // Epochs, and tokens that a lesson's picture already shows, keep their numbers.
   const tokens = resource === 'none' && !words?.token && lessonTokens;
   return { ...scenario, point: scene?.point ?? point, words: { ...tokens, ...words, ...scene?.words } };

@@ -9,20 +9,20 @@ import { collectErrors } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
 
 for (const width of [390, 1280]) {
-  test(`at ${width} px a demo opens at its start, with five controls under a picture as wide as the page`, async ({
+  test(`at ${width} px a demo opens at its outcome, with five controls under a picture as wide as the page`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height: 664 });
     await page.goto('/demos/seat-14a-paused');
-    expect(await momentOf(page)).toBe(0);
+    await expect(caption(page)).toContainText(scenarioById('seat-14a-paused').point);
     await expect(page.locator('[data-demo] :is(button, input, select, a):visible')).toHaveCount(5);
-    await expect(page.getByRole('button', { name: 'Run', exact: true })).toBeInViewport({ ratio: 1 });
+    await expect(page.getByRole('button', { name: 'Replay', exact: true })).toBeInViewport({ ratio: 1 });
     expect((await page.locator('[data-story]').boundingBox()).width).toBeGreaterThan(0.75 * width);
   });
 }
 
 test('Step and Back go from sentence to sentence, and an arrow key makes one move', async ({ page }) => {
-  await page.goto('/demos/pause-no-fence');
+  await page.goto('/demos/pause-no-fence?at=0');
   await ready(page);
   for (const [name, words] of [
     ['Step', 'A has the lock.'],
@@ -36,10 +36,10 @@ test('Step and Back go from sentence to sentence, and an arrow key makes one mov
   await expect(page).toHaveURL(/at=4$/);
 });
 
-test('at the outcome, Run plays the whole run again, up to the sentence of the lesson', async ({ page }) => {
+test('at the outcome, Replay plays the whole run again, up to the sentence of the lesson', async ({ page }) => {
   await page.goto('/demos/seat-14a-paused?at=26');
   await ready(page);
-  await page.getByRole('button', { name: 'Run', exact: true }).click();
+  await page.getByRole('button', { name: 'Replay', exact: true }).click();
   await expect(caption(page)).toHaveText('A has the lock.');
   await expect(caption(page)).toContainText(scenarioById('seat-14a-paused').point, { timeout: 30_000 });
 });
@@ -131,7 +131,7 @@ test('a hostile address gives a clear message and the demo in its usual state', 
   ]) {
     const response = await page.goto(`/demos/pause-no-fence${query}`);
     expect(response?.status(), query).toBeLessThan(500);
-    await expect(page.getByRole('button', { name: 'Run', exact: true })).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Replay', exact: true })).toBeVisible();
   }
 });
 

@@ -84,14 +84,16 @@ test('a press on “More” before the page’s scripts have loaded is not lost'
   await page.goto('/demos/experiment?lock=redis&faults=pause:1', { waitUntil: 'commit' });
   await page.getByRole('button', { name: 'More', exact: true }).click();
   open();
-  await expect(page.getByLabel('The store checks')).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Undo' })).toBeVisible();
 });
 
-test('an experiment whose quiet run breaks nothing opens at the start of that run, and says so', async ({ page }) => {
+test('an experiment whose quiet run breaks nothing opens on that run, with its settings in sight', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/demos/experiment?lock=redis&faults=pause:1');
+  expect(await momentOf(page)).toBeGreaterThan(0);
+  await expect(page.getByLabel('Lock', { exact: true })).toBeVisible();
   await openMore(page);
-  expect(await momentOf(page)).toBe(0);
+  await page.getByRole('button', { name: 'Reset' }).press('Enter');
   await expect(page.getByText(/^No fault has happened yet\./)).toBeVisible();
   await expect(page.locator('[data-ending]')).toHaveCount(0);
   await page.getByRole('button', { name: /^Pause A for 60 s/ }).press('Enter');
@@ -114,7 +116,7 @@ test('the length of a pause can be chosen, changes the address, and decides what
 });
 
 test('undo works for knobs and moves alike, and takes back the whole movement of a slider', async ({ page }) => {
-  await page.goto('/demos/experiment?lock=redis&faults=pause:1');
+  await page.goto('/demos/experiment?lock=redis&faults=pause:1&at=0');
   await openMore(page);
   await page.getByRole('button', { name: /^Pause A for 60 s/ }).press('Enter');
   const lease = page.getByRole('slider', { name: 'Lease (TTL)' });

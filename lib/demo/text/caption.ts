@@ -5,12 +5,16 @@ import { keyMomentCursor } from '../trace-of.ts';
 import { toldTrace } from '../wording.ts';
 import { toldStepsOf } from './scene-words.ts';
 
-/** It shows from its cursor on. Only the last one of a run has a verdict. */
-export type RunCaption = { readonly cursor: number; readonly words: string; readonly verdict?: 'broken' | 'held' };
+/** It shows from its cursor on. Only the last one of a run has a verdict; 'open' if the run proves nothing. */
+export type RunCaption = {
+  readonly cursor: number;
+  readonly words: string;
+  readonly verdict?: 'broken' | 'held' | 'open';
+};
 
 const opening: RunCaption = {
   cursor: 0,
-  words: 'Nothing has happened yet. Press Run, or Step to go at your own pace.',
+  words: 'This is the start. Press Run, or Step to go at your own pace.',
 };
 
 /** `point` is what the lesson says about this run, and null for any other run. `isOver`: no step can follow. */
@@ -36,12 +40,20 @@ const showsHarm = (system: System, trace: Trace): boolean =>
 function lastCaption(system: System, trace: Trace, { point, isOver }: Ending): RunCaption | null {
   const violation = toldTrace(system, trace).violations.at(-1);
   const harm = violation && showsHarm(system, trace) && violation.words;
-  if (harm)
-    return { cursor: Math.max(keyMomentCursor(trace), violation.step + 1), words: point ?? harm, verdict: 'broken' };
-  if (point !== null) return { cursor: keyMomentCursor(trace), words: point, verdict: 'held' };
-  const refused = chronicle(trace, system).accesses.find(({ accepted }) => !accepted)?.what ?? 'write';
-  const words = violation ? `No harm: the late ${refused} is refused.` : 'Nothing broke in this run.';
-  return isOver ? { cursor: trace.steps.length, words, verdict: 'held' } : null;
+  if (harm) return { cursor: outcomeCursor(system, trace), words: point ?? harm, verdict: 'broken' };
+  if (point !== null) return { cursor: outcomeCursor(system, trace), words: point, verdict: 'held' };
+  if (!isOver) return null;
+  const cursor = trace.steps.length;
+  const refused = chronicle(trace, system).accesses.find(({ accepted }) => !accepted)?.what;
+  if (violation) return { cursor, words: `No harm: the late ${refused ?? 'write'} is refused.`, verdict: 'held' };
+  const hasFault = trace.steps.some(({ move }) => move.kind === 'fault');
+  return { cursor, words: `Nothing broke in this run${hasFault ? '' : ', which had no fault'}.`, verdict: 'open' };
+}
+
+/** The first moment at which the picture shows how a run turns out. A crowd's harm grows until its end. */
+export function outcomeCursor({ scenario }: System, trace: Trace): number {
+  if (isCrowd(scenario)) return trace.steps.length;
+  return Math.max(keyMomentCursor(trace), ...trace.violations.map(({ step }) => step + 1));
 }
 
 export function captionAt(captions: readonly RunCaption[], cursor: number): RunCaption {
