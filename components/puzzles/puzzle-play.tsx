@@ -109,7 +109,7 @@ export function PuzzlePlay({ puzzle, par, place, lesson, takeaway }: Props): Rea
       );
     }
     if (claim.words) return claim.words;
-    if (showsCalm) return 'Above is a run that goes well. In your own, you choose what happens first.';
+    if (showsCalm) return 'This run goes well. Now start your own.';
     const outcome = outcomeOf(system, soFar, Math.min(undo.at(-1)?.cursor ?? 0, cursor - 1));
     if (choices.length > 0) return cursor === 0 ? 'You choose what happens first.' : outcome;
     return (

@@ -7,7 +7,7 @@ import { chronicle, compile, propertyById, replay, retell, verdictWords } from '
 import { choicesWith, type Picks, type RepairPuzzle, repaired } from '#lib/puzzles/repair.ts';
 import { describeRepair } from '#lib/puzzles/repair-design.ts';
 import { costOf, finishes, type Judged } from '#lib/puzzles/repair-judgement.ts';
-import { layOut } from '#lib/story/layout.ts';
+import { layOut } from '#lib/story/still/layout.ts';
 import { msPerSecondOf } from '#lib/story/terms.ts';
 
 /** `best` is the cost of the cheapest repair. */

@@ -38,11 +38,11 @@ export function withLength(choices: Choices, kind: FaultKind, length: Ms | null)
 }
 
 export function FaultLengths({ setting, replace }: { setting: Experiment; replace: (to: DemoSetting) => void }) {
-  const { time } = useWording();
+  const { time, hold } = useWording();
   const { choices } = setting;
   const kinds = lengthsOf(choices);
   if (kinds.length === 0) return null;
-  const leased = backends[choices.lock]?.locks !== false;
+  const leased = hold === 'lease';
   const leases = (backends[choices.lock]?.ttlsUntilExpiry ?? 1) + 1;
   const share = `${timesWords(leases)} the lease`;
   return (

@@ -30,7 +30,6 @@ const otherScenes: Readonly<Record<string, Scene>> = {
 /** Several lessons tell these. The page follows the one whose picture leads to it. */
 const firstScenes: Readonly<Record<string, Scene>> = { 'failover-forgets': { words: statement } };
 
-/** The clients keep their ids, since a link contains a hash of its run. */
 export function asToldOnItsPage(scenario: Scenario): Scenario {
   const { id, lesson, point, words, resource } = scenario;
   const scene = [firstScenes, scenes[lesson], ...Object.values(scenes), otherScenes].find((told) => told?.[id])?.[id];

@@ -72,7 +72,6 @@ export const scenes: Readonly<Record<string, Readonly<Record<string, Scene>>>> =
     'seat-14a-two': {
       title: 'Seat 14A, two buyers',
       point: 'Both servers check before either writes, so the seat is sold twice, although nothing failed.',
-      names: { r1: 'A', r2: 'B' },
       words: seat,
     },
     'seat-14a-paused': { title: 'Seat 14A, with a lock', words: seat },

@@ -5,7 +5,8 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { breakPuzzleById, breakPuzzles } from '#content/puzzles/index.ts';
 import { allPuzzles } from '#content/puzzles/list.ts';
 import { moveWords } from '#lib/demo/move-words.ts';
-import { wordingOf } from '#lib/demo/wording.ts';
+import { worldAt } from '#lib/demo/trace-of.ts';
+import { toldTrace } from '#lib/demo/wording.ts';
 import { compile, replay } from '#lib/lock/index.ts';
 import { choicesAfter } from '#lib/puzzles/choices.ts';
 import { verdictOn } from '#lib/puzzles/judgement.ts';
@@ -152,7 +153,7 @@ test('a wrong claim reveals that a break exists, and not which', async ({ page }
   await expect(report(page)).toHaveText('It does not hold: you can break it with the faults allowed. Keep looking.');
   await expect(nextPuzzle(page)).toHaveCount(0);
   await choose(page, 'Start over');
-  await expect(report(page)).toHaveText('You choose what happens first.');
+  await expect(report(page)).toHaveText('This run goes well. Now start your own.');
   await expect(choices(page)).toBeFocused();
 });
 
@@ -164,8 +165,12 @@ test('single moves win at par', async ({ page }) => {
   await button(page, 'More').click();
   await button(page, 'Show par').press('Enter');
   await expect(page.getByText(`Par is ${verdict.script.length} moves`)).toBeVisible();
-  for (const [index, { move, at }] of replay(compile(puzzle.scenario), verdict.script).steps.entries()) {
-    const named = movesGroup(page).getByRole('button', { name: wordingOf(puzzle.scenario).say(moveWords(move)) });
+  const system = compile(puzzle.scenario);
+  const trace = toldTrace(system, replay(system, verdict.script));
+  for (const [index, { move, at }] of trace.steps.entries()) {
+    const named = movesGroup(page).getByRole('button', {
+      name: moveWords(system, worldAt({ trace, cursor: index }), move),
+    });
     await named.filter({ hasText: ` ${at.$at} s` }).press('Enter');
     await expect(moment(page)).toHaveValue(String(index + 1));
   }

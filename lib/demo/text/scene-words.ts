@@ -1,6 +1,7 @@
 // The words of the scene: what a choice is called, and what has just happened. A choice never tells how it turns out.
 
 import {
+  type BackendId,
   capitalized,
   chronicle,
   type Fault,
@@ -85,13 +86,30 @@ export function accessWordsOf(system: System, trace: Trace): readonly AccessWord
   });
 }
 
+type HoldWords = { readonly gets: string; readonly loses: string; readonly releases: string };
+
+const lockWords: HoldWords = { gets: 'has the lock', loses: 'has lost the lock', releases: 'has sent its release' };
+const otherHolds: { readonly [backend: BackendId]: HoldWords } = {
+  semaphore: { ...lockWords, gets: 'has a permit', loses: 'has lost its permit' },
+  'visibility-timeout': {
+    gets: 'has the message',
+    loses: 'no longer has the message to itself',
+    releases: 'has sent its delete',
+  },
+};
+
+function holdWordsOf({ scenario }: System): HoldWords {
+  if (termsOf(scenario).hold === 'transaction') return { ...lockWords, releases: 'ends its transaction' };
+  return otherHolds[scenario.backend] ?? lockWords;
+}
+
 function actOutcome(system: System, act: Act, access: AccessWords | undefined): string {
   const who = nameOf(system, act.who);
   const { hold } = termsOf(system.scenario);
   if (hold === null && act.kind !== 'read' && act.kind !== 'write') return '';
   switch (act.kind) {
     case 'lock':
-      return act.server ? `${who} has locked ${nameOf(system, act.server)}.` : `${who} has the lock.`;
+      return act.server ? `${who} has locked ${nameOf(system, act.server)}.` : `${who} ${holdWordsOf(system).gets}.`;
     case 'read':
     case 'write':
       return act.isAccepted && access ? access.words : `The store refuses ${who}’s ${act.kind}.`;
@@ -100,7 +118,7 @@ function actOutcome(system: System, act: Act, access: AccessWords | undefined): 
         ? `${who} checks, and believes that it still has the lock.`
         : `${who} sees that its ${hold} is over, and stops.`;
     case 'release':
-      return `${who} has sent its release.`;
+      return `${who} ${holdWordsOf(system).releases}.`;
     case 'give up':
       return `The lock is taken, so ${who} gives up.`;
   }
@@ -120,8 +138,14 @@ function cutOffFrom(system: System, { node, cuts }: Extract<Fault, { kind: 'part
   return others.size === Object.keys(system.actors).length - 1 ? 'the network' : listed([...others]);
 }
 
+const leaders: { readonly [backend: BackendId]: string } = {
+  chubby: 'Chubby’s master',
+  'kubernetes-lease': 'etcd’s leader',
+};
+
 function failoverWords(system: System, { node, to }: Extract<Fault, { kind: 'failover' }>): FaultWords {
   const [dead, next] = [nameOf(system, node), nameOf(system, to ?? system.failover[node] ?? node)];
+  const leader = leaders[system.backend.id] ?? `${subjectOf(system, node)}’s leader`;
   switch (termsOf(system.scenario).afterDeath) {
     case 'replica':
       return {
@@ -132,8 +156,8 @@ function failoverWords(system: System, { node, to }: Extract<Fault, { kind: 'fai
       return { label: 'Crash the consumer', outcome: 'The consumer is down. Another one takes over.' };
     default:
       return {
-        label: `Crash ${dead}’s leader`,
-        outcome: `${subjectOf(system, node)}’s leader is down. The other servers elect a new one.`,
+        label: `Crash ${leader}`,
+        outcome: `${leader} is down. The other servers elect a new one.`,
       };
   }
 }
@@ -231,10 +255,14 @@ function tellSteps(system: System, trace: Trace): readonly ToldStep[] {
     const fault =
       move.kind === 'fault' && (faultWordsOf(system, before, move.fault)?.outcome ?? otherFaults[move.fault.kind]);
     const [loser] = events.flatMap((event) => (event.kind === 'freed' && event.by === null ? event.whose : []));
-    const loss = loser && system.backend.id !== 'redlock' && `${nameOf(system, loser)} has lost the lock.`;
+    const loss = loser && system.backend.id !== 'redlock' && `${nameOf(system, loser)} ${holdWordsOf(system).loses}.`;
     const access = accesses.find((one) => one.step === step);
     const done = grants.get(step) ?? (act && actOutcome(system, act, access));
-    const words = fault || [loss, done].filter(Boolean).join(' ');
+    const [victim] = events.flatMap((event) =>
+      event.kind === 'finished' && event.outcome === 'deadlock' ? event.who : [],
+    );
+    const abort = victim && `${nameOf(system, victim)} was aborted to end the deadlock.`;
+    const words = fault || abort || [loss, done].filter(Boolean).join(' ');
     return words ? { step, words, isRelease: act?.kind === 'release' } : [];
   });
 }

@@ -10,12 +10,23 @@ import { captionsOf } from './caption.ts';
 import { traceText } from './copy-text.ts';
 import { toldRowsOf } from './told-rows.ts';
 
-export function textsOfRun(system: System, trace: Trace): string[] {
+/** The strings of a picture, except its ids. */
+export function wordsIn(value: unknown): string[] {
+  if (typeof value === 'string') return [value];
+  if (typeof value !== 'object' || value === null) return [];
+  return Object.entries(value).flatMap(([key, part]) => (['id', 'kind', 'lane'].includes(key) ? [] : wordsIn(part)));
+}
+
+/** Pictures take the most time, so a test can draw only every so many, counted from the last. */
+export function textsOfRun(system: System, trace: Trace, drawEvery = 1): string[] {
   const wording = wordingOf(system.scenario);
   const { clients } = system.scenario;
+  const last = trace.steps.length - 1;
   const ofSteps = (isCrowd(system.scenario) ? [] : toldTrace(system, trace).steps.slice(0, 150)).flatMap(
     ({ world }, step) => [
-      JSON.stringify(storyAt(system, { trace, cursor: step + 1 }, { isOver: false })),
+      ...((last - step) % drawEvery === 0
+        ? wordsIn(storyAt(system, { trace, cursor: step + 1 }, { isOver: step === last }))
+        : []),
       ...moves(system, world).map((move) => moveWords(system, world, move)),
       ...Object.keys(clients).map((id) => programState(world, id, wording).waits ?? ''),
     ],
