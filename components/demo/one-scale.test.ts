@@ -98,6 +98,10 @@ test('an experiment opens on its whole run, and does not praise a lock that met 
   expect(page).not.toContain('It works');
 });
 
+test('a demo in real time stays in it when a knob is turned', () => {
+  expect(pageOf(scenarioById('seat-14a-locked-two'), { clients: '3' })).toContain('lease 30 s');
+});
+
 test('the slider of the lease never changes the scale', () => {
   expect(ttlStops(30).some(isRealLength)).toBe(false);
   expect(ttlStops(30_000).every(isRealLength)).toBe(true);

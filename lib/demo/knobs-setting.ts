@@ -18,6 +18,7 @@ import {
   USUAL,
   withChoices,
 } from '#lib/lock/index.ts';
+import { msPerSecondOf } from '#lib/story/terms.ts';
 import {
   choicesFromQuery,
   choicesToQuery,
@@ -60,7 +61,11 @@ export const firstExperiment: DemoSetting = { kind: 'experiment', choices: USUAL
 export function scenarioOf(setting: DemoSetting): Experiment {
   if (setting.kind === 'experiment') return experimentOf(setting.choices, setting.property);
   const { base, knobs } = setting;
-  return knobs === null ? { kind: 'scenario', scenario: base } : withChoices(base, knobs);
+  if (knobs === null) return { kind: 'scenario', scenario: base };
+  const made = withChoices(base, knobs);
+  if (made.kind === 'refused' || made.scenario === base || msPerSecondOf(base) === 1) return made;
+  // The new scenario keeps no settings that would show its scale.
+  return { ...made, scenario: { ...made.scenario, words: { ...made.scenario.words, isRealTime: true } } };
 }
 
 function experimentOf(choices: Choices, property: PropertyId): Experiment {

@@ -2,7 +2,7 @@
 import { RESOURCE } from '../model/resource.ts';
 import { FOREVER } from '../model/time.ts';
 import { listed } from '../model/words.ts';
-import type { FaultRule, NodeId } from '../types/index.ts';
+import type { FaultRule, NodeId, Wording } from '../types/index.ts';
 import type { BasisNote, BasisQuestion } from './question.ts';
 
 /** The nodes whose clocks decide when a lease is over. */
@@ -19,14 +19,14 @@ export function endsLease(question: BasisQuestion, { kind, targets }: FaultRule)
   return timekeepersOf(question).some((id) => targets.includes(id));
 }
 
-export function clockNotes(question: BasisQuestion): readonly BasisNote[] {
+export function clockNotes(question: BasisQuestion, wording: Wording): readonly BasisNote[] {
   return question.scenario.faults.flatMap((rule) => {
-    if (rule.kind === 'clockJump') return jumpNote(question, rule) || [];
+    if (rule.kind === 'clockJump') return jumpNote(question, rule, wording) || [];
     return (rule.kind === 'clockRate' && rateNote(question, rule)) || [];
   });
 }
 
-function jumpNote(question: BasisQuestion, { targets }: FaultRule): BasisNote | false {
+function jumpNote(question: BasisQuestion, { targets }: FaultRule, { hold, name }: Wording): BasisNote | false {
   const { scenario, backend, options, lease } = question;
   const timekeepers = backend.expiresByWallClock?.(options) ? timekeepersOf(question) : [];
   const readers = [
@@ -38,12 +38,14 @@ function jumpNote(question: BasisQuestion, { targets }: FaultRule): BasisNote | 
   if (lease === null) return idle.length > 0 && withoutLease(question, 'a jump of a clock has no effect');
   if (timekeepers.length === 0) {
     return {
-      text: 'This lock times its leases with monotonic clocks, so a jump cannot end one. A clock at the wrong speed can.',
+      text: `This lock times its ${hold}s with monotonic clocks, so a jump cannot end one. A clock at the wrong speed can.`,
     };
   }
   if (idle.length === 0) return false;
-  const whose = idle.every((id) => id in scenario.clients) ? 'A client’s clock' : `The clock of ${listed(idle, 'or')}`;
-  const text = `${whose} cannot end this lease. Only the clock of ${listed(timekeepers, 'or')} can.`;
+  const whose = idle.every((id) => id in scenario.clients)
+    ? 'A client’s clock'
+    : `The clock of ${listed(idle.map(name), 'or')}`;
+  const text = `${whose} cannot end this ${hold}. Only the clock of ${listed(timekeepers.map(name), 'or')} can.`;
   const expiryClock = options.expiryClock === 'client' ? 'database' : 'client';
   return backend.knobs.includes('expiryClock') ? { text, change: { options: { expiryClock } } } : { text };
 }

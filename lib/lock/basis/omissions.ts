@@ -459,5 +459,5 @@ export function omissions(
   const leftOut = all.flatMap(({ locks, beside = 'holds', note }) =>
     beside === verdict && (locks?.includes(scenario.backend) ?? true) ? note(question, wording) || [] : [],
   );
-  return [...clockNotes(question), ...leftOut];
+  return [...clockNotes(question, wording), ...leftOut];
 }

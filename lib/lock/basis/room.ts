@@ -46,7 +46,7 @@ export function untriggeredFaults(scenario: Scenario, property: PropertyId, word
     const [fastest, slowest] = scenario.network;
     if (search([slowest, slowest]) !== 'violated' || (fastest < slowest && search(scenario.network) === 'holds')) {
       // A holder with a fast clock gives up early. That looks like room, but the service keeps its lease.
-      return isTimed && isClientRate(question, rule) ? [clockNote(question, rule, '')] : [];
+      return isTimed && isClientRate(question, rule) ? [clockNote(question, rule, '', wording)] : [];
     }
     return [
       isTimed
@@ -68,7 +68,8 @@ function isClientRate(question: BasisQuestion, rule: FaultRule): boolean {
 }
 
 /** A suggestion must not break the guarantee by itself, as work that outlasts a lease without heartbeats would. */
-function timedNote(question: BasisQuestion, rule: FaultRule, { time, hold }: Wording): BasisNote {
+function timedNote(question: BasisQuestion, rule: FaultRule, wording: Wording): BasisNote {
+  const { time, hold } = wording;
   const { lease, work, renews, backend } = question;
   const { kind, lasts, by } = rule;
   const ttl = lease ?? 0;
@@ -83,14 +84,14 @@ function timedNote(question: BasisQuestion, rule: FaultRule, { time, hold }: Wor
   }
   if (work >= longWork(ttl, backend))
     return { text: renews ? `${missed} Its heartbeats always came in time.` : missed };
-  if (isClock(kind)) return clockNote(question, rule, missed);
+  if (isClock(kind)) return clockNote(question, rule, missed, wording);
   return {
     text: `${missed} ${MORE_WORK}`,
     change: { hold: longWork(ttl, backend), ...(!renews && { renew: 'third' }) },
   };
 }
 
-function clockNote(question: BasisQuestion, rule: FaultRule, missed: string): BasisNote {
+function clockNote(question: BasisQuestion, rule: FaultRule, missed: string, wording: Wording): BasisNote {
   const { lease, work, renews, idles, backend, scenario } = question;
   // Heartbeats would make up for a wrong clock.
   const silent = renews ? ({ renew: 'none' } as const) : {};
@@ -101,7 +102,7 @@ function clockNote(question: BasisQuestion, rule: FaultRule, missed: string): Ba
     return work < hold ? { text: `${missed} ${MORE_WORK}`, change } : { text: missed };
   }
   if (!rule.targets.some((id) => id in scenario.clients)) return { text: missed };
-  const text = 'A client’s clock cannot end this lease.';
+  const text = `A client’s clock cannot end this ${wording.hold}.`;
   if (idles) return { text };
   return {
     text: `${text} It matters only to a holder that relies on it to stop in time.`,
