@@ -73,6 +73,7 @@ export {
   outcomeWords,
   PLAIN,
   pendingWords,
+  textOf,
   verdictWords,
 } from './model/words.ts';
 export { properties, propertyById } from './properties/index.ts';

@@ -1,6 +1,7 @@
 // How to explain the matrix in an interview, and what it is based on. The lengths come from the experiment itself.
 
-import { MATRIX_FAULTS, type MatrixFault, matrixRows, USUAL } from '#lib/lock/index.ts';
+import { MATRIX_FAULTS, type MatrixFault, matrixRows, PLAIN, textOf, USUAL } from '#lib/lock/index.ts';
+import { timeWords } from '#lib/story/terms.ts';
 import { Panel } from './panel.tsx';
 
 export function Guide() {
@@ -75,7 +76,7 @@ export function Bounds() {
             .filter(({ legend }) => legend !== null)
             .map(({ row, title, legend }) => (
               <li key={row}>
-                <strong>{title}.</strong> {legend?.replaceAll(' ms', ' s')}
+                <strong>{title}.</strong> {textOf(legend ?? '', { ...PLAIN, time: (ms) => timeWords(ms, 1) })}
               </li>
             ))}
         </ul>

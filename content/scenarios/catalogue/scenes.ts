@@ -164,8 +164,6 @@ export const scenes: Readonly<Record<string, Readonly<Record<string, Scene>>>> =
   },
 };
 
-const twoBuyers = { r1: 'A', r2: 'B' };
-
 const lateReport: Scene = {
   title: 'A holder that outlasts its lock',
   point: 'A’s lock expires before A has finished, so both render the report, and A saves over B’s.',
@@ -177,7 +175,7 @@ const upload: SceneWords = { store: 'Ann’s statement', balance: { start: 100, 
 /** For the runs of claims, cards and questions. Some fit only a demo's first run, so its own page uses none. */
 export const replayScenes: typeof scenes = {
   sql: { 'deadlock-detected': { words: { keys: { alice: 'Ann', bob: 'Ben' } } } },
-  idempotency: { 'seat-14a-two': { names: twoBuyers, words: seat } },
+  idempotency: { 'seat-14a-two': { words: seat } },
   redis: {
     'worker-hangs': {
       title: 'A watchdog for a render that hangs',
@@ -194,7 +192,7 @@ export const replayScenes: typeof scenes = {
     'pause-fence-seal': { words: statement },
   },
   'use-cases': {
-    'seat-14a-two': { names: twoBuyers, words: seat },
+    'seat-14a-two': { words: seat },
     'seat-14a-paused': { words: seat },
     'charge-under-a-lock': { point: unrecordedCharge, words: charge },
     'charge-with-key': { words: charge },
@@ -224,7 +222,7 @@ export const replayScenes: typeof scenes = {
     },
     'pause-no-fence': { words: statement },
     'seat-14a-conditional': { words: seat },
-    'seat-14a-locked-two': { names: twoBuyers, words: seat },
+    'seat-14a-locked-two': { words: seat },
     'charge-under-a-lock': { point: unrecordedCharge, words: charge },
   },
   leases: {

@@ -2,7 +2,7 @@
 // experiment. The caller searches one cell at a time, so that it can show progress.
 import { backends } from '../backends/registry.ts';
 import { FOREVER } from '../model/time.ts';
-import type { Backend, BackendId, PropertyId, Verdict } from '../types/index.ts';
+import type { Backend, BackendId, Phrase, PropertyId, Verdict } from '../types/index.ts';
 import { check } from './check.ts';
 import { faultLengthOf } from './choices.ts';
 import { type Choices, experiment, optionsFor, USUAL } from './experiment.ts';
@@ -32,7 +32,7 @@ type MatrixRow = {
   /** Where its experiment differs from the usual one. */
   readonly differs: Partial<Choices>;
   /** The same in one sentence, for a legend; null for a lock with its defaults. */
-  readonly legend: string | null;
+  readonly legend: Phrase | null;
 };
 
 /** Setups that bug reports and interviewers bring up. Each follows the row of its lock. */
@@ -56,8 +56,8 @@ const SETUPS: readonly MatrixRow[] = [
     lock: 'zookeeper',
     title: 'ZooKeeper, one session per process, clients give up',
     differs: { renew: 'third', patience: 50, options: { session: 'per-client', onTimeout: 'give-up' } },
-    legend:
-      'A client gives up after 50 ms or a missing reply. Heartbeats keep its session alive, and with it any node left behind.',
+    legend: ({ time }) =>
+      `A client gives up after ${time(50)} or a missing reply. Heartbeats keep its session alive, and with it any node left behind.`,
   },
   {
     row: 'sql-pooled',
@@ -85,14 +85,14 @@ const SETUPS: readonly MatrixRow[] = [
 /** Two clients never exceed two permits. Three overlap long enough that a permit which ends early matters. */
 const SEMAPHORE: Pick<MatrixRow, 'differs' | 'legend'> = {
   differs: { clients: 3, stagger: 12, hold: 20, options: { retry: [5, 5] } },
-  legend:
-    'Three clients with 20 ms of work share two permits, so “one believer” means at most two. A semaphore protects no data.',
+  legend: ({ time }) =>
+    `Three clients with ${time(20)} of work share two permits, so “one believer” means at most two. A semaphore protects no data.`,
 };
 
 const CONSUL: Pick<MatrixRow, 'differs' | 'legend'> = {
   differs: { options: { retry: [10, 10] } },
-  legend:
-    'A session lasts two TTLs and its lock-delay 15 ms, so each length of 60 ms is 90 ms here. Waiters ask every 10 ms.',
+  legend: ({ time }) =>
+    `A session lasts two TTLs and its lock-delay ${time(15)}, so each length of ${time(60)} is ${time(90)} here. Waiters ask every ${time(10)}.`,
 };
 
 const SPECIAL: { readonly [lock: BackendId]: Pick<MatrixRow, 'differs' | 'legend'> } = {

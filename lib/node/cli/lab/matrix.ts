@@ -2,7 +2,7 @@
 // its own.
 import os from 'node:os';
 import { Worker } from 'node:worker_threads';
-import { ASKED, type CellResult, cells, experiment, MATRIX_FAULTS, matrixRows } from '#lib/lock/index.ts';
+import { ASKED, type CellResult, cells, experiment, MATRIX_FAULTS, matrixRows, textOf } from '#lib/lock/index.ts';
 import { reportOf } from './check.ts';
 import type { Flags, Print } from './flags.ts';
 import type { ProgressReporter } from './progress.ts';
@@ -92,6 +92,6 @@ function show(solved: readonly Solved[], print: Print): void {
   );
   print('(--hold 60 --renew third --on-lost ignore --recheck no); elsewhere it works for 5 ms under a lease of 30.');
   print('delayed message: without heartbeats (--renew none), as if the holder had stopped waiting for its write.');
-  for (const { row, legend } of matrixRows()) if (legend !== null) print(`${row}: ${legend}`);
+  for (const { row, legend } of matrixRows()) if (legend !== null) print(`${row}: ${textOf(legend)}`);
   print('– means that the question does not apply; --json says why.');
 }
