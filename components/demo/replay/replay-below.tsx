@@ -31,11 +31,11 @@ export function ReplayBelow({ children }: { readonly children: ReactNode }): Rea
           tabIndex={-1}
           aria-label={`The run: ${opened.replay.title}`}
           onKeyDown={({ key }) => key === 'Escape' && close()}
-          className="relative border-y border-line font-sans outline-none! print:hidden"
+          className="relative scroll-my-2 border-y border-line font-sans outline-none! print:hidden"
         >
           <p className="py-2.5 pr-14 text-base/6 font-semibold">{opened.replay.title}</p>
           <ReplayFigure replay={opened.replay} playsAtOnce />
-          <Button variant="plain" className="absolute top-0 right-0 min-h-11 pr-0!" onClick={close}>
+          <Button variant="plain" className="absolute top-0 right-0 pr-0! text-sm" onClick={close}>
             Close
           </Button>
         </section>

@@ -1,6 +1,7 @@
 'use client';
 // Uncovers a still picture sentence by sentence. With reduced motion, it waits for “Next”.
 import { type ReactNode, useEffect, useState } from 'react';
+import { ArrowShape, Bars } from '#components/story/marks.tsx';
 import { StepSentence } from '#components/story/step-sentence.tsx';
 import { StoryCaption } from '#components/story/story-figure.tsx';
 import { StoryPicture } from '#components/story/story-picture.tsx';
@@ -8,6 +9,7 @@ import { Button } from '#components/ui/button.tsx';
 import { useMedia } from '#components/ui/use-media.ts';
 import type { Replay } from '#lib/demo/replay.ts';
 import type { Ms } from '#lib/lock/index.ts';
+import type { Story } from '#lib/story/story.ts';
 
 /** To look at the picture, and then to read. */
 const timeFor = (words: string): Ms => 1100 + 55 * words.length;
@@ -15,7 +17,7 @@ const timeFor = (words: string): Ms => 1100 + 55 * words.length;
 type Place = { readonly at: number; readonly plays: boolean };
 
 const start: Place = { at: 0, plays: true };
-const control = 'min-h-11 min-w-14 justify-start! px-0!';
+const control = 'min-w-14 justify-start! px-0! text-sm';
 
 /** Without `playsAtOnce`, it shows the whole picture until the reader asks. */
 export function ReplayFigure({ replay, playsAtOnce }: { replay: Replay; playsAtOnce?: boolean }): ReactNode {
@@ -42,7 +44,8 @@ export function ReplayFigure({ replay, playsAtOnce }: { replay: Replay; playsAtO
   const action = at === last ? 'Replay' : isStill ? 'Next' : isPlaying ? 'Stop' : 'Play';
   const { isBroken } = picture.ending;
   return (
-    <figure className="max-w-[44rem] break-inside-avoid font-sans text-base leading-normal">
+    <figure className="relative max-w-[44rem] break-inside-avoid font-sans text-base leading-normal">
+      {at < last && <WholeRun {...picture} />}
       <StoryPicture story={picture} until={until} />
       <figcaption className="mt-1">
         {place ? (
@@ -50,7 +53,7 @@ export function ReplayFigure({ replay, playsAtOnce }: { replay: Replay; playsAtO
         ) : (
           <StoryCaption happened={words} isBroken={isBroken} />
         )}
-        <div className="flex items-center gap-x-3 noscript:hidden print:hidden">
+        <div className="mt-1 flex items-center gap-x-3 noscript:hidden print:hidden">
           <Button variant="plain" className={control} onClick={actions[action]}>
             {place ? action : 'Play it step by step'}
             {!place && <span className="sr-only">: {title}</span>}
@@ -73,5 +76,17 @@ export function ReplayFigure({ replay, playsAtOnce }: { replay: Replay; playsAtO
         </div>
       </figcaption>
     </figure>
+  );
+}
+
+/** Faintly behind the picture, so that its first steps do not stand on empty lanes. */
+function WholeRun({ height, bars, arrows }: Story): ReactNode {
+  return (
+    <svg width="100%" height={height} aria-hidden="true" className="absolute opacity-25">
+      <Bars bars={bars} />
+      {arrows.map((arrow, at) => (
+        <ArrowShape key={at} arrow={arrow} />
+      ))}
+    </svg>
   );
 }

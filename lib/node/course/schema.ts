@@ -183,7 +183,5 @@ export const claimSchema = z.strictObject({
   is: z.enum(['holds', 'violated']),
   /** A demo or picture beside it shows it, so it has no mark that plays its run. */
   shown: z.literal(true).optional(),
-  /** For a table that compares outcomes: the words are the link, and are red if the guarantee breaks. */
-  verdict: z.literal(true).optional(),
 });
 export type LessonClaim = z.infer<typeof claimSchema>;
