@@ -5,10 +5,9 @@ import { GalleryEntry, LeadingEntry } from '#components/demo/gallery-entry.tsx';
 import { Forwards } from '#components/lessons/mdx/forwards.tsx';
 import { HoverPrefetchLink } from '#components/ui/hover-prefetch-link.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { liveDemos } from '#content/live/index.ts';
 import { livePages } from '#content/live/pages.ts';
 
-const description = 'Cause a fault, see the harm, and find the cure.';
+const description = 'Cause a fault, then find its cure.';
 
 export const metadata: Metadata = { title: 'Demos', description };
 
@@ -16,7 +15,7 @@ const scripted = '/demos/scripted';
 const formerAnchors = Object.fromEntries(['begin', 'others', 'list', 'all'].map((id) => [id, `${scripted}#${id}`]));
 
 export default function GalleryPage(): ReactNode {
-  const [first, ...others] = livePages.filter((page) => liveDemos.some(({ id }) => id === page.id));
+  const [first, ...others] = livePages;
   return (
     <article className="page max-w-[64.75rem]">
       <PageHeader title="Demos">

@@ -17,10 +17,13 @@ type Props = { readonly page: LivePage };
 const maxLowLanes = 4;
 /** The scrubber's knob reaches this far above the axis. */
 const knobRadius = 8;
+/** The picture needs no room for other runs, so its own fills at least this share of the axis. */
+const minRunShare = 0.65;
 
 function timelineOf({ id, picture }: LivePage): Timeline {
   const demo = liveDemoOf(id);
-  return play(demo, readSetting(demo, ...picture)!).timeline;
+  const { timeline } = play(demo, readSetting(demo, ...picture)!);
+  return { ...timeline, length: Math.min(timeline.length, timeline.end / minRunShare) };
 }
 
 const endingOf = ({ sentences }: Timeline): string => withUnits(sentences.at(-1)!.text);
@@ -36,6 +39,7 @@ export function LeadingEntry({ page }: Props): ReactNode {
       <p aria-hidden="true" className="mt-3 font-serif md:text-xl">
         {endingOf(timeline)}
       </p>
+      <p className="mt-1 text-xs text-muted md:text-sm">{withUnits(liveDemoOf(page.id).assumes ?? '')}</p>
     </li>
   );
 }
@@ -43,7 +47,7 @@ export function LeadingEntry({ page }: Props): ReactNode {
 export function GalleryEntry({ page }: Props): ReactNode {
   const timeline = timelineOf(page);
   return (
-    <li className="relative grid gap-x-14 border-t border-line py-3 md:grid-cols-[2fr_3fr] md:py-8">
+    <li className="relative grid gap-x-14 gap-y-1.5 border-t border-line py-3 md:grid-cols-[2fr_3fr] md:py-8">
       <div className="font-serif md:text-lg">
         <Title page={page} className="text-xl md:text-2xl" />
         <p className="my-2 text-muted max-md:hidden">{page.story}</p>

@@ -17,7 +17,7 @@ export const livePages: readonly LivePage[] = [
     title: 'Five locks, one fault',
     story: 'Ann has €100. Worker A adds €20, and worker B €50. Which lock keeps both payments?',
     chapter: 'trade-offs',
-    picture: ['', 'kill@6'],
+    picture: ['', 'freeze@8'],
   },
   {
     id: 'seat-14a',
@@ -59,7 +59,7 @@ export const livePages: readonly LivePage[] = [
     title: 'Is Redlock safe?',
     story: 'Workers A and B must send Ann only one invoice. Each needs the lock on three of five servers.',
     chapter: 'redlock-debate',
-    picture: ['check', 'jump@8'],
+    picture: ['check', 'jump@11'],
   },
   {
     id: 'leader-election',

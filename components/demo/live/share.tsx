@@ -67,7 +67,7 @@ function Note({ words, link, onClose }: { words: string; link: string; onClose: 
       ref={show}
       popover="auto"
       onBeforeToggle={({ newState }) => newState === 'closed' && onClose()}
-      className="inset-x-[1.125rem] m-auto max-w-lg rounded-[3px] border border-ink bg-raised px-4 py-3 text-base text-ink"
+      className="inset-x-[1.125rem] m-auto max-w-lg rounded-[3px] border border-ink bg-raised px-4 py-3 text-base text-ink backdrop:bg-paper/70"
     >
       {words}
       <a href={link} className="block min-h-11 py-2 text-sm break-all">

@@ -1,6 +1,6 @@
 'use client';
-// The matrix of one property as a table of ticks and crosses. Without JavaScript the whole table is shown in its default
-// order. With it, the reader chooses fencing and order, and the address changes with them.
+// The matrix of one property as a table of ticks and crosses. Without JavaScript the whole table is shown in its
+// default order. With it, the reader chooses fencing and order, and the address changes with them.
 import Link from 'next/link';
 import { useCallback, useEffect, useId, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';

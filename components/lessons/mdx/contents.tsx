@@ -45,7 +45,7 @@ export function Contents({ headings }: { headings: readonly Heading[] }): ReactN
           <li key={anchor}>
             <a
               href={`#${anchor}`}
-              className="flex min-h-11 items-center py-1 pl-4 text-muted no-underline -outline-offset-2 hover:text-ink"
+              className="flex min-h-8 items-center pointer-coarse:min-h-11 py-1 pl-4 text-muted no-underline -outline-offset-2 hover:text-ink"
             >
               {text}
             </a>

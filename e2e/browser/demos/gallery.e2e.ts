@@ -18,6 +18,7 @@ async function openRun(page, address) {
 }
 
 test('Lessons leads to the gallery, the gallery to a demo, and the demo to its chapter', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
   await page.goto('/lessons');
   await page.getByRole('link', { name: 'Demos', exact: true }).click();
   const main = page.getByRole('main');
@@ -25,6 +26,7 @@ test('Lessons leads to the gallery, the gallery to a demo, and the demo to its c
   await expect(main.locator('[data-story]:visible')).toHaveCount(livePages.length);
   await main.getByRole('link').first().press('Enter');
   await expect(titleOn(page)).toHaveText('Five locks, one fault');
+  await expect(liveDemoOn(page).button('Freeze A')).toBeInViewport({ ratio: 1 });
   await main.getByRole('link', { name: /^Read chapter 11/ }).click();
   await expect(page).toHaveURL('/lessons/trade-offs');
 });
@@ -49,9 +51,7 @@ test('“Share” in a chapter copies a link that plays the reader’s run on th
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.route('**/api/reach', (route) => route.fulfill({ json: { kind: 'only-this-machine' } }));
-  const { sentence, time, button, toggle } = await openRun(page, '/lessons/idempotency#demo');
-  await hydrated(time);
-  await toggle('Lock').click();
+  const { sentence, time, button, toggle } = await openRun(page, '/lessons/idempotency?on=lock#demo');
   await expect(toggle('Lock')).toBeChecked();
   await time.fill('6.5');
   await button('Drop the reply').click();

@@ -83,18 +83,22 @@ test('in WebKit, a newcomer does the first evening, with its answer and attack',
   }
 });
 
-test('in WebKit, each live demo plays, takes a press, and is broken by the search', options, async ({ baseURL }) => {
+test('in WebKit, each live demo plays, takes a press, and is broken', options, async ({ baseURL }) => {
   test.setTimeout(420_000);
   const browser = await openWebKit(test.info().outputDir);
   const endKey = '\uE010';
   try {
-    for (const { id, buttons } of liveDemos) {
+    for (const { id, buttons, rows } of liveDemos) {
       await browser.open(`${baseURL}/demos/live/${id}#demo`);
       await browser.waitFor("//input[@aria-label = 'Time'][@aria-valuetext != '0 seconds']");
+      // A comparison has no search. A press after its end comes at the usual moment, where it does harm.
+      if (rows) await browser.type("//input[@aria-label = 'Time']", endKey);
       await browser.press(button(buttons[0].name));
       await browser.waitFor(button('Share'));
-      await browser.press(button('Break it for me'));
-      await browser.waitFor("//p[. = 'The search found this run']");
+      if (!rows) {
+        await browser.press(button('Break it for me'));
+        await browser.waitFor("//p[. = 'The search found this run']");
+      }
       await browser.type("//input[@aria-label = 'Time']", endKey);
       await browser.waitFor("//p[@data-said = 'broken']");
     }

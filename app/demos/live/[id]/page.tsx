@@ -4,7 +4,7 @@ import { notFound } from 'next/navigation';
 import type { ReactNode } from 'react';
 import { LiveFigure } from '#components/demo/live/live-figure.tsx';
 import { HoverPrefetchLink } from '#components/ui/hover-prefetch-link.tsx';
-import { liveDemoOf, liveDemos } from '#content/live/index.ts';
+import { liveDemoOf } from '#content/live/index.ts';
 import { type LivePage, livePages } from '#content/live/pages.ts';
 import { figureOf } from '#lib/demo/live/figure.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
@@ -15,7 +15,7 @@ type Props = { params: Promise<{ id: string }> };
 export const dynamicParams = false;
 
 export function generateStaticParams(): { id: string }[] {
-  return liveDemos.map(({ id }) => ({ id }));
+  return livePages.map(({ id }) => ({ id }));
 }
 
 const pageOf = ({ id }: { id: string }): LivePage => livePages.find((page) => page.id === id) ?? notFound();
@@ -35,12 +35,16 @@ export default async function LiveDemoPage({ params }: Props): Promise<ReactNode
   const { id, title, story, chapter } = pageOf(await params);
   const lesson = lessonBySlug(chapter)!;
   return (
-    <article data-early-press="" className="page max-w-[38.25rem] pt-3 min-[70rem]:max-w-[64.75rem] min-[70rem]:pt-6">
+    <article
+      data-early-press=""
+      data-fills-screen=""
+      className="page max-w-[38.25rem] pt-3 min-[70rem]:max-w-[64.75rem] min-[70rem]:pt-5"
+    >
       {/* Next would add the host of the build. The front adds the real one. */}
       <meta property="og:image" content="/icons/512.png" />
-      <header className="mb-2 font-serif min-[70rem]:mb-5">
-        <h1 className="text-2xl/7 font-[640] tracking-[-0.015em] min-[70rem]:text-[2.5rem]/12">{title}</h1>
-        <p className="mt-1 text-base/[1.375rem] text-muted min-[70rem]:text-xl">{story}</p>
+      <header className="mb-2 flex flex-wrap items-baseline gap-x-5 font-serif min-[70rem]:mb-3">
+        <h1 className="text-2xl/7 font-[640] tracking-[-0.015em] min-[70rem]:text-[1.875rem]/9">{title}</h1>
+        <p className="mt-1 text-base/[1.375rem] text-muted min-[70rem]:text-[1.0625rem]">{story}</p>
       </header>
       <div id="demo">
         <LiveFigure {...figureOf(liveDemoOf(id))} tried={null} />

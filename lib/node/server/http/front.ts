@@ -17,6 +17,9 @@ import { shortenLogsOfUnreadablePosts } from './unreadable-posts.ts';
 /** Development has no built pages to take hashes from, and React needs `eval` to show where an error was thrown. */
 const devScripts = ["'unsafe-inline'", "'unsafe-eval'"];
 
+/** Next's own pages, and the filters of the scripted runs at their released address, which it redirects. */
+const leftToNext = /^\/(_|demos\?(.*&)?(lock|use|fault|breaks)=[^&])/;
+
 const badAddressPage = '/bad-address';
 /** Next fails on these if it cannot read or meet them. */
 const fragileHeaders = ['next-router-state-tree', 'range', 'if-match', 'if-unmodified-since'];
@@ -112,8 +115,7 @@ export function front(next: RequestListener, dev: boolean): RequestListener {
     for (const [name, value] of always) response.setHeader(name, value);
     closeIfUnread(request, response);
     const pathname = pathOf(request);
-    // Next redirects /demos if its query is a filter of the scripted runs.
-    const mayBeBuilt = method === 'GET' && !headers.rsc && !/^\/(_|demos\?)/.test(request.url ?? '');
+    const mayBeBuilt = method === 'GET' && !headers.rsc && !leftToNext.test(request.url ?? '');
     const page = mayBeBuilt && builtPage(request.url?.replace(/\?.*/, '') ?? '');
     if (page) return sendBuiltPage(page, site, request, response);
     withRequest(context, () => throughNext(request, response, context, pathname));

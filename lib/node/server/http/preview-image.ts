@@ -1,4 +1,5 @@
 // The preview of a link needs the whole address of its image, and the build does not know the site's host.
+import 'server-only';
 import type { IncomingHttpHeaders } from 'node:http';
 import { sharedUrlOf } from '#lib/node/settings/addresses.ts';
 
