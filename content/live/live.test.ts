@@ -140,16 +140,17 @@ describe.each(liveDemos.filter(({ rows }) => !rows))('$id', (demo) => {
   });
 
   test('after any presses and switches, heading, sentence, picture and stake agree with the engine', () => {
-    const outcomes = new Set();
+    const outcomes = new Map();
     const property = fc.property(fc.constantFrom(...designs), taps, (first, some) => {
       const { presses } = tapped(demo, first, some).setting;
       for (const run of designs.map((on) => play(demo, { on, presses }))) {
-        expectAgreement(demo, run);
-        outcomes.add(run.outcome);
+        // Many sequences end in the same usual press.
+        if (!outcomes.has(queryOf(run.setting))) expectAgreement(demo, run);
+        outcomes.set(queryOf(run.setting), run.outcome);
       }
     });
     fc.assert(property, { seed: 9, numRuns: 40 });
-    expect([...outcomes]).toEqual(expect.arrayContaining(['harmed', 'unharmed']));
+    expect([...outcomes.values()]).toEqual(expect.arrayContaining(['harmed', 'unharmed']));
   });
 
   test('the search breaks every design except the safe ones', () => {

@@ -40,7 +40,7 @@ export function debateSystem(
   const once = code.with(1, ['', { ...acquire(ttl), patience: 0 }]);
   const { actors, backend, ...system } = twoWorkers(code, {
     backend: 'redlock',
-    options: { replicas: 5, retry: [4994, 4994], elapsedCheck: check, delayedRestart: delay ? ttl : 0 },
+    options: { replicas: 5, timeout: 12, retry: [4989, 4989], elapsedCheck: check, delayedRestart: delay ? ttl : 0 },
     harms: ['no-double-effect'],
     clients: { A: programOf(once, [0, 0]), B: programOf(code, [20, 20]) },
   });

@@ -17,7 +17,7 @@ const repliesTake: Ms = 4000;
 const delayOf: DelayOf = (message) => {
   const { to, name } = message;
   if (to === 'A' && name === 'OK') return repliesTake;
-  return to.startsWith('redis') ? Number(to.at(-1)) : slowWrites(message);
+  return to.startsWith('redis') ? 2 * Number(to.at(-1)) : slowWrites(message);
 };
 
 const keyOfA = ({ events }: WorkersRun, server: string): Lease | undefined =>

@@ -6,6 +6,7 @@ import { worldBefore } from '../acts.ts';
 import { isMoveOf, withButtons } from './buttons.ts';
 import type { LiveDemo, LivePress } from './live-demo.ts';
 import { designOf, runOf } from './play.ts';
+import { isSafe } from './setting.ts';
 
 export type LiveVerdict =
   { readonly kind: 'violated'; readonly presses: readonly LivePress[] } | { readonly kind: 'holds' | 'unknown' };
@@ -24,8 +25,8 @@ function pressesOf({ buttons }: LiveDemo, system: System, script: readonly strin
   });
 }
 
-export function searchLive(demo: LiveDemo, on: readonly string[]): LiveVerdict {
-  const system = withButtons(designOf(demo, on).system, demo.buttons, 1);
+function searchWith(demo: LiveDemo, on: readonly string[], buttons: LiveDemo['buttons']): LiveVerdict {
+  const system = withButtons(designOf(demo, on).system, buttons, 1);
   let kind: 'holds' | 'unknown' = 'holds';
   for (const { id } of system.properties) {
     const verdict = toTheEnd(explore(system, id, bounds));
@@ -41,4 +42,14 @@ export function searchLive(demo: LiveDemo, on: readonly string[]): LiveVerdict {
     }
   }
   return { kind };
+}
+
+/** One fault is usually enough, and has far fewer schedules than all of them together. */
+export function searchLive(demo: LiveDemo, on: readonly string[]): LiveVerdict {
+  const faults = demo.buttons.filter(({ kind }) => kind !== 'start');
+  for (const button of faults.length > 1 && !isSafe(demo, on) ? faults : []) {
+    const verdict = searchWith(demo, on, [button]);
+    if (verdict.kind === 'violated') return verdict;
+  }
+  return searchWith(demo, on, demo.buttons);
 }
