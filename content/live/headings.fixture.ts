@@ -5,7 +5,7 @@ import { play } from '#lib/demo/live/play.ts';
 import { queryOf, withSwitch } from '#lib/demo/live/setting.ts';
 import { type MovedSwitch, verdictOf } from '#lib/demo/live/verdict.ts';
 
-const order = /(^|\. )(Now|Freeze|Kill|Send|Start|Strike|Wake|Try) /;
+const order = /(^|\. )(Now|Freeze|Kill|Send|Start|Wake|Try) /;
 
 export function expectTrueHeading(demo: LiveDemo, run: LiveRun, cause?: MovedSwitch | 'try'): void {
   const { on, presses } = run.setting;
@@ -33,7 +33,9 @@ export function expectTrueHeading(demo: LiveDemo, run: LiveRun, cause?: MovedSwi
     [/held before/, holds(flip?.before.setting.on)],
     [/It is for/, heading.endsWith(`${moved?.isFor}.`)],
     [/Which switch|antirez’s answer/, cures.length > 0],
-    [/no single switch/, cures.length === 0],
+    [/no switch|not enough/, cures.length === 0],
+    [/no switch|every switch/, demo.safeWith === null],
+    [/every switch/, on.length === demo.switches.length],
     [/Protected by/, protects(named?.id)],
     [/switch it off/, protects(next[0])],
   ];

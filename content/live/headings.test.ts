@@ -67,7 +67,7 @@ test('every switch outside a first try is among those cures', () => {
 test('no answer of antirez cures a freeze after the time check, and none is highlighted', () => {
   for (const on of ['', 'check', 'monotonic,delay,check']) {
     expect(verdictOf(liveDemoOf('redlock-debate'), runOf('redlock-debate', on, 'freeze@8-40'))).toEqual({
-      heading: 'Broken, and no single switch prevents it.',
+      heading: expect.stringMatching(/no switch prevents it|even with every switch on/),
       next: [],
     });
   }

@@ -61,10 +61,14 @@ export function useLive({ id, rows }: LiveControls, first: LiveRun): Live {
     if (!isInSight) return;
     // The next press reports a failure to load.
     const loading = loadEngine().catch(() => null);
-    const timer = setTimeout(
-      () => loading.then((loaded) => loaded?.warmUp(loaded.liveDemoOf(id), setting)),
-      warmUpAfter,
-    );
+    // One run at a time, so that a press never waits for them all.
+    function warmUp(done: number): void {
+      const next = engine?.likelyAfter(engine.liveDemoOf(id), setting)[done];
+      if (!engine || !next) return;
+      engine.play(engine.liveDemoOf(id), next);
+      timer = setTimeout(() => warmUp(done + 1));
+    }
+    let timer = setTimeout(() => loading.then(() => warmUp(0)), warmUpAfter);
     return () => clearTimeout(timer);
   }, [isInSight, id, setting]);
 

@@ -31,7 +31,7 @@ const grantOf = ({ events }: WorkersRun, worker: string): Ms | undefined =>
 
 const gaveUpAt = ({ events }: WorkersRun): Ms | undefined => events.failures.find(({ op }) => op === 'acquire')?.at;
 
-function marksOf(run: WorkersRun, { monotonic, delay }: Switches): LiveMarks {
+function marksOf(run: WorkersRun, { monotonic, delay, check }: Switches): LiveMarks {
   const { clocks, crashes, leases, pauses } = run.events;
   const say = (at: Ms | null | undefined, text: string, tone: number | null = null) => ({
     at: at ?? FOREVER,
@@ -54,8 +54,18 @@ function marksOf(run: WorkersRun, { monotonic, delay }: Switches): LiveMarks {
       ...unreachable.map((lane) =>
         absent(lane, 0, grantOf(run, 'B') ?? FOREVER, ['A cannot reach it', 'cut off from A', 'cut off']),
       ),
-      ...(delay ? [absent(faultyServer, backAt, backAt + ttl, ['stays out for 30 s', 'stays out'])] : []),
+      ...(delay ? [absent(faultyServer, backAt, backAt + ttl, ['stays out for 30 s', 'stays out', 'out'])] : []),
     ],
+    notes: check
+      ? [
+          {
+            lane: 'A',
+            hue: 0,
+            at: gaveUpAt(run) ?? grantOf(run, 'A') ?? FOREVER,
+            labels: [gaveUpAt(run) ? 'gives up' : 'checks'],
+          },
+        ]
+      : [],
     sentences: [
       say(0, 'A asks all five servers, but cannot reach 4 and 5. B can reach them all.', 0),
       say(isFrozenEarly ? null : repliesTake / 2, 'Servers 1 to 3 said yes. Their replies are on the way.'),
@@ -94,7 +104,7 @@ function noHarmWords(run: WorkersRun, { monotonic, delay }: Switches): string {
     return 'Antirez’s answer: server 3 stays out until A’s lock is over. Now freeze A.';
   if (monotonic && isTurnOfA(run, clocks[0]?.at) && crashes.length === 0)
     return 'Antirez’s answer: avoid jumps. But real Redis still expires by the wall clock.';
-  return 'No harm this time, because B read after A had sent. Strike sooner.';
+  return 'No harm this time, because B read after A had sent. Try it sooner.';
 }
 
 export const debate: LiveDemo = {

@@ -50,8 +50,8 @@ export type LiveControls = {
   readonly assumes?: string | undefined;
 };
 
-/** Headings for a harm that a switch can or cannot prevent, and for a switch that makes a design better or safe. */
-export type VerdictWords = Readonly<Record<'broken' | 'incurable' | 'helped' | 'cured', string>>;
+/** Headings for a harm that a switch can prevent, and for a switch that makes a design better or safe. */
+export type VerdictWords = Readonly<Record<'broken' | 'helped' | 'cured', string>>;
 
 export type LiveDemo = LiveControls & {
   /** The least length of its axis. */

@@ -48,11 +48,11 @@ function comparedRun(demo: LiveDemo, setting: LiveSetting): LiveRun {
   return { setting, outcome, code: [], statuses: [], timeline: demo.compare!(rows, setting) };
 }
 
-/** Computes what the reader may ask for next. On a slow phone, a run takes as long as drawing it. */
-export function warmUp(demo: LiveDemo, { on, presses }: LiveSetting): void {
-  for (const button of demo.buttons) play(demo, { on, presses: [pressOf(button, button.usualAt)] });
-  for (const { id } of demo.switches) play(demo, { on: withSwitch(demo, on, id, !on.includes(id)), presses });
-}
+/** What the reader may ask for next, to compute in advance. On a slow phone, a run takes as long as drawing it. */
+export const likelyAfter = (demo: LiveDemo, { on, presses }: LiveSetting): LiveSetting[] => [
+  ...demo.buttons.map((button) => ({ on, presses: [pressOf(button, button.usualAt)] })),
+  ...demo.switches.map(({ id }) => ({ on: withSwitch(demo, on, id, !on.includes(id)), presses })),
+];
 
 function shownRun(demo: LiveDemo, setting: LiveSetting, run: ToldRun): LiveRun {
   const { code, tell } = designOf(demo, setting.on);

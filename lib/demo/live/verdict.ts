@@ -11,7 +11,6 @@ export type RunVerdict = { readonly heading: string; readonly next: readonly str
 
 const usualWords: VerdictWords = {
   broken: 'Broken. Which switch prevents it?',
-  incurable: 'Broken, and no single switch prevents it.',
   helped: 'That helped. Can you still break it?',
   cured: 'Cured. This design holds.',
 };
@@ -46,10 +45,15 @@ export function verdictOf(demo: LiveDemo, run: LiveRun, cause?: MovedSwitch | 't
   if (setting.presses.length === 0 || outcome === 'waiting') return { heading: demo.goal, next: [] };
   const ofFlip = typeof cause === 'object' ? flipHeading(demo, run, cause) : undefined;
   if (outcome === 'harmed') {
-    const { broken, incurable } = { ...usualWords, ...demo.verdicts };
+    const { broken } = { ...usualWords, ...demo.verdicts };
     const off = demo.switches.flatMap(({ id, forTry }) => (forTry || setting.on.includes(id) ? [] : id));
     const isCurable = off.toReversed().some((id) => outcomeAfter(demo, setting, id) === 'unharmed');
-    if (!isCurable) return { heading: ofFlip ?? incurable, next: [] };
+    if (off.length === 0) return { heading: 'Broken, even with every switch on.', next: [] };
+    if (!isCurable) {
+      const remains = runOf(demo, { ...setting, on: demo.safeWith ?? [...setting.on, ...off] }).outcome === 'harmed';
+      const heading = remains ? 'Broken, and no switch prevents it.' : 'Broken. One switch is not enough.';
+      return { heading: ofFlip ?? heading, next: [] };
+    }
     // On a phone the chosen answer is out of sight, so the verdict says whose it is.
     return { heading: cause === 'try' ? 'Your choice broke. Which switch helps?' : (ofFlip ?? broken), next: off };
   }
