@@ -29,17 +29,17 @@ const noOutage: Property<{ readonly crashedAt: Instant | null; readonly isLate: 
 };
 
 /** From A's crash until B has the lock. */
-function blockOf({ events: { crashes, beliefs } }: WorkersRun): { until: Ms; seconds: number } | null {
+function blockOf({ events: { crashes, beliefs } }: WorkersRun): { from: Ms; seconds: number } | null {
   const from = crashes[0]?.at;
   const until = beliefs.find(({ who }) => who === 'B')?.from ?? 0;
-  return from !== undefined && from < until ? { until, seconds: Math.round((until - from) / 1000) } : null;
+  return from !== undefined && from < until ? { from, seconds: Math.round((until - from) / 1000) } : null;
 }
 
 function blockMarks(run: WorkersRun): LiveMarks {
   const block = blockOf(run);
   if (!block) return {};
   const tone = run.outcome === 'harmed' ? 'broken' : 'strong';
-  return { notes: [{ lane: 'B', hue: 1, at: block.until, tone, labels: [`blocked for ${block.seconds} s`] }] };
+  return { notes: [{ lane: 'B', hue: 1, at: block.from, tone, labels: [`blocked for ${block.seconds} s`] }] };
 }
 
 export const longTtlDemo: LiveDemo = {

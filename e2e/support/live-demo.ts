@@ -21,3 +21,23 @@ export function liveDemoOn(page: Page): LiveParts {
     toggle: (name) => demo.getByRole('switch', { name, exact: true }),
   };
 }
+
+/** Texts that overlap each other, or reach beyond the evening's bars or the screen. */
+export const misplacedIn = (demo: Locator): Promise<string[]> =>
+  demo.evaluate((section) => {
+    const bottom = document.querySelector('[data-bottom-bar]')!.getBoundingClientRect().top;
+    const boxes = [...section.querySelectorAll('[data-label], section p > span:last-child, button, [data-said]')].map(
+      (one) => ({
+        text: one.textContent,
+        isButton: one.matches('button'),
+        ...one.getBoundingClientRect().toJSON(),
+      }),
+    );
+    const meet = (a: DOMRect, b: DOMRect): boolean =>
+      a.left + 1 < b.right && b.left + 1 < a.right && a.top + 1 < b.bottom && b.top + 1 < a.bottom;
+    const texts = boxes.filter(({ isButton }) => !isButton);
+    return [
+      ...boxes.filter((box) => box.top < 50 || box.bottom > bottom || box.right > innerWidth),
+      ...texts.filter((box) => texts.some((other) => other !== box && meet(box, other))),
+    ].map(({ text }) => text);
+  });

@@ -6,7 +6,7 @@ import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { screensOf } from '#lib/node/course/mdx/screens.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { lessonBar } from '../../support/lesson-page.ts';
-import { liveDemoOn } from '../../support/live-demo.ts';
+import { liveDemoOn, misplacedIn } from '../../support/live-demo.ts';
 import { readyOffline, test as withNetwork } from '../../support/network.ts';
 import { collectErrors, holdScripts, hydrated } from '../../support/scripts.ts';
 import { beginEveningWith } from '../../support/site/shown-evening.ts';
@@ -42,25 +42,6 @@ async function openDemo(page, address, reducedMotion = 'reduce') {
   await hydrated(parts.time);
   return parts;
 }
-
-/** Texts that overlap each other, or reach beyond the evening's bars or the screen. */
-const misplacedIn = (demo) =>
-  demo.evaluate((section) => {
-    const bottom = document.querySelector('[data-bottom-bar]').getBoundingClientRect().top;
-    const boxes = [...section.querySelectorAll('[data-label], section p > span:last-child, button, [data-said]')].map(
-      (one) => ({
-        text: one.textContent,
-        isButton: one.matches('button'),
-        ...one.getBoundingClientRect().toJSON(),
-      }),
-    );
-    const meet = (a, b) => a.left + 1 < b.right && b.left + 1 < a.right && a.top + 1 < b.bottom && b.top + 1 < a.bottom;
-    const texts = boxes.filter(({ isButton }) => !isButton);
-    return [
-      ...boxes.filter((box) => box.top < 50 || box.bottom > bottom || box.right > innerWidth),
-      ...texts.filter((box) => texts.some((other) => other !== box && meet(box, other))),
-    ].map(({ text }) => text);
-  });
 
 for (const { slug: id, buttons, verdicts } of liveDemos) {
   test(`${id}: in an evening, the keyboard breaks and cures it, and each try runs within the screen`, async ({
@@ -229,7 +210,7 @@ test('an answer is checked if it is given while only the demo’s script is miss
   await expect(question.getByRole('radio').last()).toBeChecked();
 });
 
-withNetwork('offline, the search breaks every demo', async ({ page, network }) => {
+withNetwork('offline, the search breaks every demo, and the five locks take a press', async ({ page, network }) => {
   withNetwork.setTimeout(180_000);
   await page.goto('/lessons');
   await readyOffline(page);
@@ -239,4 +220,7 @@ withNetwork('offline, the search breaks every demo', async ({ page, network }) =
     await button('Break it for me').click();
     await expect(heading, id).toHaveText(/^(Broken|Redlock broke)/);
   }
+  const { button } = await openDemo(page, 'trade-offs');
+  await button('Kill a server').click();
+  await expect(button('Kill a server')).toHaveAttribute('aria-pressed', 'true');
 });

@@ -58,7 +58,11 @@ function workerSentences(
   const crash = events.crashes.find((one) => one.who === who);
   const to = (crash ?? events.endings.findLast((one) => one.who === who && one.outcome === 'done'))?.at ?? FOREVER;
   const say = (at: Ms, text: string | undefined): TimedSentence[] => (text ? [{ at, text, tone: hueOf(who) }] : []);
-  const waits = spans.filter((span) => span.lane === who && span.kind === 'waiting' && span.from >= grain);
+  const isFrozen = (at: Ms): boolean =>
+    events.pauses.some((one) => one.who === who && one.from <= at && at < one.until);
+  const waits = spans.filter(
+    (span) => span.lane === who && span.kind === 'waiting' && span.from >= grain && !isFrozen(span.from),
+  );
   const hold = holdOf(scene);
   const losses = events.endings.filter((one) => one.who === who && one.outcome === 'lost');
   const stopWords = (at: Ms): string =>
