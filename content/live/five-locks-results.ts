@@ -92,7 +92,7 @@ function afterCrash(lock: ComparedLock, { events: { beliefs }, strikes }: Worker
       );
 }
 
-function afterFreeze(lock: ComparedLock, run: WorkersRun, { kept }: Ledger): Why {
+function afterFreeze(lock: ComparedLock, run: WorkersRun): Why {
   if (lock === 'sql')
     return why(
       'The idle timeout rolled back A’s transaction, so A cannot commit. It must retry.',
@@ -107,9 +107,7 @@ function afterFreeze(lock: ComparedLock, run: WorkersRun, { kept }: Ledger): Why
       'A is refused',
       'refused',
     );
-  return kept.includes('A')
-    ? why('The two did not overlap this time. Freeze A between its read and its save.', 'lucky timing', 'lucky')
-    : why('A learned of its loss before it could save. Freeze A after its read.', 'A noticed in time', 'A noticed');
+  return why('A had already sent its write. Freeze it sooner.', 'lucky timing', 'lucky');
 }
 
 export function resultOf(
@@ -129,5 +127,5 @@ export function resultOf(
       : { text: ledger.kept.includes('A') ? 'Both saved' : 'Safe; A must retry', tone: 'held' };
   if (fault === 'kill') return { ...afterKill(lock, run), verdict };
   if (fault === 'crash') return { ...afterCrash(lock, run), verdict };
-  return { ...(fault ? afterFreeze(lock, run, ledger) : why('They took turns.')), verdict };
+  return { ...(fault ? afterFreeze(lock, run) : why('They took turns.')), verdict };
 }

@@ -19,7 +19,7 @@ function grouped(
   runs: readonly RowRun[],
   timeOf: (run: RowRun) => Ms | undefined,
   tone: number,
-  say: (where: string) => string,
+  say: (first: RowRun) => string,
 ): TimedSentence[] {
   const groups: { readonly from: Ms; to: Ms; readonly some: RowRun[] }[] = [];
   const timed = runs.flatMap((run) => (timeOf(run) === undefined ? [] : { run, at: timeOf(run)! }));
@@ -34,8 +34,15 @@ function grouped(
     const others = runs.filter((run) => !some.includes(run));
     const few = listOf(runs.filter((run) => some.includes(run)));
     const where = ['all five', `all but ${listOf(others)}`][others.length] ?? few;
-    return { at: shownTime(to), tone, text: say(where) };
+    return { at: shownTime(to), tone, text: `With ${where}, ${say(some[0]!)}.` };
   });
+}
+
+function handoverWords({ id, events: { leases, crashes } }: RowRun): string {
+  const ends = leases.flatMap(({ who, ended }) => (who === 'A' ? [ended] : []));
+  if (ends.includes('released')) return 'A has saved, and B gets the lock';
+  if (!ends.includes('expired')) return 'the replica lets B in while A is still at work';
+  return `${id === 'sql' && crashes.length > 0 ? 'A’s connection closes' : 'A’s time is up'}, and B gets the lock`;
 }
 
 function endingOf(runs: readonly RowRun[], fault: string | undefined, checksTokens: boolean): string {
@@ -49,11 +56,9 @@ function endingOf(runs: readonly RowRun[], fault: string | undefined, checksToke
       ? `Redis loses ${lost} even with tokens: its replica gives out A’s token again.`
       : 'Only Redis lets two workers in: its replica never heard of A’s lock.';
   }
-  if (!lost) return 'This freeze came at a lucky moment. Try one between 2 s and 15 s.';
+  if (!lost) return 'This freeze came at a lucky moment. Try one in the first 15 s.';
   if (checksTokens) return 'The store refuses A’s old token. But Redlock has no token to give.';
-  return harmed.length === 4
-    ? `Four locks lose ${otherSum ? 'a payment' : `the same ${lost}`}. No lock service sees A’s late write.`
-    : `${listOf(harmed)} lose a payment. Elsewhere, A notices in time.`;
+  return `Four locks lose ${otherSum ? 'a payment' : `the same ${lost}`}. No lock service sees A’s late write.`;
 }
 
 const faultWords: Readonly<Record<string, string>> = {
@@ -68,23 +73,15 @@ export function sentencesOf(
   checksTokens: boolean,
 ): TimedSentence[] {
   const end = Math.max(...runs.map(({ timeline }) => timeline.end));
-  const accessAt = ({ events }: RowRun, who: string, what: string): Ms | undefined =>
-    events.accesses.find((one) => one.who === who && one.what === what && one.accepted)?.at;
+  const savedAt = ({ events }: RowRun): Ms | undefined =>
+    events.accesses.find(({ who, what, accepted }) => who === 'B' && what === 'write' && accepted)?.at;
   const servedAt = ({ events }: RowRun): Ms | undefined => events.beliefs.find(({ who }) => who === 'B')?.from;
-  const readAt = shownTime(Math.max(...runs.map((run) => accessAt(run, 'A', 'read') ?? end)));
-  const hasRead = readAt <= (press?.at ?? end);
   const story: TimedSentence[] = [
-    { at: 0, tone: null, text: 'Ann has €100. Worker A takes the lock to add €20. B waits, to add €50.' },
-    ...(hasRead ? [{ at: readAt, tone: 0, text: 'A reads €100 and adds €20, but has not saved yet.' }] : []),
-    ...grouped(runs, servedAt, 1, (where) => `With ${where}, B now has the lock.`),
+    { at: 0, tone: 0, text: 'A takes the lock and reads Ann’s €100, to add €20. B waits, to add €50.' },
+    ...grouped(runs, servedAt, 1, handoverWords),
     ...(press?.until
       ? [
-          ...grouped(
-            runs,
-            (run) => accessAt(run, 'B', 'write'),
-            1,
-            (where) => `With ${where}, B has saved its payment.`,
-          ),
+          ...grouped(runs, savedAt, 1, () => 'B has saved its payment'),
           { at: press.until, tone: 0, text: 'A wakes up without the lock, and goes on.' },
         ]
       : []),

@@ -76,7 +76,6 @@ const endings = [
   [/^The store refuses/, (facts) => losers(facts) === 'redlock' && [0, 2, 3].every((at) => facts[at].isRefused)],
   [/^Four locks lose the same €50/, (facts) => facts.map(({ erased }) => erased).join() === '50,50,50,50,0'],
   [/^Four locks lose a payment/, (facts) => losers(facts) === 'redis,redlock,zookeeper,etcd'],
-  [/^Redis and Redlock lose/, (facts) => losers(facts) === 'redis,redlock'],
 ];
 
 function expectTruth(run) {
@@ -131,7 +130,7 @@ test('after any presses and switches, each row, the sentence and the heading agr
   fc.assert(property, { seed: 5, numRuns: 25 });
 });
 
-test.each(['freeze@2', 'freeze@15', 'kill@0.1', 'kill@9.9'])('%s, which a hint suggests, does harm', (press) => {
+test.each(['freeze@0', 'freeze@15', 'kill@0.1', 'kill@9.9'])('%s, which a hint suggests, does harm', (press) => {
   expect(runAt('', press).outcome).toBe('harmed');
   expectTruth(runAt('token', press));
 });

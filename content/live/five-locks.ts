@@ -16,6 +16,8 @@ const rows = [
   { id: 'sql', name: 'Row lock' },
 ] as const;
 
+const holds = { redis: 'key', redlock: 'keys', zookeeper: 'session', etcd: 'lease', sql: 'transaction' } as const;
+
 function faultLane(press: LivePress | undefined): Pick<Timeline, 'lanes' | 'spans' | 'notes'> {
   const lanes = [{ id: 'fault', kind: 'lock', name: 'fault', hue: null }] as const;
   const onLane = { lane: 'fault', hue: null };
@@ -52,17 +54,29 @@ export const fiveLocks: LiveDemo = {
   design(on) {
     const lock = rows.find(({ id }) => on[id])?.id ?? 'redis';
     const checksTokens = Boolean(on.token);
-    return statementJob(lock, checksTokens, {
-      calm: 'They took turns, and Ann has her €170. Now cause a fault.',
-      harm: (_, run) => resultOf(lock, checksTokens, run).sentence,
-      noHarm: (_, run) => resultOf(lock, checksTokens, run).sentence,
-    });
+    // A reads at once. Otherwise a quick press would come before the read, and some locks would look safe by luck.
+    return statementJob(
+      { lock, checksTokens, readsAfter: 0 },
+      {
+        calm: 'They took turns, and Ann has her €170. Now cause a fault.',
+        harm: (_, run) => resultOf(lock, checksTokens, run).sentence,
+        noHarm: (_, run) => resultOf(lock, checksTokens, run).sentence,
+      },
+    );
   },
   compare(runs, { on, presses: [press] }) {
     const checksTokens = on.includes('token');
     const told = runs.map(({ id, name, timeline, ...run }) => {
       const { verdict, reason } = resultOf(id as ComparedLock, checksTokens, run);
-      return { id, name, timeline, verdict, reason, losses: lossesOf(id as ComparedLock, run) };
+      return {
+        id,
+        name,
+        timeline,
+        hold: holds[id as ComparedLock],
+        verdict,
+        reason,
+        losses: lossesOf(id as ComparedLock, run),
+      };
     });
     return sideBySide(told, { ...faultLane(press), sentences: sentencesOf(runs, press, checksTokens) });
   },

@@ -2,9 +2,9 @@
 import type { LiveDesign } from '#lib/demo/live/live-demo.ts';
 import { workersDesign } from '#lib/demo/live/workers/workers-design.ts';
 import type { CodeLine, WorkersScene } from '#lib/demo/live/workers/workers-scene.ts';
-import type { Scenario } from '#lib/lock/index.ts';
+import type { Ms, Scenario } from '#lib/lock/index.ts';
 import { statement } from './balance.ts';
-import { acquire, primaryAndReplica, read, release, slowWrites, twoWorkers, write } from './parts.ts';
+import { acquire, primaryAndReplica, read, redlockServers, release, slowWrites, twoWorkers, write } from './parts.ts';
 
 export type ComparedLock = 'redis' | 'redlock' | 'zookeeper' | 'etcd' | 'sql';
 
@@ -18,17 +18,18 @@ const setups: Readonly<Record<ComparedLock, LockSetup>> = {
     backend: 'redlock',
     // A try takes twenty messages, so B asks less often. It still comes just after A's unlock, or A's expiry.
     options: { replicas: 5, retry: [9998, 9998] },
-    locks: [1, 2, 3, 4, 5].map((number) => ({ name: `Redis ${number}`, server: `redis${number}` })),
+    locks: redlockServers(5),
   },
   zookeeper: { backend: 'zookeeper', locks: [{ name: 'znode', server: 'zookeeper' }], hasToken: true, renews: true },
   etcd: { backend: 'etcd', locks: [{ name: 'etcd', server: 'etcd' }], hasToken: true, renews: true },
   sql: { backend: 'sql', options: { idleTimeout: 30_000 }, locks: [{ name: 'row lock', server: 'postgres' }] },
 };
 
+type Job = { readonly lock: ComparedLock; readonly checksTokens: boolean; readonly readsAfter: Ms };
 type Endings = Pick<WorkersScene['says'], 'calm' | 'harm' | 'noHarm'>;
 
 /** Redlock has no token for the store to check, and the row lock needs none. */
-export function statementJob(lock: ComparedLock, checksTokens: boolean, endings: Endings): LiveDesign {
+export function statementJob({ lock, checksTokens, readsAfter }: Job, endings: Endings): LiveDesign {
   const { locks, hasToken, renews, ...service } = setups[lock];
   const token = checksTokens && hasToken;
   const call = `${lock === 'redis' ? lock : `*${lock}*`}.lock(30${renews ? ', *renew*' : ''})`;
@@ -36,8 +37,8 @@ export function statementJob(lock: ComparedLock, checksTokens: boolean, endings:
   const isOneCommit = lock === 'sql';
   const code: CodeLine[] = [
     [`${token ? '*token =* ' : ''}${call}`, acquire(30_000, renews)],
-    [`sum = read(${token ? '*token*' : ''}) + paid`, 2000, read],
-    [`save(sum${token ? ', *token*' : ''})`, isOneCommit ? 16_000 : 14_000, write],
+    [`sum = read(${token ? '*token*' : ''}) + paid`, readsAfter, read],
+    [`save(sum${token ? ', *token*' : ''})`, (isOneCommit ? 18_000 : 16_000) - readsAfter, write],
     isOneCommit ? ['commit()', release] : ['unlock()', 1500, release],
   ];
   return workersDesign({

@@ -16,19 +16,22 @@ export const tokens: LiveDemo = {
   buttons: [{ id: 'kill', name: 'Kill the primary', kind: 'failover', usualAt: 6000 }, freeze(8000, 44_000)],
   safeWith: ['etcd', 'token'],
   design: ({ etcd, token = false }) =>
-    statementJob(etcd ? 'etcd' : 'redis', token, {
-      harm: (ledger) =>
-        token
-          ? `The replica gave out token 34 again, so both saves pass: ${statement.lost(ledger)} is gone.`
-          : statement.says.harm(ledger),
-      calm: 'They took turns, and Ann has her €170. Now kill the lock’s primary.',
-      noHarm(_, run) {
-        if (refusedIn(run)) return 'B got a higher token, so the database refused A’s old one.';
-        if (run.events.pauses.length > 0)
-          return 'No harm this time. Freeze A between its read and its save, until B has read.';
-        return etcd
-          ? 'etcd stores each grant on a majority first, so the failover forgot nothing.'
-          : 'No harm this time. Kill the primary before A’s lock is copied.';
+    statementJob(
+      { lock: etcd ? 'etcd' : 'redis', checksTokens: token, readsAfter: 2000 },
+      {
+        harm: (ledger) =>
+          token
+            ? `The replica gave out token 34 again, so both saves pass: ${statement.lost(ledger)} is gone.`
+            : statement.says.harm(ledger),
+        calm: 'They took turns, and Ann has her €170. Now kill the lock’s primary.',
+        noHarm(_, run) {
+          if (refusedIn(run)) return 'B got a higher token, so the database refused A’s old one.';
+          if (run.events.pauses.length > 0)
+            return 'No harm this time. Freeze A between its read and its save, until B has read.';
+          return etcd
+            ? 'etcd stores each grant on a majority first, so the failover forgot nothing.'
+            : 'No harm this time. Kill the primary before A’s lock is copied.';
+        },
       },
-    }),
+    ),
 };

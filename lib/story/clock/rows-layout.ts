@@ -66,6 +66,18 @@ function eventWishes(grid: Grid, { id, losses, writes }: TimedRow, now: Ms): Wis
   ];
 }
 
+/** Ahead of the running hold: what it is, and how long it has left. */
+function holderWishes(grid: Grid, { id, hold, holders }: TimedRow, now: Ms): Wish[] {
+  const holder = holders.find(({ from, to }) => from <= now && now < to);
+  if (!holder) return [];
+  const until = latestAt(holder.terms ?? [], now)?.until;
+  const left = until === undefined ? 'open' : `${Math.ceil((until - now) / 1000)} s left`;
+  // Without an end to stand behind, it stays clear of the cursor until the next tick.
+  const x = until === undefined ? grid.x(now) + 0.05 : grid.x(until);
+  const labels = [`${holder.who}’s ${hold}: ${left}`, left];
+  return [{ hue: holder.hue, labels, spots: [{ x, y: grid.lane(id).y, side: 1, room: 1 - x }] }];
+}
+
 /** Empty for a timeline without rows. */
 export function rowsLayoutOf(timeline: Timeline, size: FrameSize): { grid?: Grid; wishesAt?(now: Ms): Wish[] } {
   const rows = rowsOf(timeline);
@@ -73,6 +85,7 @@ export function rowsLayoutOf(timeline: Timeline, size: FrameSize): { grid?: Grid
   const grid = rowsGrid(timeline, size);
   return {
     grid,
-    wishesAt: (now) => rows.flatMap((row) => [...rowWishes(grid, row, now), ...eventWishes(grid, row, now)]),
+    wishesAt: (now) =>
+      rows.flatMap((row) => [rowWishes, eventWishes, holderWishes].flatMap((of) => of(grid, row, now))),
   };
 }

@@ -9,6 +9,8 @@ export type RowWords = { readonly at: Ms; readonly labels: readonly string[] };
 export type RowTelling = {
   readonly id: string;
   readonly name: string;
+  /** What keeps the lock for its holder, in the system's own term. */
+  readonly hold: string;
   /** Once its run is over: how it has ended, and why. */
   readonly verdict: { readonly text: string; readonly tone: 'broken' | 'held' | 'strong' };
   readonly reason: readonly string[];
@@ -18,6 +20,7 @@ export type RowTelling = {
 
 export type TimedRow = RowTelling & {
   readonly end: Ms;
+  readonly holders: readonly (Pick<TimedSpan, 'from' | 'to' | 'hue' | 'terms'> & { readonly who: string })[];
   readonly totals: readonly TimedState[];
   readonly writes: readonly (Pick<TimedArrow, 'at' | 'hue'> & { readonly who: string })[];
 };
@@ -62,6 +65,7 @@ function folded({ timeline, ...told }: RowTelling & { readonly timeline: Timelin
       {
         ...told,
         end,
+        holders: holds.map((hold) => ({ ...hold, who: nameOf(hold.hue) })),
         totals: states,
         writes: saves.map(({ at, hue }) => ({ at, hue, who: nameOf(hue) })),
       },
