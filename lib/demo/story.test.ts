@@ -46,6 +46,16 @@ test.each([
   expect(labels(story(id))).toEqual(expect.arrayContaining(shown));
 });
 
+test.each([
+  ['zookeeper-failover', 'ZooKeeper elects a new leader.'],
+  ['database-holder-crash', 'The database rolls back A’s transaction, which frees its lock.'],
+  ['slow-worker', 'A gets the message.'],
+  ['redlock-restart', 'A gets the key on server 3.'],
+  ['zookeeper-orphan', 'B’s request gets the lock, but B never uses it.'],
+])('%s is told in its system’s own terms: “%s”', (id, caption) => {
+  expect(story(id).picture.captions.map(({ words }) => words)).toContain(caption);
+});
+
 test('a story about the lock shows the writes to a reader who was asked about them', () => {
   expect(labels(story('blind-delete'))).not.toContain('B writes 2');
   expect(labels(storyWithWrites(scenarioById('blind-delete')))).toContain('B writes 2');

@@ -1,4 +1,4 @@
-// Gives the labels of any picture their places. Earlier wishes choose first, and one that finds no free spot is left out.
+// Places the labels of any picture. Earlier wishes choose first, and one that finds no free spot is left out.
 import { fontPx, type StoryLabel } from './story.ts';
 import { widthOf } from './text-width.ts';
 

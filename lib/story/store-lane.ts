@@ -55,6 +55,8 @@ export function verbsOf({ words, events }: StoreRun, { who, what, step }: Access
 export function abortsOf({ endings, accesses, leases }: Chronicle): Chronicle['endings'] {
   return endings.filter(({ who, step, outcome }) => {
     const last = accesses.findLast((access) => access.who === who && access.step <= step);
+    // A write that was on its way has an access of its own.
+    if (accesses.find((access) => access.who === who && access.step > step)?.what === 'write') return false;
     return outcome === 'lost' && last?.what === 'read' && leases.some(({ server }) => server === last.where);
   });
 }

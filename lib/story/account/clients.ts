@@ -60,7 +60,7 @@ function turns(run: AccountRun, beliefs: readonly MarkOf<'believed'>[]): RunMark
   return marks;
 }
 
-/** Until the client has the lock or stops. If another client is in its way, the wait begins with that. */
+/** Until the client has the lock or stops. A wait for another client begins only once the lock is taken. */
 function waitFrom({ holds, events }: AccountRun, who: NodeId, askedAt: Moment, servedAt: Moment = never): RunMark[] {
   const stops = [...events.endings, ...events.crashes].filter((one) => one.who === who);
   const to = Math.min(servedAt, ...stops.map(({ at, step }) => moment(at, step)).filter((at) => at > askedAt));
@@ -68,8 +68,9 @@ function waitFrom({ holds, events }: AccountRun, who: NodeId, askedAt: Moment, s
   const blocker = during.find((hold) => hold.who !== who);
   const firstOfTwo =
     blocker && during.find((own) => own.who === who && own.key !== blocker.key && own.start < blocker.end);
-  const at = Math.max(askedAt, blocker?.start ?? 0, firstOfTwo?.start ?? 0);
   const key = blocker && holds.some((hold) => hold.key !== blocker.key) ? blocker.key : null;
   const isBlocked = blocker !== undefined;
+  const inTheWay = isBlocked && key === null ? during[0] : blocker;
+  const at = Math.max(askedAt, inTheWay?.start ?? 0, firstOfTwo?.start ?? 0);
   return at < to ? [{ kind: 'waiting', lane: who, who, at, to, key, isBlocked, givesUp: to < servedAt }] : [];
 }

@@ -72,6 +72,7 @@ export const bothWords = ({ terms }: Voice): string =>
 
 function failoverLabels(forgets: boolean, { terms }: Voice): string[] {
   if (terms.afterDeath === 'election') return ['elects a new leader', 'new leader'];
+  if (terms.afterDeath === 'standby') return ['new consumer'];
   return [forgets && terms.afterDeath === 'replica' ? 'dies before copying it' : 'fails over'];
 }
 

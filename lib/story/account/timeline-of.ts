@@ -4,11 +4,10 @@ import type { TimedArrow, TimedNote, TimedSentence, TimedSpan, Timeline } from '
 import type { Moment } from '../run.ts';
 import type { RunMark } from './marks.ts';
 
-/** How a picture tells a mark. `reason` is a second label, and `says` a sentence. */
+/** How a picture tells a mark. `says` is a sentence. */
 export type MarkWords = Pick<TimedSpan, 'labels' | 'token' | 'tokenNumber' | 'terms' | 'left'> &
-  Pick<TimedNote, 'tone' | 'isFault'> & {
+  Pick<TimedNote, 'tone' | 'isFault' | 'reason'> & {
     readonly says?: string | undefined;
-    readonly reason?: string | undefined;
     /** The label of an arrow stands at its start. */
     readonly isAtSender?: boolean;
   };
@@ -46,7 +45,7 @@ export function timelineOf(
   const notes: TimedNote[] = [];
   const sentences: TimedSentence[] = [];
   for (const mark of marks.toSorted((one, two) => rankOf(one) - rankOf(two))) {
-    const { says, reason, isAtSender, ...words } = wordsOf(mark);
+    const { says, isAtSender, ...words } = wordsOf(mark);
     const { lane, who } = mark;
     const hue = words.isFault || withoutHue.includes(mark.kind) || !clients.includes(who) ? null : clients.indexOf(who);
     const at = timeOf(mark.at);
@@ -67,7 +66,6 @@ export function timelineOf(
       isOfServer: !('arrow' in mark) && !clients.includes(lane),
     };
     if (words.labels.length > 0) notes.push(note);
-    if (reason) notes.push({ ...note, labels: [reason] });
   }
   const byTime = (one: { at: number }, two: { at: number }): number => one.at - two.at;
   return { spans, arrows, notes: notes.sort(byTime), sentences: sentences.sort(byTime) };

@@ -19,7 +19,11 @@ export function labelsAt(
 ): StoryLabel[] {
   const notes = timeline.notes.filter(({ at }) => at <= now).toReversed();
   const isUrgent = ({ tone, isFault }: TimedNote): boolean => Boolean(tone ?? isFault);
-  const wishOf = (note: TimedNote): Wish => noteWish(timeline, tips, grid, note);
+  const wishesOf = (note: TimedNote): Wish | Wish[] => {
+    if (note.isOfServer) return serverWish(timeline, grid, note);
+    if (note.tone === 'held') return refusalWishes(timeline, tips, grid, note);
+    return { ...note, spots: beside(grid.x(note.at), [above(grid, note.lane)]) };
+  };
   const spans = timeline.spans.filter(({ from }) => from <= now).toReversed();
   return placeLabels(
     grid.width,
@@ -36,9 +40,9 @@ export function labelsAt(
         const hand = timeline.hands.findLast(({ lane, at }) => lane === id && at <= now);
         return hand ? { ...hand, tone: 'chip', spots: [{ x: grid.x(now), y: grid.lane(id).y, side: 1 }] } : [];
       }),
-      ...notes.filter(isUrgent).map(wishOf),
-      ...spans.flatMap((span) => spanWishes(grid, span, now)),
-      ...notes.filter((note) => !isUrgent(note)).map(wishOf),
+      ...notes.filter(isUrgent).flatMap(wishesOf),
+      ...spans.flatMap((span) => (isHidden(span, spans) ? [] : spanWishes(grid, span, now))),
+      ...notes.filter((note) => !isUrgent(note)).flatMap(wishesOf),
     ],
     tips,
   );
@@ -59,36 +63,61 @@ function above(grid: Grid, lane: string): number {
   return y - height / 2 - 10;
 }
 
+function beside(x: number, rows: readonly number[], nudge = 0): Spot[] {
+  return ([1, -1] as const).flatMap((side) => rows.map((y) => ({ x: x + side * 0.012, y, side, nudge: side * nudge })));
+}
+
+/** A thin lane has no room beside it, so its note stands on top, with the server's name. */
+function serverWish({ lanes }: Timeline, grid: Grid, note: TimedNote): Wish {
+  const lane = grid.lane(note.lane);
+  const x = grid.x(note.at);
+  if (!isThin(lane)) return { ...note, spots: beside(x, [lane.y + lane.height / 2 + 10]) };
+  const name = lanes.find(({ id }) => id === note.lane)?.name;
+  const y = above(grid, lanes[0]?.id ?? note.lane);
+  return {
+    ...note,
+    labels: note.labels.map((label) => `${name}: ${label}`),
+    spots: [{ x, y, side: 0 }, ...beside(x, [y]), { x: 1, y, side: -1 }],
+  };
+}
+
 /** In pixels: a label that is nearer to an arrow reads as that arrow's. */
 const arrowGap = 14;
 
-/** A refusal is not in its client's colour. So it keeps clear of the others' arrows, or else says whose it is. */
-function noteWish({ lanes }: Timeline, tips: Drawn['tips'], grid: Grid, note: TimedNote): Wish {
-  const { lane, hue, at, tone, labels } = note;
-  const { kind, y, height } = grid.lane(lane);
-  const x = grid.x(at);
-  const beside = (...rows: number[]): Spot[] =>
-    ([1, -1] as const).flatMap((side) => rows.map((row) => ({ x: x + side * 0.012, y: row, side })));
-  if (kind === 'lock' && note.isOfServer) {
-    if (!isThin(grid.lane(lane))) return { ...note, spots: beside(y + height / 2 + 10) };
-    const name = lanes.find(({ id }) => id === lane)?.name;
-    const top = above(grid, lanes[0]?.id ?? lane);
-    const spots: Spot[] = [{ x, y: top, side: 0 }, ...beside(top), { x: 1, y: top, side: -1 }];
-    return { ...note, labels: labels.map((label) => `${name}: ${label}`), spots };
+/** A refusal is not in its client's colour. Unless the room to the right of its arrow is free, it says whose it is. */
+function refusalWishes({ lanes }: Timeline, tips: Drawn['tips'], grid: Grid, note: TimedNote): Wish[] {
+  const {
+    hue,
+    reason,
+    labels: [label = ''],
+  } = note;
+  const x = grid.x(note.at);
+  const row = above(grid, note.lane);
+  const reach = x + (widthOf(label, true) + arrowGap) / grid.width;
+  const near = tips.filter((tip) => x < tip.x && tip.x < reach && Math.abs(tip.y - row) < rowHeight);
+  if (hue !== null && near.some((tip) => reason || tip.hue !== hue)) {
+    const who = lanes.find((lane) => lane.hue === hue)?.name;
+    const text = reason ? `${who} is ${label}: ${reason}` : `${who}: ${label}`;
+    return [{ ...note, labels: [text], spots: [{ x, y: row - rowHeight, side: 0 }] }];
   }
-  const row = above(grid, lane);
-  if (tone !== 'held') return { ...note, spots: beside(row) };
-  // A refusal has a second row for its reason, and at the right edge a third, since its own bar takes the first.
-  const reach = (widthOf(labels[0] ?? '', true) + arrowGap) / grid.width;
-  const rows = (x + reach > 1 ? [0, 1, 2] : [0, 1]).map((up) => row - up * rowHeight);
-  const spots = beside(...rows).map((spot) => ({ ...spot, nudge: 4 * spot.side }));
-  const foreign = tips.filter((tip) => tip.hue !== null && tip.hue !== hue && Math.abs(tip.y - row) < rowHeight);
-  const clear = spots.filter(
-    ({ side }) => !foreign.some((tip) => side * (tip.x - x) > 0 && side * (tip.x - x) < reach),
+  // At the right edge, the arrow's own end takes the first row.
+  const spots = beside(
+    x,
+    (reach > 1 ? [0, 1, 2] : [0, 1]).map((up) => row - up * rowHeight),
+    4,
   );
-  if (hue === null || clear.length > 0) return { ...note, spots: hue === null ? spots : clear };
-  const who = lanes.find((one) => one.hue === hue)?.name;
-  return { ...note, labels: labels.map((label) => `${who}: ${label}`), spots };
+  return [
+    { ...note, labels: reason ? [reason] : [], spots },
+    { ...note, spots },
+  ];
+}
+
+/** The hatching of a freeze hides the wait behind it. */
+function isHidden({ kind, lane, from, to }: TimedSpan, spans: readonly TimedSpan[]): boolean {
+  return (
+    kind === 'waiting' &&
+    spans.some((one) => one.kind === 'frozen' && one.lane === lane && one.from < to && from < one.to)
+  );
 }
 
 function inside(grid: Grid, { lane, from }: TimedSpan, to: Ms): Spot {
@@ -120,7 +149,12 @@ function spanWishes(grid: Grid, span: TimedSpan, now: Ms): Wish[] {
         hue: null,
         tone: 'broken',
         labels,
-        spots: [spot, { ...spot, x: grid.x(to) + 0.05, side: 1 }, { ...spot, x: grid.x(from), side: -1 }],
+        spots: [
+          spot,
+          { ...spot, x: grid.x(to) + 0.05, side: 1 },
+          { ...spot, x: grid.x(to), side: -1 },
+          { ...spot, x: grid.x(from), side: -1 },
+        ],
       },
     ];
   }

@@ -41,6 +41,8 @@ export type TimedNote = OnLane &
     readonly at: Ms;
     readonly labels: readonly string[];
     readonly isFault?: boolean;
+    /** Of a refusal: '34 < 35'. */
+    readonly reason?: string | undefined;
     /** It tells what happens to one lock server, so it must not read as a label of the whole lock. */
     readonly isOfServer?: boolean;
   };

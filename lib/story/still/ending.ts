@@ -1,3 +1,4 @@
+// How a story ends: where its run breaks a guarantee, or else where the design does its job.
 import { bothWords } from '../account/labels.ts';
 import { marksOfKind, type RunMark } from '../account/marks.ts';
 import type { StoreAttempt } from '../account/store.ts';

@@ -68,7 +68,10 @@ function isWorthShowing(run: StoryRun, mark: RunMark): boolean {
 /** Does another bar say why the client does nothing? Only what begins before `end` counts. */
 export function isCovered(wait: RunMark & { to: Moment }, marks: readonly RunMark[], end: Moment): boolean {
   const bars = marksOfKind(marks, 'frozen', 'down', 'cut off', 'busy', 'late clock');
-  return bars.some(({ lane, at, to }) => lane === wait.lane && at < end && at <= wait.to && wait.at < to);
+  return bars.some(
+    ({ kind, lane, at, to }) =>
+      lane === wait.lane && at < end && (kind === 'down' ? at <= wait.to : at < wait.to) && wait.at < to,
+  );
 }
 
 const isQuick = (run: StoryRun, from: Ms, to: Ms): boolean =>

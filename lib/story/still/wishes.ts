@@ -1,5 +1,5 @@
 // Where the labels of a still story want to stand: inside their bar, or in the first row beside their lane that has
-// room. With a cursor the rows are limited, and the oldest labels give way.
+// room. With a cursor the rows are limited, and the oldest labels give way, those of faults last.
 import type { TimedNote, TimedSpan } from '../clock/timeline.ts';
 import { placeLabel, type Spot, type TakenBox } from '../place-labels.ts';
 import type { Moment } from '../run.ts';
@@ -11,7 +11,10 @@ import type { StillTimeline } from './still-account.ts';
 /** `rows` are the heights for labels beside it, the nearest first. The lanes of a cluster share theirs. */
 export type LaneWithRows = StoryLane & { readonly rows: readonly number[]; readonly nameWidth: number };
 
-type Beside = Pick<StoryLabel, 'text' | 'x' | 'hue' | 'since' | 'isEnding'> & { readonly lane: string };
+type Beside = Pick<StoryLabel, 'text' | 'x' | 'hue' | 'since' | 'isEnding'> & {
+  readonly lane: string;
+  readonly isFault?: boolean;
+};
 
 const markRadius = 11;
 const nameGap = 6;
@@ -31,13 +34,13 @@ export function stillLabels(
     }),
   ];
 
-  function beside({ lane, text, ...label }: Beside, rows = laneOf(lane).rows): StoryLabel[] {
+  function beside({ lane, text, isFault, ...label }: Beside, rows = laneOf(lane).rows): StoryLabel[] {
     const half = widthOf(text, label.isEnding) / 2;
     const toName = laneOf(lane).nameWidth + nameGap - label.x * minWidth;
     // In limited rows a label moves aside, as long as it still touches its line.
     const aside = [
       ...[-0.5, 0.5, -1, 1].map((share) => share * (half - 2)),
-      ...(label.isEnding && toName > 0 ? [toName + 1 + half] : []),
+      ...((label.isEnding || (isFault && laneOf(lane).kind === 'client')) && toName > 0 ? [toName + 1 + half] : []),
     ];
     const spots = rows.flatMap((y) =>
       [0, ...(cursor ? aside : [])].map((nudge): Spot => ({ x: label.x, y, side: 0, nudge })),
@@ -70,7 +73,8 @@ export function stillLabels(
     return { lane, text, x: (x(from) + x(to)) / 2, since: x(from), hue: kind === 'held' ? hue : null, isEnding: false };
   }
 
-  const ofNote = ({ lane, at, hue, labels: [text = ''] }: TimedNote): Beside => ({
+  const ofNote = ({ lane, at, hue, isFault = false, labels: [text = ''] }: TimedNote): Beside => ({
+    isFault,
     lane,
     text,
     hue,
@@ -105,6 +109,9 @@ export function stillLabels(
     ...judged,
     ...ended,
     ...inBars.flatMap((one) => one ?? []),
-    ...(cursor ? rest.toSorted((a, b) => b.x - a.x) : rest).flatMap((one) => beside(one)),
+    ...(cursor
+      ? rest.toSorted((a, b) => Number(b.isFault ?? false) - Number(a.isFault ?? false) || b.x - a.x)
+      : rest
+    ).flatMap((one) => beside(one)),
   ];
 }

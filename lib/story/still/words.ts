@@ -31,9 +31,7 @@ export function stillWords(mark: RunMark, shown: Shown): MarkWords {
     case 'access':
       return accessWords(mark, run);
     case 'aborted write':
-      return mark.isSent
-        ? told(`${who} ${writes}`, `${who} ${writes}, but is refused.`)
-        : told(`${who} cannot commit`, `${who}’s transaction has ended, so it cannot commit.`);
+      return told(`${who} ${writes}`, `${who}’s transaction has ended, so it cannot commit.`);
     case 'repeat': {
       const verb = mark.isRetry ? 'retries' : writes;
       return told(`${who} ${verb}, same key`, `${who} ${verb} with the same key, which has no effect.`);
@@ -65,7 +63,7 @@ export function stillWords(mark: RunMark, shown: Shown): MarkWords {
     case 'check':
       return voice.terms.hold === 'lease' && choices.ttl < FOREVER
         ? told('checks: time left', `${who} checks its lease.`)
-        : told('checks: still its own', `${who} checks that it still has ${prizeOf(run)}.`);
+        : told('checks: OK', `${who} checks that it still has ${prizeOf(run)}.`);
     case 'giving up': {
       const label = run.stepping?.outcomeWords(mark.outcome) ?? 'gives up';
       return told(label, `${who}: ${label}.`);
@@ -117,12 +115,11 @@ function grantWords({ who, key, server, of, fromStep }: Hold, run: StoryRun, hol
   const { failovers, endings, beliefs } = run.events;
   if (failovers.some((one) => one.step === fromStep && one.to === server && one.who !== server))
     return `The ${name(server)} has a copy of ${name(who)}’s lock`;
-  const hasLeft =
-    endings.some((one) => one.who === who && one.step < fromStep) && !beliefs.some((one) => one.who === who);
-  if (hasLeft) return `${name(who)} has given up, but its old request gets ${prizeOf(run)}`;
   if (holds.some((one) => one.key !== key)) return `${name(who)} gets the lock on ${name(key)}`;
   const hasServers = holds.some((one) => one.server !== server);
   if (of > 1 && (hasServers || run.stepping)) return `${name(who)} gets the key on ${name(server)}`;
+  const isUnused = endings.some((one) => one.who === who) && !beliefs.some((one) => one.who === who);
+  if (isUnused) return `${name(who)}’s request gets ${prizeOf(run)}, but ${name(who)} never uses it`;
   return `${name(who)} gets ${prizeOf(run)}${hasServers && terms.afterDeath === 'replica' ? ` from the ${name(server)}` : ''}`;
 }
 

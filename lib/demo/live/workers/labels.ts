@@ -1,4 +1,4 @@
-// The labels of a live run's marks, in the words of its scene. They are short, since a true axis makes no room for them.
+// The labels of a live run's marks, in the words of its scene. They are short, since a true axis makes no room.
 import { FOREVER } from '#lib/lock/index.ts';
 import { drains, usualLabels } from '#lib/story/account/labels.ts';
 import type { RunMark } from '#lib/story/account/marks.ts';

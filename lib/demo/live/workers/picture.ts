@@ -1,4 +1,4 @@
-// The picture of a live run: the marks of its account that a true axis can show, and what the store and the workers hold.
+// The picture of a live run: the marks of its account that a true axis can show, and what store and workers hold.
 import { FOREVER, type Lease, type NodeId } from '#lib/lock/index.ts';
 import { accountOf } from '#lib/story/account/account.ts';
 import { holdOn, isFailedTry } from '#lib/story/account/lock.ts';
