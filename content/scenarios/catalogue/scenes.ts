@@ -203,7 +203,6 @@ export const replayScenes: typeof scenes = {
     'file-if-match': { words: upload },
   },
   'trade-offs': {
-    'crash-holder': { words: statement },
     'redlock-restart': { words: statement },
     'database-transaction': { words: statement },
   },
@@ -225,10 +224,16 @@ export const replayScenes: typeof scenes = {
     'seat-14a-locked-two': { words: seat },
     'charge-under-a-lock': { point: unrecordedCharge, words: charge },
   },
+  zookeeper: {
+    'zookeeper-guaranteed-delete': {
+      point: 'Only B’s leftover node had the lock. B sends its lost delete again, so the queue moves on to C.',
+      words: {},
+    },
+  },
   leases: {
     'crash-holder': {
       point: 'A crashes before it has saved anything, and a dead holder overwrites nothing, so B’s update stands.',
-      words: statement,
+      words: { ...statement, withReads: false },
     },
   },
   queues: {
