@@ -38,5 +38,5 @@ test('faults that have happened are named in their order', () => {
   if (!trace) throw new Error('these moves are on offer');
   expect(troubleWords(system, trace)).toBe('What goes wrong in this run: pause A for 60 s, then pause B for 60 s.');
   const scenario = scenarioById('pause-no-fence') as Scenario;
-  expect(said(compile(scenario))).toMatch(/^What goes wrong in this run: pause A for \d+ ms\.$/);
+  expect(said(compile(scenario))).toMatch(/^What goes wrong in this run: pause A for \d+ s\.$/);
 });

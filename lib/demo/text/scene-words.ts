@@ -73,7 +73,7 @@ export function accessWordsOf(system: System, trace: Trace): readonly AccessWord
   const accepted = run.events.accesses.filter((access) => access.accepted);
   return accepted.map((access, at) => {
     const writes = accepted.slice(0, at + 1).filter(({ what }) => what === 'write');
-    const value = effectWords(run, writes) ?? `${access.value}`;
+    const value = effectWords(run, writes, namesOf(system.scenario)) ?? `${access.value}`;
     const [, verb] = verbsOf(run, access);
     const isNumber = words.balance !== undefined || words.writes === undefined;
     const object = isNumber ? ` ${value}` : verb === 'reads' ? ' the data' : '';
@@ -144,7 +144,8 @@ const leaders: { readonly [backend: BackendId]: string } = {
 };
 
 function failoverWords(system: System, { node, to }: Extract<Fault, { kind: 'failover' }>): FaultWords {
-  const [dead, next] = [nameOf(system, node), nameOf(system, to ?? system.failover[node] ?? node)];
+  const dead = nameOf(system, node);
+  const next = nameOf(system, to ?? system.failover[node] ?? node);
   const leader = leaders[system.backend.id] ?? `${subjectOf(system, node)}’s leader`;
   switch (termsOf(system.scenario).afterDeath) {
     case 'replica':
@@ -167,7 +168,8 @@ type FaultWords = { readonly label: string; readonly outcome: string };
 /** A fault as a choice, and as a sentence afterwards. Null for the kinds that no puzzle allows. */
 export function faultWordsOf(system: System, world: World, fault: Fault): FaultWords | null {
   const { time } = wordingOf(system.scenario);
-  const [node, subject] = 'node' in fault ? [nameOf(system, fault.node), subjectOf(system, fault.node)] : [];
+  const node = 'node' in fault ? nameOf(system, fault.node) : '';
+  const subject = 'node' in fault ? subjectOf(system, fault.node) : '';
   const message =
     'id' in fault
       ? messageName(

@@ -1,3 +1,5 @@
+// The program of the clients in an experiment, as a list of steps. Settings decide how long they take and whether there
+// is a lock.
 import type {
   Backend,
   CodeSlot,

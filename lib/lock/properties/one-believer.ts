@@ -58,7 +58,8 @@ function believersWords(believers: readonly Believer[], holders: number, { name,
 
 function causeWords([first, second]: readonly Believer[], { now }: World, { name, hold }: Wording): string {
   if (!first || !second) return '';
-  const [a, b] = [name(first.who), name(second.who)];
+  const a = name(first.who);
+  const b = name(second.who);
   if (first.cause === 'its lock was deleted') return `another client deleted ${a}’s lock`;
   if (first.cause === 'the service ended it') return `the service ended ${a}’s lock, and ${a} does not know yet`;
   if (first.cause === 'its lease ended in a pause') return `${a}’s ${hold} ended while it was paused`;
