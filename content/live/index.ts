@@ -1,7 +1,7 @@
 // The live demos, in the order of their chapters.
 import type { LiveDemo } from '#lib/demo/live/live-demo.ts';
 import { charge } from './charge.ts';
-import { debate } from './debate/debate.ts';
+import { debate } from './debate.ts';
 import { fencing } from './fencing.ts';
 import { fiveLocks } from './five-locks.ts';
 import { flashSale } from './flash-sale.ts';

@@ -2,15 +2,16 @@
 // an inbox, which checks nothing: according to antirez, that is where a lock is needed most.
 import type { LiveDemo } from '#lib/demo/live/live-demo.ts';
 import type { LiveMarks } from '#lib/demo/live/marks.ts';
+import { faultyServer, unreachable, withBareMajority } from '#lib/demo/live/workers/bare-majority.ts';
 import { workersDesign } from '#lib/demo/live/workers/workers-design.ts';
-import type { CodeLine, WorkersRun } from '#lib/demo/live/workers/workers-scene.ts';
+import { type CodeLine, programOf, type WorkersRun } from '#lib/demo/live/workers/workers-scene.ts';
 import { type DelayOf, FOREVER, type Lease, type Ms } from '#lib/lock/index.ts';
-import { inbox } from '../invoices.ts';
-import { acquire, freeze, read, redlockServers, release, slowWrites, write } from '../parts.ts';
-import { debateSystem, faultyServer, ttl, unreachable } from './debate-system.ts';
+import { inbox } from './invoices.ts';
+import { acquire, freeze, read, redlockServers, release, slowWrites, twoWorkers, write } from './parts.ts';
 
 type Switches = Readonly<Record<string, boolean>>;
 
+const ttl: Ms = 30_000;
 const repliesTake: Ms = 4000;
 
 /** Each server is a little further away than the one before, which leaves the search fewer orders to try. */
@@ -143,10 +144,24 @@ export const debate: LiveDemo = {
       ['  if (!isSent()) send()', 2000, read, 'ifFree', 13_000, write],
       ['unlock()', 1000, release],
     ];
+    // Only B asks for the lock again.
+    const once = code.with(1, ['', { ...acquire(ttl), patience: 0 }]);
+    const system = twoWorkers(code, {
+      backend: 'redlock',
+      options: {
+        replicas: 5,
+        timeout: 12,
+        retry: [4989, 4989],
+        elapsedCheck: Boolean(on.check),
+        delayedRestart: on.delay ? ttl : 0,
+      },
+      harms: ['no-double-effect'],
+      clients: { A: programOf(once, [0, 0]), B: programOf(code, [20, 20]) },
+    });
     return workersDesign({
       ...inbox,
       code,
-      system: debateSystem(code, on),
+      system: withBareMajority(system, Boolean(on.monotonic)),
       delayOf,
       locks: redlockServers(5),
       marks: (run) => marksOf(run, on),

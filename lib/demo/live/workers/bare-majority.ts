@@ -1,9 +1,6 @@
 // Kleppmann's example against Redlock: A reaches only three of five servers, so one lost key costs it the majority.
-import { type CodeLine, programOf } from '#lib/demo/live/workers/workers-scene.ts';
-import type { Actor, Command, Ms, NodeId, System } from '#lib/lock/index.ts';
-import { acquire, twoWorkers } from '../parts.ts';
+import type { Actor, Command, NodeId, System } from '#lib/lock/index.ts';
 
-export const ttl: Ms = 30_000;
 /** The server that the reader disturbs, and those that A cannot reach. */
 export const faultyServer: NodeId = 'redis3';
 export const unreachable: readonly NodeId[] = ['redis4', 'redis5'];
@@ -32,18 +29,7 @@ const onMonotonicClock = (server: Actor): Actor => ({
   },
 });
 
-export function debateSystem(
-  code: readonly CodeLine[],
-  { monotonic, delay, check = false }: Readonly<Record<string, boolean>>,
-): System {
-  // Only B asks for the lock again.
-  const once = code.with(1, ['', { ...acquire(ttl), patience: 0 }]);
-  const { actors, backend, ...system } = twoWorkers(code, {
-    backend: 'redlock',
-    options: { replicas: 5, timeout: 12, retry: [4989, 4989], elapsedCheck: check, delayedRestart: delay ? ttl : 0 },
-    harms: ['no-double-effect'],
-    clients: { A: programOf(once, [0, 0]), B: programOf(code, [20, 20]) },
-  });
+export function withBareMajority({ actors, backend, ...system }: System, monotonic: boolean): System {
   const server = actors[faultyServer]!;
   return {
     ...system,
