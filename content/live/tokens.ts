@@ -13,7 +13,7 @@ export const tokens: LiveDemo = {
     { id: 'token', name: 'Fencing token', isFor: 'a long freeze' },
   ],
   opensWith: ['token'],
-  buttons: [{ id: 'kill', name: 'Kill the primary', kind: 'failover', usualAt: 6000 }, freeze(8000, 44_000)],
+  buttons: [{ id: 'kill', name: 'Kill a server', kind: 'failover', usualAt: 6000 }, freeze(8000, 44_000)],
   safeWith: ['etcd', 'token'],
   design: ({ etcd, token = false }) =>
     statementJob(
@@ -23,7 +23,7 @@ export const tokens: LiveDemo = {
           token
             ? `The replica gave out token 34 again, so both saves pass: ${statement.lost(ledger)} is gone.`
             : statement.says.harm(ledger),
-        calm: 'They took turns, and Ann has her €170. Now kill the lock’s primary.',
+        calm: 'They took turns, and Ann has her €170. Now kill a lock server.',
         noHarm(_, run) {
           if (refusedIn(run)) return 'B got a higher token, so the database refused A’s old one.';
           if (run.events.pauses.length > 0)
