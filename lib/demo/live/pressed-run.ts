@@ -14,7 +14,6 @@ import { grain } from '#lib/story/clock/timeline.ts';
 import { maxSteps } from '../trace-of.ts';
 import { isMoveOf, withButtons } from './buttons.ts';
 import type { LiveButton, LiveDemo, LivePress, PressedRun } from './live-demo.ts';
-import { maxPresses } from './setting.ts';
 
 type Choice = NonNullable<ReturnType<Scheduler['pick']>>;
 type Due = { readonly move: Move; readonly at: Ms; readonly press?: LivePress; readonly button?: LiveButton };
@@ -32,7 +31,9 @@ const choiceOf = ({ move, at }: Due): Choice => ({
 });
 
 export function pressedRun({ buttons, runsOn }: LiveDemo, plain: System, presses: readonly LivePress[]): PressedRun {
-  const system = withButtons(plain, buttons, maxPresses);
+  // The engine lists the faults that are left at every step, so it gets no more than were pressed.
+  const pressed = buttons.filter(({ id }) => presses.some((press) => press.id === id));
+  const system = withButtons(plain, pressed, presses.length);
   const strikes: { press: LivePress; at: Ms }[] = [];
   let restartAt = never;
   let waitsAt = never;

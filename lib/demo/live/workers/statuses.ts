@@ -20,6 +20,9 @@ export function statusesOf(scene: WorkersScene, run: WorkersRun): readonly LiveS
   const codeLines = [null, ...scene.code.flatMap(([, ...runs], at) => runs.map(() => at))];
   const statuses: LiveStatus[] = [];
   for (const [step, { at, world, events }] of steps.entries()) {
+    const before = steps[step - 1]?.world;
+    const hasMoved = workers.some((who) => world.nodes[who] !== before?.nodes[who]);
+    if (!hasMoved && events.length === 0 && step < steps.length - 1) continue;
     const lines = workers.map((who, index) =>
       step < firstSteps[index]! ? null : (codeLines[programState(world, who).line ?? 0] ?? null),
     );
