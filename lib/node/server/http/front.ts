@@ -90,9 +90,11 @@ export function front(next: RequestListener, dev: boolean): RequestListener {
     beforeHead(response, () => {
       if (response.statusCode === 500) response.statusCode = statusOfFailure(request, context, startedAt);
       if (asked === null) response.statusCode = 400;
-      // The router's data runs no script, and a long lesson's hashes would overflow nginx's buffer for headers.
+      // Data and redirects run no script, and a long page's hashes would overflow nginx's buffer for headers.
       const isData = `${response.getHeader('Content-Type')}`.startsWith('text/x-component');
-      const mayBePage = !isData && (!pathname.startsWith('/_next/static/') || response.statusCode >= 400);
+      const isRedirect = response.statusCode === 308;
+      const mayBePage =
+        !isData && !isRedirect && (!pathname.startsWith('/_next/static/') || response.statusCode >= 400);
       // Any address may answer with the page for “not found”, which also has the scripts of the layout.
       const possible = ['/_not-found', pathname, ...(response.statusCode >= 400 ? ['/_global-error'] : [])];
       const hashes = new Set(possible.flatMap((page) => builtPage(page)?.originalHashes ?? []));
