@@ -56,8 +56,8 @@ export const livePages: readonly LivePage[] = [
   },
   {
     id: 'redlock-debate',
-    title: 'Is Redlock safe?',
-    story: 'Workers A and B must send Ann only one invoice. Each needs the lock on three of five servers.',
+    title: 'Redlock on five servers',
+    story: 'Worker A or B must send Ann one invoice. The lock needs three of the five servers.',
     chapter: 'redlock-debate',
     picture: ['check', 'jump@11'],
   },
@@ -85,7 +85,7 @@ export const livePages: readonly LivePage[] = [
   {
     id: 'scale',
     title: 'The flash sale',
-    story: 'Every buyer needs the same stock row, and the whole shop shares 20 database connections.',
+    story: 'All buyers need the same stock row, and the shop has 20 database connections.',
     chapter: 'scale',
     picture: ['', 'crowd@3'],
   },
@@ -98,8 +98,8 @@ export const livePages: readonly LivePage[] = [
   },
   {
     id: 'long-ttl',
-    title: 'A long TTL to be safe',
-    story: 'Ann waits for a report. Worker A renders it, and B takes over if A’s lock expires.',
+    title: 'A long TTL, to be safe?',
+    story: 'Worker A renders Ann’s report, and may be slow or crash. B waits for the lock.',
     chapter: 'common-mistakes',
     picture: ['long', 'crash@5'],
   },
