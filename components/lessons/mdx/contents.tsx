@@ -4,19 +4,27 @@ import { type ReactNode, type RefObject, useEffect, useRef, useState } from 'rea
 import { useMedia } from '#components/ui/use-media.ts';
 import type { Heading } from '#lib/node/course/mdx/mdx.ts';
 
-/** In pixels. The list is gone before the demo touches it. */
-const clearance = 24;
+/** In pixels. */
+const clearance = 12;
+const minRows = 4;
 
-function useMeetsDemo(list: RefObject<Element | null>): boolean {
+/** The height of the whole rows that fit above the demo, or 0 if those are too few. Null if it is not in the way. */
+function roomFor(list: HTMLElement): number | null {
+  const { top } = list.getBoundingClientRect();
+  const demo = document.getElementById('demo')?.getBoundingClientRect();
+  if (!demo || demo.bottom + clearance <= top || demo.top >= window.innerHeight) return null;
+  const rows = [...list.querySelectorAll('li')];
+  const covered = rows.findIndex((row) => top + row.offsetTop + row.offsetHeight + clearance > demo.top);
+  if (covered < 0) return null;
+  return covered < minRows ? 0 : rows[covered]!.offsetTop;
+}
+
+function useRoom(list: RefObject<HTMLElement | null>): number | null {
   const isWide = useMedia('(min-width: 70rem)');
-  const [meets, setMeets] = useState(false);
+  const [room, setRoom] = useState<number | null>(null);
   useEffect(() => {
     if (!isWide) return;
-    function measure(): void {
-      const own = list.current?.getBoundingClientRect();
-      const demo = document.getElementById('demo')?.getBoundingClientRect();
-      if (own && demo) setMeets(demo.top < own.bottom + clearance && own.top < demo.bottom + clearance);
-    }
+    const measure = (): void => setRoom(list.current && roomFor(list.current));
     const observer = new ResizeObserver(measure);
     observer.observe(document.body);
     window.addEventListener('scroll', measure);
@@ -25,13 +33,13 @@ function useMeetsDemo(list: RefObject<Element | null>): boolean {
       window.removeEventListener('scroll', measure);
     };
   }, [isWide, list]);
-  return meets;
+  return room;
 }
 
 export function Contents({ headings }: { headings: readonly Heading[] }): ReactNode {
   const sections = headings.filter(({ depth }) => depth === 2);
   const list = useRef<HTMLOListElement>(null);
-  const meetsDemo = useMeetsDemo(list);
+  const room = useRoom(list);
   return (
     <nav
       aria-label="Contents"
@@ -39,7 +47,8 @@ export function Contents({ headings }: { headings: readonly Heading[] }): ReactN
     >
       <ol
         ref={list}
-        className={`sticky top-16 max-h-[calc(100dvh-5rem)] overflow-y-auto border-l border-line bg-paper text-sm ${meetsDemo ? 'pointer-events-none not-has-focus-visible:opacity-0' : 'transition-opacity'}`}
+        style={{ maxHeight: room || undefined }}
+        className={`sticky top-16 max-h-[calc(100dvh-5rem)] overflow-y-auto border-l border-line bg-paper text-sm ${room === 0 ? 'pointer-events-none not-has-focus-visible:opacity-0' : 'transition-opacity'}`}
       >
         {sections.map(({ anchor, text }) => (
           <li key={anchor}>

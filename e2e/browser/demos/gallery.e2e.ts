@@ -97,8 +97,16 @@ test('a chapter’s address follows the run, so Back and a reload show the cure'
 });
 
 test('the table of contents makes way for the demo, unless the keyboard is in it', async ({ page }) => {
-  await page.goto('/lessons/fencing#demo');
+  await page.goto('/lessons/trade-offs');
   const list = page.getByRole('navigation', { name: 'Contents' }).getByRole('list');
+  const { demo } = liveDemoOn(page);
+  await hydrated(demo);
+  await expect(async () => {
+    const { y, height } = await list.boundingBox();
+    expect(y + height).toBeLessThan((await demo.boundingBox()).y);
+  }).toPass();
+  await expect(list).toHaveCSS('opacity', '1');
+  await demo.evaluate((element) => element.scrollIntoView());
   await expect(list).toHaveCSS('opacity', '0');
   await list.getByRole('link').first().press('Tab');
   await expect(list).toHaveCSS('opacity', '1');
@@ -151,6 +159,12 @@ test.describe('the list of scripted runs', () => {
     await list.locator('summary').first().click();
     await list.getByRole('link').first().click();
     await expect(page.locator('[data-picture]')).toBeVisible();
+  });
+
+  test('has a released address whose redirect fits nginx’s 4 kB for headers', async ({ request }) => {
+    const response = await request.get('/demos?lock=redis', { maxRedirects: 0 });
+    expect(response.status()).toBe(308);
+    expect(JSON.stringify(response.headers()).length).toBeLessThan(2000);
   });
 
   test('is filtered by keyboard at once, and the filter is in the address', async ({ page }) => {
