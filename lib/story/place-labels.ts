@@ -34,16 +34,17 @@ export function placeLabel(across: number, wish: Wish, taken: TakenBox[]): Story
     const width =
       widthOf(text, isEnding || (tone !== undefined && tone !== 'muted')) + (tone === 'chip' ? 2 * margin : 0);
     for (const { x, y, side, room = 1, nudge = 0 } of spots) {
+      if (width + margin > room * across) continue;
       const shift = side * (width / 2 + margin) + nudge;
       const left = Math.max(0, Math.min(across - width, x * across + shift - width / 2));
       const right = left + width + margin;
       const isTaken = taken.some((box) => Math.abs(box.y - y) < rowHeight && left < box.right && box.left < right);
-      if (isTaken || width + margin > room * across) continue;
+      if (isTaken) continue;
       taken.push({ left, right, y });
       return {
         text,
         hue,
-        ...(tone && { tone }),
+        tone,
         x,
         y,
         width: inEm(width),
@@ -64,5 +65,5 @@ export function placeLabels(
   tips: readonly Pick<Spot, 'x' | 'y'>[] = [],
 ): StoryLabel[] {
   const taken = tips.map(({ x, y }) => ({ left: x * across - 1, right: x * across + margin, y }));
-  return wishes.flatMap((wish) => placeLabel(across, wish, taken) ?? []);
+  return wishes.map((wish) => placeLabel(across, wish, taken)).filter((label) => label !== undefined);
 }

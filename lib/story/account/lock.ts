@@ -74,9 +74,10 @@ function arrivalBefore({ messages }: Chronicle, who: NodeId, step: number): Mome
 function refusals({ events, holds, clients }: AccountRun): RunMark[] {
   const keptOut = new Set<string>();
   return events.failures.flatMap(({ who, op, why, step }): RunMark | [] => {
+    if (!clients.includes(who)) return [];
     const at = arrivalBefore(events, who, step);
     const hold = holds.findLast((one) => one.who !== who && one.start < at && at < one.end);
-    if (!hold || !clients.includes(who)) return [];
+    if (!hold) return [];
     const refused = { ...straightTo(hold.lane, who, at), arrow: 'refused' } as const;
     if (op === 'release' && why === 'lost') return { ...refused, kind: 'release', hold, isAgain: false };
     if (op !== 'acquire' || why !== 'held' || keptOut.has(`${who} ${hold.start}`)) return [];

@@ -22,23 +22,29 @@ export function labelsAt(
   const wishesOf = (note: TimedNote): Wish | Wish[] => {
     if (note.isOfServer) return serverWish(timeline, grid, note);
     if (note.tone === 'held') return refusalWishes(timeline, tips, grid, note);
-    return { ...note, spots: beside(grid.x(note.at), [above(grid, note.lane)]) };
+    return {
+      hue: note.hue,
+      tone: note.tone,
+      labels: note.labels,
+      spots: beside(grid.x(note.at), [above(grid, note.lane)]),
+    };
   };
   const spans = timeline.spans.filter(({ from }) => from <= now).toReversed();
   return placeLabels(
     grid.width,
     [
       ...first,
-      ...timeline.lanes.flatMap(({ id, kind, name }): Wish | [] =>
-        kind === 'client'
-          ? []
-          : { labels: [name], hue: null, tone: 'muted', spots: [{ x: 0, y: grid.lane(id).y, side: 0 }] },
-      ),
-      ...ticks(timeline, grid),
       ...states.map((state) => stateWish(grid, state)),
       ...timeline.lanes.flatMap(({ id }): Wish | [] => {
         const hand = timeline.hands.findLast(({ lane, at }) => lane === id && at <= now);
-        return hand ? { ...hand, tone: 'chip', spots: [{ x: grid.x(now), y: grid.lane(id).y, side: 1 }] } : [];
+        return hand
+          ? {
+              hue: hand.hue,
+              tone: 'chip',
+              labels: hand.labels,
+              spots: [{ x: grid.x(now), y: grid.lane(id).y, side: 1 }],
+            }
+          : [];
       }),
       ...notes.filter(isUrgent).flatMap(wishesOf),
       ...spans.flatMap((span) => (isHidden(span, spans) ? [] : spanWishes(grid, span, now))),
@@ -46,6 +52,18 @@ export function labelsAt(
     ],
     tips,
   );
+}
+
+/** The names of the lanes and the numbers of the axis, which every moment has. */
+export function fixedWishes(timeline: Timeline, grid: Grid): Wish[] {
+  return [
+    ...timeline.lanes.flatMap(({ id, kind, name }): Wish | [] =>
+      kind === 'client'
+        ? []
+        : { labels: [name], hue: null, tone: 'muted', spots: [{ x: 0, y: grid.lane(id).y, side: 0 }] },
+    ),
+    ...ticks(timeline, grid),
+  ];
 }
 
 function ticks({ length }: Timeline, grid: Grid): Wish[] {
@@ -64,7 +82,8 @@ function above(grid: Grid, lane: string): number {
 }
 
 function beside(x: number, rows: readonly number[], nudge = 0): Spot[] {
-  return ([1, -1] as const).flatMap((side) => rows.map((y) => ({ x: x + side * 0.012, y, side, nudge: side * nudge })));
+  const on = (side: 1 | -1): Spot[] => rows.map((y) => ({ x: x + side * 0.012, y, side, nudge: side * nudge }));
+  return [...on(1), ...on(-1)];
 }
 
 /** A thin lane has no room beside it, so its note stands on top, with the server's name. */

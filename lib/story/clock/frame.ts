@@ -2,7 +2,7 @@
 import type { Ms } from '#lib/lock/index.ts';
 import type { Wish } from '../place-labels.ts';
 import type { Bar, Story, StoryArrow, StoryFlight } from '../story.ts';
-import { labelsAt } from './frame-labels.ts';
+import { fixedWishes, labelsAt } from './frame-labels.ts';
 import { type Axes, type FrameSize, type Grid, gridOf, isThin } from './grid.ts';
 import { rowsLayoutOf } from './rows-layout.ts';
 import { latestAt, type TimedArrow, type TimedSpan, type Timeline } from './timeline.ts';
@@ -29,6 +29,7 @@ export function framesOf(
     const { y, height } = bar;
     return span.kind === 'both' ? { ...bar, y: (y + clientsBottom) / 2, height: clientsBottom - y + height + 4 } : bar;
   }
+  const fixed = fixedWishes(timeline, grid);
   const bars = spans.map(barOf);
   const whole = arrows.map((arrow) => arrowOn(grid, arrow));
 
@@ -67,7 +68,7 @@ export function framesOf(
         },
         grid,
         now,
-        own.wishesAt?.(now) ?? [],
+        [...(own.wishesAt?.(now) ?? []), ...fixed],
       ),
       states: [],
       ending: { x: grid.x(timeline.end), y: grid.axisY, isBroken, isAtStore: true },

@@ -4,7 +4,7 @@ import { drains, usualLabels } from '#lib/story/account/labels.ts';
 import type { RunMark } from '#lib/story/account/marks.ts';
 import type { MarkWords } from '#lib/story/account/timeline-of.ts';
 import type { Voice } from '#lib/story/run.ts';
-import { termsOf, timeWords } from '#lib/story/terms.ts';
+import { termsOf } from '#lib/story/terms.ts';
 import { tokenNumber, tokenWords, type WorkersRun, type WorkersScene } from './workers-scene.ts';
 
 export function liveLabels(scene: WorkersScene, run: WorkersRun): (mark: RunMark) => MarkWords {
@@ -13,7 +13,7 @@ export function liveLabels(scene: WorkersScene, run: WorkersRun): (mark: RunMark
     terms: termsOf(system.scenario),
     words: {},
     name: (id) => id,
-    duration: (ms) => timeWords(ms, 1000),
+    duration: (ms) => `${Math.round(ms / 1000)} s`,
   };
   return (mark) => {
     const { who } = mark;

@@ -54,7 +54,8 @@ function accountRunOf(
   };
   // A deadlock is shown as it stands, without the grant that its abort makes possible.
   const isShown = (lease: Lease): boolean =>
-    !isFailedTry(events, lease) && (outcome !== 'harmed' || lease.from < shownTime(end));
+    (lease.until - lease.from >= grain || !isFailedTry(events, lease)) &&
+    (outcome !== 'harmed' || lease.from < shownTime(end));
   const [primary = ''] = system.servers;
   return {
     trace,
