@@ -53,7 +53,7 @@ function marksOf(run: WorkersRun, { monotonic, delay, check }: Switches): LiveMa
   return {
     spans: [
       ...unreachable.map((lane) =>
-        absent(lane, 0, grantOf(run, 'B') ?? FOREVER, ['A cannot reach it', 'cut off from A', 'cut off']),
+        absent(lane, 0, grantOf(run, 'B') ?? FOREVER, ['A cannot reach it', 'cut off from A', 'A cut off', 'cut off']),
       ),
       ...(delay ? [absent(faultyServer, backAt, backAt + ttl, ['stays out for 30 s', 'stays out', 'out'])] : []),
     ],
@@ -93,7 +93,7 @@ function harmWords(run: WorkersRun): string {
   if (!isTurnOfA(run, checkedAt))
     return 'Kleppmann’s case: A trusted replies that were too old. Ann gets two invoices.';
   return run.events.pauses.some(({ from }) => from >= checkedAt)
-    ? 'Ann gets two invoices. Kleppmann and antirez agree: a freeze can outlast a lock.'
+    ? 'Ann gets two invoices. Antirez: any lease fails here. Kleppmann: so use tokens.'
     : 'A’s work took longer than the time that was left. Ann gets two invoices.';
 }
 

@@ -54,7 +54,7 @@ function whyHarmed(lock: ComparedLock, checksTokens: boolean, run: WorkersRun, l
 
 function afterKill(lock: ComparedLock, run: WorkersRun): Why {
   if (lock === 'sql')
-    return why('The open transaction dies with the database. Nobody saves until it is back.', 'nobody can save');
+    return why('The open transaction dies with the database. All work stops until it is back.', 'no worker can save');
   if (lock === 'redlock')
     return why(
       'Four of five servers are still a majority, so the workers take turns.',
@@ -69,8 +69,8 @@ function afterKill(lock: ComparedLock, run: WorkersRun): Why {
     );
   return forgottenIn(run).length > 0
     ? why(
-        'The replica never heard of B’s lock. By luck, nobody else was asking for it.',
-        'lucky: nobody else asked',
+        'The replica never heard of B’s lock. By luck, no other worker asked for it.',
+        'lucky: no other worker asked',
         'lucky timing',
       )
     : why(
@@ -121,10 +121,11 @@ export function resultOf(
     return { ...whyHarmed(lock, checksTokens, run, ledger), verdict };
   }
   const fault = faultOf(run);
+  const retry = fault === 'crash' ? 'needs a retry' : 'A must retry';
   const verdict: RowTelling['verdict'] =
     fault === 'kill' && lock === 'sql'
       ? { text: 'Safe, but down', tone: 'strong' }
-      : { text: ledger.kept.includes('A') ? 'Both saved' : 'Safe; A must retry', tone: 'held' };
+      : { text: ledger.kept.includes('A') ? 'Both saved' : `Safe; ${retry}`, tone: 'held' };
   if (fault === 'kill') return { ...afterKill(lock, run), verdict };
   if (fault === 'crash') return { ...afterCrash(lock, run), verdict };
   return { ...(fault ? afterFreeze(lock, run) : why('They took turns.')), verdict };

@@ -21,8 +21,8 @@ test.each([
   ['token', 'freeze@8', [retry, '€120 €50 erased', retry, retry, retry]],
   ['', 'kill@6', ['€150 €20 erased', both, both, both, down]],
   ['token', 'kill@6', ['€150 €20 erased', both, both, both, down]],
-  ['', 'crash@8', Array(5).fill(retry)],
-  ['token', 'crash@8', Array(5).fill(retry)],
+  ['', 'crash@8', Array(5).fill('€150 Safe; needs a retry')],
+  ['token', 'crash@8', Array(5).fill('€150 Safe; needs a retry')],
 ])('on=%s do=%s ends as the chapter says', (on, presses, results) => {
   const { rows } = runAt(on, presses).timeline;
   expect(rows.map(({ totals, verdict }) => `${totals.at(-1).labels[0]} ${verdict.text}`)).toEqual(results);
@@ -80,12 +80,15 @@ const endings = [
 
 function expectTruth(run) {
   const { setting, timeline } = run;
+  const fault = setting.presses[0]?.id;
   const address = queryOf(setting);
   const facts = fiveLocks.rows.map(({ id }) => factsOf(id, setting));
   for (const [at, { id, total, erased, isRefused, waited }] of facts.entries()) {
     const { verdict, totals, reason } = timeline.rows[at];
-    const isDown = id === 'sql' && setting.presses[0]?.id === 'kill';
-    const unharmed = isDown ? 'Safe, but down' : { 170: 'Both saved', 150: 'Safe; A must retry' }[total];
+    const isDown = id === 'sql' && fault === 'kill';
+    const unharmed = isDown
+      ? 'Safe, but down'
+      : { 170: 'Both saved', 150: `Safe; ${fault === 'crash' ? 'needs a' : 'A must'} retry` }[total];
     expect(verdict.text, address).toBe(erased ? `€${erased} erased` : unharmed);
     expect(totals.at(-1).labels, address).toEqual([`€${total}`]);
     if (/refused/.test(reason[0])) expect(isRefused, address).toBe(true);

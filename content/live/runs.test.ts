@@ -24,7 +24,7 @@ test.each([
   ['redlock-debate', 'monotonic', 'jump@5,restart@11', '€180', 'one empty restart'],
   ['redlock-debate', '', 'freeze@2-40', '€180', 'replies that were too old'],
   ['redlock-debate', 'check', 'freeze@2-40', '€90', 'time check catches'],
-  ['redlock-debate', 'monotonic,delay,check', 'freeze@8-40', '€180', 'Kleppmann and antirez agree'],
+  ['redlock-debate', 'monotonic,delay,check', 'freeze@8-40', '€180', 'any lease fails here'],
   ['long-ttl', '', 'slow@5', '€4', 'rendered twice'],
   ['long-ttl', 'long', 'crash@5', '120 s', 'blocks B for 115 s'],
   ['long-ttl', 'heartbeat', 'crash@5', '€2', 'for only 25 s'],

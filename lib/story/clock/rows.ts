@@ -1,6 +1,7 @@
 // Several runs on one axis, a row for each. A row is its run's lanes folded into one: who holds the lock, and what
 // becomes of each write.
 import type { Ms } from '#lib/lock/index.ts';
+import { oneAtATime } from './pace.ts';
 import type { TimedArrow, TimedSpan, TimedState, Timeline } from './timeline.ts';
 
 /** The best wording first and the shortest last. */
@@ -79,10 +80,12 @@ export function sideBySide(
   shared: Pick<Timeline, 'lanes' | 'spans' | 'notes' | 'sentences'>,
 ): RowsTimeline {
   const rows = runs.map(folded);
+  const end = Math.max(...rows.map((row) => row.end));
   return {
     ...shared,
     length: Math.max(...rows.map(({ length }) => length)),
-    end: Math.max(...rows.map(({ end }) => end)),
+    end,
+    sentences: oneAtATime(shared.sentences, end),
     lanes: [shared, ...rows].flatMap(({ lanes }) => lanes),
     spans: [shared, ...rows].flatMap(({ spans }) => spans),
     arrows: rows.flatMap(({ arrows }) => arrows),
