@@ -78,8 +78,12 @@ export const msPerSecondOf = ({ madeFrom, words }: Scenario): number =>
   (words?.isRealTime ?? isRealLength(madeFrom?.choices.ttl ?? 0)) ? 1000 : 1;
 
 /** Never in minutes, so that a reader can compare the moments and the lengths of a run. */
-export const timeWords = (ms: Ms, msPerSecond: number): string =>
-  ms > 0 && ms < msPerSecond ? shortDuration(ms / msPerSecond) : `${(ms / msPerSecond).toLocaleString('en-US')} s`;
+export function timeWords(ms: Ms, msPerSecond: number): string {
+  const seconds = Math.round((ms / msPerSecond) * 1000) / 1000;
+  if (ms > 0 && ms < msPerSecond) return shortDuration(seconds);
+  // `toLocaleString` is slow enough to show in a live press.
+  return `${seconds < 1000 ? seconds : seconds.toLocaleString('en-US')} s`;
+}
 
 /** The lesson's story may start later than at token 1. */
 export const tokenNumber = ({ words }: Pick<Scenario, 'words'>, fence: Fence): number =>

@@ -4,6 +4,7 @@ import type { Metadata } from 'next';
 import { ExperimentAtFullWidth } from '#components/demo/demo-page.tsx';
 import { HoverPrefetchLink } from '#components/ui/hover-prefetch-link.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
+import { Heading } from '#components/ui/screen.tsx';
 import type { DemoQuery } from '#lib/demo/demo-url.ts';
 import { cellOf } from '#lib/node/course/matrix/found.ts';
 
@@ -22,7 +23,7 @@ export default async function ExperimentPage({ searchParams }: Props) {
   const query = await searchParams;
   const cell = cellOf(query);
   return (
-    <article className="page page-wide">
+    <article className={`page page-wide ${cell ? '' : 'pt-3! sm:pt-7!'}`}>
       {cell ? (
         <PageHeader
           eyebrow={
@@ -46,15 +47,18 @@ export default async function ExperimentPage({ searchParams }: Props) {
           <p>{cell.asks}</p>
         </PageHeader>
       ) : (
-        <PageHeader
-          eyebrow={<HoverPrefetchLink href="/demos/scripted">Scripted runs</HoverPrefetchLink>}
-          title="Your own experiment"
-        >
-          <p>
-            Each client adds one to a shared number, under the lock that you choose. Allow a fault, then search for a
-            run that breaks it.
+        <header className="mb-2 sm:mb-5">
+          <p className="mb-1 text-sm">
+            <HoverPrefetchLink href="/demos/scripted">Scripted runs</HoverPrefetchLink>
           </p>
-        </PageHeader>
+          <Heading isLong isOpening>
+            Your own experiment
+          </Heading>
+          <p className="mt-1 text-muted">
+            Each client adds one to a shared number. <a href="#settings">Choose a lock and its faults</a>, then break
+            it.
+          </p>
+        </header>
       )}
       <ExperimentAtFullWidth
         query={query}

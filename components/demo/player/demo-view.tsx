@@ -133,7 +133,7 @@ export function DemoView(props: DemoViewProps): ReactNode {
           </Controls>
         </div>
       </div>
-      <div className="grid min-w-0 grid-cols-1 gap-y-9">
+      <div id="settings" className="grid min-w-0 grid-cols-1 gap-y-9">
         {showsKnobs && settings}
         {showsKnobs && search}
         {/* Hidden instead of removed, since it also keeps the run in the address. */}

@@ -38,7 +38,7 @@ export const bookingWithShortLease: ProgramOutline = {
 
 export const bookingOutcomes = {
   done: 'ticket confirmed',
-  taken: 'sold',
+  taken: 'no ticket',
   held: 'another request is booking this seat',
 } as const satisfies Scenario['outcomes'];
 
