@@ -5,7 +5,7 @@ import { StoryPicture } from '#components/story/story-picture.tsx';
 import { SoldTickets } from '#components/story/tickets.tsx';
 import type { DemoStory } from '#lib/demo/story.ts';
 
-type Props = { readonly story: DemoStory; readonly happened: string; readonly more?: ReactNode };
+type Props = { readonly story: DemoStory; readonly happened: string };
 
 export function DemoStoryFigure({ story, ...caption }: Props): ReactNode {
   return (

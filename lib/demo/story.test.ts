@@ -49,6 +49,7 @@ test.each([
 test.each([
   ['zookeeper-failover', 'ZooKeeper elects a new leader.'],
   ['database-holder-crash', 'The database rolls back A’s transaction, which frees its lock.'],
+  ['etcd-late-unlock', 'A gets the lock again.'],
   ['slow-worker', 'A gets the message.'],
   ['redlock-restart', 'A gets the key on server 3.'],
   ['zookeeper-orphan', 'B’s request gets the lock, but B never uses it.'],

@@ -120,7 +120,8 @@ function grantWords({ who, key, server, of, fromStep }: Hold, run: StoryRun, hol
   if (of > 1 && (hasServers || run.stepping)) return `${name(who)} gets the key on ${name(server)}`;
   const isUnused = endings.some((one) => one.who === who) && !beliefs.some((one) => one.who === who);
   if (isUnused) return `${name(who)}’s request gets ${prizeOf(run)}, but ${name(who)} never uses it`;
-  return `${name(who)} gets ${prizeOf(run)}${hasServers && terms.afterDeath === 'replica' ? ` from the ${name(server)}` : ''}`;
+  const again = holds.some((one) => one.who === who && one.fromStep < fromStep) ? ' again' : '';
+  return `${name(who)} gets ${prizeOf(run)}${again}${hasServers && terms.afterDeath === 'replica' ? ` from the ${name(server)}` : ''}`;
 }
 
 function accessWords({ access, from, at }: MarkOf<'access'>, run: StoryRun): MarkWords {
