@@ -29,7 +29,7 @@ const settingOf = (demo: Scenario): DemoSetting => ({
 function engineWordsAfter(setting: DemoSetting, turn: Partial<Choices>): string[] {
   const turned = changeSetting(setting, { ...knobsOfSetting(setting), ...turn });
   if (turned.kind === 'refused') return [];
-  return engineWordsIn(turned.system.scenario, textsOfRun(turned.system, firstTrace(turned.system), 3));
+  return engineWordsIn(turned.system.scenario, textsOfRun(turned.system, firstTrace(turned.system)));
 }
 
 describe.each(scenarios)('$id', { tags: 'slow', timeout: 60_000 }, (demo) => {

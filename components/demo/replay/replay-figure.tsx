@@ -9,10 +9,11 @@ import { Button } from '#components/ui/button.tsx';
 import { useMedia } from '#components/ui/use-media.ts';
 import type { Replay } from '#lib/demo/replay.ts';
 import type { Ms } from '#lib/lock/index.ts';
+import { readingMs } from '#lib/story/clock/pace.ts';
 import type { Story } from '#lib/story/story.ts';
 
 /** To look at the picture, and then to read. */
-const timeFor = (words: string): Ms => 1100 + 55 * words.length;
+const timeFor = (words: string): Ms => 700 + readingMs(words);
 
 type Place = { readonly at: number; readonly plays: boolean };
 

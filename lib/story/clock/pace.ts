@@ -9,7 +9,7 @@ export type Pace = 'slow' | 'steady' | 'fast';
 const axisMs: Record<Pace, Ms> = { slow: 36_000, steady: 18_000, fast: 12_000 };
 
 /** 200 words a minute, at every pace. The eye also needs a moment to find a short sentence. */
-const readingMs = (text: string): Ms => 300 * Math.max(4, text.split(' ').length);
+export const readingMs = (text: string): Ms => 300 * Math.max(4, text.split(' ').length);
 
 /** Labels such as a countdown change about this often. Faster, they could not be read. */
 const tickMs: Ms = 800;
