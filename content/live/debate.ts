@@ -69,7 +69,10 @@ function marksOf(run: WorkersRun, { monotonic, delay, check }: Switches): LiveMa
       : [],
     sentences: [
       say(0, 'A asks all five servers, but cannot reach 4 and 5. B can reach them all.', 0),
-      say(isFrozenEarly ? null : repliesTake / 2, 'Servers 1 to 3 said yes. Their replies are on the way.'),
+      say(
+        isFrozenEarly ? null : repliesTake / 2,
+        'Servers 1 to 3 said yes. A could freeze now, before their replies arrive.',
+      ),
       say(jump?.at, `Server 3’s clock jumps ahead${afterJump}.`),
       say(crash?.at, `Server 3 crashes${loses(crash?.step, 'forgets')}.`),
       say(backAt, `Server 3 restarts empty, ${delay ? 'but stays out for a whole TTL' : 'and votes again at once'}.`),
@@ -87,6 +90,7 @@ function grantWords(who: string, run: WorkersRun, { check }: Switches): string |
 function harmWords(run: WorkersRun): string {
   if (isTurnOfA(run, grantOf(run, 'B'))) {
     const fault = keyOfA(run, faultyServer)?.ended === 'forgotten' ? 'empty restart' : 'clock jump';
+    if (run.events.pauses.length > 0) return `The ${fault} makes two majorities, and A also freezes: two invoices.`;
     return `Kleppmann’s case: one ${fault} makes two majorities, and two invoices.`;
   }
   const checkedAt = grantOf(run, 'A') ?? FOREVER;

@@ -137,3 +137,12 @@ test.each(['freeze@0', 'freeze@15', 'kill@0.1', 'kill@9.9'])('%s, which a hint s
   expect(runAt('', press).outcome).toBe('harmed');
   expectTruth(runAt('token', press));
 });
+
+test('an open row takes no press that closing it would lose', () => {
+  expect(afterPress(fiveLocks, runAt('zookeeper', ''), 'crash', 18_500).moved).toContain('too late');
+});
+
+test('an unlock that died with the primary lets B in only at the expiry', () => {
+  const { text } = runAt('token,redis', 'kill@19.7').timeline.sentences.find(({ at }) => at === 30_000);
+  expect(text).toBe('The replica’s copy of A’s lock has expired, so B gets the lock and token 35.');
+});

@@ -18,7 +18,7 @@ export const report: LiveDemo = {
   switches: [
     { id: 'expiry', name: 'Expiry', isFor: 'a crash' },
     { id: 'renew', name: 'Renewal', needs: 'expiry', forTry: true },
-    { id: 'owner', name: 'Owner check', isFor: 'a long freeze' },
+    { id: 'owner', name: 'Owner check', isFor: 'a lost lock' },
   ],
   buttons: [crash, freeze(8000, 42_000)],
   safeWith: ['expiry', 'owner'],

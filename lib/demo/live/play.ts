@@ -22,11 +22,15 @@ const tones = { harmed: 'broken', unharmed: 'held', waiting: null } as const;
 const runs = makeMemo<LiveRun>(20);
 
 export const play = (demo: LiveDemo, setting: LiveSetting): LiveRun =>
-  runs(demo.id + queryOf(setting), () =>
-    demo.rows && !openRowOf(demo, setting.on)
-      ? comparedRun(demo, setting)
-      : shownRun(demo, setting, toldRunOf(demo, setting)),
-  );
+  runs(demo.id + queryOf(setting), () => {
+    if (!demo.rows) return shownRun(demo, setting, toldRunOf(demo, setting));
+    const row = openRowOf(demo, setting.on);
+    if (!row) return comparedRun(demo, setting);
+    // An open row takes only a press that all rows take, so that closing it keeps the fault.
+    const { presses } = play(demo, { ...setting, on: withSwitch(demo, setting.on, row.id, false) }).setting;
+    const own = { ...setting, presses };
+    return shownRun(demo, own, toldRunOf(demo, own));
+  });
 
 type ToldRun = Parameters<LiveDesign['tell']>[0];
 

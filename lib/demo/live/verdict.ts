@@ -15,6 +15,13 @@ const usualWords: VerdictWords = {
   cured: 'Cured. This design holds.',
 };
 
+/** By the outcome under the best design. A run that waits for the reader has decided nothing yet. */
+const withoutOneCure = {
+  harmed: 'Broken, and no switch prevents it.',
+  unharmed: 'Broken. One switch is not enough.',
+  waiting: 'Broken. Try it with a switch.',
+} as const;
+
 const outcomeAfter = (demo: LiveDemo, { on, presses }: LiveSetting, id: string): LiveRun['outcome'] =>
   runOf(demo, { on: withSwitch(demo, on, id, !on.includes(id)), presses }).outcome;
 
@@ -37,7 +44,11 @@ function flipHeading(demo: LiveDemo, { setting, outcome }: LiveRun, { id, before
   if (!isOn) return 'No harm without it, in this run.';
   if (before.outcome === 'harmed')
     return { ...usualWords, ...demo.verdicts }[isSafe(demo, setting.on) ? 'cured' : 'helped'];
-  return isSafe(demo, before.setting.on) ? 'Not needed. It held before, too.' : `Not needed here.${purpose}`;
+  // It has taken the place of another switch.
+  if (outcomeAfter(demo, setting, id) === 'harmed') return 'That prevents it too.';
+  return isSafe(demo, before.setting.on) && isSafe(demo, setting.on)
+    ? 'Not needed. It held before, too.'
+    : `Not needed here.${purpose}`;
 }
 
 export function verdictOf(demo: LiveDemo, run: LiveRun, cause?: MovedSwitch | 'try'): RunVerdict {
@@ -50,9 +61,9 @@ export function verdictOf(demo: LiveDemo, run: LiveRun, cause?: MovedSwitch | 't
     const isCurable = off.toReversed().some((id) => outcomeAfter(demo, setting, id) === 'unharmed');
     if (off.length === 0) return { heading: 'Broken, even with every switch on.', next: [] };
     if (!isCurable) {
-      const remains = runOf(demo, { ...setting, on: demo.safeWith ?? [...setting.on, ...off] }).outcome === 'harmed';
-      const heading = remains ? 'Broken, and no switch prevents it.' : 'Broken. One switch is not enough.';
-      return { heading: ofFlip ?? heading, next: [] };
+      const isOpen = off.some((id) => outcomeAfter(demo, setting, id) === 'waiting');
+      const withAll = runOf(demo, { ...setting, on: demo.safeWith ?? [...setting.on, ...off] }).outcome;
+      return { heading: ofFlip ?? withoutOneCure[isOpen ? 'waiting' : withAll], next: [] };
     }
     // On a phone the chosen answer is out of sight, so the verdict says whose it is.
     return { heading: cause === 'try' ? 'Your choice broke. Which switch helps?' : (ofFlip ?? broken), next: off };

@@ -30,7 +30,7 @@ function grantSentences(scene: WorkersScene, run: WorkersRun): TimedSentence[] {
 }
 
 /** Why the lock is free after this lease, up to the words that name the next holder. */
-function handoverOf(scene: WorkersScene, { events }: WorkersRun, { who, ended, until }: Lease): string {
+function handoverOf(scene: WorkersScene, { events }: WorkersRun, { who, ended, until }: Lease, grantedAt: Ms): string {
   const hold = holdOf(scene);
   const hasCrashed = events.crashes.some((one) => one.who === who && one.at <= until);
   if (hold === 'transaction') {
@@ -38,6 +38,9 @@ function handoverOf(scene: WorkersScene, { events }: WorkersRun, { who, ended, u
     return ended === 'released' ? `${who} commits, and` : `The idle timeout rolls ${who} back, so`;
   }
   if (ended === 'forgotten') return 'The replica knows of no holder, so';
+  // The primary took the unlock with it.
+  if (events.failovers.some((one) => one.to !== one.who && until <= one.at && one.at < grantedAt))
+    return `The replica’s copy of ${who}’s lock has expired, so`;
   return ended === 'expired' ? `${who}’s ${hold} has expired, so` : `${who} unlocks, and`;
 }
 
@@ -63,7 +66,7 @@ function holderSentences(scene: WorkersScene, run: WorkersRun, belief: Belief): 
   let text = `${who} takes the lock ${lasts}${token && `, and gets ${token}`}.`;
   if (beliefs.find((one) => one.who === who) !== belief) text = `${who} starts again, and gets ${prize}.`;
   else if (before)
-    text = `${handoverOf(scene, run, before)} ${who} gets ${prize}${before.ended === 'forgotten' ? ' too' : ''}.`;
+    text = `${handoverOf(scene, run, before, from)} ${who} gets ${prize}${before.ended === 'forgotten' ? ' too' : ''}.`;
   const sentences = [say(from, scene.says.lock?.(who, { isFirst: !before, token }, run) ?? text)];
   const isOfFault = [...crashes, ...failovers, ...clocks].some(({ step }) => step === renewal?.step);
   if (hold === 'transaction') return sentences;
