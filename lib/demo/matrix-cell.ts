@@ -43,7 +43,8 @@ export const questions: readonly MatrixQuestion[] = [
     name: 'No write is lost',
     asks: 'Can an accepted update be lost?',
     failure: 'one client overwrites another’s write',
-    takeaway: 'Where a lock has tokens, fencing prevents lost writes, unless a Redis failover gives out a token twice.',
+    takeaway:
+      'Where a lock has tokens, fencing prevents lost writes, unless a Redis failover gives out a token twice. A single Redis can do that after a restart, which no column tries.',
   },
   {
     id: 'nobody-stuck',

@@ -47,7 +47,7 @@ export function sorted(rows: readonly MatrixLine[], { fencing, order }: MatrixVi
   const column = order.startsWith('by-') ? Number(order.slice(3)) : null;
   const looked = (row: MatrixLine) =>
     linesOf(row, fencing).flatMap((line) => (column === null ? line : line.slice(column, column + 1)));
-  const broken = (row: MatrixLine) => looked(row).filter(({ kind }) => kind === 'broken').length;
+  const broken = (row: MatrixLine) => looked(row).filter(({ kind }) => kind === 'broken' || kind === 'stuck').length;
   const senseless = (row: MatrixLine) => (looked(row).every(({ kind }) => kind === 'senseless') ? 1 : 0);
   const way = order === 'safest' ? 1 : -1;
   return rows.toSorted((a, b) => senseless(a) - senseless(b) || way * (broken(a) - broken(b)));
