@@ -85,6 +85,11 @@ describe.each(chapters)('$slug', (chapter) => {
   });
 });
 
+test('no still picture stands in two chapters', () => {
+  const ids = chapters.flatMap(({ tree }) => elements(tree, 'Demo').map((demo) => attributes(demo).id));
+  expect(ids).toEqual([...new Set(ids)]);
+});
+
 test('the trade-offs open on the five locks', () => {
   const first = screensOf(chapters.find(({ slug }) => slug === 'trade-offs').tree).find(({ decision }) => decision);
   expect(first).toMatchObject({ decision: 'demo', passage: 'five-locks-one-fault' });
