@@ -39,7 +39,7 @@ function faultLane(press: LivePress | undefined): Pick<Timeline, 'lanes' | 'span
 
 export const fiveLocks: LiveDemo = {
   id: 'five-locks',
-  goal: 'Which locks can you make lose money?',
+  goal: 'Which locks will lose a payment?',
   assumes:
     'The row lock’s database holds the data itself, and has a 30 s idle timeout and no replica. Redis’s replica lags 10 s.',
   length: 82_000,

@@ -37,10 +37,10 @@ export async function filmLiveDemo(page: Page, file: string): Promise<void> {
   await button('Freeze A').click();
   await expect(button('Share')).toBeVisible();
   // The result comes first, for a viewer that shows only one frame.
-  await play(56, 56, 0);
+  await play(57, 57, 0);
   await expect(sentence).toContainText('Four locks lose the same €50');
   await toggle('The store checks fencing tokens').click();
-  await play(0, 56, 2500);
+  await play(0, 57, 2500);
   await expect(sentence).toContainText('Redlock has no token');
   await button('Kill a server').click();
   await play(6, 40, 2500);

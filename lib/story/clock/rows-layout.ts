@@ -7,7 +7,7 @@ import { partOf, rowsOf, type TimedRow } from './rows.ts';
 import { latestAt, type Timeline } from './timeline.ts';
 
 /** In pixels. The lane of the fault is above the rows, and the axis below them. */
-export const rowsSize = { top: 42, row: 49, height: 324 } as const;
+export const rowsSize = { top: 42, row: 48, height: 318 } as const;
 
 const barHeight = 19;
 /** From the middle of a row's bar to its line of words. */
@@ -74,7 +74,7 @@ function holderWishes(grid: Grid, { id, hold, holders }: TimedRow, now: Ms): Wis
   const left = until === undefined ? 'open' : `${Math.ceil((until - now) / 1000)} s left`;
   // Without an end to stand behind, it stays clear of the cursor until the next tick.
   const x = until === undefined ? grid.x(now) + 0.05 : grid.x(until);
-  const labels = [`${holder.who}’s ${hold}: ${left}`, left];
+  const labels = [`${holder.who}’s ${hold}: ${left}`, until === undefined ? `${holder.who}’s ${hold}` : left];
   return [{ hue: holder.hue, labels, spots: [{ x, y: grid.lane(id).y, side: 1, room: 1 - x }] }];
 }
 
