@@ -89,3 +89,11 @@ test.each([
     moved,
   });
 });
+
+test('a switch gets no credit for a run that is unharmed without it', () => {
+  for (const [id, on, presses] of [
+    ['nightly-job', 'redlock,row', 'kill@6'],
+    ['fencing', 'token', 'crash@6'],
+  ])
+    expect(verdictOf(liveDemoOf(id), runOf(id, on, presses)).heading).toBe(liveDemoOf(id).goal);
+});

@@ -1,4 +1,4 @@
-// The parts of a chapter's live demo.
+// The parts of a live demo.
 import type { Locator, Page } from '@playwright/test';
 
 export type LiveParts = {

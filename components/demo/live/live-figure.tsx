@@ -1,5 +1,5 @@
 'use client';
-// A chapter's live demo: the reader causes the fault, and a switch replays it under another design.
+// A live demo: the reader causes the fault, and a switch replays it under another design.
 import { type ReactNode, useEffect, useEffectEvent, useMemo, useState } from 'react';
 import { useMedia } from '#components/ui/use-media.ts';
 import type { LiveControls, LiveRun, LiveSetting } from '#lib/demo/live/live-demo.ts';

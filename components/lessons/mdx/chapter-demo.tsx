@@ -1,6 +1,6 @@
 'use client';
+// A chapter's live demo in its place on the page. On a laptop, the table of contents makes way for it.
 import type { ReactNode, Ref } from 'react';
-// A chapter's live demo in its place on the page. On a laptop it passes over the table of contents.
 import { LazyLiveFigure } from '#components/demo/live/lazy-figure.ts';
 import type { LiveFigureProps } from '#components/demo/live/live-figure.tsx';
 import type { LiveSetting } from '#lib/demo/live/live-demo.ts';

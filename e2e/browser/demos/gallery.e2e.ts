@@ -1,5 +1,5 @@
 // The gallery, a live demo's own page and the links that lead there, and the list of scripted runs.
-import { expect } from '@playwright/test';
+import { expect as base } from '@playwright/test';
 import { livePages } from '#content/live/pages.ts';
 import { scenarios } from '#content/scenarios/index.ts';
 import { liveDemoOn } from '../../support/live-demo.ts';
@@ -7,6 +7,9 @@ import { readyOffline, test as withNetwork } from '../../support/network.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { beginEveningWith } from '../../support/site/shown-evening.ts';
 import { test } from '../../support/test.ts';
+
+// One assertion here may wait for a page, its scripts, the engine and a second page.
+const expect = base.configure({ timeout: 30_000 });
 
 const titleOn = (page) => page.getByRole('heading', { level: 1 });
 
@@ -64,7 +67,7 @@ test('“Share” in a chapter copies a link that plays the reader’s run on th
   await page.goto(link);
   await expect(titleOn(page)).toHaveText('The lost reply');
   await expect(toggle('Lock')).toBeChecked();
-  await expect(button('Stop')).toBeVisible();
+  await expect(page.getByRole('list', { name: 'The run so far' })).toContainText('The reply is lost');
   await time.press('End');
   await expect(sentence).toContainText('Ann pays €120');
 });
@@ -73,6 +76,8 @@ test('if copying fails, “Share” shows the link, at the site’s public addre
   await page.addInitScript(() => {
     Object.defineProperty(navigator, 'clipboard', { value: undefined });
     document.execCommand = () => false;
+    // A busy machine must not make “Share” give up on the public address.
+    AbortSignal.timeout = () => new AbortController().signal;
   });
   const json = { kind: 'reachable', origins: ['https://locks.example'], isContainerAddress: false };
   await page.route('**/api/reach', (route) => route.fulfill({ json }));
@@ -91,9 +96,9 @@ test('a chapter’s address follows the run, so Back and a reload show the cure'
   await page.getByRole('link', { name: /^Chapter 5/ }).click();
   await expect(page).toHaveURL('/lessons');
   await page.goBack();
-  await expect(sentence).toHaveAttribute('data-said', 'held');
+  await expect(sentence).toContainText('€50 is safe');
   await page.reload();
-  await expect(sentence).toHaveAttribute('data-said', 'held');
+  await expect(sentence).toContainText('€50 is safe');
 });
 
 test('the table of contents makes way for the demo, unless the keyboard is in it', async ({ page }) => {

@@ -50,7 +50,7 @@ test('without script, an opened cell shows what the engine found, whatever the a
   await page.context().close();
 });
 
-test('an opened cell and the list of demos are for everybody, in both themes', async ({ page }) => {
+test('an opened cell and the list of scripted runs are for everybody, in both themes', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/demos/matrix');
   const cell = page.getByRole('link', { name: /^broken.*Redis, one server, client pause, without fencing/ });

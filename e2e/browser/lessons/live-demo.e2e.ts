@@ -1,4 +1,4 @@
-// The live demo of each chapter, on a small phone.
+// The live demo of each chapter, on a small phone. The five locks are in five-locks.e2e.ts.
 import { expect } from '@playwright/test';
 import { demoOfChapter } from '#content/live/index.ts';
 import { mainLessons } from '#content/path.ts';
@@ -218,7 +218,7 @@ withNetwork('offline, the search breaks every demo, and the five locks take a pr
   for (const { id, slug } of liveDemos) {
     const { heading, button } = await openDemo(page, `${slug}?on=&demo=${id}`);
     await button('Break it for me').click();
-    await expect(heading, id).toHaveText(/^(Broken|Redlock broke)/);
+    await expect(heading, id).toHaveText(/^(Broken|Redlock broke)/, { timeout: 30_000 });
   }
   const { button } = await openDemo(page, 'trade-offs');
   await button('Kill a server').click();

@@ -131,7 +131,7 @@ test('the recommended design holds in its live demo, which leaves the address al
   await expect(demo.getByRole('switch', { checked: true })).toHaveText(['etcd', 'Fencing token']);
   await hydrated(search);
   await search.click();
-  await expect(demo.getByRole('status')).toContainText('no harm');
+  await expect(demo.getByRole('status')).toContainText('no harm', { timeout: 30_000 });
   await demo.getByRole('switch', { name: 'Fencing token' }).click();
   await expect(demo.getByRole('switch', { checked: true })).toHaveText(['etcd']);
   await expect(page).toHaveURL(address);

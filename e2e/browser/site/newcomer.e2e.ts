@@ -11,7 +11,8 @@ import { passTemplate } from '../practice/template.fixture.ts';
 async function runFirstMinute(page: Page) {
   await page.goto('/');
   const minute = page.getByRole('region', { name: 'The first minute' });
-  const ended = { timeout: 20_000 };
+  // Its sentences alone take 14 s to play.
+  const ended = { timeout: 35_000 };
   await expect(minute.getByText('One seat, 47 tickets')).toBeVisible();
   // One run plays at its normal speed; the others jump to their end.
   await minute.getByRole('button', { name: 'Put a lock on it' }).click();
