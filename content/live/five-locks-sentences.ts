@@ -1,6 +1,6 @@
 // One sentence at a time for five runs. What happens in several of them at about the same moment is said once.
 import type { LivePress, RowRun } from '#lib/demo/live/live-demo.ts';
-import type { Ms } from '#lib/lock/index.ts';
+import { listed, type Ms } from '#lib/lock/index.ts';
 import { shownTime, type TimedSentence } from '#lib/story/clock/timeline.ts';
 import { statement } from './balance.ts';
 import { lastLedgerOf } from './five-locks-results.ts';
@@ -9,10 +9,7 @@ const together: Ms = 2600;
 
 const names: Readonly<Record<string, string>> = { redis: 'Redis', sql: 'the row lock' };
 
-function listOf(runs: readonly RowRun[]): string {
-  const all = runs.map(({ id, name }) => names[id] ?? name);
-  return all.length > 1 ? `${all.slice(0, -1).join(', ')} and ${all.at(-1)}` : all.join();
-}
+const listOf = (runs: readonly RowRun[]): string => listed(runs.map(({ id, name }) => names[id] ?? name));
 
 /** A sentence for each group of runs, when the last of the group gets there. */
 function grouped(

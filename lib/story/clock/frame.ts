@@ -1,26 +1,19 @@
 // The story of a timeline at one moment.
 import type { Ms } from '#lib/lock/index.ts';
-import type { Wish } from '../place-labels.ts';
 import type { Bar, Story, StoryArrow, StoryFlight } from '../story.ts';
 import { fixedWishes, labelsAt } from './frame-labels.ts';
-import { type Axes, type FrameSize, type Grid, gridOf, isThin } from './grid.ts';
+import { type Axes, type FrameSize, gridOf, isThin } from './grid.ts';
 import { rowsLayoutOf } from './rows-layout.ts';
 import { latestAt, type TimedArrow, type TimedSpan, type Timeline } from './timeline.ts';
 
 /** From the middle of a lane to the tip of an arrow that ends there. */
 const tipDistance = 18;
 
-/** For a picture with other lanes than the usual ones. Its wishes choose their spots first. */
-type OwnLayout = { readonly grid?: Grid; wishesAt?(now: Ms): readonly Wish[] };
-
 /** Lays out what stays the same once, and returns how to get each moment. */
-export function framesOf(
-  timeline: Timeline,
-  size: FrameSize,
-  own: OwnLayout = rowsLayoutOf(timeline, size),
-): (now: Ms) => Story {
+export function framesOf(timeline: Timeline, size: FrameSize): (now: Ms) => Story {
   const { length, spans, arrows, notes } = timeline;
-  const grid = own.grid ?? gridOf(timeline, size);
+  const rows = rowsLayoutOf(timeline, size);
+  const grid = rows.grid ?? gridOf(timeline, size);
   const lanes = timeline.lanes.map(({ id }) => grid.lane(id));
   const clientsBottom = lanes.findLast(({ kind }) => kind === 'client')?.y ?? 0;
 
@@ -68,7 +61,7 @@ export function framesOf(
         },
         grid,
         now,
-        [...(own.wishesAt?.(now) ?? []), ...fixed],
+        [...(rows.wishesAt?.(now) ?? []), ...fixed],
       ),
       states: [],
       ending: { x: grid.x(timeline.end), y: grid.axisY, isBroken, isAtStore: true },
