@@ -1,4 +1,5 @@
 // On every page: sends what waits, updates the page afterwards, and keeps the copy of the deck current.
+import { onReturn } from './on-return.ts';
 import { answered } from './outbox/operation-store.ts';
 import './notes.ts';
 import { watchArrivals } from './arrivals.ts';
@@ -42,8 +43,11 @@ export async function keepInSync(refreshPage: () => void, signal: AbortSignal): 
   const unsubscribe = outbox.subscribe(answerTrouble);
   signal.addEventListener('abort', unsubscribe);
   window.addEventListener(savedEvent, sync, { signal });
-  window.addEventListener('online', sync, { signal });
-  document.addEventListener('visibilitychange', sync, { signal });
+  signal.addEventListener('abort', onReturn(sync));
+  // A hidden tab still sends, since the learner may be on the way to another device.
+  const syncIfHidden = (): unknown => document.hidden && sync();
+  window.addEventListener('online', syncIfHidden, { signal });
+  document.addEventListener('visibilitychange', syncIfHidden, { signal });
   void sync();
   await dropOldAnswers();
 }
