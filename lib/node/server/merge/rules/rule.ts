@@ -1,0 +1,14 @@
+// What each table says about merging its rows.
+import 'server-only';
+import type { Depth } from '#lib/cards/card.ts';
+
+export type Context = { readonly level: Depth; readonly omit: (why: string, name?: string) => void };
+
+export type Rule<Of> = {
+  /** Rows that agree in these columns are the same thing. Ids are not among them, since an import gives new ones. */
+  readonly same: readonly (keyof Of)[];
+  /** Picks one whole row, or names every column. With `...own`, the incoming value of a new column would be lost. */
+  readonly merged: (own: Of, incoming: Of, context: Context) => Of;
+  /** For tables that the course does not bound. Pages read them whole. */
+  readonly quota?: readonly [max: number, things: string];
+};
