@@ -55,10 +55,8 @@ export type EditedText = OwnText & {
 };
 
 export type TextResult =
-  /** The ids of its cards, in the order of their gaps. */
-  | { readonly kind: 'saved'; readonly ids: readonly string[] }
-  | { readonly kind: 'stale'; readonly changedAt: number }
-  | { readonly kind: 'full' };
+  /** The ids of its cards, in the order of their gaps. `beside` is the card that keeps a competing edit. */
+  { readonly kind: 'saved'; readonly ids: readonly string[]; readonly beside?: string } | { readonly kind: 'full' };
 
 export const deckIsFull = `You can have ${maxOwnCards.toLocaleString('en')} cards of your own. Delete some first.`;
 

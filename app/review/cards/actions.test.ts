@@ -59,11 +59,25 @@ test('a card keeps its history and its note when it gets its first gap', async (
   expect(await findNotes(userId)).toEqual({ [aboutCard(idOf(1))]: 'note' });
 });
 
-test('an outdated editor replaces a newer text only on the second try', async () => {
+const backs = async (): Promise<string[]> =>
+  (await site.db.ownCard.findMany({ where: { userId } })).map(({ back }) => back).sort();
+
+test('an edit replaces only the text that its editor opened, and otherwise becomes a second card, once', async () => {
   await save();
   const { changedAt } = (await textOfCard(userId, idOf(0)))!.text;
-  expect(await save({ back: 'B', changedAt: 1 })).toEqual({ kind: 'stale', changedAt });
-  expect(await save({ back: 'B', changedAt })).toMatchObject({ kind: 'saved' });
+  expect(await save({ back: 'laptop', changedAt })).toEqual({ kind: 'saved', ids: [idOf(0)] });
+  const outdated = await save({ back: 'phone', changedAt: 1 });
+  expect(outdated).toMatchObject({ kind: 'saved', beside: idOf(0) });
+  expect(await save({ back: 'phone', changedAt: 1 })).toEqual(outdated);
+  expect(await backs()).toEqual(['laptop', 'phone']);
+});
+
+test('an edit brings back a card that was deleted meanwhile', async () => {
+  await save();
+  const { changedAt } = (await textOfCard(userId, idOf(0)))!.text;
+  await deleteCard({ viewerId: userId, cardId: idOf(0) });
+  expect(await save({ back: 'B', changedAt })).toEqual({ kind: 'saved', ids: [idOf(0)] });
+  expect(await backs()).toEqual(['B']);
 });
 
 test.each<[RegExp, Partial<EditedText>]>([

@@ -36,7 +36,6 @@ type Editor = Pick<Draft<CardFields>, 'change' | 'drop'> & {
 
 const troubles: Readonly<Record<Exclude<Result['kind'], 'saved'>, string>> = {
   unanswered: 'Not saved yet: the server did not answer. Your text is kept. This page keeps trying.',
-  stale: 'This card was changed elsewhere. Save again to replace that change.',
   full: deckIsFull,
   'wrong-user': 'Not saved: a different account is now signed in. Reload the page.',
   'bad-input': 'Not saved: the request could not be read. Reload the page.',
@@ -51,11 +50,12 @@ export function useCardEditor({ viewerId, cardId, draftName, text, save }: Edito
   const router = useRouter();
   const { front, back, tags, changedAt } = draft.value;
 
-  function finish(ids: readonly string[]): void {
+  function finish(ids: readonly string[], beside?: string): void {
     refreshMe();
     if (cardId) {
       draft.drop();
-      router.replace(cardAddress(ids.includes(cardId) ? cardId : (ids[0] ?? cardId)));
+      const address = cardAddress(ids.includes(cardId) ? cardId : (ids[0] ?? cardId));
+      router.replace(beside ? `${address}?beside=${beside}` : address);
       return;
     }
     guid.current = '';
@@ -74,8 +74,7 @@ export function useCardEditor({ viewerId, cardId, draftName, text, save }: Edito
     if (problem) return;
     startSaving(async () => {
       const result = await save(input).catch((): Result => ({ kind: 'unanswered' }));
-      if (result.kind === 'saved') return finish(result.ids);
-      if (result.kind === 'stale') draft.change({ changedAt: result.changedAt });
+      if (result.kind === 'saved') return finish(result.ids, result.beside);
       setTrouble(troubles[result.kind]);
     });
   }

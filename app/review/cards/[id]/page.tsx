@@ -24,24 +24,28 @@ import { textOfCard } from '#lib/node/server/cards/texts.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
 import { findNotes } from '#lib/node/store/notes.ts';
+import type { Query } from '#lib/query.ts';
 import { visitorId } from '#lib/sync/operation.ts';
 import { deleteCard } from '../actions.ts';
 
 export const metadata: Metadata = { title: 'Card', description: 'One card, with your note and its history.' };
 export const dynamic = 'force-dynamic';
 
-export default async function CardPage({ params }: { params: Promise<{ id: string }> }): Promise<ReactNode> {
-  const [who, { id }] = await Promise.all([viewer(), params]);
+type Props = { readonly params: Promise<{ id: string }>; readonly searchParams: Promise<Query> };
+
+export default async function CardPage({ params, searchParams }: Props): Promise<ReactNode> {
+  const [who, { id }, { beside }] = await Promise.all([viewer(), params, searchParams]);
   const viewerId = who?.id ?? visitorId;
   const about = aboutCard(id);
   const now = Date.now();
   const card = await findCard(viewerId, id);
   if (!card) notFound();
-  const [notes, history, stored, today] = await Promise.all([
+  const [notes, history, stored, today, other] = await Promise.all([
     findNotes(viewerId, [about]),
     cardHistory(viewerId, id),
     textOfCard(viewerId, id),
     learnerDay(now),
+    typeof beside === 'string' ? findCard(viewerId, beside) : undefined,
   ]);
   // The server renders the Markdown, so the browser does not load the library.
   const Text = card.own ? OwnText : CardText;
@@ -49,6 +53,12 @@ export default async function CardPage({ params }: { params: Promise<{ id: strin
     <article className="page">
       <DeckTools />
       <PageHeader title={card.own ? 'Your card' : 'Card'} />
+      {card.own && other?.own && (
+        <p role="status" className="mb-5 border-l-2 border-ink pl-3">
+          Another edit was saved first, so this one is now a second card. Compare it with{' '}
+          <Anchor href={cardAddress(other.id)}>the first card</Anchor>, and delete the one that you do not need.
+        </p>
+      )}
       <section aria-label="Question" className="border-t border-ink pt-6 font-serif text-2xl leading-snug font-[560]">
         <Text card={card} side="question" />
       </section>

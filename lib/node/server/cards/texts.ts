@@ -17,7 +17,7 @@ import { findLog } from '#lib/node/store/review-log.ts';
 import { findRules } from '#lib/node/store/rule-changes.ts';
 import { deleteCards } from './card-deletion.ts';
 import { storeEvents } from './card-log.ts';
-import { ownCardId } from './cards.ts';
+import { ownCardId, secondGuidOf } from './cards.ts';
 import { bringCards, bringMissedCards } from './reviews.ts';
 
 const lastChange = (rows: readonly OwnCardRow[]): number =>
@@ -69,19 +69,25 @@ async function write(tx: Transaction, text: EditedText, eventId: string, now: nu
   return { kind: 'saved', ids: idsOf(rows) };
 }
 
-/** Creates or edits a text. New cards come into today's review, and the others keep their schedule. Safe to repeat. */
-export function storeText(userId: string, text: EditedText, now: number): Promise<TextResult> {
-  return transact(userId, async (tx) => {
-    const rows = await findTexts(tx, [text.guid]);
-    const same = { front: text.front, back: text.back, tags: JSON.stringify(text.tags) };
-    // A draft that is saved again after a reload has a new guid.
-    const twin = await findGuid(tx, rows.length > 0 ? { ...same, guid: text.guid } : same);
-    if (twin !== null) return { kind: 'saved', ids: idsOf(await findTexts(tx, [twin])) };
-    const changedAt = lastChange(rows);
-    const isStale = rows.length > 0 && text.changedAt !== null && text.changedAt !== changedAt;
-    return isStale ? { kind: 'stale', changedAt } : write(tx, text, randomUUID(), now);
-  });
+async function store(tx: Transaction, text: EditedText, now: number): Promise<TextResult> {
+  const rows = await findTexts(tx, [text.guid]);
+  const [first] = rows;
+  const same = { front: text.front, back: text.back, tags: JSON.stringify(text.tags) };
+  // A draft that is saved again after a reload has a new guid.
+  const twin = await findGuid(tx, first ? { ...same, guid: text.guid } : same);
+  if (twin !== null) return { kind: 'saved', ids: idsOf(await findTexts(tx, [twin])) };
+  if (!first || text.changedAt === null || text.changedAt === lastChange(rows))
+    return write(tx, text, randomUUID(), now);
+  const second = await store(tx, { ...text, guid: secondGuidOf(text) }, now);
+  return second.kind === 'saved' ? { ...second, beside: first.id } : second;
 }
+
+/**
+ * Creates or edits a text. New cards come into today's review, and the others keep their schedule. If the card has
+ * changed since the editor opened, the edit becomes a second card. Safe to repeat.
+ */
+export const storeText = (userId: string, text: EditedText, now: number): Promise<TextResult> =>
+  transact(userId, (tx) => store(tx, text, now));
 
 /** Brings a text into today's review. Creates it only once, so the learner's edits stay. */
 export function bringText(userId: string, text: EditedText, eventId: string, now: number): Promise<TextResult> {
