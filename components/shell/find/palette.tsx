@@ -4,6 +4,7 @@
 import { useRouter } from 'next/navigation';
 import { useCallback, useEffect, useId, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import { keyOf } from '#components/ui/shortcut.ts';
+import { worksOffline } from '#lib/browser/offline/register.ts';
 import { type FindEntry, labelOf } from '#lib/find/entry.ts';
 import type { Finder } from '#lib/find/finder.ts';
 import { statusText } from '#lib/find/search-status.ts';
@@ -18,11 +19,11 @@ function subscribe(changed: () => void): () => void {
   };
 }
 
-/** Whether the browser reports that it is offline. It can be offline without knowing it. */
+/** Whether the browser reports that it is offline, and has no service worker to open other pages. */
 function useOffline(): boolean {
   return useSyncExternalStore(
     subscribe,
-    () => !navigator.onLine,
+    () => !navigator.onLine && !worksOffline(),
     () => false,
   );
 }
