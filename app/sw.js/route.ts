@@ -5,6 +5,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { mainLessons } from '#content/path.ts';
 import { scenarios } from '#content/scenarios/index.ts';
+import { standIns } from '#lib/browser/offline/stand-ins.ts';
 import type { Build } from '#lib/browser/worker/build.ts';
 import { formerDemos, livePathOf } from '#lib/demo/live/address.ts';
 import { redirectOf, removedLessons } from '#lib/node/course/moved.ts';
@@ -34,10 +35,8 @@ function assets(): Pick<Build, 'assets' | 'formulaAssets'> {
 
 function thisBuild(): Build {
   const fallbacks = {
-    '/': '/offline',
+    ...standIns,
     ...Object.fromEntries(scenarios.map(({ id }) => [`/demos/${id}`, '/offline/demo'])),
-    '/review': '/offline/review',
-    '/cheat-sheet': '/offline/cheat-sheet',
   };
   const pages = [
     ...new Set(Object.values(fallbacks)),

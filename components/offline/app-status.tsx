@@ -1,23 +1,23 @@
 'use client';
-// The end of the menu: starts the service worker, says whether the site works offline, and offers to install it.
+// The end of the menu: starts the service worker, says what works offline, and offers to install it.
 import { usePathname } from 'next/navigation';
 import { type ReactNode, useEffect, useState } from 'react';
 import { HoverPrefetchLink } from '#components/ui/hover-prefetch-link.tsx';
 import { useHydrated } from '#components/ui/use-hydrated.ts';
 import { earlyOffer, type InstallOffer } from '#lib/browser/offline/install-offer.ts';
-import { keepPage, keepWorkerCurrent, readyEvent } from '#lib/browser/offline/register.ts';
+import { keepPage, keepWorkerCurrent } from '#lib/browser/offline/register.ts';
+import { ReadyNote, useReady } from './ready-note.tsx';
 
 export function AppStatus({ closeMenu }: { closeMenu: () => void }): ReactNode {
   const isPlainHttp = useHydrated() && !window.isSecureContext;
   const here = usePathname();
-  const [isReady, setReady] = useState(false);
+  const ready = useReady('after-copy');
   const [offer, setOffer] = useState<InstallOffer | null>(null);
   useEffect(() => keepPage(here), [here]);
   useEffect(() => {
     const listening = new AbortController();
     const { signal } = listening;
     keepWorkerCurrent(signal);
-    window.addEventListener(readyEvent, () => setReady(true), { signal });
     setOffer(earlyOffer());
     window.addEventListener('beforeinstallprompt', (event) => setOffer(event as InstallOffer), { signal });
     window.addEventListener('appinstalled', () => setOffer(null), { signal });
@@ -36,7 +36,11 @@ export function AppStatus({ closeMenu }: { closeMenu: () => void }): ReactNode {
           Install app
         </button>
       )}
-      {isReady && <p>Ready offline</p>}
+      {ready && (
+        <div>
+          <ReadyNote parts={ready.parts} />
+        </div>
+      )}
       {isPlainHttp && (
         <HoverPrefetchLink href="/manual/running#https" onClick={closeMenu}>
           <span className="py-2 text-sm text-muted">

@@ -10,15 +10,19 @@ import { useMe } from '#lib/browser/me.ts';
 import { canReachServer } from '#lib/browser/offline/reach-server.ts';
 import { cardsOf } from '#lib/cards/card.ts';
 import { currentStep } from '#lib/plan/shown.ts';
+import { ReadyNote, useReady } from './ready-note.tsx';
 import { useAskedPath } from './use-asked-path.ts';
 
 /** Moves a step that cannot be done offline to another evening. */
-function SkipStep(): ReactNode {
+function SkipStep({ title }: { title: string }): ReactNode {
   const { goOn, busy } = useGoOn();
   return (
-    <Button variant="primary" disabled={busy} onClick={() => goOn(() => endCurrentStep('moved'))}>
-      Skip it tonight
-    </Button>
+    <>
+      <p>{`Your next step, “${title}”, does not open offline.`}</p>
+      <Button variant="primary" disabled={busy} onClick={() => goOn(() => endCurrentStep('moved'))}>
+        Skip it tonight
+      </Button>
+    </>
   );
 }
 
@@ -46,49 +50,58 @@ function useReloadWhenOnline(isFallback: boolean): void {
   }, [isFallback]);
 }
 
-/** Due cards come before the next lesson. */
+/** The best first: due cards come before the next lesson. */
 function useOffers(lessons: Lessons): readonly Offer[] {
   const me = useMe();
-  const next = lessons.find(({ slug }) => !me?.read.includes(slug));
-  const read = next
-    ? { href: `/lessons/${next.slug}`, words: `Read “${next.title}”` }
-    : { href: '/cheat-sheet', words: 'Read the cheat sheet' };
-  const review = { href: '/review', words: `Review ${me?.due ? cardsOf(me.due) : 'cards'}` };
-  return me?.due ? [review, read] : [read, review];
+  const unread = lessons.filter(({ slug }) => !me?.read.includes(slug));
+  return [
+    ...(me?.due ? [{ href: '/review', words: `Review ${cardsOf(me.due)}` }] : []),
+    ...unread.map(({ slug, title }) => ({ href: `/lessons/${slug}`, words: `Read “${title}”` })),
+    { href: '/cheat-sheet', words: 'Read the cheat sheet' },
+  ];
 }
 
-function Offers({ offers }: { offers: readonly Offer[] }): ReactNode {
-  return (
-    <p className="flex flex-wrap gap-3 max-sm:flex-col">
-      {offers.map(({ href, words }, at) => (
-        <a key={href} href={href} className={buttonClass(at === 0 ? 'primary' : 'quiet')}>
-          {words}
-        </a>
-      ))}
-    </p>
-  );
-}
-
-export function OfflineHome({ lessons }: { lessons: Lessons }): ReactNode {
-  const path = useAskedPath();
+function NextThing({ lessons, opens }: { lessons: Lessons; opens: (href: string) => boolean }): ReactNode {
   const offers = useOffers(lessons);
   const evening = useEvening();
   const step = evening?.steps[currentStep(evening)];
-  const isHome = path === null || path === '/' || path === '/offline';
-  useReloadWhenOnline(path !== null && path !== '/offline');
+  if (step && !opens(step.href)) return <SkipStep title={step.title} />;
+  const offer = step ? { href: step.href, words: `Continue: ${step.title}` } : offers.find(({ href }) => opens(href));
   return (
-    <article className={path === null ? 'page invisible' : 'page'}>
-      <PageHeader title={isHome ? 'You are offline' : 'This page needs the network'}>
-        <p>
-          {isHome
-            ? 'Keep studying. Your progress is sent when you are back online.'
-            : 'It opens when you are back online.'}
-        </p>
+    offer && (
+      <a href={offer.href} className={buttonClass('primary')}>
+        {offer.words}
+      </a>
+    )
+  );
+}
+
+function headerOf(path: string): readonly [title: string, text: string] {
+  // This address also opens online, and without a service worker.
+  if (path === '/offline') return ['Offline use', 'Over HTTPS or on localhost, your browser stores parts of the site.'];
+  if (path === '/') return ['You are offline', 'Keep studying. Your progress is sent when you are back online.'];
+  return ['This page needs the network', 'It opens when you are back online.'];
+}
+
+export function OfflineHome({ lessons }: { lessons: Lessons }): ReactNode {
+  const path = useAskedPath() ?? '/offline';
+  const ready = useReady('now');
+  const [title, text] = headerOf(path);
+  useReloadWhenOnline(path !== '/offline');
+  return (
+    <article className={ready ? 'page' : 'page invisible'}>
+      <PageHeader title={title}>
+        <p>{text}</p>
       </PageHeader>
-      {step?.href.split('#')[0] === path ? (
-        <SkipStep />
-      ) : (
-        <Offers offers={step ? [{ href: step.href, words: `Continue: ${step.title}` }] : offers} />
+      {ready && (
+        <>
+          {ready.parts.length > 0 && (
+            <div className="mb-8 grid gap-3 sm:justify-items-start">
+              <NextThing lessons={lessons} opens={ready.opens} />
+            </div>
+          )}
+          <ReadyNote parts={ready.parts} hasLinks />
+        </>
       )}
     </article>
   );

@@ -7,7 +7,7 @@ import type { Notes } from '#lib/cards/note.ts';
 import { withCourseOf } from '#lib/sync/deck-by-ids.ts';
 import type { StoredDeck } from '#lib/sync/stored-deck.ts';
 import { keepMedia } from './offline/media.ts';
-import { keepFormulas, readyEvent } from './offline/register.ts';
+import { copiedEvent, keepFormulas } from './offline/register.ts';
 import { answered, ownedBy } from './outbox/operation-store.ts';
 import { browserUser, visitor } from './storage/browser-user.ts';
 import { newId } from './storage/id.ts';
@@ -98,5 +98,5 @@ export async function refreshCopy(): Promise<void> {
   } catch {
     // No network or no room. The old copy stays, with the changes since.
   }
-  if (await storedCopy()) window.dispatchEvent(new Event(readyEvent));
+  window.dispatchEvent(new Event(copiedEvent));
 }

@@ -55,11 +55,18 @@ async function gradeAll(page: Page): Promise<number> {
 
 test.use({ reducedMotion: 'reduce' });
 
-test('after one visit, the lessons of the path, their demos and the search work offline', async ({ page, network }) => {
+test('after one visit, all that “Ready offline” names works offline, and so does the search', async ({
+  page,
+  network,
+}) => {
   test.slow();
+  const userId = await startDeck(page);
   await page.goto('/lessons/leases');
   await button(page, 'Menu').click();
-  await expect(page.getByText('Ready offline')).toBeVisible({ timeout: 90_000 });
+  const ready = page.getByRole('list', { name: 'Ready offline' });
+  const named = ['Chapters and their demos', 'Card reviews', 'Cheat sheet'];
+  await expect(ready.getByRole('listitem')).toHaveText(named, { timeout: 90_000 });
+  await deckCopied(page, userId);
   await readyOffline(page);
   await expect.poll(() => isStored(page, '/lessons/leases')).toBe(true);
   network.cut();
@@ -68,10 +75,20 @@ test('after one visit, the lessons of the path, their demos and the search work 
   await page.reload();
   await expect(title(page)).toHaveText(visited);
 
-  await page.goto('/');
-  await expect(title(page)).toHaveText('You are offline');
-  expect(await objectionsInBothThemes(page)).toEqual([]);
-  for (const { slug } of pathLessons()) expect(await isStored(page, `/lessons/${slug}`), slug).toBe(true);
+  async function leaveFor(place: string, name: string): Promise<void> {
+    await page.goto(place);
+    await expect(title(page)).toHaveText(place === '/' ? 'You are offline' : 'This page needs the network');
+    await expect(ready.getByRole('link')).toHaveText(named);
+    if (place === '/') expect(await objectionsInBothThemes(page)).toEqual([]);
+    await ready.getByRole('link', { name }).click();
+  }
+  await leaveFor('/wizard', 'Card reviews');
+  await gradeCard(page, 3);
+  await leaveFor('/practice', 'Cheat sheet');
+  await page.getByText('The full sheet, to read or print').click();
+  await expect(page.getByRole('heading', { name: 'Numbers' })).toBeVisible();
+  await leaveFor('/', 'Chapters and their demos');
+  await expect(title(page)).toHaveText('Lessons');
   for (const lesson of pathLessons()) {
     await page.locator(`main a[href="/lessons/${lesson.slug}"]`).last().press('Enter');
     await expect(title(page)).toHaveText(lesson.title);
@@ -87,14 +104,19 @@ test('after one visit, the lessons of the path, their demos and the search work 
   await button(page, 'Search for a counterexample').click();
   await expect(page.getByText(/Broken with one fault/i)).toBeVisible();
 
+  // As in flight mode, the browser now knows that it is offline.
+  await page.context().setOffline(true);
   await page.keyboard.press('Control+k');
   await page.getByRole('combobox', { name: 'Find in the course' }).fill('where the number comes from');
   await page.getByRole('listbox', { name: 'Found' }).getByRole('option').first().click();
   await expect(page).toHaveURL(/\/lessons\/fencing#the-check-and-where/);
-  await page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: 'Lessons' }).click();
-  await page.getByRole('link', { name: 'Cheat sheet' }).click();
-  await expect(page).toHaveTitle(/Cheat sheet/);
+  await hydrated(button(page, 'Menu'));
   expect(faults).toEqual([]);
+
+  network.restore();
+  await page.context().setOffline(false);
+  await page.reload();
+  await expect.poll(() => gradesOf(userId)).toHaveLength(1);
 });
 
 test('an evening goes on offline and is saved later, and no personal page is stored', async ({ page, network }) => {
@@ -229,6 +251,8 @@ test('the menu passes on the browser’s offer to install, even one made before 
     dispatchEvent(Object.assign(new Event('beforeinstallprompt'), { prompt }));
   });
   release();
+  // This browser has no service worker, as over plain HTTP.
+  await expect(page.getByRole('main')).toContainText('This device has nothing stored for offline use.');
   await button(page, 'Menu').click();
   await button(page, 'Install app').click();
   await expect(button(page, 'Install app')).toBeHidden();

@@ -1,8 +1,8 @@
 // The page's side of the service worker. Browsers offer one only over HTTPS and on localhost.
 const settleMs = 2_000;
 
-/** Sent on the window when both the worker and the copy of the deck are there. */
-export const readyEvent = 'fencepost-ready-offline';
+/** Sent on the window after each try to copy the deck. The worker is active by then. */
+export const copiedEvent = 'fencepost-deck-copied';
 
 export const worksOffline = (): boolean => Boolean(navigator.serviceWorker?.controller);
 
