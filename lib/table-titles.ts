@@ -7,6 +7,7 @@ export const tableTitles = {
   QuizAnswer: 'Quiz answers',
   Prediction: 'Predictions',
   Attempt: 'Practice answers',
+  Draft: 'Drafts and places in lessons',
   LevelResult: 'Puzzles won',
   ExerciseWork: 'Find the bug',
   Fit: 'Personal parameters',

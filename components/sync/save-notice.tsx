@@ -6,7 +6,7 @@ import { type Answered, outbox } from '#lib/browser/outbox/outbox.ts';
 import { browserUser, isStoredGuest, lostGuestKey } from '#lib/browser/storage/browser-user.ts';
 import { readLocal, writeLocal } from '#lib/browser/storage/local-store.ts';
 import { watchPosts } from '#lib/browser/watch-posts.ts';
-import type { Operation } from '#lib/sync/operation.ts';
+import { isPlace, type Operation } from '#lib/sync/operation.ts';
 import { useOutboxState } from './use-save.ts';
 
 const names: Readonly<Record<Operation['kind'], string>> = {
@@ -18,6 +18,7 @@ const names: Readonly<Record<Operation['kind'], string>> = {
   miss: 'A card',
   answer: 'A quiz answer',
   prediction: 'A prediction',
+  draft: 'Your draft',
   note: 'A note',
   step: 'A step of your evening',
   'first-try': 'Your first try',
@@ -35,6 +36,7 @@ const names: Readonly<Record<Operation['kind'], string>> = {
 
 const reasons: Readonly<Record<string, string>> = {
   full: 'your deck is full',
+  'drafts-full': 'you have too many drafts. It stays on this device until you send or delete others',
   'too-long': 'it is too long',
   'too-little': 'it says too little',
   unusable: 'your chat’s reply could not be used',
@@ -132,7 +134,7 @@ export function SaveNotice(): ReactNode {
       </Notice>
     );
   }
-  if (!trouble) return null;
+  if (!trouble || outbox.waiting().every(isPlace)) return null;
   if (!isDurable) return <Notice text="Not saved yet, and this browser cannot store it. Keep this page open." />;
   if (trouble === 'wrong-user' && !isStoredGuest(browserUser()))
     return <Notice text="Not saved yet: sign in to the account that did this work.">{signIn}</Notice>;

@@ -39,6 +39,8 @@ export async function openTab() {
     ...(await import('./outbox/outbox.ts')),
     ...(await import('./code/drafts.ts')),
     ...(await import('./code/results.ts')),
+    ...(await import('./drafts/field.ts')),
+    ...(await import('./drafts/store.ts')),
     ...(await import('./evening.ts')),
     ...(await import('./interview.ts')),
     ...(await import('./notes.ts')),

@@ -1,7 +1,10 @@
 // The notes written on this page. An edit names the texts that it replaces, so the server can join two devices' edits.
 import type { WorkInputs } from '#lib/sync/operation.ts';
-import { noteName, readDraft, sendDraft, unsentDrafts, writeDraft } from './drafts.ts';
-import { outbox } from './outbox/outbox.ts';
+import { draftsKey } from './drafts/local.ts';
+import { refreshMe } from './me.ts';
+import { outbox, typingPauseMs } from './outbox/outbox.ts';
+import { newId } from './storage/id.ts';
+import { readLocal, writeLocal } from './storage/local-store.ts';
 
 /** `viewerId` is `visitorId` for a visitor, who becomes a guest when the note arrives. */
 export type NoteKey = { readonly viewerId: string; readonly about: string };
@@ -11,21 +14,27 @@ type Edit = WorkInputs['note'];
 const written = new Map<string, string>();
 const receipts = new Map<string, string>();
 
-const unsentNote = (about: string) => unsentDrafts<'note'>(noteName(about)).at(-1);
+const keyOf = (about: string): string => `${draftsKey}note.${about}`;
+
+const unsentNote = (about: string) =>
+  outbox
+    .waiting()
+    .filter((one) => one.kind === 'note')
+    .findLast(({ input }) => input.about === about);
 
 outbox.subscribe((done) => {
+  if (done.some(({ kind }) => kind === 'note')) refreshMe();
   for (const one of done) {
     if (one.kind !== 'note' || unsentNote(one.input.about)) continue;
     const { input, answer } = one;
     written.set(input.about, ('text' in answer && answer.text) || input.text);
     receipts.set(input.about, answer.kind);
     // A note that is too long stays in the browser until it is shortened.
-    writeDraft(noteName(input.about), answer.kind === 'too-long' ? input : null);
+    writeLocal(keyOf(input.about), answer.kind === 'too-long' ? input : null);
   }
 });
 
-const openEdit = (about: string): Edit | null =>
-  unsentNote(about)?.input ?? (readDraft(noteName(about)) as Edit | null);
+const openEdit = (about: string): Edit | null => unsentNote(about)?.input ?? (readLocal(keyOf(about)) as Edit | null);
 
 export const writtenText = (about: string): string | undefined => openEdit(about)?.text ?? written.get(about);
 
@@ -45,5 +54,5 @@ export function writeNote({ viewerId, about }: NoteKey, before: string, text: st
   if (earlier && outbox.withdraw(earlier.id))
     seen = [...seen.slice(0, 2), ...seen.slice(2).slice(-1), earlier.input.text];
   written.set(about, text);
-  sendDraft({ kind: 'note', input: { about, text, seen } }, viewerId);
+  outbox.push({ kind: 'note', input: { about, text, seen }, id: newId() }, { owner: viewerId, delayMs: typingPauseMs });
 }

@@ -63,6 +63,7 @@ test.each([
   vi.stubGlobal('fetch', async () => Response.json({ kind: 'lost' }));
   vi.stubGlobal('location', { reload: vi.fn() });
   await tab.followServer({ id: 'visitor', guest: true }, vi.fn(), signedOutId);
-  expect(localStorage.getItem('fencepost.draft.answer')).toBe(left);
+  expect(tab.liveDrafts('answer')[0]?.value ?? null).toBe(left);
+  expect(Object.keys(localStorage).some((key) => key.startsWith('fencepost.draft.'))).toBe(left !== null);
   expect(location.reload).toHaveBeenCalledTimes(left ? 0 : 1);
 });

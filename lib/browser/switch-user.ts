@@ -1,7 +1,8 @@
 // What happens to the browser's data when its user changes.
 import type { GuestReply } from '#lib/sync/me.ts';
 import { forgetCopy } from './deck-copy.ts';
-import { dropDrafts, hasDrafts } from './drafts.ts';
+import { dropDrafts, hasDrafts } from './drafts/local.ts';
+import { moveOldDrafts, takeOverDrafts } from './drafts/store.ts';
 import { leaveEvening } from './evening.ts';
 import { forgetLessonGrades } from './lesson-grades.ts';
 import { forgetMedia } from './offline/media.ts';
@@ -35,6 +36,7 @@ async function forget({ id, guest }: BrowserUser): Promise<void> {
 export async function switchUser(next: BrowserUser): Promise<void> {
   // What an older release left has to be in the outbox before it changes hands.
   outbox.waiting();
+  moveOldDrafts();
   const former = browserUser();
   const isSame = former.id === next.id;
   const stillFormer = (isSame || former.guest) && former.formerGuest !== next.id ? former.formerGuest : undefined;
@@ -48,6 +50,7 @@ export async function switchUser(next: BrowserUser): Promise<void> {
     for (const store of [answered, unsent]) store.transfer(visitor.id, next.id);
   }
   if (isSame) return;
+  takeOverDrafts(former.guest ? [former.id] : []);
   if (!keepsWork(next.id, former)) dropDrafts('code.');
   if (former.id === visitor.id) return writeLocal(undoKey(visitor.id), null);
   if (former.guest) unsent.transfer(former.id, next.id);

@@ -11,6 +11,7 @@ import type { Level } from '#lib/practice/rubric.ts';
 import type { Prediction } from '#lib/quiz/prediction.ts';
 import type { QuizResponse } from '#lib/quiz/quiz.ts';
 import type { Sureness } from '#lib/quiz/sureness.ts';
+import { type DraftRow, placePrefix } from './draft.ts';
 
 type Stamp = {
   readonly id: string;
@@ -32,6 +33,7 @@ export type WorkInputs = {
   answer: { id: string; quizId: string; given: QuizResponse; sureness?: Sureness };
   prediction: Prediction;
   miss: Miss;
+  draft: { name: string; rows: readonly DraftRow[] };
   note: NoteEdit & { about: string };
   /** `at` is the step's place in the evening. */
   step: { date: string; at: number; outcome: 'done' | 'moved' };
@@ -83,6 +85,10 @@ export function cardIdOf(operation: Operation): string | null {
 /** Whether this work may put cards into today's review. */
 export const addsCards = ({ kind }: Operation): boolean =>
   ['read', 'keep', 'prediction', 'miss', 'step', 'move', 'template', 'ticks', 'code-review'].includes(kind);
+
+/** A place in a lesson is saved by reading on, so the learner is not told that it waits. */
+export const isPlace = (operation: Operation): boolean =>
+  operation.kind === 'draft' && String(operation.input.name).startsWith(placePrefix);
 
 export function withoutUndone(changes: readonly Change[]): readonly Change[] {
   const undone = new Set(changes.map((change) => change.kind === 'undo' && change.undoes));

@@ -2,7 +2,7 @@
 import { useRouter } from 'next/navigation';
 import { useRef, useState, useTransition } from 'react';
 import { useRetry } from '#components/ui/use-retry.ts';
-import { type Draft, useDraft } from '#lib/browser/drafts.ts';
+import { type Draft, useDraft } from '#lib/browser/drafts/use-draft.ts';
 import { refreshMe } from '#lib/browser/me.ts';
 import { newId } from '#lib/browser/storage/id.ts';
 import { cardAddress } from '#lib/cards/card-address.ts';
@@ -42,7 +42,11 @@ const troubles: Readonly<Record<Exclude<Result['kind'], 'saved'>, string>> = {
 };
 
 export function useCardEditor({ viewerId, cardId, draftName, text, save }: EditorProps, onMade: () => void): Editor {
-  const draft = useDraft<CardFields>(`card.${draftName}`, { ...text, tags: text.tags.join(' ') }, { parse });
+  const draft = useDraft<CardFields>(
+    `card.${draftName}`,
+    { ...text, tags: text.tags.join(' ') },
+    { parse, textOf: ({ front, back }) => `${front}\n${back}` },
+  );
   const [trouble, setTrouble] = useState<string | null>(null);
   const [made, setMade] = useState<readonly string[]>([]);
   const [isSaving, startSaving] = useTransition();

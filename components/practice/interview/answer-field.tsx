@@ -1,12 +1,13 @@
 'use client';
 // A field to speak or type into, with its clock. The text stays until the server has it.
 import { type FormEvent, type KeyboardEvent, type ReactNode, useId, useRef, useState } from 'react';
+import { OtherDrafts } from '#components/sync/other-drafts.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
 import { Actions, headingId, mainButtonClass } from '#components/ui/screen.tsx';
 import { keyOf } from '#components/ui/shortcut.ts';
 import { useRetry } from '#components/ui/use-retry.ts';
-import { useDraft } from '#lib/browser/drafts.ts';
+import { useDraft } from '#lib/browser/drafts/use-draft.ts';
 import { clock } from '#lib/practice/clock.ts';
 import { isAmong, sentencesIn, sentenceTextsIn } from '#lib/practice/interview/sentences.ts';
 import { refusalOf, refusals } from '#lib/practice/interview/wording.ts';
@@ -42,11 +43,12 @@ export function AnswerField(props: Props) {
   const id = useId();
   const field = useRef<HTMLTextAreaElement>(null);
   const watch = useStopwatch();
-  const { value, change, drop, restore } = useDraft(
+  const { value, change, drop, others } = useDraft(
     draftName,
     { text: initial },
     {
       parse: ({ text }) => (typeof text === 'string' && text !== '' ? { text } : null),
+      textOf: ({ text }) => text,
       // The learner may have typed before the page was hydrated.
       mayOpen: ({ text }) => [text, initial].includes(field.current?.value ?? initial),
       watch,
@@ -141,14 +143,7 @@ export function AnswerField(props: Props) {
         aria-describedby={`${headingId} ${id}-message`}
         className="field in-data-current:field-sizing-content in-data-current:min-h-28 px-3.5 py-3 font-serif text-lg/normal -outline-offset-1 placeholder:text-muted sm:text-xl/normal"
       />
-      {restore && (
-        <p className="mt-2 text-sm">
-          You have an unfinished answer.
-          <Button variant="plain" size="small" onClick={restore}>
-            Restore it
-          </Button>
-        </p>
-      )}
+      <OtherDrafts others={others} />
       <Replies replies={props.replies ?? []} text={text} onChange={type} />
       <SpeechDownload speech={speech} />
       <Actions>

@@ -1,7 +1,7 @@
 // What an attempt of a former format has under its verdict.
 import { type ReactNode, useEffect, useState } from 'react';
 import { InlineCode } from '#components/ui/inline-code.tsx';
-import { readDrafts } from '#lib/browser/drafts.ts';
+import { liveDrafts, valueIn } from '#lib/browser/drafts/store.ts';
 import { readerOf } from '#lib/practice/interview/own-words.ts';
 import { fixesOf, mistakesOf, verdictOf } from '#lib/practice/interview/verdict.ts';
 import { Part } from './part.tsx';
@@ -13,7 +13,7 @@ import type { LiveInterview } from './use-interview.ts';
 function UnsentWords({ attemptId }: { attemptId: string }): ReactNode {
   const [words, setWords] = useState('');
   useEffect(() => {
-    const drafts = ['repair', 'objection'].flatMap((name) => readDrafts(`${attemptId}.${name}`));
+    const drafts = ['repair', 'objection'].flatMap((name) => liveDrafts(`${attemptId}.${name}`).map(valueIn));
     setWords(drafts.flatMap((draft) => Object(draft).text || []).join('\n\n'));
   }, [attemptId]);
   return (

@@ -3,7 +3,8 @@ import { type FormEvent, type ReactNode, useId, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { Button } from '#components/ui/button.tsx';
 import { copyTextOf } from '#lib/browser/copy.ts';
-import { readDraft, useDraft } from '#lib/browser/drafts.ts';
+import { readDraft } from '#lib/browser/drafts/store.ts';
+import { useDraft } from '#lib/browser/drafts/use-draft.ts';
 import { maxReply, readingRequest } from '#lib/practice/model/request.ts';
 import type { LiveInterview } from './use-interview.ts';
 
@@ -24,7 +25,11 @@ export function SecondOpinion({ live, prompt, onRead }: Props): ReactNode {
   const [text, setText] = useState('');
   const [outcome, setOutcome] = useState<keyof typeof hints>('Ready');
   // A phone may reload the page while the learner is in their chat. Copying again would overwrite the reply.
-  const { value, change, drop } = useDraft<ReplyDraft>(`${live.attemptId}.chat`, { reply: null }, { parse });
+  const { value, change, drop } = useDraft<ReplyDraft>(
+    `${live.attemptId}.chat`,
+    { reply: null },
+    { parse, textOf: ({ reply }) => reply ?? '' },
+  );
   const shown = useRef<HTMLPreElement>(null);
 
   async function copy(): Promise<void> {

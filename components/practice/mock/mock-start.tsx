@@ -4,7 +4,8 @@ import { useRouter } from 'next/navigation';
 import { useEffect, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { Heading } from '#components/ui/screen.tsx';
-import { readDraft, useDraft } from '#lib/browser/drafts.ts';
+import { readDraft } from '#lib/browser/drafts/store.ts';
+import { useDraft } from '#lib/browser/drafts/use-draft.ts';
 import { showProgress } from '#lib/browser/evening.ts';
 import { refreshMe } from '#lib/browser/me.ts';
 import { askModel } from '#lib/browser/model.ts';
@@ -84,7 +85,11 @@ export function MockStart({
     if (begun && begun !== caseKey) router.replace(addressWith(begun));
     else if (isDrawn) history.replaceState(null, '', addressWith(caseKey));
   }, []);
-  const { value, change, drop } = useDraft<MockDraft>(draftName, { exchanges: [], isDesigning: false }, { parse });
+  const { value, change, drop } = useDraft<MockDraft>(
+    draftName,
+    { exchanges: [], isDesigning: false },
+    { parse, textOf: () => '' },
+  );
   const { exchanges, isDesigning } = value;
   const known = knownFactsOf(exchanges);
   const progress = isDesigning ? 0.25 : 0.03 * known.length;

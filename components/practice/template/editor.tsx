@@ -2,11 +2,12 @@
 // The template: fill its blanks one by one, say the answer from memory, and compare. The last blank saves the attempt,
 // and the recalled words are added to it.
 import { type FormEvent, type ReactNode, useActionState, useEffect, useRef, useState } from 'react';
+import { OtherDrafts } from '#components/sync/other-drafts.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
 import { Actions, MainLink, mainButtonClass } from '#components/ui/screen.tsx';
-import { useDraft } from '#lib/browser/drafts.ts';
+import { useDraft } from '#lib/browser/drafts/use-draft.ts';
 import { save } from '#lib/browser/save.ts';
 import { newId } from '#lib/browser/storage/id.ts';
 import { parseChoices, queryOfChoices, type TemplateChoices, withPick } from '#lib/practice/template/address.ts';
@@ -55,7 +56,12 @@ export function Editor({ template, given, serverId, post }: Props): ReactNode {
   const mayOpen = (stored: TemplateState): boolean =>
     (!given.id || given.id === stored.id) &&
     Object.entries(given.choices).every(([name, picks]) => `${stored.choices[name]},`.startsWith(`${picks},`));
-  const draft = useDraft(questionId, given, { parse: draftIn, mayOpen, watch });
+  const draft = useDraft(questionId, given, {
+    parse: draftIn,
+    textOf: ({ choices }) => Object.values(choices).join(', '),
+    mayOpen,
+    watch,
+  });
   const [refused, action] = useActionState(post, null);
   const [presses, setPresses] = useState(0);
   const [savedId, setSavedId] = useState<string>();
@@ -175,14 +181,7 @@ export function Editor({ template, given, serverId, post }: Props): ReactNode {
   return (
     <div {...pressOnce} className="touch-manipulation">
       <EnterClicksMainButton />
-      {draft.restore && !id && (
-        <p className="mb-2 text-sm">
-          You have an unfinished answer.
-          <Button variant="plain" size="small" onClick={draft.restore}>
-            Restore it
-          </Button>
-        </p>
-      )}
+      <OtherDrafts others={draft.others} />
       {unused && (
         <p className="mb-3 text-sm text-muted wrap-anywhere">From your link or draft, not checked: {unused}</p>
       )}

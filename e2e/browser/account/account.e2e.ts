@@ -51,7 +51,7 @@ test('signing out leaves nothing of the learner behind', async ({ page }) => {
   await page.goto('/practice/cron');
   await expect(page.getByLabel('Your answer')).toBeFocused();
   await expect(page.getByLabel('Your answer')).toHaveValue('');
-  await expect(page.getByRole('button', { name: 'Restore it' })).toBeHidden();
+  await expect(page.getByRole('button', { name: 'Switch to it' })).toBeHidden();
   await page.goto('/account');
   await expect(page).toHaveURL(/sign-in/);
 });

@@ -125,7 +125,7 @@ test.describe('the practice page', () => {
     await page.reload({ waitUntil: 'commit' });
     await field(page).fill('a new answer');
     wake();
-    await expect(page.getByRole('button', { name: 'Restore it' })).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Switch to it' })).toBeVisible();
     await expect(field(page)).toHaveValue('a new answer');
   });
 });

@@ -3,9 +3,13 @@
 import { useEffect, useState } from 'react';
 import { maxSourceLength } from '#lib/code/question.ts';
 import type { CodeDraft } from '#lib/practice/code/result.ts';
-import { codeName, readDraft, sendDraft, unsentDrafts, writeDraft } from '../drafts.ts';
-import { outbox } from '../outbox/outbox.ts';
+import type { Work } from '#lib/sync/operation.ts';
+import { draftsKey } from '../drafts/local.ts';
+import { refreshMe } from '../me.ts';
+import { outbox, typingPauseMs } from '../outbox/outbox.ts';
 import { browserUser, keepsWork, visitor } from '../storage/browser-user.ts';
+import { newId } from '../storage/id.ts';
+import { readLocal, writeLocal } from '../storage/local-store.ts';
 import { serverTime } from '../storage/server-time.ts';
 
 /** On a network that hangs, the browser's own draft is shown after this time. */
@@ -19,7 +23,18 @@ function isDraft(value: unknown): value is CodeDraft {
 
 /** The outbox also lists what this page pushed for a user who has left since. */
 const unsent = (exercise: string) =>
-  unsentDrafts<'code-draft'>(codeName(exercise)).filter(({ owner }) => [visitor.id, browserUser().id].includes(owner));
+  outbox
+    .waiting()
+    .filter((one) => one.kind === 'code-draft')
+    .filter(({ owner, input }) => input.exercise === exercise && [visitor.id, browserUser().id].includes(owner));
+
+const keyOf = (exercise: string): string => `${draftsKey}code.draft.${exercise}`;
+const sendDraft = (work: Work & { at: number }): void =>
+  outbox.push({ ...work, id: newId() }, { delayMs: typingPauseMs });
+
+outbox.subscribe((done) => {
+  if (done.some(({ kind }) => kind === 'code-draft') && browserUser().id === visitor.id) refreshMe();
+});
 
 let writes = 0;
 
@@ -28,7 +43,7 @@ export function writeCodeDraft(exercise: string, source: string | null): boolean
   const at = serverTime();
   if (!isDraft({ source, at })) return false;
   writes += 1;
-  writeDraft(codeName(exercise), { source, at });
+  writeLocal(keyOf(exercise), { source, at });
   for (const { id } of unsent(exercise)) outbox.withdraw(id);
   sendDraft({ kind: 'code-draft', input: { exercise, source }, at });
   return true;
@@ -45,12 +60,12 @@ const fetchDraft = (exercise: string): Promise<Answer | null> =>
 export function newestDraft(exercise: string, answer: Answer | null): string | null {
   const waiting = unsent(exercise).map(({ input, at }) => ({ source: input.source, at }));
   const isOwnWork = !answer || keepsWork(answer.viewerId);
-  const local = isOwnWork ? [readDraft(codeName(exercise)), ...waiting] : [];
+  const local = isOwnWork ? [readLocal(keyOf(exercise)), ...waiting] : [];
   const drafts = [answer?.draft, ...local].filter(isDraft);
   const newest = drafts.toSorted((one, two) => one.at - two.at).at(-1);
   if (newest && answer && isOwnWork) {
     // Another device may have written it, and the next visit may have no network.
-    if (answer.viewerId === browserUser().id) writeDraft(codeName(exercise), newest);
+    if (answer.viewerId === browserUser().id) writeLocal(keyOf(exercise), newest);
     // The server can lack a draft that has left the outbox: after a restore, or if its guest is lost.
     const isLacking = newest.source !== (isDraft(answer.draft) ? answer.draft.source : null) && waiting.length === 0;
     if (isLacking) sendDraft({ kind: 'code-draft', input: { exercise, source: newest.source }, at: newest.at });

@@ -5,11 +5,12 @@ import type { Exercise } from '#lib/code/exercise.ts';
 import { type ExerciseResult, isRightReview, joinedResults, type ReviewAnswer } from '#lib/practice/code/result.ts';
 import type { Me } from '#lib/sync/me.ts';
 import { visitorId } from '#lib/sync/operation.ts';
-import { readDraft, writeDraft } from '../drafts.ts';
+import { draftsKey } from '../drafts/local.ts';
 import { showProgress } from '../evening.ts';
 import { useMe } from '../me.ts';
 import { save } from '../save.ts';
 import { keepsWork } from '../storage/browser-user.ts';
+import { readLocal, writeLocal } from '../storage/local-store.ts';
 import { makeSignal } from '../storage/signal.ts';
 
 const name = 'code.results';
@@ -20,10 +21,10 @@ function isResult(value: unknown): value is ExerciseResult {
   return typeof exercise === 'string' && ['right', 'missed', null].includes(review) && typeof isPassed === 'boolean';
 }
 
-const localResults = (): readonly ExerciseResult[] => [readDraft(name)].flat().filter(isResult);
+const localResults = (): readonly ExerciseResult[] => [readLocal(draftsKey + name)].flat().filter(isResult);
 
 function note(result: ExerciseResult): void {
-  writeDraft(name, joinedResults([...localResults(), result]));
+  writeLocal(draftsKey + name, joinedResults([...localResults(), result]));
   changed.emit();
   showProgress('exercise', result.isPassed ? 0.95 : 0.4, result.exercise);
 }

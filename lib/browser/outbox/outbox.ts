@@ -28,6 +28,9 @@ type PushOptions = {
 
 export const idle: OutboxState = { waiting: 0, trouble: null, isDurable: true };
 
+/** What is being typed is sent after a pause of this length. */
+export const typingPauseMs = 600;
+
 const firstRetryMs = 1_000;
 const maxRetryMs = 15_000;
 
@@ -95,7 +98,7 @@ export class Outbox {
     const stored = unsent.load().filter(({ id, owner }) => owners.includes(owner) || this.#own.has(id));
     const ids = new Set(stored.map(({ id }) => id));
     // Another tab has sent these, but this page needs their receipts too. Typed text may have been replaced there.
-    const isTyped = ({ kind }: OutboxEntry): boolean => kind === 'note' || kind === 'code-draft';
+    const isTyped = ({ kind }: OutboxEntry): boolean => ['note', 'draft', 'code-draft'].includes(kind);
     const needsReceipt = (one: OutboxEntry): boolean => 'cardId' in one || (this.#own.has(one.id) && !isTyped(one));
     const gone = [...this.#pending.values()].filter((one) => !ids.has(one.id) && needsReceipt(one));
     this.#pending = new Map([...gone, ...stored].map((one) => [one.id, one]));

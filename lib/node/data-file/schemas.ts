@@ -1,6 +1,7 @@
 // The rows of a data file, as any release has written them, and as they are stored. The file is not trusted, so each
 // has the limits of the route that writes it. Ids that are unique over all learners are replaced, since the learner who
 // exported them may be on this site too.
+
 import { randomUUID } from 'node:crypto';
 import { generatorParameters, State } from 'ts-fsrs';
 import { z } from 'zod';
@@ -17,6 +18,8 @@ import { maxEvening, stepSchema } from '#lib/plan/step-schema.ts';
 import { outcomes } from '#lib/plan/types.ts';
 import { maxAnswer } from '#lib/practice/rubric.ts';
 import { formerNames, maxBlankText } from '#lib/practice/template/address.ts';
+import { draftIdOf, maxDraftLength } from '#lib/sync/draft.ts';
+import { draftFields, isDraftValue } from '#lib/sync/draft-schema.ts';
 import { interviewSchema } from './interview.ts';
 import { asJson, count, name, orNull, text } from './values.ts';
 
@@ -154,6 +157,16 @@ export function rowSchemas(now: number) {
       interview: asJson(interviewSchema).refine(isStorable).nullable().catch(null),
       createdAt: time,
     } satisfies Columns<'Attempt'>),
+    Draft: z
+      .object({
+        ...draftFields,
+        at: z.iso.datetime({ offset: true }).transform(Date.parse).pipe(draftFields.at),
+        value: z
+          .custom(isDraftValue)
+          .transform((value) => JSON.stringify(value))
+          .pipe(z.string().max(maxDraftLength)),
+      } satisfies Columns<'Draft', 'id'>)
+      .transform((row) => ({ ...row, id: draftIdOf(row), at: new Date(row.at) })),
     Fit: z.object({
       // Clamped as the scheduler clamps them.
       weights: z

@@ -87,6 +87,7 @@ const hasNoRows: Required<Pick<Prisma.UserWhereInput, Exclude<keyof Prisma.UserI
   accounts: none,
   attempts: none,
   cardStates: none,
+  drafts: none,
   evenings: none,
   exerciseWork: none,
   fit: null,

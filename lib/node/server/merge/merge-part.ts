@@ -20,6 +20,7 @@ import { ownCardId } from '../cards/cards.ts';
 import type { Merge } from './merge.ts';
 import { mergeFit, mergeLogs, mergeTexts } from './merge-cards.ts';
 import { mergeRows } from './merge-rows.ts';
+import { draftsThatFit } from './rules/draft.ts';
 
 /** Whether an own card is there is decided when it is merged. */
 const isCard = (id: string): boolean => (isOwnId(id) ? /^[\w-]+$/.test(id) : cardById(id) !== undefined);
@@ -83,6 +84,8 @@ export async function mergePart(owner: Owner, part: DataPart, merge: Merge): Pro
         inCourse(part.rows, ({ cardId }) => [cardId, isCard(cardId)], merge),
         merge,
       );
+    case 'Draft':
+      return mergeRows(owner, 'Draft', await draftsThatFit(owner, part.rows, merge), merge);
     default:
       return mergeTable(owner, part.table, part.rows, merge);
   }

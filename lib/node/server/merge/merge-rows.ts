@@ -8,6 +8,7 @@ import type { RowTable } from '#lib/node/data-file/parts.ts';
 import type { Owner } from '#lib/node/store/database.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
 import { countRows, findRows, saveRows, type UserRow } from '#lib/node/store/whole-user/rows.ts';
+import { supersedes } from '#lib/sync/draft.ts';
 import { timeOfReading } from '../lessons/reading.ts';
 import { countChanges, isWriting, type Merge } from './merge.ts';
 import { ownCardsAmong } from './merge-cards.ts';
@@ -48,6 +49,7 @@ const rules: { readonly [Name in RowTable]: Rule<UserRow<Name>> } = {
   Note: noteRule,
   QuizAnswer: { same: ['at', 'quizId', 'given'], merged: keepOwn, quota: [10_000, 'quiz answers'] },
   Prediction: { same: ['at', 'demoId', 'question', 'given'], merged: keepOwn, quota: [5000, 'predictions'] },
+  Draft: { same: ['id'], merged: (own, incoming) => (supersedes(incoming, own) ? incoming : own) },
   LevelResult: { same: ['levelId'], merged: betterResult },
   ExerciseWork: exerciseWorkRule,
   Attempt: attemptRule,

@@ -1,4 +1,5 @@
 // Learners with a row in every table, their data files, and an import that starts no process.
+
 import { randomUUID } from 'node:crypto';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
@@ -11,6 +12,7 @@ import { allLessons } from '#lib/node/course/lessons.ts';
 import { readFile } from '#lib/node/import-reader/file.ts';
 import { pathIn } from '#lib/node/import-reader/job.ts';
 import { transact } from '#lib/node/store/database.ts';
+import { saveDrafts } from '#lib/node/store/drafts.ts';
 import { saveEvening } from '#lib/node/store/evenings.ts';
 import { saveCodeDraft, saveFirstReview } from '#lib/node/store/exercise-work.ts';
 import { hearing } from '#lib/practice/interview/interview.fixture.ts';
@@ -72,6 +74,7 @@ export async function wholeLearner(site: Site): Promise<string> {
       firstTry: 'Lock both rows.',
     } as const;
     await saveEvening(tx, dayAt(now, 'UTC').date, [...steps, tried], now);
+    await saveDrafts(tx, [{ name: 'cron.spoken', writer: 'laptop', at: now, value: '{"text":"Half an"}' }]);
     await saveFirstReview(tx, exercises[0]!.id, true, now);
     await saveCodeDraft(tx, 'own', { source: 'lock()', at: now }, false);
   });

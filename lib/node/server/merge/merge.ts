@@ -15,6 +15,8 @@ export type Merge = {
   weights: Weights;
   /** How many rows were added or changed. Of the log, only grades count. */
   readonly changes: Partial<Record<TitledTable, number>>;
+  /** The length of the drafts that were let in. */
+  draftCharacters?: number;
   readonly cards: Map<string, CardChange>;
   readonly skipped: LeftOut[];
   readonly omitted: LeftOut[];

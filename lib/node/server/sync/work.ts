@@ -24,6 +24,7 @@ import { saveBreak, saveClaim, saveRepair } from '../puzzles/puzzles.ts';
 import { storePrediction } from '../quiz/predictions.ts';
 import { answerFault, storeAnswer } from '../quiz/save-answer.ts';
 import { action } from '../session/action.ts';
+import { saveDraft } from './drafts.ts';
 
 const id = z.uuid();
 const name = z.string().min(1).max(80);
@@ -56,6 +57,7 @@ type Savers = Readonly<Record<keyof WorkInputs, (input: never) => Promise<{ read
 export function saversFor(operationId: string, at: number, waited: boolean): Savers {
   return {
     miss: (input) => saveMiss(input, operationId, at),
+    draft: saveDraft,
     note: saveNote,
     'first-try': saveFirstTry,
     move: saveMove,

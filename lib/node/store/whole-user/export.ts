@@ -28,6 +28,11 @@ async function* logParts(userId: string): AsyncGenerator<readonly ExportedRow[]>
   }
 }
 
+async function* draftParts(userId: string): AsyncGenerator<readonly ExportedRow[]> {
+  for await (const rows of eachSlice(userId, 'Draft', rowsPerPart))
+    yield parsed(rows, ['value']).filter(({ value }) => value !== null);
+}
+
 async function* mediaParts(userId: string): AsyncGenerator<readonly ExportedRow[]> {
   for await (const { name, bytes } of eachMediaFile(userId))
     yield [{ name, bytes: Buffer.from(bytes).toString('base64') }];
@@ -57,6 +62,7 @@ export async function exportTables(
     LevelResult: parts('LevelResult'),
     ExerciseWork: parts('ExerciseWork'),
     Attempt: parts('Attempt', 'blanks', 'ticked', 'interview'),
+    Draft: draftParts(userId),
     Fit: parts('Fit', 'weights'),
     OwnCard: parts('OwnCard', 'tags'),
     CardState: parts('CardState'),

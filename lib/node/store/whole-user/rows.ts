@@ -26,6 +26,7 @@ const keys: { readonly [Name in UserTable]: keyof UserRow<Name> | null } = {
   LevelResult: 'levelId',
   ExerciseWork: 'exerciseId',
   Attempt: 'id',
+  Draft: 'id',
   OwnCard: 'id',
   CardState: 'cardId',
   ReviewLog: 'id',

@@ -1,0 +1,131 @@
+// Keeps this browser's drafts and the server's the same. A change is stored at once, and goes through the outbox when
+// typing pauses. A visitor has no other device, so their drafts stay here until they are a user.
+import { type DraftRow, type DraftsReply, draftIdOf, type NamedDraft, supersedes } from '#lib/sync/draft.ts';
+import { visitorId } from '#lib/sync/operation.ts';
+import { refreshMe } from '../me.ts';
+import { onReturn } from '../on-return.ts';
+import { outbox, typingPauseMs } from '../outbox/outbox.ts';
+import { browserUser } from '../storage/browser-user.ts';
+import { newId } from '../storage/id.ts';
+import { serverTime } from '../storage/server-time.ts';
+import { makeSignal } from '../storage/signal.ts';
+import { draftsKey, type LocalDraft, localRows, mergeLocal, removeLocal, takeOldDrafts } from './local.ts';
+
+const timeoutMs = 10_000;
+/** The server keeps tombstones for longer. Here they only have to outlast a slow reply. */
+const tombstoneMs = 86_400_000;
+
+const changed = makeSignal();
+const userChanged = makeSignal();
+
+// The page has to learn that a draft has made the visitor a guest.
+outbox.subscribe((done) => {
+  if (done.some(({ kind }) => kind === 'draft') && browserUser().id === visitorId) refreshMe();
+});
+
+function send(name: string, drafts: readonly DraftRow[]): void {
+  const owner = browserUser().id;
+  const rows = drafts.map(({ writer, at, value }) => ({ writer, at, value }));
+  const isCovered = (old: DraftRow): boolean => rows.some((one) => one.writer === old.writer && !supersedes(old, one));
+  for (const one of outbox.waiting()) {
+    const isSame = one.kind === 'draft' && one.owner === owner && one.input.name === name;
+    if (isSame && one.input.rows?.every(isCovered)) outbox.withdraw(one.id);
+  }
+  outbox.push({ kind: 'draft', input: { name, rows }, id: newId() }, { delayMs: typingPauseMs });
+}
+
+function keep(name: string, rows: readonly DraftRow[], makesGuest = false): void {
+  const owner = browserUser().id;
+  mergeLocal(
+    owner,
+    rows.map((row) => ({ ...row, name })),
+  );
+  if (rows.length > 0 && (owner !== visitorId || makesGuest)) send(name, rows);
+}
+
+export function saveDraftRows(name: string, rows: readonly DraftRow[], makesGuest = false): void {
+  keep(name, rows, makesGuest);
+  changed.emit();
+}
+
+export function moveOldDrafts(): void {
+  for (const row of takeOldDrafts(Math.round(serverTime()))) keep(row.name, [row]);
+}
+
+/** Those whose names start with `prefix`, tombstones included. Newest first. */
+export function draftRows(prefix: string): readonly LocalDraft[] {
+  moveOldDrafts();
+  return localRows(browserUser().id, prefix).toSorted((one, two) => two.at - one.at);
+}
+
+export const liveDrafts = (prefix: string): readonly LocalDraft[] => draftRows(prefix).filter(({ value }) => value);
+
+export const rowsNamed = (name: string): readonly LocalDraft[] => draftRows(name).filter((row) => row.name === name);
+
+/** Null for a tombstone or a damaged value. */
+export function valueIn(row: DraftRow | undefined): unknown {
+  try {
+    return JSON.parse(row?.value ?? 'null');
+  } catch {
+    return null;
+  }
+}
+
+/** The newest value with this name, or null. */
+export const readDraft = (name: string): unknown => valueIn(rowsNamed(name).find(({ value }) => value));
+
+/** Later than every row with this name, whatever the clocks say. */
+export const nextTime = (name: string): number => Math.max(Math.round(serverTime()), (rowsNamed(name)[0]?.at ?? 0) + 1);
+
+export const discardDraft = (row: NamedDraft): void => saveDraftRows(row.name, [{ ...row, value: null }]);
+
+/** For a value without typed words, of which the latest counts. Null deletes it. */
+export const saveLatest = (name: string, value: object | null): void =>
+  saveDraftRows(name, [{ writer: 'latest', at: nextTime(name), value: value && JSON.stringify(value) }]);
+
+/** Does nothing without a network. */
+export async function fetchDrafts(prefix: string): Promise<void> {
+  const owner = browserUser().id;
+  if (owner === visitorId) return;
+  const before = draftRows(prefix);
+  const reply = await fetch(`/api/drafts?from=${encodeURIComponent(prefix)}`, {
+    signal: AbortSignal.timeout(timeoutMs),
+  })
+    .then((response): Promise<DraftsReply> | null => (response.ok ? response.json() : null))
+    .catch(() => null);
+  if (reply?.viewerId !== owner || browserUser().id !== owner) return;
+  mergeLocal(owner, reply.drafts);
+  changed.emit();
+  const waiting = outbox.waiting().flatMap((one) => (one.kind === 'draft' ? one.input.name : []));
+  // The server can lack a row that has left the outbox: after a restore, or if it had no room.
+  const saved = new Map(reply.drafts.map((one) => [draftIdOf(one), one]));
+  const lacking = before.filter((row) => !waiting.includes(row.name) && supersedes(row, saved.get(draftIdOf(row))));
+  for (const row of lacking) send(row.name, [row]);
+  if (waiting.length + lacking.length > 0) return;
+  const expired = localRows(owner).filter(({ value, at }) => value === null && at < serverTime() - tombstoneMs);
+  removeLocal(owner, expired);
+}
+
+/** Calls the listener whenever drafts may have changed: here, in another tab or on another device. */
+export function watchDrafts(prefix: string, listener: () => void): () => void {
+  const catchUp = (): void => void fetchDrafts(prefix);
+  const onStorage = ({ key }: StorageEvent): unknown => key?.startsWith(draftsKey) && listener();
+  const stops = [changed.subscribe(listener), userChanged.subscribe(catchUp), onReturn(catchUp)];
+  window.addEventListener('storage', onStorage);
+  catchUp();
+  return () => {
+    for (const stop of stops) stop();
+    window.removeEventListener('storage', onStorage);
+  };
+}
+
+/** To call when the browser has a new user, who gets the drafts of these former ones. */
+export function takeOverDrafts(formerOwners: readonly string[]): void {
+  for (const former of formerOwners) {
+    const rows = localRows(former);
+    removeLocal(former, rows);
+    for (const row of rows) keep(row.name, [row]);
+  }
+  changed.emit();
+  userChanged.emit();
+}

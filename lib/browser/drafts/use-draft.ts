@@ -1,0 +1,37 @@
+'use client';
+// Drafts for React.
+import { useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
+import type { NamedDraft } from '#lib/sync/draft.ts';
+import { type DraftOptions, type Field, type FieldState, openField } from './field.ts';
+import { liveDrafts, watchDrafts } from './store.ts';
+
+export type Draft<Value> = FieldState<Value> & Pick<Field<Value>, 'change' | 'drop'>;
+
+/** The state of a form, which outlasts the page and reaches the learner's other devices. */
+export function useDraft<Value extends object>(
+  name: string,
+  initial: Value,
+  options: DraftOptions<Value>,
+): Draft<Value> {
+  const current = Object.assign(useRef({}).current, options);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `initial` counts once for each name
+  const field = useMemo(() => openField(name, initial, current), [name]);
+  useEffect(() => {
+    field.catchUp();
+    return watchDrafts(name, field.catchUp);
+  }, [name, field]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: it runs at each tick of the clock
+  useEffect(field.keepClock, [options.watch?.seconds]);
+  return { ...useSyncExternalStore(field.subscribe, field.read, field.read), change: field.change, drop: field.drop };
+}
+
+/** The drafts whose names start with `prefix`, newest first. Empty until the page is hydrated. */
+export function useDrafts(prefix: string): readonly NamedDraft[] {
+  const [drafts, setDrafts] = useState<readonly NamedDraft[]>([]);
+  useEffect(() => {
+    const read = (): void => setDrafts(liveDrafts(prefix));
+    read();
+    return watchDrafts(prefix, read);
+  }, [prefix]);
+  return drafts;
+}
