@@ -6,12 +6,14 @@ import { EveningBar } from '#components/plan/evening-bar.tsx';
 import { KeepRouterState } from '#components/shell/keep-router-state.tsx';
 import { ReplayEarlyInput } from '#components/shell/replay-early-input.tsx';
 import { SiteHeader } from '#components/shell/site-header.tsx';
+import { TranslationGuard } from '#components/shell/translation-guard.tsx';
 import { SaveNotice } from '#components/sync/save-notice.tsx';
 import { Sync } from '#components/sync/sync.tsx';
 import { earlyPressScript } from '#lib/browser/early-press.ts';
 import { installScript } from '#lib/browser/offline/install-offer.ts';
 import { tonightScript } from '#lib/browser/storage/evening-script.ts';
 import { depthScript, foldScript, themeScript, zoneScript } from '#lib/browser/storage/head-scripts.ts';
+import { earlyChangesScript } from '#lib/browser/translation/changes.ts';
 
 // Until a font arrives, text is shown in a fallback font that globals.css scales to the same size, so few lines move.
 // The fallbacks that Next makes do not know the fonts of Linux. Latin only: arrows and ticks come from the reader's own
@@ -89,8 +91,10 @@ export default function RootLayout({ children }: { children: ReactNode }) {
         <script dangerouslySetInnerHTML={{ __html: tonightScript }} />
         <script dangerouslySetInnerHTML={{ __html: earlyPressScript }} />
         <script dangerouslySetInnerHTML={{ __html: installScript }} />
+        <script dangerouslySetInnerHTML={{ __html: earlyChangesScript }} />
       </head>
       <body className="flex flex-col">
+        <TranslationGuard />
         <a
           href="#main"
           className="sr-only focus:not-sr-only focus:absolute focus:top-2 focus:left-2 focus:z-10 focus:bg-paper focus:p-3"

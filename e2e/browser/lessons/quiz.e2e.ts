@@ -6,9 +6,10 @@ import { allLessons } from '#lib/node/course/lessons.ts';
 import { judge, traceQuestionOf } from '#lib/node/course/quiz/judge.ts';
 import { type Quiz, shownOrder } from '#lib/quiz/quiz.ts';
 import { allSent } from '../../support/keys.ts';
-import { alertsAt, hydrated as untilLive } from '../../support/scripts.ts';
+import { alertsAt, collectErrors, hydrated as untilLive } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
 import { expectVerdict } from '../../support/verdict.ts';
+import { translateAlways } from '../site/translator.fixture.ts';
 
 /** Waits for hydration. Before it, a form without an action would only reload the page. */
 async function hydrated(page: Page) {
@@ -55,7 +56,8 @@ async function answerByKeyboard(page: Page) {
   await expect(main.getByRole('button', { name: /Continue|See the result/ })).toBeFocused();
   const verdict = main.getByRole('status').getByText(/^(Right|(Wrong|Not quite), and you were certain)[.:]/);
   const isRight = (await verdict.textContent())?.startsWith('Right');
-  await expect(verdict.locator(`[data-mark=${isRight ? 'tick' : 'cross'}]`)).toBeVisible();
+  const line = verdict.locator('xpath=ancestor-or-self::*[not(self::font)][1]');
+  await expect(line.locator(`[data-mark=${isRight ? 'tick' : 'cross'}]`)).toBeVisible();
   const ofOptions = await main.locator('form b:has([data-mark])').all();
   expect(ofOptions.length).toBeGreaterThan(0);
   for (const one of ofOptions)
@@ -94,6 +96,22 @@ test('a newcomer does a round by keyboard alone, sees where they were certain an
   await page.getByRole('link', { name: /Retry the missed/ }).click();
   await expect(page).toHaveURL(/depth=senior&only=/);
   await expect(page.getByText(`Question 1 of ${5 - right}`)).toBeVisible();
+});
+
+test('a translated round counts its questions, and shows only the verdict on the last answer', async ({ page }) => {
+  const errors = collectErrors(page);
+  await translateAlways(page);
+  await page.goto('/quiz?seed=1&n=5&depth=senior&kind=all&of=fencing');
+  await untilLive(question(page));
+  await question(page).focus();
+  for (let asked = 1; asked <= 5; asked += 1) {
+    await expect(page.getByText(`Question ${asked} of 5`, { exact: true })).toBeVisible();
+    await expect(question(page).locator('font').first()).toBeVisible();
+    await expect(page.getByText(/^(Right|Wrong|Not quite)[.:,]/)).toHaveCount(0);
+    await answerByKeyboard(page);
+  }
+  await expect(page.getByRole('heading', { name: /^\d of 5 right$/ })).toBeFocused();
+  expect(errors).toEqual([]);
 });
 
 test('feedback marks what the reader decided, and half an answer is not right', async ({ page }) => {

@@ -4,9 +4,12 @@
 import { expect, type Page } from '@playwright/test';
 import { stepsOfStory } from '../../support/first-minute.ts';
 import { allSent, gradeCard } from '../../support/keys.ts';
-import { hydrated } from '../../support/scripts.ts';
+import { collectErrors, hydrated } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
 import { passTemplate } from '../practice/template.fixture.ts';
+import { translateAlways } from './translator.fixture.ts';
+
+const counts = /\d+ new, \d+ learning, \d+ to review/;
 
 async function runFirstMinute(page: Page) {
   await page.goto('/');
@@ -50,8 +53,9 @@ async function readAndAnswer(page: Page) {
 
 async function reviewByKeyboard(page: Page) {
   await page.goto('/review');
-  for (let card = 0; card < 3; card += 1) {
+  for (let card = 1; card <= 3; card += 1) {
     await gradeCard(page, 3);
+    await expect(page.getByText(counts)).toContainText(` ${card} learning`);
   }
   await expect(page.getByText('Saved', { exact: true })).toBeVisible();
 }
@@ -104,12 +108,24 @@ test('a newcomer walks all four journeys, signs up, and finds everything in a se
   await expect(second.getByText('You have read this lesson.')).toBeVisible();
   await expect(second.getByText(/^(Right\.|Wrong\.)$/).first()).toBeVisible();
   expect((await second.goto(attempt))?.status()).toBe(200);
-  const counts = /\d+ new, \d+ learning, \d+ to review/;
   await page.goto('/review');
   const here = await page.getByText(counts).textContent();
   await second.goto('/review');
   await expect(second.getByText(here ?? 'nothing')).toBeVisible();
   expect(here).toMatch(/ [1-9]\d* learning/);
+});
+
+test('a newcomer walks all four journeys while the browser translates each page', async ({ page }) => {
+  test.setTimeout(120_000);
+  const errors = collectErrors(page);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await translateAlways(page);
+  for (const step of [runFirstMinute, readAndAnswer, reviewByKeyboard, walkWizard, practise]) {
+    await step(page);
+    await expect(page.locator('main font').first()).toBeAttached();
+    await expect(page.locator(':is(code, pre, kbd) font')).toHaveCount(0);
+  }
+  expect(errors).toEqual([]);
 });
 
 test('a learner without a plan is asked for the interview date, and told what is due', async ({ page }) => {
