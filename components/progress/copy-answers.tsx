@@ -21,7 +21,7 @@ export function CopyAnswers({ text }: { readonly text: string }): ReactNode {
       <span role="status" className="text-sm text-muted">
         {note}
       </span>
-      <pre ref={source} aria-hidden="true" className="sr-only whitespace-pre!" />
+      <pre translate="no" ref={source} aria-hidden="true" className="sr-only whitespace-pre!" />
     </>
   );
 }

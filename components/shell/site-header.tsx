@@ -28,7 +28,7 @@ export function SiteHeader(): ReactNode {
     <>
       <header className="site-header">
         <div>
-          <HoverPrefetchLink href="/">
+          <HoverPrefetchLink href="/" translate="no">
             <svg aria-hidden="true" viewBox="0 0 20 20" className="size-5">
               <path d="M5 3v15M15 3v15" stroke="currentColor" strokeWidth="2.4" />
               <path d="M1 8h18M1 13h18" stroke="var(--accent)" strokeWidth="1.6" />

@@ -9,7 +9,7 @@ const maxShortLength = 24;
 export function Code({ children, ...rest }: { children?: ReactNode }) {
   const short = typeof children === 'string' && children.length <= maxShortLength;
   return (
-    <code {...rest} data-short={short || undefined}>
+    <code translate="no" {...rest} data-short={short || undefined}>
       {children}
     </code>
   );

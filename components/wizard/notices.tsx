@@ -10,12 +10,12 @@ export function Notices({ notices }: { notices: readonly Notice[] }) {
           <li key={notice.key}>
             {notice.kind === 'gone' ? (
               <>
-                This link includes an answer that no longer exists: <code>{`${notice.key}=${notice.value}`}</code>. It
-                was ignored.
+                This link includes an answer that no longer exists:{' '}
+                <code translate="no">{`${notice.key}=${notice.value}`}</code>. It was ignored.
               </>
             ) : (
               <>
-                This link answers <code>{notice.key}</code> twice, so both answers were ignored.
+                This link answers <code translate="no">{notice.key}</code> twice, so both answers were ignored.
               </>
             )}
           </li>

@@ -28,9 +28,9 @@ test.each([
 });
 
 test.each([
-  ['`SET {{c1::NX}}`', '<p><code>SET <mark>NX</mark></code></p>'],
-  ['```\nSET {{c1::NX}}\n```', '<pre><code>SET <mark>NX</mark>\n</code></pre>'],
-  ['{{c1::```\nNX\n```}}', '<pre><code><mark>NX</mark>\n</code></pre>'],
+  ['`SET {{c1::NX}}`', '<p><code translate="no">SET <mark>NX</mark></code></p>'],
+  ['```\nSET {{c1::NX}}\n```', '<pre><code translate="no">SET <mark>NX</mark>\n</code></pre>'],
+  ['{{c1::```\nNX\n```}}', '<pre><code translate="no"><mark>NX</mark>\n</code></pre>'],
   ['{{c1::_NX_\n\nPX}}', '<p><em><mark>NX</mark></em></p>\n<p><mark>PX</mark></p>'],
 ])('the gap in %j is hidden, then marked', (front, answer) => {
   expect(shown(front, 'question')).toContain('<mark>[…]</mark>');
@@ -101,7 +101,7 @@ test('no text yields a script, a handler or a request to another host', { tags: 
       expect(src).toMatch(/^\/api\/media\/a\.\w+$/);
       expect(href).toMatch(/^(\/|$)/);
       for (const other of Object.keys(others))
-        expect(other).toMatch(/^(alt|title|class|controls|aria-label|type|dir|data-tex|data-display)$/);
+        expect(other).toMatch(/^(alt|title|class|controls|aria-label|type|dir|translate|data-tex|data-display)$/);
     },
   });
   fc.assert(

@@ -49,7 +49,7 @@ rules.formula = (tokens, at, _, env) => {
     (_, gap: string) => markStart + (side === 'question' ? texText(gap) : gap) + markEnd,
   );
   const data = `data-tex="${escapeHtml(withoutEdges(marked))}"${isDisplay ? ' data-display' : ''}`;
-  return `<span ${data} dir="ltr">${escapeHtml(content)}</span>`;
+  return `<span ${data} dir="ltr" translate="no">${escapeHtml(content)}</span>`;
 };
 
 for (const name of ['link_open', 'link_close']) {
@@ -94,7 +94,10 @@ parser.core.ruler.push('direction', ({ tokens, env }) => {
   for (const token of tokens) if (token.level === 0 && token.nesting === 1) token.attrSet('dir', 'auto');
 });
 
-const render = (markdown: string, setting: Setting): string => parser.render(markdown, setting).trimEnd();
+function render(markdown: string, setting: Setting): string {
+  const html = parser.render(markdown, setting).trimEnd();
+  return setting.side ? html.replaceAll('<code', '<code translate="no"') : html;
+}
 
 /** Plain HTML, as Anki takes it. Gaps and formulas pass through as text. */
 export const htmlOf = (markdown: string): string => render(markdown, {});

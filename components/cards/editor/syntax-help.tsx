@@ -19,7 +19,9 @@ export function SyntaxHelp(): ReactNode {
         {Object.entries(examples).map(([name, typed]) => (
           <Fragment key={name}>
             <dt className="text-muted">{name}</dt>
-            <dd className="font-mono whitespace-pre [font-variant-ligatures:none]">{typed}</dd>
+            <dd translate="no" className="font-mono whitespace-pre [font-variant-ligatures:none]">
+              {typed}
+            </dd>
           </Fragment>
         ))}
       </dl>

@@ -21,6 +21,7 @@ function Line({ number, tokens, sign }: LineProps): ReactNode {
         {sign ?? number}{' '}
       </span>
       <code
+        translate="no"
         className="min-w-0 flex-1 text-[1em] whitespace-pre-wrap wrap-anywhere"
         style={{ paddingLeft: hanging, textIndent: `-${hanging}` }}
       >

@@ -42,7 +42,11 @@ function SessionButton({
       <span className="flex items-center gap-1.5 text-sm font-medium">
         <SessionSign session={session} /> {canSend ? 'sends' : next ? 'sends later' : isWaiting ? last.result : ending}
       </span>{' '}
-      {next && <code className={`line-clamp-3 ${sqlClass}`}>{next.sql}</code>}
+      {next && (
+        <code translate="no" className={`line-clamp-3 ${sqlClass}`}>
+          {next.sql}
+        </code>
+      )}
     </button>
   );
 }
@@ -68,7 +72,10 @@ export function OrderBoard({ order, calls, note }: Props): ReactNode {
       <StatementLog order={order}>
         {sqlSessions.map((session) => (
           <p key={session} className="mt-1.5 flex items-center gap-1.5 text-[0.8125rem]/[1.125rem] text-muted">
-            <SessionSign session={session} /> runs <code className={sqlClass}>{calls[session]}</code>
+            <SessionSign session={session} /> runs{' '}
+            <code translate="no" className={sqlClass}>
+              {calls[session]}
+            </code>
           </p>
         ))}
         {steps.length === 0 && (

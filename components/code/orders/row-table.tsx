@@ -37,7 +37,7 @@ export function RowTable({ table, before }: { table: SqlTable; before: SqlTable 
   const cellClass = 'min-w-0! border-b! border-line! py-0.5! pr-2! text-left last:w-28 last:pr-0! last:text-right!';
   return (
     <table aria-label={table.name} className="w-full table-fixed font-mono text-xs/[1.125rem] sm:text-[0.8125rem]/5">
-      <thead className="text-muted">
+      <thead translate="no" className="text-muted">
         <tr>
           {table.columns.map((column) => (
             <th key={column} scope="col" className={`${cellClass} font-normal!`}>
@@ -53,7 +53,7 @@ export function RowTable({ table, before }: { table: SqlTable; before: SqlTable 
         {table.rows.map((row, at) => (
           <tr key={at}>
             {table.columns.map((column, place) => (
-              <td key={column} className={cellClass}>
+              <td key={column} translate="no" className={cellClass}>
                 {cell(row, place)}
               </td>
             ))}

@@ -30,7 +30,13 @@ function Entry({ event, isWoken = false, ask, prediction }: EntryProps): ReactNo
     >
       <SessionSign session={session} />{' '}
       <span className="min-w-0">
-        {isWoken ? <span className="text-muted">stops waiting</span> : <code className={sqlClass}>{sql}</code>}{' '}
+        {isWoken ? (
+          <span className="text-muted">stops waiting</span>
+        ) : (
+          <code translate="no" className={sqlClass}>
+            {sql}
+          </code>
+        )}{' '}
         {ask ? (
           <b className="block text-sm font-semibold">{ask}</b>
         ) : (

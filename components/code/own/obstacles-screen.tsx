@@ -20,7 +20,10 @@ export function ObstaclesScreen({ rejected, onEntry }: { rejected: Rejected; onE
       {reading && <Reading reading={reading} onEntry={onEntry} />}
       {wrapper && (
         <Part title={verdictTitles.wrapper}>
-          <pre className="py-2 font-mono text-sm whitespace-pre-wrap wrap-anywhere [font-variant-ligatures:none]">
+          <pre
+            translate="no"
+            className="py-2 font-mono text-sm whitespace-pre-wrap wrap-anywhere [font-variant-ligatures:none]"
+          >
             {wrapper.trim()}
           </pre>
         </Part>

@@ -44,13 +44,16 @@ export function Reading({ reading, onEntry }: { reading: LockReading; onEntry: O
         <label className="flex items-center gap-3 text-[0.9375rem]">
           <span className="shrink-0">Entry point</span>
           <select
+            translate="no"
             value=""
             onChange={({ target }) => onEntry(target.value)}
             className="min-h-11 min-w-0 rounded-[3px] border border-muted bg-paper px-2 text-base text-ink hover:border-ink"
           >
             <option value="">{reading.entry}</option>
             {reading.otherEntries.map((entry) => (
-              <option key={entry}>{entry}</option>
+              <option key={entry} value={entry}>
+                {entry}
+              </option>
             ))}
           </select>
         </label>

@@ -22,7 +22,7 @@ export const CodePane = memo(function CodePane({ code, lines }: CodeProps): Reac
           <span className="flex w-7 shrink-0 -space-x-1 @min-[52rem]:w-9">
             {lines.map((at, hue) => at === line && <ClientShape key={hue} hue={hue} />)}
           </span>
-          <span>
+          <span translate="no">
             {text.split('*').map((part, at) =>
               at % 2 === 0 ? (
                 part

@@ -50,7 +50,7 @@ export function Share({ controls, live }: { readonly controls: LiveControls; rea
       >
         {shared?.isCopied ? 'Copied' : 'Share'}
       </Button>
-      <span ref={text} aria-hidden="true" className="sr-only" />
+      <span ref={text} translate="no" aria-hidden="true" className="sr-only" />
       <div aria-live="polite" className="absolute">
         {note && <Note words={note} link={shared.link} onClose={() => setLast(null)} />}
       </div>
@@ -70,7 +70,7 @@ function Note({ words, link, onClose }: { words: string; link: string; onClose: 
       className="inset-x-[1.125rem] m-auto max-w-lg rounded-[3px] border border-ink bg-raised px-4 py-3 text-base text-ink backdrop:bg-paper/70"
     >
       {words}
-      <a href={link} className="block min-h-11 py-2 text-sm break-all">
+      <a href={link} translate="no" className="block min-h-11 py-2 text-sm break-all">
         {link}
       </a>
     </p>

@@ -72,7 +72,7 @@ function Code({
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scroll container must be reachable by keyboard
     <section className="overflow-x-auto" tabIndex={0} aria-label={label}>
-      <ol className="min-w-max list-none pl-0 font-mono text-[0.8125rem] leading-6 tracking-[-0.01em]">
+      <ol translate="no" className="min-w-max list-none pl-0 font-mono text-[0.8125rem] leading-6 tracking-[-0.01em]">
         {lines.map((text, at) => (
           <li
             key={at}

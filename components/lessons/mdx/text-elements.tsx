@@ -22,7 +22,7 @@ function CodeBlock(props: HTMLAttributes<HTMLPreElement> & { 'data-language'?: s
         <CopyCode className="flex min-w-16 items-end justify-end font-medium text-accent hover:underline noscript:hidden pointer-coarse:h-11" />
       </div>
       {/* Focusable, so that wide code can be scrolled from the keyboard. */}
-      <pre tabIndex={0} className="print:whitespace-pre-wrap" {...props} />
+      <pre translate="no" tabIndex={0} className="print:whitespace-pre-wrap" {...props} />
     </div>
   );
 }
