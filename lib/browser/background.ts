@@ -1,5 +1,4 @@
 // On every page: sends what waits, updates the page afterwards, and keeps the copy of the deck current.
-import { onReturn } from './on-return.ts';
 import { answered } from './outbox/operation-store.ts';
 import './notes.ts';
 import { watchArrivals } from './arrivals.ts';
@@ -43,11 +42,10 @@ export async function keepInSync(refreshPage: () => void, signal: AbortSignal): 
   const unsubscribe = outbox.subscribe(answerTrouble);
   signal.addEventListener('abort', unsubscribe);
   window.addEventListener(savedEvent, sync, { signal });
-  signal.addEventListener('abort', onReturn(sync));
-  // A hidden tab still sends, since the learner may be on the way to another device.
-  const syncIfHidden = (): unknown => document.hidden && sync();
-  window.addEventListener('online', syncIfHidden, { signal });
-  document.addEventListener('visibilitychange', syncIfHidden, { signal });
+  window.addEventListener('online', sync, { signal });
+  document.addEventListener('visibilitychange', sync, { signal });
+  // Copying the deck at each focus would cost the server too much.
+  for (const event of ['focus', 'blur']) window.addEventListener(event, () => outbox.flush(), { signal });
   void sync();
   await dropOldAnswers();
 }

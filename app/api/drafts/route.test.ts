@@ -1,18 +1,22 @@
 import fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { eraseUser } from '#lib/node/server/account/deletion.ts';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
+import { fileOf, importHere } from '#lib/node/server/merge/merge.fixture.ts';
 import { startSession } from '#lib/node/server/session/session.ts';
 import { saveDraft } from '#lib/node/server/sync/drafts.ts';
 import { maxDraftLength, maxDrafts } from '#lib/sync/draft.ts';
 import { GET } from './route.ts';
 
 let site: Site;
+let userId: string;
 beforeAll(async () => {
   site = await openSite();
 });
 afterAll(() => site.close());
 beforeEach(async () => {
-  await startSession(await site.newUser());
+  userId = await site.newUser();
+  await startSession(userId);
 });
 
 const get = (from: string) => GET(new Request(`http://localhost/api/drafts?from=${encodeURIComponent(from)}`));
@@ -78,4 +82,28 @@ test('only the newest tombstones are kept', { tags: 'slow' }, async () => {
   expect(await read('sent.')).toHaveLength(maxDrafts.tombstones);
   expect(await read('sent.1')).toEqual([]);
   expect(await texts()).toEqual(['b', 'a']);
+});
+
+test('drafts, places and tombstones go with their owner', async () => {
+  await write('answer', row('w', 1, 'a'), row('v', 1, null));
+  await write('place.sql', row('latest', 1, 'a'));
+  expect(await site.db.draft.count({ where: { userId } })).toBe(3);
+  await eraseUser(userId);
+  expect(await site.db.draft.count({ where: { userId } })).toBe(0);
+});
+
+test('an import names the drafts that it leaves out, in its preview too', { tags: 'slow' }, async () => {
+  await write('answer', row('u', 1, 'sent'), row('v', 1, 'fits'), row('w', 1, 'one too many'));
+  const file = await fileOf(userId);
+  const other = await site.newUser();
+  await startSession(other);
+  await write('answer', row('u', 1, null));
+  await write('own', ...Array.from({ length: maxDrafts.count - 1 }, (_, at) => row(`w${at}`, 1, 'a')));
+  for (const isWriting of [false, true]) {
+    expect((await importHere(other, file, { write: isWriting })).omitted).toEqual([
+      { why: 'Draft that you have since changed, sent or deleted', count: 1, names: ['sent'] },
+      { why: 'Over the limit for drafts', count: 1, names: ['one too many'] },
+    ]);
+  }
+  expect(await texts('answer')).toEqual(['fits']);
 });

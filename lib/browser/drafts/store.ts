@@ -100,7 +100,12 @@ export async function fetchDrafts(prefix: string): Promise<void> {
   // The server can lack a row that has left the outbox: after a restore, or if it had no room.
   const saved = new Map(reply.drafts.map((one) => [draftIdOf(one), one]));
   const lacking = before.filter((row) => !waiting.includes(row.name) && supersedes(row, saved.get(draftIdOf(row))));
-  for (const row of lacking) send(row.name, [row]);
+  // Together, so that a text which is refused again does not delete the one before it.
+  for (const name of new Set(lacking.map((row) => row.name)))
+    send(
+      name,
+      lacking.filter((row) => row.name === name),
+    );
   if (waiting.length + lacking.length > 0) return;
   const expired = localRows(owner).filter(({ value, at }) => value === null && at < serverTime() - tombstoneMs);
   removeLocal(owner, expired);

@@ -9,6 +9,15 @@ import { isWriting, type Merge } from '../merge.ts';
 
 type Row = UserRow<'Draft'>;
 
+/** Each form has its own fields, and the longest is the one that a learner recognises. */
+function longestTextIn({ value }: Row): string {
+  let longest = '';
+  JSON.parse(value ?? 'null', (_, part: unknown) => {
+    if (typeof part === 'string' && part.length > longest.length) longest = part;
+  });
+  return longest;
+}
+
 export async function draftsThatFit(owner: Owner, rows: readonly Row[], merge: Merge): Promise<readonly Row[]> {
   const stored = await findRows(owner, 'Draft', ['id', rows.map(({ id }) => id)]);
   let { count, characters } = await findDraftUsage(owner);
@@ -22,11 +31,11 @@ export async function draftsThatFit(owner: Owner, rows: readonly Row[], merge: M
     const length = row.value?.length ?? 0;
     if (!supersedes(row, own)) {
       if (row.value !== own?.value && !row.name.startsWith(placePrefix))
-        leaveOut(merge.omitted, 'Draft that you have since changed, sent or deleted', '');
+        leaveOut(merge.omitted, 'Draft that you have since changed, sent or deleted', longestTextIn(row));
       return false;
     }
     if (count >= maxDrafts.count || characters + length > maxDrafts.characters) {
-      leaveOut(merge.omitted, 'Over the limit for drafts', '');
+      leaveOut(merge.omitted, 'Over the limit for drafts', longestTextIn(row));
       return false;
     }
     count += 1;
