@@ -15,14 +15,16 @@ export function Part({ title, children }: { readonly title: string; readonly chi
   );
 }
 
-export function EveningResult({ question, firstTry, toSay, sayThis }: QuestionResult): ReactNode {
+export function EveningResult({ question, firstTries, toSay, sayThis }: QuestionResult): ReactNode {
   return (
     <div className="mb-10">
       <p className="mb-5 font-serif text-lg">{question}</p>
       <div className="flex flex-col gap-x-16 gap-y-6 sm:flex-row">
-        {firstTry && (
-          <Part title="Your first try">
-            <p className="font-serif text-lg text-muted wrap-anywhere">“{firstTry}”</p>
+        {firstTries.length > 0 && (
+          <Part title={firstTries.length > 1 ? 'Your first tries' : 'Your first try'}>
+            {firstTries.map((text) => (
+              <p key={text} className="font-serif text-lg text-muted wrap-anywhere">{`“${text}”`}</p>
+            ))}
           </Part>
         )}
         {toSay && (

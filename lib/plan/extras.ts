@@ -8,7 +8,7 @@ import { type Extra, lacksCore, type Progress, type Step, type UnreadText } from
 const minutesForPuzzle = 4;
 /** Time to read twenty lines and judge them, step through the run, and pick a repair. */
 const minutesForExercise = 5;
-const minutesForWizard = 3;
+export const minutesForWizard = 3;
 /** Less than this of a lesson is not worth opening it. */
 const minReading = 2;
 

@@ -28,7 +28,7 @@ import {
 
 const cardsOnTheDay = 10;
 /** For reading the cheat sheet's general part, and each of its answers. */
-const sheetMinutes = { general: 2, answer: 1 };
+export const sheetMinutes = { general: 2, answer: 1 };
 /** The plan looks at most a year ahead. */
 const maxEvenings = 366;
 /** The share of an evening for imported cards and those of other lessons, so that they do not become the plan. */

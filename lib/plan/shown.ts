@@ -6,6 +6,8 @@ import type { Step } from './types.ts';
 export const maxFirstTry = 300;
 
 export type ShownStep = {
+  /** Names the step within its evening. An evening that an older release stored in the browser has none. */
+  readonly task?: string | undefined;
   /** A puzzle is a `level` in the evenings that browsers have stored. */
   readonly kind: Exclude<Step['kind'], 'puzzle'> | 'level';
   /** Id of the lesson, question, puzzle or exercise; else empty. */

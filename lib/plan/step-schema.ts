@@ -3,8 +3,12 @@ import { z } from 'zod';
 import { maxFirstTry } from './shown.ts';
 import { weaknesses } from './types.ts';
 
+export const maxEvenings = 2000;
 /** The most that one evening of a data file may have. */
 export const maxEvening = { steps: 101, characters: 50_000 } as const;
+
+export const fitsEvening = (steps: readonly unknown[]): boolean =>
+  steps.length <= maxEvening.steps && JSON.stringify(steps).length <= maxEvening.characters;
 
 const text = z.string().max(100);
 const common = { minutes: z.number().nonnegative(), outcome: z.enum(['done', 'moved']).optional() };

@@ -35,8 +35,8 @@ export type WorkInputs = {
   miss: Miss;
   draft: { name: string; rows: readonly DraftRow[] };
   note: NoteEdit & { about: string };
-  /** `at` is the step's place in the evening. */
-  step: { date: string; at: number; outcome: 'done' | 'moved' };
+  /** `task` names the step. Older releases sent only `at`, its index in the evening. */
+  step: { date: string; at: number; task?: string | undefined; outcome: 'done' | 'moved' };
   'first-try': { date: string; slug: string; text: string };
   move: AddressedMove;
   /** Whether the site's language model may read the learner's words. */

@@ -1,4 +1,4 @@
-// The table Evening: the steps of each evening that a learner has begun.
+// The table Evening: the steps of each evening that a learner has begun, and its first tries.
 
 import type { z } from 'zod';
 import { chapterNow } from '#content/path.ts';
@@ -24,21 +24,40 @@ export type StoredStep = (Step | OldLessonStep) & {
   readonly firstTry?: string | undefined;
 };
 
+export type FirstTry = { readonly slug: string; readonly text: string };
+
 export type StoredEvening = {
   readonly date: string;
   readonly startedAt: number;
+  /** Empty if the evening has only first tries, and is still to begin. */
   readonly steps: readonly StoredStep[];
+  readonly tries: readonly FirstTry[];
 };
 
-export const firstTryIn = (steps: readonly StoredStep[], slug: string): string | undefined =>
-  steps.find((step) => step.kind === 'lesson' && chapterNow(step.slug) === chapterNow(slug) && step.firstTry)?.firstTry;
+/** A first try without a step of its own is written as a lesson with nothing to read, which every release can parse. */
+export const isOnlyTry = (step: StoredStep): boolean =>
+  'passages' in step && step.passages.length === 0 && step.minutes === 0;
 
-/** The steps, each with the first try that `others` have for its lesson. */
-export function withFirstTries(steps: readonly StoredStep[], others: readonly StoredStep[]): readonly StoredStep[] {
-  return steps.map((step) => {
-    const firstTry = step.kind === 'lesson' && firstTryIn(others, step.slug);
-    return firstTry ? { ...step, firstTry } : step;
-  });
+export const triesIn = (steps: readonly StoredStep[]): readonly FirstTry[] =>
+  steps.flatMap((step) => (step.kind === 'lesson' && step.firstTry ? { slug: step.slug, text: step.firstTry } : []));
+
+/** The different texts of the tries at this chapter. */
+export const textsFor = (tries: readonly FirstTry[], slug: string): readonly string[] => [
+  ...new Set(tries.flatMap((one) => (chapterNow(one.slug) === chapterNow(slug) ? one.text : []))),
+];
+
+/** The steps as they are written, with the tries that they lack. */
+export function withTries(steps: readonly StoredStep[], tries: readonly FirstTry[]): readonly StoredStep[] {
+  const all = [...steps];
+  for (const { slug, text: firstTry } of tries) {
+    if (textsFor(triesIn(all), slug).includes(firstTry)) continue;
+    const at = all.findIndex(
+      (one) => one.kind === 'lesson' && chapterNow(one.slug) === chapterNow(slug) && !one.firstTry,
+    );
+    if (at >= 0) all[at] = { ...all[at]!, firstTry };
+    else all.push({ minutes: 0, outcome: 'moved', kind: 'lesson', slug, passages: [], firstTry });
+  }
+  return all;
 }
 
 const stepsSchema = stepSchema.array();
@@ -59,7 +78,8 @@ function toWritten(step: StoredStep): StoredStep | WrittenStep {
 }
 
 function fromRow({ date, startedAt, steps }: Evening): StoredEvening {
-  return { date, startedAt: startedAt.getTime(), steps: stepsSchema.parse(JSON.parse(steps)).map(fromWritten) };
+  const all = stepsSchema.parse(JSON.parse(steps)).map(fromWritten);
+  return { date, startedAt: startedAt.getTime(), steps: all.filter((step) => !isOnlyTry(step)), tries: triesIn(all) };
 }
 
 export async function listEvenings(owner: Owner): Promise<readonly StoredEvening[]> {
@@ -73,18 +93,25 @@ export async function findEvening(owner: Owner, date: string): Promise<StoredEve
   return row && fromRow(row);
 }
 
-/** A new evening starts `now`, and an evening whose steps all have an outcome ends now. */
+/**
+ * Replaces the steps, and keeps every first try. An evening starts `now` with its first steps, and ends now if they all
+ * have an outcome.
+ */
 export async function saveEvening(
-  { prisma, userId }: Transaction,
+  tx: Transaction,
   date: string,
   steps: readonly StoredStep[],
   now: number,
+  newTries: readonly FirstTry[] = [],
 ): Promise<void> {
+  const { prisma, userId } = tx;
+  const before = await findEvening(tx, date);
   const update = {
-    steps: JSON.stringify(steps.map(toWritten)),
-    endedAt: steps.every(({ outcome }) => outcome) ? new Date(now) : null,
+    steps: JSON.stringify(withTries(steps, [...(before?.tries ?? []), ...newTries]).map(toWritten)),
+    startedAt: new Date(before?.steps.length ? before.startedAt : now),
+    endedAt: steps.length > 0 && steps.every(({ outcome }) => outcome) ? new Date(now) : null,
   };
-  const create = { userId, date, startedAt: new Date(now), ...update };
+  const create = { userId, date, ...update };
   await prisma.evening.upsert({ where: { userId_date: { userId, date } }, create, update });
 }
 

@@ -4,7 +4,7 @@ import type { SheetAnswer } from './sheet-answer.ts';
 export type QuestionResult = {
   readonly question: string;
   /** From the start of the question's chapter, tonight or earlier. */
-  readonly firstTry: string | undefined;
+  readonly firstTries: readonly string[];
   /** Null unless an answer was finished tonight. */
   readonly toSay: SheetAnswer | null;
   /** The chapter's own sentence, in place of a whole answer. Absent if the chapter goes on tomorrow. */

@@ -7,7 +7,8 @@ import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { changedLessons, storeLessonRead } from '../lessons/reading.ts';
 import { readSlugs } from '../progress/progress.ts';
 import { loadReadiness } from '../progress/readiness.ts';
-import { beginEvening, endStep } from './evenings.ts';
+import { endStep } from './end-step.ts';
+import { beginEvening } from './evenings.ts';
 import { loadPlan, loadProgress, storeSettings } from './plan.ts';
 import { runningEvening } from './tonight.ts';
 

@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type Day, dayAt } from '#lib/day.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
+import { attributes, elements } from '#lib/node/course/mdx/mdx.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { listEvenings } from '#lib/node/store/evenings.ts';
 import type { Step } from '#lib/plan/types.ts';
@@ -10,9 +11,11 @@ import { mergeGuest } from '../account/merge-guest.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { fullAnswer, storeAnswer, storeInterview } from '../practice/answers.fixture.ts';
 import { startSession } from '../session/session.ts';
+import { endStep } from './end-step.ts';
 import { loadEnding } from './ending.ts';
-import { beginEvening, endStep, eveningNow, replaceOpenSteps } from './evenings.ts';
+import { beginEvening, eveningNow, replaceOpenSteps } from './evenings.ts';
 import { saveFirstTry } from './first-try.ts';
+import { storeSettings } from './plan.ts';
 
 const today = dayAt(Date.UTC(2026, 2, 2, 19), 'UTC');
 const tomorrow = dayAt(today.end, 'UTC');
@@ -28,7 +31,7 @@ afterAll(() => site.close());
 
 const tryFirst = (text: string, slug = 'seat-14a') => saveFirstTry({ date: today.date, slug, text });
 const triesOf = async (user: string) =>
-  (await listEvenings(user)).flatMap(({ steps }) => steps.flatMap((step) => step.firstTry ?? []));
+  (await listEvenings(user)).flatMap(({ tries }) => tries.map(({ text }) => text));
 
 async function begin(steps: readonly Step[]): Promise<string> {
   const user = await site.newUser();
@@ -45,10 +48,11 @@ const say = (user: string, day: Day, id: string, text?: string) => storeAnswer(u
 
 test('the first try stays, also when the evening is planned again or gets more steps', async () => {
   const user = await begin([chapter('seat-14a')]);
-  const refused = [await tryFirst(' '), await tryFirst('x'.repeat(301)), await tryFirst(firstTry, 'sql')];
+  const refused = [await tryFirst(' '), await tryFirst('x'.repeat(301)), await tryFirst(firstTry, 'no-lesson')];
   expect(refused.map(({ kind }) => kind)).toEqual(['bad-input', 'bad-input', 'no-such-step']);
   await tryFirst(firstTry);
-  expect(await tryFirst('A second thought.')).toEqual({ kind: 'saved' });
+  const chosen = String(attributes(elements(lessonBySlug('seat-14a')!.tree, 'Way')[0]!).says);
+  for (const again of [firstTry, chosen]) expect(await tryFirst(again)).toEqual({ kind: 'saved' });
   await replaceOpenSteps(user, today, (await eveningNow(user, today))!, [chapter('seat-14a')], today.start);
   await end(user, today, 'done');
   await beginEvening(user, today, [answer('booking')], today.start);
@@ -63,20 +67,57 @@ test('an account with its own evening on that date gains the guest’s first try
   expect(await triesOf(account)).toEqual([firstTry]);
 });
 
+test('the first tries of two devices and of a joined guest are all shown, and add no step', async () => {
+  const account = await begin([chapter('seat-14a')]);
+  await tryFirst('Laptop');
+  await tryFirst('Phone');
+  const guest = await begin([chapter('seat-14a')]);
+  await tryFirst('Guest');
+  await tryFirst('Phone');
+  await mergeGuest(guest, account);
+  await end(account, today, 'done');
+  expect((await eveningNow(account, today))!.steps).toHaveLength(1);
+  expect((await loadEnding(account, today, [])).results).toMatchObject([{ firstTries: ['Laptop', 'Phone', 'Guest'] }]);
+});
+
+test('a first try is kept if its step leaves the plan, before or after it arrives', async () => {
+  const user = await begin([chapter('seat-14a')]);
+  await tryFirst('Before');
+  await replaceOpenSteps(user, today, (await eveningNow(user, today))!, [chapter('sql')], today.start);
+  await tryFirst('After');
+  expect(await triesOf(user)).toEqual(['Before', 'After']);
+});
+
+test('a first try whose evening was deleted is kept, begins no evening, and hides none of a guest', async () => {
+  const user = await begin([]);
+  await storeSettings(user, { interview: null, minutes: 25, level: 'senior', zone: 'UTC', kept: [] }, today.start);
+  await tryFirst(firstTry);
+  expect(await eveningNow(user, today)).toBeNull();
+  await mergeGuest(await begin([chapter('sql')]), user);
+  expect((await eveningNow(user, today))!.steps).toMatchObject([{ state: 'open' }]);
+  expect(await triesOf(user)).toEqual([firstTry]);
+});
+
 test('a split chapter praises nothing at its break, and ends on the answer beside yesterday’s first try', async () => {
   const user = await begin([chapter('seat-14a')]);
   await tryFirst(firstTry);
   await end(user, today, 'done');
   const rest = [chapter('seat-14a'), answer('booking')];
   expect(await loadEnding(user, today, rest)).toMatchObject({
-    results: [{ firstTry, toSay: null, sayThis: undefined }],
+    results: [{ firstTries: [firstTry], toSay: null, sayThis: undefined }],
     tomorrow: { isSame: true },
   });
   await beginEvening(user, tomorrow, rest, tomorrow.start);
   await say(user, tomorrow, 'booking');
   await end(user, tomorrow, 'done', 'done');
   expect(await loadEnding(user, tomorrow, [answer('cron'), chapter('sql')])).toMatchObject({
-    results: [{ firstTry, toSay: { marked: [], own: { text: fullAnswer('booking'), flaws: [] } }, sayThis: undefined }],
+    results: [
+      {
+        firstTries: [firstTry],
+        toSay: { marked: [], own: { text: fullAnswer('booking'), flaws: [] } },
+        sayThis: undefined,
+      },
+    ],
     tomorrow: { question: lessonBySlug('sql')!.question, isSame: false },
   });
 });
@@ -129,7 +170,7 @@ test('a first try in a removed chapter stays beside the answer to its question',
   const user = await begin([{ ...chapter('redlock'), passages: ['intro', 'a-lock-forgets'] }, answer('cron')]);
   expect(await tryFirst(firstTry, 'use-cases')).toEqual({ kind: 'saved' });
   await end(user, today, 'done', 'moved');
-  expect((await loadEnding(user, today, [])).results).toMatchObject([{ firstTry }]);
+  expect((await loadEnding(user, today, [])).results).toMatchObject([{ firstTries: [firstTry] }]);
 });
 
 test('a chapter whose answer has no time ends on its sentence, beside the first try', async () => {
@@ -137,7 +178,9 @@ test('a chapter whose answer has no time ends on its sentence, beside the first 
   await tryFirst(firstTry);
   await end(user, today, 'done');
   const { results } = await loadEnding(user, today, [chapter('redis')]);
-  expect(results).toMatchObject([{ firstTry, toSay: null, sayThis: expect.stringContaining('conditional update') }]);
+  expect(results).toMatchObject([
+    { firstTries: [firstTry], toSay: null, sayThis: expect.stringContaining('conditional update') },
+  ]);
 });
 
 test('a chapter that was put off gives nothing away', async () => {

@@ -7,7 +7,7 @@ import { elements, lineOf, type MdxNode, plainText } from '#lib/node/course/mdx/
 import { dealtOf } from '#lib/node/course/path.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { listAttemptsSince } from '#lib/node/store/attempts.ts';
-import { firstTryIn } from '#lib/node/store/evenings.ts';
+import { textsFor } from '#lib/node/store/evenings.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
 import { intro, keysReadIn, passageKey, type Step } from '#lib/plan/types.ts';
 import type { EveningEnding, QuestionResult } from '#lib/practice/sheet/evening-ending.ts';
@@ -59,7 +59,7 @@ export async function loadEnding(userId: string, day: Day, tomorrow: readonly St
   const attempts = (await listAttemptsSince(userId, startedAt)).filter(({ isSpoken }) => isSpoken);
   const level = await findDepth(userId);
   const evenings = await readEvenings(userId);
-  const everyStep = evenings.flatMap((evening) => evening.steps);
+  const tries = evenings.flatMap((evening) => evening.tries);
   const passages = await passagesRead(userId, level, evenings);
   const read = chaptersIn(stepsIn(steps, 'done'));
   const unread = chaptersIn(stepsIn(steps, 'moved'));
@@ -75,9 +75,9 @@ export async function loadEnding(userId: string, day: Day, tomorrow: readonly St
     // Where a plan has no time for the answer, a wrong first try must not be the evening's last word.
     const isOver = wasAsked || (read.includes(slug) && !chaptersIn(tomorrow).includes(slug));
     const sayThis = !toSay && isOver ? sayThisIn(slug, passages) : undefined;
-    const firstTry = firstTryIn(everyStep, slug);
+    const firstTries = textsFor(tries, slug);
     const question = (wasAsked ? practised?.asks : lessonBySlug(slug)?.question) ?? '';
-    return toSay || sayThis || firstTry ? [{ question, firstTry, toSay, sayThis }] : [];
+    return toSay || sayThis || firstTries.length > 0 ? [{ question, firstTries, toSay, sayThis }] : [];
   }
 
   const mocks = attempts.flatMap(({ questionId, interview }) => (interview?.mock ? questionId : []));
@@ -85,7 +85,7 @@ export async function loadEnding(userId: string, day: Day, tomorrow: readonly St
   const ofChapters = questionsAfter(read).flatMap(resultOf);
   const summaries = chapters.flatMap(({ lesson, question }): readonly QuestionResult[] => {
     const sayThis = question === null && read.includes(lesson) ? sayThisIn(lesson, passages) : undefined;
-    return sayThis ? [{ question: lessonBySlug(lesson)!.question, firstTry: undefined, toSay: null, sayThis }] : [];
+    return sayThis ? [{ question: lessonBySlug(lesson)!.question, firstTries: [], toSay: null, sayThis }] : [];
   });
   const answered = asked.filter((id) => attempts.some(({ questionId }) => questionId === id));
   const others = [...new Set([...mocks, ...answered, ...asked])].flatMap(resultOf);

@@ -16,20 +16,18 @@ import { type Owner, transact } from '#lib/node/store/database.ts';
 import {
   deleteEvening,
   findEvening,
-  type LessonStep,
   type StepOutcome,
   type StoredStep,
   saveEvening,
 } from '#lib/node/store/evenings.ts';
 import { filterOwnIds } from '#lib/node/store/own-cards.ts';
-import { findDepth } from '#lib/node/store/plans.ts';
-import { closingQuiz, passageKey, type Step } from '#lib/plan/types.ts';
-import { storeReading } from '../lessons/reading.ts';
-import { readEvenings, readExerciseResults, readLessons, readPuzzlesWon, readSettings } from '../request/reads.ts';
+import { countRows } from '#lib/node/store/whole-user/rows.ts';
+import { maxEvenings } from '#lib/plan/step-schema.ts';
+import { closingQuiz, type Step } from '#lib/plan/types.ts';
+import { readExerciseResults, readLessons, readPuzzlesWon, readSettings } from '../request/reads.ts';
 import { sharedRead } from '../request/shared-read.ts';
-import { keepingFirstTries } from './first-try.ts';
 import { availableCards } from './studied-cards.ts';
-import { passagesIn, passagesRead, passagesToFinish } from './taught.ts';
+import { passagesIn, passagesToFinish } from './taught.ts';
 
 export type StepNow = {
   readonly step: Step;
@@ -56,7 +54,7 @@ export function plannedStep({ outcome, ...step }: StoredStep, level: Depth): Ste
 
 async function loadEvening(owner: Owner, day: Day): Promise<EveningNow | null> {
   const evening = await findEvening(owner, day.date);
-  if (!evening) return null;
+  if (!evening?.steps.length) return null;
   const { startedAt } = evening;
   const wanted = evening.steps.flatMap((step) => (step.kind === 'cards' ? step.cards : []));
   // One after the other, since a transaction has one connection.
@@ -128,8 +126,7 @@ export function beginEvening(userId: string, day: Day, steps: readonly Step[], n
   return transact(userId, async (tx) => {
     const running = await eveningNow(tx, day);
     if (running?.steps.some(isOpen) || steps.length === 0) return;
-    const all = await keepingFirstTries(tx, day.date, [...stepsOver(running?.steps ?? []), ...steps]);
-    await saveEvening(tx, day.date, all, now);
+    await saveEvening(tx, day.date, [...stepsOver(running?.steps ?? []), ...steps], now);
   });
 }
 
@@ -143,38 +140,9 @@ function stepsOver(steps: readonly StepNow[]): readonly StoredStep[] {
   });
 }
 
-/** A spare section does not finish its chapter again, which would hide the corrections to the rest. */
-async function finishesLesson(owner: Owner, step: LessonStep): Promise<boolean> {
-  if ('until' in step) return step.until === null;
-  const level = await findDepth(owner);
-  const read = await passagesRead(owner, level, await readEvenings(owner));
-  const open = passagesToFinish(lessonBySlug(step.slug), level);
-  const isSpare = !step.passages.some((anchor) => open.includes(anchor));
-  if (isSpare && (await readLessons(owner)).has(step.slug)) return false;
-  return open.length > 0 && open.every((anchor) => read.has(passageKey(step.slug, anchor)));
-}
-
-/** The step as the learner has seen it. */
-function asShown(step: StoredStep): StoredStep {
-  return step.kind === 'lesson' && 'passages' in step ? { ...step, ...readingNow(step.slug, step.passages) } : step;
-}
-
-/** Ends a step. Repeating it changes nothing; a step that is not in the evening is refused. */
-export function endStep(
-  userId: string,
-  { date, at, outcome }: { readonly date: string; readonly at: number; readonly outcome: StepOutcome },
-  now: number,
-): Promise<{ readonly kind: 'saved' | 'no-such-step' }> {
-  return transact(userId, async (tx) => {
-    const steps = (await findEvening(tx, date))?.steps ?? [];
-    const stored = steps[at];
-    if (!stored) return { kind: 'no-such-step' };
-    const step = stored.outcome ? stored : asShown(stored);
-    if (!step.outcome) await saveEvening(tx, date, steps.with(at, { ...step, outcome }), now);
-    if (step.kind === 'lesson' && outcome === 'done' && (await finishesLesson(tx, step)))
-      await storeReading(tx, step.slug, now);
-    return { kind: 'saved' };
-  });
+/** For work that arrives after a change of the plan has deleted its evening. */
+export async function mayAddEvening(owner: Owner): Promise<boolean> {
+  return (await readSettings(owner)) !== null && (await countRows(owner, 'Evening')) < maxEvenings;
 }
 
 /**
@@ -191,8 +159,8 @@ export function replaceOpenSteps(
   return transact(userId, async (tx) => {
     if (!isDeepStrictEqual(await eveningNow(tx, day), seen)) return false;
     const over = stepsOver(seen.steps);
-    const all = await keepingFirstTries(tx, day.date, [...over, ...instead]);
-    const hasWork = over.length > 0 || all.some(({ firstTry }) => firstTry);
+    const all = [...over, ...instead];
+    const hasWork = over.length > 0 || (await findEvening(tx, day.date))?.tries.length;
     await (hasWork ? saveEvening(tx, day.date, all, now) : deleteEvening(tx, day.date));
     return true;
   });

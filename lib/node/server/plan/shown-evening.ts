@@ -11,6 +11,7 @@ import type { ShownEvening, ShownStep } from '#lib/plan/shown.ts';
 import { intro, type Step, type Weakness } from '#lib/plan/types.ts';
 import { puzzleListHref } from '#lib/puzzles/listed.ts';
 import type { EveningNow, StepNow } from './evenings.ts';
+import { tasksOf } from './task.ts';
 
 const whyAgain: Readonly<Record<Weakness, string>> = {
   mistake: 'Your last answer had a mistake.',
@@ -98,12 +99,13 @@ function wordsOf({ step, state, cardsLeft }: StepNow): Words {
 }
 
 export function shownEvening({ date, steps }: Pick<EveningNow, 'date' | 'steps'>, day: Day): ShownEvening {
-  const shown = steps.map((now): ShownStep => {
+  const tasks = tasksOf(steps.map(({ step }) => step));
+  const shown = steps.map((now, at): ShownStep => {
     const { step, state, done, from, until = null } = now;
     const words = wordsOf(now);
     const href = from ? `${words.href}#${from}` : words.href;
     const kind = step.kind === 'puzzle' ? 'level' : step.kind;
-    return { kind, state, done, minutes: step.minutes, until, ...words, href };
+    return { task: tasks[at], kind, state, done, minutes: step.minutes, until, ...words, href };
   });
   return { date, ends: day.end, steps: shown };
 }

@@ -15,7 +15,7 @@ import { appendEvent } from '../cards/reviews.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { storeLessonRead } from '../lessons/reading.ts';
 import { storeAnswer } from '../quiz/save-answer.ts';
-import { endStep } from './evenings.ts';
+import { endStep } from './end-step.ts';
 import { finishedEvenings } from './history.ts';
 import { loadPlan, loadProgress, storeSettings } from './plan.ts';
 import { passagesRead, untaughtPoints } from './taught.ts';

@@ -10,7 +10,7 @@ import { fenceOf, postOf, postsInWords } from '#lib/plan/posts.ts';
 import { appendEvent } from '../cards/reviews.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { storeLessonRead } from '../lessons/reading.ts';
-import { endStep } from '../plan/evenings.ts';
+import { endStep } from '../plan/end-step.ts';
 import { storeSettings } from '../plan/plan.ts';
 import { loadTonight, startTonight, wholePlan } from '../plan/tonight.ts';
 import { fullAnswer, storeAnswer } from '../practice/answers.fixture.ts';

@@ -15,7 +15,7 @@ import { saveMiss } from '../cards/save-miss.ts';
 import { draftSaver, passSaver, reviewSaver } from '../code/exercises.ts';
 import { storeLessonRead } from '../lessons/reading.ts';
 import { saveConsent } from '../model/consent.ts';
-import { endStep } from '../plan/evenings.ts';
+import { endStep } from '../plan/end-step.ts';
 import { saveFirstTry } from '../plan/first-try.ts';
 import { saveMove, saveTicks } from '../practice/inputs.ts';
 import { addMissedPointCards } from '../practice/interviews.ts';
@@ -47,6 +47,7 @@ function predictionQuestion({ demo, question, given }: z.output<typeof predictio
 const step = z.strictObject({
   date: z.string().refine(isDate),
   at: z.int().min(0).max(100),
+  task: z.string().min(1).max(4000).optional(),
   outcome: z.enum(['done', 'moved']),
 });
 

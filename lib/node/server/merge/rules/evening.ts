@@ -1,24 +1,27 @@
 // Merges two evenings of one date.
 import 'server-only';
 import { isDeepStrictEqual } from 'node:util';
-import { type StoredStep, withFirstTries } from '#lib/node/store/evenings.ts';
+import { isOnlyTry, type StoredStep, triesIn, withTries } from '#lib/node/store/evenings.ts';
 import type { UserRow } from '#lib/node/store/whole-user/rows.ts';
-import { maxEvening } from '#lib/plan/step-schema.ts';
+import { fitsEvening, maxEvenings } from '#lib/plan/step-schema.ts';
 import type { Context, Rule } from './rule.ts';
 
-const stepsOf = ({ steps }: UserRow<'Evening'>): readonly StoredStep[] => JSON.parse(steps) as StoredStep[];
+const writtenIn = ({ steps }: UserRow<'Evening'>): readonly StoredStep[] => JSON.parse(steps) as StoredStep[];
+const stepsOf = (evening: UserRow<'Evening'>): readonly StoredStep[] =>
+  writtenIn(evening).filter((step) => !isOnlyTry(step));
 const stepsEnded = (evening: UserRow<'Evening'>): number => stepsOf(evening).filter(({ outcome }) => outcome).length;
 const stepsOpen = (evening: UserRow<'Evening'>): number => stepsOf(evening).length - stepsEnded(evening);
 const taskOf = ({ outcome, firstTry, minutes, ...task }: StoredStep): object => task;
 
 /** Of two different evenings that are both under way, the further has fewer steps left. Else it has ended more. */
 function isFurther(one: UserRow<'Evening'>, other: UserRow<'Evening'>): boolean {
+  if (stepsOf(other).length === 0) return stepsOf(one).length > 0;
   const areBothUnderWay = +one.startedAt !== +other.startedAt && stepsEnded(one) > 0 && stepsEnded(other) > 0;
   const lead = areBothUnderWay ? stepsOpen(other) - stepsOpen(one) : 0;
   return (lead || stepsEnded(one) - stepsEnded(other)) > 0;
 }
 
-/** New steps go last, since a browser names a step by its index. */
+/** New steps go last, since older releases name a step by its index. */
 function withEndedSteps(steps: readonly StoredStep[], others: readonly StoredStep[]): readonly StoredStep[] {
   const unmatched = [...others];
   const matched = steps.map((step) => {
@@ -32,12 +35,14 @@ function withEndedSteps(steps: readonly StoredStep[], others: readonly StoredSte
 /** The further evening stays. It gains the ended steps and the first tries that it lacks. */
 function bothEvenings(own: UserRow<'Evening'>, incoming: UserRow<'Evening'>, { omit }: Context): UserRow<'Evening'> {
   const [kept, other] = isFurther(incoming, own) ? [incoming, own] : [own, incoming];
-  const all = withEndedSteps(stepsOf(kept), stepsOf(other));
-  const steps = JSON.stringify(withFirstTries(all, [...stepsOf(own), ...stepsOf(incoming)]));
-  if (all.length > maxEvening.steps || steps.length > maxEvening.characters) {
+  const tries = triesIn([...writtenIn(own), ...writtenIn(incoming)]);
+  const all = withTries(withEndedSteps(stepsOf(kept), stepsOf(other)), tries);
+  if (!fitsEvening(all)) {
     omit('Evening too long to join with yours', own.date);
-    return own;
+    const ownWithTries = withTries(stepsOf(own), tries);
+    return fitsEvening(ownWithTries) ? { ...own, steps: JSON.stringify(ownWithTries) } : own;
   }
+  const steps = JSON.stringify(all);
   // Cards and answers count for a step from the evening's start on.
   return { ...kept, steps, startedAt: new Date(Math.min(+own.startedAt, +incoming.startedAt)) };
 }
@@ -45,5 +50,5 @@ function bothEvenings(own: UserRow<'Evening'>, incoming: UserRow<'Evening'>, { o
 export const eveningRule: Rule<UserRow<'Evening'>> = {
   same: ['date'],
   merged: bothEvenings,
-  quota: [2000, 'evenings'],
+  quota: [maxEvenings, 'evenings'],
 };
