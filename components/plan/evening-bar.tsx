@@ -3,7 +3,7 @@
 // out.
 import Link from 'next/link';
 import { usePathname, useRouter } from 'next/navigation';
-import { useEffect, useRef, useSyncExternalStore } from 'react';
+import { useEffect, useLayoutEffect, useRef, useSyncExternalStore } from 'react';
 import { useOutboxState } from '#components/sync/use-save.ts';
 import { Kbd } from '#components/ui/kbd.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
@@ -13,11 +13,15 @@ import {
   hasOpenSteps,
   hasUnsentSteps,
   leaveEvening,
+  notePage,
   takeOver,
   useEvening,
+  usePageStep,
 } from '#lib/browser/evening.ts';
+import { onReturn } from '#lib/browser/on-return.ts';
 import { outbox } from '#lib/browser/outbox/outbox.ts';
-import { currentStep, minutesLeft, type ShownEvening, type ShownStep } from '#lib/plan/shown.ts';
+import { currentStep, indexOfStep, isAt, minutesLeft, type ShownEvening, type ShownStep } from '#lib/plan/shown.ts';
+import { isPlace } from '#lib/sync/operation.ts';
 import { offlineWords, useGoOn } from './use-go-on.ts';
 
 /** A reader who reaches the end sooner has only skimmed. */
@@ -28,16 +32,15 @@ function isInSight(element: HTMLElement): boolean {
   return bottom > 0 && top < window.innerHeight;
 }
 
-/** A step can continue on a page below its own, for example that of a saved answer. */
-const isAt = (here: string, { href }: ShownStep) => `${here}/`.startsWith(`${href.split('#')[0]}/`);
-
 /** In a lesson, “Next step” would read as its next screen. */
 const skipWords = (step: ShownStep | undefined): string =>
   step ? (step.kind === 'lesson' ? 'Skip lesson' : 'Next step') : 'Finish';
 
-/** Steps that were ended offline reach the server after it has rendered the home page. */
+const hasUnsentProgress = (): boolean => hasUnsentSteps() || outbox.waiting().some(isPlace);
+
+/** Steps and places that had to wait reach the server after it has rendered the home page. */
 function useRefreshHomeWhenSent(isHome: boolean): void {
-  const hasUnsent = useSyncExternalStore(outbox.subscribe, hasUnsentSteps, () => false);
+  const hasUnsent = useSyncExternalStore(outbox.subscribe, hasUnsentProgress, () => false);
   const router = useRouter();
   const wasStale = useRef(false);
   useEffect(() => {
@@ -48,6 +51,7 @@ function useRefreshHomeWhenSent(isHome: boolean): void {
 
 async function fetchEvening(): Promise<void> {
   if (document.visibilityState !== 'visible') return;
+  if (hasUnsentSteps()) await outbox.flush();
   try {
     const response = await fetch('/api/tonight');
     if (response.ok) takeOver((await response.json()) as ShownEvening | null);
@@ -76,7 +80,18 @@ export function EveningBar() {
   const at = evening ? currentStep(evening) : -1;
   const step = evening?.steps[at];
   const isShown = evening !== null && here !== '/';
+  const pageStep = usePageStep();
+  const own = pageStep ? evening?.steps[indexOfStep(evening, pageStep)] : step;
+  // The page's step is over or has left the plan, so the button must not skip one that the learner has not seen.
+  const isBehind =
+    step !== undefined &&
+    !busy &&
+    (pageStep
+      ? own?.state !== 'open'
+      : !isAt(here, step) && evening?.steps.some((one) => one.state !== 'open' && isAt(here, one)));
   useRefreshHomeWhenSent(here === '/');
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `notePage` reads the evening
+  useLayoutEffect(() => notePage(here), [here, evening]);
 
   // The browser's back button can lead to the home page in the middle of an evening. Only a finished evening ends
   // there.
@@ -93,14 +108,13 @@ export function EveningBar() {
   // Another device may be further.
   useEffect(() => {
     if (!isShown) return;
-    void fetchEvening();
-    document.addEventListener('visibilitychange', fetchEvening);
-    return () => document.removeEventListener('visibilitychange', fetchEvening);
-  }, [isShown]);
+    void fetchEvening().then(() => location.pathname === here && notePage(here, true));
+    return onReturn(fetchEvening);
+  }, [isShown, here]);
 
   function next() {
-    const isRead = step?.kind === 'lesson' && step.done >= 0.9 && Date.now() - openedAt.current >= minReadingMs;
-    void goOn(() => endCurrentStep(isRead ? 'done' : 'moved'));
+    const isRead = own?.kind === 'lesson' && own.done >= 0.9 && Date.now() - openedAt.current >= minReadingMs;
+    void goOn(async () => (!step || isBehind ? (step?.href ?? null) : endCurrentStep(isRead ? 'done' : 'moved')));
   }
 
   useEffect(() => {
@@ -115,14 +129,15 @@ export function EveningBar() {
   }, [isShown]);
 
   // While the next page loads, the link back to the step would be wrong.
-  const isAway = step !== undefined && !busy && !isAt(here, step);
+  const isAway = step !== undefined && !busy && !pageStep && !isAt(here, step);
   // A phone has no room for a title, and the page has it too.
-  const hasLongName = step?.kind === 'lesson' || step?.kind === 'level';
+  const hasLongName = own?.kind === 'lesson' || own?.kind === 'level';
+  const isUnsaved = trouble === 'offline' && outbox.waiting().some(({ kind }) => kind !== 'draft');
   const words = isOffline
     ? offlineWords
     : busy
       ? 'Opening…'
-      : trouble === 'offline'
+      : isUnsaved
         ? 'Not saved yet. Keep going.'
         : `${evening ? minutesLeft(evening) : 0} min left`;
 
@@ -139,16 +154,22 @@ export function EveningBar() {
               Leave
             </Link>
             <p className="flex min-w-0 flex-1 justify-center gap-1.5" role="status" data-save-status="">
-              {isOffline ? null : isAway ? (
+              {isOffline ? null : isBehind ? (
+                <span className="truncate font-[560]">{`Next: ${step.name}`}</span>
+              ) : isAway ? (
                 <Link href={step.href} className="truncate font-[560]">
                   Back to {step.kind === 'cards' ? 'your cards' : step.name}
                 </Link>
               ) : (
                 <span className={`truncate font-[560] ${hasLongName ? 'max-sm:sr-only' : ''}`}>
-                  {step?.name ?? 'Done'}
+                  {step ? (own ?? step).name : 'Done'}
                 </span>
               )}{' '}
-              <span className={`shrink-0 text-muted tabular-nums ${isAway ? 'max-sm:hidden' : ''}`}>{words}</span>
+              <span
+                className={`shrink-0 text-muted tabular-nums ${isAway || (isBehind && !isOffline) ? 'max-sm:hidden' : ''}`}
+              >
+                {words}
+              </span>
             </p>
             <button
               type="button"
@@ -156,9 +177,9 @@ export function EveningBar() {
               disabled={busy}
               onClick={next}
               {...pressOnce}
-              className="inline-flex min-h-11 items-center gap-2 text-muted hover:text-ink disabled:opacity-50"
+              className={`inline-flex min-h-11 items-center gap-2 disabled:opacity-50 ${isBehind ? 'font-[560] underline underline-offset-4' : 'text-muted hover:text-ink'}`}
             >
-              {skipWords(step)} <Kbd>n</Kbd>
+              {isBehind ? 'Go on' : skipWords(step && (own ?? step))} <Kbd>n</Kbd>
             </button>
           </div>
           <Segments evening={evening} />

@@ -4,6 +4,7 @@
 import { useRouter } from 'next/navigation';
 import { useEffect, useRef } from 'react';
 import { askAgain, useMe } from '#lib/browser/me.ts';
+import { onReturn } from '#lib/browser/on-return.ts';
 import { zoneCookie } from '#lib/browser/storage/head-scripts.ts';
 import { serverTime } from '#lib/browser/storage/server-time.ts';
 import { type Day, dayAt, zoneNamed } from '#lib/day.ts';
@@ -27,11 +28,11 @@ export function NewDay({ today: { end }, refresh, refreshesOnReturn = false }: P
   useEffect(() => {
     let isChecking = false;
     let isMounted = true;
-    async function check(event?: Event) {
+    async function check(isReturn = false) {
       const here = zoneNamed(Intl.DateTimeFormat().resolvedOptions().timeZone);
       const hasMoved = () => here !== null && here !== sentZone.current && dayAt(serverTime(), here).end !== end;
       const isOver = () => serverTime() >= end;
-      const hasReturned = refreshesOnReturn && event !== undefined && event.type !== 'online' && !document.hidden;
+      const hasReturned = refreshesOnReturn && isReturn;
       const isStale = () => (hasReturned && isMounted) || isOver() || hasMoved();
       if (isChecking || !isStale()) return;
       isChecking = true;
@@ -46,15 +47,11 @@ export function NewDay({ today: { end }, refresh, refreshesOnReturn = false }: P
     }
     void check();
     const timer = setInterval(check, checkEveryMs);
-    document.addEventListener('visibilitychange', check);
-    window.addEventListener('online', check);
-    window.addEventListener('focus', check);
+    const stop = onReturn(() => check(true));
     return () => {
       isMounted = false;
-      window.removeEventListener('focus', check);
       clearInterval(timer);
-      document.removeEventListener('visibilitychange', check);
-      window.removeEventListener('online', check);
+      stop();
     };
   }, [end, refresh, refreshesOnReturn, router]);
   return null;

@@ -1,10 +1,11 @@
 'use client';
-// The button to the next step, at the end of the current one. It only shows on the page of the current step.
+// The button to the next step, at the end of the current one. It shows on the page of the current step, and stays
+// there if the evening moves on elsewhere.
 import { type ComponentType, Fragment, type ReactNode } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
-import { endCurrentStep, useEvening } from '#lib/browser/evening.ts';
-import { currentStep, type ShownStep } from '#lib/plan/shown.ts';
+import { endCurrentStep, useEvening, usePageStep } from '#lib/browser/evening.ts';
+import { currentStep, indexOfStep, type ShownStep } from '#lib/plan/shown.ts';
 import { offlineWords, useGoOn } from './use-go-on.ts';
 
 const words = (step: ShownStep | undefined, kind: ShownStep['kind']): string =>
@@ -36,8 +37,13 @@ export function StepButton({
   const own = evening?.steps.findLast((one) => one.kind === kind && one.id === id);
   const isOver =
     kind === 'cards' ? step?.kind !== 'cards' : ['answer', 'mock', 'exercise'].includes(kind) && own?.state === 'done';
-  if (!evening || !(isOver || (step?.kind === kind && step.id === id))) return null;
-  const next = isOver ? step : evening.steps.slice(at + 1).find(({ state }) => state === 'open');
+  const pageStep = usePageStep();
+  const isCurrent = step?.kind === kind && step.id === id;
+  // A new plan may have deleted the evening, and a lesson's last screen has no other button.
+  const wasCurrent = pageStep?.kind === kind && pageStep.id === id && !busy && (evening || kind === 'lesson');
+  if (!(isCurrent || wasCurrent || (evening && isOver))) return null;
+  const ending = evening && pageStep ? indexOfStep(evening, pageStep) : at;
+  const next = isOver ? step : evening?.steps.find(({ state }, index) => state === 'open' && index !== ending);
   // The server knows whether the puzzle was solved. If it was not, the puzzle comes again on another evening.
   const go = () =>
     goOn(async () => (isOver ? (step?.href ?? null) : endCurrentStep(kind === 'level' ? 'moved' : 'done')));
@@ -52,7 +58,7 @@ export function StepButton({
           disabled={busy}
           className={`min-h-[3.25rem] w-full ${barClass ? 'py-1! leading-tight' : 'sm:w-auto'}`}
         >
-          {words(next, kind)} <Kbd>n</Kbd>
+          {evening ? words(next, kind) : 'Back to tonight'} <Kbd>n</Kbd>
         </Button>
         <span role="status" className={`block text-muted ${barClass ? '' : 'min-h-6'}`}>
           {isOffline && offlineWords}

@@ -38,7 +38,9 @@ export function useGoOn() {
       const href = await next();
       // The next cards must not offer to undo a grade of an earlier step.
       forgetSteps(browserUser().id);
-      open(() => router.push(href ?? '/'));
+      // A review keeps its first cards, so another step with cards needs a new page.
+      if (href === '/review' && href === location.pathname) location.assign(href);
+      else open(() => router.push(href ?? '/'));
     }
     setBusy(false);
   }

@@ -82,3 +82,47 @@ test('a first try survives a reload while offline, and only tonight’s chapter 
   await (await openTab()).outbox.flush();
   expect(received()).toEqual([{ date: '2026-12-18', slug: 'one', text: 'Put a lock on it.' }]);
 });
+
+const named = (id: string): ShownStep => ({ ...step(id), task: `lesson:${id}:intro`, passages: ['intro'] });
+const cards = (task: string): ShownStep => ({ ...step(''), kind: 'cards', href: '/review', task });
+
+test.each([
+  ['was finished elsewhere', named('one'), [{ ...named('one'), state: 'done' }, named('two')], ['done', 'open']],
+  ['comes later now', named('one'), [named('two'), named('one')], ['open', 'done']],
+  ['has left the plan', named('one'), [named('two')], ['open']],
+  ['has other cards now', cards('cards:a'), [cards('cards:b')], ['open']],
+  ['has no evening any more', named('one'), null, undefined],
+  ['has only an index, and has left the plan', step('one'), [named('two')], ['open']],
+] as const)('a page whose step %s ends no other step', async (_, shown, steps, expected) => {
+  const tab = await openTab();
+  tab.enterEvening({ ...evening, steps: [shown] });
+  tab.notePage(shown.href);
+  tab.takeOver(steps && { ...evening, steps });
+  tab.notePage(shown.href);
+  await tab.endCurrentStep('done');
+  expect(states()).toEqual(expected);
+  expect(received().map(({ task }) => task)).toEqual(shown.task ? [shown.task] : []);
+});
+
+test('a slow reply does not open an ended step again', async () => {
+  const tab = await openTab();
+  tab.enterEvening(evening);
+  await tab.endCurrentStep('done');
+  await tab.outbox.flush();
+  tab.takeOver(evening);
+  expect(states()).toEqual(['done', 'open']);
+});
+
+test('an older release’s place opens, each lesson has its own, and a finished one has none', async () => {
+  localStorage.setItem('fencepost-reading-place', JSON.stringify({ page: '/lessons/one intro', heading: 'intro' }));
+  const tab = await openTab();
+  const { keepPlace, keptPlace } = await import('./drafts/place.ts');
+  const later = { heading: 'intro', offset: 2 };
+  expect([keptPlace('one'), keptPlace('two')]).toEqual([{ heading: 'intro', offset: 0 }, null]);
+  expect(tab.outbox.waiting()).toEqual([]);
+  keepPlace('two', later);
+  tab.enterEvening({ ...evening, steps: [named('one'), named('two')] });
+  await tab.endCurrentStep('done');
+  await tab.endCurrentStep('moved');
+  expect([keptPlace('one'), keptPlace('two')]).toEqual([null, later]);
+});

@@ -6,9 +6,13 @@ import { makeMemo } from '#lib/memo.ts';
 import {
   currentStep,
   followingMoves,
+  indexOfStep,
+  isAt,
   maxFirstTry,
+  type SeenStep,
   type ShownEvening,
   type ShownStep,
+  seenAt,
   withEnded,
   withProgress,
 } from '#lib/plan/shown.ts';
@@ -25,6 +29,11 @@ const lastStepWaitMs = 3_000;
 const changed = makeSignal();
 /** React needs the same object for as long as nothing has changed. */
 const parsed = makeMemo<ShownEvening | null>(1);
+
+/** The step that this tab's page shows. It stays when the evening moves on elsewhere. */
+let pageStep: SeenStep | null = null;
+/** The steps that this tab has ended. A slow reply from the server may still have them open. */
+let ended: readonly (readonly [SeenStep, 'done' | 'moved'])[] = [];
 
 function underWay(): ShownEvening | null {
   return parsed(readText(tonightKey) ?? '', () => {
@@ -52,11 +61,36 @@ function subscribe(listener: () => void): () => void {
 /** Null if no evening is under way here, and until the page is hydrated. */
 export const useEvening = (): ShownEvening | null => useSyncExternalStore(subscribe, underWay, () => null);
 
+export const usePageStep = (): SeenStep | null =>
+  useSyncExternalStore(
+    subscribe,
+    () => pageStep,
+    () => null,
+  );
+
+function seenNow(): SeenStep | null {
+  const evening = underWay();
+  return evening && seenAt(evening, currentStep(evening));
+}
+
+/**
+ * To call when the page or the evening has changed. A review keeps the cards that it opened with, so it takes another
+ * step only if it `hasJustOpened`.
+ */
+export function notePage(path: string, hasJustOpened = false): void {
+  const current = seenNow();
+  const kept = pageStep && isAt(path, pageStep) ? pageStep : null;
+  const keepsCards = kept?.kind === 'cards' && !hasJustOpened;
+  pageStep = current && isAt(path, current) && !keepsCards ? current : kept;
+  changed.emit();
+}
+
 export const hasOpenSteps = (): boolean => underWay()?.steps.some(({ state }) => state === 'open') ?? false;
 
 export const hasUnsentSteps = (): boolean => outbox.waiting().some(({ kind }) => kind === 'step');
 
 export function enterEvening(evening: ShownEvening): void {
+  ended = [];
   set(evening);
   for (const { kind, id } of evening.steps) if (kind === 'lesson') keepPage(`/lessons/${id}`);
 }
@@ -64,15 +98,23 @@ export function enterEvening(evening: ShownEvening): void {
 /** The evening stays open on the server and can be continued on any device. */
 export const leaveEvening = (): void => set(null);
 
-/** Ends the current step and returns the address of the next one. Null means that the evening is over. */
+/** Ends the page's step, or else the current one. Returns where to go on, or null for the home page. */
 export async function endCurrentStep(outcome: 'done' | 'moved'): Promise<string | null> {
+  const step = pageStep ?? seenNow();
+  if (!step) return null;
+  const { date, at, task, id, passages } = step;
   const before = underWay();
-  const at = before ? currentStep(before) : -1;
-  if (!before || at < 0) return null;
-  const evening = withEnded(before, at, outcome);
-  const saved = save({ kind: 'step', input: { date: evening.date, at, outcome } }, lastStepWaitMs);
-  set(evening);
-  const next = evening.steps[currentStep(evening)];
+  const index = before ? indexOfStep(before, step) : -1;
+  // Without a task, the old index of a step that has left the plan would end another.
+  const saved = (task || index >= 0) && save({ kind: 'step', input: { date, at, task, outcome } }, lastStepWaitMs);
+  ended = [...ended, [step, outcome]];
+  set(before && withEnded(before, index, outcome));
+  if (passages && outcome === 'done')
+    await import('./drafts/place.ts').then(
+      ({ forgetPlace }) => forgetPlace(id, passages),
+      () => null,
+    );
+  const next = seenNow();
   // The home page should know of the last step.
   if (!next) await saved;
   return next?.href ?? null;
@@ -82,8 +124,9 @@ export async function endCurrentStep(outcome: 'done' | 'moved'): Promise<string 
 export function saveFirstTry(slug: string, said: string): void {
   const evening = underWay();
   const text = said.trim().slice(0, maxFirstTry);
-  if (text && evening?.steps.some(({ kind, id }) => kind === 'lesson' && id === slug))
-    void save({ kind: 'first-try', input: { date: evening.date, slug, text } });
+  const isChapter = ({ kind, id }: ShownStep): boolean => kind === 'lesson' && id === slug;
+  const date = pageStep && isChapter(pageStep) ? pageStep.date : evening?.steps.some(isChapter) && evening.date;
+  if (text && date) void save({ kind: 'first-try', input: { date, slug, text } });
 }
 
 /** Shows in the bar how much of the current step is done. The server keeps its own count. */
@@ -96,15 +139,15 @@ export function showProgress(kind: ShownStep['kind'], done: number, id?: string)
 
 /** Takes over the server's state, unless this browser has steps that the server lacks. */
 export function takeOver(sent: ShownEvening | null): void {
-  const evening = sent && followingMoves(sent);
-  const now = underWay();
-  if (!now || hasUnsentSteps()) return;
-  if (!evening) {
+  if (!underWay() || hasUnsentSteps()) return;
+  if (!sent) {
     set(null);
     return;
   }
-  const at = currentStep(evening);
-  const before = currentStep(now);
-  const seen = at === before ? (now.steps[at]?.done ?? 0) : 0;
-  set(at < 0 ? evening : withProgress(evening, seen));
+  const evening = ended.reduce(
+    (all, [step, outcome]) => withEnded(all, indexOfStep(all, step), outcome),
+    followingMoves(sent),
+  );
+  const seen = seenNow();
+  set(seen && indexOfStep(evening, seen) === currentStep(evening) ? withProgress(evening, seen.done) : evening);
 }

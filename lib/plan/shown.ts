@@ -45,6 +45,24 @@ export type ShownEvening = {
 /** The index of the current step; -1 when all are over. */
 export const currentStep = ({ steps }: ShownEvening): number => steps.findIndex(({ state }) => state === 'open');
 
+/** A step as the learner saw it, with its evening's date and its index then. */
+export type SeenStep = ShownStep & { readonly date: string; readonly at: number };
+
+export function seenAt(evening: ShownEvening, at: number): SeenStep | null {
+  const step = evening.steps[at];
+  return step ? { ...step, date: evening.date, at } : null;
+}
+
+/** Where the evening has this step now; -1 if the plan no longer has it. */
+export function indexOfStep({ date, steps }: ShownEvening, seen: SeenStep): number {
+  const isSame = ({ task, kind, id }: ShownStep, at: number): boolean =>
+    task && seen.task ? task === seen.task : at === seen.at && kind === seen.kind && id === seen.id;
+  return date === seen.date ? steps.findIndex(isSame) : -1;
+}
+
+/** A step can continue on a page below its own, for example that of a saved answer. */
+export const isAt = (path: string, { href }: ShownStep): boolean => `${path}/`.startsWith(`${href.split('#')[0]}/`);
+
 /** Whole minutes left for tonight; at least 1 while a step is open. */
 export function minutesLeft({ steps }: ShownEvening): number {
   const open = steps.filter(({ state }) => state === 'open');

@@ -3,9 +3,12 @@
 // demo then runs. Nothing judges the sentence.
 import { type ReactNode, useId, useRef, useState } from 'react';
 import type { LiveFigureProps } from '#components/demo/live/live-figure.tsx';
+import { OtherDrafts } from '#components/sync/other-drafts.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { useTask } from '#components/ui/lesson-screen.ts';
 import { keyOf } from '#components/ui/shortcut.ts';
+import type { DraftOptions } from '#lib/browser/drafts/field.ts';
+import { useDraft } from '#lib/browser/drafts/use-draft.ts';
 import { saveFirstTry } from '#lib/browser/evening.ts';
 import type { LiveSetting } from '#lib/demo/live/live-demo.ts';
 import { maxFirstTry } from '#lib/plan/shown.ts';
@@ -16,8 +19,15 @@ type TryWay = { readonly says: string; readonly holds: boolean; readonly setting
 
 type Props = ScreenSpan & LiveFigureProps & { readonly slug: string; readonly ways: readonly TryWay[] };
 
+const sentenceDraft: DraftOptions<{ readonly text: string }> = {
+  parse: ({ text }) => (typeof text === 'string' && text ? { text } : null),
+  textOf: ({ text }) => text,
+};
+
 export function FirstTry({ slug, ways, first, last, ...demo }: Props): ReactNode {
-  const [sentence, setSentence] = useState('');
+  // The draft outlasts Continue, so that Back shows the sentence on any device.
+  const { value, change, others } = useDraft(`first-try.${slug}`, { text: '' }, sentenceDraft);
+  const sentence = value.text;
   const [chosen, setChosen] = useState<readonly TryWay[]>([]);
   const figure = useRef<HTMLDivElement>(null);
   const second = String(Number(first) + 1);
@@ -34,7 +44,8 @@ export function FirstTry({ slug, ways, first, last, ...demo }: Props): ReactNode
   return (
     <>
       <OnScreens first={first} last={first}>
-        <Sentence text={sentence} type={setSentence} save={() => saveFirstTry(slug, sentence)} />
+        <Sentence text={sentence} type={(text) => change({ text })} save={() => saveFirstTry(slug, sentence)} />
+        <OtherDrafts others={others} />
       </OnScreens>
       <OnScreens first={second} last={second}>
         <Ways ways={ways} seen={chosen.map(({ says }) => says)} choose={choose} />

@@ -11,12 +11,12 @@ import { showScreen, type Task } from '#components/ui/lesson-screen.ts';
 import { pressOnce } from '#components/ui/press-once.ts';
 import { Actions, MainButton, mainButtonClass } from '#components/ui/screen.tsx';
 import { isShortcut, keyOf } from '#components/ui/shortcut.ts';
+import { keepPlace, keptPlace, watchPlace } from '#lib/browser/drafts/place.ts';
 import { showProgress } from '#lib/browser/evening.ts';
 import { linkedElement, onAnchorChange } from '#lib/browser/linked-element.ts';
-import { keepPlace, keptPlace } from '#lib/browser/storage/reading-place.ts';
 import type { GradeNumber } from '#lib/cards/schedule/schedule.ts';
+import { readingPlaceOf, screenAt, shareAt } from '#lib/plan/reading-place.ts';
 import { intro } from '#lib/plan/types.ts';
-import { readingPlaceOf, screenAt } from './screen-place.ts';
 import { isEndUnseen, lessonText, scrollTowardsEnd, useIsEndUnseen } from './unseen-end.ts';
 
 /** `number` counts the screens of the whole lesson. */
@@ -40,23 +40,37 @@ export function LessonScreens({ slug, screens: planned, showWhole }: Props): Rea
   // The caller gives other screens another key.
   const [screens] = useState(planned);
   const [passages] = useState(() => screens.map(({ passage }) => passage));
-  const part = `/lessons/${slug} ${passages[0]}`;
   // One past the last screen means that its task was passed over.
-  const [place, setPlace] = useState(() => screenAt(passages, keptPlace(part)));
+  const [place, setPlace] = useState(() => screenAt(passages, keptPlace(slug)));
   const at = Math.min(place, screens.length - 1);
   const { number } = screens[at]!;
   const [source, setSource] = useState<Element | null>(null);
   const [open, setTask] = useState<{ readonly now: () => Task | null } | null>(null);
   const task = place === at ? open?.now() : null;
 
-  function go(to: number): void {
+  function show(to: number): void {
     // A reload would otherwise return to the anchor.
     if (window.location.hash) window.history.replaceState(null, '', window.location.pathname);
     setSource(null);
     setPlace(to);
   }
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `go` only sets state
+  /** Only a move is saved, since a tab that merely opens may be behind another device. */
+  function go(to: number): void {
+    keepPlace(slug, readingPlaceOf(passages, Math.min(to, passages.length - 1)));
+    show(to);
+  }
+
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `show` only sets state
+  useEffect(
+    () =>
+      watchPlace(slug, (kept) => {
+        if (passages.includes(kept.heading ?? '')) show(screenAt(passages, kept));
+      }),
+    [slug, passages],
+  );
+
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `go` reads nothing that changes
   useLayoutEffect(() => {
     showScreen({ number, setTask, goOn: () => go(at + 1) });
     return () => showScreen(null);
@@ -76,11 +90,10 @@ export function LessonScreens({ slug, screens: planned, showWhole }: Props): Rea
   }, [screens, showWhole]);
 
   useEffect(() => {
-    keepPlace(part, readingPlaceOf(passages, at));
-    showProgress('lesson', (0.95 * at) / Math.max(1, passages.length - 1));
+    showProgress('lesson', shareAt(passages, at), slug);
     window.scrollTo(0, 0);
     lessonText()?.focus({ preventScroll: true });
-  }, [part, passages, at]);
+  }, [slug, passages, at]);
 
   useEffect(() => {
     source?.scrollIntoView({ block: 'nearest' });

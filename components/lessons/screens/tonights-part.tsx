@@ -1,10 +1,11 @@
 'use client';
 // During an evening, a lesson shows the passages that are planned for tonight, one screen at a time. The code for that
-// is fetched only then.
+// is fetched only then. Otherwise the lesson is one page, which opens where the reader left it.
 import { type ReactNode, useCallback, useEffect, useLayoutEffect, useState } from 'react';
 import { StepButton } from '#components/plan/step-button.tsx';
 import { useHydrated } from '#components/ui/use-hydrated.ts';
 import { useEvening } from '#lib/browser/evening.ts';
+import { useMe } from '#lib/browser/me.ts';
 import { openingMark } from '#lib/browser/storage/evening-script.ts';
 import { currentStep } from '#lib/plan/shown.ts';
 
@@ -27,8 +28,26 @@ export function TonightsPart({ slug, screens }: { slug: string; screens: readonl
   const isHydrated = useHydrated();
 
   useEffect(() => {
-    if (isOpening) import('./lesson-screens.tsx').then(setCode, () => showWhole());
-  }, [isOpening, showWhole]);
+    if (!isOpening) return;
+    // The place comes first, so that the lesson does not open on one screen and jump to another.
+    const place = import('#lib/browser/drafts/place.ts').then(({ fetchPlace }) => fetchPlace(slug));
+    Promise.all([import('./lesson-screens.tsx'), place]).then(
+      ([loaded]) => setCode(loaded),
+      () => showWhole(),
+    );
+  }, [isOpening, showWhole, slug]);
+
+  const isUnreadPage = useMe(slug)?.read.includes(slug) === false && tonight.length === 0;
+  useEffect(() => {
+    // A link to a section is for looking something up, and does not move the place.
+    if (!isUnreadPage || window.location.hash) return;
+    const stop = new AbortController();
+    import('./scroll-place.ts').then(
+      ({ followScrolling }) => followScrolling(slug, screens, stop.signal),
+      () => null,
+    );
+    return () => stop.abort();
+  }, [isUnreadPage, slug, screens]);
 
   useLayoutEffect(() => {
     if (!isHydrated) return;

@@ -4,14 +4,9 @@ import { readLocal, writeLocal } from './local-store.ts';
 const key = 'fencepost-reading-place';
 
 /** A passage, and how many screens after its start. A place that an older release kept has no `offset`. */
-export type ReadingPlace = { readonly heading: string | null; readonly offset?: number };
+type ReadingPlace = { readonly heading: string | null; readonly offset?: number };
 
 export const keepPlace = (page: string, place: ReadingPlace): void => writeLocal(key, { page, ...place });
 
 /** For the server, which parses it. */
 export const storedPlace = (): unknown => readLocal(key);
-
-export function keptPlace(page: string): ReadingPlace | null {
-  const place = readLocal(key) as (ReadingPlace & { readonly page: string }) | null;
-  return place?.page === page ? place : null;
-}

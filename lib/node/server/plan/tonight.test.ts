@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { addDays, dayAt } from '#lib/day.ts';
 import { pathLessons } from '#lib/node/course/path.ts';
 import { transact } from '#lib/node/store/database.ts';
+import { saveDrafts } from '#lib/node/store/drafts.ts';
 import { listEvenings } from '#lib/node/store/evenings.ts';
 import { saveFirstPass, saveFirstReview } from '#lib/node/store/exercise-work.ts';
 import { findSettings } from '#lib/node/store/plans.ts';
@@ -53,6 +54,17 @@ test('after a chapter is read, tonight’s plan is no longer the one that was ke
   await storeLessonRead(fresh, 'seat-14a', now);
   expect(await opened(user)).toEqual(await opened(fresh));
   expect(await opened(user)).not.toEqual(before);
+});
+
+test('the time left counts the place in the lesson, and ignores a damaged one', async () => {
+  const user = await newLearner();
+  const begun = await startTonight(user, now, today);
+  async function leftWith(value: string): Promise<number> {
+    await transact(user, (tx) => saveDrafts(tx, [{ name: 'place.seat-14a', writer: 'latest', at: now, value }]));
+    return minutesLeft((await loadTonight(user, now, today)).evening);
+  }
+  expect(await leftWith('{"heading":"check-yourself"}')).toBeLessThan(minutesLeft(begun) - begun.steps[0].minutes / 2);
+  for (const odd of ['{', '7', '{"heading":"intro","offset":-9}']) expect(await leftWith(odd)).toBe(minutesLeft(begun));
 });
 
 describe('the settings', () => {

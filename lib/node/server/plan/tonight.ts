@@ -13,6 +13,7 @@ import { dayPlan, stepsLeft } from './day-plan.ts';
 import { beginEvening, type EveningNow, eveningNow, isOpen, replaceOpenSteps, type StepNow } from './evenings.ts';
 import { finishedEvenings } from './history.ts';
 import { loadPlan } from './plan.ts';
+import { withReadingProgress } from './reading-progress.ts';
 import { shownEvening } from './shown-evening.ts';
 
 const notBegun = (step: Step): StepNow => ({
@@ -78,7 +79,7 @@ export async function loadTonight(userId: string, now: number, day: LocalDay): P
   const { settings, plan } = await planTonight(userId, now, day, running);
   const evening = {
     date: day.date,
-    steps: running?.steps ?? plan.tonight.map(notBegun),
+    steps: await withReadingProgress(userId, running?.steps ?? plan.tonight.map(notBegun)),
   };
   const isOver = isAllOver(running);
   const more = isOver && running && { date: day.date, steps: [...running.steps, ...plan.tonight.map(notBegun)] };

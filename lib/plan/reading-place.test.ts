@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readingPlaceOf, screenAt } from './screen-place.ts';
+import { readingPlaceOf, screenAt } from './reading-place.ts';
 
 const passages = ['intro', 'intro', 'two', 'fold', 'two', 'three'];
 

@@ -1,0 +1,55 @@
+// Keeps the reader's place in a lesson that shows as one page, and scrolls back to it.
+import { forgetPlace, keepPlace, keptPlace, watchPlace } from '#lib/browser/drafts/place.ts';
+import { onReturn } from '#lib/browser/on-return.ts';
+import { type ReadingPlace, readingPlaceOf, screenAt } from '#lib/plan/reading-place.ts';
+import { lessonText } from './unseen-end.ts';
+
+/** A reader who stays for less time is only passing. */
+const minStayMs = 2_000;
+/** The text above this line counts as read. */
+const topPx = 80;
+
+const shownBlocks = (): readonly HTMLElement[] =>
+  [...document.querySelectorAll<HTMLElement>('.blocks[data-screens]')].filter(
+    (block) => block.offsetHeight > 0 && !block.closest('details:not([open])'),
+  );
+const screenOf = (block: HTMLElement): number => Number.parseInt(block.dataset.screens ?? '', 10);
+
+/** `passages` has the passage of each screen. */
+export function followScrolling(slug: string, passages: readonly string[], signal: AbortSignal): void {
+  if (signal.aborted) return;
+  /** Whether the reader has used the page since it opened, or since they came back to it. */
+  let hasMoved = false;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+
+  function show(place: ReadingPlace | null): void {
+    const at = screenAt(passages, place);
+    const block = at > 0 && !hasMoved && shownBlocks().find((one) => screenOf(one) >= at);
+    if (block) window.scrollBy({ top: block.getBoundingClientRect().top - topPx, behavior: 'instant' });
+  }
+
+  function keep(): void {
+    if (signal.aborted) return;
+    const block = shownBlocks().find((one) => one.getBoundingClientRect().bottom > topPx);
+    const isAtEnd = (lessonText()?.getBoundingClientRect().bottom ?? 0) <= window.innerHeight;
+    if (isAtEnd || !block) forgetPlace(slug, passages);
+    else if (screenOf(block) !== screenAt(passages, keptPlace(slug)))
+      keepPlace(slug, readingPlaceOf(passages, screenOf(block)));
+  }
+
+  function keepSoon(): void {
+    clearTimeout(timer);
+    if (hasMoved) timer = setTimeout(keep, minStayMs);
+  }
+
+  const setMoved = (to: boolean) => (): void => {
+    hasMoved = to;
+  };
+  for (const type of ['wheel', 'pointerdown', 'keydown'])
+    window.addEventListener(type, setMoved(true), { signal, passive: true });
+  window.addEventListener('scroll', keepSoon, { signal });
+  signal.addEventListener('abort', onReturn(setMoved(false)));
+  signal.addEventListener('abort', watchPlace(slug, show));
+  // After a reload or Back, the browser has restored its own position.
+  if (window.scrollY === 0) show(keptPlace(slug));
+}

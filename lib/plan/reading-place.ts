@@ -1,0 +1,23 @@
+// Names a screen in a way that survives changes to other passages. `passages` has the passage of each screen.
+
+/** A passage, and how many screens after its start. A place that an older release kept has no `offset`. */
+export type ReadingPlace = { readonly heading: string | null; readonly offset?: number };
+
+export function parsePlace(stored: unknown): ReadingPlace | null {
+  const { heading, offset } = Object(stored);
+  return typeof heading === 'string' ? { heading, offset: Number.isInteger(offset) && offset > 0 ? offset : 0 } : null;
+}
+
+/** The part of the step that is done at this screen. The last screen still has to be read. */
+export const shareAt = (passages: readonly string[], at: number): number =>
+  (0.95 * at) / Math.max(1, passages.length - 1);
+
+export function readingPlaceOf(passages: readonly string[], at: number): ReadingPlace {
+  const heading = passages[at] ?? null;
+  return { heading, offset: at - passages.indexOf(heading ?? '') };
+}
+
+export function screenAt(passages: readonly string[], place: ReadingPlace | null): number {
+  const start = passages.indexOf(place?.heading ?? '');
+  return start < 0 ? 0 : Math.min(passages.length - 1, start + (place?.offset ?? 0));
+}
