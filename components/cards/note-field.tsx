@@ -1,10 +1,11 @@
 'use client';
 // A note on a card or a lesson, written in place. It saves itself.
-import { type ReactNode, useId, useRef, useState, useSyncExternalStore } from 'react';
+import { type ReactNode, useEffect, useId, useRef, useState, useSyncExternalStore } from 'react';
 import { flushSync } from 'react-dom';
 import { Button } from '#components/ui/button.tsx';
 import { keyOf } from '#components/ui/shortcut.ts';
-import { type NoteKey, statusOf, writeNote, writtenText } from '#lib/browser/notes.ts';
+import { catchUpNote, type NoteKey, statusOf, subscribeToNotes, writeNote, writtenText } from '#lib/browser/notes.ts';
+import { onReturn } from '#lib/browser/on-return.ts';
 import { outbox } from '#lib/browser/outbox/outbox.ts';
 import { maxNote } from '#lib/cards/note.ts';
 
@@ -20,11 +21,17 @@ const onServer = (): undefined => undefined;
 
 /** `text` is the note as the server knew it. */
 export function NoteField({ text, ...key }: NoteKey & { text: string }): ReactNode {
-  const shown = useSyncExternalStore(outbox.subscribe, () => writtenText(key.about), onServer) ?? text;
-  const status = useSyncExternalStore(outbox.subscribe, () => statusOf(key.about), onServer);
+  const shown = useSyncExternalStore(subscribeToNotes, () => writtenText(key.about), onServer) ?? text;
+  const status = useSyncExternalStore(subscribeToNotes, () => statusOf(key.about), onServer);
   const [openFor, setOpenFor] = useState<string | null>(null);
   const field = useRef<HTMLTextAreaElement>(null);
   const id = useId();
+
+  useEffect(() => {
+    // What this tab remembers from an earlier page may be older than `text`.
+    if (writtenText(key.about) !== undefined) void catchUpNote(key.about);
+    return onReturn(() => catchUpNote(key.about));
+  }, [key.about]);
 
   function open(): void {
     flushSync(() => setOpenFor(key.about));

@@ -36,3 +36,18 @@ test('a window does not replace an unsent edit that it has not shown', async () 
   const stored = server.received.reduce((text, { input }) => mergedNote(text, input), '');
   expect(stored).toBe('first window\n\nsecond window');
 });
+
+test('an open note takes another device’s text, but never in place of typing or from another user', async () => {
+  const tab = await openTab();
+  function catchUp(text: string, viewerId = key.viewerId): Promise<void> {
+    vi.stubGlobal('fetch', async () => ({ ok: true, json: async () => ({ viewerId, text }) }));
+    return tab.catchUpNote(key.about);
+  }
+  await catchUp('phone');
+  await catchUp('a stranger’s', 'bob');
+  expect(tab.writtenText(key.about)).toBe('phone');
+  const slow = catchUp('phone again');
+  tab.writeNote(key, 'phone', 'phone and laptop');
+  await slow;
+  expect(tab.writtenText(key.about)).toBe('phone and laptop');
+});

@@ -3,8 +3,10 @@ import type { WorkInputs } from '#lib/sync/operation.ts';
 import { draftsKey } from './drafts/local.ts';
 import { refreshMe } from './me.ts';
 import { outbox, typingPauseMs } from './outbox/outbox.ts';
+import { browserUser } from './storage/browser-user.ts';
 import { newId } from './storage/id.ts';
 import { readLocal, writeLocal } from './storage/local-store.ts';
+import { makeSignal } from './storage/signal.ts';
 
 /** `viewerId` is `visitorId` for a visitor, who becomes a guest when the note arrives. */
 export type NoteKey = { readonly viewerId: string; readonly about: string };
@@ -13,6 +15,10 @@ type Edit = WorkInputs['note'];
 /** By what they are about. Newer than the texts that the page came with. */
 const written = new Map<string, string>();
 const receipts = new Map<string, string>();
+
+const changed = makeSignal();
+
+export const subscribeToNotes = changed.subscribe;
 
 const keyOf = (about: string): string => `${draftsKey}note.${about}`;
 
@@ -32,6 +38,7 @@ outbox.subscribe((done) => {
     // A note that is too long stays in the browser until it is shortened.
     writeLocal(keyOf(input.about), answer.kind === 'too-long' ? input : null);
   }
+  changed.emit();
 });
 
 const openEdit = (about: string): Edit | null => unsentNote(about)?.input ?? (readLocal(keyOf(about)) as Edit | null);
@@ -55,4 +62,20 @@ export function writeNote({ viewerId, about }: NoteKey, before: string, text: st
     seen = [...seen.slice(0, 2), ...seen.slice(2).slice(-1), earlier.input.text];
   written.set(about, text);
   outbox.push({ kind: 'note', input: { about, text, seen }, id: newId() }, { owner: viewerId, delayMs: typingPauseMs });
+}
+
+/** Null without a network. */
+export const fetchNote = (about: string): Promise<{ readonly viewerId: string; readonly text: string } | null> =>
+  fetch(`/api/notes?about=${encodeURIComponent(about)}`, { signal: AbortSignal.timeout(5000) })
+    .then((response) => (response.ok ? response.json() : null))
+    .catch(() => null);
+
+/** Takes the server's text, unless the learner has typed something that it may lack. The receipt brings both then. */
+export async function catchUpNote(about: string): Promise<void> {
+  if (openEdit(about) || receipts.get(about) === 'no-such-subject') return;
+  const before = writtenText(about);
+  const stored = await fetchNote(about);
+  if (stored?.viewerId !== browserUser().id || writtenText(about) !== before) return;
+  written.set(about, stored.text);
+  changed.emit();
 }
