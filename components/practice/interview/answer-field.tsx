@@ -43,18 +43,6 @@ export function AnswerField(props: Props) {
   const id = useId();
   const field = useRef<HTMLTextAreaElement>(null);
   const watch = useStopwatch();
-  const { value, change, drop, others } = useDraft(
-    draftName,
-    { text: initial },
-    {
-      parse: ({ text }) => (typeof text === 'string' && text !== '' ? { text } : null),
-      textOf: ({ text }) => text,
-      // The learner may have typed before the page was hydrated.
-      mayOpen: ({ text }) => [text, initial].includes(field.current?.value ?? initial),
-      watch,
-    },
-  );
-  const { text } = value;
   const [message, setMessage] = useState(props.refusal ?? null);
   const [isSending, setSending] = useState(false);
   const speech = useSpeech((spoken, isLate) => {
@@ -62,6 +50,20 @@ export function AnswerField(props: Props) {
     requestAnimationFrame(() => field.current?.scrollTo(0, field.current.scrollHeight));
   }, setMessage);
   const isListening = speech.state === 'listening';
+  const isBusy = isListening || isSending || message === refusals.offline;
+  const { value, change, drop, others } = useDraft(
+    draftName,
+    { text: initial },
+    {
+      parse: ({ text }) => (typeof text === 'string' && text.trim() !== '' ? { text } : null),
+      textOf: ({ text }) => text,
+      // The learner may have typed before the page was hydrated.
+      mayOpen: ({ text }) => [text, initial].includes(field.current?.value ?? initial),
+      isBusy,
+      watch,
+    },
+  );
+  const { text } = value;
   const canSpeak = speech.state === 'available';
   const startsWithSpeak = canSpeak && text === '';
 
@@ -143,7 +145,7 @@ export function AnswerField(props: Props) {
         aria-describedby={`${headingId} ${id}-message`}
         className="field in-data-current:field-sizing-content in-data-current:min-h-28 px-3.5 py-3 font-serif text-lg/normal -outline-offset-1 placeholder:text-muted sm:text-xl/normal"
       />
-      <OtherDrafts others={others} />
+      <OtherDrafts others={isBusy ? [] : others} />
       <Replies replies={props.replies ?? []} text={text} onChange={type} />
       <SpeechDownload speech={speech} />
       <Actions>
@@ -195,7 +197,7 @@ function Countdown({ seconds, taken }: { seconds: number; taken: number }) {
   const left = seconds - taken;
   return (
     <>
-      <span role="timer" aria-label={left < 0 ? 'Over time' : 'Time left'} className="tabular-nums">
+      <span role="timer" translate="no" aria-label={left < 0 ? 'Over time' : 'Time left'} className="tabular-nums">
         {left < 0 ? `+${clock(-left)}` : clock(left)}
       </span>
       <span className="mt-1.5 h-[3px] w-full bg-line">

@@ -11,7 +11,7 @@ async function openForm() {
     return [field.read().value, ...field.read().others].map(({ text }) => text);
   }
   look();
-  return { ...tab, ...field, look, type: (text) => field.change({ text }) };
+  return { ...tab, ...field, options, look, type: (text) => field.change({ text }) };
 }
 
 const sent = () => server.received.flatMap(({ input }) => input.rows.map(({ value }) => JSON.parse(value)?.text));
@@ -88,4 +88,33 @@ test('a draft that the server has lost is sent again', async () => {
   await form.fetchDrafts('answer');
   await vi.runAllTimersAsync();
   expect(sent()).toEqual(['a', 'a']);
+});
+
+test('a form that is sending neither takes nor deletes a text that arrives meanwhile', async () => {
+  const one = await openForm();
+  one.type('a');
+  one.options.isBusy = true;
+  const two = await openForm();
+  two.type('a b');
+  expect(one.look()).toEqual(['a', 'a b']);
+  one.drop();
+  expect(two.look()).toEqual(['a b']);
+});
+
+test('a fork keeps the text before it, which is shown from the line that differs', async () => {
+  const form = await openForm();
+  form.type('lock\nwork\nunlock');
+  form.fork({ text: 'lock\nwait' });
+  form.type('lock\nwait more');
+  expect((await openForm()).look()).toEqual(['lock\nwait more', 'lock\nwork\nunlock']);
+  expect(form.read().others[0].excerpt).toBe('… work\nunlock');
+});
+
+test('typing in a tab of an earlier release makes one draft', async () => {
+  const form = await openForm();
+  for (const text of ['a', 'ab']) {
+    vi.advanceTimersByTime(100);
+    localStorage.setItem('fencepost.draft.answer', JSON.stringify({ text }));
+    expect(form.look()).toEqual([text]);
+  }
 });

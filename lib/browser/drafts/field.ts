@@ -1,6 +1,6 @@
 // One form's draft. It follows another tab or device only if that has seen all that was typed here. Otherwise the other
 // text is offered beside it.
-import type { DraftRow } from '#lib/sync/draft.ts';
+import type { DraftRow, NamedDraft } from '#lib/sync/draft.ts';
 import { browserUser } from '../storage/browser-user.ts';
 import { newId } from '../storage/id.ts';
 import { makeSignal } from '../storage/signal.ts';
@@ -14,14 +14,22 @@ export type DraftOptions<Value> = {
   readonly textOf: (value: Value) => string;
   /** False if the form shows something that the stored draft must not replace unasked. */
   readonly mayOpen?: (stored: Value) => boolean;
+  /** While the form sends its text or takes dictation, it follows no other draft. */
+  readonly isBusy?: boolean;
   /** Its time is stored with the draft. */
   readonly watch?: { readonly seconds: number; readonly reset: (seconds: number) => void };
   /** For work that no button saves: a visitor's draft is sent too. */
   readonly makesGuest?: boolean;
 };
 
-/** `open` swaps it with the text in the form. */
-export type OtherDraft = { readonly text: string; readonly open: () => void; readonly discard: () => void };
+export type OtherDraft = {
+  readonly text: string;
+  /** The text from where it differs from the one in the form. Drafts that compete often begin alike. */
+  readonly excerpt: string;
+  /** Swaps it with the text in the form. */
+  readonly open: () => void;
+  readonly discard: () => void;
+};
 
 export type FieldState<Value> = { readonly value: Value; readonly others: readonly OtherDraft[] };
 
@@ -31,6 +39,8 @@ export type Field<Value> = {
   /** To call at the start, and whenever drafts have changed. */
   readonly catchUp: () => void;
   readonly change: (changed: Partial<Value> | ((before: Value) => Partial<Value>)) => void;
+  /** Shows `next`, and keeps the text that the form showed as another draft. */
+  readonly fork: (next: Value) => void;
   /** Deletes the draft that the form shows, and shows `next`. */
   readonly drop: (next?: Value) => void;
   readonly keepClock: () => void;
@@ -40,6 +50,23 @@ type Parsed<Value> = { readonly row: LocalDraft; readonly value: Value; readonly
 
 const isSameRow = (one: DraftRow, other: DraftRow | null): boolean =>
   one.writer === other?.writer && one.at === other.at;
+
+/** How many characters an excerpt has before the first difference. */
+const leadLength = 30;
+
+function excerptOf(text: string, shownText: string): string {
+  let same = 0;
+  while (same < text.length && text[same] === shownText[same]) same += 1;
+  const lineStart = text.trimEnd().lastIndexOf('\n', same - 1) + 1;
+  const start = Math.max(lineStart, text.lastIndexOf(' ', same - leadLength) + 1);
+  return start > 0 ? `… ${text.slice(start).trimStart()}` : text;
+}
+
+/** Hands a draft to another form. If two devices do that, they make the same row. */
+export function renameDraft(row: NamedDraft, name: string): void {
+  saveDraftRows(name, [row]);
+  discardDraft(row);
+}
 
 /** `options` is read at each use, so a form can keep it current. */
 export function openField<Value extends object>(
@@ -68,6 +95,7 @@ export function openField<Value extends object>(
       const copies = rivals.filter((one) => one.text === text);
       return {
         text,
+        excerpt: excerptOf(text, options.textOf(value)),
         open: () => write(copies[0]!.value, true, open(copies[0]!)),
         discard() {
           for (const { row } of copies) discardDraft(row);
@@ -104,7 +132,7 @@ export function openField<Value extends object>(
   function catchUp(): void {
     const staysOwn = isOwn && !rowsNamed(name).some((row) => isSameRow(row, shown) && row.value === null);
     const [newest] = parsedDrafts();
-    if (staysOwn || (newest && isSameRow(newest.row, shown))) show(state.value);
+    if (options.isBusy || staysOwn || (newest && isSameRow(newest.row, shown))) show(state.value);
     else if (newest && (shown || (options.mayOpen?.(newest.value) ?? true))) open(newest);
     else {
       if (shown) options.watch?.reset(0);
@@ -120,6 +148,11 @@ export function openField<Value extends object>(
     catchUp,
     change(part) {
       const next = { ...state.value, ...(typeof part === 'function' ? part(state.value) : part) };
+      write(next, options.parse(Object(next)) !== null);
+    },
+    fork(next) {
+      shown = null;
+      show(next);
       write(next, options.parse(Object(next)) !== null);
     },
     drop: (next = state.value) => write(next, false),

@@ -39,6 +39,14 @@ export function keepSeconds(owner: string, row: NamedDraft, seconds: number): vo
   if (stored?.at === row.at && stored.value !== null) writeLocal(key, { ...stored, seconds });
 }
 
+const oldWriterKey = 'fencepost-draft-writer';
+
+/** One for the browser, or a tab of an earlier release would make a new draft with each key. */
+function oldWriter(): string {
+  if (typeof readLocal(oldWriterKey) !== 'string') writeLocal(oldWriterKey, newId());
+  return String(readLocal(oldWriterKey));
+}
+
 /** Earlier releases stored one value for each name, with no owner. Removes these, and returns them as rows. */
 export function takeOldDrafts(at: number): readonly NamedDraft[] {
   return localKeys(draftsKey).flatMap((key) => {
@@ -46,7 +54,7 @@ export function takeOldDrafts(at: number): readonly NamedDraft[] {
     if (/^(@|note\.|code\.)/.test(name)) return [];
     const value = readLocal(key);
     writeLocal(key, null);
-    return value === null ? [] : { name, writer: newId(), at, value: JSON.stringify(value) };
+    return value === null ? [] : { name, writer: oldWriter(), at, value: JSON.stringify(value) };
   });
 }
 

@@ -5,7 +5,7 @@ import type { NamedDraft } from '#lib/sync/draft.ts';
 import { type DraftOptions, type Field, type FieldState, openField } from './field.ts';
 import { liveDrafts, watchDrafts } from './store.ts';
 
-export type Draft<Value> = FieldState<Value> & Pick<Field<Value>, 'change' | 'drop'>;
+export type Draft<Value> = FieldState<Value> & Pick<Field<Value>, 'change' | 'fork' | 'drop'>;
 
 /** The state of a form, which outlasts the page and reaches the learner's other devices. */
 export function useDraft<Value extends object>(
@@ -22,7 +22,8 @@ export function useDraft<Value extends object>(
   }, [name, field]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: it runs at each tick of the clock
   useEffect(field.keepClock, [options.watch?.seconds]);
-  return { ...useSyncExternalStore(field.subscribe, field.read, field.read), change: field.change, drop: field.drop };
+  const { change, fork, drop } = field;
+  return { ...useSyncExternalStore(field.subscribe, field.read, field.read), change, fork, drop };
 }
 
 /** The drafts whose names start with `prefix`, newest first. Empty until the page is hydrated. */
