@@ -2,14 +2,16 @@
 // The start of a mock: the learner asks for the facts, then gives a design. The saved attempt takes over from there.
 import { useRouter } from 'next/navigation';
 import { useEffect, useState } from 'react';
+import { OtherDrafts } from '#components/sync/other-drafts.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { Heading } from '#components/ui/screen.tsx';
-import { readDraft } from '#lib/browser/drafts/store.ts';
-import { useDraft } from '#lib/browser/drafts/use-draft.ts';
+import { renameDraft } from '#lib/browser/drafts/field.ts';
+import { fetchDrafts, liveDrafts } from '#lib/browser/drafts/store.ts';
+import { useDraft, useDrafts } from '#lib/browser/drafts/use-draft.ts';
 import { showProgress } from '#lib/browser/evening.ts';
 import { refreshMe } from '#lib/browser/me.ts';
 import { askModel } from '#lib/browser/model.ts';
-import { type MockTopic, topics } from '#lib/practice/interview/mock.ts';
+import type { MockTopic } from '#lib/practice/interview/mock.ts';
 import { refusals } from '#lib/practice/interview/wording.ts';
 import { type Exchange, type Inquiry, knownFactsOf, maxInquiries, questionOf } from '#lib/practice/mock/asking.ts';
 import { type ModelFailure, modelFailures, type OfferedModel } from '#lib/practice/model/service.ts';
@@ -18,6 +20,15 @@ import { AnswerField } from '../interview/answer-field.tsx';
 import { ConsentLine, ConsentStep, useConsent } from '../interview/consent.tsx';
 import { ReadAloud } from '../interviewer/read-aloud.tsx';
 import { FactList } from './fact-list.tsx';
+import {
+  belongsTo,
+  draftNameOf,
+  leftoversOf,
+  type MockDraft,
+  mockDraftIn,
+  mockPrefix,
+  questionsIn,
+} from './mock-drafts.ts';
 import { Questions } from './questions.tsx';
 
 const secondsToDesign = 180;
@@ -45,20 +56,6 @@ type Props = {
   readonly save: (design: Design) => Promise<{ kind: 'saved'; href: string } | { kind: keyof typeof refusals }>;
 };
 
-type MockDraft = { readonly exchanges: readonly Exchange[]; readonly isDesigning: boolean };
-
-function isExchange(value: unknown): value is Exchange {
-  const { inquiry, facts, reply = '', guesses = [] } = Object(value);
-  const isInquiry = typeof inquiry?.text === 'string' || topics.includes(inquiry?.hint);
-  const isReply = typeof reply === 'string' && Array.isArray(guesses);
-  return isInquiry && isReply && Array.isArray(facts) && facts.every((fact) => topics.includes(fact?.topic));
-}
-
-const parse = ({ exchanges, isDesigning }: Record<string, unknown>): MockDraft | null =>
-  Array.isArray(exchanges) && exchanges.every(isExchange) ? { exchanges, isDesigning: isDesigning === true } : null;
-
-const draftNameOf = (number: number, key: string): string => `mock.${number}.${key}`;
-
 function addressWith(key: string): string {
   const query = new URLSearchParams(location.search);
   query.set('case', key);
@@ -81,16 +78,30 @@ export function MockStart({
   const draftName = draftNameOf(number, caseKey);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each case has its own instance
   useEffect(() => {
-    const begun = [caseKey, ...otherKeys].find((key) => readDraft(draftNameOf(number, key)));
-    if (begun && begun !== caseKey) router.replace(addressWith(begun));
-    else if (isDrawn) history.replaceState(null, '', addressWith(caseKey));
+    let isOpen = true;
+    function openBegun(): void {
+      const rows = liveDrafts(mockPrefix);
+      const begun = [caseKey, ...otherKeys].find((key) => rows.some((row) => belongsTo(draftNameOf(number, key), row)));
+      if (!isOpen || !begun || begun === caseKey) return;
+      isOpen = false;
+      router.replace(addressWith(begun));
+    }
+    // Earlier releases gave each question a name of its own.
+    for (const row of liveDrafts(`${draftName}.question.`)) renameDraft(row, `${draftName}.question`);
+    openBegun();
+    if (isOpen && isDrawn) history.replaceState(null, '', addressWith(caseKey));
+    void fetchDrafts(mockPrefix).then(openBegun);
+    return () => {
+      isOpen = false;
+    };
   }, []);
-  const { value, change, drop } = useDraft<MockDraft>(
+  const { value, change, drop, others } = useDraft<MockDraft>(
     draftName,
     { exchanges: [], isDesigning: false },
-    { parse, textOf: () => '' },
+    { parse: mockDraftIn, textOf: questionsIn },
   );
   const { exchanges, isDesigning } = value;
+  const leftovers = leftoversOf(useDrafts(mockPrefix), number);
   const known = knownFactsOf(exchanges);
   const progress = isDesigning ? 0.25 : 0.03 * known.length;
   useEffect(() => showProgress('mock', progress), [progress]);
@@ -162,6 +173,8 @@ export function MockStart({
           />
         )}
       </div>
+      <OtherDrafts others={others} title="You have another draft, with these questions" />
+      <OtherDrafts others={leftovers} title="Not sent in an earlier mock" />
       {model && model.isAllowed !== null && (
         <>
           <p role="status" className="text-sm text-muted not-empty:mt-3">

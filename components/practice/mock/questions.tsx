@@ -51,7 +51,7 @@ export function Questions({ draftName, exchanges, onAsk, onDesign }: Props) {
       <Offers key={`offers ${count}`} exchanges={exchanges} onAsk={ask} />
       <AnswerField
         key={count}
-        draftName={`${draftName}.question.${count}`}
+        draftName={`${draftName}.question`}
         seconds={null}
         rows={3}
         label="Your question"

@@ -47,6 +47,12 @@ function draftIn({ choices, typed, id, isRecalling }: Record<string, unknown>): 
   };
 }
 
+const pickedWordsIn = ({ asked }: Filling): string =>
+  asked
+    .flatMap(({ blank, misses, isFilled }) => (isFilled ? [...misses, blank.right] : misses))
+    .map(({ says }) => says.replaceAll('`', ''))
+    .join(' · ');
+
 const columnsClass = 'grid grid-cols-1 items-start gap-x-14 gap-y-3 lg:grid-cols-[minmax(0,1fr)_26rem]';
 
 export function Editor({ template, given, serverId, post }: Props): ReactNode {
@@ -58,7 +64,7 @@ export function Editor({ template, given, serverId, post }: Props): ReactNode {
     Object.entries(given.choices).every(([name, picks]) => `${stored.choices[name]},`.startsWith(`${picks},`));
   const draft = useDraft(questionId, given, {
     parse: draftIn,
-    textOf: ({ choices }) => Object.values(choices).join(', '),
+    textOf: ({ choices }) => pickedWordsIn(fillingOf(template, choices)),
     mayOpen,
     watch,
   });
@@ -90,8 +96,8 @@ export function Editor({ template, given, serverId, post }: Props): ReactNode {
 
   /** A draft is kept only while there is something to lose. */
   function show(next: TemplateState, isDraft: boolean): void {
-    draft.drop(next);
-    if (isDraft) draft.change(next);
+    if (isDraft) draft.change({ isRecalling: false, recalled: undefined, ...next });
+    else draft.drop(next);
     setPresses(presses + 1);
   }
 
@@ -181,7 +187,7 @@ export function Editor({ template, given, serverId, post }: Props): ReactNode {
   return (
     <div {...pressOnce} className="touch-manipulation">
       <EnterClicksMainButton />
-      <OtherDrafts others={draft.others} />
+      <OtherDrafts others={id ? [] : draft.others} />
       {unused && (
         <p className="mb-3 text-sm text-muted wrap-anywhere">From your link or draft, not checked: {unused}</p>
       )}
