@@ -2,6 +2,7 @@
 // Writes or edits an own card, beside its preview.
 import { type KeyboardEvent, type ReactNode, useRef } from 'react';
 import { flushSync } from 'react-dom';
+import { OtherDrafts } from '#components/sync/other-drafts.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { keyOf } from '#components/ui/shortcut.ts';
@@ -45,7 +46,7 @@ const area = 'field block max-h-96 min-h-24 field-sizing-content';
 const label = 'mb-1 block text-sm text-muted';
 
 export function CardEditor(props: EditorProps): ReactNode {
-  const { cardId, text } = props;
+  const { cardId } = props;
   const question = useRef<HTMLTextAreaElement>(null);
   const answer = useRef<HTMLTextAreaElement>(null);
   const editor = useCardEditor(props, () => question.current?.focus());
@@ -59,7 +60,7 @@ export function CardEditor(props: EditorProps): ReactNode {
     editor.submit();
   }
   const gaps = cardGaps(fields.front);
-  const lost = cardId ? gapChanges(cardGaps(text.front), gaps).removed.length : 0;
+  const lost = cardId ? gapChanges(cardGaps(editor.stored.front), gaps).removed.length : 0;
 
   function addGap(): void {
     const field = question.current;
@@ -112,6 +113,7 @@ export function CardEditor(props: EditorProps): ReactNode {
           Tags (optional)
         </label>
         <input className="field" autoCapitalize="none" autoComplete="off" {...bound('tags')} />
+        <OtherDrafts others={editor.others} />
         <p className="mt-5 flex items-center gap-x-5">
           <Button variant="primary" aria-disabled={isBusy} onClick={submit}>
             {cardId ? 'Save' : gaps.length > 1 ? `Add ${gaps.length} cards` : 'Add card'}

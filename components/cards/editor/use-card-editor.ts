@@ -2,30 +2,20 @@
 import { useRouter } from 'next/navigation';
 import { useRef, useState, useTransition } from 'react';
 import { useRetry } from '#components/ui/use-retry.ts';
-import { type Draft, useDraft } from '#lib/browser/drafts/use-draft.ts';
 import { refreshMe } from '#lib/browser/me.ts';
 import { newId } from '#lib/browser/storage/id.ts';
 import { cardAddress } from '#lib/cards/card-address.ts';
 import { deckIsFull, type EditedText, problemWith, type TextResult, tagsIn } from '#lib/cards/own-card.ts';
+import { type CardDraft, type CardFields, type OpenedCard, useCardDraft } from './use-card-draft.ts';
 
 type Result = TextResult | { readonly kind: 'wrong-user' | 'bad-input' | 'unanswered' };
 
-export type EditorProps = {
+export type EditorProps = OpenedCard & {
   readonly viewerId: string;
-  /** The card that is edited; null for a new one. */
-  readonly cardId: string | null;
-  readonly draftName: string;
-  /** The guid is empty for a new card. */
-  readonly text: EditedText;
   readonly save: (input: EditedText & { viewerId: string }) => Promise<Result>;
 };
 
-export type CardFields = Pick<EditedText, 'front' | 'back' | 'changedAt'> & { readonly tags: string };
-
-const parse = (stored: Record<string, unknown>): CardFields | null =>
-  [stored.front, stored.back, stored.tags].every((text) => typeof text === 'string') ? (stored as CardFields) : null;
-
-type Editor = Pick<Draft<CardFields>, 'change' | 'drop'> & {
+type Editor = Pick<CardDraft, 'change' | 'drop' | 'others' | 'stored'> & {
   readonly fields: CardFields;
   readonly isSaving: boolean;
   readonly trouble: string | null;
@@ -42,17 +32,16 @@ const troubles: Readonly<Record<Exclude<Result['kind'], 'saved'>, string>> = {
 };
 
 export function useCardEditor({ viewerId, cardId, draftName, text, save }: EditorProps, onMade: () => void): Editor {
-  const draft = useDraft<CardFields>(
-    `card.${draftName}`,
-    { ...text, tags: text.tags.join(' ') },
-    { parse, textOf: ({ front, back }) => `${front}\n${back}` },
-  );
   const [trouble, setTrouble] = useState<string | null>(null);
   const [made, setMade] = useState<readonly string[]>([]);
   const [isSaving, startSaving] = useTransition();
+  const isBusy = isSaving || trouble === troubles.unanswered;
+  const draft = useCardDraft({ cardId, draftName, text }, isBusy);
   const guid = useRef(text.guid);
   const router = useRouter();
   const { front, back, tags, changedAt } = draft.value;
+  // The learner may have switched to another draft since.
+  const justMade = front + back === '' ? made : [];
 
   function finish(ids: readonly string[], beside?: string): void {
     refreshMe();
@@ -70,7 +59,11 @@ export function useCardEditor({ viewerId, cardId, draftName, text, save }: Edito
 
   function submit(): void {
     // The second half of a double click finds the fields empty.
-    if (isSaving || made.length > 0) return;
+    if (isSaving || justMade.length > 0) return;
+    if (cardId && !draft.isEdited) {
+      finish([cardId]);
+      return;
+    }
     guid.current ||= newId();
     const input = { viewerId, guid: guid.current, front, back, tags: tagsIn(tags), lesson: text.lesson, changedAt };
     const problem = problemWith(input);
@@ -90,5 +83,14 @@ export function useCardEditor({ viewerId, cardId, draftName, text, save }: Edito
     setTrouble(null);
     draft.change(changed);
   };
-  return { fields: draft.value, drop: draft.drop, change, isSaving, trouble, made, submit };
+  return {
+    ...draft,
+    fields: draft.value,
+    others: isBusy ? [] : draft.others,
+    change,
+    isSaving,
+    trouble,
+    made: justMade,
+    submit,
+  };
 }

@@ -2,7 +2,7 @@
 import { type DOMAttributes, type RefObject, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { maxPictureBytes, type PictureResult, pictureRefusals } from '#lib/cards/picture.ts';
-import type { CardFields } from './use-card-editor.ts';
+import type { CardFields } from './use-card-draft.ts';
 
 type Name = 'front' | 'back';
 
