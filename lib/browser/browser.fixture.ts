@@ -37,7 +37,7 @@ export async function openTab() {
   vi.resetModules();
   return {
     ...(await import('./outbox/outbox.ts')),
-    ...(await import('./code/drafts.ts')),
+    ...(await import('./code/released-code.ts')),
     ...(await import('./code/results.ts')),
     ...(await import('./drafts/field.ts')),
     ...(await import('./drafts/store.ts')),

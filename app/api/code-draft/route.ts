@@ -1,4 +1,4 @@
-// Reads the viewer's draft of one exercise. Never makes a guest.
+// Reads the viewer's newest code for one exercise, for tabs of earlier releases. Never makes a guest.
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { findCodeDraft } from '#lib/node/store/exercise-work.ts';
 import { visitorId } from '#lib/sync/operation.ts';

@@ -57,7 +57,10 @@ export function CodeEditor({ source, onChange, original, isPicked, faultLine }: 
 
   return (
     // Below 16 px, an iPhone zooms in on a field that gets the focus. Tight letters keep most lines whole.
-    <div className="rounded-[3px] border border-muted font-mono text-sm/6 outline-offset-2 outline-accent [font-variant-ligatures:none] focus-within:outline-2 max-sm:-mx-4.5 max-sm:rounded-none max-sm:border-x-0 max-sm:-outline-offset-2 pointer-coarse:text-base/6 pointer-coarse:tracking-[-0.08em]">
+    <div
+      translate="no"
+      className="rounded-[3px] border border-muted font-mono text-sm/6 outline-offset-2 outline-accent [font-variant-ligatures:none] focus-within:outline-2 max-sm:-mx-4.5 max-sm:rounded-none max-sm:border-x-0 max-sm:-outline-offset-2 pointer-coarse:text-base/6 pointer-coarse:tracking-[-0.08em]"
+    >
       <div ref={parent} />
       {startsPlain && !editor && (
         <textarea

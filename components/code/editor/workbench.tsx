@@ -1,6 +1,6 @@
 // The editor with its Attack button, for an exercise and for the learner's own lock.
 import type { ReactNode } from 'react';
-import { Button } from '#components/ui/button.tsx';
+import { OtherDrafts } from '#components/sync/other-drafts.tsx';
 import { numberText } from '#components/ui/figures.ts';
 import { maxSourceLength } from '#lib/code/question.ts';
 import { AttackBar } from '../attack/attack-bar.tsx';
@@ -23,7 +23,7 @@ type Props = {
 };
 
 const tooLong = `This code is not saved: it has over ${numberText(maxSourceLength)} characters.`;
-const notSaved = 'Not saved, so that your own code stays.';
+const hasOthers = 'You have another draft below the code.';
 
 const pinnedClass =
   'z-1 bg-paper max-lg:-mx-4.5 max-lg:px-4.5 max-lg:py-1.5 ' +
@@ -40,7 +40,6 @@ export function Workbench({
   children,
 }: Props): ReactNode {
   const state = attack.stateOf(source.text);
-  const isEdit = source.text === source.edit;
   function type(text: string): void {
     attack.stop();
     source.type(text);
@@ -59,21 +58,17 @@ export function Workbench({
             onChange={type}
             faultLine={state?.kind === 'rejected' ? state.line : null}
           />
+          <OtherDrafts others={source.others} isCode />
           {below}
         </div>
       </div>
       <AttackBar
         state={state}
-        notice={source.text.length > maxSourceLength ? tooLong : isEdit && !state ? notSaved : null}
+        notice={source.text.length > maxSourceLength ? tooLong : source.others.length > 0 && !state ? hasOthers : null}
         onStart={onAttack}
         onStop={attack.stop}
       >
         {children}
-        {isEdit && (
-          <Button variant="plain" onClick={source.save}>
-            Replace my code
-          </Button>
-        )}
       </AttackBar>
     </>
   );

@@ -28,7 +28,7 @@ export function MendScreen({ exercise, source, attack, isOpening, onAttack, onRu
     attack.stop();
     source.load(text);
   }
-  const choice = <RepairChoice exercise={exercise} chosen={source.text} typed={source} onChoose={load} />;
+  const choice = <RepairChoice exercise={exercise} chosen={source.text} own={source.own} onChoose={load} />;
   const demand = (shown: string): ReactNode => (
     <p className={`mt-2 max-w-[46rem] text-muted max-sm:text-sm ${shown}`}>
       <InlineCode text={task} />
@@ -57,10 +57,7 @@ export function MendScreen({ exercise, source, attack, isOpening, onAttack, onRu
         {source.text === source.own && (
           <button
             type="button"
-            onClick={() => {
-              attack.stop();
-              source.startOver();
-            }}
+            onClick={() => load(exercise.source)}
             className="-my-3 min-h-11 shrink-0 text-sm text-accent underline underline-offset-4"
           >
             Start over

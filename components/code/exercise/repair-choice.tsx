@@ -3,13 +3,12 @@ import { Fragment, type ReactNode } from 'react';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import type { Exercise } from '#lib/code/exercise.ts';
 import { shownOrder } from '#lib/quiz/quiz.ts';
-import type { EditorText } from '../editor/use-source.ts';
 
 type Props = {
   readonly exercise: Pick<Exercise, 'id' | 'repairs' | 'source'>;
   readonly chosen: string;
   /** What the learner has typed, where there is an editor. */
-  readonly typed?: Pick<EditorText, 'own' | 'edit'>;
+  readonly own?: string | null;
   readonly onChoose: (text: string) => void;
 };
 
@@ -19,8 +18,12 @@ const choiceClass =
   'max-lg:rounded-[3px] max-lg:border max-lg:py-1 max-lg:text-sm/[1.125rem] max-lg:has-checked:border-accent max-lg:has-checked:bg-accent-soft ' +
   'max-lg:has-checked:shadow-[inset_3px_0_var(--accent)] max-lg:has-focus-visible:outline-2 max-lg:forced-colors:has-checked:outline-2';
 
-export function RepairChoice({ exercise: { id, repairs, source: given }, chosen, typed, onChoose }: Props): ReactNode {
-  const { own = null, edit = null } = typed ?? {};
+export function RepairChoice({
+  exercise: { id, repairs, source: given },
+  chosen,
+  own = null,
+  onChoose,
+}: Props): ReactNode {
   const choice = (label: string, text: string): ReactNode => (
     <label className={choiceClass}>
       <input
@@ -43,11 +46,8 @@ export function RepairChoice({ exercise: { id, repairs, source: given }, chosen,
       {shown.map(({ label, source: text }) => (
         <Fragment key={label}>{choice(label, text)}</Fragment>
       ))}
-      {/* One place for all three, so that the editor does not move at the first key. */}
-      <div className="flex max-lg:gap-1">
-        {own === null ? choice('No change', given) : choice('Your own code', own)}
-        {edit !== null && choice('Your edit', edit)}
-      </div>
+      {/* One place for both, so that the editor does not move at the first key. */}
+      {own === null ? choice('No change', given) : choice('Your own code', own)}
     </fieldset>
   );
 }

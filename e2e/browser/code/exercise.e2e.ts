@@ -188,21 +188,17 @@ test('on a slow network, a line can be picked before any script, and code typed 
   await expect(heading(page)).toHaveText(/^Passed/);
 });
 
-test('a reload returns to the draft, and a repair replaces it only on request', async ({ page }) => {
+test('a reload returns to the draft, and an edited repair is kept beside it', async ({ page }) => {
   await page.goto(`/practice/code/${first.id}#mend`);
   await write(page, '// My own idea');
   await option(page, repair(false).label).check();
   await expect(editor(page)).toContainText('withLock');
   await write(page, '// Another');
-  await option(page, 'Your own code').check();
-  await expect(editor(page)).toHaveText('// My own idea');
-  await option(page, 'Your edit').check();
+  await page.reload();
   await expect(editor(page)).toHaveText('// Another');
+  await button(page, 'Switch to it').click();
+  await expect(editor(page)).toHaveText('// My own idea');
   await page.reload();
   await expect(editor(page)).toHaveText('// My own idea');
-  await option(page, repair(false).label).check();
-  await write(page, '// Better');
-  await button(page, 'Replace my code').click();
-  await page.reload();
-  await expect(editor(page)).toHaveText('// Better');
+  await expect(page.getByRole('group', { name: 'Another draft' })).toContainText('// Another');
 });

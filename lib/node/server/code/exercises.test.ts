@@ -3,12 +3,15 @@ import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { allExercises } from '#content/puzzles/exercises.ts';
 import { maxSourceLength } from '#lib/code/question.ts';
+import { listDrafts } from '#lib/node/store/drafts.ts';
 import { findCodeDraft, listExerciseResults } from '#lib/node/store/exercise-work.ts';
+import { codeDraftName } from '#lib/sync/code-draft.ts';
 import { mergeGuest } from '../account/merge-guest.ts';
 import { dataFile } from '../export/data.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { viewer, viewerOrGuest } from '../session/viewer.ts';
 import { saveOperation } from '../sync/save-operation.ts';
+import { releasedCode } from './released-code.ts';
 
 let site: Site;
 beforeAll(async () => {
@@ -98,7 +101,28 @@ test('a draft that waited does not replace a newer one, and one that did not wai
   expect(await write(null, now, true)).toBeNull();
 });
 
-test('a guest who signs in keeps the earlier review, any pass and the newer draft', async () => {
+async function codesOf(id: string, exercise: string): Promise<string[]> {
+  const name = codeDraftName(exercise);
+  const rows = [...(await releasedCode(id, name)), ...(await listDrafts(id, name))];
+  return rows.flatMap(({ value }) => JSON.parse(value)?.source ?? []).sort();
+}
+
+test('an earlier release’s code stays until it is deleted, and that release reads the newest code', async () => {
+  await send('code-draft', { exercise: 'own', source: 'released' }, { at: now - 10 });
+  const id = await userId();
+  const name = codeDraftName('own');
+  const [released] = await releasedCode(id, name);
+  const typed = { writer: 'phone', at: now, value: '{"source":"unseen"}' };
+  async function save(row: object) {
+    await send('draft', { name, rows: [row] });
+    return [(await findCodeDraft(id, 'own')).source, await codesOf(id, 'own')];
+  }
+  expect(await save(typed)).toEqual(['unseen', ['released', 'unseen']]);
+  expect(await save({ ...typed, value: null })).toEqual(['released', ['released']]);
+  expect(await save({ ...released, value: null })).toEqual([null, []]);
+});
+
+test('a guest who signs in keeps the earlier review, any pass and both drafts', async () => {
   const account = await userId();
   await site.db.user.update({ where: { id: account }, data: { email: 'code@example.org' } });
   await send('code-review', { ...rightReview(buggy), line: null }, { at: now - 50 });
@@ -113,5 +137,7 @@ test('a guest who signs in keeps the earlier review, any pass and the newer draf
   expect(await listExerciseResults(account)).toMatchObject([{ exercise: buggy.id, review: 'missed', isPassed: true }]);
   expect(await findCodeDraft(account, buggy.id)).toMatchObject({ source: 'guest' });
   expect(await findCodeDraft(account, 'own')).toMatchObject({ source: 'newer' });
+  expect(await codesOf(account, buggy.id)).toEqual(['guest', 'older']);
+  expect(await codesOf(account, 'own')).toEqual(['guest', 'newer']);
   expect(await site.db.exerciseWork.count({ where: { userId: guest } })).toBe(0);
 });

@@ -17,7 +17,7 @@ const exercise = z.string().min(1).max(80);
 const reviewAnswer = { line: z.int().min(1).max(maxSourceLength).nullable(), option: z.int().min(0).max(20) };
 
 // The database would change half a surrogate pair, and some of its readers end a text at a zero.
-const source = z
+export const storableSource = z
   .string()
   .max(maxSourceLength)
   .overwrite((given) => given.replace(/[\p{Surrogate}\0]/gu, '\uFFFD'));
@@ -47,9 +47,10 @@ export const passSaver = (at: number) =>
     ({ exercise }) => (exerciseById(exercise) ? null : unknown),
   );
 
+/** For the tabs and the waiting work of earlier releases. */
 export const draftSaver = (at: number, waited: boolean) =>
   action(
-    z.strictObject({ exercise, source: source.nullable() }),
+    z.strictObject({ exercise, source: storableSource.nullable() }),
     ({ id }, { exercise, source }) =>
       transact(id, (tx) => saveCodeDraft(tx, exercise, { source, at }, waited)).then(() => saved),
     ({ exercise }) => (exercise === ownLockId || exercises.some(({ id }) => id === exercise) ? null : unknown),

@@ -72,7 +72,7 @@ export async function mergeRows<Name extends RowTable>(
   given: readonly UserRow<Name>[],
   merge: Merge,
 ): Promise<void> {
-  const { same, merged, quota }: Rule<UserRow<Name>> = rules[table];
+  const { same, merged, drafts, quota }: Rule<UserRow<Name>> = rules[table];
   const rows = table === 'Note' ? ((await withSubjects(owner, given as never, merge)) as never) : given;
   const keyOf = (row: UserRow<Name>): string => JSON.stringify(same.map((column) => row[column]));
   const [first] = same;
@@ -95,6 +95,7 @@ export async function mergeRows<Name extends RowTable>(
       continue;
     }
     if (!own) room -= 1;
+    if (own && drafts) await mergeRows(owner, 'Draft', await drafts(owner, own, row), merge);
     const after = own ? merged(own, row, context) : row;
     if (!isDeepStrictEqual(after, own)) changed.set(key, after);
   }

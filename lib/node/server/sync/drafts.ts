@@ -5,6 +5,7 @@ import { type Transaction, transact } from '#lib/node/store/database.ts';
 import { deleteOldestTombstones, findDrafts, findDraftUsage, saveDrafts } from '#lib/node/store/drafts.ts';
 import { draftIdOf, maxDraftLength, maxDrafts, type NamedDraft, supersedes } from '#lib/sync/draft.ts';
 import { draftFields } from '#lib/sync/draft-schema.ts';
+import { mirroringCode } from '../code/released-code.ts';
 import { action } from '../session/action.ts';
 
 type DraftResult = { readonly kind: 'saved' | 'drafts-full' };
@@ -20,6 +21,7 @@ export async function storeDrafts(tx: Transaction, drafts: readonly NamedDraft[]
   const merged = new Map(stored.map((one) => [draftIdOf(one), one]));
   for (const one of drafts) if (supersedes(one, merged.get(draftIdOf(one)))) merged.set(draftIdOf(one), one);
   const changed = [...merged.values()].filter((one) => !stored.includes(one));
+  if (changed.length === 0) return { kind: 'saved' };
   const usage = await findDraftUsage(tx);
   for (const limit of ['count', 'characters'] as const) {
     const growth = sizeOf([...merged.values()])[limit] - sizeOf(stored)[limit];
@@ -37,7 +39,7 @@ export const saveDraft = action(
   z.strictObject({ name, rows: z.array(z.object(row)).min(1).max(maxDrafts.count) }),
   (viewer, input) => {
     const drafts = input.rows.map((one) => ({ ...one, name: input.name }));
-    return transact(viewer.id, (tx) => storeDrafts(tx, drafts));
+    return transact(viewer.id, (tx) => mirroringCode(tx, input.name, () => storeDrafts(tx, drafts)));
   },
   ({ rows }) => (rows.some(({ value }) => value && value.length > maxDraftLength) ? { kind: 'too-long' } : null),
 );

@@ -1,6 +1,9 @@
 // Merges two rows of work on one exercise.
 import 'server-only';
+import type { Owner } from '#lib/node/store/database.ts';
 import type { UserRow } from '#lib/node/store/whole-user/rows.ts';
+import { draftIdOf } from '#lib/sync/draft.ts';
+import { missingCode } from '../../code/released-code.ts';
 import type { Rule } from './rule.ts';
 
 const isEarlier = (one: Date | null, other: Date | null): boolean => one !== null && (other === null || one < other);
@@ -14,4 +17,23 @@ function bothWorks(own: UserRow<'ExerciseWork'>, incoming: UserRow<'ExerciseWork
   return { exerciseId: own.exerciseId, wasRight, reviewedAt, passedAt, draft, draftedAt };
 }
 
-export const exerciseWorkRule: Rule<UserRow<'ExerciseWork'>> = { same: ['exerciseId'], merged: bothWorks };
+/** The code that does not stay in the row. */
+async function otherCode(
+  owner: Owner,
+  own: UserRow<'ExerciseWork'>,
+  incoming: UserRow<'ExerciseWork'>,
+): Promise<readonly UserRow<'Draft'>[]> {
+  if (own.draft === incoming.draft) return [];
+  const { draft, draftedAt } = bothWorks(own, incoming).draft === own.draft ? incoming : own;
+  const missing = await missingCode(owner, own.exerciseId, { source: draft, at: Number(draftedAt) });
+  return missing.map(({ name, at, value }) => {
+    const writer = `merged-${at}`;
+    return { id: draftIdOf({ name, writer }), name, writer, at: new Date(at), value };
+  });
+}
+
+export const exerciseWorkRule: Rule<UserRow<'ExerciseWork'>> = {
+  same: ['exerciseId'],
+  merged: bothWorks,
+  drafts: otherCode,
+};

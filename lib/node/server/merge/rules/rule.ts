@@ -1,6 +1,8 @@
 // What each table says about merging its rows.
 import 'server-only';
 import type { Depth } from '#lib/cards/card.ts';
+import type { Owner } from '#lib/node/store/database.ts';
+import type { UserRow } from '#lib/node/store/whole-user/rows.ts';
 
 export type Context = { readonly level: Depth; readonly omit: (why: string, name?: string) => void };
 
@@ -9,6 +11,8 @@ export type Rule<Of> = {
   readonly same: readonly (keyof Of)[];
   /** Picks one whole row, or names every column. With `...own`, the incoming value of a new column would be lost. */
   readonly merged: (own: Of, incoming: Of, context: Context) => Of;
+  /** Typed text that `merged` has no place for, and that is kept as drafts. */
+  readonly drafts?: (owner: Owner, own: Of, incoming: Of) => Promise<readonly UserRow<'Draft'>[]>;
   /** For tables that the course does not bound. Pages read them whole. */
   readonly quota?: readonly [max: number, things: string];
 };
