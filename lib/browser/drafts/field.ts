@@ -33,7 +33,7 @@ export type OtherDraft = {
 
 export type FieldState<Value> = { readonly value: Value; readonly others: readonly OtherDraft[] };
 
-export type Field<Value> = {
+export type DraftField<Value> = {
   readonly read: () => FieldState<Value>;
   readonly subscribe: (listener: () => void) => () => void;
   /** To call at the start, and whenever drafts have changed. */
@@ -73,7 +73,7 @@ export function openField<Value extends object>(
   name: string,
   initial: Value,
   options: DraftOptions<Value>,
-): Field<Value> {
+): DraftField<Value> {
   const changed = makeSignal();
   let state: FieldState<Value> = { value: initial, others: [] };
   let shown: LocalDraft | null = null;

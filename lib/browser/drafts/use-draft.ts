@@ -2,10 +2,10 @@
 // Drafts for React.
 import { useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import type { NamedDraft } from '#lib/sync/draft.ts';
-import { type DraftOptions, type Field, type FieldState, openField } from './field.ts';
+import { type DraftField, type DraftOptions, type FieldState, openField } from './field.ts';
 import { liveDrafts, watchDrafts } from './store.ts';
 
-export type Draft<Value> = FieldState<Value> & Pick<Field<Value>, 'change' | 'fork' | 'drop'>;
+export type Draft<Value> = FieldState<Value> & Pick<DraftField<Value>, 'change' | 'fork' | 'drop'>;
 
 /** The state of a form, which outlasts the page and reaches the learner's other devices. */
 export function useDraft<Value extends object>(
