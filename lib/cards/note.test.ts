@@ -1,20 +1,48 @@
 // @module-tag slow
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { mergedNote } from './note.ts';
+import { joinedTexts, mergedNote } from './note.ts';
 
-test('two devices that add to one note keep its old lines once', () => {
-  expect(mergedNote('a\n\nb\nlaptop', { text: 'a\n\nb\nphone', seen: ['a\n\nb'] })).toBe('a\n\nb\nlaptop\n\nphone');
+test.each([
+  ['both add a line', 'a\n\nb\nlaptop', 'a\n\nb', 'a\n\nb\nphone', 'a\n\nb\nlaptop\n\nphone'],
+  ['one word is inside the other', 'safe', '', 'unsafe', 'safe\n\nunsafe'],
+  ['both change one line', 'TTL 30', 'TTL', 'TTL 300', 'TTL 30\n\nTTL 300'],
+  ['they change different places', 'a\nb\nlaptop', 'a\nb', 'A\nb', 'A\nb\nlaptop'],
+  ['two questions have the same answer', 'Safe?\nNo', '', 'Fair?\nNo', 'Safe?\nNo\n\nFair?\nNo'],
+  ['the other repeats a line', 'Safe?\nNo\nFair?\nNo', 'Safe?\nNo', 'Safe?\nYes', 'Safe?\nYes\n\nFair?\nNo'],
+  ['an edit waited through a join', 'Safe?\nNo\n\nFair?\nNo', 'Fair?\nNo', 'Fair?\nYes', 'Safe?\nNo\n\nFair?\nYes'],
+  ['a deletion waited through a join', 'Safe?\nNo\n\nFair?\nNo', 'Fair?\nNo', '', 'Safe?\nNo'],
+  ['an early draft arrives late', 'a\nb', '', 'a', 'a\nb'],
+  ['a deletion arrives late', 'written again', 'written', '', 'written again'],
+])('no words of two devices are lost if %s, also when the request is repeated', (_, stored, base, text, merged) => {
+  expect([stored, merged].map((one) => mergedNote(one, { text, seen: [base] }))).toEqual([merged, merged]);
+});
+
+test('two versions of a long note have their shared lines once', () => {
+  expect(joinedTexts('a\nold\nb\nc\nd', 'a\nnew\nb\nc\nd')).toBe('a\nold\n\nnew\nb\nc\nd');
+});
+
+const note = fc.array(fc.constantFrom('', 'safe', 'unsafe', 'TTL', 'TTL 30', 'No')).map((lines) => lines.join('\n'));
+const linesOf = (text: string): string[] => text.split('\n').filter(Boolean);
+const missingIn = (text: string, lines: string[]): string[] =>
+  linesOf(text).reduce((left, line) => left.slice(line === left[0] ? 1 : 0), lines);
+
+test('a join has the lines of both texts in their order, and repeating it changes nothing', () => {
+  const holds = fc.property(note, note, (one, other) => {
+    const joined = joinedTexts(one, other);
+    for (const text of [one, other]) {
+      expect([missingIn(joined, linesOf(text)), joinedTexts(joined, text)]).toEqual([[], joined]);
+    }
+  });
+  fc.assert(holds, { seed: 1, numRuns: 2000 });
 });
 
 test('a merge loses no new line of either device, and repeating it changes nothing', () => {
-  const note = fc.array(fc.constantFrom('', 'a', 'b', 'c', 'd', 'e')).map((lines) => lines.join('\n'));
-  const holds = fc.property(note, note, note, (base, stored, text) => {
-    const edit = { text, seen: [base] };
-    const merged = mergedNote(stored, edit);
-    const added = stored.split('\n').filter((line) => !base.includes(line));
-    for (const line of [...added, ...text.split('\n')]) expect(merged).toContain(line);
-    expect(mergedNote(merged, edit)).toBe(merged);
+  const holds = fc.property(fc.array(note, { maxLength: 3 }), note, note, (seen, stored, text) => {
+    const merged = mergedNote(stored, { text, seen });
+    const added = linesOf(stored).filter((line) => !seen.flatMap(linesOf).includes(line));
+    expect([missingIn(merged, added), missingIn(merged, linesOf(text))]).toEqual([[], []]);
+    expect(mergedNote(merged, { text, seen })).toBe(merged);
   });
-  fc.assert(holds, { seed: 1, numRuns: 2000 });
+  fc.assert(holds, { seed: 1, numRuns: 4000 });
 });

@@ -15,6 +15,7 @@ export function subjectOf(about: string): { readonly kind?: string; readonly id:
 /** In characters. Joined notes may be longer than what can be typed. */
 export const maxNote = 10_000;
 export const maxJoinedNote = 3 * maxNote;
+export const noteTooLong = 'Note too long to join with yours';
 
 export type NoteEdit = {
   readonly text: string;
@@ -22,18 +23,83 @@ export type NoteEdit = {
   readonly seen: readonly string[];
 };
 
-/** Keeps the stored lines that the writer has not seen, where the texts first differ. A repeat changes nothing. */
-export function mergedNote(stored: string, { text, seen }: NoteEdit): string {
-  if (text.includes(stored)) return text;
-  const theirs = stored.split('\n');
-  const mine = text.split('\n');
-  const known = new Set([text, ...seen].flatMap((one) => one.split('\n')).filter(Boolean));
-  const unseen = theirs
-    .filter((line) => !known.has(line))
-    .join('\n')
-    .trim();
-  if (unseen === '' || text === '') return unseen || text;
-  const shared = theirs.findIndex((line, at) => line !== mine[at]);
-  const rest = mine.slice(shared);
-  return [...mine.slice(0, shared), unseen, ...(rest[0] ? [''] : []), ...rest].join('\n');
+type Lines = readonly string[];
+
+const linesOf = (text: string): Lines => text.split('\n');
+const isFilled = (line: string): boolean => line.trim() !== '';
+const trimmed = (lines: Lines): Lines => lines.slice(lines.findIndex(isFilled), lines.findLastIndex(isFilled) + 1);
+
+/** Where each filled line of `part` stands in `whole`, in the same order; -1 for a line that is not there. */
+function placesOf(part: Lines, whole: Lines): readonly number[] {
+  const last = new Map(whole.map((line, at) => [line, at]));
+  // If `part` stands there in one piece, equal lines before it belong to something else.
+  const framed = `\n${whole.join('\n')}\n`;
+  let next = linesOf(framed.slice(0, Math.max(0, framed.indexOf(`\n${part.join('\n')}\n`)))).length - 1;
+  return part.filter(isFilled).map((line) => {
+    if ((last.get(line) ?? -1) < next) return -1;
+    next = whole.indexOf(line, next) + 1;
+    return next - 1;
+  });
+}
+
+const hasLines = (whole: Lines, part: Lines): boolean => !placesOf(part, whole).includes(-1);
+const sharedStart = (one: Lines, other: Lines): number => one.findIndex((line, at) => line !== other[at]);
+
+/** A shorter ending, such as “No.” after two different questions, is written out for both texts. */
+const minSharedEnd = 3;
+
+function joinedLines(one: Lines, other: Lines): Lines {
+  if (hasLines(one, other)) return one;
+  if (hasLines(other, one)) return other;
+  const end = one.length - sharedStart(one.toReversed(), other.toReversed());
+  const first = one.slice(end).filter(isFilled).length >= minSharedEnd ? one.slice(0, end) : one;
+  const rest = other.slice(sharedStart(one, other));
+  return [...first.slice(0, first.findLastIndex(isFilled) + 1), '', ...rest.slice(rest.findIndex(isFilled))];
+}
+
+/** Has the whole lines of both texts, each text in its order. Joining either of them again changes nothing. */
+export const joinedTexts = (one: string, other: string): string => joinedLines(linesOf(one), linesOf(other)).join('\n');
+
+/** Takes the lines of `base` out of `theirs`, and adds the others to `mine`, between the lines that both kept. */
+function rebased(theirs: Lines, mine: Lines, base: Lines): Lines {
+  const inTheirs = placesOf(base, theirs);
+  const inMine = placesOf(base, mine);
+  const seen = new Set(inTheirs);
+  const kept = inTheirs
+    .map((their, at) => ({ their, my: inMine[at]! }))
+    .filter(({ their, my }) => their >= 0 && my >= 0);
+  return [...kept, { their: theirs.length, my: mine.length }].flatMap(({ their, my }, at) => {
+    const before = kept[at - 1] ?? { their: -1, my: -1 };
+    const unseen = theirs.slice(before.their + 1, their).filter((_, offset) => !seen.has(before.their + 1 + offset));
+    const written = mine.slice(before.my + 1, my);
+    // What replaces a line takes its place.
+    const both = seen.has(before.their + 1) ? joinedLines(written, unseen) : joinedLines(unseen, written);
+    return [...(unseen.some(isFilled) ? both : written), ...mine.slice(my, my + 1)];
+  });
+}
+
+function edited(stored: string, { text, seen }: NoteEdit): string {
+  if (seen.includes(stored)) return text;
+  const theirs = linesOf(stored);
+  const mine = linesOf(text);
+  const bases = seen.map(linesOf);
+  const replaced = bases.filter((base) => hasLines(theirs, base) && !hasLines(mine, base));
+  const onlyDeletes = replaced.some((base) => hasLines(base, mine));
+  const hasArrived = !onlyDeletes && `\n${stored}\n`.includes(`\n${text}\n`);
+  if (hasArrived || (replaced.length === 0 && hasLines(theirs, mine))) return stored;
+  const shared = (base: Lines): number => placesOf(base, theirs).filter((at) => at >= 0).length;
+  const [base = []] = bases.toSorted((one, other) => shared(other) - shared(one));
+  const lines = rebased(theirs, mine, base);
+  return hasLines(mine, lines) ? text : trimmed(lines).join('\n');
+}
+
+/**
+ * Deletes only whole lines that the writer has seen. Where equal lines leave open which ones those are, a repeated
+ * request would delete the others too, so all of them stay.
+ */
+export function mergedNote(stored: string, edit: NoteEdit): string {
+  const once = edited(stored, edit);
+  if (edited(once, edit) === once) return once;
+  const joined = joinedTexts(stored, edit.text);
+  return joined === stored ? stored : mergedNote(joined, edit);
 }

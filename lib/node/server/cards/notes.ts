@@ -38,10 +38,10 @@ export async function shownNotes(owner: Owner): Promise<Notes> {
 
 type NoteResult = { readonly kind: 'saved'; readonly text: string } | { readonly kind: 'too-long' };
 
-/** An empty note is deleted. The text is made storable first, so that a repeated edit finds its own text. */
+/** An empty note is deleted. The texts are made storable first, so that an edit finds what was stored of them. */
 export function storeNote(userId: string, about: string, edit: NoteEdit, now: number): Promise<NoteResult> {
   return transact(userId, async (tx) => {
-    const text = mergedNote(await findNote(tx, about), { ...edit, text: storable(edit.text) });
+    const text = mergedNote(await findNote(tx, about), { text: storable(edit.text), seen: edit.seen.map(storable) });
     if (text.length > maxJoinedNote) return { kind: 'too-long' };
     await deleteNotes(tx, partsOf(about));
     if (text.trim() !== '') await saveNotes(tx, [{ about, text, changedAt: new Date(now) }]);
