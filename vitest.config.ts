@@ -19,6 +19,7 @@ export const isolated = [
   'lib/node/server/plan/calendar.test.ts',
   'lib/node/store/formats.test.ts',
   'lib/node/server/cards/import/import.test.ts',
+  'lib/node/server/merge/both-texts.test.ts',
   'lib/node/server/account/password.test.ts',
   'lib/node/server/cards/rule-change.test.ts',
   'lib/node/store/sqlite/*.test.ts',

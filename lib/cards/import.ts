@@ -100,7 +100,7 @@ export type FoundFormat = TextFormat & {
 export type ImportChoices = Partial<TextFormat> & {
   /** Of the file. */
   readonly name?: string;
-  /** For a row whose question the learner has already, with another answer. */
+  /** For a card that the learner has already, with another text. */
   readonly sameQuestion?: 'replace' | 'keep';
 };
 
@@ -113,18 +113,24 @@ export type LeftOut = { readonly why: string; count: number; readonly names: str
 /** Whole cards are `skipped`, and parts of them `omitted`. */
 export type Losses = { readonly skipped: LeftOut[]; readonly omitted: LeftOut[] };
 
-export function leaveOut(list: LeftOut[], why: string, name: string): void {
+export function leaveOut(list: LeftOut[], why: string, name: string, maxNames = 3): void {
   const entry = list.find((other) => other.why === why) ?? { why, count: 0, names: [] };
   if (entry.count === 0) list.push(entry);
   entry.count += 1;
   const short = shortened(name);
-  if (short && entry.names.length < 3 && !entry.names.includes(short)) entry.names.push(short);
+  if (short && entry.names.length < maxNames && !entry.names.includes(short)) entry.names.push(short);
 }
+
+/** The learner may want to look up each text that is replaced or left out, so a report names more of these. */
+export const maxNamedTexts = 100;
+
+export const leaveOutText = (list: LeftOut[], why: string, name: string): void =>
+  leaveOut(list, why, name, maxNamedTexts);
 
 export const overLimit = (max: number, things: string): string =>
   `Over your limit of ${max.toLocaleString('en')} ${things}`;
 
-/** Texts of the file that differ from one that the learner has, with the first few. */
+/** Texts of the file that differ from one that the learner has, with the first of them. */
 export type Differences = {
   count: number;
   readonly samples: { readonly question: string; readonly here: string; readonly inFile: string }[];
@@ -146,7 +152,7 @@ export type ImportReport = {
   readonly omitted: LeftOut[];
   readonly samples: CardSides[];
   readonly replaced: Differences;
-  /** Added beside a card that has the same question. */
+  /** One of the two texts becomes a second card. */
   readonly keptBoth: Differences;
   /** The tag that finds the cards of this file in the deck. */
   tag: string | null;

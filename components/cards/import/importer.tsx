@@ -43,9 +43,13 @@ const hasNews = (report: ImportReport): boolean =>
 const focus = (link: HTMLAnchorElement | null): void => link?.focus();
 
 /** On a phone, the lists that say more are below the screen's edge. */
-function warningOf({ replaced, omitted }: ImportReport): string {
-  if (replaced.count > 0) return ` Replaces ${counted(replaced.count, 'text')} of yours.`;
-  return omitted.length > 0 ? ' Some parts are left out.' : '';
+function warningOf({ replaced, keptBoth, omitted }: ImportReport, isDone: boolean): string {
+  const warnings = [
+    replaced.count > 0 && ` ${isDone ? 'Replaced' : 'Replaces'} ${counted(replaced.count, 'text')} of yours.`,
+    keptBoth.count > 0 && ` ${isDone ? 'Kept' : 'Keeps'} both versions of ${counted(keptBoth.count, 'card')}.`,
+    omitted.length > 0 && ` Some parts ${isDone ? 'were' : 'are'} left out.`,
+  ];
+  return warnings.filter(Boolean).join('');
 }
 
 function statusOf(state: ImportState): string {
@@ -53,15 +57,16 @@ function statusOf(state: ImportState): string {
   if (sent !== null) return write ? 'Importing…' : 'Reading…';
   if (failure || !report) return failure ?? '';
   if (!write && report.format?.separatorLooksWrong) return 'The rows do not look like cards. Check the separator.';
+  const warning = warningOf(report, write);
+  const nothing = warning ? `Nothing to import.${warning}` : 'Nothing new in this file.';
   if (report.progress) {
-    if (!hasNews(report)) return 'Nothing new in this file.';
-    return write ? 'Your progress is imported.' : `Ready to add to what you have here.${warningOf(report)}`;
+    if (!hasNews(report)) return nothing;
+    return (write ? 'Your progress is imported.' : 'Ready to add to what you have here.') + warning;
   }
   const counts = Object.entries({ card: changedIn(state), review: report.reviews, 'media file': report.media });
   const parts = counts.flatMap(([thing, count]) => (count > 0 ? counted(count, thing) : []));
-  if (changedIn(state) > 0)
-    return `${write ? 'Imported' : 'Ready:'} ${parts.join(', ')}.${write ? '' : warningOf(report)}`;
-  if (report.unchanged > 0) return 'Nothing new in this file.';
+  if (changedIn(state) > 0) return `${write ? 'Imported' : 'Ready:'} ${parts.join(', ')}.${warning}`;
+  if (report.unchanged > 0) return nothing;
   const isSheet = report.format && report.format.separator !== 'notes';
   return isSheet ? 'No cards to import. Check the separator and the columns.' : 'No cards to import.';
 }
@@ -118,7 +123,9 @@ function Summary({ state, send, report }: Props & { report: ImportReport }): Rea
 function Example(): ReactNode {
   return (
     <div className="space-y-3">
-      <pre className="border-l-2 border-line pl-3 font-mono text-sm whitespace-pre-wrap">{exampleNote}</pre>
+      <pre translate="no" className="border-l-2 border-line pl-3 font-mono text-sm whitespace-pre-wrap">
+        {exampleNote}
+      </pre>
       <p className="text-sm text-muted">If each line is a card, choose its separator.</p>
     </div>
   );

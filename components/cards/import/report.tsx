@@ -42,6 +42,25 @@ export function ProgressCounts({ report }: { report: ImportReport }): ReactNode 
   );
 }
 
+const maxUnfolded = 3;
+
+/** Folds all but the first few of `items`, which may be only the first of `count`. */
+function FirstFew({ items, count }: { items: readonly ReactNode[]; count: number }): ReactNode {
+  return (
+    <>
+      {items.slice(0, maxUnfolded)}
+      {items.length > maxUnfolded && (
+        <details>
+          <summary className="w-fit py-3 text-sm text-accent">
+            {`Show ${items.length < count ? 'the next' : 'the other'} ${items.length - maxUnfolded}`}
+          </summary>
+          {items.slice(maxUnfolded)}
+        </details>
+      )}
+    </>
+  );
+}
+
 export function LeftOutList({ title, list }: { title: string; list: readonly LeftOut[] }): ReactNode {
   if (list.length === 0) return null;
   return (
@@ -50,7 +69,15 @@ export function LeftOutList({ title, list }: { title: string; list: readonly Lef
       <ul>
         {list.map(({ why, count, names }) => (
           <li key={why} className="border-b border-line py-2 wrap-anywhere">
-            {why}: {count.toLocaleString('en')} <span className="block text-sm text-muted">{names.join(' · ')}</span>
+            {why}: {count.toLocaleString('en')}{' '}
+            <FirstFew
+              count={count}
+              items={names.map((name) => (
+                <p key={name} className="text-sm text-muted">
+                  {name}
+                </p>
+              ))}
+            />
           </li>
         ))}
       </ul>
@@ -65,17 +92,20 @@ function Comparisons({ title, list }: { title: string; list: Differences }): Rea
       <h2 className={heading}>
         {title}: {list.count.toLocaleString('en')}
       </h2>
-      {list.samples.map(({ question, here, inFile }, at) => (
-        <div key={at} className="border-b border-line py-2 wrap-anywhere">
-          {question}
-          <dl className="grid grid-cols-[auto_minmax(0,1fr)] gap-x-3 text-sm">
-            <dt className="text-muted">You have</dt>
-            <dd>{here}</dd>
-            <dt className="text-muted">In the file</dt>
-            <dd>{inFile}</dd>
-          </dl>
-        </div>
-      ))}
+      <FirstFew
+        count={list.count}
+        items={list.samples.map(({ question, here, inFile }, at) => (
+          <div key={at} className="border-b border-line py-2 wrap-anywhere">
+            {question}
+            <dl className="grid grid-cols-[auto_minmax(0,1fr)] gap-x-3 text-sm">
+              <dt className="text-muted">You have</dt>
+              <dd>{here}</dd>
+              <dt className="text-muted">In the file</dt>
+              <dd>{inFile}</dd>
+            </dl>
+          </div>
+        ))}
+      />
     </div>
   );
 }
@@ -89,7 +119,7 @@ export function DifferenceList({ report: { replaced, keptBoth }, onChoose }: Dif
   return (
     <section aria-label="Cards that you have already">
       <Comparisons title="Replaced by the file" list={replaced} />
-      <Comparisons title="Same question, both kept" list={keptBoth} />
+      <Comparisons title="Both kept, as two cards" list={keptBoth} />
       {onChoose && (replaced.hasChoice || keptBoth.hasChoice) && (
         <Button size="small" onClick={() => onChoose(isKept ? 'replace' : 'keep')}>
           {isKept ? 'Replace instead' : 'Keep both instead'}

@@ -1,6 +1,6 @@
 // What our own packages carry beyond Anki's format, so that they come back exactly: the Markdown of a note and the
-// times of a card to the millisecond. Anki keeps both without showing them. Each is ignored once the learner has
-// changed its note or card there.
+// times of a card to the millisecond. Anki keeps both without showing them. What the learner changes there counts
+// instead.
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
 
@@ -34,12 +34,21 @@ export function withSource(shown: readonly string[], source: CardSource): readon
   return [...shown, `${checksum(shown)}.${Buffer.from(JSON.stringify(source)).toString('base64')}`];
 }
 
-/** Null for a note that is not ours, or that was edited in another program. */
+const sourcePattern = /^([0-9a-f]{12})\.(.+)$/;
+
+/** The learner may have added fields after it. */
+const sourceFieldOf = (fields: readonly string[]): readonly string[] =>
+  sourcePattern.exec(fields.findLast((field) => sourcePattern.test(field)) ?? '') ?? [];
+
+/** What the note was exported with. Null for a note that is not ours. */
 export function sourceOf(fields: readonly string[]): CardSource | null {
-  const [, sum, encoded] = /^([0-9a-f]{12})\.(.+)$/.exec(fields.at(-1) ?? '') ?? [];
-  if (!encoded || sum !== checksum(fields.slice(0, -1))) return null;
-  return parsed(sourceSchema, Buffer.from(encoded, 'base64').toString());
+  const [, , encoded] = sourceFieldOf(fields);
+  return encoded ? parsed(sourceSchema, Buffer.from(encoded, 'base64').toString()) : null;
 }
+
+/** Whether the note with these `fields` was exported with exactly this Front, Back and Note. */
+export const wasExportedAs = (fields: readonly string[], shown: readonly string[]): boolean =>
+  sourceFieldOf(fields)[1] === checksum(shown);
 
 type Times = { readonly due: number; readonly lastReview: number | null };
 const timesSchema = z.object({ fpDue: z.int(), fpLast: z.int() });

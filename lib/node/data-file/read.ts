@@ -1,8 +1,10 @@
 // Reads the data file of one learner. A row that cannot be used is left out and reported. Who the learner is, the
 // tables User and OAuthAccount, is not read.
+
 import { randomUUID } from 'node:crypto';
 import { z } from 'zod';
-import { type Losses, leaveOut, maxMegabytes, maxReviews, megabyte } from '#lib/cards/import.ts';
+import { type Losses, leaveOut, leaveOutText, maxMegabytes, maxReviews, megabyte } from '#lib/cards/import.ts';
+import { nameOf } from '#lib/cards/own-card.ts';
 import type { CardEvent } from '#lib/cards/schedule/fold.ts';
 import { allow } from '#lib/node/reading/cpu-budget.ts';
 import type { ByteSource } from '#lib/node/reading/encoding.ts';
@@ -88,9 +90,10 @@ function cardsOfText(file: DataFile, ranges: readonly ByteRange[]): FileRow<'Own
     const [card] = checked(file, 'OwnCard', range);
     if (!card) continue;
     const [{ front, back, tags, lesson, changedAt } = card] = cards;
-    if (card.front !== front || cards.some(({ gap }) => gap === card.gap))
-      leaveOutRow(file, 'OwnCard', 'Twice in the file');
+    const isTwice = card.front !== front || cards.some(({ gap }) => gap === card.gap);
+    if (isTwice) leaveOutText(file.losses.skipped, 'Twice in the file', nameOf(card));
     else cards.push({ ...card, back, tags, lesson, changedAt });
+    if (card.back !== back) leaveOutText(file.losses.omitted, 'A second answer to one card', nameOf(card));
   }
   return cards;
 }

@@ -1,11 +1,12 @@
 // Writes the notes of a file in batches, each note once.
+import { createHash } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { serialize } from 'node:v8';
 import { plainQuestion } from '#lib/cards/gaps.ts';
 import { type Losses, leaveOut } from '#lib/cards/import.ts';
 import { cardGaps } from '#lib/cards/own-card.ts';
 import { maxFileCards } from '#lib/node/anki/read/collection.ts';
-import type { FileNote } from '#lib/node/anki/read/file-note.ts';
+import { type FileNote, textCounter } from '#lib/node/anki/read/file-note.ts';
 import type { DataPart } from '#lib/node/data-file/parts.ts';
 import { Refusal, tooManyCards } from '#lib/node/reading/refusal.ts';
 import { type ImportJob, pathIn } from './job.ts';
@@ -21,9 +22,13 @@ const maxCharacters = 40_000_000;
 /** Each note with the number of rows that it takes. */
 function* admitted(notes: Iterable<FileNote>, losses: Losses): Generator<readonly [FileNote, number]> {
   const guids = new Set<string>();
+  const count = textCounter();
   let cards = 0;
   let characters = 0;
-  for (const note of notes) {
+  for (const read of notes) {
+    // Two rows may get one guid although a later column differs.
+    const at = count(read.guid, createHash('sha256').update(`${read.front}\0${read.back}`).digest('base64'));
+    const note = at === 0 ? read : { ...read, guid: `${read.guid}~${at + 1}` };
     if (guids.has(note.guid)) {
       leaveOut(losses.skipped, 'Twice in the file', plainQuestion({ question: note.front, own: { gap: 0 } }));
       continue;

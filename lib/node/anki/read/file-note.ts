@@ -21,6 +21,8 @@ export type FileSchedule = {
   readonly changedAt: number;
 };
 
+export type Sides = Pick<OwnText, 'front' | 'back'>;
+
 /** One text. It makes a card for each gap, or one card without gaps. */
 export type FileNote = OwnText & {
   readonly guid: string;
@@ -30,6 +32,10 @@ export type FileNote = OwnText & {
   readonly changedAt: number;
   /** The learner's notes, by the position of the card in Anki. */
   readonly notes?: Readonly<Record<string, string>>;
+  /** Whether the Note field was changed in Anki. */
+  readonly isNoteEdited?: boolean;
+  /** For a card of our own export: the text that it had then. */
+  readonly exported?: Sides;
   /** By the position of the card in Anki: see `positionOf`. */
   readonly schedules: Readonly<Record<number, FileSchedule>>;
 };

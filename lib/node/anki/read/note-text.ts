@@ -1,8 +1,11 @@
 // The text that one template makes of an Anki note.
+
 import { gapsIn, type Side } from '#lib/cards/gaps.ts';
-import { mediaNames } from '#lib/cards/import.ts';
+import { leaveOutText, mediaNames } from '#lib/cards/import.ts';
+import { nameOf } from '#lib/cards/own-card.ts';
 import { Skip } from '#lib/node/reading/refusal.ts';
 import { type CardSource, sourceOf } from '../round-trip.ts';
+import { editsIn } from './edits.ts';
 import type { FileNote, FileReading, FindMedia } from './file-note.ts';
 import { splitFront, unfoldCard, withoutQuestion } from './folds.ts';
 import { macrosIn } from './formulas.ts';
@@ -17,7 +20,7 @@ export type AnkiNote = {
   readonly tags: string;
   readonly deck: string;
 };
-type Text = Pick<FileNote, 'front' | 'back' | 'tags' | 'lesson' | 'notes'>;
+type Text = Pick<FileNote, 'front' | 'back' | 'tags' | 'lesson' | 'notes' | 'isNoteEdited' | 'exported'>;
 
 /** Our export adds a tag for the lesson. */
 const withoutLesson = (tags: readonly string[]): readonly string[] => tags.filter((tag) => !tag.startsWith('lesson::'));
@@ -44,9 +47,7 @@ function fieldsOf({ type, values, tags, deck }: AnkiNote): NoteFields {
   ]);
 }
 
-export function textOf(note: AnkiNote, position: number, { find, fileTag }: FileReading): Text {
-  const source = position === 0 ? sourceOf(note.values) : null;
-  if (source) return fromSource(source, note, find);
+function fromTemplate(note: AnkiNote, position: number, { find, fileTag }: FileReading): Text {
   const template = note.type?.templates[position];
   if (!note.type || !template) throw new Skip('Its template is missing');
   const [question, answer] = fillTemplates(template.front, template.back, fieldsOf(note));
@@ -60,4 +61,46 @@ export function textOf(note: AnkiNote, position: number, { find, fileTag }: File
     back: withoutQuestion(back, front),
     tags: importedTags(note.tags, note.deck, fileTag),
   };
+}
+
+/** Front, Back and Note of our note types. The learner may have moved or renamed them. */
+function shownFields({ type, values }: AnkiNote): readonly string[] {
+  const names = [type?.isCloze ? 'Text' : 'Front', 'Back', 'Note'];
+  return names.map((name, at) => values[type?.fields.indexOf(name) ?? at] ?? values[at] ?? '');
+}
+
+/** A card that was added in Anki with our note type has no source, but may have a note. */
+const noSource: CardSource = { front: '', back: '', tags: [], lesson: null, notes: {} };
+
+function isOnCard(value: string, { type, values }: AnkiNote): boolean {
+  const { front = [], back = [] } = type?.templates[0] ?? {};
+  const name = type?.fields[values.indexOf(value)];
+  return [...front, ...back].some((part) => part.split(':').at(-1)?.trim() === name);
+}
+
+function withEdits(source: CardSource, note: AnkiNote, areSidesEdited: boolean, reading: FileReading): Text {
+  const edited = areSidesEdited ? fromTemplate(note, 0, reading) : null;
+  // A picture that was taken out in Anki is not in the file, and is no loss.
+  const text = fromSource(source, note, (name) => reading.find(name, edited ? 'optional' : undefined));
+  const { front, back } = edited ?? text;
+  return { ...text, front, back, exported: { front: text.front, back: text.back } };
+}
+
+export function textOf(note: AnkiNote, position: number, reading: FileReading): Text {
+  const source = sourceOf(note.values);
+  const isOurs = source || note.type?.templates[0]?.back.some((part) => part.includes('fencepost-note'));
+  if (position > 0 || !isOurs) return fromTemplate(note, position, reading);
+  const shown = shownFields(note);
+  const edits = editsIn(shown, note.values, source ?? noSource);
+  const added = note.values.filter((value) => value && !shown.includes(value) && !sourceOf([value]));
+  const isEdited = edits.areSidesEdited || added.some((value) => isOnCard(value, note));
+  const text = source ? withEdits(source, note, isEdited, reading) : fromTemplate(note, 0, reading);
+  if (!added.every((value) => isOnCard(value, note))) {
+    leaveOutText(reading.losses.omitted, 'Field that was added in Anki', nameOf(text));
+  }
+  if (edits.note === null) return text;
+  if (/<img|\[sound:/.test(shown[2]!)) leaveOutText(reading.losses.omitted, 'Picture or sound in a note', nameOf(text));
+  // One field has the notes of all gaps.
+  const [first = 0] = Object.keys(text.notes ?? {});
+  return { ...text, notes: { [first]: edits.note }, isNoteEdited: true };
 }

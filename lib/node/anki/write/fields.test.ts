@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { Card } from '#lib/cards/card.ts';
 import { gapsIn, withGap } from '#lib/cards/gaps.ts';
 import { allCards, cardById } from '#lib/node/course/cards.ts';
-import { sourceOf } from '../round-trip.ts';
+import { sourceOf, wasExportedAs } from '../round-trip.ts';
 import { fieldsOf, isCloze } from './fields.ts';
 
 const own = (question: string, answer = ''): Card => ({
@@ -64,11 +64,13 @@ test('a learner’s text never becomes a tag, a command, a gap or a field, and c
       expect(fields.join()).not.toMatch(/<script|<img|\[(sound:|type:|latex\]|\$\])/);
       expect(gapsIn(fields.slice(1).join())).toEqual([]);
       expect(textOf(fields[2]!)).toBe(note.replaceAll('\x1f', ' ').replaceAll('\n', '').normalize());
+      expect(wasExportedAs(fields, fields.slice(0, 3))).toBe(true);
       expect(sourceOf(fields)).toMatchObject({ front, back, notes: { 0: note } });
     }),
   );
 });
 
-test('the Markdown is ignored once the note was edited in Anki', () => {
-  expect(sourceOf(fieldsOf(own('Question', 'Answer'), {}).with(1, 'A better answer'))).toBeNull();
+test('the checksum shows that a note was edited in Anki', () => {
+  const fields = fieldsOf(own('Question', 'Answer'), {}).with(1, 'A better answer');
+  expect(wasExportedAs(fields, fields.slice(0, 3))).toBe(false);
 });

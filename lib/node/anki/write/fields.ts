@@ -3,14 +3,17 @@
 import type { Card } from '#lib/cards/card.ts';
 import { joiner, makeGap } from '#lib/cards/gaps.ts';
 import { htmlOf } from '#lib/cards/markdown.ts';
-import { withSource } from '../round-trip.ts';
+import { type CardSource, withSource } from '../round-trip.ts';
+
+type CardText = Pick<Card, 'question' | 'answer' | 'own' | 'diagram'>;
 
 const entity = (character: string): string => `&#${character.codePointAt(0)};`;
 const plainHtml = (text: string): string => text.replace(/[&<>"]/g, entity).replaceAll('\n', '<br>');
 const courseHtml = (text: string): string => plainHtml(text).replace(/`([^`]*)`/g, '<code>$1</code>');
 
 const blank = '____';
-export const isCloze = ({ own, question }: Card): boolean => (own ? own.gap > 0 : question.split(blank).length === 2);
+export const isCloze = ({ own, question }: CardText): boolean =>
+  own ? own.gap > 0 : question.split(blank).length === 2;
 
 /** A fence or a list marker works only at the start of its line, so the markers of a gap move inside it. */
 function withGapsInsideBlocks(markdown: string): string {
@@ -20,7 +23,7 @@ function withGapsInsideBlocks(markdown: string): string {
     .replace(/(\n`{3,})((?:::[^\n}]*)?\}\})/g, '$2$1');
 }
 
-function sidesOf(card: Card): readonly [front: string, back: string] {
+function sidesOf(card: CardText): readonly [front: string, back: string] {
   if (card.own) return [htmlOf(withGapsInsideBlocks(card.question)), htmlOf(card.answer)];
   const question = courseHtml(card.question);
   const answer = courseHtml(card.answer);
@@ -45,11 +48,22 @@ function forAnki(html: string): string {
     .replaceAll(' src="/api/media/', ' src="');
 }
 
-/** Front, Back, Note and Source. `notes` has the learner's notes by the `ord` of their card. */
-export function fieldsOf(card: Card, notes: Readonly<Record<string, string>>): readonly string[] {
+/** Plain text, as it stands in a field. */
+export const plainField = (text: string): string => forAnki(plainHtml(text));
+
+/** `notes` has the learner's notes by the `ord` of their card. */
+export const noteField = (notes: CardSource['notes']): string =>
+  withoutGaps(plainField(Object.values(notes).join('\n\n')));
+
+/** Front and Back. */
+export function sideFields(card: CardText): readonly string[] {
   const [front, back] = sidesOf(card);
-  const note = plainHtml(Object.values(notes).join('\n\n'));
-  const shown = [isCloze(card) ? front : withoutGaps(front), withoutGaps(back), withoutGaps(note)].map(forAnki);
+  return [isCloze(card) ? front : withoutGaps(front), withoutGaps(back)].map(forAnki);
+}
+
+/** Front, Back, Note and Source. */
+export function fieldsOf(card: Card, notes: CardSource['notes']): readonly string[] {
+  const shown = [...sideFields(card), noteField(notes)];
   const { question, answer, tags, lesson } = card;
   return withSource(shown, { front: question, back: answer, tags, lesson: lesson || null, notes });
 }

@@ -7,10 +7,10 @@ import { findFit } from '#lib/node/store/fits.ts';
 import { deleteUser, findProfile, lockOtherUser, moveConsent } from '#lib/node/store/users.ts';
 import { beginDeparture, isMovingTo, isStaying, listDepartures } from '#lib/node/store/whole-user/departures.ts';
 import { countRows, deleteRows, findSomeRows } from '#lib/node/store/whole-user/rows.ts';
-import { newMerge } from '../merge/merge.ts';
 import { mergeFit } from '../merge/merge-cards.ts';
 import { moveSlice } from '../merge/move-slice.ts';
 import { inShortTransactions } from '../merge/slices.ts';
+import { mergeUnreported } from '../merge/unreported.ts';
 
 /** Goes on with a guest whose move has begun, and deletes them at the end. Stops if the account is deleted. */
 export function finishMove(guestId: string, accountId: string): Promise<void> {
@@ -45,7 +45,7 @@ export async function mergeGuest(guestId: string | null, accountId: string, { ke
       }
       await moveConsent(guest, account);
       const fit = await findFit(guest);
-      if (fit) await mergeFit(account, fit, newMerge(false));
+      if (fit) await mergeUnreported(account, (merge) => mergeFit(account, fit, merge));
     });
   }
   for (const { userId, movesTo } of await listDepartures())

@@ -38,7 +38,7 @@ export async function textOfCard(userId: string, id: string): Promise<StoredText
 }
 
 /** Moves the log and the note of a card to its new id. */
-async function rename(tx: Transaction, from: string, cardId: string): Promise<void> {
+export async function renameCard(tx: Transaction, from: string, cardId: string): Promise<void> {
   const added = await findLog(tx, from);
   await renameNote(tx, aboutCard(from), aboutCard(cardId));
   await deleteCards(tx, [from]);
@@ -56,7 +56,7 @@ async function write(tx: Transaction, text: EditedText, eventId: string, now: nu
   const growth = added.length - removed.length;
   if (growth > 0 && (await countOwnCards(tx)) + growth > maxOwnCards) return { kind: 'full' };
   const idOf = (gap: number): string => ownCardId(guid, gap);
-  if (renamed) await rename(tx, idOf(renamed.from), idOf(renamed.to));
+  if (renamed) await renameCard(tx, idOf(renamed.from), idOf(renamed.to));
   await deleteCards(tx, removed.map(idOf));
   const changedAt = new Date(now);
   const rows = gaps.map((gap) => {

@@ -110,7 +110,7 @@ test('after work in both places and a trip there and back, both have all of it o
   await storeSettings(hosted, { ...choices, minutes: 40 }, now + day);
   await storeText(
     laptop,
-    { guid: 'gaps', front: 'A {{c1::lease}}', back: '', tags: [], lesson: null, changedAt: null },
+    { guid: 'gaps', front: 'A {{c3::lease}}', back: '', tags: [], lesson: null, changedAt: null },
     now + day,
   );
   const there = await importHere(hosted, await fileOf(laptop));
@@ -135,10 +135,10 @@ test('a newer text does not take a gap with it that was studied here since', asy
 
 test.each([
   ['different notes are joined', 'mine', 'theirs', -1, 'mine\n\ntheirs'],
-  ['a note that went on there replaces its beginning', 'one', 'one, two\nthree', 1, 'one, two\nthree'],
-  ['a note that was shortened here stays', 'TTL 30', 'TTL 300', -1, 'TTL 30'],
-  ['a note that went on here stays', 'one, two', 'one', -1, 'one, two'],
-  ['a line that was deleted here stays deleted', 'one', 'one\ntwo', -1, 'one'],
+  ['a note that gained lines there has its beginning once', 'one', 'one\ntwo', 1, 'one\ntwo'],
+  ['a newer note here does not delete one that contains it', 'TTL 30', 'TTL 300', -1, 'TTL 30\n\nTTL 300'],
+  ['a newer note there does not delete one that it contains', 'safe', 'unsafe', 1, 'safe\n\nunsafe'],
+  ['a line that only the older note has is kept', 'one', 'one\ntwo', -1, 'one\ntwo'],
   ['lines that both added are kept, and the shared ones once', 'one\nmine', 'one\ntheirs', 1, 'one\nmine\n\ntheirs'],
   ['notes that are too long together are not joined', 'a'.repeat(20_000), 'b'.repeat(20_000), 1, 'a'.repeat(20_000)],
 ])('%s', async (_, own, incoming, lead, result) => {

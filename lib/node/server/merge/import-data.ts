@@ -2,12 +2,12 @@
 import 'server-only';
 import { readFile } from 'node:fs/promises';
 import { deserialize } from 'node:v8';
-import type { ImportReport } from '#lib/cards/import.ts';
+import { type ImportReport, leaveOutText } from '#lib/cards/import.ts';
 import type { DataPart } from '#lib/node/data-file/parts.ts';
 import { giveWay } from '#lib/node/give-way.ts';
 import { type ImportJob, pathIn } from '#lib/node/import-reader/job.ts';
 import type { ImportTarget } from '../cards/import/import.ts';
-import { type CardChange, newMerge } from './merge.ts';
+import { type CardChange, type LeaveOut, newMerge } from './merge.ts';
 import { mergePart } from './merge-part.ts';
 
 export async function importData(
@@ -16,7 +16,8 @@ export async function importData(
   { userId, write, signal, store }: ImportTarget,
   report: ImportReport,
 ): Promise<ImportReport> {
-  const merge = { ...newMerge(true), skipped: report.skipped, omitted: report.omitted };
+  const omit: LeaveOut = (why, name) => leaveOutText(report.omitted, why, name);
+  const merge = { ...newMerge(true, omit), report, sameQuestion: job.chosen.sameQuestion };
   for (let batch = 0; batch < batches; batch += 1) {
     signal?.throwIfAborted();
     const part = deserialize(await readFile(pathIn(job, `batch-${batch}`))) as DataPart;

@@ -3,6 +3,7 @@ import 'server-only';
 import { isDeepStrictEqual } from 'node:util';
 import { isOwnId } from '#lib/cards/card.ts';
 import { leaveOut, overLimit } from '#lib/cards/import.ts';
+import { aboutCard } from '#lib/cards/note.ts';
 import { cardGaps, maxOwnCards, nameOf } from '#lib/cards/own-card.ts';
 import { type CardEvent, queuePlaceOf } from '#lib/cards/schedule/fold.ts';
 import { type Fit, minReviews } from '#lib/cards/stats/fit.ts';
@@ -11,13 +12,16 @@ import { type CardLog, maxCardEvents } from '#lib/node/data-file/parts.ts';
 import { listCardRanges, type StoredState, saveStates } from '#lib/node/store/card-states.ts';
 import type { Owner } from '#lib/node/store/database.ts';
 import { findWeights, saveFit } from '#lib/node/store/fits.ts';
+import { findNotes } from '#lib/node/store/notes.ts';
 import { countOwnCards, filterOwnIds, findTexts, type OwnCardRow, saveOwnRows } from '#lib/node/store/own-cards.ts';
 import { addEvents, findLogs, findLogsIn, type NewEvents } from '#lib/node/store/review-log.ts';
 import { findRules } from '#lib/node/store/rule-changes.ts';
 import { countRows } from '#lib/node/store/whole-user/rows.ts';
 import { deleteCards } from '../cards/card-deletion.ts';
 import { foldState, storeEvents } from '../cards/card-log.ts';
-import { countChanges, isWriting, type Merge } from './merge.ts';
+import { secondGuidOf } from '../cards/cards.ts';
+import { settleTexts } from '../cards/import/two-texts.ts';
+import { countChanges, type FileMerge, isWriting, type Merge } from './merge.ts';
 
 /** A learner with enough reviews for a fit keeps their parameters, because the others were not tested on them. */
 export async function mergeFit(owner: Owner, fit: Fit, merge: Merge): Promise<void> {
@@ -25,7 +29,7 @@ export async function mergeFit(owner: Owner, fit: Fit, merge: Merge): Promise<vo
   const own = await findWeights(owner);
   if (isDeepStrictEqual(own, fit.weights)) return;
   if (own || (await countRows(owner, 'ReviewLog')) >= minReviews) {
-    leaveOut(merge.omitted, 'Personal parameters, since you have reviews here', '');
+    merge.omit('Personal parameters, since you have reviews here', '', []);
     return;
   }
   countChanges(merge, 'Fit', 1);
@@ -58,25 +62,8 @@ type Words = Omit<OwnCardRow, 'id' | 'guid' | 'gap' | 'createdAt' | 'changedAt'>
 
 const wordsOf = ({ front, back, tags, lesson }: OwnCardRow): Words => ({ front, back, tags, lesson });
 
-/** The newer one, unless it would delete a gap that was studied here after the edit. */
-async function textThatStays(owner: Owner, here: Text, incoming: OwnCardRow, merge: Merge): Promise<OwnCardRow> {
-  const [own] = here;
-  if (isDeepStrictEqual(wordsOf(own), wordsOf(incoming))) return own;
-  if (incoming.changedAt <= own.changedAt) {
-    leaveOut(merge.omitted, 'Text that is newer here', nameOf(incoming));
-    return own;
-  }
-  const gaps = cardGaps(incoming.front);
-  const dropped = here.flatMap(({ id, gap }) => (gaps.includes(gap) ? [] : id));
-  const events = [...(await findLogs(owner, dropped)).values()].flat();
-  if (!events.some(({ kind, at }) => kind === 'grade' && at > +incoming.changedAt)) return incoming;
-  leaveOut(merge.omitted, 'Text without a gap that you study here', nameOf(incoming));
-  return own;
-}
-
-/** The cards of either side that the remaining text still has. Rows that do not change stay the same objects. */
-async function mergedText(owner: Owner, here: Text, incoming: Text, merge: Merge): Promise<readonly OwnCardRow[]> {
-  const text = await textThatStays(owner, here, incoming[0], merge);
+/** The cards of either side that `text` still has. Rows that do not change stay the same objects. */
+function withText(text: OwnCardRow, here: Text, incoming: Text): readonly OwnCardRow[] {
   const gaps = cardGaps(text.front);
   const added = incoming.filter(({ id }) => !here.some((row) => row.id === id));
   return [...here, ...added]
@@ -86,21 +73,36 @@ async function mergedText(owner: Owner, here: Text, incoming: Text, merge: Merge
     );
 }
 
-/** `rows` has all cards of each text. */
-export async function mergeTexts(owner: Owner, rows: readonly OwnCardRow[], merge: Merge): Promise<void> {
+/** Merges the own cards of a file. `rows` has all cards of each text. */
+export async function mergeTexts(owner: Owner, rows: readonly OwnCardRow[], merge: FileMerge): Promise<void> {
   const texts = byText(rows);
-  const stored = byText(await findTexts(owner, [...texts.keys()]));
+  const found = await findTexts(owner, [...texts.keys()]);
+  const stored = byText(found);
+  const differing = found.filter((row) => !isDeepStrictEqual(wordsOf(row), wordsOf(texts.get(row.guid)![0])));
+  const ids = differing.map(({ id }) => id);
+  const facts = {
+    ...merge,
+    logs: await findLogs(owner, ids),
+    notes: await findNotes(owner, ids.map(aboutCard)),
+    taken: new Set([...rows, ...(await findTexts(owner, differing.map(secondGuidOf)))].map(({ guid }) => guid)),
+  };
+  function mergedText(here: Text, incoming: Text, room: number): readonly OwnCardRow[] {
+    if (!differing.includes(here[0])) return withText(here[0], here, incoming);
+    const isFileNewer = incoming[0].changedAt > here[0].changedAt;
+    const { takesFile, second } = settleTexts(here, incoming, { ...facts, isFileNewer, room });
+    return [...withText(takesFile ? incoming[0] : here[0], here, incoming), ...second];
+  }
   const unstored = isWriting(owner) ? 0 : (merge.changes.OwnCard ?? 0);
-  let room = merge.hasQuotas ? maxOwnCards - unstored - (await countOwnCards(owner)) : Number.POSITIVE_INFINITY;
+  let room = maxOwnCards - unstored - (await countOwnCards(owner));
   const saved: OwnCardRow[] = [];
   const removed: string[] = [];
   for (const [guid, incoming] of texts) {
     const here = stored.get(guid);
     const before = here ?? [];
-    const after = here ? await mergedText(owner, here, incoming, merge) : incoming;
+    const after = here ? mergedText(here, incoming, room) : incoming;
     const growth = after.length - before.length;
     if (growth > Math.max(0, room)) {
-      for (const row of after) leaveOut(merge.skipped, overLimit(maxOwnCards, 'cards'), nameOf(row));
+      for (const row of after) leaveOut(merge.report.skipped, overLimit(maxOwnCards, 'cards'), nameOf(row));
       continue;
     }
     room -= growth;
@@ -149,10 +151,10 @@ export async function mergeLogs(owner: Owner, incoming: readonly CardLog[], merg
     const log = logs.get(cardId) ?? [];
     const added = newEvents(events, log);
     const all = [...log, ...added];
-    if (isOwnId(cardId) && !own.has(cardId)) leaveOut(merge.omitted, 'History of a card that is not here', '');
+    if (isOwnId(cardId) && !own.has(cardId)) merge.omit('History of a card that is not here', '', []);
     else if (added.length === 0) merge.cards.set(cardId, merge.cards.get(cardId) ?? 'unchanged');
     else if (merge.hasQuotas && all.length > maxCardEvents) {
-      leaveOut(merge.omitted, overLimit(maxCardEvents, 'reviews of one card'), '');
+      merge.omit(overLimit(maxCardEvents, 'reviews of one card'), '', []);
     } else {
       const isNew = isOwnId(cardId) ? merge.cards.get(cardId) === 'added' : log.length === 0;
       merge.cards.set(cardId, isNew ? 'added' : 'updated');

@@ -17,7 +17,7 @@ import { ownLockId } from '#lib/practice/code/result.ts';
 import { isDontKnow } from '#lib/quiz/placement.ts';
 import { fitsQuestion, type QuizResponse } from '#lib/quiz/quiz.ts';
 import { ownCardId } from '../cards/cards.ts';
-import type { Merge } from './merge.ts';
+import type { FileMerge } from './merge.ts';
 import { mergeFit, mergeLogs, mergeTexts } from './merge-cards.ts';
 import { mergeRows } from './merge-rows.ts';
 import { draftsThatFit } from './rules/draft.ts';
@@ -49,10 +49,10 @@ const lookups: { readonly [Name in RowTable]?: Lookup<UserRow<Name>> } = {
   Attempt: ({ questionId }) => [questionId, questionById(questionId)],
 };
 
-function inCourse<Of>(rows: readonly Of[], lookup: Lookup<Of> | undefined, { omitted }: Merge): readonly Of[] {
+function inCourse<Of>(rows: readonly Of[], lookup: Lookup<Of> | undefined, { report }: FileMerge): readonly Of[] {
   return rows.filter((row) => {
     const [name, found] = lookup?.(row) ?? ['', true];
-    if (!found) leaveOut(omitted, 'No longer in the course', name);
+    if (!found) leaveOut(report.omitted, 'No longer in the course', name);
     return found;
   });
 }
@@ -61,12 +61,12 @@ function mergeTable<Name extends RowTable>(
   owner: Owner,
   table: Name,
   rows: readonly UserRow<Name>[],
-  merge: Merge,
+  merge: FileMerge,
 ): Promise<void> {
   return mergeRows(owner, table, inCourse<UserRow<Name>>(rows, lookups[table], merge), merge);
 }
 
-export async function mergePart(owner: Owner, part: DataPart, merge: Merge): Promise<void> {
+export async function mergePart(owner: Owner, part: DataPart, merge: FileMerge): Promise<void> {
   switch (part.table) {
     case 'Fit':
       return part.rows[0] && mergeFit(owner, part.rows[0], merge);

@@ -3,7 +3,7 @@ import 'server-only';
 import { isDeepStrictEqual } from 'node:util';
 import { type Depth, depths, isOwnId } from '#lib/cards/card.ts';
 import { isBeyond } from '#lib/cards/depth.ts';
-import { leaveOut, overLimit } from '#lib/cards/import.ts';
+import { overLimit, shortened } from '#lib/cards/import.ts';
 import type { RowTable } from '#lib/node/data-file/parts.ts';
 import type { Owner } from '#lib/node/store/database.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
@@ -21,7 +21,7 @@ import type { Context, Rule } from './rules/rule.ts';
 const keepOwn = <Of>(own: Of): Of => own;
 
 function newerPlan(own: UserRow<'Plan'>, incoming: UserRow<'Plan'>, { omit }: Context): UserRow<'Plan'> {
-  if (incoming.changedAt < own.changedAt) omit('Plan that is newer here');
+  if (incoming.changedAt < own.changedAt) omit('Plan that is newer here', '', []);
   return incoming.changedAt > own.changedAt ? incoming : own;
 }
 
@@ -61,7 +61,7 @@ async function withSubjects(owner: Owner, notes: readonly UserRow<'Note'>[], mer
   const known = await ownCardsAmong(owner, notes.map(cardOf), merge);
   return notes.filter((note) => {
     const hasSubject = !isOwnId(cardOf(note)) || known.has(cardOf(note));
-    if (!hasSubject) leaveOut(merge.omitted, 'Note on a card that is not here', note.text);
+    if (!hasSubject) merge.omit('Note on a card that is not here', shortened(note.text), [note.text]);
     return hasSubject;
   });
 }
@@ -80,7 +80,7 @@ export async function mergeRows<Name extends RowTable>(
   const here = new Map(stored.map((row) => [keyOf(row), row]));
   const context: Context = {
     level: await findDepth(owner),
-    omit: (why, name = '') => leaveOut(merge.omitted, why, name),
+    omit: merge.omit,
   };
   // A preview has not stored what it counted so far.
   const unstored = isWriting(owner) ? 0 : (merge.changes[table] ?? 0);
@@ -91,7 +91,7 @@ export async function mergeRows<Name extends RowTable>(
     const key = keyOf(row);
     const own = changed.get(key) ?? here.get(key);
     if (!own && quota && room <= 0) {
-      context.omit(overLimit(...quota));
+      merge.omit(overLimit(...quota), '', []);
       continue;
     }
     if (!own) room -= 1;

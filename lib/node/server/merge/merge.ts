@@ -1,12 +1,18 @@
 // What the rules for merging share. Rows come from a guest who signs in or from a data file, a slice at a time. Merging
 // the same rows again changes nothing, so a merge that was stopped can simply be repeated.
 import 'server-only';
-import type { LeftOut } from '#lib/cards/import.ts';
+import type { ImportChoices, ImportReport } from '#lib/cards/import.ts';
 import type { Weights } from '#lib/cards/schedule/schedule.ts';
 import type { Owner, Transaction } from '#lib/node/store/database.ts';
 import type { TitledTable } from '#lib/table-titles.ts';
 
 export type CardChange = 'added' | 'updated' | 'unchanged';
+
+/**
+ * Takes what a merge cannot keep, with the `words` that the learner typed in it. An import names it in its report. A
+ * guest gets no report, so their words become cards.
+ */
+export type LeaveOut = (why: string, name: string, words: readonly string[]) => void;
 
 export type Merge = {
   /** Whether quotas apply. They do not for a guest, who would lose work that the site has accepted. */
@@ -18,12 +24,13 @@ export type Merge = {
   /** The length of the drafts that were let in. */
   draftCharacters?: number;
   readonly cards: Map<string, CardChange>;
-  readonly skipped: LeftOut[];
-  readonly omitted: LeftOut[];
+  readonly omit: LeaveOut;
 };
 
-export function newMerge(hasQuotas: boolean): Merge {
-  return { hasQuotas, weights: null, changes: {}, cards: new Map(), skipped: [], omitted: [] };
+export type FileMerge = Merge & Pick<ImportChoices, 'sameQuestion'> & { readonly report: ImportReport };
+
+export function newMerge(hasQuotas: boolean, omit: LeaveOut): Merge {
+  return { hasQuotas, weights: null, changes: {}, cards: new Map(), omit };
 }
 
 /** With a user's id in place of a transaction, a merge is a preview: it counts, and writes nothing. */

@@ -7,16 +7,16 @@ import { deleteStates, findStates } from '#lib/node/store/card-states.ts';
 import type { Transaction } from '#lib/node/store/database.ts';
 import { findWeights } from '#lib/node/store/fits.ts';
 import { deleteMedia, findMediaSizes } from '#lib/node/store/media.ts';
-import { filterOwnIds, findTexts } from '#lib/node/store/own-cards.ts';
+import { filterOwnIds } from '#lib/node/store/own-cards.ts';
 import { deleteLogs, findLogs } from '#lib/node/store/review-log.ts';
 import { countRows, deleteRows, findSomeRows, moveRows } from '#lib/node/store/whole-user/rows.ts';
-import { newMerge } from './merge.ts';
-import { mergeLogs, mergeTexts } from './merge-cards.ts';
+import { mergeLogs } from './merge-cards.ts';
 import { mergeRows } from './merge-rows.ts';
+import { moveTexts } from './move-texts.ts';
 import { firstUpTo, mediaSlice } from './slices.ts';
+import { mergeUnreported } from './unreported.ts';
 
 const rowsPerSlice = 50;
-const charactersPerSlice = 500_000;
 const eventsPerSlice = { moved: 750, folded: 250 };
 
 /** False if nothing was left to move. */
@@ -31,18 +31,6 @@ const moveMedia: Move = async (guest, account) => {
     names.filter((name) => known.has(name)),
   );
   await moveRows(guest, account, 'Media', ['name', names]);
-  return true;
-};
-
-const moveTexts: Move = async (guest, account) => {
-  const some = await findSomeRows(guest, 'OwnCard', rowsPerSlice);
-  if (some.length === 0) return false;
-  const guids = firstUpTo(some, charactersPerSlice, ({ front, back }) => front.length + back.length).map(
-    ({ guid }) => guid,
-  );
-  const rows = await findTexts(guest, [...new Set(guids)]);
-  await deleteRows(guest, 'OwnCard', rows);
-  await mergeTexts(account, rows, newMerge(false));
   return true;
 };
 
@@ -68,7 +56,7 @@ const moveLogs: Move = async (guest, account) => {
   const logs = [...(await findLogs(guest, folded))].map(([cardId, events]) => ({ cardId, events, memory: null }));
   await deleteLogs(guest, folded);
   await deleteStates(guest, folded);
-  await mergeLogs(account, logs, newMerge(false));
+  await mergeUnreported(account, (merge) => mergeLogs(account, logs, merge));
   return true;
 };
 
@@ -80,7 +68,7 @@ const moveTable =
     await deleteRows(guest, table, rows);
     // A guest's plan is often newer, but only because a new device asks for one before the learner signs in.
     if (table !== 'Plan' || (await countRows(account, table)) === 0) {
-      await mergeRows(account, table, rows, newMerge(false));
+      await mergeUnreported(account, (merge) => mergeRows(account, table, rows, merge));
     }
     return true;
   };

@@ -11,6 +11,7 @@ import { root } from '#lib/testing/sources.fixture.ts';
 const schemas = 'lib/node/data-file/schemas.ts';
 const exported = 'lib/node/store/whole-user/export.ts';
 const mergeRows = 'lib/node/server/merge/merge-rows.ts';
+const rules = 'lib/node/server/merge/rules/';
 const mergeCards = 'lib/node/server/merge/merge-cards.ts';
 
 /** What the type checker says, an error in each string. */
@@ -52,6 +53,12 @@ test('a new column or table fails the type checker until the import reads and me
   expect(missingIn(schemas).sort()).toEqual([...tables, 'NewTable'].sort());
   expect(missingIn(exported)).toEqual(['NewTable']);
   // The other rules pick one whole row.
-  expect(missingIn(mergeRows).sort()).toEqual(['ExerciseWork', 'LessonRead', 'LevelResult', 'NewTable', 'Note']);
+  expect([mergeRows, rules].flatMap(missingIn).sort()).toEqual([
+    'ExerciseWork',
+    'LessonRead',
+    'LevelResult',
+    'NewTable',
+    'Note',
+  ]);
   expect(missingIn(mergeCards)).toEqual(['OwnCard']);
 });

@@ -2,7 +2,7 @@
 // same one. So a question has several guids, one for each file that answers it differently.
 import 'server-only';
 import type { ImportChoices } from '#lib/cards/import.ts';
-import { type FileNote, numberedGuid } from '#lib/node/anki/read/file-note.ts';
+import { type FileNote, numberedGuid, type Sides } from '#lib/node/anki/read/file-note.ts';
 import { isNamedFileTag } from '#lib/node/anki/read/tags.ts';
 import { cardOfRow, type OwnCardRow } from '#lib/node/store/own-cards.ts';
 
@@ -25,8 +25,7 @@ const guidsOfQuestion = (guid: string): readonly string[] =>
 export const possibleGuids = ({ guid, byQuestion }: FileNote): readonly string[] =>
   byQuestion ? [...guidsOfQuestion(guid), byQuestion.formerGuid ?? guid] : [guid];
 
-export const isSameText = (note: FileNote, row: OwnCardRow): boolean =>
-  note.front === row.front && note.back === row.back;
+export const isSameText = (one: Sides, other: Sides): boolean => one.front === other.front && one.back === other.back;
 
 const fileOf = (row: OwnCardRow): string | undefined => cardOfRow(row).tags.find(isNamedFileTag);
 

@@ -2,17 +2,15 @@
 // this plan.
 import 'server-only';
 import type { Card } from '#lib/cards/card.ts';
-import { plainAnswer } from '#lib/cards/gaps.ts';
 import {
-  type Differences,
   type ImportChoices,
   type ImportReport,
   leaveOut,
+  leaveOutText,
   mediaIn,
   overLimit,
-  shortened,
 } from '#lib/cards/import.ts';
-import { aboutCard } from '#lib/cards/note.ts';
+import { aboutCard, joinedTexts, maxJoinedNote, type Notes, noteTooLong } from '#lib/cards/note.ts';
 import { cardGaps, maxOwnCards, maxTags, nameOf } from '#lib/cards/own-card.ts';
 import type { CardEvent, Rules } from '#lib/cards/schedule/fold.ts';
 import { type FileNote, positionOf } from '#lib/node/anki/read/file-note.ts';
@@ -21,11 +19,13 @@ import { isFileTag } from '#lib/node/anki/read/tags.ts';
 import { courseGuidPrefix } from '#lib/node/anki/round-trip.ts';
 import { cardById, isRetiredCard } from '#lib/node/course/cards.ts';
 import { isKnownLesson } from '#lib/node/course/moved.ts';
+import { storable } from '#lib/node/storable.ts';
 import type { NoteRow } from '#lib/node/store/notes.ts';
 import { cardOfRow, type OwnCardRow } from '#lib/node/store/own-cards.ts';
 import type { LogChange } from '../card-log.ts';
 import { ownCardId } from '../cards.ts';
 import { countOverlap, isSameText, matchOf, maxAnswers, type Overlap } from './match.ts';
+import { addDifference, type Settled, settleTexts } from './two-texts.ts';
 
 export type ImportRun = Pick<ImportChoices, 'sameQuestion'> & {
   readonly userId: string;
@@ -40,8 +40,9 @@ export type ImportRun = Pick<ImportChoices, 'sameQuestion'> & {
 export type StoredCards = {
   readonly texts: readonly OwnCardRow[];
   readonly logs: ReadonlyMap<string, readonly CardEvent[]>;
-  /** What the learner has a note about. */
-  readonly noted: ReadonlySet<string>;
+  readonly notes: Notes;
+  /** The guids of the batch, and of the second cards that its texts have made before. */
+  readonly taken: ReadonlySet<string>;
   readonly lessonsRead: ReadonlySet<string>;
   readonly rules: Rules;
 };
@@ -75,12 +76,29 @@ function planLog(card: Card, note: FileNote, isInDeck: boolean, { stored, run, p
   return added.length > 0;
 }
 
-/** Returns whether a note is added. One that the learner has here is never replaced. */
-function planNote(card: Card, note: FileNote, { stored, plan }: Context): boolean {
+/** A note on a gap that is gone goes to the first card of its text. */
+function withNotesOn(positions: readonly number[], note: FileNote): FileNote {
+  const notes: Record<number, string> = {};
+  for (const [position, text] of Object.entries(note.notes ?? {})) {
+    const at = positions.includes(Number(position)) ? Number(position) : positions[0]!;
+    notes[at] = joinedTexts(notes[at] ?? '', text);
+  }
+  return { ...note, notes };
+}
+
+/** Returns whether the learner's note changes. It gains what was written in Anki, and is never replaced. */
+function planNote(card: Card, note: FileNote, { stored, run, plan }: Context): boolean {
   const about = aboutCard(card.id);
-  const text = note.notes?.[positionOf(card.own?.gap ?? 0)];
-  if (!text || stored.noted.has(about)) return false;
-  plan.notes.push({ about, text, changedAt: new Date(note.changedAt) });
+  const here = stored.notes[about] ?? '';
+  const text = joinedTexts(here, storable(note.notes?.[positionOf(card.own?.gap ?? 0)] ?? ''));
+  if (text === here) return false;
+  const isOtherVersion = here !== '' && !note.isNoteEdited;
+  if (isOtherVersion || text.length > maxJoinedNote) {
+    leaveOutText(run.report.omitted, isOtherVersion ? 'Another version of your note' : noteTooLong, nameOf(note));
+    return false;
+  }
+  // Anki takes a joined note back only if it is newer than its own.
+  plan.notes.push({ about, text, changedAt: new Date(here ? run.now : note.changedAt) });
   return true;
 }
 
@@ -98,9 +116,13 @@ function planCard(card: Card, note: FileNote, ofText: Change, context: Context):
 
 function planCourseCard(id: string, note: FileNote, context: Context): void {
   const card = cardById(id);
-  const { logs, lessonsRead, noted } = context.stored;
+  const { logs, lessonsRead, notes } = context.stored;
   const isRead = card && !card.practice && lessonsRead.has(card.lesson);
-  const isInDeck = logs.has(id) || (isRetiredCard(id) ? noted.has(aboutCard(id)) : isRead);
+  const isInDeck = logs.has(id) || (isRetiredCard(id) ? aboutCard(id) in notes : isRead);
+  if (card && !isSameText(note, note.exported ?? { front: card.question, back: card.answer })) {
+    const why = note.exported ? 'Your edit of a course card' : 'The file’s wording of a course card';
+    leaveOutText(context.run.report.omitted, why, nameOf({ front: card.question }));
+  }
   if (card && (isInDeck || note.schedules[0])) planCard(card, note, isInDeck ? 'unchanged' : 'added', context);
   else
     leaveOut(
@@ -117,29 +139,6 @@ function tagsOf({ tags }: FileNote, here: OwnCardRow | undefined): string {
   const own = tags.filter((tag) => !isFileTag(tag));
   const isSame = before.filter((tag) => !isFileTag(tag)).join() === own.join();
   return isSame ? here.tags : JSON.stringify([...own, ...before.filter(isFileTag)].slice(-maxTags));
-}
-
-/** Shows the side that differs, from a little before the first difference. */
-function addDifference(list: Differences, note: FileNote, here: OwnCardRow): void {
-  list.count += 1;
-  list.hasChoice ||= Boolean(note.byQuestion);
-  if (list.samples.length >= sampleCount) return;
-  const side = note.back === here.back ? 'front' : 'back';
-  const plain = (answer: string): string => plainAnswer({ question: '', answer, own: { gap: 0 } });
-  const before = plain(here[side]);
-  const after = plain(note[side]);
-  const first = before.split('').findIndex((sign, at) => sign !== after[at]);
-  const start = Math.max(0, (first < 0 ? before.length : first) - 80);
-  const part = (text: string): string => (start > 0 ? '…' : '') + shortened(text.slice(start), 160);
-  list.samples.push({ question: shortened(nameOf(here), 160), here: part(before), inFile: part(after) });
-}
-
-/** At the same date the file wins, since its template may have changed, unless it was exported without its media. */
-function replaces(note: FileNote, here: OwnCardRow, { omitted }: ImportReport): boolean {
-  if (isSameText(note, here) && tagsOf(note, here) === here.tags) return false;
-  const lead = note.changedAt - here.changedAt.getTime();
-  if (lead < 0) leaveOut(omitted, 'Text that is newer here', nameOf(note));
-  return lead > 0 || (lead === 0 && mediaIn(note).length >= mediaIn(here).length);
 }
 
 function rowsOf(note: FileNote, here: OwnCardRow | undefined, { now, room }: ImportRun): readonly OwnCardRow[] {
@@ -162,34 +161,42 @@ function rowsOf(note: FileNote, here: OwnCardRow | undefined, { now, room }: Imp
 const lacking = (rows: readonly OwnCardRow[], others: readonly OwnCardRow[]): readonly OwnCardRow[] =>
   rows.filter(({ id }) => !others.some((other) => other.id === id));
 
-/** A text that drops a gap deletes that card. It must not take reviews with it that are newer than the edit. */
-function dropsNewerReviews(note: FileNote, here: readonly OwnCardRow[], { stored, run }: Context): boolean {
-  const gaps = cardGaps(note.front);
-  const logs = here.flatMap(({ id, gap }) => (gaps.includes(gap) ? [] : (stored.logs.get(id) ?? [])));
-  const drops = logs.some(({ kind, at }) => kind === 'grade' && at > note.changedAt);
-  if (drops) leaveOut(run.report.omitted, 'Text without a gap that you study here', nameOf(note));
-  return drops;
+function settle(
+  note: FileNote,
+  here: readonly OwnCardRow[],
+  rows: readonly OwnCardRow[],
+  { stored, run }: Context,
+): Settled {
+  const [own] = here;
+  if (!own || (isSameText(note, own) && tagsOf(note, own) === own.tags)) return { takesFile: !own, second: [] };
+  // At the same date the file wins, since its template may have changed, unless it was exported without its media.
+  const lead = note.changedAt - own.changedAt.getTime();
+  const isFileNewer = lead > 0 || (lead === 0 && mediaIn(note).length >= mediaIn(own).length);
+  return settleTexts(here, rows, { ...stored, ...run, isFileNewer, exported: note.exported });
 }
 
 function planOwnText(note: FileNote, beside: OwnCardRow | undefined, context: Context): void {
   const { stored, run, plan } = context;
   const here = stored.texts.filter(({ guid }) => guid === note.guid);
-  if (here[0] && (!replaces(note, here[0], run.report) || dropsNewerReviews(note, here, context))) {
-    for (const row of here) planCard(cardOfRow(row), note, 'unchanged', context);
+  const inFile = rowsOf(note, here[0], run);
+  if (!here[0] && inFile.length > run.room) {
+    for (const _ of inFile) leaveOut(run.report.skipped, overLimit(maxOwnCards, 'cards'), nameOf(note));
     return;
   }
-  const rows = rowsOf(note, here[0], run);
-  if (rows.length - here.length > Math.max(0, run.room)) {
-    for (const _ of rows) leaveOut(run.report.skipped, overLimit(maxOwnCards, 'cards'), nameOf(note));
-    return;
-  }
-  run.room -= rows.length - here.length;
-  if (beside) addDifference(run.report.keptBoth, note, beside);
-  if (here[0] && !isSameText(note, here[0])) addDifference(run.report.replaced, note, here[0]);
-  plan.texts.push(...rows);
+  if (beside) addDifference(run.report.keptBoth, beside, inFile[0]!, true);
+  const { takesFile, second } = settle(note, here, inFile, context);
+  const rows = takesFile ? inFile : here;
+  run.room -= rows.length + second.length - here.length;
+  run.report.added += second.length;
+  plan.texts.push(...(takesFile ? inFile : []), ...second);
   plan.removed.push(...lacking(here, rows).map(({ id }) => id));
   const added = lacking(rows, here);
-  for (const row of rows) planCard(cardOfRow(row), note, added.includes(row) ? 'added' : 'updated', context);
+  const placed = withNotesOn(
+    rows.map(({ gap }) => positionOf(gap)),
+    note,
+  );
+  const change = takesFile ? 'updated' : 'unchanged';
+  for (const row of rows) planCard(cardOfRow(row), placed, added.includes(row) ? 'added' : change, context);
 }
 
 export function planBatch(notes: readonly FileNote[], stored: StoredCards, run: ImportRun): ImportPlan {

@@ -13,7 +13,7 @@ import { addEvents, findLogs } from '#lib/node/store/review-log.ts';
 import { findRules } from '#lib/node/store/rule-changes.ts';
 import { deleteCards } from '../card-deletion.ts';
 import type { LogChange } from '../card-log.ts';
-import { ownCardId } from '../cards.ts';
+import { ownCardId, secondGuidOf } from '../cards.ts';
 import { possibleGuids } from './match.ts';
 import { courseIdOf, type ImportPlan, type StoredCards } from './plan.ts';
 
@@ -23,10 +23,12 @@ export async function storedFor(owner: Owner, notes: readonly FileNote[]): Promi
     (note) => courseIdOf(note) ?? cardGaps(note.front).map((gap) => ownCardId(note.guid, gap)),
   );
   const ids = [...new Set([...inFile, ...texts.map(({ id }) => id)])];
+  const seconds = texts.length > 0 ? await findTexts(owner, [...new Set([...texts, ...notes].map(secondGuidOf))]) : [];
   return {
     texts,
     logs: await findLogs(owner, ids),
-    noted: new Set(Object.keys(await findNotes(owner, ids.map(aboutCard)))),
+    notes: await findNotes(owner, ids.map(aboutCard)),
+    taken: new Set([...notes, ...seconds].map(({ guid }) => guid)),
     lessonsRead: new Set((await findLessonsRead(owner)).keys()),
     rules: await findRules(owner),
   };

@@ -5,7 +5,7 @@ import type { Owner } from '#lib/node/store/database.ts';
 import { findDraftUsage } from '#lib/node/store/drafts.ts';
 import { findRows, type UserRow } from '#lib/node/store/whole-user/rows.ts';
 import { maxDrafts, placePrefix, supersedes } from '#lib/sync/draft.ts';
-import { isWriting, type Merge } from '../merge.ts';
+import { type FileMerge, isWriting } from '../merge.ts';
 
 type Row = UserRow<'Draft'>;
 
@@ -18,7 +18,7 @@ function longestTextIn({ value }: Row): string {
   return longest;
 }
 
-export async function draftsThatFit(owner: Owner, rows: readonly Row[], merge: Merge): Promise<readonly Row[]> {
+export async function draftsThatFit(owner: Owner, rows: readonly Row[], merge: FileMerge): Promise<readonly Row[]> {
   const stored = await findRows(owner, 'Draft', ['id', rows.map(({ id }) => id)]);
   let { count, characters } = await findDraftUsage(owner);
   // A preview has not stored what it counted so far.
@@ -31,11 +31,11 @@ export async function draftsThatFit(owner: Owner, rows: readonly Row[], merge: M
     const length = row.value?.length ?? 0;
     if (!supersedes(row, own)) {
       if (row.value !== own?.value && !row.name.startsWith(placePrefix))
-        leaveOut(merge.omitted, 'Draft that you have since changed, sent or deleted', longestTextIn(row));
+        leaveOut(merge.report.omitted, 'Draft that you have since changed, sent or deleted', longestTextIn(row));
       return false;
     }
     if (count >= maxDrafts.count || characters + length > maxDrafts.characters) {
-      leaveOut(merge.omitted, 'Over the limit for drafts', longestTextIn(row));
+      leaveOut(merge.report.omitted, 'Over the limit for drafts', longestTextIn(row));
       return false;
     }
     count += 1;

@@ -38,7 +38,11 @@ function bothEvenings(own: UserRow<'Evening'>, incoming: UserRow<'Evening'>, { o
   const tries = triesIn([...writtenIn(own), ...writtenIn(incoming)]);
   const all = withTries(withEndedSteps(stepsOf(kept), stepsOf(other)), tries);
   if (!fitsEvening(all)) {
-    omit('Evening too long to join with yours', own.date);
+    omit(
+      'Evening too long to join with yours',
+      own.date,
+      stepsOf(incoming).flatMap(({ firstTry }) => firstTry ?? []),
+    );
     const ownWithTries = withTries(stepsOf(own), tries);
     return fitsEvening(ownWithTries) ? { ...own, steps: JSON.stringify(ownWithTries) } : own;
   }

@@ -3,8 +3,9 @@ import 'server-only';
 import type { Depth } from '#lib/cards/card.ts';
 import type { Owner } from '#lib/node/store/database.ts';
 import type { UserRow } from '#lib/node/store/whole-user/rows.ts';
+import type { LeaveOut } from '../merge.ts';
 
-export type Context = { readonly level: Depth; readonly omit: (why: string, name?: string) => void };
+export type Context = { readonly level: Depth; readonly omit: LeaveOut };
 
 export type Rule<Of> = {
   /** Rows that agree in these columns are the same thing. Ids are not among them, since an import gives new ones. */
