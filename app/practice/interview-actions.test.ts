@@ -10,6 +10,7 @@ import { saversFor } from '#lib/node/server/sync/work.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { pick } from '#lib/practice/interview/interview.fixture.ts';
 import type { InterviewMove } from '#lib/practice/interview/moves.ts';
+import { GET } from '../api/attempt/route.ts';
 import { postAnswer, saveAnswer } from './interview-actions.ts';
 
 let site: Site;
@@ -23,10 +24,14 @@ const questionId = 'booking';
 const text = 'I use one update that takes the seat only if it is still free, and check how many rows changed.';
 const row = (id: string) => site.db.attempt.findUniqueOrThrow({ where: { id } });
 const savers = () => saversFor(randomUUID(), Date.now(), false);
+const sendMove = (attemptId: string, move: InterviewMove, { waited = true, id = randomUUID(), at = 1 } = {}) =>
+  saversFor(id, Date.now(), waited).move({ questionId, attemptId, id, at, move });
+/** As a page of an earlier release does. */
 const send = (attemptId: string, version: number, move: InterviewMove, id: string = randomUUID(), follows?: string) =>
   savers().move({ questionId, attemptId, id, version, move, follows });
 const cardsOf = async (id: string) =>
   (await site.db.cardState.findMany({ where: { userId: (await row(id)).userId } })).map(({ cardId }) => cardId).join();
+const get = async (query: string) => (await GET(new Request(`http://localhost/?question=booking${query}`))).json();
 
 async function answer(id: string = randomUUID(), words = text): Promise<string> {
   const result = await saveAnswer({ id, questionId, text: words, seconds: 20 });
@@ -48,14 +53,21 @@ test.each([
 test('a repeated answer is saved once, and another one under its id becomes a new attempt', async () => {
   const id = await answer();
   expect(await answer(id)).toBe(id);
-  expect(await answer(id, `${text} Half an emoji: \ud83d`)).not.toBe(id);
+  expect(await answer(randomUUID())).toBe(id);
+  const other = await answer(id, `${text} Half an emoji: \ud83d`);
+  expect(other).not.toBe(id);
+  expect(await answer(id, `${text} Half an emoji: \ud83d`)).toBe(other);
   expect((await row(id)).paragraph).toBe(text);
 });
 
 test('another learner can neither read nor change an interview', async () => {
   const id = await answer();
+  expect(await get('')).toEqual({ href: `/practice/booking/${id}` });
+  expect(await get(`&id=${id}`)).toMatchObject({ interview: { answer: { text } } });
   site.cookies.clear();
+  expect(await get(`&id=${id}`)).toEqual({});
   expect(await answer(id)).not.toBe(id);
+  expect(await get(`&id=${id}`)).toEqual({});
   expect(await send(id, 0, { kind: 'finish' })).toEqual({ kind: 'no-such-attempt' });
 });
 
@@ -144,7 +156,7 @@ test('a former move changes nothing in a conversation', async () => {
     expect(await send(id, 0, move)).toEqual({ kind: 'bad-input' });
 });
 
-test('a repeated move counts once, and of two moves on one version only one is saved', async () => {
+test('a repeated move counts once, and of two skips that name no question only one is saved', async () => {
   const id = await answer();
   const first = await send(id, 0, { kind: 'next' }, 'same');
   expect(await send(id, 0, { kind: 'next' }, 'same')).toEqual(first);
@@ -165,9 +177,9 @@ test('a batch of moves that is sent again counts once', async () => {
   expect(await row(id)).toEqual(before);
 });
 
-test('a move is refused if the move before it lost against another window', async () => {
+test('a skip that names no question is refused if the move before it lost against another window', async () => {
   const id = await answer();
-  await send(id, 0, { kind: 'next' }, 'other window');
+  await send(id, 0, { kind: 'next' }, 'other-window');
   expect(await send(id, 0, { kind: 'next' }, 'first')).toMatchObject({ kind: 'stale' });
   expect(await send(id, 1, { kind: 'next' }, 'second', 'first')).toMatchObject({ kind: 'stale' });
 });
@@ -211,10 +223,10 @@ function watchGrader(meanwhile = async (): Promise<unknown> => null): readonly s
   return texts;
 }
 
-test('a reply that is out of turn, stale or repeated is not graded', async () => {
+test('a reply that has no question, is stale or is repeated is not graded', async () => {
   const id = await answer();
   const jobs = watchGrader();
-  expect(await send(id, 0, { kind: 'repair', text })).toEqual({ kind: 'bad-input' });
+  expect(await sendMove(id, { kind: 'say', to: 'unknown', text })).toEqual({ kind: 'kept-as-draft' });
   await send(id, 0, { kind: 'next' });
   expect(await send(id, 0, reply)).toMatchObject({ kind: 'stale' });
   expect(jobs).toEqual([]);
@@ -222,11 +234,39 @@ test('a reply that is out of turn, stale or repeated is not graded', async () =>
   expect(jobs).toEqual([text]);
 });
 
-test('a move that another tab saves while a reply is graded stays, and the reply is stale', async () => {
+test('two replies to one question are both saved, in the order of their times, also if they are graded together', async () => {
   const id = await answer();
-  await send(id, 0, { kind: 'next' });
-  watchGrader(() => send(id, 1, { kind: 'next' }));
-  expect(await send(id, 1, reply)).toMatchObject({ kind: 'stale', interview: { stage: 'findings', version: 2 } });
+  const to = (await stored(id)).whatIfs[0].gap;
+  await Promise.all([2, 1].map((at) => sendMove(id, { kind: 'say', to, text: `asdf ${at}` }, { at })));
+  expect((await stored(id)).replies).toMatchObject([{ turn: { text: 'asdf 1' } }, { turn: { text: 'asdf 2' } }]);
+});
+
+const draftsOf = async (id: string) =>
+  (await site.db.draft.findMany({ where: { name: `${id}.unused` } })).map(({ value }) => JSON.parse(value).text);
+
+test('outdated words of an earlier release are saved, or become a draft if they do not name their question', async () => {
+  const id = await answer();
+  const to = (await stored(id)).whatIfs[0].gap;
+  await sendMove(id, { kind: 'next', to });
+  expect(await send(id, 0, reply)).toMatchObject({ kind: 'stale' });
+  expect(await draftsOf(id)).toEqual([text]);
+  await send(id, 7, { kind: 'say', to, text });
+  await send(id, 8, { kind: 'repair', text });
+  expect(await stored(id)).toMatchObject({ replies: [{}, { to: { gap: to }, turn: { text } }], repairs: [{ text }] });
+});
+
+test('a text past the limit and an unusable paste that waited become drafts, once each', async () => {
+  const id = await answer();
+  const to = (await stored(id)).whatIfs[0].gap;
+  for (const at of [1, 2, 3, 4, 5]) await sendMove(id, { kind: 'next', to }, { at });
+  expect(await sendMove(id, { kind: 'paste', text: 'live' }, { waited: false })).toMatchObject({ kind: 'unusable' });
+  const moves = [
+    { kind: 'say', to, text: 'sixth' },
+    { kind: 'paste', text: 'prose' },
+  ];
+  for (const move of [...moves, ...moves])
+    expect(await sendMove(id, move, { id: move.text })).toMatchObject({ kind: 'kept-as-draft' });
+  expect((await draftsOf(id)).sort()).toEqual(['prose', 'sixth']);
 });
 
 test('an answer, a reply and a repair are each read once, while the learner’s lock is free', {

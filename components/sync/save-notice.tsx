@@ -48,6 +48,8 @@ const isUntold = ({ answer: { kind }, isOwn, waited }: Answered): boolean =>
   kind !== 'saved' && !(isOwn && !waited && ['stale', 'too-little', 'unusable'].includes(kind));
 
 function refusalText({ kind, answer }: Answered): string {
+  if (answer.kind === 'kept-as-draft')
+    return 'A text could not be added to your answer. It is kept as a draft on the page of that answer or question.';
   const reason = answer.kind.startsWith('no-such-') ? 'what it belongs to is gone' : reasons[answer.kind];
   return `${names[kind] ?? 'Something'} was not saved: ${reason ?? 'the server refused it'}.`;
 }

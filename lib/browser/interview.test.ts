@@ -1,42 +1,55 @@
 import { expect, test, vi } from 'vitest';
-import { begin, rubric } from '#lib/practice/interview/interview.fixture.ts';
+import { begin, pick, play, rubric, say } from '#lib/practice/interview/interview.fixture.ts';
 import { openTab, server } from './browser.fixture.ts';
 
 const interview = begin('lock-alone');
 const open = async () => (await openTab()).openInterview(rubric, interview, { questionId: 'booking', attemptId: 'a' });
-const received = () => server.received.map(({ input }) => `${input.version} ${input.move.kind}`);
+const [first, second] = interview.whatIfs.map(({ gap }) => gap);
+const reply = { kind: 'say', to: first, text: 'a reply' };
 
-test('moves show at once while the server is away, outlast the page, and arrive in their order', async () => {
+test('without a network a reply counts as given but unread, also after a reload, and every move arrives', async () => {
   server.isUp = false;
   const store = await open();
-  store.press({ kind: 'next' });
-  expect(store.read().interview.replies).toHaveLength(1);
-  expect(await store.say({ kind: 'say', text: 'a reply' })).toMatch(/^Not saved yet/);
+  expect(await store.say(reply)).toBeNull();
+  store.press({ kind: 'next', to: second });
+  store.press(pick('expiring-hold'));
   vi.clearAllTimers();
-  expect((await open()).read()).toMatchObject({ isSaved: false, interview: { version: 1 } });
+  const shown = { stage: 'findings', replies: [{ turn: { text: 'a reply' } }, { turn: null }], picks: [{}] };
+  for (const one of [store, await open()]) expect(one.read()).toMatchObject({ isUnread: true, interview: shown });
   server.isUp = true;
   await (await openTab()).outbox.flush();
-  expect(received()).toEqual(['0 next', '1 say']);
+  expect(server.received.map(({ input }) => `${input.at} ${input.move.kind}`)).toEqual(['0 say', '1 next', '2 choose']);
 });
 
-test('a page that is behind takes the server’s state, and says so', async () => {
-  server.answer = () => ({ kind: 'stale', interview });
+test('a page catches up, and neither an older copy nor a failed request takes that back', async () => {
   const store = await open();
-  store.press({ kind: 'next' });
-  expect(await store.say({ kind: 'say', text: 'a reply' })).toMatch(/another window/);
-  expect(server.received[1].input.follows).toBe(server.received[0].input.id);
-  expect(store.read()).toEqual({ interview, isSaved: true, trouble: 'stale' });
+  const further = play(interview, say('phone'));
+  vi.stubGlobal(
+    'fetch',
+    vi
+      .fn()
+      .mockResolvedValueOnce({ json: () => ({ interview: further }) })
+      .mockRejectedValue(new TypeError()),
+  );
+  await store.catchUp();
+  store.receive(interview);
+  await store.catchUp();
+  expect(store.read()).toEqual({ interview: further, isSaved: true, isUnread: false });
 });
 
-test('a reply that is sent again keeps its id, and a changed one replaces it', async () => {
-  const tab = await openTab();
-  const store = tab.openInterview(rubric, interview, { questionId: 'booking', attemptId: 'a' });
-  server.isUp = false;
-  await store.say({ kind: 'say', text: 'a first try' });
-  await store.say({ kind: 'say', text: 'a reply' });
-  const [{ id }, ...others] = tab.outbox.waiting();
-  server.isUp = true;
-  expect(await store.say({ kind: 'say', text: 'a reply' })).toBeNull();
-  expect(others).toEqual([]);
-  expect(server.received).toMatchObject([{ input: { id, move: { text: 'a reply' } } }]);
+test('a reply that says too little is refused while its field is open, and saved once the page has gone on', async () => {
+  server.answer = ({ waited }) => ({ kind: waited ? 'saved' : 'too-little' });
+  const store = await open();
+  expect(await store.say(reply)).toMatch(/^Say what/);
+  expect(store.read().interview.replies).toEqual([]);
+
+  const quick = fetch;
+  vi.stubGlobal('fetch', (...request) => new Promise((wake) => setTimeout(wake, 4000)).then(() => quick(...request)));
+  const said = store.say(reply);
+  await vi.advanceTimersByTimeAsync(3000);
+  expect(await said).toBeNull();
+  await vi.advanceTimersByTimeAsync(2000);
+  expect(store.read().interview.replies).toHaveLength(1);
+  await vi.advanceTimersByTimeAsync(4000);
+  expect(server.received.map(({ waited }) => waited)).toEqual([false, false, true]);
 });

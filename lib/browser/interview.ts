@@ -1,121 +1,121 @@
-// The browser's copy of an interview. A press shows at once. Speech shows when the server has heard it.
+// The browser's copy of an interview: all that it has had from the server, and on top the moves that still wait.
 
-import type { Interview, ModelReading } from '#lib/practice/interview/interview.ts';
+import { type Interview, nextTimeOf } from '#lib/practice/interview/interview.ts';
 import {
   type AddressedMove,
   advance,
+  advanceUnread,
+  hasMove,
   type InterviewMove,
   isSpeech,
-  type MoveResult,
   type Press,
-  receiveReading,
   type Speech,
 } from '#lib/practice/interview/moves.ts';
-import { readingOf } from '#lib/practice/interview/own-words.ts';
 import { refusals } from '#lib/practice/interview/wording.ts';
 import type { Rubric } from '#lib/practice/rubric.ts';
+import { mergeInterviews } from '#lib/sync/interview.ts';
 import type { Receipt } from '#lib/sync/operation.ts';
+import { fetchDrafts } from './drafts/store.ts';
 import { outbox } from './outbox/outbox.ts';
 import { save } from './save.ts';
 import { newId } from './storage/id.ts';
+import { serverTime } from './storage/server-time.ts';
 import { makeSignal } from './storage/signal.ts';
 
 export type InterviewAddress = Pick<AddressedMove, 'questionId' | 'attemptId'>;
-type Trouble = Exclude<MoveResult['kind'], 'saved' | 'unusable'>;
 
-export type Snapshot = { readonly interview: Interview; readonly isSaved: boolean; readonly trouble: Trouble | null };
+/** `isUnread`: it has words that the server has not read, so its verdict is unknown. */
+export type Snapshot = { readonly interview: Interview; readonly isSaved: boolean; readonly isUnread: boolean };
 
 export type InterviewStore = {
   readonly read: () => Snapshot;
   readonly subscribe: (listener: () => void) => () => void;
   readonly press: (press: Press) => void;
-  /** Resolves to null once the text is saved, or else to the reason. */
+  /** Resolves to null once the text is saved or waits in the outbox, or else to why it was refused. */
   readonly say: (speech: Speech) => Promise<string | null>;
-  /** Takes the language model's reading from the server's copy, which may lack the latest presses. */
+  /** Takes a copy from the server, however old. */
   readonly receive: (stored: Interview) => void;
+  readonly catchUp: () => Promise<void>;
 };
 
-/** A reply waits this long for a slow network. */
-const maxSpeechWaitMs = 20_000;
+/** After this time the conversation goes on without the server. */
+const maxSpeechWaitMs = 3_000;
 
-const troubleIn = ({ kind }: Receipt): Trouble | null =>
-  kind === 'saved' || kind === 'unusable' ? null : kind in refusals ? (kind as Trouble) : 'bad-input';
+function refusalIn(receipt: Receipt): string | null {
+  if (receipt.kind === 'saved' || receipt.kind === 'kept-as-draft') return null;
+  if (receipt.kind === 'unusable' && receipt.text) return receipt.text;
+  return refusals[receipt.kind as keyof typeof refusals] ?? refusals['bad-input'];
+}
 
-/** `first` is the server's state. Moves that wait in the outbox, also from an earlier visit, are shown on top of it. */
 export function openInterview(rubric: Rubric, first: Interview, address: InterviewAddress): InterviewStore {
   const changed = makeSignal();
+  let saved = first;
+  /** The moves whose fields are still open, since the server may ask for other words. */
+  const inField = new Set<string>();
+  const isOwn = ({ attemptId }: AddressedMove): boolean =>
+    [address.attemptId, ...(saved.otherIds ?? [])].includes(attemptId);
   const unsent = (): readonly AddressedMove[] =>
     outbox
       .waiting()
-      .flatMap((one) => (one.kind === 'move' && one.input.attemptId === address.attemptId ? one.input : []));
-  let isSaying = false;
-  /** A receipt that is still on its way can be older than this. */
-  let reading: ModelReading | undefined;
-  let snapshot = snapshotOn(first, null);
+      .flatMap((one) => (one.kind === 'move' && isOwn(one.input) && !hasMove(saved, one.input.id) ? one.input : []));
+  let shownMoves: readonly AddressedMove[] = [];
+  let snapshot = takeSnapshot();
 
-  function snapshotOn(saved: Interview, trouble: Trouble | null): Snapshot {
+  function takeSnapshot(): Snapshot {
     const moves = unsent();
-    const interview = moves.reduce(
-      (before, { id, at = 0, version, move }) => {
-        return (version === before.version && !isSpeech(move) && advance(rubric, before, move, { id, at })) || before;
-      },
-      reading ? receiveReading(rubric, saved, reading) : saved,
-    );
-    return { interview, isSaved: moves.length === 0, trouble };
+    shownMoves = moves.filter(({ id }) => !inField.has(id));
+    const isUnread = shownMoves.some(({ move }) => isSpeech(move));
+    const interview = shownMoves.reduce((before, move) => advanceUnread(rubric, before, move) ?? before, saved);
+    return { interview, isSaved: moves.length === 0, isUnread };
   }
 
-  function show(interview: Interview, trouble: Trouble | null): void {
-    snapshot = snapshotOn(interview, trouble);
+  function show(...copies: readonly (Interview | undefined)[]): void {
+    for (const copy of copies) if (copy) saved = mergeInterviews(rubric, copy, saved);
+    snapshot = takeSnapshot();
     changed.emit();
   }
 
+  async function catchUp(): Promise<void> {
+    const reply = await fetch(`/api/attempt?question=${address.questionId}&id=${address.attemptId}`)
+      .then((response): Promise<{ interview?: Interview }> => response.json())
+      .catch(() => null);
+    show(reply?.interview);
+  }
+
   outbox.subscribe((done) => {
-    const last = done.findLast((one) => one.kind === 'move' && one.input.attemptId === address.attemptId)?.answer;
-    if (!last) return;
-    const trouble = troubleIn(last);
-    // The field of a reply says itself that it was too short.
-    show(
-      ('interview' in last && last.interview) || snapshot.interview,
-      isSaying && trouble === 'too-little' ? null : trouble,
-    );
+    const answered = done.flatMap((one) => (one.kind === 'move' && isOwn(one.input) ? one : []));
+    for (const { input, answer, waited } of answered) {
+      if (answer.kind === 'kept-as-draft') void fetchDrafts(`${input.attemptId}.`);
+      // The server took the field to be open, but a slow network has outlasted it. Now the words go as waiting work.
+      if (!waited && isSpeech(input.move) && !inField.has(input.id) && refusalIn(answer))
+        outbox.push({ kind: 'move', input, id: newId(), at: serverTime() }, { isFromCopy: true, delayMs: 0 });
+    }
+    if (answered.length > 0)
+      return show(...answered.map(({ answer }) => ('interview' in answer ? answer.interview : undefined)));
+    // Another tab has sent them, and has their receipts.
+    if (shownMoves.length > 0 && unsent().length === 0) void catchUp();
   });
 
-  /** A reply that still waits gives way to the learner's next move. The same reply keeps its id. */
-  function send(move: InterviewMove, maxWaitMs?: number): Promise<Receipt | null> {
-    const speech = unsent().find((one) => isSpeech(one.move));
-    if (speech) outbox.withdraw(speech.id);
-    const id = speech && JSON.stringify(speech.move) === JSON.stringify(move) ? speech.id : newId();
-    const input = {
-      ...address,
-      id,
-      at: Date.now(),
-      version: snapshot.interview.version,
-      follows: unsent().at(-1)?.id,
-      move,
-    };
-    const receipt = save({ kind: 'move', input }, maxWaitMs, id);
-    show(snapshot.interview, null);
+  function send(move: InterviewMove, id: string): Promise<Receipt | null> {
+    const input = { ...address, id, at: nextTimeOf(snapshot.interview, serverTime()), move };
+    const receipt = save({ kind: 'move', input }, maxSpeechWaitMs, id);
+    show();
     return receipt;
   }
 
   function press(move: Press): void {
-    if (!isSaying && advance(rubric, snapshot.interview, move, { id: '', at: 0 })) void send(move);
+    if (advance(rubric, snapshot.interview, move, { id: '', at: 0 })) void send(move, newId());
   }
 
   async function say(speech: Speech): Promise<string | null> {
-    isSaying = true;
-    const receipt = await send(speech, maxSpeechWaitMs);
-    isSaying = false;
-    if (receipt?.kind === 'unusable') return receipt.text ?? refusals['bad-input'];
-    const trouble = receipt ? troubleIn(receipt) : 'waiting';
-    return trouble && refusals[trouble];
+    const id = newId();
+    inField.add(id);
+    // The server trims it too, and a pick names the words by their hash.
+    const receipt = await send({ ...speech, text: speech.text.trim() }, id);
+    inField.delete(id);
+    show();
+    return receipt && refusalIn(receipt);
   }
 
-  function receive(stored: Interview): void {
-    const { interview, isSaved, trouble } = snapshot;
-    reading = readingOf(stored);
-    show(isSaved && stored.version === interview.version ? stored : interview, trouble);
-  }
-
-  return { read: () => snapshot, subscribe: changed.subscribe, press, say, receive };
+  return { read: () => snapshot, subscribe: changed.subscribe, press, say, receive: show, catchUp };
 }

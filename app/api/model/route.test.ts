@@ -50,12 +50,16 @@ async function post(body: object, address = '192.0.2.1') {
   return (await withRequest({ address }, () => POST(request))).json();
 }
 
+/** The same words twice in a row would be one attempt. */
+let answers = 0;
+
 async function answer() {
+  answers += 1;
   const id = randomUUID();
   await saveAnswer({
     id,
     questionId: 'booking',
-    text: 'One update takes the seat only if it is still free.',
+    text: `One update takes the seat only if it is still free. This is try ${answers}.`,
     seconds: 9,
   });
   const { interview } = await site.db.attempt.findUniqueOrThrow({ where: { id } });

@@ -14,6 +14,7 @@ import { chapters } from '#content/path.ts';
 import type { Day } from '#lib/day.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { eveningNow, isOpen } from '#lib/node/server/plan/evenings.ts';
+import { latestAnswerHrefOf } from '#lib/node/server/practice/open-attempt.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
 import { isUnfinished, listAttempts } from '#lib/node/store/attempts.ts';
@@ -77,7 +78,14 @@ export default async function QuestionPage({ params, searchParams }: Props) {
       <Heading>{asks}</Heading>
       <p className="mt-3 font-serif text-[1.0625rem] text-muted sm:text-[1.1875rem]">{prompt.replace(asks, '')}</p>
       {isTonight && hasStarters && <Starters />}
-      <FirstAnswer id={randomUUID()} questionId={id} seconds={seconds} save={saveAnswer} post={postAnswer} />
+      <FirstAnswer
+        id={randomUUID()}
+        questionId={id}
+        seconds={seconds}
+        latestHref={latestAnswerHrefOf(attempts)}
+        save={saveAnswer}
+        post={postAnswer}
+      />
       {!isTonight && unfinished && (
         <Anchor
           href={addressOf(unfinished)}

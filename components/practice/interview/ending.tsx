@@ -11,7 +11,7 @@ import type { Figure as Shown } from '#lib/diagram/diagram.ts';
 import { cluesOf } from '#lib/practice/interview/designs.ts';
 import { findingsOf } from '#lib/practice/interview/findings.ts';
 import { isFormer } from '#lib/practice/interview/interview.ts';
-import { awaits } from '#lib/practice/interview/moves.ts';
+import { takesRepair } from '#lib/practice/interview/moves.ts';
 import { readerOf, readingOf } from '#lib/practice/interview/own-words.ts';
 import { missedIn } from '#lib/practice/interview/score.ts';
 import { verdictOf } from '#lib/practice/interview/verdict.ts';
@@ -80,7 +80,7 @@ export function Ending({ live, mock, answers, figure, isTonight, onRepair, onCha
         </Part>
       )}
       <p className="mb-3 flex flex-wrap items-center gap-x-4 text-sm">
-        {!isFormer(interview) && awaits(interview, 'repair') && (
+        {takesRepair(interview) && (
           <Button size="small" onClick={onRepair}>
             Edit my answer
           </Button>
@@ -121,6 +121,26 @@ export function Ending({ live, mock, answers, figure, isTonight, onRepair, onCha
       )}
       {interview.formerFormat !== 1 && <OutlineAttack live={live} />}
       {cards && <p className="mt-4 text-sm text-muted">Added to your next review: {cards}.</p>}
+      <Onward live={live} isTonight={isTonight} />
+    </>
+  );
+}
+
+/** Unread words may change the verdict or open a pick, so this has no verdict and no strong answer. */
+export function UnreadEnding({ live, isTonight, onRepair }: Pick<Props, 'live' | 'isTonight' | 'onRepair'>): ReactNode {
+  return (
+    <>
+      <CurrentStep title="Your result needs the network">
+        <p className="mt-1 max-w-[46rem]">
+          The site has not checked your latest words yet. They are sent when the server can be reached, and your result
+          then appears on this page. You can go on meanwhile.
+        </p>
+        {takesRepair(live.interview) && (
+          <Button size="small" className="mt-3" onClick={onRepair}>
+            Edit my answer
+          </Button>
+        )}
+      </CurrentStep>
       <Onward live={live} isTonight={isTonight} />
     </>
   );

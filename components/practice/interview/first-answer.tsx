@@ -1,22 +1,39 @@
 'use client';
 // The field for the first answer. Without script it is a plain form.
 import { useRouter } from 'next/navigation';
-import { useActionState } from 'react';
+import { useActionState, useEffect, useState } from 'react';
+import { Anchor } from '#components/ui/anchor.tsx';
+import { buttonClass } from '#components/ui/button.tsx';
 import { refreshMe } from '#lib/browser/me.ts';
+import { onReturn } from '#lib/browser/on-return.ts';
 import { refusals } from '#lib/practice/interview/wording.ts';
+import { UnusedDrafts } from '../unused-drafts.tsx';
 import { AnswerField } from './answer-field.tsx';
 
 type SpokenAnswer = { id: string; questionId: string; text: string; seconds: number };
 type Posted = { readonly message: string; readonly text: string } | null;
 
 type Props = Omit<SpokenAnswer, 'text'> & {
+  /** Of the latest answer to this question when the page was rendered. */
+  readonly latestHref: string | undefined;
   readonly save: (answer: SpokenAnswer) => Promise<{ kind: 'saved'; href: string } | { kind: keyof typeof refusals }>;
   readonly post: (before: Posted, form: FormData) => Promise<Posted>;
 };
 
-export function FirstAnswer({ id, questionId, seconds, save, post }: Props) {
+export function FirstAnswer({ id, questionId, seconds, latestHref, save, post }: Props) {
   const router = useRouter();
   const [posted, action] = useActionState(post, null);
+  const [newerHref, setNewerHref] = useState<string>();
+  useEffect(
+    () =>
+      onReturn(async () => {
+        const reply = await fetch(`/api/attempt?question=${questionId}`)
+          .then((response): Promise<{ href?: string }> => response.json())
+          .catch(() => null);
+        if (reply?.href && reply.href !== latestHref) setNewerHref(reply.href);
+      }),
+    [questionId, latestHref],
+  );
 
   async function send(text: string, taken: number): Promise<string | null> {
     const result = await save({ id, questionId, text, seconds: taken });
@@ -27,17 +44,30 @@ export function FirstAnswer({ id, questionId, seconds, save, post }: Props) {
   }
 
   return (
-    <AnswerField
-      draftName={`${questionId}.spoken`}
-      seconds={seconds}
-      rows={7}
-      onDone={send}
-      action={action}
-      initial={posted?.text}
-      refusal={posted?.message}
-    >
-      <input type="hidden" name="id" value={id} />
-      <input type="hidden" name="questionId" value={questionId} />
-    </AnswerField>
+    <>
+      <div aria-live="polite">
+        {newerHref && (
+          <p className="mt-5 flex max-w-[46rem] flex-wrap items-center gap-x-4 gap-y-2 border-l-2 border-ink pl-3">
+            <span>You have answered this question since you opened this page.</span>
+            <Anchor href={newerHref} className={buttonClass('quiet', 'small')}>
+              Open that answer
+            </Anchor>
+          </p>
+        )}
+      </div>
+      <UnusedDrafts prefix={`${questionId}.unused`} />
+      <AnswerField
+        draftName={`${questionId}.spoken`}
+        seconds={seconds}
+        rows={7}
+        onDone={send}
+        action={action}
+        initial={posted?.text}
+        refusal={posted?.message}
+      >
+        <input type="hidden" name="id" value={id} />
+        <input type="hidden" name="questionId" value={questionId} />
+      </AnswerField>
+    </>
   );
 }

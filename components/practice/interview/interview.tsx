@@ -4,26 +4,26 @@ import { Fragment, type ReactNode, useEffect, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
 import { Heading } from '#components/ui/screen.tsx';
+import { useDrafts } from '#lib/browser/drafts/use-draft.ts';
 import { showProgress, useEvening } from '#lib/browser/evening.ts';
 import { currentStep } from '#lib/plan/shown.ts';
 import { cluesOf } from '#lib/practice/interview/designs.ts';
 import { findingsOf, isOpen, type PointFinding } from '#lib/practice/interview/findings.ts';
-import { isFormer, openWhatIfOf, progressOf } from '#lib/practice/interview/interview.ts';
-import { readingOf } from '#lib/practice/interview/own-words.ts';
-import { questionOf, transcriptOf } from '#lib/practice/interview/transcript.ts';
-import { refusals } from '#lib/practice/interview/wording.ts';
+import { isFormer, openWhatIfOf, progressOf, stampsOf } from '#lib/practice/interview/interview.ts';
+import { questionOf, strongReplyTo } from '#lib/practice/interview/transcript.ts';
 import type { OfferedModel } from '#lib/practice/model/service.ts';
 import { nearestAnswer } from '#lib/practice/template/whole-answer.ts';
 import { ReadAloud } from '../interviewer/read-aloud.tsx';
 import { ConsentLine, ConsentStep, useConsent } from './consent.tsx';
-import { Ending, type InterviewEnding, type MockEnding } from './ending.tsx';
+import { Ending, type InterviewEnding, type MockEnding, UnreadEnding } from './ending.tsx';
 import { AfterPick, WhichIsYours } from './pick.tsx';
 import { ReadingStep } from './reading-step.tsx';
 import { Repair } from './repair.tsx';
 import { SecondOpinion } from './second-opinion.tsx';
+import { Transcript } from './transcript.tsx';
 import { type LiveInterview, type SavedInterview, useInterview } from './use-interview.ts';
 import { type ReadingState, useReading } from './use-reading.ts';
-import { AfterReply, OpenWhatIf, Transcript } from './what-ifs.tsx';
+import { AfterReply, OpenWhatIf, useShownWhatIf } from './what-ifs.tsx';
 
 export function SpokenInterview({ saved, ending }: { saved: SavedInterview; ending: InterviewEnding }): ReactNode {
   return <Conversation live={useInterview(saved)} ending={ending} />;
@@ -40,42 +40,50 @@ type Props = {
 type ShownPoint = { readonly id: string; readonly isPicking: boolean; readonly before?: ShownPoint | undefined };
 
 export function Conversation({ live, ending, mock }: Props): ReactNode {
-  const { questionId, rubric, interview, trouble, isSaved } = live;
-  const { replies, version } = interview;
+  const { questionId, attemptId, rubric, interview, isSaved, isUnread } = live;
   const stage = isFormer(interview) ? 'former' : interview.stage;
   const isTonight = useTonight(live);
   const [shown, show] = useState<ShownPoint>();
-  const [seenReplies, seeReplies] = useState(replies.length);
-  // The editor closes with the next move, also if that is saved much later.
-  const [editedVersion, edit] = useState<number>();
-  const whatIf = stage === 'follow-up' ? openWhatIfOf(interview) : undefined;
-  const isReplyNew = stage !== 'former' && seenReplies < replies.length && interview.picks.length === 0;
-  const hasFindings = stage !== 'former' && !whatIf && !isReplyNew;
+  const [isEditing, setEditing] = useState(false);
+  const [pastes, setPastes] = useState(0);
+  const drafts = useDrafts(`${attemptId}.`);
+  const [asked, ask] = useShownWhatIf(stage === 'follow-up' ? openWhatIfOf(interview) : undefined, (gap) =>
+    drafts.some(({ name }) => name === `${attemptId}.${gap}`),
+  );
+  const whatIf = asked?.reply === undefined ? asked?.whatIf : undefined;
+  const hasFindings = stage !== 'former' && !asked;
   const findings = hasFindings ? findingsOf(rubric, interview) : [];
   const model = useConsent(stage === 'former' ? null : live.model);
   const needsConsent = model?.isAllowed === null && stage !== 'end';
   const reading = useReading(live, model);
-  const due = useDuePick(findings, version, reading);
+  const due = useDuePick(findings, stampsOf(interview).length, reading);
   const current = findings.find(({ point }) => point.id === shown?.id);
-  const read = readingOf(interview);
+  const End = isUnread ? UnreadEnding : Ending;
   const step = stepBeforeVerdict();
 
   function stepBeforeVerdict(): ReactNode {
+    if (isEditing) return <Repair live={live} onClose={() => setEditing(false)} />;
     if (needsConsent) return <ConsentStep model={model} />;
-    if (isReplyNew)
+    if (asked?.reply !== undefined)
       return (
         <AfterReply
-          key={seenReplies}
-          {...transcriptOf(rubric, interview)[seenReplies]!}
+          question={questionOf(rubric, asked.whatIf)}
+          reply={asked.reply}
+          strong={strongReplyTo(rubric, asked.whatIf)}
           isOtherDesign={nearestAnswer(ending.answers, cluesOf(rubric, interview)) !== ending.answers[0]}
-          onNext={() => seeReplies(seenReplies + 1)}
+          onNext={() => ask(undefined)}
         />
       );
-    if (whatIf) return <OpenWhatIf key={whatIf.gap} live={live} whatIf={whatIf} />;
+    if (asked) return <OpenWhatIf key={asked.whatIf.gap} live={live} {...asked} onChange={ask} />;
     const finding = current ?? due;
     if (finding) return pickStep(finding);
-    if (model && reading.isAwaited) return <ReadingStep name={model.name} onGoOn={reading.goOn} />;
-    return editedVersion === version && <Repair live={live} onClose={() => edit(undefined)} />;
+    return model && reading.isAwaited && <ReadingStep name={model.name} onGoOn={reading.goOn} />;
+  }
+
+  function afterPaste(): void {
+    show(undefined);
+    setEditing(false);
+    setPastes(pastes + 1);
   }
 
   function pickStep(finding: PointFinding): ReactNode {
@@ -107,10 +115,10 @@ export function Conversation({ live, ending, mock }: Props): ReactNode {
         {ending.asks}
       </Heading>
       {mock?.opening}
-      <Transcript live={live} shows={!step ? 'all' : hasFindings ? 'own-words' : 'answer'} />
+      <Transcript live={live} gap={whatIf?.gap} shows={!step ? 'all' : hasFindings ? 'own-words' : 'answer'} />
       {mock?.afterAnswer}
-      <p role="status" className={trouble ? 'my-3 border-l-2 border-ink pl-3' : ''}>
-        {trouble && refusals[trouble]}
+      <p role="status" className="text-sm text-muted not-empty:my-3">
+        {isUnread && step && 'The site has not checked your latest words yet. You can go on.'}
       </p>
       {model && (
         <p role="status" className="text-sm text-muted wrap-anywhere not-empty:my-3">
@@ -118,21 +126,21 @@ export function Conversation({ live, ending, mock }: Props): ReactNode {
         </p>
       )}
       {/* A pasted reply starts the step again, which brings it into view. */}
-      <Fragment key={read?.model === null ? JSON.stringify(read) : ''}>
+      <Fragment key={pastes}>
         {step || (
-          <Ending
+          <End
             {...ending}
             live={live}
             mock={mock}
             isTonight={isTonight}
-            onRepair={() => edit(version)}
+            onRepair={() => setEditing(true)}
             onChange={(id) => show({ id, isPicking: true })}
           />
         )}
       </Fragment>
-      {mock && whatIf && !isReplyNew && !needsConsent && <ReadAloud text={questionOf(rubric, whatIf)} />}
+      {mock && whatIf && !needsConsent && <ReadAloud text={questionOf(rubric, whatIf)} />}
       {hasFindings && !needsConsent && !reading.isAwaited && (
-        <SecondOpinion live={live} prompt={ending.prompt} onRead={() => show(undefined)} />
+        <SecondOpinion live={live} prompt={ending.prompt} onRead={afterPaste} />
       )}
       {model && !needsConsent && (model.isAllowed || hasFindings) && <ConsentLine model={model} />}
       <noscript>
@@ -163,14 +171,14 @@ function statusOf({ name }: OfferedModel, { failure, tryAgain, isPending, isLate
 /** The next pick. If a late reading settles the one on the screen, it stays there until the next move. */
 function useDuePick(
   findings: readonly PointFinding[],
-  version: number,
+  moves: number,
   { isPending, isAwaited }: ReadingState,
 ): PointFinding | undefined {
-  const [shown, setShown] = useState<{ readonly id: string; readonly version: number }>();
+  const [shown, setShown] = useState<{ readonly id: string; readonly moves: number }>();
   if (isAwaited) return undefined;
-  if (shown?.version === version) return findings.find(({ point }) => point.id === shown.id);
+  if (shown?.moves === moves) return findings.find(({ point }) => point.id === shown.id);
   const due = findings.find(isOpen);
-  if (due && isPending) setShown({ id: due.point.id, version });
+  if (due && isPending) setShown({ id: due.point.id, moves });
   return due;
 }
 

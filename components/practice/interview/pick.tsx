@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
+import { answerIdOf } from '#lib/practice/interview/own-words.ts';
 import { mayLackLock, noWay, type PickResult, picksOn, waysToPick } from '#lib/practice/interview/picks.ts';
 import type { Point } from '#lib/practice/rubric.ts';
 import { Options } from '../options.tsx';
@@ -17,7 +18,7 @@ export function WhichIsYours({ live, point, count, onPicked, onCancel }: Props):
   const { rubric, interview, attemptId, press } = live;
 
   function pick(way: string): void {
-    press({ kind: 'choose', point: point.id, way });
+    press({ kind: 'choose', point: point.id, way, answerId: answerIdOf(interview) });
     onPicked();
   }
 

@@ -1,8 +1,8 @@
 // The learner edits their own text, with what is to fix and their replies at hand.
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
-import { latestAnswerOf, repliesOf } from '#lib/practice/interview/interview.ts';
+import { repairOf, repliesOf } from '#lib/practice/interview/interview.ts';
 import { fixesOf } from '#lib/practice/interview/verdict.ts';
 import { AnswerField } from './answer-field.tsx';
 import { CurrentStep } from './step.tsx';
@@ -24,12 +24,14 @@ export function FixList({ fixes }: { fixes: readonly string[] }): ReactNode {
 
 export function Repair({ live, onClose }: { live: LiveInterview; onClose: () => void }): ReactNode {
   const { attemptId, rubric, interview, say } = live;
-  const before = latestAnswerOf(interview).text;
+  // Another device may save an edit while this one is open.
+  const [base] = useState(repairOf(interview));
+  const before = (base ?? interview.answer).text;
 
   async function save(text: string): Promise<string | null> {
-    if (text.trim() !== before) return say({ kind: 'repair', text });
-    onClose();
-    return null;
+    const refusal = text.trim() === before ? null : await say({ kind: 'repair', text, basedOn: base?.id ?? null });
+    if (!refusal) onClose();
+    return refusal;
   }
 
   return (

@@ -5,6 +5,7 @@ import { Button } from '#components/ui/button.tsx';
 import { copyTextOf } from '#lib/browser/copy.ts';
 import { readDraft } from '#lib/browser/drafts/store.ts';
 import { useDraft } from '#lib/browser/drafts/use-draft.ts';
+import { answerIdOf } from '#lib/practice/interview/own-words.ts';
 import { maxReply, readingRequest } from '#lib/practice/model/request.ts';
 import type { LiveInterview } from './use-interview.ts';
 
@@ -31,6 +32,7 @@ export function SecondOpinion({ live, prompt, onRead }: Props): ReactNode {
     { parse, textOf: ({ reply }) => reply ?? '' },
   );
   const shown = useRef<HTMLPreElement>(null);
+  const answerId = answerIdOf(live.interview);
 
   async function copy(): Promise<void> {
     // Over plain HTTP, only text that is on the page can be copied.
@@ -46,7 +48,7 @@ export function SecondOpinion({ live, prompt, onRead }: Props): ReactNode {
   async function send(reply: string): Promise<string | null> {
     if (reply === '') return 'Paste your chat’s reply first.';
     if (reply.length > maxReply) return 'This is too long. Paste only your chat’s last reply.';
-    const refusal = await live.say({ kind: 'paste', text: reply });
+    const refusal = await live.say({ kind: 'paste', text: reply, answerId });
     if (refusal) return refusal;
     drop({ reply: null });
     setText('');
@@ -66,6 +68,7 @@ export function SecondOpinion({ live, prompt, onRead }: Props): ReactNode {
       {text && (
         <pre
           ref={shown}
+          translate="no"
           className={
             outcome === 'Selected' ? 'mt-2 text-sm whitespace-pre-wrap wrap-anywhere' : 'sr-only whitespace-pre-wrap!'
           }
@@ -74,34 +77,34 @@ export function SecondOpinion({ live, prompt, onRead }: Props): ReactNode {
         </pre>
       )}
       {value.reply !== null && (
-        <ReplyForm
-          key={live.interview.version}
-          reply={value.reply}
-          onChange={(reply) => change({ reply })}
-          onSend={send}
-        />
+        <ReplyForm answerId={answerId} reply={value.reply} onChange={(reply) => change({ reply })} onSend={send} />
       )}
     </div>
   );
 }
 
 type FormProps = {
+  answerId: string;
   reply: string;
   onChange: (reply: string) => void;
   onSend: (reply: string) => Promise<string | null>;
 };
 
 /** Not an `AnswerField`, since the step above has the screen's main button. */
-function ReplyForm({ reply, onChange, onSend }: FormProps): ReactNode {
+function ReplyForm({ answerId, reply, onChange, onSend }: FormProps): ReactNode {
   const id = useId();
-  const [refused, setRefused] = useState<{ readonly reply: string; readonly reason: string | null }>();
+  const [refused, setRefused] = useState<{
+    readonly answerId: string;
+    readonly reply: string;
+    readonly reason: string | null;
+  }>();
   const [isSending, setSending] = useState(false);
 
   async function submit(event: FormEvent<HTMLFormElement>): Promise<void> {
     event.preventDefault();
     if (isSending) return;
     setSending(true);
-    setRefused({ reply, reason: await onSend(reply.trim()) });
+    setRefused({ answerId, reply, reason: await onSend(reply.trim()) });
     setSending(false);
   }
 
@@ -120,7 +123,7 @@ function ReplyForm({ reply, onChange, onSend }: FormProps): ReactNode {
         className="field mt-1 block w-full px-3.5 py-3 placeholder:text-muted"
       />
       <p role="alert" className="border-l-2 border-ink pl-3 not-empty:mt-2">
-        {refused?.reply === reply && refused.reason}
+        {refused?.reply === reply && refused.answerId === answerId && refused.reason}
       </p>
       <Button type="submit" aria-disabled={isSending} className="mt-2">
         {isSending ? 'Saving…' : 'Use this reply'}

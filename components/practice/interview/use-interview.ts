@@ -3,7 +3,8 @@
 import { useEffect, useState, useSyncExternalStore } from 'react';
 import { type InterviewAddress, type InterviewStore, openInterview, type Snapshot } from '#lib/browser/interview.ts';
 import { refreshMe } from '#lib/browser/me.ts';
-import type { Interview } from '#lib/practice/interview/interview.ts';
+import { onReturn } from '#lib/browser/on-return.ts';
+import { type Interview, stampsOf } from '#lib/practice/interview/interview.ts';
 import type { OfferedModel } from '#lib/practice/model/service.ts';
 import type { Rubric } from '#lib/practice/rubric.ts';
 
@@ -24,28 +25,32 @@ export type LiveInterview = InterviewAddress &
 const stores = new Map<string, InterviewStore>();
 
 function storeOf({ questionId, attemptId, rubric, interview }: SavedInterview): InterviewStore {
-  const kept = stores.get(attemptId);
-  if (kept && kept.read().interview.version >= interview.version) return kept;
-  const store = openInterview(rubric, interview, { questionId, attemptId });
+  const store = stores.get(attemptId) ?? openInterview(rubric, interview, { questionId, attemptId });
   stores.set(attemptId, store);
   return store;
 }
 
-const onServer = { subscribe: () => () => {}, press() {}, receive() {}, say: async () => null };
+const onServer = { subscribe: () => () => {}, press() {}, receive() {}, async catchUp() {}, say: async () => null };
 
 export function useInterview(saved: SavedInterview): LiveInterview {
   const { questionId, attemptId, rubric, interview, model } = saved;
-  const [rendered] = useState<Snapshot>({ interview, isSaved: true, trouble: null });
+  const [rendered] = useState<Snapshot>({ interview, isSaved: true, isUnread: false });
   const [store] = useState(() =>
     typeof window === 'undefined' ? { ...onServer, read: () => rendered } : storeOf(saved),
   );
   const snapshot = useSyncExternalStore(store.subscribe, store.read, () => rendered);
+  useEffect(() => store.receive(interview), [store, interview]);
+  useEffect(() => {
+    // The outbox may have saved a move since this page was rendered.
+    void store.catchUp();
+    return onReturn(store.catchUp);
+  }, [store]);
   const cardCount = snapshot.interview.cards?.length;
   // The site's header counts the cards that are due.
   useEffect(() => {
     if (cardCount !== undefined) refreshMe();
   }, [cardCount]);
   const { press, say, receive } = store;
-  const isOld = saved.isOld && snapshot.interview.version === interview.version;
+  const isOld = saved.isOld && stampsOf(snapshot.interview).length === stampsOf(interview).length;
   return { questionId, attemptId, rubric, model, isOld, ...snapshot, press, say, receive };
 }

@@ -26,7 +26,7 @@ export type ReadingState = {
 const pagesWithVerdicts = ['/', '/cheat-sheet', '/progress', '/practice'];
 
 export function useReading(
-  { questionId, attemptId, interview, isOld, receive }: LiveInterview,
+  { questionId, attemptId, interview, isOld, isUnread, receive }: LiveInterview,
   model: OfferedModel | null,
 ): ReadingState {
   const router = useRouter();
@@ -41,7 +41,8 @@ export function useReading(
   const [retries, setRetries] = useState(0);
   // During the last “what if” there is no question left to propose, and a reply is about to change the words.
   const isUseful = stage !== 'follow-up' || takesProposal(interview);
-  const isPending = model?.isAllowed === true && isUseful && !reading && (!isOld || isRetry) && !isFormer(interview);
+  const isWanted = model?.isAllowed === true && isUseful && !reading && (!isOld || isRetry) && !isFormer(interview);
+  const isPending = isWanted && !isUnread;
   const unstored = isPending && failed?.answerId === answerId ? failed.failure : undefined;
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: a retry asks again
@@ -76,7 +77,7 @@ export function useReading(
   const isLate = lateId === answerId;
   // Nobody should wait again for a model that has just failed.
   const isAwaited = isPending && stage === 'findings' && !isLate && !unstored && !readings?.at(-1)?.failure;
-  if (isPending && stage !== 'follow-up' && !isAwaited && !isLate) setLateId(answerId);
+  if (isWanted && stage !== 'follow-up' && !isAwaited && !isLate) setLateId(answerId);
   const failure = unstored ? modelFailures[unstored] : reading?.failure;
   const canTryAgain = model?.isAllowed && (reading?.failure || unstored === 'busy');
   return {

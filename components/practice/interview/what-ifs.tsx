@@ -1,22 +1,17 @@
-// The first answer, and the “what if” questions with the learner's replies and strong ones. No reply is judged.
+// The “what if” questions with the learner's replies and strong ones. No reply is judged.
 
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
-import { type Interview, repairOf, turnsOf, type WhatIf } from '#lib/practice/interview/interview.ts';
+import { repliesTo, type WhatIf } from '#lib/practice/interview/interview.ts';
 import { firstReadingOf } from '#lib/practice/interview/own-words.ts';
-import {
-  type AskedAndReplied,
-  questionOf,
-  type StrongReply,
-  transcriptOf,
-} from '#lib/practice/interview/transcript.ts';
+import { type AskedAndReplied, questionOf, type StrongReply } from '#lib/practice/interview/transcript.ts';
 import { AnswerField } from './answer-field.tsx';
 import { CurrentStep, ownWordsClass } from './step.tsx';
 import type { LiveInterview } from './use-interview.ts';
 
-function Said({ reply }: Pick<AskedAndReplied, 'reply'>): ReactNode {
+export function Said({ reply }: Pick<AskedAndReplied, 'reply'>): ReactNode {
   return (
     <p className={`mt-1 border-l-2 border-line pl-3 ${reply ? ownWordsClass : 'text-muted'}`}>{reply ?? 'Skipped'}</p>
   );
@@ -33,70 +28,58 @@ export function Strong({ text, writer }: StrongReply): ReactNode {
   );
 }
 
-/** The first answer comes last, next to the ways that the learner compares it with. */
-function ownWordsOf(interview: Interview, withReplies: boolean): readonly AskedAndReplied[] {
-  const said = turnsOf(interview).map(({ text }, at) => ({
-    question: at === 0 ? 'You said' : 'You replied',
-    reply: text,
-  }));
-  return [...(withReplies ? said.slice(1) : []), said[0]!];
+/** `reply` is set once the learner has replied in this tab, and is null after a skip. */
+export type ShownWhatIf = { readonly whatIf: WhatIf; readonly isSending?: boolean; readonly reply?: string | null };
+
+/** The open question. One that is answered in another window stays while something is typed for it. */
+export function useShownWhatIf(
+  open: WhatIf | undefined,
+  hasDraft: (gap: string) => boolean,
+): readonly [ShownWhatIf | undefined, (next: ShownWhatIf | undefined) => void] {
+  const [shown, show] = useState<ShownWhatIf | undefined>(open && { whatIf: open });
+  const isInUse = shown && (shown.isSending || shown.reply !== undefined || hasDraft(shown.whatIf.gap));
+  if (!isInUse && shown?.whatIf.gap !== open?.gap) show(open && { whatIf: open });
+  return [shown, show];
 }
 
-/** Before the verdict it has no strong replies, since a learner could match the ways against them. */
-export function Transcript({
-  live: { rubric, interview },
-  shows,
-}: {
-  live: LiveInterview;
-  shows: 'answer' | 'own-words' | 'all';
-}): ReactNode {
-  const { text } = interview.answer;
-  const edited = repairOf(interview)?.text ?? text;
-  const said: readonly AskedAndReplied[] =
-    shows === 'all'
-      ? [
-          { question: 'You said', reply: text },
-          ...transcriptOf(rubric, interview),
-          ...(edited === text ? [] : [{ question: 'Your edited answer', reply: edited }]),
-        ]
-      : ownWordsOf(interview, shows === 'own-words');
-  return (
-    <dl className="my-4 space-y-3">
-      {said.map(({ question, reply, strong }, at) => (
-        <div key={at}>
-          <dt className="text-[0.9375rem] text-muted wrap-anywhere">
-            <InlineCode text={question} />
-          </dt>
-          <dd>
-            <Said reply={reply} />
-            {strong && <Strong {...strong} />}
-          </dd>
-        </div>
-      ))}
-    </dl>
-  );
-}
+type OpenProps = ShownWhatIf & { live: LiveInterview; onChange: (next: ShownWhatIf) => void };
 
-export function OpenWhatIf({ live, whatIf }: { live: LiveInterview; whatIf: WhatIf }): ReactNode {
+export function OpenWhatIf({ live, whatIf, isSending, onChange }: OpenProps): ReactNode {
   const { attemptId, rubric, interview, press, say } = live;
   const { whatIfs } = interview;
   const to = whatIf.gap;
-  const count = whatIfs.length > 1 ? `, ${whatIfs.indexOf(whatIf) + 1} of ${whatIfs.length}` : '';
+  const about = { to, ...(firstReadingOf(interview) && { isRead: true as const }) };
+  const place = to === interview.replacedWhatIf?.gap ? 1 : whatIfs.findIndex(({ gap }) => gap === to);
+  const count = whatIfs.length > 1 ? `, ${place + 1} of ${whatIfs.length}` : '';
+  const isAnswered = !isSending && repliesTo(interview, to).length > 0;
+
+  async function reply(text: string): Promise<string | null> {
+    onChange({ whatIf, isSending: true });
+    const refusal = await say({ kind: 'say', ...about, text });
+    onChange(refusal ? { whatIf } : { whatIf, reply: text.trim() });
+    return refusal;
+  }
+
+  function skip(): void {
+    if (isSending) return;
+    if (!isAnswered) press({ kind: 'next', ...about });
+    onChange({ whatIf, reply: null });
+  }
+
   return (
     <CurrentStep lead={`What if${count}`} title={<InlineCode text={questionOf(rubric, whatIf)} />}>
+      <p aria-live="polite" className="max-w-[46rem] border-l-2 border-ink pl-3 text-[0.9375rem] not-empty:mt-2">
+        {isAnswered && 'You answered or skipped this in another window. If you reply here, this reply is kept too.'}
+      </p>
       <AnswerField
         draftName={`${attemptId}.${to}`}
         label="Your reply"
         button="Reply"
         seconds={null}
         rows={3}
-        onDone={(text) => say({ kind: 'say', to, text })}
+        onDone={reply}
       >
-        <Button
-          variant="plain"
-          {...pressOnce}
-          onClick={() => press({ kind: 'next', to, ...(firstReadingOf(interview) && { isRead: true }) })}
-        >
+        <Button variant="plain" {...pressOnce} onClick={skip}>
           Skip
         </Button>
       </AnswerField>

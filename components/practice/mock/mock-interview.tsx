@@ -47,11 +47,11 @@ function Opening({ live }: { live: LiveInterview }): ReactNode {
 
 /** The next questions assume these facts, so they scroll into view with the first. */
 function NeededFacts({ live }: { live: LiveInterview }): ReactNode {
-  const { stage, mock, version } = live.interview;
+  const { stage, mock, replies } = live.interview;
   const needed = untoldFactsOf(mock!).filter(({ isDeciding }) => isDeciding);
   if (stage === 'end' || needed.length === 0) return null;
   return (
-    <div data-failed={version === 0 ? '' : undefined}>
+    <div data-failed={replies.length === 0 ? '' : undefined}>
       <Part title="You need these facts for the questions below" className="mb-2">
         <FactList facts={needed} />
       </Part>

@@ -37,10 +37,8 @@ export const longTexts: Readonly<Record<string, (client: Client) => Promise<unkn
   },
   async 'long text: refused replies'(client) {
     const id = await answer(client, 'saveAnswer', { questionId, text: opening });
-    const moves = Array.from({ length: maxBatch.operations }, () =>
-      moveOf(id, 0, { kind: 'repair', text: conditions() }),
-    );
-    await client.save(moves, '"bad-input"');
+    const moves = Array.from({ length: maxBatch.operations }, () => moveOf(id, 0, { ...longReply, to: 'unknown' }));
+    await client.save(moves, '"kept-as-draft"');
   },
   'long text: a mock'(client) {
     const inquiry = { text: ''.padEnd(maxQuestion, 'How many users, what load, and which database? ') };

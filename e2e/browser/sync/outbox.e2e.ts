@@ -63,7 +63,9 @@ test('the moves of an interview outlast their tab', async ({ page, context }) =>
   const userId = await viewerOf(page);
   await comeBack(context);
   const saved = () => withDatabase((db) => db.attempt.findFirstOrThrow({ where: { userId } }));
-  await expect.poll(async () => JSON.parse((await saved()).interview)).toMatchObject({ version: 3, stage: 'findings' });
+  await expect
+    .poll(async () => JSON.parse((await saved()).interview))
+    .toMatchObject({ replies: [{}, {}], picks: [{}], stage: 'findings' });
 });
 
 const failures = [

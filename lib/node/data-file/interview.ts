@@ -2,7 +2,14 @@
 import { z } from 'zod';
 import { designSchema } from '#lib/practice/attack/design-schema.ts';
 import { checkResults, maxFollowUps, sources } from '#lib/practice/interview/former-format.ts';
-import { currentStages, findingKinds, maxValues, readResults, stages } from '#lib/practice/interview/interview.ts';
+import {
+  currentStages,
+  findingKinds,
+  maxValues,
+  openWhatIfOf,
+  readResults,
+  stages,
+} from '#lib/practice/interview/interview.ts';
 import { factSources, raceOutcomes, reviewOutcomes, topics } from '#lib/practice/interview/mock.ts';
 import { levels, maxAnswer } from '#lib/practice/rubric.ts';
 import { maxCondition } from '#lib/practice/ways/expression.ts';
@@ -77,6 +84,8 @@ const turn = z.object({
   probes: list(probe).optional(),
 });
 
+const stamp = z.object({ id: name, at: z.int().min(0) });
+
 const reading = z.object({
   answerId: name,
   model: text(200).nullable(),
@@ -92,6 +101,7 @@ const reading = z.object({
   whatIf: words.optional(),
   whatIfReply: words.optional(),
   failure: words.optional(),
+  pastes: list(stamp, maxValues.pastes).optional(),
 });
 
 const mock = z
@@ -153,7 +163,6 @@ const former = inAnyFormat
     return stage === 'follow-up' ? followUps.length > 0 : ['findings', repair ? 'end' : 'repair'].includes(stage);
   });
 
-const stamp = z.object({ id: name, at: z.int().min(0) });
 const whatIf = z.object({
   gap: name,
   question: words.optional(),
@@ -166,13 +175,15 @@ const current = inAnyFormat
     format: z.literal(3),
     formerFormat: z.literal([1, 2]).optional(),
     whatIfs: list(whatIf, maxFollowUps),
+    replacedWhatIf: whatIf.optional(),
+    otherIds: list(name, maxValues.otherIds).optional(),
     replies: list(stamp.extend({ to: whatIf, turn: turn.nullable() }), maxValues.replies),
     picks: list(stamp.extend({ point: name, way: name, answerId: name }), maxValues.picks),
-    repairs: list(stamp.extend(turn.shape), maxValues.repairs),
+    repairs: list(stamp.extend({ ...turn.shape, basedOn: name.nullish() }), maxValues.repairs),
     dismissals: list(stamp.extend({ of: z.enum(findingKinds), gap: name, quote: words }), maxValues.dismissals),
   })
-  .refine(({ formerFormat, stage, whatIfs, replies }) => {
-    const isAsking = whatIfs.some(({ gap }) => !replies.some(({ to }) => to.gap === gap));
+  .refine(({ formerFormat, stage, ...asked }) => {
+    const isAsking = openWhatIfOf(asked) !== undefined;
     return formerFormat || (currentStages.some((one) => one === stage) && isAsking === (stage === 'follow-up'));
   });
 

@@ -38,10 +38,18 @@ function fromRow({ userId: _, blanks, ticked, createdAt, interview, ...row }: At
   };
 }
 
-export async function findAttempt(owner: Owner, questionId: string, id: string): Promise<Attempt | null> {
+/** Also finds it by one of its `otherIds`. */
+async function findById(owner: Owner, id: string): Promise<Attempt | null> {
   const { prisma, userId } = await connect(owner);
-  const row = await prisma.attempt.findFirst({ where: { id, userId, questionId } });
-  return row && fromRow(row);
+  const row = await prisma.attempt.findFirst({ where: { id, userId } });
+  if (row) return fromRow(row);
+  const merged = await prisma.attempt.findMany({ where: { userId, interview: { contains: '"otherIds":' } } });
+  return merged.map(fromRow).find(({ interview }) => interview?.otherIds?.includes(id)) ?? null;
+}
+
+export async function findAttempt(owner: Owner, questionId: string, id: string): Promise<Attempt | null> {
+  const attempt = await findById(owner, id);
+  return attempt?.questionId === questionId ? attempt : null;
 }
 
 /** By id. */
@@ -108,9 +116,7 @@ export async function listScores(owner: Owner): Promise<readonly ListedScore[]> 
 }
 
 export async function findMock(owner: Owner, id: string): Promise<Attempt | null> {
-  const { prisma, userId } = await connect(owner);
-  const row = await prisma.attempt.findFirst({ where: { id, userId } });
-  const attempt = row && fromRow(row);
+  const attempt = await findById(owner, id);
   return attempt?.interview?.mock ? attempt : null;
 }
 

@@ -64,6 +64,9 @@ export const formerStages = ['reply', 'change', 'design', 'attack', 'code', 'rep
 export const maxFollowUps = 3;
 
 export type FormerInterviewParts = {
+  /** How many moves pages of earlier releases have made, and the ids of the latest. */
+  readonly version: number;
+  readonly moveIds?: readonly string[];
   /** The format whose rules give its verdict, until the learner goes on with picks. */
   readonly formerFormat?: 1 | 2 | undefined;
   /** With a seed, the bar needed probes. */

@@ -9,6 +9,7 @@ import {
   type Interview,
   latestAnswerOf,
   type MoveStamp,
+  openWhatIfOf,
   ownDesignGap,
   repliesOf,
   saidIn,
@@ -16,7 +17,7 @@ import {
   turnOf,
 } from './interview.ts';
 import type { ReviewOutcome } from './mock.ts';
-import { type HeardMove, withReply } from './moves.ts';
+import type { HeardMove } from './moves.ts';
 import { answerIdOf, firstReadingOf, isRewritten, ownSentences } from './own-words.ts';
 import { withReading } from './readings.ts';
 import { whatIfsOf } from './what-ifs.ts';
@@ -56,7 +57,13 @@ const maxRounds = 20;
 /** Null if the move does not fit. */
 export function advanceFormer(rubric: Rubric, interview: Interview, move: Move, stamp: MoveStamp): Interview | null {
   const change = (interview.formerFormat === 1 ? inFirstFormat : inSecondFormat)(rubric, interview, move, stamp);
-  return change && { ...interview, ...change, version: interview.version + 1 };
+  return change && { ...interview, ...change };
+}
+
+/** Null if no question is open. */
+function withReply(interview: Interview, turn: Turn | null, stamp: MoveStamp): Interview | null {
+  const to = openWhatIfOf(interview);
+  return to ? { ...interview, replies: [...interview.replies, { ...stamp, to, turn }] } : null;
 }
 
 function inFirstFormat(rubric: Rubric, interview: Interview, move: Move, stamp: MoveStamp): Change {

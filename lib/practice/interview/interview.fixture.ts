@@ -5,7 +5,7 @@ import { offeredWays } from '../template/options.ts';
 import { findingsOf, isOpen, standingIn } from './findings.ts';
 import type { CheckResult } from './former-format.ts';
 import { advanceFormer } from './former-moves.ts';
-import { type Interview, type MoveStamp, turnOf, turnsOf } from './interview.ts';
+import { type Interview, type MoveStamp, nextTimeOf, openWhatIfOf, turnOf, turnsOf } from './interview.ts';
 import { advance, beginInterview, type HeardMove } from './moves.ts';
 import { noWay, type PickResult } from './picks.ts';
 
@@ -37,11 +37,14 @@ export function pick(point: string, result: PickResult = 'right', own: Rubric = 
   return { kind: 'choose', point, way: noWay[result] ?? ways.find(({ flaw }) => !flaw === (result === 'right')).id };
 }
 
-const stampOn = ({ version }: Interview): MoveStamp => ({ id: `move-${version}`, at: version });
+function stampOn(interview: Interview): MoveStamp {
+  const at = nextTimeOf(interview, 0);
+  return { id: `move-${at}`, at };
+}
 
-/** Null if the move is refused. */
+/** A reply or a skip is for the open question, unless it names one. Null if the move is refused. */
 export const tryMove = (start: Interview, move: HeardMove, own: Rubric = rubric): Interview | null =>
-  advance(own, start, move, stampOn(start));
+  advance(own, start, { to: openWhatIfOf(start)?.gap, ...move }, stampOn(start));
 
 export const play = (start: Interview, ...moves: HeardMove[]): Interview =>
   moves.reduce((now, move) => tryMove(now, move) ?? now, start);

@@ -1,5 +1,5 @@
 // One attempt at a question, from the first answer to the verdict. Attempts store it as JSON, so these names are
-// permanent. What the learner does is added to lists, and never overwritten.
+// permanent. What the learner does is added to lists in the order of its time, and never overwritten.
 import type { Target } from '../attack/target.ts';
 import type { Heard, Hearing, Level, Point, Rubric } from '../rubric.ts';
 import { type FormerInterviewParts, type FormerTurnParts, formerStages } from './former-format.ts';
@@ -29,6 +29,8 @@ export type ModelReading = {
   readonly whatIfReply?: string | undefined;
   /** Why there are no points. It is stored so that a reload does not ask again. */
   readonly failure?: string | undefined;
+  /** The moves that pasted a reading of these words. */
+  readonly pastes?: readonly MoveStamp[] | undefined;
 };
 
 /** An answer, a reply or a repair. Its hearing is stored, so it reads the same after the grader changes. */
@@ -50,11 +52,17 @@ export type WhatIf = {
 /** The id and the time of the move that made a value. */
 export type MoveStamp = { readonly id: string; readonly at: number };
 
+export const byTime = (one: MoveStamp, two: MoveStamp): number =>
+  one.at - two.at || Number(one.id > two.id) - Number(one.id < two.id);
+
 /** `turn` is null after a skip. */
 export type WhatIfReply = MoveStamp & { readonly to: WhatIf; readonly turn: Turn | null };
 
 /** `way` is the id of a way, or one of `noWay`. `answerId` names the words that the learner had then. */
 export type WayPick = MoveStamp & { readonly point: string; readonly way: string; readonly answerId: string };
+
+/** `basedOn` is the repair that was edited, or null for the first answer. Without it, that is the repair before. */
+export type AnswerRepair = MoveStamp & Turn & { readonly basedOn?: string | null | undefined };
 
 /** A rule finds a fault. A language model finds a flaw or an omission. */
 export const findingKinds = ['fault', 'flaw', 'omission'] as const;
@@ -63,7 +71,15 @@ export const findingKinds = ['fault', 'flaw', 'omission'] as const;
 export type SeenFinding = { readonly of: (typeof findingKinds)[number]; readonly gap: string; readonly quote: string };
 
 /** For one attempt. There is room for a reading of every text. */
-export const maxValues = { replies: 10, picks: 100, repairs: 10, dismissals: 100, readings: 20 } as const;
+export const maxValues = {
+  replies: 10,
+  picks: 100,
+  repairs: 10,
+  dismissals: 100,
+  readings: 20,
+  pastes: 50,
+  otherIds: 20,
+} as const;
 
 export const currentStages = ['follow-up', 'findings', 'end'] as const;
 export const stages = [...currentStages, ...formerStages] as const;
@@ -71,10 +87,8 @@ export type InterviewStage = (typeof stages)[number];
 
 export type Interview = FormerInterviewParts & {
   readonly format: 3;
-  /** The number of moves so far. */
-  readonly version: number;
-  /** The ids of the latest moves, so that a repeated one is known. Older attempts have none. */
-  readonly moveIds?: readonly string[];
+  /** The ids of a merged guest's copies of this attempt, which their browsers still use. */
+  readonly otherIds?: readonly string[] | undefined;
   /** It follows from the lists, and is stored for the queries. */
   readonly stage: InterviewStage;
   /** The learner's level when they answered. */
@@ -84,10 +98,12 @@ export type Interview = FormerInterviewParts & {
   readonly answer: Turn;
   /** Chosen at the start. A language model's question can replace the second. */
   readonly whatIfs: readonly WhatIf[];
+  /** The one that was replaced. A device without the reading still asks it. */
+  readonly replacedWhatIf?: WhatIf | undefined;
   readonly replies: readonly WhatIfReply[];
   readonly picks: readonly WayPick[];
   /** Each is the whole answer after an edit. */
-  readonly repairs: readonly (MoveStamp & Turn)[];
+  readonly repairs: readonly AnswerRepair[];
   readonly dismissals: readonly (MoveStamp & SeenFinding)[];
   /** Oldest first. The site's model adds them without a move. */
   readonly readings?: readonly ModelReading[] | undefined;
@@ -133,12 +149,44 @@ export function saidIn(rubric: Rubric, { hearing, corrections }: Turn): HeardIds
 export const isSurelyHeard = ({ hearing }: Turn, { id }: Point): boolean =>
   hearing.points.some((one) => one.id === id && one.sure);
 
-export const repliesOf = ({ replies }: Interview): readonly Turn[] => replies.flatMap(({ turn }) => turn ?? []);
+/** Of all the moves that the interview holds. */
+export function stampsOf({ replies, picks, repairs, dismissals, readings = [] }: Interview): readonly MoveStamp[] {
+  return [...replies, ...picks, ...repairs, ...dismissals, ...readings.flatMap(({ pastes = [] }) => pastes)];
+}
 
-export const openWhatIfOf = ({ whatIfs, replies }: Pick<Interview, 'whatIfs' | 'replies'>): WhatIf | undefined =>
-  whatIfs.find(({ gap }) => !replies.some(({ to }) => to.gap === gap));
+/** The time for a move that comes after all of them, whatever the clock says. */
+export const nextTimeOf = (interview: Interview, now: number): number =>
+  Math.max(now, ...stampsOf(interview).map(({ at }) => at + 1));
 
-export const repairOf = ({ repairs }: Interview): Turn | undefined => repairs.at(-1);
+type Asked<Reply> = Pick<Interview, 'whatIfs' | 'replacedWhatIf'> & { readonly replies: readonly Reply[] };
+
+/** With the skips. A replaced question and its replacement are one turn of the conversation. */
+export function repliesTo<Reply extends Pick<WhatIfReply, 'to'>>(
+  { replies, replacedWhatIf }: Asked<Reply>,
+  gap: string,
+): readonly Reply[] {
+  const pair = [ownDesignGap, replacedWhatIf?.gap];
+  return replies.filter(({ to }) => to.gap === gap || (pair.includes(to.gap) && pair.includes(gap)));
+}
+
+/** The first reply or skip shows the strong reply. So a later one earns nothing, though its mistakes count. */
+export const isLateReply = (interview: Interview, reply: WhatIfReply): boolean =>
+  repliesTo(interview, reply.to.gap)[0] !== reply;
+
+export const repliesOf = (interview: Interview): readonly Turn[] =>
+  interview.replies.flatMap((one) => (one.turn && !isLateReply(interview, one) ? one.turn : []));
+
+export const openWhatIfOf = (interview: Asked<Pick<WhatIfReply, 'to'>>): WhatIf | undefined =>
+  interview.whatIfs.find(({ gap }) => repliesTo(interview, gap).length === 0);
+
+export const whatIfOn = ({ whatIfs, replacedWhatIf }: Interview, gap: string | undefined): WhatIf | undefined =>
+  [...whatIfs, replacedWhatIf].find((one) => one?.gap === gap);
+
+/** All that the learner has sent. */
+export const textsOf = ({ answer, replies, repairs }: Interview): readonly string[] =>
+  [answer, ...replies.flatMap(({ turn }) => turn ?? []), ...repairs].map(({ text }) => text);
+
+export const repairOf = ({ repairs }: Interview): AnswerRepair | undefined => repairs.at(-1);
 
 /** The words that count now: the repaired answer, or before it the first one with its replies. */
 export function turnsOf(interview: Interview): readonly Turn[] {

@@ -1,9 +1,11 @@
-// What the learner can do in an interview. The browser applies a press at once, and the server applies it again to the
-// stored attempt.
+// What the learner can do in an interview. A move names what it is about, so it applies whatever other devices have
+// done. The browser applies it at once, and the server applies it again to the stored attempt.
 import { gapById, type Hearing, type Level, type Rubric } from '../rubric.ts';
 import { findingsOf, isOpen } from './findings.ts';
 import { checkedStageOf } from './former-checks.ts';
 import {
+  type AnswerRepair,
+  byTime,
   type Interview,
   isFormer,
   type ModelReading,
@@ -11,37 +13,50 @@ import {
   maxValues,
   openWhatIfOf,
   ownDesignGap,
+  repliesTo,
   type SeenFinding,
+  stampsOf,
   type Turn,
   turnOf,
+  type WayPick,
   type WhatIf,
+  type WhatIfReply,
+  whatIfOn,
 } from './interview.ts';
 import { answerIdOf, firstReadingOf, readerOf } from './own-words.ts';
 import { mayLackLock, noWay } from './picks.ts';
 import { withReading } from './readings.ts';
 import { whatIfsOf } from './what-ifs.ts';
 
-type PickPress = { readonly kind: 'choose'; readonly point: string; readonly way: string };
+/** The words that the learner had in view. See `answerIdOf`. */
+type ForWords = { readonly answerId?: string | undefined };
 
-/** `to` is the gap of the “what if” that the learner had in view. */
-type ToWhatIf = { readonly to?: string | undefined };
+type PickPress = ForWords & { readonly kind: 'choose'; readonly point: string; readonly way: string };
+
+type ToWhatIf = {
+  /** The gap of the “what if” that the learner had in view. */
+  readonly to?: string | undefined;
+  /** The browser had the first reading, so it goes on with the question that this proposes. */
+  readonly isRead?: true | undefined;
+};
 
 /** `next` skips a question, and `continue` goes on with a former attempt. */
 export type Press =
   | PickPress
   | { readonly kind: 'dismiss'; readonly finding: SeenFinding }
-  /** `isRead`: the browser had the first reading, so it shows the question that this proposes. */
-  | (ToWhatIf & { readonly kind: 'next'; readonly isRead?: true | undefined })
+  | (ToWhatIf & { readonly kind: 'next' })
   | { readonly kind: 'continue' };
 
+type OwnSpeech =
+  | (ToWhatIf & { readonly kind: 'say'; readonly text: string })
+  | (Pick<AnswerRepair, 'text' | 'basedOn'> & { readonly kind: 'repair' });
+
 /** A reply, the repaired answer, or what the learner's chat has replied. Only the server can read it. */
-export type Speech = ToWhatIf & { readonly kind: 'say' | 'repair' | 'paste'; readonly text: string };
+export type Speech = OwnSpeech | (ForWords & { readonly kind: 'paste'; readonly text: string });
 
 export type InterviewMove = Press | Speech;
 export type HeardMove =
-  | Press
-  | (ToWhatIf & { readonly kind: 'say' | 'repair'; readonly text: string; readonly hearing: Hearing })
-  | { readonly kind: 'paste'; readonly reading: ModelReading };
+  Press | (OwnSpeech & { readonly hearing: Hearing }) | { readonly kind: 'paste'; readonly reading: ModelReading };
 
 export type AddressedMove = {
   readonly questionId: string;
@@ -49,15 +64,11 @@ export type AddressedMove = {
   readonly id: string;
   /** When it was made. Older moves do not say. */
   readonly at?: number | undefined;
-  readonly version: number;
-  /** The id of the move before, so that moves that were made on a refused one are refused too. */
-  readonly follows?: string | undefined;
   readonly move: InterviewMove;
 };
 
 export type MoveResult =
-  /** `stale`: the move was based on another version, and changed nothing. */
-  | { readonly kind: 'saved' | 'stale'; readonly interview: Interview }
+  | { readonly kind: 'saved'; readonly interview: Interview }
   /** `text` says what is wrong with a pasted reply. */
   | { readonly kind: 'unusable'; readonly text: string }
   | { readonly kind: 'too-little' | 'no-such-attempt' | 'bad-input' };
@@ -65,10 +76,13 @@ export type MoveResult =
 export const isSpeech = (move: { readonly kind: string }): move is Speech =>
   ['say', 'repair', 'paste'].includes(move.kind);
 
-export const awaits = ({ stage, repairs }: Interview, kind: Speech['kind']): boolean =>
-  kind === 'repair'
-    ? stage === 'end' && repairs.length < maxValues.repairs
-    : (stage === 'follow-up') === (kind === 'say');
+/** Stands for the hearing of words that the grader has not read. */
+export const nothingHeard: Hearing = { score: 0, points: [], mistakes: [], tooLittle: false };
+
+export const hasMove = (interview: Interview, id: string): boolean => stampsOf(interview).some((one) => one.id === id);
+
+export const takesRepair = (interview: Interview): boolean =>
+  !isFormer(interview) && interview.repairs.length < maxValues.repairs;
 
 /** `earlier` has the “what if” questions of the learner's earlier attempts, oldest first. */
 export function beginInterview(
@@ -84,83 +98,105 @@ export function beginInterview(
   return { format: 3, version: 0, stage: 'follow-up', ...first, whatIfs, ...lists, cards: null };
 }
 
-function withStage(rubric: Rubric, interview: Interview): Interview {
+export function withStage(rubric: Rubric, interview: Interview): Interview {
+  if (isFormer(interview)) {
+    const isChecking = interview.formerFormat === 2 && interview.stage === 'findings';
+    return isChecking ? { ...interview, stage: checkedStageOf(rubric, interview) } : interview;
+  }
   if (openWhatIfOf(interview)) return { ...interview, stage: 'follow-up' };
   return { ...interview, stage: findingsOf(rubric, interview).some(isOpen) ? 'findings' : 'end' };
 }
 
-/** Null if the move does not fit. */
+/** A repeat changes nothing. Null if the move names something unknown, or its list is full. */
 export function advance(rubric: Rubric, interview: Interview, move: HeardMove, stamp: MoveStamp): Interview | null {
-  const after = isFormer(interview) === (move.kind === 'continue') && applyMove(rubric, interview, move, stamp);
-  return after ? withStage(rubric, { ...after, version: interview.version + 1 }) : null;
+  if (hasMove(interview, stamp.id)) return interview;
+  if (isFormer(interview) && (move.kind !== 'continue' || interview.stage === 'end')) return null;
+  const after = applyMove(rubric, interview, move, stamp);
+  return after ? withStage(rubric, after) : null;
 }
 
-/**
- * A reading by the site's model can arrive at any time. It is no move: it opens no point and keeps the version, so the
- * moves that a browser has made without it still apply.
- */
+/** As far as that is possible without the grader. */
+export function advanceUnread(
+  rubric: Rubric,
+  interview: Interview,
+  { id, at = 0, move }: AddressedMove,
+): Interview | null {
+  if (move.kind === 'paste') return interview;
+  return advance(rubric, interview, 'text' in move ? { ...move, hearing: nothingHeard } : move, { id, at });
+}
+
+/** A reading by the site's model can arrive at any time. It opens no point. */
 export function receiveReading(rubric: Rubric, interview: Interview, reading: ModelReading): Interview {
   const earlier = interview.readings?.find(({ answerId }) => answerId === reading.answerId);
   if (earlier && (!earlier.failure || reading.failure)) return interview;
-  const read = withReading(interview, reading);
-  if (!isFormer(read)) return withStage(rubric, read);
-  return read.stage === 'findings' ? { ...read, stage: checkedStageOf(rubric, read) } : read;
+  return withStage(rubric, withReading(interview, reading));
 }
 
 function applyMove(rubric: Rubric, interview: Interview, move: HeardMove, stamp: MoveStamp): Interview | null {
-  const { stage, repairs, dismissals } = interview;
-  if ('to' in move && move.to && move.to !== openWhatIfOf(interview)?.gap) return null;
   switch (move.kind) {
     case 'say':
-      return withReply(withProposal(interview), turnOf(move.text, move.hearing), stamp);
-    case 'next':
-      return withReply(move.isRead ? withProposal(interview) : interview, null, stamp);
-    case 'choose':
-      return stage === 'follow-up' ? null : withPick(rubric, interview, move, stamp);
+    case 'next': {
+      const asked = move.isRead || move.to === ownDesignGap ? withProposal(interview, move) : interview;
+      const to = whatIfOn(asked, move.to);
+      const turn = move.kind === 'say' ? turnOf(move.text, move.hearing) : null;
+      return to ? withReply(asked, { ...stamp, to, turn }) : null;
+    }
+    case 'choose': {
+      const { point, way, answerId = answerIdOf(interview) } = move;
+      return isOffered(rubric, interview, move) ? withPick(interview, { ...stamp, point, way, answerId }) : null;
+    }
     case 'repair':
-      if (!awaits(interview, 'repair')) return null;
-      return { ...interview, repairs: [...repairs, { ...stamp, ...turnOf(move.text, move.hearing) }] };
+      return withRepair(interview, { ...stamp, ...turnOf(move.text, move.hearing), basedOn: move.basedOn });
     case 'paste':
-      return awaits(interview, 'paste') ? withReading(interview, move.reading) : null;
+      return withReading(interview, { ...move.reading, pastes: [stamp] });
     case 'dismiss':
-      if (stage === 'follow-up' || dismissals.length >= maxValues.dismissals || !gapById(rubric, move.finding.gap))
-        return null;
-      return { ...interview, dismissals: [...dismissals, { ...stamp, ...move.finding }] };
+      return gapById(rubric, move.finding.gap) ? withDismissal(interview, { ...stamp, ...move.finding }) : null;
     case 'continue':
-      return stage === 'end' ? null : { ...interview, formerFormat: undefined };
+      return { ...interview, formerFormat: undefined };
   }
 }
 
-/** Null if no question is open. */
-export function withReply(interview: Interview, turn: Turn | null, stamp: MoveStamp): Interview | null {
-  const to = openWhatIfOf(interview);
-  return to ? { ...interview, replies: [...interview.replies, { ...stamp, to, turn }] } : null;
-}
-
-/** Whether a language model's question can still replace the second one. */
+/** Whether a language model's question can still come in time to replace the second one. */
 export const takesProposal = ({ whatIfs, replies }: Interview): boolean => whatIfs.length > 1 && replies.length === 0;
 
-function withProposal(interview: Interview): Interview {
+function withProposal(interview: Interview, { to }: ToWhatIf): Interview {
   const reading = firstReadingOf(interview);
-  if (!takesProposal(interview) || !reading?.whatIf || !reading.whatIfReply) return interview;
+  const [, second] = interview.whatIfs;
+  if (!second || [ownDesignGap, to].includes(second.gap) || !reading?.whatIf || !reading.whatIfReply) return interview;
   const modelReply = { writer: readerOf(reading), text: reading.whatIfReply };
-  return {
-    ...interview,
-    whatIfs: interview.whatIfs.with(1, { gap: ownDesignGap, question: reading.whatIf, modelReply }),
-  };
+  const whatIfs = interview.whatIfs.with(1, { gap: ownDesignGap, question: reading.whatIf, modelReply });
+  return { ...interview, whatIfs, replacedWhatIf: second };
 }
 
-function withPick(
-  { points }: Rubric,
-  interview: Interview,
-  { point: id, way }: PickPress,
-  stamp: MoveStamp,
-): Interview | null {
-  const { answer, picks } = interview;
+function isOffered({ points }: Rubric, { answer }: Interview, { point: id, way }: PickPress): boolean {
   const point = points.find((one) => one.id === id);
-  if (!point || (way === noWay['no-lock'] && !mayLackLock(answer, point))) return null;
-  if (![...point.ways.map((one) => one.id), ...Object.values(noWay)].includes(way)) return null;
-  // Each point has its share of the limit, so changes to one never block the first pick of another.
-  if (picks.filter((one) => one.point === id).length >= Math.floor(maxValues.picks / points.length)) return null;
-  return { ...interview, picks: [...picks, { ...stamp, point: id, way, answerId: answerIdOf(interview) }] };
+  if (!point || (way === noWay['no-lock'] && !mayLackLock(answer, point))) return false;
+  return [...point.ways.map((one) => one.id), ...Object.values(noWay)].includes(way);
+}
+
+/** Each question has its share of the limit, so replies to one never block the first reply to another. */
+export function withReply(interview: Interview, reply: WhatIfReply): Interview | null {
+  const { whatIfs, replies } = interview;
+  const isFull = repliesTo(interview, reply.to.gap).length >= Math.floor(maxValues.replies / whatIfs.length);
+  return isFull || replies.length >= maxValues.replies
+    ? null
+    : { ...interview, replies: [...replies, reply].sort(byTime) };
+}
+
+/** The worst pick must always find room, so at the limit a pick goes that a later one repeats. */
+export function withPick(interview: Interview, pick: WayPick): Interview | null {
+  const picks = [...interview.picks, pick].sort(byTime);
+  if (picks.length <= maxValues.picks) return { ...interview, picks };
+  const repeated = picks.findIndex(({ point, way }, at) =>
+    picks.slice(at + 1).some((later) => later.point === point && later.way === way),
+  );
+  return repeated < 0 ? null : { ...interview, picks: picks.toSpliced(repeated, 1) };
+}
+
+export const withRepair = (interview: Interview, repair: AnswerRepair): Interview | null =>
+  takesRepair(interview) ? { ...interview, repairs: [...interview.repairs, repair].sort(byTime) } : null;
+
+export function withDismissal(interview: Interview, dismissal: MoveStamp & SeenFinding): Interview | null {
+  const dismissals = [...interview.dismissals, dismissal].sort(byTime);
+  return dismissals.length > maxValues.dismissals ? null : { ...interview, dismissals };
 }

@@ -1,6 +1,14 @@
 // The learner's words as they stand: their sentences, and what a language model is given and has said about them.
 import { hashOf } from '#lib/seeded-random.ts';
-import { beforeRepair, type Interview, type ModelReading, repairOf, type Turn, turnsOf } from './interview.ts';
+import {
+  beforeRepair,
+  type Interview,
+  isLateReply,
+  type ModelReading,
+  repairOf,
+  type Turn,
+  turnsOf,
+} from './interview.ts';
 import { findQuote, isAmong, sentenceTextsIn } from './sentences.ts';
 
 export const ownSentences = (interview: Interview): readonly string[] =>
@@ -51,11 +59,29 @@ export function readerOfLatest(interview: Interview): string | undefined {
 /** The learner's words at one time, with their reading unless that has failed. */
 export type AnswerRevision = { readonly turns: readonly Turn[]; readonly reading: ModelReading | undefined };
 
-/** The first answer with its replies, and then each repair. */
+/** The interview before any repair, and after each. */
+const historyOf = (interview: Interview): readonly Interview[] =>
+  Array.from({ length: interview.repairs.length + 1 }, (_, count) => ({
+    ...interview,
+    repairs: interview.repairs.slice(0, count),
+  }));
+
+/** Without the repairs that came after these words. */
+export const backAt = (interview: Interview, answerId: string | undefined): Interview =>
+  historyOf(interview).findLast((then) => answerIdOf(then) === answerId) ?? interview;
+
+/** The first answer with all its replies, since a mistake in a late one counts too, and then each repair. */
 export function revisionsOf(interview: Interview): readonly AnswerRevision[] {
-  return Array.from({ length: interview.repairs.length + 1 }, (_, count) => {
-    const then = { ...interview, repairs: interview.repairs.slice(0, count) };
+  const first = [interview.answer, ...interview.replies.flatMap(({ turn }) => turn ?? [])];
+  return historyOf(interview).map((then, at) => {
     const reading = readingOf(then);
-    return { turns: turnsOf(then), reading: reading?.failure ? undefined : reading };
+    return { turns: at === 0 ? first : turnsOf(then), reading: reading?.failure ? undefined : reading };
   });
+}
+
+/** Whether a reading missed a point, and a reply from another device has changed the words since. */
+export function hasDisplacedOmission(interview: Interview): boolean {
+  const { replies, readings = [] } = interview;
+  if (!replies.some((one) => isLateReply(interview, one)) || readerOfLatest(beforeRepair(interview))) return false;
+  return readings.some(({ points }) => Object.values(points).some(({ result }) => result === 'missing'));
 }

@@ -40,6 +40,8 @@ export function isAsked(interview: Interview, point: Point): boolean {
   const { level, mock, untaught } = interview;
   if (isAbove(point.level, level)) return false;
   if (mock || !untaught?.includes(point.id)) return true;
+  // The reply that brought it up may have become a late one, which must not clear a miss.
+  if (picksOn(interview, point).some(({ result }) => result === 'flawed' || result === 'missing')) return true;
   return turnsOf(beforeRepair(interview)).some((turn) => isSurelyHeard(turn, point));
 }
 

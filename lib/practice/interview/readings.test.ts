@@ -172,17 +172,18 @@ test('a dismissed flaw stays so after an edit elsewhere', () => {
 
 test('a proposed question has its writer’s reply, and is not asked without one', () => {
   const begun = begin(...ids);
-  const second = (start) => transcriptOf(rubric, play(start, say(id), next))[1];
+  const second = (start) => transcriptOf(rubric, play(start, { ...say(id), isRead: true }, next))[1];
   expect(second(read(begun)).strong).toEqual({ writer: 'big', text: 'I stay in.' });
   const bare = receiveReading(rubric, begun, { ...readingFor(begun), whatIfReply: undefined });
   expect(second(bare).question).toBe(rubric.trap.ask);
 });
 
-test('the proposed question is the second “what if”, unless the browser skipped before it had the reading', () => {
+test('the proposed question is the second “what if”, unless the browser went on before it had the reading', () => {
   const second = (move) => play(read(begin(...ids)), move).whatIfs[1].question;
-  expect([say(id), { ...next, isRead: true }, next].map(second)).toEqual([
+  expect([{ ...say(id), isRead: true }, { ...next, isRead: true }, say(id), next].map(second)).toEqual([
     'What if it rains?',
     'What if it rains?',
+    rubric.trap.ask,
     rubric.trap.ask,
   ]);
 });
@@ -207,7 +208,7 @@ test('whenever a reading arrives, the presses made without it apply and their mi
           if (at === arrival) server = read(server, results);
           const after = tryMove(browser, move);
           if (after) [browser, server] = [after, tryMove(server, move)];
-          expect(server?.version).toBe(browser.version);
+          expect([server?.replies, server?.picks]).toEqual([browser.replies, browser.picks]);
         }
         for (const { point, pick } of findingsOf(rubric, browser))
           if (['flawed', 'missing'].includes(pick?.result)) expect(missedIn(rubric, server)).toContain(point);

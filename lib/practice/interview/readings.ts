@@ -1,5 +1,5 @@
 // A language model's readings of an interview, and the flaws in them that still stand.
-import { type Interview, type ModelReading, maxValues, type ReadPoint } from './interview.ts';
+import { byTime, type Interview, type ModelReading, maxValues, type ReadPoint } from './interview.ts';
 import { type AnswerRevision, hasWords, readerOf } from './own-words.ts';
 
 /** Asking until one reader agrees must not clear a flaw, and a reader who is unsure clears no omission. */
@@ -8,12 +8,21 @@ function afterEarlier(read: ReadPoint, earlier: ReadPoint | undefined): ReadPoin
   return earlier?.breakingCase && read.result !== 'flawed' ? { ...earlier, result: 'unsure' } : read;
 }
 
-/** It replaces a reading of the same words. */
+/** Of the same words. `other` counts as the later one, unless `one` was pasted after it. */
+export function joinedReading(one: ModelReading, other: ModelReading): ModelReading {
+  if (one.failure || other.failure) return one.failure ? other : one;
+  const added = (other.pastes ?? []).filter(({ id }) => !one.pastes?.some((known) => known.id === id));
+  const pastes = [...(one.pastes ?? []), ...added].sort(byTime).slice(-maxValues.pastes);
+  const [earlier, later] = pastes.at(-1)?.id === other.pastes?.at(-1)?.id ? [one, other] : [other, one];
+  const points = Object.entries(later.points).map(([id, read]) => [id, afterEarlier(read, earlier.points[id])]);
+  return { ...later, points: Object.fromEntries(points), ...(pastes.length > 0 && { pastes }) };
+}
+
+/** It is joined with a reading of the same words. */
 export function withReading(interview: Interview, reading: ModelReading): Interview {
   const { readings = [] } = interview;
   const earlier = readings.find(({ answerId }) => answerId === reading.answerId);
-  const points = Object.entries(reading.points).map(([id, read]) => [id, afterEarlier(read, earlier?.points[id])]);
-  const all = [...readings.filter((one) => one !== earlier), { ...reading, points: Object.fromEntries(points) }];
+  const all = [...readings.filter((one) => one !== earlier), earlier ? joinedReading(earlier, reading) : reading];
   return { ...interview, readings: all.slice(-maxValues.readings) };
 }
 

@@ -114,7 +114,7 @@ test('one “I use no lock” covers all points about a lock, and taking it back
   expect(tryMove(withLock, pick(last, 'no-lock'), locked)).toBeNull();
 });
 
-test('a move is refused if it names an unknown way, point or question, or comes too early', () => {
+test('a move is refused if it names an unknown way, point or question', () => {
   for (const move of [
     pick(last, 'no-lock'),
     { ...pick(last), way: 'unknown' },
@@ -122,7 +122,7 @@ test('a move is refused if it names an unknown way, point or question, or comes 
     next,
   ])
     expect(tryMove(passed, move)).toBeNull();
-  for (const move of [pick(last), repair(), { ...say(), to: 'unknown' }]) expect(tryMove(begin(), move)).toBeNull();
+  expect(tryMove(begin(), { ...say(), to: 'unknown' })).toBeNull();
 });
 
 test('the latest pick names the design, before what was heard', () => {

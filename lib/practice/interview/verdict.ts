@@ -6,7 +6,7 @@ import { findingsOf, isMissed, isOpen, mistakesIn, type PointFinding, standingIn
 import { checkedMistakesOf, checkedPointsOf, checkedVerdictOf } from './former-checks.ts';
 import { formerMistakesOf, formerVerdictOf } from './former-verdict.ts';
 import { beforeRepair, firstTryOf, type Interview, type InterviewVerdict, isFormer } from './interview.ts';
-import { readerOf, readerOfLatest, readingOf, revisionsOf } from './own-words.ts';
+import { hasDisplacedOmission, readerOf, readerOfLatest, readingOf, revisionsOf } from './own-words.ts';
 import { isAmong, sentencesIn, sentenceTextsIn } from './sentences.ts';
 import { describeShare, inWords, pointsHeading } from './wording.ts';
 
@@ -173,6 +173,7 @@ export function shortfallOf(rubric: Rubric, interview: Interview): Shortfall | n
     hearing.hasLock && findings.some(({ state }) => state === 'no-lock') && readingOf(first)?.usesLock !== false;
   // The former checks showed right ways, so the picks after them are not first picks.
   if (interview.dismissals.length > 0 || deniesLock || (checks && !isFormer(interview))) return 'unproven';
+  if (hasDisplacedOmission(interview)) return 'unproven';
   return has('other') ? 'another-way' : null;
 }
 

@@ -5,8 +5,6 @@ export const refusals = {
   'too-little': 'Say what you would build, and why.',
   'bad-input': 'Not saved: the server could not read this. Reload the page and try again.',
   'no-such-attempt': 'Not saved: you are no longer signed in as the owner of this answer.',
-  stale: 'You continued this answer in another window. This is where you are now.',
-  waiting: 'Not saved yet: the server did not answer. Your text is kept, and sent when it does.',
   offline: 'Not saved yet: the server did not answer. Your text is still here, and this page keeps trying.',
 } as const;
 

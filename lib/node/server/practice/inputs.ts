@@ -1,4 +1,4 @@
-// Checks and saves the moves of an interview and the ticks of a rubric.
+// Checks the moves of an interview, and saves the ticks of a rubric.
 import 'server-only';
 import { z } from 'zod';
 import { questionById } from '#lib/node/course/practice/questions.ts';
@@ -6,12 +6,11 @@ import { designSchema } from '#lib/practice/attack/design-schema.ts';
 import { checkResults, sources } from '#lib/practice/interview/former-format.ts';
 import { findingKinds } from '#lib/practice/interview/interview.ts';
 import { factSources, reviewOutcomes, topics } from '#lib/practice/interview/mock.ts';
-import { withFormerFields } from '#lib/practice/interview/stored-format.ts';
 import { maxReply } from '#lib/practice/model/request.ts';
 import { maxAnswer } from '#lib/practice/rubric.ts';
+import { draftFields } from '#lib/sync/draft-schema.ts';
 import { action } from '../session/action.ts';
 import { storeTicks } from './attempts.ts';
-import { storeMove } from './interviews.ts';
 
 const name = z.string().min(1).max(80);
 export const questionIdSchema = name.refine((id) => questionById(id) !== undefined);
@@ -30,12 +29,14 @@ const round = z.strictObject({
   threat,
 });
 const attackEnd = { isBroken: z.boolean().optional(), hasHeld: z.boolean().optional() };
+const toWhatIf = { to: name.optional(), isRead: z.literal(true).optional() };
+const answerId = name.optional();
 const move = z.discriminatedUnion('kind', [
-  z.strictObject({ kind: z.literal('say'), to: name.optional(), text: textSchema, threat: threat.optional() }),
-  z.strictObject({ kind: z.literal('repair'), text: textSchema }),
-  z.strictObject({ kind: z.literal('paste'), text: z.string().max(maxReply) }),
-  z.strictObject({ kind: z.literal('next'), to: name.optional(), isRead: z.literal(true).optional() }),
-  z.strictObject({ kind: z.literal('choose'), point: name, way: name }),
+  z.strictObject({ kind: z.literal('say'), ...toWhatIf, text: textSchema, threat: threat.optional() }),
+  z.strictObject({ kind: z.literal('repair'), text: textSchema, basedOn: name.nullish() }),
+  z.strictObject({ kind: z.literal('paste'), text: z.string().max(maxReply), answerId }),
+  z.strictObject({ kind: z.literal('next'), ...toWhatIf }),
+  z.strictObject({ kind: z.literal('choose'), point: name, way: name, answerId }),
   z.strictObject({
     kind: z.literal('dismiss'),
     finding: z.strictObject({ of: z.enum(findingKinds), gap: name, quote: textSchema }),
@@ -68,21 +69,18 @@ const move = z.discriminatedUnion('kind', [
 ]);
 
 /** A visitor has no attempts, and must not become a guest here. */
-const refuseVisitors = (_: unknown, who: unknown) => (who ? null : ({ kind: 'no-such-attempt' } as const));
+export const refuseVisitors = (_: unknown, who: unknown) => (who ? null : ({ kind: 'no-such-attempt' } as const));
 
-export const saveMove = action(
-  z.strictObject({
-    questionId: questionIdSchema,
-    attemptId: z.uuid(),
-    id: name,
-    at: z.int().min(0).optional(),
-    follows: name.optional(),
-    version: z.int().min(0),
-    move,
-  }),
-  ({ id }, sent) => storeMove(id, sent, Date.now()).then(withFormerFields),
-  refuseVisitors,
-);
+export const sentMove = z.strictObject({
+  questionId: questionIdSchema,
+  attemptId: z.uuid(),
+  id: draftFields.writer,
+  at: z.int().min(0).optional(),
+  move,
+  // Only from earlier releases.
+  version: z.int().min(0).optional(),
+  follows: name.optional(),
+});
 
 export const saveTicks = action(
   z.strictObject({

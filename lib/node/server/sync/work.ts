@@ -17,7 +17,7 @@ import { storeLessonRead } from '../lessons/reading.ts';
 import { saveConsent } from '../model/consent.ts';
 import { endStep } from '../plan/end-step.ts';
 import { saveFirstTry } from '../plan/first-try.ts';
-import { saveMove, saveTicks } from '../practice/inputs.ts';
+import { saveTicks } from '../practice/inputs.ts';
 import { addMissedPointCards } from '../practice/interviews.ts';
 import { templateSaver } from '../practice/save-template.ts';
 import { saveBreak, saveClaim, saveRepair } from '../puzzles/puzzles.ts';
@@ -25,6 +25,7 @@ import { storePrediction } from '../quiz/predictions.ts';
 import { answerFault, storeAnswer } from '../quiz/save-answer.ts';
 import { action } from '../session/action.ts';
 import { saveDraft } from './drafts.ts';
+import { moveSaver } from './save-move.ts';
 
 const id = z.uuid();
 const name = z.string().min(1).max(80);
@@ -61,7 +62,7 @@ export function saversFor(operationId: string, at: number, waited: boolean): Sav
     draft: saveDraft,
     note: saveNote,
     'first-try': saveFirstTry,
-    move: saveMove,
+    move: moveSaver(waited),
     consent: saveConsent,
     template: templateSaver(at),
     ticks: saveTicks,

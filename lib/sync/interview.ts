@@ -1,0 +1,63 @@
+// Joins two copies of one interview: after an import, a guest's move, or answers of the server that cross on their way.
+import {
+  type Interview,
+  isFormer,
+  type ModelReading,
+  type MoveStamp,
+  maxValues,
+  ownDesignGap,
+  whatIfOn,
+} from '#lib/practice/interview/interview.ts';
+import { hasMove, withDismissal, withPick, withRepair, withReply, withStage } from '#lib/practice/interview/moves.ts';
+import { joinedReading } from '#lib/practice/interview/readings.ts';
+import type { Rubric } from '#lib/practice/rubric.ts';
+
+/** The moves of a former attempt overwrite each other, so only one copy of those can stay. */
+const isFurther = (one: Interview, other: Interview): boolean =>
+  isFormer(one) === isFormer(other) ? one.version > other.version : isFormer(other);
+
+function bothReadings(
+  own: readonly ModelReading[] = [],
+  others: readonly ModelReading[] = [],
+): readonly ModelReading[] {
+  const all = new Map(own.map((one) => [one.answerId, one]));
+  for (const other of others) {
+    const known = all.get(other.answerId);
+    all.set(other.answerId, known ? joinedReading(other, known) : other);
+  }
+  return [...all.values()].slice(0, maxValues.readings);
+}
+
+function withQuestionsOf(own: Interview, other: Interview): Interview {
+  const [, second] = own.whatIfs;
+  const [, theirs] = other.whatIfs;
+  if (!second || !theirs || second.gap === theirs.gap) return own;
+  if (second.gap === ownDesignGap) return { replacedWhatIf: theirs, ...own };
+  return theirs.gap === ownDesignGap ? { ...own, whatIfs: own.whatIfs.with(1, theirs), replacedWhatIf: second } : own;
+}
+
+/** The union of their lists, as far as there is room. */
+export function mergeInterviews(rubric: Rubric, own: Interview, other: Interview): Interview {
+  if (isFurther(other, own)) return mergeInterviews(rubric, other, own);
+  const readings = bothReadings(own.readings, other.readings);
+  const cards = own.cards && other.cards ? [...new Set([...own.cards, ...other.cards])] : (own.cards ?? other.cards);
+  let merged: Interview = { ...own, cards, ...(readings.length > 0 && { readings }) };
+  if (isFormer(own)) return withStage(rubric, merged);
+
+  function addAll<Value extends MoveStamp>(
+    values: readonly Value[],
+    add: (to: Interview, value: Value) => Interview | null,
+  ): void {
+    for (const value of values) if (!hasMove(merged, value.id)) merged = add(merged, value) ?? merged;
+  }
+
+  merged = withQuestionsOf(merged, other);
+  addAll(
+    other.replies.filter(({ to }) => whatIfOn(merged, to.gap)),
+    withReply,
+  );
+  addAll(other.picks, withPick);
+  addAll(other.repairs, withRepair);
+  addAll(other.dismissals, withDismissal);
+  return withStage(rubric, merged);
+}
