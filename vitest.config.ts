@@ -12,6 +12,7 @@ export const isolated = [
   'app/account/actions.test.ts',
   'app/api/health/route.test.ts',
   'app/api/model/route.test.ts',
+  'app/api/sign-out/route.test.ts',
   'app/practice/mock-actions.test.ts',
   'components/shell/find/load-finder.test.ts',
   'lib/browser/**/*.test.ts',

@@ -38,7 +38,7 @@ function LinkText({ link }: { link: string }): ReactNode {
   const [label, setLabel] = useState('Copy link');
   return (
     <div className="flex items-center gap-4">
-      <p ref={text} className="font-mono text-xs break-all text-muted select-all">
+      <p ref={text} translate="no" className="font-mono text-xs break-all text-muted select-all">
         {link}
       </p>
       <Button size="small" className="w-24 shrink-0" onClick={() => copyTextOf(text.current!).then(setLabel)}>
@@ -86,7 +86,8 @@ export function PhoneCode(): ReactNode {
       {link && <LinkText key={link} link={link} />}
       {offer && (
         <p className="text-sm text-muted">
-          {origin?.startsWith('http:') && 'Use the same Wi-Fi, and keep the site running. '}
+          {origin?.startsWith('http:') &&
+            'Use the same Wi-Fi, and keep the site running. If this computer gets a new address, scan a new code. '}
           {reach?.isContainerAddress && `${messages.container} `}
           <Link href="/manual/running#who-can-reach-the-site">Help with connecting</Link>
         </p>

@@ -1,15 +1,16 @@
 'use client';
 // Starts background.ts on every page. Renders nothing.
 import { usePathname, useRouter } from 'next/navigation';
-import { useEffect, useRef } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { askAgain, useMe } from '#lib/browser/me.ts';
+import { onReturn } from '#lib/browser/on-return.ts';
 import { visitorId } from '#lib/sync/operation.ts';
 
 export function Sync(): null {
   const me = useMe();
   const path = usePathname();
   const router = useRouter();
-  const id = me && (me.viewerId ?? visitorId);
+  const id = me && ((me.who && me.viewerId) ?? visitorId);
   const guest = me?.who?.guest ?? true;
   // Signing up leads to this page without loading it anew, and only an account can open it.
   const hasSignedUp = path === '/account' && id !== null && guest;
@@ -18,6 +19,15 @@ export function Sync(): null {
   }, [hasSignedUp]);
   /** Each user is reported once. Repeating it on the next page could undo a sign-out in another tab. */
   const reported = useRef('');
+  const [retries, setRetries] = useState(0);
+  useEffect(
+    () =>
+      onReturn(async () => {
+        // If the browser could not follow the server, the same answer has to start it again.
+        if ((await askAgain()) && !reported.current) setRetries((before) => before + 1);
+      }),
+    [],
+  );
   // biome-ignore lint/correctness/useExhaustiveDependencies: each page starts it again
   useEffect(() => {
     const stop = new AbortController();
@@ -33,6 +43,6 @@ export function Sync(): null {
     }
     void start();
     return () => stop.abort();
-  }, [id, guest, path, router]);
+  }, [id, guest, path, router, retries]);
   return null;
 }

@@ -113,7 +113,7 @@ for (const [name, start, takesLargeFiles] of proxies) {
     );
     expect(errors).toEqual([]);
     expect((await importStatus(page)) !== 413).toBe(takesLargeFiles);
-    await page.getByRole('button', { name: 'Sign out' }).click();
+    await page.getByRole('button', { name: 'Sign out', exact: true }).click();
     await expect(page).toHaveURL(`${baseURL}/`);
     await page.close();
   });

@@ -13,6 +13,7 @@ const routes = [
   'reviews',
   'guest',
   'phone',
+  'sign-out',
   'notes',
   'misses',
   'import',

@@ -60,10 +60,75 @@ test.each([
   const tab = await openTab();
   await tab.switchUser(user);
   localStorage.setItem('fencepost.draft.answer', '{}');
-  vi.stubGlobal('fetch', async () => Response.json({ kind: 'lost' }));
+  vi.stubGlobal('fetch', async () => Response.json({ kind: 'lost', isSignedOut: Boolean(signedOutId) }));
   vi.stubGlobal('location', { reload: vi.fn() });
   await tab.followServer({ id: 'visitor', guest: true }, vi.fn(), signedOutId);
   expect(tab.liveDrafts('answer')[0]?.value ?? null).toBe(left);
   expect(Object.keys(localStorage).some((key) => key.startsWith('fencepost.draft.'))).toBe(left !== null);
   expect(location.reload).toHaveBeenCalledTimes(left ? 0 : 1);
+});
+
+const visitor = { id: 'visitor', guest: true };
+const newGuest = { id: 'new', guest: true };
+const read = { kind: 'read', id: 'read', input: { slug: 'fencing' } };
+const waitingIn = (tab) => new Set(tab.outbox.waiting().map(({ kind, owner }) => `${kind} ${owner}`));
+
+/** A guest's tab with a draft that waits. Only these addresses answer. */
+async function guestTab(replies) {
+  vi.stubGlobal('fetch', async (address) => ({ ok: address in replies, json: async () => replies[address] }));
+  vi.stubGlobal('location', { reload: vi.fn() });
+  const tab = await openTab();
+  await tab.switchUser(guest);
+  tab.saveLatest('answer', { text: 'typed' });
+  return tab;
+}
+
+test('a merged guest’s browser follows, also with what an open page writes two merges later', async () => {
+  const tab = await guestTab({ '/api/guest': { kind: 'found', next: { id: 'second', proof: 'device.signed' } } });
+  expect(await tab.followServer({ id: 'second', guest: true }, vi.fn())).toBe(true);
+  expect(localStorage.getItem('fencepost-user')).toContain('device.signed');
+  await tab.switchUser(newGuest);
+  tab.outbox.push(read, { owner: guest.id });
+  const later = await openTab();
+  await later.switchUser(newGuest);
+  expect(waitingIn(later)).toEqual(new Set(['draft new', 'read new']));
+});
+
+test.each([
+  [undefined, ['draft ada', 'read ada']],
+  [guest.id, ['read ada']],
+])('work of a guest who is now in an account waits for it alone (signed out: %s)', async (signedOutId, left) => {
+  const tab = await guestTab({ '/api/guest': { kind: 'signed-up', next: { id: 'ada' } } });
+  await tab.followServer(visitor, vi.fn());
+  tab.outbox.push(read, { owner: guest.id });
+  const later = await openTab();
+  await later.followServer(visitor, vi.fn(), signedOutId);
+  for (const stranger of [newGuest, account('bob')]) {
+    await later.switchUser(stranger);
+    expect([later.outbox.waiting(), later.liveDrafts('')]).toEqual([[], []]);
+  }
+  await later.switchUser(account('ada'));
+  expect(waitingIn(later)).toEqual(new Set(left));
+});
+
+test('a guest who was made after a deletion gets no draft', async () => {
+  const tab = await guestTab({ '/api/guest': { kind: 'lost', isSignedOut: true } });
+  await tab.followServer(newGuest, vi.fn());
+  expect(JSON.stringify([localStorage, tab.outbox.waiting()])).not.toContain('typed');
+});
+
+test('signing out warns first of work that could not be sent', async () => {
+  const tab = await guestTab({ '/api/guest': { kind: 'found' }, '/api/sign-out': { kind: 'signed-out' } });
+  const { signOut } = await import('./account/sign-out.ts');
+  expect([await signOut('here', true, []), tab.liveDrafts('').length]).toEqual(['unsent', 1]);
+  expect(await signOut('here', true, ['unsent'])).toBeNull();
+  expect(JSON.stringify(localStorage)).not.toContain('typed');
+});
+
+test('a visitor’s drafts go to the guest that their code makes', async () => {
+  const tab = await guestTab({ '/api/phone': { user: newGuest } });
+  await tab.forgetSignedOut();
+  tab.saveLatest('place.fencing', { offset: 2 });
+  await (await import('./account/phone.ts')).fetchOffer(true);
+  expect(waitingIn(tab)).toEqual(new Set(['draft new']));
 });

@@ -1,7 +1,7 @@
 // What happens to the browser's data when its user changes.
 import type { GuestReply } from '#lib/sync/me.ts';
 import { forgetCopy } from './deck-copy.ts';
-import { dropDrafts, hasDrafts } from './drafts/local.ts';
+import { dropDrafts, hasDrafts, localRows, removeLocal } from './drafts/local.ts';
 import { moveOldDrafts, takeOverDrafts } from './drafts/store.ts';
 import { leaveEvening } from './evening.ts';
 import { forgetLessonGrades } from './lesson-grades.ts';
@@ -20,6 +20,19 @@ import {
 } from './storage/browser-user.ts';
 import { readLocal, writeLocal } from './storage/local-store.ts';
 import { undoKey } from './storage/review-storage.ts';
+
+const mergedKey = 'fencepost-merged-guests';
+
+/** For each former guest of this browser, the user who has their work. An open page may still write under that id. */
+const mergedGuests = (): Readonly<Record<string, string>> => ({ ...(readLocal(mergedKey) as object | null) });
+
+const guestsOf = (userId: string): readonly string[] =>
+  Object.entries(mergedGuests()).flatMap(([id, owner]) => (owner === userId ? id : []));
+
+function noteMerge(guestId: string, userId: string): void {
+  const moved = [guestId, ...guestsOf(guestId)].map((id) => [id, userId]);
+  writeLocal(mergedKey, { ...mergedGuests(), ...Object.fromEntries(moved), [userId]: undefined });
+}
 
 /** An account's unsent operations stay until it signs in again. */
 async function forget({ id, guest }: BrowserUser): Promise<void> {
@@ -41,13 +54,15 @@ export async function switchUser(next: BrowserUser): Promise<void> {
   const isSame = former.id === next.id;
   const stillFormer = (isSame || former.guest) && former.formerGuest !== next.id ? former.formerGuest : undefined;
   const formerGuest = !isSame && isStoredGuest(former) ? former.id : stillFormer;
-  const proof = isSame && next.guest ? former.proof : undefined;
+  const proof = next.proof ?? (isSame && next.guest ? former.proof : undefined);
   writeLocal(userKey, next.id === visitor.id && !formerGuest ? null : { ...next, formerGuest, proof });
   // While a guest signs in, another tab can take them for lost.
   if (!next.guest && readLocal(lostGuestKey) !== next.id) writeLocal(lostGuestKey, null);
   if (next.id !== visitor.id) {
     writeLocal(guestKeyName, null);
     for (const store of [answered, unsent]) store.transfer(visitor.id, next.id);
+    if (!isSame && isStoredGuest(former)) noteMerge(former.id, next.id);
+    for (const id of guestsOf(next.id)) unsent.transfer(id, next.id);
   }
   if (isSame) return;
   takeOverDrafts(former.guest ? [former.id] : []);
@@ -57,54 +72,82 @@ export async function switchUser(next: BrowserUser): Promise<void> {
   await forget(former);
 }
 
+function dropDraftsOf(userId: string): void {
+  removeLocal(userId, localRows(userId));
+  unsent.remove(ownedBy(userId, unsent).filter(({ kind }) => kind === 'draft' || kind === 'code-draft'));
+}
+
 /** Leaves nothing of the user's work to the browser's next user. */
 export async function forgetSignedOut(): Promise<void> {
   dropDrafts();
+  dropDraftsOf(browserUser().id);
   // A guest's work would go to the browser's next user. An account's does not.
   if (isStoredGuest(browserUser())) await switchUser({ id: browserUser().id, guest: false });
   await switchUser(visitor);
+  writeLocal(mergedKey, null);
 }
 
-/** Has the server open the guest's session again if it is lost, and stores their proof. */
-export async function findGuest({ id, proof }: BrowserUser): Promise<GuestReply['kind'] | 'unanswered'> {
+/** A field that still showed a draft would save it for the browser's next user, so the page loads again. */
+async function followSignOut(): Promise<void> {
+  const mayShowDraft = hasDrafts();
+  await forgetSignedOut();
+  if (mayShowDraft) window.location.reload();
+}
+
+/** Has the server open the guest's session again if it is lost, and stores their proof. Null without an answer. */
+async function findGuest({ id, proof }: BrowserUser): Promise<GuestReply | null> {
   const body = JSON.stringify({ id, proof });
   const reply = await fetch('/api/guest', { method: 'POST', body, signal: AbortSignal.timeout(10_000) })
     .then((response): Promise<GuestReply> | null => (response.ok ? response.json() : null))
     .catch(() => null);
   const user = browserUser();
   if (reply?.kind === 'found' && user.id === id && user.guest) writeLocal(userKey, { ...user, proof: reply.proof });
-  return reply?.kind ?? 'unanswered';
+  return reply;
+}
+
+/** Asks what has become of this browser's guest, and hands their work to the user who has the rest of it. */
+async function followGuest(known: BrowserUser): Promise<GuestReply['kind'] | 'unanswered'> {
+  const reply = await findGuest(known);
+  if (!reply) return 'unanswered';
+  const { kind, next, isSignedOut } = reply;
+  // Another tab was quicker.
+  if (browserUser().id !== known.id) return kind;
+  if (kind === 'found' && next) await switchUser({ ...next, guest: true });
+  // An account's work must not go to the browser's next user.
+  if (kind === 'signed-up') await switchUser({ id: next?.id ?? known.id, guest: false });
+  if (isSignedOut) await followSignOut();
+  if (kind === 'lost' || kind === 'signed-up') writeLocal(lostGuestKey, kind === 'lost' || kind);
+  return kind;
 }
 
 /**
  * Switches to the user whom the server has named, unless that would leave this browser's guest behind. Resolves to
- * false if it has not switched. `askAgain` is called if the server now knows another user than `named`.
+ * false if it has not switched. `askAgain` is called if the page may show another user than the server now knows.
  */
 export async function followServer(named: BrowserUser, askAgain: () => void, signedOutId?: string): Promise<boolean> {
   const known = browserUser();
-  if (known.id === signedOutId) {
-    const mayShowDraft = hasDrafts();
-    await forgetSignedOut();
-    if (known.guest) writeLocal(lostGuestKey, true);
-    if (mayShowDraft) window.location.reload();
-  } else if (isStoredGuest(known) && known.id !== named.id) {
-    const kind = await findGuest(known);
-    if (kind === 'lost') writeLocal(lostGuestKey, true);
-    else if (kind === 'left-behind' && !named.guest) writeLocal(lostGuestKey, named.id);
-    else if (kind === 'signed-up') {
-      // An account's work must not go to the browser's next user.
-      await switchUser({ id: known.id, guest: false });
-      writeLocal(lostGuestKey, kind);
-    }
+  if (isStoredGuest(known) && known.id !== named.id) {
+    const kind = await followGuest(known);
     // Switching would drop the proof, which may be the only way to the guest's work.
-    else if (kind === 'unanswered' && known.proof) return false;
-    else if (kind === 'found' || named.guest) {
-      if (kind !== 'unanswered') askAgain();
-      return false;
+    if (kind === 'unanswered' && (known.proof || named.guest)) return false;
+    if (kind === 'left-behind' && !named.guest) writeLocal(lostGuestKey, named.id);
+    else if (kind === 'found' || (named.guest && (kind === 'signed-in' || kind === 'left-behind'))) {
+      askAgain();
+      if (browserUser().id !== named.id) return false;
     }
-  }
+  } else if (known.id === signedOutId) await followSignOut();
+  // This browser was told to sign in, and has kept that user's drafts since.
+  else if (signedOutId) dropDraftsOf(mergedGuests()[signedOutId] ?? signedOutId);
   await switchUser(named);
   void outbox.flush();
-  if (isStoredGuest(named) && !browserUser().proof) void findGuest(named);
+  // A proof of an earlier release lacks the device's id before the dot.
+  if (isStoredGuest(named) && !browserUser().proof?.includes('.')) void findGuest(named);
   return true;
+}
+
+/** First opens a guest whose cookie is lost. Rejects if the server does not answer that. */
+export async function sendWaitingWork(): Promise<void> {
+  const user = browserUser();
+  if (isStoredGuest(user) && (await followGuest(user)) === 'unanswered') throw new Error('/api/guest did not answer');
+  await outbox.flush();
 }

@@ -1,4 +1,4 @@
-// The bodies of /api/me and /api/guest.
+// The bodies of /api/me, /api/guest and /api/sign-out.
 
 import type { Depth } from '#lib/cards/card.ts';
 import type { ExerciseResult } from '#lib/practice/code/result.ts';
@@ -8,7 +8,7 @@ export type Me = {
   readonly who: { readonly name: string | null; readonly guest: boolean } | null;
   /** Absent for a visitor. */
   readonly viewerId?: string;
-  /** The user of this browser's cookie, if they have signed out on another device. */
+  /** The user of this browser's cookie, if they have signed it out or deleted their data. */
   readonly signedOutId?: string;
   readonly due: number;
   readonly read: readonly string[];
@@ -26,9 +26,21 @@ export type Me = {
 };
 
 /**
- * `signed-in`: the browser has an account, which now has the guest's work. `signed-up`: the guest has become an
- * account, whose session has ended. `left-behind`: the browser has an account, but no proof that the guest is its own.
+ * `signed-in`: the browser has an account, which now has the guest's work. `signed-up`: the guest's work is in an
+ * account that this browser is not signed in to. `left-behind`: the browser has an account, but no proof that the guest
+ * is its own.
  */
-export type GuestReply =
-  | { readonly kind: 'found'; readonly proof: string }
-  | { readonly kind: 'signed-in' | 'signed-up' | 'left-behind' | 'lost' };
+export type GuestReply = {
+  readonly kind: 'found' | 'signed-in' | 'signed-up' | 'left-behind' | 'lost';
+  /** For a guest who was found. */
+  readonly proof?: string;
+  /** The user whom the guest was merged into. An account has no proof. */
+  readonly next?: { readonly id: string; readonly proof?: string };
+  /** The learner has signed this device out, or deleted their data. */
+  readonly isSignedOut?: boolean;
+};
+
+/** Whether the server knows another device of a guest. It cannot know whether that one still has its cookie. */
+export type GuestWarning = 'last-device' | 'other-device';
+
+export type SignOutReply = { readonly kind: 'signed-out' | GuestWarning };

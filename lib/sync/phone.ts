@@ -12,8 +12,10 @@ export const reachAdvice = {
   container: 'This is a container’s address. If it does not open, set NEXTAUTH_URL to your computer’s address.',
 } as const;
 
+type User = { readonly id: string; readonly guest: boolean };
+
 /** A visitor who has only loaded the page gets no code. */
-export type PhoneOffer = { readonly reach: PhoneReach; readonly code: string | null };
+export type PhoneOffer = { readonly reach: PhoneReach; readonly code: string | null; readonly user: User | null };
 
 /** `invalid`: the code was altered, or its learner's sessions have ended. `other-account`: the phone is signed in. */
 export type PhoneRefusal = { readonly kind: 'invalid' | 'expired' | 'used' | 'other-account' };
@@ -28,12 +30,4 @@ export type PhonePreview = {
   readonly plans: { readonly ofCode: string; readonly ofPhone: string } | null;
 };
 
-/** The reader's place in a lesson, as a browser stores it. */
-export type CarriedPlace = { readonly page: string; readonly heading: string; readonly offset: number };
-
-export type PhoneArrival = {
-  readonly kind: 'carried';
-  readonly id: string;
-  readonly guest: boolean;
-  readonly place?: CarriedPlace;
-};
+export type PhoneArrival = User & { readonly kind: 'carried' };

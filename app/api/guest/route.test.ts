@@ -62,14 +62,14 @@ test('an account learns that a guest without a proof was left behind, and gets n
 });
 
 test.each([
-  ['signed up', (id: string) => newAccount(site, id), 'signed-up'],
-  ['signed out', (userId: string) => endSessions({ userId, version: 0 }), 'lost'],
-  ['deleted their data', eraseUser, 'lost'],
-])('the proof ends once the guest has %s', async (_, end, kind) => {
+  ['signed up', (id: string) => newAccount(site, id), { kind: 'signed-up' }],
+  ['signed out', (userId: string) => endSessions({ userId, version: 0 }), { kind: 'lost', isSignedOut: true }],
+  ['deleted their data', eraseUser, { kind: 'lost', isSignedOut: true }],
+])('the proof ends once the guest has %s', async (_, end, reply) => {
   const guest = await lostGuest();
   await end(guest.id);
   site.cookies.clear();
-  expect([await find(guest), site.cookies.size]).toEqual([{ kind }, 0]);
+  expect([await find(guest), site.cookies.size]).toEqual([reply, 0]);
 });
 
 test('bad input and a post from another site are refused', async () => {

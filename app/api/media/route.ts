@@ -18,7 +18,7 @@ export async function POST(request: Request): Promise<Response> {
   if (!viewerId || bytes === undefined) return answer(400, { kind: 'bad-input' });
   if (bytes === null) return answer(413, { kind: 'too-large' });
   if (!mediaTypeOf(`.${extensionOf(bytes)}`)?.startsWith('image/')) return answer(415, { kind: 'no-picture' });
-  const refusal = refuseOthers({ viewerId }, await viewer());
+  const refusal = await refuseOthers({ viewerId }, await viewer());
   if (refusal) return answer(403, refusal);
   const name = mediaName(bytes);
   const fits = await storeFile((await viewerOrGuest()).id, { name, bytes });

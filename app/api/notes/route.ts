@@ -21,5 +21,5 @@ export async function POST(request: Request): Promise<Response> {
   const input = await postedJson(request, edit, maxBatch.bytes);
   if (input instanceof Response) return input;
   const { viewerId: _, ...note } = input;
-  return refuseOthers(input, await viewer()) ? wrongUserResponse() : Response.json(await saveNote(note));
+  return (await refuseOthers(input, await viewer())) ? wrongUserResponse() : Response.json(await saveNote(note));
 }

@@ -1,6 +1,5 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { inBrowser, newAccount } from '#lib/node/server/account/account.fixture.ts';
 import { signUp } from '#lib/node/server/account/account.ts';
 import { endSessions } from '#lib/node/server/account/changes.ts';
@@ -9,10 +8,8 @@ import { finishMove, mergeGuest } from '#lib/node/server/account/merge-guest.ts'
 import { makePhoneCode } from '#lib/node/server/account/phone-code.ts';
 import { saveNote } from '#lib/node/server/cards/notes.ts';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
-import { beginEvening } from '#lib/node/server/plan/evenings.ts';
 import { withRequest } from '#lib/node/server/request/this-request.ts';
 import { viewer, viewerOrGuest } from '#lib/node/server/session/viewer.ts';
-import { learnerDay } from '#lib/node/server/session/zone.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { findNotes } from '#lib/node/store/notes.ts';
 import { findSettings } from '#lib/node/store/plans.ts';
@@ -139,32 +136,11 @@ test('a learner who opens their own code loses nothing', async () => {
   expect([(await redeem(code, { keepsPlan: true })).id, await site.everything()]).toEqual([id, before]);
 });
 
-const placeAt = (slug: string, passage: number, offset: number) => ({
-  page: `/lessons/${slug} intro`,
-  heading: lessonBySlug(slug).passages[passage].anchor,
-  offset,
-});
-
-test.each([
-  ['replaces a damaged one', { page: 7 }, true],
-  ['replaces an earlier one', placeAt('fencing', 0, 5), true],
-  ['replaces one in a former lesson', placeAt('sql', 2, 0), true],
-  ['leaves a further screen', placeAt('fencing', 1, 3), false],
-  ['leaves a further passage', placeAt('fencing', 2, 0), false],
-  ['leaves one in tonight’s lesson', placeAt('leases', 0, 1), false],
-])('the place in a code is signed, and %s', async (_, onPhone, isCarried) => {
+test('a place that a page of an earlier release sends is ignored', async () => {
   const id = await newGuest('fencing');
-  const steps = [{ kind: 'lesson', slug: 'leases', passages: ['intro'], minutes: 5 }];
-  await beginEvening(id, await learnerDay(Date.now()), steps, Date.now());
-  const place = placeAt('fencing', 1, 2);
+  const place = { page: '/lessons/fencing intro', heading: 'intro', offset: 2 };
   const { code } = await ask({ kind: 'offer', place });
-  expect(await redeem(code.replace('_2.', '_3.'))).toEqual({ kind: 'invalid' });
-  expect(await redeem(code, { place: onPhone })).toEqual({
-    kind: 'carried',
-    id,
-    guest: true,
-    ...(isCarried && { place }),
-  });
+  expect(await redeem(code, { place })).toEqual({ kind: 'carried', id, guest: true });
 });
 
 test('a code lasts five minutes', async () => {
@@ -196,7 +172,7 @@ test.each([
   await expectRefused(open, 'invalid');
   expect(JSON.stringify(await site.everything()).includes(id), 'has rows').toBe(how === 'signs up');
   const { signedOutId } = await (await getMe(new Request('http://localhost/api/me'))).json();
-  expect(signedOutId).toBe(how === 'signs out' ? id : undefined);
+  expect(signedOutId).toBe(how === 'signs up' ? undefined : id);
 });
 
 test('the key that made a guest does not open them after they sign out', async () => {

@@ -5,22 +5,17 @@ import { makePhoneCode, previewPhoneCode, redeemPhoneCode } from '#lib/node/serv
 import { jsonRoute } from '#lib/node/server/http/json-route.ts';
 import { postedJson } from '#lib/node/server/request/posted-json.ts';
 import { thisRequest } from '#lib/node/server/request/this-request.ts';
-import { viewerOrGuest } from '#lib/node/server/session/viewer.ts';
+import { viewer, viewerOrGuest } from '#lib/node/server/session/viewer.ts';
 import { phoneReachOf, thisMachine } from '#lib/node/settings/addresses.ts';
 import { env } from '#lib/node/settings/schema.ts';
 import type { PhoneOffer } from '#lib/sync/phone.ts';
 
 const scan = { code: z.string(), pressId: z.uuid() };
-/** A damaged place must not keep a learner from their phone. */
-const place = z
-  .object({ page: z.string(), heading: z.string(), offset: z.int().min(0).max(999).default(0) })
-  .nullable()
-  .catch(null);
 const step = z.discriminatedUnion('kind', [
   // A browser sends `guestKey` only after a press, so a crawler makes no guest.
-  z.object({ kind: z.literal('offer'), guestKey: z.uuid().optional(), place }),
+  z.object({ kind: z.literal('offer'), guestKey: z.uuid().optional() }),
   z.object({ kind: z.literal('preview'), ...scan }),
-  z.object({ kind: z.literal('redeem'), ...scan, keepsPlan: z.boolean(), place }),
+  z.object({ kind: z.literal('redeem'), ...scan, keepsPlan: z.boolean() }),
 ]);
 
 export const POST = jsonRoute(async (request) => {
@@ -35,5 +30,6 @@ export const POST = jsonRoute(async (request) => {
     if (context) context.guestKey = posted.guestKey;
     await viewerOrGuest();
   }
-  return { reach, code: await makePhoneCode(now, posted.place) } satisfies PhoneOffer;
+  const who = await viewer();
+  return { reach, code: await makePhoneCode(now), user: who && { id: who.id, guest: who.guest } } satisfies PhoneOffer;
 });

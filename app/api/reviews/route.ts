@@ -1,12 +1,13 @@
 // POST /api/reviews: what the outbox of a browser sends.
 import { z } from 'zod';
 import { givingWay } from '#lib/node/give-way.ts';
+import { finishMovesTo } from '#lib/node/server/account/merge-guest.ts';
 import { jsonRoute } from '#lib/node/server/http/json-route.ts';
 import { postedJson } from '#lib/node/server/request/posted-json.ts';
 import { thisRequest } from '#lib/node/server/request/this-request.ts';
 import { refuseOthers, wrongUserResponse } from '#lib/node/server/session/action.ts';
 import { renewSession, session } from '#lib/node/server/session/session.ts';
-import { findViewer } from '#lib/node/server/session/viewer.ts';
+import { findViewer, pinViewer } from '#lib/node/server/session/viewer.ts';
 import { saveOperation } from '#lib/node/server/sync/save-operation.ts';
 import { maxBatch } from '#lib/sync/operation.ts';
 
@@ -23,15 +24,18 @@ export const POST = jsonRoute(async (request) => {
   if (posted instanceof Response) return posted;
   const current = await session();
   const who = await findViewer(current);
-  if (refuseOthers(posted, who)) return wrongUserResponse();
+  if (await refuseOthers(posted, who)) return wrongUserResponse();
   if (who) await renewSession(current, Date.now());
+  // A merged guest's work may be about rows that have not moved yet.
+  if (who && (who.id !== posted.viewerId || who.id !== current?.userId)) await finishMovesTo(who.id);
   const context = thisRequest();
   if (context) context.guestKey = posted.guestKey;
+  if (context && who) pinViewer(context, who);
   const answers = [];
   for await (const operation of givingWay(posted.operations))
     answers.push(await saveOperation(who, operation, Date.now()));
-  // A guest who signs in meanwhile takes their cards along. The browser then keeps the batch for the account.
+  // A guest who is merged meanwhile takes their cards along. The browser then keeps the batch for their next user.
   const isRefused = answers.some(({ kind }) => kind !== 'saved');
-  if (who && isRefused && !(await findViewer(await session()))) return wrongUserResponse();
+  if (who && isRefused && (await findViewer(current))?.id !== who.id) return wrongUserResponse();
   return { kind: 'answered', answers };
 });

@@ -26,7 +26,7 @@ const edited = z.strictObject({
 const runSave = action(
   edited,
   (viewer, text) => storeText(viewer.id, text, Date.now()),
-  (input, who) => {
+  async (input, who) => {
     const message = problemWith(input);
     return message ? ({ kind: 'bad-input', message } as const) : refuseOthers(input, who);
   },

@@ -44,7 +44,7 @@ test('signing out leaves nothing of the learner behind', async ({ page }) => {
   await page.reload();
   await expect(page.getByLabel('Your answer')).toHaveValue('nobody else should read this');
   await page.goto('/account');
-  await page.getByRole('button', { name: 'Sign out' }).click();
+  await page.getByRole('button', { name: 'Sign out', exact: true }).click();
   await expect(page.getByRole('heading', { level: 1 })).toContainText(/^Learn distributed locks/);
   await page.goto('/lessons/leases');
   await expect(page.getByRole('button', { name: 'Mark as read' })).toBeVisible();

@@ -51,8 +51,8 @@ async function pressThrough(page: Page, name: string, faults: [string, Fault][],
 }
 
 const who = async (page: Page) => (await (await page.request.get('/api/me')).json()).who;
-const writeDraft = (page: Page) => page.evaluate(() => localStorage.setItem('fencepost.draft.cron', '{}'));
-const draft = (page: Page) => page.evaluate(() => localStorage.getItem('fencepost.draft.cron'));
+const writeDraft = (page: Page) => page.evaluate(() => localStorage.setItem('fencepost.draft.@ada cron', '{}'));
+const draft = (page: Page) => page.evaluate(() => localStorage.getItem('fencepost.draft.@ada cron'));
 
 test('signing out keeps the drafts until the session is known to have ended', async ({ page }) => {
   await signUp(page, freshEmail());

@@ -103,6 +103,11 @@ test('a plan goes on in a second browser, which keeps its work, until a sign-out
   await expect(title(phone)).toHaveText('Done for tonight');
   await button(laptop, 'min left').click();
   await expect(title(laptop)).toHaveText('Done for tonight');
+  await phone.goto('/sign-in');
+  await hydrated(phone.getByLabel('E-mail'));
+  await phone.getByRole('button', { name: 'Sign out', exact: true }).tap();
+  await expect(phone.getByText('Check that your other device')).toBeInViewport({ ratio: 1 });
+  await button(phone, 'Stay signed in').tap();
   await phone.evaluate(() => localStorage.setItem('fencepost.draft.answer', '{}'));
 
   await button(laptop, 'Menu').click();
@@ -114,7 +119,7 @@ test('a plan goes on in a second browser, which keeps its work, until a sign-out
   await phone.goto('/', { waitUntil: 'commit' });
   // The page reloads after it has deleted the drafts.
   await phone.waitForFunction(
-    () => performance.navigation.type === 1 && !localStorage.getItem('fencepost.draft.answer'),
+    () => performance.navigation.type === 1 && !JSON.stringify(localStorage).includes('fencepost.draft.'),
   );
   await expect(phone.getByText('signed in or out on another device')).toBeVisible();
   for (const page of [laptop, phone]) expect(await fetchJson(page, '/api/me')).toMatchObject({ who: null });

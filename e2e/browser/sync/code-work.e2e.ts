@@ -39,7 +39,7 @@ test('work done offline reaches the account and another device, and leaves with 
   await other.close();
 
   await page.goto('/account');
-  await page.getByRole('button', { name: /^Sign out/ }).click();
+  await page.getByRole('button', { name: 'Sign out', exact: true }).click();
   await page.waitForURL('/');
   await page.goto('/practice/code/own');
   await expect(editor(page)).toContainText('withLock');

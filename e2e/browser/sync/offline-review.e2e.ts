@@ -135,7 +135,7 @@ test('a reload offline continues the review, also weeks later, and signing out l
     async (id) => (await caches.open('fencepost-media')).put(`/api/media/${id}`, new Response()),
     userId,
   );
-  await page.getByRole('button', { name: 'Sign out' }).click();
+  await page.getByRole('button', { name: 'Sign out', exact: true }).click();
   await page.waitForURL('/');
   network.cut();
   expect((await browserData(page)).includes(userId)).toBe(false);

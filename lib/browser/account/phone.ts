@@ -4,20 +4,16 @@ import type { PhoneArrival, PhoneOffer, PhonePreview, PhoneRefusal } from '#lib/
 import { leaveEvening } from '../evening.ts';
 import { refreshMe } from '../me.ts';
 import { outbox } from '../outbox/outbox.ts';
-import { browserUser, guestKey, isStoredGuest, lostGuestKey, visitor } from '../storage/browser-user.ts';
+import { browserUser, guestKey, lostGuestKey, visitor } from '../storage/browser-user.ts';
 import { newId } from '../storage/id.ts';
 import { readText, writeLocal, writeText } from '../storage/local-store.ts';
-import { keepPlace, storedPlace } from '../storage/reading-place.ts';
-import { findGuest, switchUser } from '../switch-user.ts';
+import { followServer, sendWaitingWork, switchUser } from '../switch-user.ts';
 
 const timeoutMs = 30_000;
 const pressKey = 'fencepost-phone-press';
 
-/** First opens a guest whose cookie is lost, and sends what waits, so that the server has all the work. */
 async function post<Reply>(step: object): Promise<Reply> {
-  const user = browserUser();
-  if (isStoredGuest(user) && (await findGuest(user)) === 'unanswered') throw new Error('/api/guest did not answer');
-  await outbox.flush();
+  await sendWaitingWork();
   const body = JSON.stringify(step);
   const response = await fetch('/api/phone', { method: 'POST', body, signal: AbortSignal.timeout(timeoutMs) });
   if (!response.ok) throw new Error(`/api/phone answered ${response.status}`, { cause: response.status });
@@ -35,8 +31,10 @@ function pressId(): string {
 export async function fetchOffer(isAsked: boolean): Promise<PhoneOffer> {
   // Only a visitor keeps a key. A key that stayed would lead back to a guest who has left.
   const key = isAsked && (browserUser().id === visitor.id ? guestKey() : newId());
-  const offer = await post<PhoneOffer>({ kind: 'offer', place: storedPlace(), ...(key && { guestKey: key }) });
-  // A new guest needs their proof, since a move to HTTPS ends the cookie.
+  const offer = await post<PhoneOffer>({ kind: 'offer', ...(key && { guestKey: key }) });
+  // A visitor's drafts and place are sent only once the browser knows its user.
+  if (offer.user) await followServer(offer.user, refreshMe);
+  await outbox.flush();
   if (isAsked) refreshMe();
   return offer;
 }
@@ -45,15 +43,8 @@ export const previewCode = (code: string): Promise<PhonePreview | PhoneRefusal> 
   post({ kind: 'preview', code, pressId: pressId() });
 
 export async function redeemCode(code: string, keepsPlan: boolean): Promise<PhoneArrival | PhoneRefusal> {
-  const reply = await post<PhoneArrival | PhoneRefusal>({
-    kind: 'redeem',
-    code,
-    pressId: pressId(),
-    keepsPlan,
-    place: storedPlace(),
-  });
+  const reply = await post<PhoneArrival | PhoneRefusal>({ kind: 'redeem', code, pressId: pressId(), keepsPlan });
   if (reply.kind !== 'carried') return reply;
-  if (reply.place) keepPlace(reply.place.page, reply.place);
   leaveEvening();
   await switchUser({ id: reply.id, guest: reply.guest });
   // During the move, another tab can take this browser's guest for lost.

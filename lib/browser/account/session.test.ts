@@ -1,6 +1,6 @@
 // Answers that look like success. Lost requests are tested against the real site, in lost-requests.e2e.ts.
 import { afterEach, expect, test, vi } from 'vitest';
-import { signInWithPassword, signInWithProvider, signOut } from './session.ts';
+import { signInWithPassword, signInWithProvider, signOutEverywhere } from './session.ts';
 
 afterEach(() => void vi.unstubAllGlobals());
 
@@ -36,5 +36,5 @@ test.each([
   ['/api/auth/signout?csrf=true', null, false],
 ])('a sign-out that leads to %s and leaves the viewer %j counts: %s', async (url, who, hasEnded) => {
   serve(url, who);
-  expect(await signOut()).toBe(hasEnded);
+  expect(await signOutEverywhere()).toBe(hasEnded);
 });

@@ -1,6 +1,6 @@
 // Signs in and out through next-auth's REST API. Its own `signIn` and `signOut` report success after a lost request, or
 // leave for an error page. These functions reject if the server does not answer, and are safe to call again.
-import type { Me } from '#lib/sync/me.ts';
+import type { GuestWarning, Me, SignOutReply } from '#lib/sync/me.ts';
 
 /** `url` is where to go next. `error` is one of next-auth's codes, or `Cookies` if the browser has not kept one. */
 export type AuthResult =
@@ -9,14 +9,14 @@ export type AuthResult =
 const timeoutMs = 30_000;
 const noCookies: AuthResult = { kind: 'refused', error: 'Cookies' };
 
-async function get<Body>(path: string): Promise<Body> {
-  const response = await fetch(path, { cache: 'no-store', signal: AbortSignal.timeout(timeoutMs) });
+async function ask<Body>(path: string, init: RequestInit = {}): Promise<Body> {
+  const response = await fetch(path, { ...init, cache: 'no-store', signal: AbortSignal.timeout(timeoutMs) });
   if (!response.ok) throw new Error(`${path} answered ${response.status}`);
   return response.json();
 }
 
 async function post(action: string, fields: Readonly<Record<string, string>> = {}): Promise<AuthResult> {
-  const { csrfToken } = await get<{ csrfToken: string }>('/api/auth/csrf');
+  const { csrfToken } = await ask<{ csrfToken: string }>('/api/auth/csrf');
   // With `json`, the answer names its redirect in the body.
   const body = new URLSearchParams({ ...fields, csrfToken, callbackUrl: '/', json: 'true' });
   const response = await fetch(`/api/auth/${action}`, { method: 'POST', body, signal: AbortSignal.timeout(timeoutMs) });
@@ -26,7 +26,7 @@ async function post(action: string, fields: Readonly<Record<string, string>> = {
   return response.ok && error === null ? { kind: 'accepted', url: href } : { kind: 'refused', error: error ?? '' };
 }
 
-const isSignedIn = async (): Promise<boolean> => (await get<Me>('/api/me')).who?.guest === false;
+const isSignedIn = async (): Promise<boolean> => (await ask<Me>('/api/me')).who?.guest === false;
 
 export async function signInWithPassword(email: string, password: string): Promise<AuthResult> {
   const result = await post('callback/credentials', { email, password });
@@ -37,6 +37,10 @@ export async function signInWithPassword(email: string, password: string): Promi
 /** The sign-in goes on at the provider's `url`. */
 export const signInWithProvider = (id: string): Promise<AuthResult> => post(`signin/${id}`);
 
+/** `seen` is the warning that the learner has read. next-auth has no way to end one device's session. */
+export const signOutHere = (seen: GuestWarning | null): Promise<SignOutReply> =>
+  ask('/api/sign-out', { method: 'POST', body: JSON.stringify({ seen }) });
+
 /** Whether the session has ended. */
-export const signOut = async (): Promise<boolean> =>
-  (await post('signout')).kind === 'accepted' && (await get<Me>('/api/me')).who === null;
+export const signOutEverywhere = async (): Promise<boolean> =>
+  (await post('signout')).kind === 'accepted' && (await ask<Me>('/api/me')).who === null;

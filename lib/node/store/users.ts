@@ -11,12 +11,13 @@ export const leavingVersion = -1;
 
 const selectProfile = `SELECT email, name, sessionVersion,
   email IS NULL AND sessionVersion <> ${leavingVersion}
-  AND NOT EXISTS (SELECT 1 FROM OAuthAccount WHERE userId = :userId) FROM User WHERE id = :userId`;
+  AND NOT EXISTS (SELECT 1 FROM OAuthAccount WHERE userId = :userId) FROM User WHERE id = :userId
+  AND NOT EXISTS (SELECT 1 FROM Device WHERE Device.id = :device AND isSignedOut)`;
 
-/** Raw SQL, since every request waits for it, and Prisma would make two queries. */
-export async function findProfile(owner: Owner): Promise<Profile | null> {
+/** Null for a `device` that has signed out. Raw SQL, since every request waits for it, and it is only one query. */
+export async function findProfile(owner: Owner, device = ''): Promise<Profile | null> {
   const { query, userId } = await connect(owner);
-  const [row] = await query<[string | null, string | null, number, number]>(selectProfile, { userId });
+  const [row] = await query<[string | null, string | null, number, number]>(selectProfile, { userId, device });
   return row ? { email: row[0], name: row[1], sessionVersion: row[2], guest: row[3] === 1 } : null;
 }
 
@@ -82,8 +83,10 @@ export async function lockOtherUser(tx: Transaction, userId: string): Promise<Tr
 }
 
 const none = { none: {} };
+/** Every guest has a device. */
+type WorkRelation = Exclude<keyof Prisma.UserInclude, '_count' | 'devices'>;
 /** The type asks for every table that belongs to a user. */
-const hasNoRows: Required<Pick<Prisma.UserWhereInput, Exclude<keyof Prisma.UserInclude, '_count'>>> = {
+const hasNoRows: Required<Pick<Prisma.UserWhereInput, WorkRelation>> = {
   accounts: none,
   attempts: none,
   cardStates: none,
@@ -94,6 +97,7 @@ const hasNoRows: Required<Pick<Prisma.UserWhereInput, Exclude<keyof Prisma.UserI
   lessonsRead: none,
   levelResults: none,
   media: none,
+  mergedGuests: none,
   notes: none,
   ownCards: none,
   plan: null,

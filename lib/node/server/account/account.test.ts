@@ -229,7 +229,8 @@ describe('moving a guest into an account', () => {
       );
     const before = await rows();
     await mergeGuest(guest, account);
-    expect((await rows()).sort()).toEqual(before.map((row) => row.replaceAll(guest, account)).sort());
+    const pointer = `MergedGuest ${JSON.stringify({ id: guest, ownerId: account })}`;
+    expect((await rows()).sort()).toEqual([...before.map((row) => row.replaceAll(guest, account)), pointer].sort());
   });
 
   test('keeps the data of the account; a lesson that both have read counts once, from the account’s reading', async () => {
@@ -462,12 +463,20 @@ describe('the settings of next-auth', () => {
     await expect(authorize(null, { email, password })).rejects.toThrow('Throttled');
   });
 
-  test('store only the user’s id and session version in a session', async () => {
+  test('store only the user’s id, session version and device in a session', async () => {
     const { jwt } = authOptions(null).callbacks!;
-    const token = { sub: 'somebody', version: 2, name: 'Ada', email: 'ada@example.org', picture: 'x' };
-    expect(await jwt!({ token, user: { id: 'x' }, account: null } as never)).toEqual({ sub: 'somebody', version: 2 });
+    const token = { sub: 'somebody', version: 2, device: 'phone', name: 'Ada', email: 'ada@example.org', picture: 'x' };
+    expect(await jwt!({ token, user: { id: 'x' }, account: null } as never)).toEqual({
+      sub: 'somebody',
+      version: 2,
+      device: 'phone',
+    });
     const account = { type: 'credentials', provider: 'credentials', providerAccountId: 'x' };
-    expect(await jwt!({ token, user: { id: 'me', version: 3 }, account } as never)).toEqual({ sub: 'me', version: 3 });
+    expect(await jwt!({ token, user: { id: 'me', version: 3 }, account } as never)).toEqual({
+      sub: 'me',
+      version: 3,
+      device: expect.stringMatching(/^[\w-]{16}$/),
+    });
   });
 
   test('let only known identities in while sign-up is closed', async () => {

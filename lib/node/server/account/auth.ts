@@ -1,5 +1,5 @@
-// next-auth's settings. Sessions are its signed tokens and contain only the user's id and session version. GitHub and
-// Google appear when their variables are set.
+// next-auth's settings. Sessions are its signed tokens and contain only the user's id, their session version and
+// the device's id. GitHub and Google appear when their variables are set.
 import 'server-only';
 import type { CookiesOptions, NextAuthOptions } from 'next-auth';
 import { decode, type JWT } from 'next-auth/jwt';
@@ -86,7 +86,7 @@ export function authOptions(currentUserId: string | null): NextAuthOptions {
         // With a salt, the token is one of the short-lived cookies of a sign-in with GitHub or Google.
         if (salt) return decode({ token, salt, secret });
         const session = await sessionIn(token);
-        return session && (await findViewer(session)) && claimsOf(session);
+        return session && (await findViewer(session)) && claimsOf(session, session.device);
       },
     },
     pages: { signIn: '/sign-in', signOut: '/account', error: '/sign-in' },
@@ -105,7 +105,7 @@ export function authOptions(currentUserId: string | null): NextAuthOptions {
       },
       async jwt({ token, user, account }) {
         // next-auth passes an account only at sign-in; later calls renew the token.
-        if (!account) return claimsOf(sessionOfClaims(token));
+        if (!account) return claimsOf(sessionOfClaims(token), String(token.device));
         if (account.type === 'credentials') return claimsOf(sessionOfClaims({ ...user, sub: user.id }));
         const { provider, providerAccountId } = account;
         return claimsOf(await userOfOAuth({ provider, providerAccountId, name: user.name ?? null }, currentUserId));

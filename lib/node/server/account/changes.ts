@@ -6,6 +6,7 @@ import { findProfile, hasResetHash, isUniqueViolation, saveUser, type UserChange
 import { beginDeparture } from '#lib/node/store/whole-user/departures.ts';
 import { newVersion, type Session } from '../session/session.ts';
 import { noteSignOut } from '../session/sign-outs.ts';
+import { findViewer } from '../session/viewer.ts';
 import { finishDeletion } from './deletion.ts';
 import { hashPassword } from './password.ts';
 
@@ -35,10 +36,15 @@ export const changePassword = async (permit: Permit, password: string): Promise<
 export const changeEmail = (session: Session, email: string): Promise<ChangeResult> => change(session, { email });
 
 /**
- * A link for a new password stays valid, or a thief could cancel it. A guest is deleted, since they could no longer
- * export or delete their data.
+ * “Sign out everywhere”. A link for a new password stays valid, or a thief could cancel it. A guest is deleted, since
+ * they could no longer export or delete their data.
  */
-export async function endSessions(ended: Session): Promise<void> {
+export async function endSessions(current: Session): Promise<void> {
+  const who = await findViewer(current);
+  if (!who) return;
+  const ended = { ...current, userId: who.id };
+  // First, or another device could take its ended session for a lost one.
+  await noteSignOut(ended, Date.now());
   const left = await transact(ended.userId, async (tx) => {
     const user = await findProfile(tx);
     // For the 0, see `findViewer`.
@@ -46,6 +52,7 @@ export async function endSessions(ended: Session): Promise<void> {
     await (user.guest ? beginDeparture(tx, null) : saveUser(tx, { sessionVersion: newVersion() }));
     return user;
   });
-  if (left) await noteSignOut(ended, Date.now());
+  // Another device may have merged the guest meanwhile.
+  if (!left) await endSessions(current);
   if (left?.guest) await finishDeletion(ended.userId);
 }

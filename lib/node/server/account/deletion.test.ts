@@ -24,7 +24,7 @@ test('deleting a user leaves nothing in any table', async () => {
   expect(await site.everything()).toEqual(before);
 });
 
-test('a guest is removed after a day if no table has a row of theirs; an account never is', async () => {
+test('a guest is removed after a day if no table but Device has a row of theirs; an account never is', async () => {
   const empty = await site.newUser();
   const account = await newAccount(site);
   const sample = await site.newUser();
@@ -39,10 +39,10 @@ test('a guest is removed after a day if no table has a row of theirs; an account
         tables.filter((one) => one !== table),
       ),
     ).toEqual([table]);
-    kept.push(id);
+    if (table !== 'Device') kept.push(id);
   }
   expect(await removeEmptyGuests(Date.now() + day - 60_000)).toBe(0);
-  expect(await removeEmptyGuests(Date.now() + 3650 * day)).toBe(1);
+  expect(await removeEmptyGuests(Date.now() + 3650 * day)).toBe(2);
   const left = await site.db.user.findMany({ where: { id: { in: [empty, ...kept] } } });
   expect(left.map(({ id }) => id).sort()).toEqual(kept.sort());
 });

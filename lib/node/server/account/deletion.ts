@@ -3,10 +3,11 @@ import 'server-only';
 import { setImmediate } from 'node:timers/promises';
 import { database, type Transaction, transact } from '#lib/node/store/database.ts';
 import { deleteMedia, findMediaSizes } from '#lib/node/store/media.ts';
-import { deleteEmptyGuest, deleteUser, listEmptyGuests } from '#lib/node/store/users.ts';
+import { deleteEmptyGuest, deleteUser, findProfile, listEmptyGuests } from '#lib/node/store/users.ts';
 import { beginDeparture, listDepartures } from '#lib/node/store/whole-user/departures.ts';
 import { deleteSomeRows, type UserTable } from '#lib/node/store/whole-user/rows.ts';
 import { inShortTransactions, mediaSlice } from '../merge/slices.ts';
+import { noteSignOut } from '../session/sign-outs.ts';
 import { finishMove } from './merge-guest.ts';
 
 /** The tables that can be large, with the rows that one transaction deletes. The others go with the user's row. */
@@ -36,6 +37,7 @@ export async function finishDeletion(userId: string): Promise<void> {
 
 /** The user's sessions end first. If the rest is interrupted, `finishDepartures` completes it. */
 export async function eraseUser(userId: string): Promise<void> {
+  await noteSignOut({ userId, version: (await findProfile(userId))?.sessionVersion ?? 0 }, Date.now());
   await transact(userId, (tx) => beginDeparture(tx, null));
   await finishDeletion(userId);
 }

@@ -76,7 +76,7 @@ test('a deletion that crashes has ended the sessions and freed the e-mail, and i
   await site.db.note.createMany({
     data: Array.from({ length: 600 }, (_, at) => ({ userId, about: `${at}`, text: 'x', changedAt })),
   });
-  await crashAfter(2, () => eraseUser(userId));
+  await crashAfter(3, () => eraseUser(userId));
   expect(await site.db.note.count({ where: { userId } })).toBe(350);
   expect(await findViewer({ userId, version: 0 })).toBeNull();
   expect(await checkPassword(email, password, Date.now())).toEqual({ kind: 'wrong' });

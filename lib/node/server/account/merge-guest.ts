@@ -48,6 +48,10 @@ export async function mergeGuest(guestId: string | null, accountId: string, { ke
       if (fit) await mergeUnreported(account, (merge) => mergeFit(account, fit, merge));
     });
   }
+  await finishMovesTo(accountId);
+}
+
+export async function finishMovesTo(accountId: string): Promise<void> {
   for (const { userId, movesTo } of await listDepartures())
     if (movesTo === accountId) await finishMove(userId, accountId);
 }

@@ -1,69 +1,62 @@
 // The code that carries a learner to another device. It is signed and not stored. The signature covers the learner's
-// session version, so whatever ends their sessions also ends their codes.
+// session version and device, so whatever ends a session also ends its codes.
 import 'server-only';
 import { findSettings } from '#lib/node/store/plans.ts';
-import { findProfile } from '#lib/node/store/users.ts';
+import { findProfile, leavingVersion } from '#lib/node/store/users.ts';
 import { settingsInWords } from '#lib/plan/posts.ts';
-import {
-  type CarriedPlace,
-  type PhoneArrival,
-  type PhonePreview,
-  type PhoneRefusal,
-  phoneCodeMinutes,
-} from '#lib/sync/phone.ts';
-import { packPlace, unpackPlace } from '../lessons/carried-place.ts';
-import { runningEvening } from '../plan/tonight.ts';
-import { isSignatureOf, type Session, session, signatureOf, startSession } from '../session/session.ts';
+import { type PhoneArrival, type PhonePreview, type PhoneRefusal, phoneCodeMinutes } from '#lib/sync/phone.ts';
+import { type DeviceSession, deviceId, isSignatureOf, session, signatureOf } from '../session/session.ts';
 import { makeThrottle } from '../session/throttle.ts';
 import { findViewer, type Viewer, viewer } from '../session/viewer.ts';
-import { learnerDay } from '../session/zone.ts';
-import { mergeGuest } from './merge-guest.ts';
+import { joinSession } from './devices.ts';
 
 /** The phone makes `pressId`. With the same id, it may repeat a press whose reply was lost. */
 type Scan = { readonly code: string; readonly pressId: string };
 type Checked = {
   readonly kind: 'valid';
-  readonly opens: Session;
+  readonly opens: DeviceSession;
   readonly learner: Viewer;
   readonly onPhone: Viewer | null;
   readonly isRepeat: boolean;
-  readonly packedPlace: string;
 };
 
 const lifeMs = phoneCodeMinutes * 60_000;
 /** A use is remembered for longer than its code lives, since the clocks of two processes may differ. */
 const uses = makeThrottle(3 * lifeMs);
-const keyOf = (code: string, pressId = ''): string => `use of ${code} ${pressId}`;
+const keyOf = (code: string, ...press: readonly string[]): string => `use of ${code} ${press.join(' ')}`;
 
-const claimOf = ({ userId, version }: Session, madeAt: string, packedPlace: string): string =>
-  `phone ${userId} ${version} ${madeAt} ${packedPlace}`;
+const claimOf = ({ userId, version, device }: DeviceSession, madeAt: string): string =>
+  `phone ${userId} ${version} ${madeAt} ${device}`;
 
 /** Null for a visitor. */
-export async function makePhoneCode(now: number, place: CarriedPlace | null = null): Promise<string | null> {
+export async function makePhoneCode(now: number): Promise<string | null> {
   const current = await session();
   const who = await findViewer(current);
   if (!current || !who) return null;
   const madeAt = now.toString(36);
   // After a restore, a guest's cookie may name another version: see `findViewer`.
   const version = who.guest ? 0 : current.version;
-  const packedPlace = packPlace(place);
-  const signature = signatureOf(claimOf({ userId: who.id, version }, madeAt, packedPlace));
-  return [who.id, madeAt, packedPlace, signature].filter(Boolean).join('.');
+  const signature = signatureOf(claimOf({ ...current, userId: who.id, version }, madeAt));
+  return [who.id, madeAt, current.device, signature].join('.');
 }
 
 async function check({ code, pressId }: Scan, now: number): Promise<Checked | PhoneRefusal> {
-  const [, userId = '', madeAt = '', packedPlace = '', signature = ''] =
+  const [, userId = '', madeAt = '', shownOn = '', signature = ''] =
     /^([\w-]+)\.(\w+)\.(?:([\w-]+)\.)?([\w-]+)$/.exec(code) ?? [];
-  const profile = await findProfile(userId);
-  if (!profile) return { kind: 'invalid' };
-  const opens = { userId, version: profile.sessionVersion };
-  if (!isSignatureOf(claimOf(opens, madeAt, packedPlace), signature)) return { kind: 'invalid' };
+  const stored = (await findProfile(userId))?.sessionVersion ?? leavingVersion;
+  // A guest may have been merged since they showed the code.
+  const maker = { userId, version: stored === leavingVersion ? 0 : stored, device: shownOn };
+  const learner = isSignatureOf(claimOf(maker, madeAt), signature) && (await findViewer(maker));
+  if (!learner) return { kind: 'invalid' };
   if (Math.abs(now - Number.parseInt(madeAt, 36)) >= lifeMs) return { kind: 'expired' };
-  const isUsed = await uses.isFull(keyOf(code), 1, now);
-  if (isUsed && !(await uses.isFull(keyOf(code, pressId), 1, now))) return { kind: 'used' };
   const onPhone = await viewer();
-  if (onPhone && !onPhone.guest && onPhone.id !== userId) return { kind: 'other-account' };
-  return { kind: 'valid', opens, learner: { id: userId, ...profile }, onPhone, isRepeat: isUsed, packedPlace };
+  // If the phone's cookie will open the learner too, the phone keeps its id, so that one sign-out ends both cookies.
+  const kept = onPhone && (learner.guest || !onPhone.guest) ? await session() : null;
+  const device = kept?.device ?? deviceId(keyOf(code, pressId));
+  const isUsed = await uses.isFull(keyOf(code), 1, now);
+  if (isUsed && !(await uses.isFull(keyOf(code, pressId, device), 1, now))) return { kind: 'used' };
+  if (onPhone && !onPhone.guest && onPhone.id !== learner.id) return { kind: 'other-account' };
+  return { kind: 'valid', opens: { ...maker, device }, learner, onPhone, isRepeat: isUsed };
 }
 
 async function planInWords(who: Viewer | null): Promise<string | null> {
@@ -87,22 +80,16 @@ export async function previewPhoneCode(scan: Scan, now: number): Promise<PhonePr
 
 /** Gives this browser the code's learner, and adds its guest's work to theirs. */
 export async function redeemPhoneCode(
-  { keepsPlan, place: ownPlace, ...scan }: Scan & { readonly keepsPlan: boolean; readonly place: CarriedPlace | null },
+  { keepsPlan, ...scan }: Scan & { readonly keepsPlan: boolean },
   now: number,
 ): Promise<PhoneArrival | PhoneRefusal> {
   const checked = await check(scan, now);
   if (checked.kind !== 'valid') return checked;
-  const { opens, learner, onPhone, isRepeat, packedPlace } = checked;
+  const { opens, isRepeat } = checked;
   if (!isRepeat) {
     if (!(await uses.take(keyOf(scan.code), 1, now))) return { kind: 'used' };
-    await uses.take(keyOf(scan.code, scan.pressId), 1, now);
+    await uses.take(keyOf(scan.code, scan.pressId, opens.device), 1, now);
   }
-  await mergeGuest(onPhone?.id ?? null, learner.id, { keepsPlan });
-  // The learner may have left meanwhile. Their ended session must not replace the phone's.
-  if (!(await findViewer(opens))) return { kind: 'invalid' };
-  await startSession(opens.userId, opens.version);
-  const evening = await runningEvening(learner.id, await learnerDay(now));
-  const lesson = evening?.steps.find(({ kind, state }) => kind === 'lesson' && state === 'open');
-  const place = unpackPlace(packedPlace, ownPlace, lesson?.id);
-  return { kind: 'carried', id: learner.id, guest: learner.guest, ...(place && { place }) };
+  const learner = await joinSession(opens, { keepsPlan });
+  return learner ? { kind: 'carried', id: learner.id, guest: learner.guest } : { kind: 'invalid' };
 }

@@ -13,7 +13,8 @@ let filled: readonly string[];
 beforeAll(async () => {
   site = await openSite();
   user = await site.newUser();
-  filled = await fillTables(user);
+  // These hold only random ids, which say what a cookie opens.
+  filled = (await fillTables(user)).filter((table) => !['Device', 'MergedGuest'].includes(table));
 });
 afterAll(() => site.close());
 

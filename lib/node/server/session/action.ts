@@ -2,6 +2,7 @@
 // input before it looks up the viewer or writes, and answers bad input with a value.
 import 'server-only';
 import type { z } from 'zod';
+import { findSurvivor } from '#lib/node/store/whole-user/departures.ts';
 import { visitorId } from '#lib/sync/operation.ts';
 import { noteBegun } from '../request/this-request.ts';
 import { type Viewer, viewer, viewerOrGuest } from './viewer.ts';
@@ -34,12 +35,16 @@ export function action<S extends z.ZodType, R, F = never>(
   };
 }
 
-/** A page that one user opened must not write for the user who is signed in now. A visitor's page writes for anyone. */
-export function refuseOthers(
+/**
+ * A page that one user opened must not write for the user who is signed in now, unless the first was merged into the
+ * second. A visitor's page writes for anyone.
+ */
+export async function refuseOthers(
   { viewerId }: { viewerId: string },
   who: Viewer | null,
-): { readonly kind: 'wrong-user' } | null {
-  return viewerId === visitorId || viewerId === who?.id ? null : { kind: 'wrong-user' };
+): Promise<{ readonly kind: 'wrong-user' } | null> {
+  const isOwn = viewerId === visitorId || viewerId === who?.id || (await findSurvivor(viewerId)) === who?.id;
+  return isOwn ? null : { kind: 'wrong-user' };
 }
 
 /** Released routes have this name for `wrong-user`. */

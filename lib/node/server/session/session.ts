@@ -1,8 +1,8 @@
 // The session cookie is next-auth's own signed and encrypted token. Guests get the same kind of cookie as accounts, so
 // signing up changes only the user's row. A cookie names the user's session version, and a new number ends all their
-// cookies.
+// cookies. It also names its device, which can sign out alone.
 import 'server-only';
-import { createHmac, randomInt, timingSafeEqual } from 'node:crypto';
+import { createHmac, randomInt, randomUUID, timingSafeEqual } from 'node:crypto';
 import { decode, encode, type JWT } from 'next-auth/jwt';
 import { makeMemo } from '#lib/memo.ts';
 import { env } from '#lib/node/settings/schema.ts';
@@ -14,7 +14,8 @@ import { cookieJar } from '../request/this-request.ts';
 export const sessionSeconds = 180 * 24 * 60 * 60;
 
 export type Session = { readonly userId: string; readonly version: number };
-type StartedSession = Session & { readonly startedAtMs: number };
+export type DeviceSession = Session & { readonly device: string };
+type StartedSession = DeviceSession & { readonly startedAtMs: number };
 
 const isSecure = (): boolean => env().NEXTAUTH_URL.startsWith('https://');
 
@@ -45,7 +46,14 @@ export const readCookie = async (name: string): Promise<string> => (await cookie
 /** Random, because a counter would repeat after a restore and make ended cookies valid again. */
 export const newVersion = (): number => randomInt(1, 2 ** 31);
 
-export const claimsOf = ({ userId, version }: Session): JWT => ({ sub: userId, version });
+/** The same seed gives the same id, so a repeated request adds no device. */
+export const deviceId = (seed: string = randomUUID()): string => signatureOf(`device ${seed}`).slice(0, 16);
+
+/** For a device that came with a cookie or a proof of an earlier release, which name no device. */
+export const oldDeviceId = (seed?: string): string => `old-${deviceId(seed)}`;
+export const isOldDevice = (id: string): boolean => id.startsWith('old-');
+
+export const claimsOf = ({ userId, version }: Session, device = deviceId()): JWT => ({ sub: userId, version, device });
 
 /** A request asks for its session several times, and each would decrypt the same token. */
 const decoded = makeMemo<Promise<JWT | null>>(1000);
@@ -56,8 +64,14 @@ export async function sessionIn(token: string | undefined): Promise<StartedSessi
   // Decoding fails for a cookie that has ended, was changed, or comes from another installation.
   const claims = await decoded(token, () => decode({ token, secret: env().NEXTAUTH_SECRET }).catch(() => null));
   if (!claims?.sub || Number(claims.exp) * 1000 <= Date.now()) return null;
-  // Cookies from before sessions had versions belong to the first one.
-  return { userId: claims.sub, version: Number(claims.version ?? 0), startedAtMs: Number(claims.iat ?? 0) * 1000 };
+  return {
+    userId: claims.sub,
+    // Cookies from before sessions had versions belong to the first one.
+    version: Number(claims.version ?? 0),
+    // next-auth gives each token a random `jti`.
+    device: typeof claims.device === 'string' ? claims.device : oldDeviceId(String(claims.jti)),
+    startedAtMs: Number(claims.iat ?? 0) * 1000,
+  };
 }
 
 export async function session(): Promise<StartedSession | null> {
@@ -79,7 +93,8 @@ const renewAfterMs = 24 * 60 * 60_000;
 export async function renewSession(current: StartedSession | null, now: number): Promise<void> {
   if (!current) return;
   await takeOverSession();
-  if (Math.abs(now - current.startedAtMs) > renewAfterMs) await startSession(current.userId, current.version);
+  if (Math.abs(now - current.startedAtMs) > renewAfterMs)
+    await startSession(current.userId, current.version, current.device);
 }
 
 /** Only a server action or a route handler may set a cookie. */
@@ -88,8 +103,8 @@ export async function setCookie(name: string, value: string, maxAge: number): Pr
 }
 
 /** Signs this browser in as the user. */
-export async function startSession(userId: string, version = 0): Promise<void> {
-  const token = claimsOf({ userId, version });
+export async function startSession(userId: string, version = 0, device?: string): Promise<void> {
+  const token = claimsOf({ userId, version }, device);
   const value = await encode({ token, secret: env().NEXTAUTH_SECRET, maxAge: sessionSeconds });
   await setCookie(sessionName(), value, sessionSeconds);
 }

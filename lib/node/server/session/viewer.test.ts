@@ -101,7 +101,7 @@ describe('a session', () => {
     const token = site.cookies.get(sessionName())!;
     const { sub, iat, exp, jti, ...rest } = (await decode({ token, secret: secret() }))!;
     expect(sub).toBe('somebody');
-    expect(rest).toEqual({ version: 0 });
+    expect(rest).toEqual({ version: 0, device: expect.stringMatching(/^[\w-]{16}$/) });
   });
 
   test('is renewed once a day with a save, so that it ends half a year after the last visit', async () => {

@@ -4,10 +4,19 @@ import { createHash, randomUUID } from 'node:crypto';
 import { cache } from 'react';
 import { transact } from '#lib/node/store/database.ts';
 import { findProfile, saveUser } from '#lib/node/store/users.ts';
-import { thisRequest } from '../request/this-request.ts';
+import { findSurvivor } from '#lib/node/store/whole-user/departures.ts';
+import { type ThisRequest, thisRequest } from '../request/this-request.ts';
 import { mayBecomeGuest } from './limits.ts';
-import { renewSession, type Session, session, startSession, takeOverSession } from './session.ts';
-import { wasSignedOut } from './sign-outs.ts';
+import {
+  type DeviceSession,
+  deviceId,
+  renewSession,
+  type Session,
+  session,
+  startSession,
+  takeOverSession,
+} from './session.ts';
+import { hasOldSignOut, wasSignedOut } from './sign-outs.ts';
 
 export type Viewer = {
   readonly id: string;
@@ -16,21 +25,34 @@ export type Viewer = {
   readonly guest: boolean;
 };
 
-/** Null if the user is deleted, or has ended this session. */
-export async function findViewer(of: Session | null): Promise<Viewer | null> {
-  const user = of && (await findProfile(of.userId));
-  if (!of || !user) return null;
-  const { sessionVersion, ...profile } = user;
-  // A restore can turn an account back into the guest that it was. Its cookie is then the only way to that progress.
-  const isCurrent = sessionVersion === of.version || (sessionVersion === 0 && user.guest);
-  return isCurrent ? { id: of.userId, ...profile } : null;
+/**
+ * Null if the user is deleted, or has ended this session. The session of a merged guest opens the guest who has their
+ * work now, and never an account.
+ */
+export async function findViewer(of: (Session & Partial<DeviceSession>) | null): Promise<Viewer | null> {
+  if (!of) return null;
+  const user = await findProfile(of.userId, of.device);
+  if (user) {
+    const { sessionVersion, ...profile } = user;
+    // A restore can turn an account back into the guest that it was. Its cookie is then the only way to that progress.
+    if (sessionVersion === of.version || (sessionVersion === 0 && user.guest)) return { id: of.userId, ...profile };
+  }
+  const userId = await findSurvivor(of.userId);
+  const survivor = userId === of.userId ? null : await findViewer({ ...of, userId, version: 0 });
+  return survivor?.guest ? survivor : null;
 }
+
+const pinned = new WeakMap<ThisRequest, Viewer>();
+
+/** For a request with many saves. If the session ended between two of them, the rest would go to a new guest. */
+export const pinViewer = (request: ThisRequest, who: Viewer): void => void pinned.set(request, who);
 
 /** The viewer of this request, or null for a visitor who has not saved anything yet. */
 export const viewer = cache(async (): Promise<Viewer | null> => {
-  const who = await findViewer(await session());
+  const request = thisRequest();
+  const who = (request && pinned.get(request)) ?? (await findViewer(await session()));
   // A page cannot set a cookie, but each page asks /api/me, which can.
-  if (who && thisRequest()?.canSetCookies) await takeOverSession();
+  if (who && request?.canSetCookies) await takeOverSession();
   return who;
 });
 
@@ -42,15 +64,18 @@ function refuseGuest(): never {
   throw Object.assign(new Error(reason), { stack: reason });
 }
 
-/** The key leads to its guest until that guest signs up or out. The id is a hash, since pages and exports show it. */
-async function newGuestId(): Promise<string> {
+const firstSessionOf = (userId: string): DeviceSession => ({ userId, version: 0, device: deviceId(userId) });
+
+/** The key leads to its guest as long as their first cookie does. The id is a hash, since pages and exports show it. */
+async function newGuestSession(): Promise<DeviceSession> {
   const key = thisRequest()?.guestKey;
-  const id = key ? createHash('sha256').update(key).digest('hex').slice(0, 32) : randomUUID();
-  const user = await findProfile(id);
-  const isOpen = user
-    ? user.guest && user.sessionVersion === 0
-    : !(await wasSignedOut({ userId: id, version: 0 }, Date.now()));
-  return isOpen ? id : randomUUID();
+  if (!key) return firstSessionOf(randomUUID());
+  const first = firstSessionOf(createHash('sha256').update(key).digest('hex').slice(0, 32));
+  const userId = await findSurvivor(first.userId);
+  const isOpen = (await findProfile(userId))
+    ? (await findViewer(first))?.guest && !(await hasOldSignOut(userId))
+    : !(await wasSignedOut(first, Date.now()));
+  return isOpen ? { ...first, userId } : firstSessionOf(randomUUID());
 }
 
 /** The viewer. A visitor becomes a guest when they first save something. */
@@ -60,11 +85,11 @@ export async function viewerOrGuest(): Promise<Viewer> {
     await renewSession(await session(), Date.now());
     return known;
   }
-  const id = await newGuestId();
+  const { userId: id, version, device } = await newGuestSession();
   if (!(await findProfile(id))) {
     if (!(await mayBecomeGuest(Date.now()))) refuseGuest();
     await transact(id, (tx) => saveUser(tx));
   }
-  await startSession(id);
+  await startSession(id, version, device);
   return { id, email: null, name: null, guest: true };
 }

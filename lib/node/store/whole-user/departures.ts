@@ -1,5 +1,6 @@
 // Users on their way out: those being deleted, and guests whose rows are moving to an account. That takes many
-// transactions, so the user's row says so, and the work can go on after a crash.
+// transactions, so the user's row says so, and the work can go on after a crash. The table MergedGuest then keeps
+// where a guest went.
 import { connect, database, type Owner, type Transaction } from '../database.ts';
 import { findProfile, leavingVersion } from '../users.ts';
 
@@ -14,8 +15,26 @@ export async function beginDeparture({ prisma, userId }: Transaction, movesTo: s
     data: { ...secrets, sessionVersion: leavingVersion, name: null, movesTo },
   });
   await prisma.oAuthAccount.deleteMany({ where: { userId } });
-  // Guests who are still moving to this user follow them.
-  if (movesTo) await prisma.user.updateMany({ where: { movesTo: userId }, data: { movesTo } });
+  if (!movesTo) return;
+  // Guests who are still moving to this user follow them, as do those who have arrived, and all their devices.
+  await prisma.user.updateMany({ where: { movesTo: userId }, data: { movesTo } });
+  const handOver = { where: { ownerId: userId }, data: { ownerId: movesTo } };
+  await prisma.device.updateMany(handOver);
+  await prisma.mergedGuest.updateMany(handOver);
+  // During an update, the release before can make a merged guest again from their key.
+  await prisma.mergedGuest.deleteMany({ where: { id: { in: [userId, movesTo] } } });
+  await prisma.mergedGuest.create({ data: { id: userId, ownerId: movesTo } });
+}
+
+/** The id of the user who has this user's work now: the same id, unless they were merged. */
+export async function findSurvivor(id: string): Promise<string> {
+  const { prisma } = await connect(id);
+  return (await prisma.mergedGuest.findFirst({ where: { id } }))?.ownerId ?? id;
+}
+
+export async function listMergedGuests(ownerId: string): Promise<readonly string[]> {
+  const { prisma } = await connect(ownerId);
+  return (await prisma.mergedGuest.findMany({ where: { ownerId } })).map(({ id }) => id);
 }
 
 export async function isMovingTo(owner: Owner, movesTo: string): Promise<boolean> {
