@@ -1,6 +1,9 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { ownCardId } from '#lib/node/server/cards/cards.ts';
+import { storeText } from '#lib/node/server/cards/texts.ts';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
 import { startSession } from '#lib/node/server/session/session.ts';
+import { findNotes } from '#lib/node/store/notes.ts';
 import { visitorId } from '#lib/sync/operation.ts';
 import { GET, POST } from './route.ts';
 
@@ -41,4 +44,13 @@ test('a note on nothing is refused without making a guest, and so is junk; a hug
   expect((await write('x', [], { text: 1 })).kind).toBe('bad-input');
   expect(site.cookies.size).toBe(0);
   expect(await write('x'.repeat(30_001), [])).toEqual({ kind: 'too-long' });
+});
+
+test('a note that waited while its gap was taken away goes to another card of that text', async () => {
+  const viewerId = await site.newUser();
+  await startSession(viewerId);
+  await storeText(viewerId, { guid: 'g', front: 'Q', back: 'A', tags: [], lesson: null, changedAt: null }, Date.now());
+  const send = (guid: string) => write('Waited', [''], { viewerId, about: `card:${ownCardId(guid, 2)}` });
+  expect([await send('g'), await send('other')]).toMatchObject([{ kind: 'saved' }, { kind: 'no-such-subject' }]);
+  expect(await findNotes(viewerId)).toEqual({ [`card:${ownCardId('g', 0)}`]: 'Waited' });
 });

@@ -126,6 +126,15 @@ export async function findGuid(owner: Owner, values: Partial<Omit<OwnCardRow, 'l
   return (await prisma.ownCard.findFirst({ where: { userId, ...values }, select: { guid: true } }))?.guid ?? null;
 }
 
+/** The id of a card of the same text as `id`, which need not exist. Such ids differ only in the gap at their end. */
+export async function findSibling(owner: Owner, id: string): Promise<string | null> {
+  const [text] = /^\w+-(?=\d+$)/.exec(id) ?? [];
+  if (!text) return null;
+  const { prisma, userId } = await connect(owner);
+  const where = { userId, id: { gt: text, lt: `${text}~` } };
+  return (await prisma.ownCard.findFirst({ where, select: { id: true }, orderBy: { id: 'asc' } }))?.id ?? null;
+}
+
 const selectWithMedia = `SELECT id, CASE WHEN front LIKE :media THEN front ELSE '' END,
   CASE WHEN back LIKE :media THEN back ELSE '' END FROM OwnCard WHERE userId = :userId AND id > :after
   ORDER BY id LIMIT 250`;

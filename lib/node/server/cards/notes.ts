@@ -1,18 +1,33 @@
 // Saves a learner's notes on cards and lessons.
 import 'server-only';
 import { z } from 'zod';
-import { aboutLesson, maxJoinedNote, mergedNote, type NoteEdit, type Notes, subjectOf } from '#lib/cards/note.ts';
+import {
+  aboutCard,
+  aboutLesson,
+  maxJoinedNote,
+  mergedNote,
+  type NoteEdit,
+  type Notes,
+  subjectOf,
+} from '#lib/cards/note.ts';
 import { formerSlugs, isKnownLesson, removedLessons, slugNow } from '#lib/node/course/moved.ts';
 import { storable } from '#lib/node/storable.ts';
 import { type Owner, transact } from '#lib/node/store/database.ts';
 import { deleteNotes, findNotes, saveNotes } from '#lib/node/store/notes.ts';
+import { findSibling } from '#lib/node/store/own-cards.ts';
 import { action } from '../session/action.ts';
 import { findCard } from './cards.ts';
 
-/** Whether `about` names a lesson, a card of the course or one of this learner's own. */
-async function canHaveNote(userId: string | undefined, about: string): Promise<boolean> {
+/**
+ * Where a note is stored; null unless it is about a lesson, a card of the course or one of this learner's own. While it
+ * waited, an edit or a join may have taken away its gap. It then goes to another card of the same text.
+ */
+async function placeFor(userId: string, about: string): Promise<string | null> {
   const { kind, id } = subjectOf(about);
-  return Boolean(kind === 'lesson' ? isKnownLesson(id) : await findCard(userId ?? '', id));
+  if (kind === 'lesson') return isKnownLesson(id) ? about : null;
+  if (await findCard(userId, id)) return about;
+  const sibling = await findSibling(userId, id);
+  return sibling && aboutCard(sibling);
 }
 
 /** A lesson's note includes those on the removed lessons that lead to it, until an edit stores them as one. */
@@ -57,6 +72,7 @@ export const noteSchema = z.strictObject({
 
 export const saveNote = action(
   noteSchema,
-  (viewer, { about, ...edit }) => storeNote(viewer.id, about, edit, Date.now()),
-  async ({ about }, who) => ((await canHaveNote(who?.id, about)) ? null : ({ kind: 'no-such-subject' } as const)),
+  async (viewer, { about, ...edit }) =>
+    storeNote(viewer.id, (await placeFor(viewer.id, about)) ?? about, edit, Date.now()),
+  async ({ about }, who) => ((await placeFor(who?.id ?? '', about)) ? null : ({ kind: 'no-such-subject' } as const)),
 );
