@@ -59,7 +59,7 @@ async function imported(userId: string, file: string | Buffer, chosen: ImportCho
 
 const browserEntities: Record<string, string> = { '&': '&amp;', '<': '&lt;', '>': '&gt;' };
 
-/** Anki's editor saves every note at the minute `at`, as a browser writes HTML. `edits` has fields by guid and place. */
+/** Anki's editor saves every note at minute `at`, in a browser's HTML. `edits` has fields by guid and place. */
 function savedInAnki(file: Buffer, at: number, edits: Record<string, Record<number, string>> = {}): Buffer {
   const entries = unzipSync(file);
   const db = new Sqlite(Buffer.from(entries['collection.anki2']!));

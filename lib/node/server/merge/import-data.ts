@@ -7,8 +7,9 @@ import type { DataPart } from '#lib/node/data-file/parts.ts';
 import { giveWay } from '#lib/node/give-way.ts';
 import { type ImportJob, pathIn } from '#lib/node/import-reader/job.ts';
 import type { ImportTarget } from '../cards/import/import.ts';
-import { type CardChange, type LeaveOut, newMerge } from './merge.ts';
+import { type CardChange, newMerge } from './merge.ts';
 import { mergePart } from './merge-part.ts';
+import type { LeaveOut } from './rules/rule.ts';
 
 export async function importData(
   job: ImportJob,

@@ -17,10 +17,10 @@ import { ownLockId } from '#lib/practice/code/result.ts';
 import { isDontKnow } from '#lib/quiz/placement.ts';
 import { fitsQuestion, type QuizResponse } from '#lib/quiz/quiz.ts';
 import { ownCardId } from '../cards/cards.ts';
+import { draftsThatFit } from './drafts-that-fit.ts';
 import type { FileMerge } from './merge.ts';
 import { mergeFit, mergeLogs, mergeTexts } from './merge-cards.ts';
 import { mergeRows } from './merge-rows.ts';
-import { draftsThatFit } from './rules/draft.ts';
 
 /** Whether an own card is there is decided when it is merged. */
 const isCard = (id: string): boolean => (isOwnId(id) ? /^[\w-]+$/.test(id) : cardById(id) !== undefined);

@@ -5,14 +5,9 @@ import type { ImportChoices, ImportReport } from '#lib/cards/import.ts';
 import type { Weights } from '#lib/cards/schedule/schedule.ts';
 import type { Owner, Transaction } from '#lib/node/store/database.ts';
 import type { TitledTable } from '#lib/table-titles.ts';
+import type { LeaveOut } from './rules/rule.ts';
 
 export type CardChange = 'added' | 'updated' | 'unchanged';
-
-/**
- * Takes what a merge cannot keep, with the `words` that the learner typed in it. An import names it in its report. A
- * guest gets no report, so their words become cards.
- */
-export type LeaveOut = (why: string, name: string, words: readonly string[]) => void;
 
 export type Merge = {
   /** Whether quotas apply. They do not for a guest, who would lose work that the site has accepted. */

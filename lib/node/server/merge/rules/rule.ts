@@ -3,7 +3,12 @@ import 'server-only';
 import type { Depth } from '#lib/cards/card.ts';
 import type { Owner } from '#lib/node/store/database.ts';
 import type { UserRow } from '#lib/node/store/whole-user/rows.ts';
-import type { LeaveOut } from '../merge.ts';
+
+/**
+ * Takes what a merge cannot keep, with the `words` that the learner typed in it. An import names it in its report. A
+ * guest gets no report, so their words become cards.
+ */
+export type LeaveOut = (why: string, name: string, words: readonly string[]) => void;
 
 export type Context = { readonly level: Depth; readonly omit: LeaveOut };
 

@@ -5,7 +5,7 @@ import type { Owner } from '#lib/node/store/database.ts';
 import { findDraftUsage } from '#lib/node/store/drafts.ts';
 import { findRows, type UserRow } from '#lib/node/store/whole-user/rows.ts';
 import { maxDrafts, placePrefix, supersedes } from '#lib/sync/draft.ts';
-import { type FileMerge, isWriting } from '../merge.ts';
+import { type FileMerge, isWriting } from './merge.ts';
 
 type Row = UserRow<'Draft'>;
 
