@@ -47,11 +47,13 @@ function draftIn({ choices, typed, id, isRecalling }: Record<string, unknown>): 
   };
 }
 
-const pickedWordsIn = ({ asked }: Filling): string =>
-  asked
-    .flatMap(({ blank, misses, isFilled }) => (isFilled ? [...misses, blank.right] : misses))
-    .map(({ says }) => says.replaceAll('`', ''))
-    .join(' · ');
+/** The picks so far, and what was typed into an older draft. */
+function wordsOf(template: AnswerTemplate, choices: TemplateChoices): string {
+  const filling = fillingOf(template, choices);
+  const picks = filling.asked.flatMap(({ blank, misses, isFilled }) => (isFilled ? [...misses, blank.right] : misses));
+  const words = [unusedWordsIn(choices, choicesIn(filling)), ...picks.map(({ says }) => says.replaceAll('`', ''))];
+  return words.filter(Boolean).join(' · ');
+}
 
 const columnsClass = 'grid grid-cols-1 items-start gap-x-14 gap-y-3 lg:grid-cols-[minmax(0,1fr)_26rem]';
 
@@ -64,7 +66,7 @@ export function Editor({ template, given, serverId, post }: Props): ReactNode {
     Object.entries(given.choices).every(([name, picks]) => `${stored.choices[name]},`.startsWith(`${picks},`));
   const draft = useDraft(questionId, given, {
     parse: draftIn,
-    textOf: ({ choices }) => pickedWordsIn(fillingOf(template, choices)),
+    textOf: ({ choices }) => wordsOf(template, choices),
     mayOpen,
     watch,
   });
