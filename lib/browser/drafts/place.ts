@@ -33,21 +33,26 @@ export function forgetPlace(slug: string, passages: readonly string[]): void {
 export const fetchPlace = (slug: string): Promise<unknown> =>
   Promise.race([fetchDrafts(placePrefix + slug), new Promise((resolve) => setTimeout(resolve, maxWaitMs))]);
 
-function isTyping(): boolean {
-  const field = document.activeElement;
-  return Boolean(
-    field?.matches('textarea, input:not([type=radio], [type=checkbox], [type=range])') &&
-      (field as HTMLInputElement).value,
-  );
-}
+/** A field keeps the focus while the learner reads on elsewhere, so only recent input counts as typing. */
+const typingMs = 30_000;
 
 /** Calls the listener with each new place, unless the learner is typing. Returns the function that stops it. */
 export function watchPlace(slug: string, listener: (place: ReadingPlace) => void): () => void {
   let seen = JSON.stringify(keptPlace(slug));
-  return watchDrafts(placePrefix + slug, () => {
+  let typed: { readonly field: unknown; readonly at: number } | undefined;
+  function noteInput({ target }: Event): void {
+    typed = { field: target, at: Date.now() };
+  }
+  document.addEventListener('input', noteInput);
+  const stop = watchDrafts(placePrefix + slug, () => {
     const place = keptPlace(slug);
     const isNew = JSON.stringify(place) !== seen;
+    const isTyping = typed && typed.field === document.activeElement && Date.now() - typed.at < typingMs;
     seen = JSON.stringify(place);
-    if (place && isNew && !isTyping()) listener(place);
+    if (place && isNew && !isTyping) listener(place);
   });
+  return () => {
+    stop();
+    document.removeEventListener('input', noteInput);
+  };
 }
