@@ -10,11 +10,11 @@ import { pressOnce } from '#components/ui/press-once.ts';
 import { isShortcut, keyOf } from '#components/ui/shortcut.ts';
 import {
   endCurrentStep,
+  fetchEvening,
   hasOpenSteps,
   hasUnsentSteps,
   leaveEvening,
   notePage,
-  takeOver,
   useEvening,
   usePageStep,
 } from '#lib/browser/evening.ts';
@@ -47,17 +47,6 @@ function useRefreshHomeWhenSent(isHome: boolean): void {
     if (wasStale.current && isHome && !hasUnsent) router.refresh();
     wasStale.current = isHome && hasUnsent;
   }, [isHome, hasUnsent, router]);
-}
-
-async function fetchEvening(): Promise<void> {
-  if (document.visibilityState !== 'visible') return;
-  if (hasUnsentSteps()) await outbox.flush();
-  try {
-    const response = await fetch('/api/tonight');
-    if (response.ok) takeOver((await response.json()) as ShownEvening | null);
-  } catch {
-    // Offline, this browser's state stays.
-  }
 }
 
 /** For “Done for tonight”: another device may have ended steps that are still open here. */

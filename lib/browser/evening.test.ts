@@ -104,13 +104,21 @@ test.each([
   expect(received().map(({ task }) => task)).toEqual(shown.task ? [shown.task] : []);
 });
 
-test('a slow reply does not open an ended step again', async () => {
+test('a slow reply does not open an ended step again, but a later plan does', async () => {
   const tab = await openTab();
   tab.enterEvening(evening);
-  await tab.endCurrentStep('done');
-  await tab.outbox.flush();
-  tab.takeOver(evening);
+  const replyWith = (json: () => Promise<unknown>) =>
+    vi.spyOn(globalThis, 'fetch').mockResolvedValueOnce({ ok: true, json } as Response);
+  replyWith(async () => {
+    await tab.endCurrentStep('done');
+    await tab.outbox.flush();
+    return evening;
+  });
+  await tab.fetchEvening();
   expect(states()).toEqual(['done', 'open']);
+  replyWith(async () => evening);
+  await tab.fetchEvening();
+  expect(states()).toEqual(['open', 'open']);
 });
 
 test('an older release’s place opens, each lesson has its own, and a finished one has none', async () => {

@@ -32,8 +32,7 @@ const parsed = makeMemo<ShownEvening | null>(1);
 
 /** The step that this tab's page shows. It stays when the evening moves on elsewhere. */
 let pageStep: SeenStep | null = null;
-/** The steps that this tab has ended. A slow reply from the server may still have them open. */
-let ended: readonly (readonly [SeenStep, 'done' | 'moved'])[] = [];
+let stepsEnded = 0;
 
 function underWay(): ShownEvening | null {
   return parsed(readText(tonightKey) ?? '', () => {
@@ -90,7 +89,6 @@ export const hasOpenSteps = (): boolean => underWay()?.steps.some(({ state }) =>
 export const hasUnsentSteps = (): boolean => outbox.waiting().some(({ kind }) => kind === 'step');
 
 export function enterEvening(evening: ShownEvening): void {
-  ended = [];
   set(evening);
   for (const { kind, id } of evening.steps) if (kind === 'lesson') keepPage(`/lessons/${id}`);
 }
@@ -107,7 +105,7 @@ export async function endCurrentStep(outcome: 'done' | 'moved'): Promise<string 
   const index = before ? indexOfStep(before, step) : -1;
   // Without a task, the old index of a step that has left the plan would end another.
   const saved = (task || index >= 0) && save({ kind: 'step', input: { date, at, task, outcome } }, lastStepWaitMs);
-  ended = [...ended, [step, outcome]];
+  stepsEnded += 1;
   set(before && withEnded(before, index, outcome));
   if (passages && outcome === 'done')
     await import('./drafts/place.ts').then(
@@ -144,10 +142,21 @@ export function takeOver(sent: ShownEvening | null): void {
     set(null);
     return;
   }
-  const evening = ended.reduce(
-    (all, [step, outcome]) => withEnded(all, indexOfStep(all, step), outcome),
-    followingMoves(sent),
-  );
+  const evening = followingMoves(sent);
   const seen = seenNow();
   set(seen && indexOfStep(evening, seen) === currentStep(evening) ? withProgress(evening, seen.done) : evening);
+}
+
+export async function fetchEvening(): Promise<void> {
+  if (hasUnsentSteps()) await outbox.flush();
+  if (hasUnsentSteps()) return;
+  const endedBefore = stepsEnded;
+  try {
+    const response = await fetch('/api/tonight');
+    const sent = (await response.json()) as ShownEvening | null;
+    // A slow reply would open a step again that has ended since.
+    if (response.ok && stepsEnded === endedBefore) takeOver(sent);
+  } catch {
+    // Offline, this browser's state stays.
+  }
 }

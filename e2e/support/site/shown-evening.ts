@@ -13,7 +13,8 @@ export async function beginEveningWith(page: Page, first: FirstStep): Promise<vo
     { ...common, kind: 'cards', id: '', title: 'Learn 2 cards', name: 'Cards', href: '/review' },
   ];
   const evening: ShownEvening = { date: '2026-12-18', ends: Date.now() + 3_600_000, steps };
-  await page.route('**/api/tonight', (route) => route.fulfill({ json: evening }));
+  // After an empty reply, the browser keeps its own state.
+  await page.route('**/api/tonight', (route) => route.fulfill({ body: '' }));
   await page.goto('/icon.svg');
   await page.evaluate(([key, value]) => localStorage.setItem(key, value), [
     tonightKey,
