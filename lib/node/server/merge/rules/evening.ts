@@ -38,13 +38,11 @@ function bothEvenings(own: UserRow<'Evening'>, incoming: UserRow<'Evening'>, { o
   const tries = triesIn([...writtenIn(own), ...writtenIn(incoming)]);
   const all = withTries(withEndedSteps(stepsOf(kept), stepsOf(other)), tries);
   if (!fitsEvening(all)) {
-    omit(
-      'Evening too long to join with yours',
-      own.date,
-      stepsOf(incoming).flatMap(({ firstTry }) => firstTry ?? []),
-    );
     const ownWithTries = withTries(stepsOf(own), tries);
-    return fitsEvening(ownWithTries) ? { ...own, steps: JSON.stringify(ownWithTries) } : own;
+    const hasRoom = fitsEvening(ownWithTries);
+    const lost = hasRoom ? [] : triesIn(writtenIn(incoming)).map(({ text }) => text);
+    omit('Evening too long to join with yours', own.date, lost);
+    return hasRoom ? { ...own, steps: JSON.stringify(ownWithTries) } : own;
   }
   const steps = JSON.stringify(all);
   // Cards and answers count for a step from the evening's start on.
