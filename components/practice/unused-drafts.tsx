@@ -13,10 +13,5 @@ export function UnusedDrafts({ prefix, isUsed }: Props): ReactNode {
     if (typeof text !== 'string' || !text.trim() || isUsed?.(draft.name.slice(prefix.length), text.trim())) return [];
     return { text, discard: () => discardDraft(draft) };
   });
-  if (others.length === 0) return null;
-  return (
-    <div className="mb-4">
-      <OtherDrafts title="A draft that is not part of your answer" others={others} />
-    </div>
-  );
+  return <OtherDrafts title="A draft that is not part of your answer" others={others} />;
 }

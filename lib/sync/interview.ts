@@ -38,6 +38,8 @@ function withQuestionsOf(own: Interview, other: Interview): Interview {
 
 /** The union of their lists, as far as there is room. */
 export function mergeInterviews(rubric: Rubric, own: Interview, other: Interview): Interview {
+  // An unchanged copy keeps the stage that its release gave it.
+  if (JSON.stringify(own) === JSON.stringify(other)) return own;
   if (isFurther(other, own)) return mergeInterviews(rubric, other, own);
   const readings = bothReadings(own.readings, other.readings);
   const cards = own.cards && other.cards ? [...new Set([...own.cards, ...other.cards])] : (own.cards ?? other.cards);

@@ -182,9 +182,13 @@ export const openWhatIfOf = (interview: Asked<Pick<WhatIfReply, 'to'>>): WhatIf 
 export const whatIfOn = ({ whatIfs, replacedWhatIf }: Interview, gap: string | undefined): WhatIf | undefined =>
   [...whatIfs, replacedWhatIf].find((one) => one?.gap === gap);
 
-/** All that the learner has sent. */
-export const textsOf = ({ answer, replies, repairs }: Interview): readonly string[] =>
-  [answer, ...replies.flatMap(({ turn }) => turn ?? []), ...repairs].map(({ text }) => text);
+/** All that the learner has typed and sent. */
+export const textsOf = ({ answer, replies, repairs, rounds }: Interview): readonly string[] => [
+  answer.text,
+  ...replies.flatMap(({ turn }) => turn?.text ?? []),
+  ...repairs.flatMap(({ text, objections = {} }) => [text, ...Object.values(objections)]),
+  ...rounds.flatMap(({ source, text }) => (source !== 'shown' && text) || []),
+];
 
 export const repairOf = ({ repairs }: Interview): AnswerRepair | undefined => repairs.at(-1);
 

@@ -91,8 +91,11 @@ test('a guest and their account who imported the same file have it once after si
   const guest = await copyOfAda();
   const account = await copyOfAda();
   const before = await fileOf(account);
+  const guestIds = (await tablesOf(guest)).Attempt!.map(({ id }) => id);
   await mergeGuest(guest, account);
-  expect(await fileOf(account)).toBe(before);
+  // An interview gains only the id by which the guest's browser knows it.
+  const after = guestIds.reduce((text, id) => text.replace(`,"otherIds":["${id}"]`, ''), await fileOf(account));
+  expect(after).toBe(before);
 });
 
 test('after work in both places and a trip there and back, both have all of it once', async () => {

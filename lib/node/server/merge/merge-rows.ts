@@ -79,6 +79,7 @@ export async function mergeRows<Name extends RowTable>(
   const stored = await findRows(owner, table, first && [first, rows.map((row) => row[first])]);
   const here = new Map(stored.map((row) => [keyOf(row), row]));
   const context: Context = {
+    isGuest: !merge.hasQuotas,
     level: await findDepth(owner),
     omit: merge.omit,
   };

@@ -54,6 +54,7 @@ test('a new column or table fails the type checker until the import reads and me
   expect(missingIn(exported)).toEqual(['NewTable']);
   // The other rules pick one whole row.
   expect([mergeRows, rules].flatMap(missingIn).sort()).toEqual([
+    'Attempt',
     'ExerciseWork',
     'LessonRead',
     'LevelResult',

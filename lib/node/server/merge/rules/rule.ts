@@ -10,7 +10,8 @@ import type { UserRow } from '#lib/node/store/whole-user/rows.ts';
  */
 export type LeaveOut = (why: string, name: string, words: readonly string[]) => void;
 
-export type Context = { readonly level: Depth; readonly omit: LeaveOut };
+/** `isGuest`: the incoming rows have the ids that browsers know them by. */
+export type Context = { readonly isGuest: boolean; readonly level: Depth; readonly omit: LeaveOut };
 
 export type Rule<Of> = {
   /** Rows that agree in these columns are the same thing. Ids are not among them, since an import gives new ones. */
