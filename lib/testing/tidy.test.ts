@@ -89,6 +89,12 @@ describe('the rules of each folder', () => {
     expect(sources.filter((file) => read(file).split('\n').some(isTooLong))).toEqual([]);
   });
 
+  test('code and keys have translate="no", since a browser may translate the page', () => {
+    const translatable = /<(code|pre|kbd|samp)(?=[\s>])(?![^>]*translate="no")/;
+    const components = sources.filter((file) => file.endsWith('.tsx') && !isTest(file));
+    expect(components.filter((file) => translatable.test(withoutComments(read(file))))).toEqual([]);
+  });
+
   test('no file has a vague name', () => {
     const vague = sources.filter((file) => /(^|\/)(utils?|helpers?|misc|common|shared)(\.|\/)/.test(file));
     expect(vague).toEqual([]);
