@@ -3,7 +3,7 @@ import Sqlite from 'better-sqlite3';
 import fc from 'fast-check';
 import { unzipSync } from 'fflate';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import type { ImportChoices, ImportReport } from '#lib/cards/import.ts';
+import { type ImportChoices, type ImportReport, shortened } from '#lib/cards/import.ts';
 import { aboutCard, maxJoinedNote } from '#lib/cards/note.ts';
 import { zipped } from '#lib/node/anki/read/package.fixture.ts';
 import { courseGuidPrefix } from '#lib/node/anki/round-trip.ts';
@@ -171,71 +171,88 @@ test('an import names the tags that it replaces, and a second answer to one card
 });
 
 describe('whatever two places have written', { tags: 'slow' }, () => {
-  const words = fc.constantFrom('safe', 'unsafe', 'TTL', 'TTL 30');
-  const long = fc.constantFrom('a', 'b').map((letter) => letter.repeat(maxJoinedNote - 2));
+  const words = fc.constantFrom('safe', 'unsafe', 'not unsafe', 'TTL');
+  const long = fc.constantFrom('a', 'b').map((letter) => letter.repeat(maxJoinedNote - 5));
   const lines = fc.array(words, { minLength: 1, maxLength: 2 }).map((some) => some.join('\n'));
   const side = fc.record({
-    gap: fc.constantFrom(1, 1, 2),
-    back: words,
-    text: fc.oneof({ arbitrary: lines, weight: 3 }, { arbitrary: long, weight: 1 }),
+    gap: fc.constantFrom(1, 1, 1, 2),
+    back: fc.constantFrom('safe', 'unsafe'),
+    text: fc.oneof({ arbitrary: lines, weight: 12 }, { arbitrary: long, weight: 1 }),
     at: fc.constantFrom(1, 2, 3),
     isEdit: fc.boolean(),
   });
-  type Side = typeof side extends fc.Arbitrary<infer Value> ? Value : never;
-  const frontOf = (gap: number): string => `A {{c${gap}::lease}}`;
-  const forAll = (holds: (here: Side, there: Side) => Promise<void>): Promise<void> =>
-    fc.assert(fc.asyncProperty(side, side, holds), { seed: 1, numRuns: 25 });
+  // Each case is one card, since a merge of many costs little more than a merge of one. Its texts end in its number.
+  const cases = fc.sample(fc.tuple(side, side), 90).map((sides, number) =>
+    sides.map((one) => ({
+      ...one,
+      guid: `${number}`,
+      name: `${number} lease`,
+      back: `${one.back} ${number}`,
+      text: one.text.replace(/$/gm, ` ${number}`),
+    })),
+  );
+  const here = cases.map(([one]) => one!);
+  const there = cases.map(([, other]) => other!);
 
-  async function learnerWith({ gap, back, text, at, isEdit }: Side): Promise<string> {
+  async function learnerWith(sides: typeof here): Promise<string> {
     const userId = await site.newUser();
-    if (isEdit) await write(userId, 'first', 0, frontOf(gap));
-    await write(userId, back, at, frontOf(gap));
-    await note(userId, ownCardId('g', gap), text, at);
-    await note(userId, course.id, `${text}!`, at);
+    const rows = sides.map(({ guid, gap, back, text, at, isEdit }) => {
+      const id = ownCardId(guid, gap);
+      const shared = { userId, changedAt: new Date(minute(at)) };
+      const createdAt = new Date(minute(isEdit ? 0 : at));
+      const card = { ...shared, id, guid, gap, front: `${guid} {{c${gap}::lease}}`, back, createdAt };
+      return { card, note: { ...shared, about: aboutCard(id), text } };
+    });
+    await site.db.ownCard.createMany({ data: rows.map((row) => row.card) });
+    await site.db.note.createMany({ data: rows.map((row) => row.note) });
     return userId;
   }
 
   const hasLines = (texts: readonly string[], text: string): boolean =>
     texts.some((one) => text.split('\n').every((line) => one.split('\n').includes(line)));
 
-  test('a move keeps it all, once, in a form that is exported and imported again', () =>
-    forAll(async (here, there) => {
-      const account = await learnerWith(here);
-      await mergeGuest(await learnerWith(there), account);
-      const { answers, notes } = await textsOf(account);
-      const spilled = (await listOwnCards(account)).flatMap(({ own, answer }) => (own?.gap ? [] : answer));
-      for (const { back, text } of [here, there]) {
-        expect(answers).toContain(back);
-        for (const one of [text, `${text}!`]) expect(hasLines([...Object.values(notes), ...spilled], one)).toBe(true);
-      }
-      await mergeGuest(await learnerWith(there), account);
-      const elsewhere = await site.newUser();
-      expect(await importFile(elsewhere, Buffer.from(await fileOf(account)))).toMatchObject(nothingNamed);
-      expect(await textsOf(elsewhere)).toEqual({ answers, notes });
-    }));
+  test('a move keeps it all, once, in a form that is exported and imported again', async () => {
+    const account = await learnerWith(here);
+    await mergeGuest(await learnerWith(there), account);
+    const { answers, notes } = await textsOf(account);
+    const tooLong = (await listOwnCards(account)).flatMap(({ own, answer }) => (own?.gap ? [] : answer));
+    expect(tooLong).not.toEqual([]);
+    for (const { back, text, name } of cases.flat()) {
+      expect(answers).toContain(back);
+      expect(hasLines([...Object.values(notes), ...tooLong], text), name).toBe(true);
+    }
+    await mergeGuest(await learnerWith(there), account);
+    const elsewhere = await site.newUser();
+    expect(await importFile(elsewhere, Buffer.from(await fileOf(account)))).toMatchObject(nothingNamed);
+    expect(await textsOf(elsewhere)).toEqual({ answers, notes });
+  });
 
-  async function editedInAnki({ gap, back, text, at }: Side, here: Side): Promise<Buffer> {
-    const file = await exported(
-      await learnerWith({ ...here, gap, back: here.isEdit ? 'first' : here.back, text: 'x' }),
-    );
-    return savedInAnki(file, at, { g: { 1: back, 2: text.replaceAll('\n', '<br>') } });
+  async function editedInAnki(): Promise<Buffer> {
+    const before = here.map((one) => ({ ...one, back: one.isEdit ? 'first' : one.back, text: 'first' }));
+    const edits = there.map(({ guid, gap, back, text }) => [
+      guid,
+      [`${guid} {{c${gap}::lease}}`, back, text.replaceAll('\n', '<br>')],
+    ]);
+    return savedInAnki(await exported(await learnerWith(before)), 2, Object.fromEntries(edits));
   }
 
   test.each([
-    ['a data file', async (there: Side) => fileOf(await learnerWith(there))],
-    ['a package', async (there: Side) => exported(await learnerWith(there))],
+    ['a data file', async () => fileOf(await learnerWith(there))],
+    ['a package', async () => exported(await learnerWith(there))],
     ['a package that was edited in Anki', editedInAnki],
-  ])('%s keeps it or names it', (_, fileFrom) =>
-    forAll(async (here, there) => {
-      const userId = await learnerWith(here);
-      const { omitted, replaced } = await imported(userId, await fileFrom(there, here));
-      const { answers, notes } = await textsOf(userId);
-      const { [aboutCard(course.id)]: __, ...onOwn } = notes;
-      const isNamed = (about: RegExp): boolean => omitted.some(({ why, names }) => about.test(why) && names.length > 0);
-      expect(hasLines(Object.values(onOwn), here.text)).toBe(true);
-      expect(hasLines(Object.values(onOwn), there.text) || isNamed(/^Note|of your note/)).toBe(true);
-      expect([...answers, ...(here.isEdit ? [] : replaced.samples.map((one) => one.here))]).toContain(here.back);
-      expect(answers.includes(there.back) || isNamed(/^Text|of a card that you have/)).toBe(true);
-    }),
-  );
+  ])('%s keeps it or names it', async (_, makeFile) => {
+    const userId = await learnerWith(here);
+    const { omitted, replaced } = await imported(userId, await makeFile());
+    const { answers, notes } = await textsOf(userId);
+    const named = (about: RegExp): string[] => omitted.flatMap(({ why, names }) => (about.test(why) ? names : []));
+    for (const { back, text, name, isEdit } of here) {
+      expect(hasLines(Object.values(notes), text), name).toBe(true);
+      expect([...answers, ...(isEdit ? [] : replaced.samples.map((one) => one.here))]).toContain(back);
+    }
+    for (const { back, text, name } of there) {
+      const isNamed = named(/^Note|of your note/).some((one) => [name, shortened(text)].includes(one));
+      expect(hasLines(Object.values(notes), text) || isNamed, name).toBe(true);
+      expect(answers.includes(back) || named(/^Text|of a card that you have/).includes(name), name).toBe(true);
+    }
+  });
 });

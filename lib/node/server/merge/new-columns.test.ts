@@ -55,6 +55,7 @@ test('a new column or table fails the type checker until the import reads and me
   // The other rules pick one whole row.
   expect([mergeRows, rules].flatMap(missingIn).sort()).toEqual([
     'Attempt',
+    'Draft',
     'ExerciseWork',
     'LessonRead',
     'LevelResult',
