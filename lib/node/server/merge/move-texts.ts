@@ -10,7 +10,8 @@ import { isSameText } from '../cards/import/match.ts';
 import { renameCard } from '../cards/texts.ts';
 import { firstUpTo } from './slices.ts';
 
-const perSlice = { rows: 50, characters: 500_000 };
+/** The history of each second card is folded again. */
+const perSlice = { rows: 50, characters: 500_000, secondCards: 5 };
 
 const tagsOf = (rows: readonly OwnCardRow[]): string[] => [...new Set(rows.flatMap((row) => cardOfRow(row).tags))];
 
@@ -44,15 +45,15 @@ export async function moveTexts(guest: Transaction, account: Transaction): Promi
   const rows = await findTexts(guest, guids);
   const stored = await findTexts(account, guids);
   const moved: OwnCardRow[] = [];
+  let secondCards = 0;
   for (const guid of guids) {
     const incoming = rows.filter((row) => row.guid === guid);
     const here = stored.filter((row) => row.guid === guid);
     if (here[0] && (!isSameText(here[0], incoming[0]!) || tagsOf([...here, ...incoming]).length > maxTags)) {
-      // Folding its histories is enough work for one transaction.
       await makeSecondCard(guest, incoming);
-      break;
-    }
-    moved.push(...(here[0] ? joinedCopies(here, incoming) : incoming));
+      secondCards += incoming.length;
+      if (secondCards >= perSlice.secondCards) break;
+    } else moved.push(...(here[0] ? joinedCopies(here, incoming) : incoming));
   }
   await deleteRows(guest, 'OwnCard', moved);
   await saveOwnRows(account, moved);
