@@ -44,6 +44,7 @@ const inputs: Readonly<Record<string, readonly unknown[]>> = {
   'outbox code-review': [{ exercise: exercises[0]?.id, line: 1, option: 0 }],
   'outbox code-pass': [{ exercise: exercises[0]?.id }],
   'outbox code-draft': [{ exercise: 'own', source: '// A lock' }],
+  'outbox draft': [{ name: 'cron.spoken', rows: [{ writer: 'w', at: 2, value: null }] }],
   'outbox read': [{ slug: 'fencing' }],
   'outbox answer': [{ id: answerId, quizId: quiz?.id, given: [0] }],
   'outbox keep': [{ id: eventId, cardId: 'fencing-who-checks' }],
@@ -90,6 +91,7 @@ beforeAll(async () => {
     ['practice saveAnswer', { ...interview, text: `${spoken} ${secret}`, seconds: 1 }],
     ['review saveCard', { ...card, front: secret }],
     ['outbox code-draft', { exercise: 'own', source: secret }],
+    ['outbox draft', { name: 'cron.spoken', rows: [{ writer: 'w', at: 1, value: JSON.stringify(secret) }] }],
     ['outbox note', { about: 'lesson:fencing', text: secret, seen: [''] }],
   ] as const) {
     expect(await call(name, [input]), name).toMatchObject({ kind: 'saved' });

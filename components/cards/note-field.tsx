@@ -5,7 +5,7 @@ import { flushSync } from 'react-dom';
 import { Button } from '#components/ui/button.tsx';
 import { keyOf } from '#components/ui/shortcut.ts';
 import { catchUpNote, type NoteKey, statusOf, subscribeToNotes, writeNote, writtenText } from '#lib/browser/notes.ts';
-import { onReturn } from '#lib/browser/on-return.ts';
+import { onReturn } from '#lib/browser/offline/on-return.ts';
 import { outbox } from '#lib/browser/outbox/outbox.ts';
 import { maxNote } from '#lib/cards/note.ts';
 

@@ -1,15 +1,15 @@
 'use client';
 // Says what is ready offline and what is not: in the menu, and with links on the page that stands in for others.
 import { type ReactNode, useEffect, useState } from 'react';
-import type { Ready } from '#lib/browser/offline/ready.ts';
 import { copiedEvent } from '#lib/browser/offline/register.ts';
+import type { Ready } from '#lib/browser/ready-offline.ts';
 
 /** Null until it is known. Looking reads the whole deck, so a page that can wait does it after the deck is copied. */
 export function useReady(when: 'now' | 'after-copy'): Ready | null {
   const [ready, setReady] = useState<Ready | null>(null);
   useEffect(() => {
     async function look(): Promise<void> {
-      const loaded = await import('#lib/browser/offline/ready.ts').catch(() => null);
+      const loaded = await import('#lib/browser/ready-offline.ts').catch(() => null);
       setReady(loaded ? await loaded.findReady() : { parts: [], opens: () => false });
     }
     if (when === 'now') void look();

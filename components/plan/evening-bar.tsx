@@ -18,7 +18,7 @@ import {
   useEvening,
   usePageStep,
 } from '#lib/browser/evening.ts';
-import { onReturn } from '#lib/browser/on-return.ts';
+import { onReturn } from '#lib/browser/offline/on-return.ts';
 import { outbox } from '#lib/browser/outbox/outbox.ts';
 import { currentStep, indexOfStep, isAt, minutesLeft, type ShownEvening, type ShownStep } from '#lib/plan/shown.ts';
 import { isPlace } from '#lib/sync/operation.ts';

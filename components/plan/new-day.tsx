@@ -4,7 +4,7 @@
 import { useRouter } from 'next/navigation';
 import { useEffect, useRef } from 'react';
 import { askAgain, useMe } from '#lib/browser/me.ts';
-import { onReturn } from '#lib/browser/on-return.ts';
+import { onReturn } from '#lib/browser/offline/on-return.ts';
 import { zoneCookie } from '#lib/browser/storage/head-scripts.ts';
 import { serverTime } from '#lib/browser/storage/server-time.ts';
 import { type Day, dayAt, zoneNamed } from '#lib/day.ts';

@@ -3,9 +3,9 @@ import { answered } from './outbox/operation-store.ts';
 import './notes.ts';
 import { watchArrivals } from './arrivals.ts';
 import { refreshCopy, storedCopy } from './deck-copy.ts';
-import { askAgain, savedEvent } from './me.ts';
-import { outbox } from './outbox/outbox.ts';
-import { browserUser, isStoredGuest } from './storage/browser-user.ts';
+import { askAgain, refreshMe, savedEvent } from './me.ts';
+import { type Answered, outbox } from './outbox/outbox.ts';
+import { browserUser, isStoredGuest, visitor } from './storage/browser-user.ts';
 import { askToPersist } from './storage/persist.ts';
 
 export { followServer } from './switch-user.ts';
@@ -26,6 +26,11 @@ function answerTrouble(): void {
   if (trouble === 'wrong-user' && isStoredGuest(browserUser())) void askAgain();
 }
 
+/** The page has to learn that a draft has made the visitor a guest. */
+function noticeNewGuest(done: readonly Answered[]): void {
+  if (done.some(({ kind }) => kind === 'draft') && browserUser().id === visitor.id) refreshMe();
+}
+
 export async function keepInSync(refreshPage: () => void, signal: AbortSignal): Promise<void> {
   if (signal.aborted) return;
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -39,8 +44,7 @@ export async function keepInSync(refreshPage: () => void, signal: AbortSignal): 
     );
   }
   watchArrivals(refreshPage, signal);
-  const unsubscribe = outbox.subscribe(answerTrouble);
-  signal.addEventListener('abort', unsubscribe);
+  for (const listener of [answerTrouble, noticeNewGuest]) signal.addEventListener('abort', outbox.subscribe(listener));
   window.addEventListener(savedEvent, sync, { signal });
   window.addEventListener('online', sync, { signal });
   document.addEventListener('visibilitychange', sync, { signal });

@@ -14,7 +14,7 @@ import { withRequest } from '#lib/node/server/request/this-request.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { setModelSources } from '#lib/node/settings/model-settings.ts';
 import { transact } from '#lib/node/store/database.ts';
-import { saveModelCheck } from '#lib/node/store/passed-models.ts';
+import { saveModelCheck } from '#lib/node/store/site/passed-models.ts';
 import { topics } from '#lib/practice/interview/mock.ts';
 import { answerIdOf } from '#lib/practice/interview/own-words.ts';
 import { replyFor } from '#lib/practice/model/reply.fixture.ts';

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import { cardDraftPrefix, fetchCardText, recoverEdits } from '#lib/browser/drafts/cards.ts';
 import { type Draft, useDraft } from '#lib/browser/drafts/use-draft.ts';
-import { onReturn } from '#lib/browser/on-return.ts';
+import { onReturn } from '#lib/browser/offline/on-return.ts';
 import type { EditedText } from '#lib/cards/own-card.ts';
 
 export type CardFields = Pick<EditedText, 'front' | 'back' | 'changedAt'> & { readonly tags: string };

@@ -1,6 +1,6 @@
 // Keeps the reader's place in a lesson that shows as one page, and scrolls back to it.
 import { forgetPlace, keepPlace, keptPlace, watchPlace } from '#lib/browser/drafts/place.ts';
-import { onReturn } from '#lib/browser/on-return.ts';
+import { onReturn } from '#lib/browser/offline/on-return.ts';
 import { type ReadingPlace, readingPlaceOf, screenAt } from '#lib/plan/reading-place.ts';
 import { lessonText } from './unseen-end.ts';
 

@@ -5,7 +5,7 @@ import { useActionState, useEffect, useState } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { refreshMe } from '#lib/browser/me.ts';
-import { onReturn } from '#lib/browser/on-return.ts';
+import { onReturn } from '#lib/browser/offline/on-return.ts';
 import { refusals } from '#lib/practice/interview/wording.ts';
 import { UnusedDrafts } from '../unused-drafts.tsx';
 import { AnswerField } from './answer-field.tsx';

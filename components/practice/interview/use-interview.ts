@@ -3,7 +3,7 @@
 import { useEffect, useState, useSyncExternalStore } from 'react';
 import { type InterviewAddress, type InterviewStore, openInterview, type Snapshot } from '#lib/browser/interview.ts';
 import { refreshMe } from '#lib/browser/me.ts';
-import { onReturn } from '#lib/browser/on-return.ts';
+import { onReturn } from '#lib/browser/offline/on-return.ts';
 import { type Interview, stampsOf } from '#lib/practice/interview/interview.ts';
 import type { OfferedModel } from '#lib/practice/model/service.ts';
 import type { Rubric } from '#lib/practice/rubric.ts';

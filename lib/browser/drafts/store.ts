@@ -2,8 +2,7 @@
 // typing pauses. A visitor has no other device, so their drafts stay here until they are a user.
 import { type DraftRow, type DraftsReply, draftIdOf, type NamedDraft, supersedes } from '#lib/sync/draft.ts';
 import { visitorId } from '#lib/sync/operation.ts';
-import { refreshMe } from '../me.ts';
-import { onReturn } from '../on-return.ts';
+import { onReturn } from '../offline/on-return.ts';
 import { outbox, typingPauseMs } from '../outbox/outbox.ts';
 import { browserUser } from '../storage/browser-user.ts';
 import { newId } from '../storage/id.ts';
@@ -17,11 +16,6 @@ const tombstoneMs = 86_400_000;
 
 const changed = makeSignal();
 const userChanged = makeSignal();
-
-// The page has to learn that a draft has made the visitor a guest.
-outbox.subscribe((done) => {
-  if (done.some(({ kind }) => kind === 'draft') && browserUser().id === visitorId) refreshMe();
-});
 
 function send(name: string, drafts: readonly DraftRow[]): void {
   const owner = browserUser().id;

@@ -19,7 +19,7 @@ import {
 import { type TrialFile, trialFileOf } from '#lib/node/model/trial-file.ts';
 import { dataFolder, type SiteSettings } from '#lib/node/settings/read.ts';
 import { closeDatabase, setDatabase } from '#lib/node/store/database.ts';
-import { saveModelCheck } from '#lib/node/store/passed-models.ts';
+import { saveModelCheck } from '#lib/node/store/site/passed-models.ts';
 import type { ModelFailure } from '#lib/practice/model/service.ts';
 import { storageOf } from './storage.ts';
 

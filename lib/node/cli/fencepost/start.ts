@@ -7,7 +7,7 @@ import { codeOf, stop, warn } from '#lib/node/install/report.mjs';
 import { languageModelOf } from '#lib/node/model/model.ts';
 import { thisMachine } from '#lib/node/settings/addresses.ts';
 import type { SiteSettings } from '#lib/node/settings/read.ts';
-import { hasPassed } from '#lib/node/store/passed-models.ts';
+import { hasPassed } from '#lib/node/store/site/passed-models.ts';
 import { phoneLinesOf, reachOf } from './reach.ts';
 import { storageOf } from './storage.ts';
 import { withVariable } from './with-variable.ts';

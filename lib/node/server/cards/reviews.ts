@@ -7,7 +7,7 @@ import type { GradeNumber, Memory } from '#lib/cards/schedule/schedule.ts';
 import { type CardStatus, findStates, unstarted } from '#lib/node/store/card-states.ts';
 import { type Transaction, transact } from '#lib/node/store/database.ts';
 import { findLog, findLogFor } from '#lib/node/store/review-log.ts';
-import { findRules } from '#lib/node/store/rule-changes.ts';
+import { findRules } from '#lib/node/store/site/rule-changes.ts';
 import { availableCards } from '../plan/studied-cards.ts';
 import { storeEvents } from './card-log.ts';
 import { findCard } from './cards.ts';

@@ -14,7 +14,7 @@ import {
   saveOwnRows,
 } from '#lib/node/store/own-cards.ts';
 import { findLog } from '#lib/node/store/review-log.ts';
-import { findRules } from '#lib/node/store/rule-changes.ts';
+import { findRules } from '#lib/node/store/site/rule-changes.ts';
 import { deleteCards } from './card-deletion.ts';
 import { storeEvents } from './card-log.ts';
 import { ownCardId, secondGuidOf } from './cards.ts';

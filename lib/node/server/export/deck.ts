@@ -12,7 +12,7 @@ import { makeMutex } from '#lib/node/mutex.ts';
 import { findStates, unstarted } from '#lib/node/store/card-states.ts';
 import { eachMediaFile } from '#lib/node/store/media.ts';
 import { cardOfRow, countOwnCards } from '#lib/node/store/own-cards.ts';
-import { findRules } from '#lib/node/store/rule-changes.ts';
+import { findRules } from '#lib/node/store/site/rule-changes.ts';
 import { eachSlice, type UserRow } from '#lib/node/store/whole-user/rows.ts';
 import { eachLog } from '../cards/card-log.ts';
 import { courseDeck } from '../plan/candidates.ts';

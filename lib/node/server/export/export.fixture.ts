@@ -10,7 +10,7 @@ import { dayAt } from '#lib/day.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { allPointCards } from '#lib/node/course/practice/point-cards.ts';
 import { transact } from '#lib/node/store/database.ts';
-import { findRules } from '#lib/node/store/rule-changes.ts';
+import { findRules } from '#lib/node/store/site/rule-changes.ts';
 import { storeEvents } from '../cards/card-log.ts';
 import { ownCardId } from '../cards/cards.ts';
 import { appendEvent } from '../cards/reviews.ts';

@@ -1,6 +1,6 @@
 // What the server does when it starts, and then once an hour. Each step is safe to run in several processes at once.
 import 'server-only';
-import { deleteOldTries } from '#lib/node/store/throttles.ts';
+import { deleteOldTries } from '#lib/node/store/site/throttles.ts';
 import { finishDepartures, removeEmptyGuests } from '../account/deletion.ts';
 import { reportFailure } from '../health/health.ts';
 

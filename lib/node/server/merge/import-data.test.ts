@@ -11,7 +11,7 @@ import { findStates } from '#lib/node/store/card-states.ts';
 import { findNotes } from '#lib/node/store/notes.ts';
 import { findSettings } from '#lib/node/store/plans.ts';
 import { findLog } from '#lib/node/store/review-log.ts';
-import { findRules } from '#lib/node/store/rule-changes.ts';
+import { findRules } from '#lib/node/store/site/rule-changes.ts';
 import { mergeGuest } from '../account/merge-guest.ts';
 import { ownCardId } from '../cards/cards.ts';
 import { importFile } from '../cards/import/import.fixture.ts';

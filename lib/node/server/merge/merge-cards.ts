@@ -15,7 +15,7 @@ import { findWeights, saveFit } from '#lib/node/store/fits.ts';
 import { findNotes } from '#lib/node/store/notes.ts';
 import { countOwnCards, filterOwnIds, findTexts, type OwnCardRow, saveOwnRows } from '#lib/node/store/own-cards.ts';
 import { addEvents, findLogs, findLogsIn, type NewEvents } from '#lib/node/store/review-log.ts';
-import { findRules } from '#lib/node/store/rule-changes.ts';
+import { findRules } from '#lib/node/store/site/rule-changes.ts';
 import { countRows } from '#lib/node/store/whole-user/rows.ts';
 import { deleteCards } from '../cards/card-deletion.ts';
 import { foldState, storeEvents } from '../cards/card-log.ts';

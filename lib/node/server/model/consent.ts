@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { type LanguageModel, languageModelOf } from '#lib/node/model/model.ts';
 import { currentModelSettings } from '#lib/node/settings/model-settings.ts';
 import { transact } from '#lib/node/store/database.ts';
-import { hasPassed } from '#lib/node/store/passed-models.ts';
+import { hasPassed } from '#lib/node/store/site/passed-models.ts';
 import { findConsent, updateConsent } from '#lib/node/store/users.ts';
 import type { OfferedModel } from '#lib/practice/model/service.ts';
 import { action } from '../session/action.ts';

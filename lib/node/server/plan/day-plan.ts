@@ -7,7 +7,7 @@ import { isGradedToday } from '#lib/cards/schedule/share.ts';
 import type { Day, LocalDay } from '#lib/day.ts';
 import type { StoredSettings } from '#lib/node/store/plans.ts';
 import { findLogs } from '#lib/node/store/review-log.ts';
-import { findRules } from '#lib/node/store/rule-changes.ts';
+import { findRules } from '#lib/node/store/site/rule-changes.ts';
 import { wholeMinutes } from '#lib/plan/minutes.ts';
 import type { Plan, Step } from '#lib/plan/types.ts';
 import { sharedRead } from '../request/shared-read.ts';

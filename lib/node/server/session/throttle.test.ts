@@ -1,6 +1,6 @@
 // The time is an argument, so the tests need not wait.
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import { deleteOldTries } from '#lib/node/store/throttles.ts';
+import { deleteOldTries } from '#lib/node/store/site/throttles.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { makeThrottle } from './throttle.ts';
 

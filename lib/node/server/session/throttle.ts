@@ -1,6 +1,6 @@
 // Counts tries within a sliding window. They are in the database, so they hold for all processes of a site.
 import 'server-only';
-import { changeTries, findTries } from '#lib/node/store/throttles.ts';
+import { changeTries, findTries } from '#lib/node/store/site/throttles.ts';
 import { signatureOf } from './session.ts';
 
 export type Throttle = {

@@ -10,7 +10,7 @@ import { findLessonsRead } from '#lib/node/store/lessons-read.ts';
 import { findNotes, saveNotes } from '#lib/node/store/notes.ts';
 import { findTexts, saveOwnRows } from '#lib/node/store/own-cards.ts';
 import { addEvents, findLogs } from '#lib/node/store/review-log.ts';
-import { findRules } from '#lib/node/store/rule-changes.ts';
+import { findRules } from '#lib/node/store/site/rule-changes.ts';
 import { deleteCards } from '../card-deletion.ts';
 import type { LogChange } from '../card-log.ts';
 import { ownCardId, secondGuidOf } from '../cards.ts';

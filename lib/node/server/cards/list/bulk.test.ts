@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { matching, standingOf } from '#lib/cards/deck/choice.ts';
 import { findAllStates } from '#lib/node/store/card-states.ts';
 import { findLogs } from '#lib/node/store/review-log.ts';
-import { findRules } from '#lib/node/store/rule-changes.ts';
+import { findRules } from '#lib/node/store/site/rule-changes.ts';
 import { mergeGuest } from '../../account/merge-guest.ts';
 import { openSite, type Site } from '../../fresh-site.fixture.ts';
 import { fileOf, importHere } from '../../merge/merge.fixture.ts';

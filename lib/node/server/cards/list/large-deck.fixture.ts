@@ -4,7 +4,7 @@ import type { CardEvent } from '#lib/cards/schedule/fold.ts';
 import { dayAt } from '#lib/day.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { saveOwnRows } from '#lib/node/store/own-cards.ts';
-import { findRules } from '#lib/node/store/rule-changes.ts';
+import { findRules } from '#lib/node/store/site/rule-changes.ts';
 import { chance } from '#lib/seeded-random.ts';
 import { storeEvents } from '../card-log.ts';
 import { ownCardId } from '../cards.ts';

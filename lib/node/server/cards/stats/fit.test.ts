@@ -12,7 +12,7 @@ import { findFit } from '#lib/node/store/fits.ts';
 import { findLogsIn } from '#lib/node/store/review-log.ts';
 import { cardIds, storeReviews } from '#lib/node/store/reviews.fixture.ts';
 import { memoryOf } from '#lib/node/store/rows.fixture.ts';
-import { findRules } from '#lib/node/store/rule-changes.ts';
+import { findRules } from '#lib/node/store/site/rule-changes.ts';
 import { openSite, type Site } from '../../fresh-site.fixture.ts';
 import { appendEvent } from '../reviews.ts';
 import { fitParameters, resetParameters } from './fit.ts';

@@ -3,7 +3,7 @@ import 'server-only';
 import { type HistoryStep, historyOf } from '#lib/cards/schedule/fold.ts';
 import { type Series, seriesOf } from '#lib/cards/stats/series.ts';
 import { findLog } from '#lib/node/store/review-log.ts';
-import { findRules } from '#lib/node/store/rule-changes.ts';
+import { findRules } from '#lib/node/store/site/rule-changes.ts';
 import { eachLog } from '../card-log.ts';
 
 /** Oldest first, without undone grades. */

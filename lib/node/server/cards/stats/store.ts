@@ -8,7 +8,7 @@ import { listVersions, type StoredState, saveStates } from '#lib/node/store/card
 import { type Transaction, transact } from '#lib/node/store/database.ts';
 import { saveFit } from '#lib/node/store/fits.ts';
 import { findLogs } from '#lib/node/store/review-log.ts';
-import { findRules } from '#lib/node/store/rule-changes.ts';
+import { findRules } from '#lib/node/store/site/rule-changes.ts';
 import { inChunks } from '#lib/node/store/sql.ts';
 import { eachLog, foldState } from '../card-log.ts';
 

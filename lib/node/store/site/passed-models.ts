@@ -1,5 +1,5 @@
 // The table PassedModel: the language models that the site may use.
-import { database, transact } from './database.ts';
+import { database, transact } from '../database.ts';
 
 export const hasPassed = async (id: string): Promise<boolean> =>
   (await (await database()).reader.prisma.passedModel.count({ where: { id } })) > 0;

@@ -1,5 +1,5 @@
 // The table Throttle: the recent tries that count towards a limit. No user owns a row, so each has its own lock.
-import { type Connection, connect, transact } from './database.ts';
+import { type Connection, connect, transact } from '../database.ts';
 
 export type Tries = { readonly times: readonly number[]; readonly until: number };
 

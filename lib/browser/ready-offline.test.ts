@@ -1,10 +1,10 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { mainLessons } from '#content/path.ts';
-import { storedCopy } from '../deck-copy.ts';
-import { findReady, type Ready } from './ready.ts';
-import { standIns } from './stand-ins.ts';
+import { storedCopy } from './deck-copy.ts';
+import { standIns } from './offline/stand-ins.ts';
+import { findReady, type Ready } from './ready-offline.ts';
 
-vi.mock('../deck-copy.ts', () => ({ storedCopy: vi.fn() }));
+vi.mock('./deck-copy.ts', () => ({ storedCopy: vi.fn() }));
 afterEach(() => vi.unstubAllGlobals());
 
 const all = ['/lessons', ...mainLessons.map((slug) => `/lessons/${slug}`), ...Object.values(standIns)];

@@ -1,8 +1,8 @@
 // What opens without a network, according to what this browser has really stored.
 import { mainLessons } from '#content/path.ts';
-import { storedCopy } from '../deck-copy.ts';
-import { mediaCache } from './media.ts';
-import { standIns } from './stand-ins.ts';
+import { storedCopy } from './deck-copy.ts';
+import { mediaCache } from './offline/media.ts';
+import { standIns } from './offline/stand-ins.ts';
 
 type Part = { readonly name: string; readonly href: string; readonly needs?: readonly string[] };
 

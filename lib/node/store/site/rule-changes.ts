@@ -1,7 +1,7 @@
 // The table RuleChange: since when this database follows each rule of the scheduler.
 import type { Rules } from '#lib/cards/schedule/fold.ts';
-import { connect, type Owner } from './database.ts';
-import { inMs } from './sql.ts';
+import { connect, type Owner } from '../database.ts';
+import { inMs } from '../sql.ts';
 
 const since = (name: string): string => `(SELECT ${inMs('since')} FROM RuleChange WHERE name = '${name}')`;
 const select = `SELECT ${since('elapsed-days')} AS elapsed, ${since('same-day')} AS same,
