@@ -18,8 +18,25 @@ test.each([
   expect([stored, merged].map((one) => mergedNote(one, { text, seen: [base] }))).toEqual([merged, merged]);
 });
 
-test('two versions of a long note have their shared lines once', () => {
-  expect(joinedTexts('a\nold\nb\nc\nd', 'a\nnew\nb\nc\nd')).toBe('a\nold\n\nnew\nb\nc\nd');
+test('a sentence that both texts have stands once, in whatever order they have it', () => {
+  const sentences = [...'abcdef'].map((name) => `A whole sentence about ${name}.`);
+  const text = fc.shuffledSubarray([...sentences, '', 'No']).map((lines) => lines.join('\n'));
+  const holds = fc.property(text, text, text, (base, one, other) => {
+    const joined = joinedTexts(one, other);
+    const edit = { text: other, seen: [base] };
+    const merged = mergedNote(one, edit);
+    for (const line of sentences) {
+      const countIn = (whole: string): number => whole.split(line).length - 1;
+      expect(countIn(joined)).toBe(Math.max(countIn(one), countIn(other)));
+      expect(countIn(other) || countIn(one) > countIn(base) ? [1] : [0, 1]).toContain(countIn(merged));
+    }
+    expect([joinedTexts(joined, one), joinedTexts(joined, other), mergedNote(merged, edit)]).toEqual([
+      joined,
+      joined,
+      merged,
+    ]);
+  });
+  fc.assert(holds, { seed: 1, numRuns: 1000 });
 });
 
 const note = fc.array(fc.constantFrom('', 'safe', 'unsafe', 'TTL', 'TTL 30', 'No')).map((lines) => lines.join('\n'));

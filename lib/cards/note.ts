@@ -45,19 +45,42 @@ function placesOf(part: Lines, whole: Lines): readonly number[] {
 const hasLines = (whole: Lines, part: Lines): boolean => !placesOf(part, whole).includes(-1);
 const sharedStart = (one: Lines, other: Lines): number => one.findIndex((line, at) => line !== other[at]);
 
-/** A shorter ending, such as “No.” after two different questions, is written out for both texts. */
-const minSharedEnd = 3;
+/** A shorter line, such as “No.” after two different questions, means something only in its place. */
+const minSentence = 20;
+
+function sentencesOf(lines: Lines): ReadonlySet<string> {
+  const counts = new Map<string, number>();
+  for (const line of lines) counts.set(line, (counts.get(line) ?? 0) + 1);
+  return new Set(lines.filter((line) => line.trim().length >= minSentence && counts.get(line) === 1));
+}
+
+/** The long lines that each text has once. They are the same line wherever they stand. */
+function sharedSentences(one: Lines, other: Lines): ReadonlySet<string> {
+  const known = sentencesOf(one);
+  return new Set([...sentencesOf(other)].filter((line) => known.has(line)));
+}
+
+function appended(one: Lines, other: Lines): Lines {
+  if (hasLines(one, other)) return one;
+  if (hasLines(other, one)) return other;
+  const rest = other.slice(sharedStart(one, other));
+  return [...one.slice(0, one.findLastIndex(isFilled) + 1), '', ...rest.slice(rest.findIndex(isFilled))];
+}
+
+/** Cuts before each shared line. The piece before the first has the key ''. */
+function piecesOf(lines: Lines, shared: ReadonlySet<string>): ReadonlyMap<string, Lines> {
+  const starts = lines.flatMap((line, at) => (shared.has(line) ? at : []));
+  return new Map([0, ...starts].map((start, at) => [at === 0 ? '' : lines[start]!, lines.slice(start, starts[at])]));
+}
 
 function joinedLines(one: Lines, other: Lines): Lines {
   if (hasLines(one, other)) return one;
-  if (hasLines(other, one)) return other;
-  const end = one.length - sharedStart(one.toReversed(), other.toReversed());
-  const first = one.slice(end).filter(isFilled).length >= minSharedEnd ? one.slice(0, end) : one;
-  const rest = other.slice(sharedStart(one, other));
-  return [...first.slice(0, first.findLastIndex(isFilled) + 1), '', ...rest.slice(rest.findIndex(isFilled))];
+  const shared = sharedSentences(one, other);
+  const others = piecesOf(other, shared);
+  return [...piecesOf(one, shared)].flatMap(([key, piece]) => appended(piece, others.get(key)!));
 }
 
-/** Has the whole lines of both texts, each text in its order. Joining either of them again changes nothing. */
+/** Has the whole lines of both texts. Joining either of them again changes nothing. */
 export const joinedTexts = (one: string, other: string): string => joinedLines(linesOf(one), linesOf(other)).join('\n');
 
 /** Takes the lines of `base` out of `theirs`, and adds the others to `mine`, between the lines that both kept. */
@@ -65,13 +88,17 @@ function rebased(theirs: Lines, mine: Lines, base: Lines): Lines {
   const inTheirs = placesOf(base, theirs);
   const inMine = placesOf(base, mine);
   const seen = new Set(inTheirs);
+  const shared = sharedSentences(theirs, mine);
   const kept = inTheirs
     .map((their, at) => ({ their, my: inMine[at]! }))
     .filter(({ their, my }) => their >= 0 && my >= 0);
   return [...kept, { their: theirs.length, my: mine.length }].flatMap(({ their, my }, at) => {
     const before = kept[at - 1] ?? { their: -1, my: -1 };
-    const unseen = theirs.slice(before.their + 1, their).filter((_, offset) => !seen.has(before.their + 1 + offset));
     const written = mine.slice(before.my + 1, my);
+    const isMoved = (line: string): boolean => shared.has(line) && !written.includes(line);
+    const unseen = theirs
+      .slice(before.their + 1, their)
+      .filter((line, offset) => !seen.has(before.their + 1 + offset) && !isMoved(line));
     // What replaces a line takes its place.
     const both = seen.has(before.their + 1) ? joinedLines(written, unseen) : joinedLines(unseen, written);
     return [...(unseen.some(isFilled) ? both : written), ...mine.slice(my, my + 1)];
