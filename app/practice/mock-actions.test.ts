@@ -169,3 +169,9 @@ test.each(['aloud', 'in the template'])('an untaught point makes no card, %s', a
   expect(await cardsOf(user)).toContain('unique-constraint');
   expect(await cardsOf(user)).not.toContain('expiring-hold');
 });
+
+test('a design that is sent again after a reload is one mock', async () => {
+  const send = () => saveMockDesign({ id: randomUUID(), caseKey, inquiries: [], text, seconds: 9 });
+  const { href } = await send();
+  expect(await send()).toEqual({ kind: 'saved', href });
+});
