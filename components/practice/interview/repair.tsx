@@ -1,8 +1,9 @@
 // The learner edits their own text, with what is to fix and their replies at hand.
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
-import { repairOf, repliesOf } from '#lib/practice/interview/interview.ts';
+import { useDrafts } from '#lib/browser/drafts/use-draft.ts';
+import { repairOf } from '#lib/practice/interview/interview.ts';
 import { fixesOf } from '#lib/practice/interview/verdict.ts';
 import { AnswerField } from './answer-field.tsx';
 import { CurrentStep } from './step.tsx';
@@ -27,6 +28,12 @@ export function Repair({ live, onClose }: { live: LiveInterview; onClose: () => 
   // Another device may save an edit while this one is open.
   const [base] = useState(repairOf(interview));
   const before = (base ?? interview.answer).text;
+  const draftName = `${attemptId}.repair`;
+  const hasDraft = useDrafts(draftName).length > 0;
+  const isOutdated = !hasDraft && repairOf(interview)?.id !== base?.id;
+  useEffect(() => {
+    if (isOutdated) onClose();
+  }, [isOutdated, onClose]);
 
   async function save(text: string): Promise<string | null> {
     const refusal = text.trim() === before ? null : await say({ kind: 'repair', text, basedOn: base?.id ?? null });
@@ -38,12 +45,12 @@ export function Repair({ live, onClose }: { live: LiveInterview; onClose: () => 
     <CurrentStep title="Edit your answer">
       <FixList fixes={fixesOf(rubric, interview)} />
       <AnswerField
-        draftName={`${attemptId}.repair`}
+        draftName={draftName}
         button="Save"
         seconds={null}
         rows={7}
         initial={before}
-        replies={repliesOf(interview).map(({ text }) => text)}
+        replies={interview.replies.flatMap(({ turn }) => turn?.text ?? [])}
         onDone={save}
       >
         <Button variant="plain" onClick={onClose}>

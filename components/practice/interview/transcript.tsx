@@ -46,8 +46,16 @@ export function Transcript({ live: { attemptId, rubric, interview }, shows, gap 
     return name === gap || (whatIfOn(interview, name) !== undefined && repliesTo(interview, name).length === 0);
   }
 
+  const drafts = [attemptId, ...(interview.otherIds ?? [])].map((id) => (
+    <UnusedDrafts
+      key={id}
+      prefix={`${id}.`}
+      isUsed={(name, text) => textsOf(interview).includes(text) || (id === attemptId && hasField(name))}
+    />
+  ));
   return (
     <>
+      {shows !== 'all' && drafts}
       <dl className="my-4 space-y-3">
         {said.map(({ question, reply, isLate, strong }, at) => (
           <div key={at}>
@@ -75,13 +83,7 @@ export function Transcript({ live: { attemptId, rubric, interview }, shows, gap 
           </div>
         </Fold>
       )}
-      {[attemptId, ...(interview.otherIds ?? [])].map((id) => (
-        <UnusedDrafts
-          key={id}
-          prefix={`${id}.`}
-          isUsed={(name, text) => textsOf(interview).includes(text) || (id === attemptId && hasField(name))}
-        />
-      ))}
+      {shows === 'all' && drafts}
     </>
   );
 }

@@ -1,6 +1,6 @@
 // The “what if” questions with the learner's replies and strong ones. No reply is judged.
 
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
@@ -52,6 +52,10 @@ export function OpenWhatIf({ live, whatIf, isSending, onChange }: OpenProps): Re
   const place = to === interview.replacedWhatIf?.gap ? 1 : whatIfs.findIndex(({ gap }) => gap === to);
   const count = whatIfs.length > 1 ? `, ${place + 1} of ${whatIfs.length}` : '';
   const isAnswered = !isSending && repliesTo(interview, to).length > 0;
+  // What has arrived from the other window pushes the field down.
+  useEffect(() => {
+    if (isAnswered) document.querySelector('[data-current]')?.scrollIntoView({ block: 'end' });
+  }, [isAnswered]);
 
   async function reply(text: string): Promise<string | null> {
     onChange({ whatIf, isSending: true });
