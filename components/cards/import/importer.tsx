@@ -46,7 +46,7 @@ const focus = (link: HTMLAnchorElement | null): void => link?.focus();
 function warningOf({ replaced, keptBoth, omitted }: ImportReport, isDone: boolean): string {
   const warnings = [
     replaced.count > 0 && ` ${isDone ? 'Replaced' : 'Replaces'} ${counted(replaced.count, 'text')} of yours.`,
-    keptBoth.count > 0 && ` ${isDone ? 'Kept' : 'Keeps'} both versions of ${counted(keptBoth.count, 'card')}.`,
+    keptBoth.count > 0 && ` ${isDone ? 'Kept' : 'Keeps'} both versions of ${counted(keptBoth.count, 'text')}.`,
     omitted.length > 0 && ` Some parts ${isDone ? 'were' : 'are'} left out.`,
   ];
   return warnings.filter(Boolean).join('');

@@ -73,7 +73,7 @@ export function LeftOutList({ title, list }: { title: string; list: readonly Lef
             <FirstFew
               count={count}
               items={names.map((name) => (
-                <p key={name} className="text-sm text-muted">
+                <p key={name} className="mt-1.5 text-sm text-muted">
                   {name}
                 </p>
               ))}
