@@ -37,6 +37,8 @@ export type StepNow = {
   readonly from?: string | null;
   readonly until?: string | null;
   readonly state: 'open' | StepOutcome;
+  /** For an answer: its interview has begun, and has not ended. */
+  readonly isUnderWay?: boolean;
   /** The finished part, from 0 to 1. */
   readonly done: number;
   /** For a step with cards: the cards still to be asked tonight. */
@@ -109,7 +111,18 @@ async function loadEvening(owner: Owner, day: Day): Promise<EveningNow | null> {
       const part = step.kind === 'cards' ? 1 - cardsLeft.length / Math.max(1, step.cards.length) : 0;
       const { from = null, until = null } = 'until' in stored ? stored : {};
       const planned = 'passages' in stored && { slug: stored.slug, passages: stored.passages };
-      return { step, ...(planned && { planned }), from, until, state, done: state === 'open' ? part : 1, cardsLeft };
+      const isUnderWay =
+        state === 'open' && step.kind === 'answer' && answers.some((one) => one.questionId === step.question);
+      return {
+        step,
+        isUnderWay,
+        ...(planned && { planned }),
+        from,
+        until,
+        state,
+        done: state === 'open' ? part : 1,
+        cardsLeft,
+      };
     }),
   };
 }
@@ -160,7 +173,10 @@ export function replaceOpenSteps(
     if (!isDeepStrictEqual(await eveningNow(tx, day), seen)) return false;
     const over = stepsOver(seen.steps);
     const all = [...over, ...instead];
-    const hasWork = over.length > 0 || (await findEvening(tx, day.date))?.tries.length;
+    const hasWork =
+      over.length > 0 ||
+      seen.steps.some(({ isUnderWay }) => isUnderWay) ||
+      (await findEvening(tx, day.date))?.tries.length;
     await (hasWork ? saveEvening(tx, day.date, all, now) : deleteEvening(tx, day.date));
     return true;
   });

@@ -11,10 +11,12 @@ import { listEvenings } from '#lib/node/store/evenings.ts';
 import { saveFirstPass, saveFirstReview } from '#lib/node/store/exercise-work.ts';
 import { findSettings } from '#lib/node/store/plans.ts';
 import { currentStep, minutesLeft, type ShownEvening } from '#lib/plan/shown.ts';
+import { begin } from '#lib/practice/interview/interview.fixture.ts';
 import { mergeGuest } from '../account/merge-guest.ts';
 import { appendEvent } from '../cards/reviews.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { storeLessonRead } from '../lessons/reading.ts';
+import { storeInterview } from '../practice/answers.fixture.ts';
 import { storeAttempt } from '../practice/attempts.ts';
 import { readSlugs } from '../progress/progress.ts';
 import { withRequest } from '../request/this-request.ts';
@@ -65,6 +67,17 @@ test('the time left counts the place in the lesson, and ignores a damaged one', 
   }
   expect(await leftWith('{"heading":"check-yourself"}')).toBeLessThan(minutesLeft(begun) - begun.steps[0].minutes / 2);
   for (const odd of ['{', '7', '{"heading":"intro","offset":-9}']) expect(await leftWith(odd)).toBe(minutesLeft(begun));
+});
+
+test('an answer that is under way stays the next step when the plan changes', async () => {
+  const user = await newLearner();
+  await startTonight(user, now, today);
+  await endStep(user, { date: today.date, at: 0, outcome: 'done' }, now);
+  await storeInterview(user, 'booking', now + 1, begin());
+  await storeSettings(user, { ...(await findSettings(user))!, minutes: 60 }, now + 2);
+  await replanTonight(user, now + 2, today);
+  const evening = (await runningEvening(user, today))!;
+  expect(evening.steps.filter(({ id }) => id === 'booking')).toEqual([stepAt(evening)]);
 });
 
 describe('the settings', () => {

@@ -151,10 +151,16 @@ export async function replanTonight(
   if (isAllOver(running) && !hasMoreMinutes && !isSitting) return;
   const before = isSitting ? [] : running.steps;
   const spent = before.reduce((sum, { step, state, done }) => sum + (state === 'moved' ? 0 : done) * step.minutes, 0);
-  const left = Math.round(settings.minutes - spent);
+  // The planner takes these for answered, and would leave them out.
+  const underWay = running.steps.flatMap(({ step, isUnderWay }) => (isUnderWay ? step : []));
+  const left = Math.round(settings.minutes - spent - minutesOf(underWay));
   const moved = before.flatMap(({ step, state }) => (state === 'moved' ? step : []));
-  const { plan } = await loadPlan(userId, now, day, { minutes: Math.max(left, minMinutes), moved });
-  const isReplaced = await replaceOpenSteps(userId, day, running, left < minMinutes ? [] : plan.tonight, now);
+  const { plan } = await loadPlan(userId, now, day, {
+    minutes: Math.max(left, minMinutes),
+    moved: [...moved, ...underWay],
+  });
+  const instead = [...underWay, ...(left < minMinutes ? [] : plan.tonight)];
+  const isReplaced = await replaceOpenSteps(userId, day, running, instead, now);
   if (!isReplaced) await replanTonight(userId, now, day, { hasMoreMinutes });
 }
 
