@@ -7,6 +7,7 @@ import { storeLearner, type Tables } from '../../support/site/stored-learner.ts'
 import { showProgress } from '../measure/progress.ts';
 import { buildSite, type SiteServer, withServer } from '../measure/server.ts';
 import { type Client, clientOf } from './client.ts';
+import { draftRequests } from './full-drafts.ts';
 import { largeLearner, reviewsPerCard } from './large-learner.ts';
 import { deckRequests, firstRequests, grade, type Requests, type Setting } from './requests.ts';
 
@@ -15,7 +16,7 @@ export const maxBlockMs = 200;
 
 type BlockRow = { readonly name: string; readonly cpuMs: number; readonly blockMs: number; readonly waitMs: number };
 type Series = { readonly cards: number; readonly rows: readonly BlockRow[]; readonly peakMb: number };
-export type Blocks = { readonly first: Series; readonly decks: readonly Series[] };
+export type Blocks = { readonly first: Series; readonly decks: readonly Series[]; readonly drafts: Series };
 
 async function settingOf({ address, database }: SiteServer, tables: Tables): Promise<Setting> {
   const weights = JSON.stringify(default_w.map((weight) => weight * 0.99));
@@ -66,7 +67,7 @@ export async function benchOfBlocks(only: readonly string[]): Promise<Blocks> {
   const first = await measure(firstRequests, deckSizes[0], only);
   const decks: Series[] = [];
   for (const cards of deckSizes) decks.push(await measure(deckRequests, cards, only));
-  return { first, decks };
+  return { first, decks, drafts: await measure(draftRequests, deckSizes[0], only) };
 }
 
 const whole = (number: number): string => Math.round(number).toLocaleString('en');
@@ -95,9 +96,10 @@ function verdictOf(all: readonly Series[]): readonly string[] {
   return [`The longest block is ${whole(longest.blockMs)} ms (${longest.name}). ${verdict}`];
 }
 
-export const blocksTable = ({ first, decks }: Blocks): string =>
+export const blocksTable = ({ first, decks, drafts }: Blocks): string =>
   [
     ...tableOf('The first requests after a start', [first]),
     ...tableOf(`A learner with own cards, and ${reviewsPerCard} reviews of each`, decks),
-    ...verdictOf([first, ...decks]),
+    ...tableOf('A learner at the limits of drafts', [drafts]),
+    ...verdictOf([first, ...decks, drafts]),
   ].join('\n\n');

@@ -1,13 +1,13 @@
 // A visitor or learner who sends requests as the pages do. A request that does not succeed stops the benchmark.
 import { randomUUID } from 'node:crypto';
-import { visitorId } from '#lib/sync/operation.ts';
+import { type Receipt, visitorId } from '#lib/sync/operation.ts';
 import { actionNamed, callAction } from '../../support/site/server-actions.ts';
 import { sessionCookie } from '../../support/site/stored-learner.ts';
 import { zone } from '../review/learners.ts';
 
 export type Client = {
   send(path: string, body?: BodyInit): Promise<Buffer>;
-  /** `expected` is a part of the answer. */
+  /** `expected` is a part of the answer. Without it, every operation has to be saved. */
   save(operations: object | readonly object[], expected?: string): Promise<void>;
   act(name: string, input: object, expected: string): Promise<string>;
   postForm(name: string, fields: Readonly<Record<string, string>>): Promise<void>;
@@ -35,9 +35,13 @@ export function clientOf(address: string, token?: string): Client {
     read(await fetch(address + path, { headers: headers(), ...(body && { method: 'POST', body }) }));
   return {
     send,
-    async save(given, expected = '"saved"') {
+    async save(given, expected) {
       const operations = [given].flat().map((operation) => ({ ...operation, reviewId: randomUUID() }));
-      expecting(expected, await send('/api/reviews', JSON.stringify({ viewerId: visitorId, operations })));
+      const answer = await send('/api/reviews', JSON.stringify({ viewerId: visitorId, operations }));
+      const { answers } = JSON.parse(expecting(expected ?? '"answered"', answer)) as { answers: readonly Receipt[] };
+      const unsaved = expected ? -1 : operations.findIndex((_, at) => answers[at]?.kind !== 'saved');
+      if (unsaved >= 0)
+        throw new Error(`not saved: ${JSON.stringify([answers[unsaved], operations[unsaved]]).slice(0, 500)}`);
     },
     act: async (name, input, expected) => expecting(expected, await call(name, JSON.stringify([input]))),
     async postForm(name, fields) {

@@ -9,7 +9,6 @@ import type { Client } from './client.ts';
 const questionId = 'transfer';
 const opening = 'One database, so no distributed lock. Debit and credit go in one transaction.';
 const conditions = (length = maxAnswer): string => `${opening} The debit is `.padEnd(length, 'where balance > 0 and ');
-const longReply = { kind: 'say', text: conditions(), threat: null };
 
 /** Returns the attempt's id. */
 async function answer(client: Client, action: string, fields: object): Promise<string> {
@@ -18,9 +17,9 @@ async function answer(client: Client, action: string, fields: object): Promise<s
   return id;
 }
 
-const moveOf = (attemptId: string, version: number, move: object): object => ({
+const moveOf = (attemptId: string, move: object): object => ({
   kind: 'move',
-  input: { questionId, attemptId, id: randomUUID(), version, move },
+  input: { questionId, attemptId, id: randomUUID(), at: Date.now(), move },
 });
 
 export const longTexts: Readonly<Record<string, (client: Client) => Promise<unknown>>> = {
@@ -32,12 +31,14 @@ export const longTexts: Readonly<Record<string, (client: Client) => Promise<unkn
     answer(client, 'saveAnswer', { questionId, text: opening.padEnd(maxAnswer, '\na') }),
   async 'long text: a reply'(client) {
     const id = await answer(client, 'saveAnswer', { questionId, text: opening });
-    await client.save(moveOf(id, 0, { kind: 'next' }));
-    await client.save(moveOf(id, 1, longReply));
+    const { interview } = JSON.parse(String(await client.send(`/api/attempt?question=${questionId}&id=${id}`)));
+    await client.save(moveOf(id, { kind: 'say', to: interview.whatIfs[0].gap, text: conditions() }));
   },
-  async 'long text: refused replies'(client) {
+  async 'long text: too many repairs'(client) {
     const id = await answer(client, 'saveAnswer', { questionId, text: opening });
-    const moves = Array.from({ length: maxBatch.operations }, () => moveOf(id, 0, { ...longReply, to: 'unknown' }));
+    const moves = Array.from({ length: maxBatch.operations }, (_, at) =>
+      moveOf(id, { kind: 'repair', text: conditions(maxAnswer - at), basedOn: null }),
+    );
     await client.save(moves, '"kept-as-draft"');
   },
   'long text: a mock'(client) {

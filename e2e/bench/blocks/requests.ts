@@ -44,6 +44,18 @@ const byPath = (...paths: readonly string[]): Requests => Object.fromEntries(pat
 export const grade = { kind: 'grade', grade: 3, cardId: allCards()[0]!.id, seenVersion: 0, waited: true };
 const newAccount = (): Record<string, string> => ({ email: `${randomUUID()}@example.org`, password: randomUUID() });
 
+/** Gives the `owner` an account, into which the guest `client` then moves. */
+export async function signingIn(client: Client, owner: Client): Promise<Send> {
+  const account = newAccount();
+  await owner.postForm('createAccount', account);
+  await owner.save(grade);
+  const { csrfToken } = JSON.parse(String(await client.send('/api/auth/csrf')));
+  return async () => {
+    const form = new URLSearchParams({ ...account, csrfToken, json: 'true' });
+    if ((await client.send('/api/auth/callback/credentials', form)).includes('error')) throw new Error('not signed in');
+  };
+}
+
 const allAnswered = (choice: number): string =>
   wizardHref(wizard, Object.fromEntries(wizard.questions.map(({ id, choices }) => [id, choices.at(choice)?.id ?? ''])));
 
@@ -146,16 +158,7 @@ export const deckRequests: Requests = {
   },
   async 'signing in with a fit'({ newGuest, newVisitor }) {
     const { client } = await newGuest({ hasFit: true });
-    const owner = newVisitor();
-    const account = newAccount();
-    await owner.postForm('createAccount', account);
-    await owner.save(grade);
-    const { csrfToken } = JSON.parse(String(await client.send('/api/auth/csrf')));
-    return async () => {
-      const form = new URLSearchParams({ ...account, csrfToken, json: 'true' });
-      if ((await client.send('/api/auth/callback/credentials', form)).includes('error'))
-        throw new Error('not signed in');
-    };
+    return signingIn(client, newVisitor());
   },
   async deletion({ newGuest }) {
     const { id, client } = await newGuest();

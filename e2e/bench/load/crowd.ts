@@ -7,7 +7,8 @@ import { type Client, clientOf } from '../blocks/client.ts';
 import { showProgress } from '../measure/progress.ts';
 import type { SiteServer } from '../measure/server.ts';
 import { learnersAt } from '../review/learners.ts';
-import { type EveningRequest, earlierReviews, eveningOf, eveningSeconds, type RequestKind } from './evening.ts';
+import { earlierReviews, eveningOf, eveningSeconds } from './evening.ts';
+import type { EveningRequest, RequestKind } from './request.ts';
 
 export const learnersPerEvening = 1000;
 export const arrivalHours = 2;
@@ -20,7 +21,7 @@ const secondsApart = (arrivalHours * 3600) / learnersPerEvening;
 type Learner = { readonly client: Client; readonly requests: readonly EveningRequest[] };
 export type Timing = { readonly kind: RequestKind; readonly ms: number };
 
-/** Stores the learners who send a request in the played part, and brings their interviews to where it finds them. */
+/** Stores the learners who send a request in the played part, and brings their evenings to where it finds them. */
 export async function gatherCrowd({ address, database }: SiteServer): Promise<readonly Learner[]> {
   const tables = learnersAt(Date.now(), earlierReviews)['evening begun']!;
   const newClient = async (): Promise<Client> => clientOf(address, (await storeLearner(database, tables)).token);
@@ -40,7 +41,7 @@ export async function gatherCrowd({ address, database }: SiteServer): Promise<re
     const requests = all.filter(({ second }) => second >= 0 && second < playedSeconds);
     if (requests.length === 0) continue;
     const client = await newClient();
-    for (const { second, isOfInterview, send } of all) if (isOfInterview && second < 0) await send(client);
+    for (const { second, isNeeded, send } of all) if (isNeeded && second < 0) await send(client);
     crowd.push({ client, requests });
   }
   return crowd;

@@ -4,10 +4,14 @@ import { dateAt } from '#lib/day.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { allQuestions } from '#lib/node/course/practice/questions.ts';
+import type { ShownEvening } from '#lib/plan/shown.ts';
+import type { Interview } from '#lib/practice/interview/interview.ts';
+import type { InterviewMove } from '#lib/practice/interview/moves.ts';
 import { countedPoints } from '#lib/practice/interview/score.ts';
 import { textOfAnswer } from '#lib/practice/template/whole-answer.ts';
-import type { Client } from '../blocks/client.ts';
+import { placePrefix } from '#lib/sync/draft.ts';
 import { zone } from '../review/learners.ts';
+import { type EveningRequest, get, getDrafts, read, save, saveDraft, typing } from './request.ts';
 
 export const eveningSeconds = 25 * 60;
 const grades = 60;
@@ -15,32 +19,12 @@ const grades = 60;
 const secondsPerCard = 10;
 const quizAnswers = 4;
 const secondsPerQuiz = 100;
+const screens = 25;
+const secondsPerScreen = 20;
+/** In each part, the learner looks at another app once, and the tab catches up this long after the part began. */
+const returnSecond = 200;
 /** Of three weeks. */
 export const earlierReviews = 21 * grades;
-
-/** `graded` is a save of words that the grader reads, and `data` is JSON that a page fetches. */
-export type RequestKind = 'save' | 'graded' | 'page' | 'data';
-
-export type EveningRequest = {
-  /** Since the start of the evening. */
-  readonly second: number;
-  readonly kind: RequestKind;
-  /** It needs the earlier requests of the interview. */
-  readonly isOfInterview?: true;
-  send(client: Client): Promise<unknown>;
-};
-
-const get = (second: number, path: string): EveningRequest => ({
-  second,
-  kind: path.startsWith('/api/') ? 'data' : 'page',
-  send: (client) => client.send(path),
-});
-
-const save = (second: number, operation: object): EveningRequest => ({
-  second,
-  kind: 'save',
-  send: (client) => client.save(operation),
-});
 
 function reviewFrom(start: number): readonly EveningRequest[] {
   const cards = allCards();
@@ -51,13 +35,17 @@ function reviewFrom(start: number): readonly EveningRequest[] {
     cardId: cards[at]!.id,
     seenVersion,
   });
+  let task: string | undefined;
   return [
     get(start, '/review'),
-    ...Array.from({ length: grades }, (_, at) => save(start + (at + 1) * secondsPerCard, gradeOf(at))),
-    save(start + (grades + 1) * secondsPerCard, {
-      kind: 'step',
-      input: { date: dateAt(Date.now(), zone), at: 0, outcome: 'done' },
+    read(start, '/api/tonight', ({ steps }: ShownEvening) => {
+      task = steps[0]!.task;
     }),
+    ...Array.from({ length: grades }, (_, at) => save(start + (at + 1) * secondsPerCard, gradeOf(at))),
+    save(start + (grades + 1) * secondsPerCard, () => ({
+      kind: 'step',
+      input: { date: dateAt(Date.now(), zone), at: 0, task, outcome: 'done' },
+    })),
   ];
 }
 
@@ -68,9 +56,19 @@ function lessonFrom(start: number, learner: number): readonly EveningRequest[] {
   const answer = (): object => ({ kind: 'answer', input: { id: randomUUID(), quizId, given: [0] } });
   const work = [...Array.from({ length: quizAnswers }, answer), { kind: 'read', input: { slug } }];
   const marks = `/api/me?lesson=${slug}`;
+  const place = placePrefix + slug;
+  const text = 'I would let the database decide, with one conditional update.';
   return [
     get(start, `/lessons/${slug}`),
     get(start, marks),
+    ...[start, start, start + returnSecond].map((second) => getDrafts(second, place)),
+    get(start + returnSecond, marks),
+    getDrafts(start + returnSecond, `first-try.${slug}`),
+    ...typing(start, start + 30, `first-try.${slug}`, text),
+    save(start + 30, { kind: 'first-try', input: { date: dateAt(Date.now(), zone), slug, text } }),
+    ...Array.from({ length: screens }, (_, offset) =>
+      saveDraft(start + (offset + 0.75) * secondsPerScreen, place, 'latest', { heading: slug, offset }),
+    ),
     ...work.flatMap((operation, at) => {
       const second = start + (at + 1) * secondsPerQuiz;
       return [save(second, operation), get(second, marks)];
@@ -85,20 +83,41 @@ function interviewFrom(start: number, learner: number): readonly EveningRequest[
   const points = countedPoints(question, 'senior');
   const sentences = textOfAnswer(question.answers[0]!).split('\n\n');
   const answer = { id, questionId, text: sentences.slice(0, -1).join(' '), seconds: 180 };
-  const move = (second: number, version: number, made: object): EveningRequest =>
-    save(start + second, { kind: 'move', input: { questionId, attemptId: id, id: randomUUID(), version, move: made } });
-  const requests: readonly EveningRequest[] = [
-    { second: start + answer.seconds, kind: 'graded', send: (client) => client.act('saveAnswer', answer, '"saved"') },
-    get(start + answer.seconds, `/practice/${questionId}/${id}`),
-    ...[0, 1].map(
-      (at): EveningRequest => ({ ...move(210 + 30 * at, at, { kind: 'say', text: sentences.at(-1) }), kind: 'graded' }),
+  const reply = sentences.at(-1)!;
+  const repair = sentences.join(' ');
+  const answered = start + answer.seconds;
+  const attempt = `/api/attempt?question=${questionId}&id=${id}`;
+  let gaps: readonly string[] = [];
+  function move(second: number, kind: 'save' | 'graded', made: () => InterviewMove): EveningRequest {
+    const input = (): object => ({ questionId, attemptId: id, id: randomUUID(), at: Date.now(), move: made() });
+    return { ...save(second, () => ({ kind: 'move', input: input() }), kind), isNeeded: true };
+  }
+  return [
+    get(start, `/practice/${questionId}`),
+    getDrafts(start, `${questionId}.unused`),
+    ...typing(start, answered, `${questionId}.spoken`, answer.text),
+    { second: answered, kind: 'graded', isNeeded: true, send: (client) => client.act('saveAnswer', answer, '"saved"') },
+    get(answered, `/practice/${questionId}/${id}`),
+    read(answered, attempt, ({ interview }: { interview: Interview }) => {
+      gaps = interview.whatIfs.map(({ gap }) => gap);
+    }),
+    get(start + returnSecond, attempt),
+    // Two parts of the page watch these drafts.
+    ...[answered, start + returnSecond].flatMap((second) => [0, 1].map(() => getDrafts(second, `${id}.`))),
+    getDrafts(start + returnSecond, () => `${id}.${gaps[0]}`),
+    ...[0, 1].flatMap((at) => {
+      const sent = answered + 30 * (at + 1);
+      return [
+        ...typing(sent - 30, sent, () => `${id}.${gaps[at]}`, reply),
+        move(sent, 'graded', () => ({ kind: 'say', to: gaps[at], text: reply })),
+      ];
+    }),
+    ...points.map(({ id: point, ways }, at) =>
+      move(start + 250 + 10 * at, 'save', () => ({ kind: 'choose', point, way: ways[0]!.id })),
     ),
-    ...points.map((point, at) =>
-      move(250 + 10 * at, 2 + at, { kind: 'choose', point: point.id, way: point.ways[0]!.id }),
-    ),
-    { ...move(340, 2 + points.length, { kind: 'repair', text: sentences.join(' ') }), kind: 'graded' },
+    ...typing(start + 300, start + 340, `${id}.repair`, repair),
+    move(start + 340, 'graded', () => ({ kind: 'repair', text: repair, basedOn: null })),
   ];
-  return [get(start, `/practice/${questionId}`), ...requests.map((one) => ({ ...one, isOfInterview: true as const }))];
 }
 
 /** In order. The number of the `learner` picks the lesson and the question. `course` is the digest of /api/deck. */
@@ -107,14 +126,17 @@ export function eveningOf(learner: number, course: string): readonly EveningRequ
   const lesson = lessonFrom(630, learner);
   const interview = interviewFrom(1140, learner);
   const home = [get(0, '/'), get(eveningSeconds - 10, '/')];
-  // The browser renews its counts and its offline copy after most saves, but not after each card.
+  // The browser renews its counts and its offline copy after most saves, but not after a card or a draft.
   const refreshes = [...home, review.at(-1)!, ...[...lesson, ...interview].filter(({ kind }) => kind === 'save')];
+  const returns = [review, lesson, interview].map(([first]) => first!.second + returnSecond);
+  const deck = `/api/deck?course=${course}`;
   return [
     ...home,
-    get(10, '/api/tonight'),
     ...review,
     ...lesson,
     ...interview,
-    ...refreshes.flatMap(({ second }) => [get(second, '/api/me'), get(second, `/api/deck?course=${course}`)]),
+    ...refreshes.flatMap(({ second }) => [get(second, '/api/me'), get(second, deck)]),
+    ...returns.flatMap((second) => ['/api/me', '/api/tonight', deck].map((path) => get(second, path))),
+    ...[...lesson, ...interview].flatMap(({ kind, second }) => (kind === 'page' ? get(second, '/api/tonight') : [])),
   ].toSorted((one, other) => one.second - other.second);
 }

@@ -4,8 +4,9 @@ import { maxBlockMs } from '../blocks/blocks.ts';
 import { showProgress } from '../measure/progress.ts';
 import { buildSite, withServer } from '../measure/server.ts';
 import { arrivalHours, gatherCrowd, learnersPerEvening, playCrowd, playedSeconds, type Timing } from './crowd.ts';
-import { eveningSeconds, type RequestKind } from './evening.ts';
+import { eveningSeconds } from './evening.ts';
 import { type Postgres, withPostgres } from './postgres.ts';
+import { type RequestKind, secondsPerDraft } from './request.ts';
 import { type Start, startTable, timesOfStart } from './start.ts';
 
 /** For 95 % of saves. */
@@ -14,8 +15,8 @@ const maxSaveMs = 100;
 type Times = { readonly count: number; readonly medianMs: number; readonly p95Ms: number; readonly maxMs: number };
 type LoadRow = {
   readonly database: 'SQLite' | 'PostgreSQL';
-  /** `saves` includes the graded ones. */
-  readonly times: Readonly<Record<'saves' | 'graded' | 'pages' | 'data', Times>>;
+  /** `saves` is the next three together. `drafts` includes the places in lessons. */
+  readonly times: Readonly<Record<'saves' | 'graded' | 'drafts' | 'others' | 'pages' | 'data', Times>>;
   readonly blockMs: number;
   readonly cpuMs: number;
   readonly peakMb: number;
@@ -38,8 +39,10 @@ function measure(postgres?: Postgres): Promise<LoadRow> {
     const timings = await playCrowd(crowd);
     const { blockMs, cpuMs, peakMb } = await server.read();
     const times = {
-      saves: timesOf(timings, 'save', 'graded'),
+      saves: timesOf(timings, 'save', 'graded', 'draft'),
       graded: timesOf(timings, 'graded'),
+      drafts: timesOf(timings, 'draft'),
+      others: timesOf(timings, 'save'),
       pages: timesOf(timings, 'page'),
       data: timesOf(timings, 'data'),
     };
@@ -66,7 +69,7 @@ const linesOf = ({ database, times, blockMs, cpuMs, peakMb }: LoadRow): readonly
   ...Object.entries(times).map(([name, { count, medianMs, p95Ms, maxMs }]) =>
     line(`  ${name}`, whole(count), ...[medianMs, p95Ms, maxMs].map(inMs)),
   ),
-  `  95 % of saves, the graded ones included, answer within ${against(times.saves.p95Ms, maxSaveMs)}`,
+  `  95 % of saves (graded, drafts and others) answer within ${against(times.saves.p95Ms, maxSaveMs)}`,
   `  The longest block is ${against(blockMs, maxBlockMs)}`,
   `  The server used ${whole((100 * cpuMs) / (playedSeconds * 1000))} % of a core, and at most ${whole(peakMb)} MB.`,
 ];
@@ -75,6 +78,7 @@ export const loadTable = ({ rows, ...start }: Load): string =>
   [
     `${whole(learnersPerEvening)} learners begin within ${arrivalHours} hours, and each studies for ${eveningSeconds / 60} minutes.`,
     `These are ${playedSeconds} seconds from the middle of that evening, in real time.`,
+    `A learner saves a draft every ${secondsPerDraft} seconds while typing, and a place at each screen of a lesson.`,
     ...(rows.length > 1 ? [] : ['PostgreSQL is not installed, so this shows SQLite alone.']),
     ...rows.flatMap(linesOf),
     `\n${startTable(start)}`,

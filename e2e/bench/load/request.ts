@@ -1,0 +1,67 @@
+// The requests that an evening is made of.
+import { randomUUID } from 'node:crypto';
+import { typingPauseMs } from '#lib/browser/outbox/outbox.ts';
+import type { Client } from '../blocks/client.ts';
+
+/** `graded` saves words that the grader reads, `draft` saves a draft or a place, and `data` is JSON for a page. */
+export type RequestKind = 'save' | 'graded' | 'draft' | 'page' | 'data';
+
+export type EveningRequest = {
+  /** Since the start of the evening. */
+  readonly second: number;
+  readonly kind: RequestKind;
+  /** Later requests rely on it, so it is also sent if it comes before the played part. */
+  readonly isNeeded?: true;
+  send(client: Client): Promise<unknown>;
+};
+
+/** Computed when it is sent, if it depends on an earlier answer. */
+type Lazy<Value> = Value | (() => Value);
+const resolved = <Value>(lazy: Lazy<Value>): Value => (lazy instanceof Function ? lazy() : lazy);
+
+/** An assumption about typing: the longer a pause has to be, the rarer it is. */
+export const secondsPerDraft: number = (5 * typingPauseMs) / 1000;
+
+export const get = (second: number, path: string): EveningRequest => ({
+  second,
+  kind: path.startsWith('/api/') ? 'data' : 'page',
+  send: (client) => client.send(path),
+});
+
+export const read = <Body>(second: number, path: string, use: (body: Body) => void): EveningRequest => ({
+  ...get(second, path),
+  isNeeded: true,
+  send: async (client) => use(JSON.parse(String(await client.send(path)))),
+});
+
+export const save = (second: number, operation: Lazy<object>, kind: RequestKind = 'save'): EveningRequest => ({
+  second,
+  kind,
+  send: (client) => client.save(resolved(operation)),
+});
+
+export const getDrafts = (second: number, prefix: Lazy<string>): EveningRequest => ({
+  second,
+  kind: 'data',
+  send: (client) => client.send(`/api/drafts?from=${encodeURIComponent(resolved(prefix))}`),
+});
+
+/** Null deletes the draft. */
+export function saveDraft(second: number, name: Lazy<string>, writer: string, value: object | null): EveningRequest {
+  const rows = [{ writer, at: Date.now() + Math.round(second * 1000), value: value && JSON.stringify(value) }];
+  return save(second, () => ({ kind: 'draft', input: { name: resolved(name), rows } }), 'draft');
+}
+
+/** A field opens, saves its growing text at each pause, and deletes it once the text is sent at `end`. */
+export function typing(start: number, end: number, name: Lazy<string>, text: string): readonly EveningRequest[] {
+  const writer = randomUUID();
+  const pauses = Math.floor((end - start) / secondsPerDraft);
+  const drafts = Array.from({ length: pauses }, (_, at) => {
+    const seconds = (at + 0.5) * secondsPerDraft;
+    return saveDraft(start + seconds, name, writer, {
+      text: text.slice(0, (text.length * (at + 1)) / pauses),
+      seconds,
+    });
+  });
+  return [getDrafts(start, name), ...drafts, saveDraft(end + typingPauseMs / 1000, name, writer, null)];
+}
