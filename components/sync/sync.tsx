@@ -38,7 +38,8 @@ export function Sync(): null {
       const isNews = id !== null && reported.current !== `${id} ${guest}`;
       reported.current = `${id} ${guest}`;
       const showAgain = (): void => void askAgain().then((isOnline) => isOnline && router.refresh());
-      if (isNews && !(await background.followServer({ id, guest }, showAgain, me?.signedOutId))) reported.current = '';
+      if (isNews && !(await background.followServer({ id, guest }, showAgain, me?.signedOutId, me?.isDeleted)))
+        reported.current = '';
       await background.keepInSync(router.refresh, stop.signal);
     }
     void start();

@@ -5,7 +5,7 @@ import { refreshMe } from './me.ts';
 import { outbox, typingPauseMs } from './outbox/outbox.ts';
 import { browserUser } from './storage/browser-user.ts';
 import { newId } from './storage/id.ts';
-import { readLocal, writeLocal } from './storage/local-store.ts';
+import { localKeys, readLocal, writeLocal } from './storage/local-store.ts';
 import { makeSignal } from './storage/signal.ts';
 
 /** `viewerId` is `visitorId` for a visitor, who becomes a guest when the note arrives. */
@@ -42,6 +42,8 @@ outbox.subscribe((done) => {
 });
 
 const openEdit = (about: string): Edit | null => unsentNote(about)?.input ?? (readLocal(keyOf(about)) as Edit | null);
+
+export const hasRefusedNote = (): boolean => localKeys(keyOf('')).length > 0;
 
 export const writtenText = (about: string): string | undefined => openEdit(about)?.text ?? written.get(about);
 

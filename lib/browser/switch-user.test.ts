@@ -95,21 +95,25 @@ test('a merged guest’s browser follows, also with what an open page writes two
 });
 
 test.each([
-  [undefined, ['draft ada', 'read ada']],
-  [guest.id, ['read ada']],
-])('work of a guest who is now in an account waits for it alone (signed out: %s)', async (signedOutId, left) => {
-  const tab = await guestTab({ '/api/guest': { kind: 'signed-up', next: { id: 'ada' } } });
-  await tab.followServer(visitor, vi.fn());
-  tab.outbox.push(read, { owner: guest.id });
-  const later = await openTab();
-  await later.followServer(visitor, vi.fn(), signedOutId);
-  for (const stranger of [newGuest, account('bob')]) {
-    await later.switchUser(stranger);
-    expect([later.outbox.waiting(), later.liveDrafts('')]).toEqual([[], []]);
-  }
-  await later.switchUser(account('ada'));
-  expect(waitingIn(later)).toEqual(new Set(left));
-});
+  [undefined, false, ['draft ada', 'read ada']],
+  [guest.id, false, ['draft ada', 'read ada']],
+  [guest.id, true, ['read ada']],
+])(
+  'work of a guest who is now in an account waits for it alone (signed out: %s, deleted: %s)',
+  async (signedOutId, isDeleted, left) => {
+    const tab = await guestTab({ '/api/guest': { kind: 'signed-up', next: { id: 'ada' } } });
+    await tab.followServer(visitor, vi.fn());
+    tab.outbox.push(read, { owner: guest.id });
+    const later = await openTab();
+    await later.followServer(visitor, vi.fn(), signedOutId, isDeleted);
+    for (const stranger of [newGuest, account('bob')]) {
+      await later.switchUser(stranger);
+      expect([later.outbox.waiting(), later.liveDrafts('')]).toEqual([[], []]);
+    }
+    await later.switchUser(account('ada'));
+    expect(waitingIn(later)).toEqual(new Set(left));
+  },
+);
 
 test('a guest who was made after a deletion gets no draft', async () => {
   const tab = await guestTab({ '/api/guest': { kind: 'lost', isSignedOut: true } });
@@ -131,4 +135,25 @@ test('a visitor’s drafts go to the guest that their code makes', async () => {
   tab.saveLatest('place.fencing', { offset: 2 });
   await (await import('./account/phone.ts')).fetchOffer(true);
   expect(waitingIn(tab)).toEqual(new Set(['draft new']));
+});
+
+test.each([false, true])(
+  'an account’s unsent draft outlasts a sign-out elsewhere, unless deleted: %s',
+  async (isDeleted) => {
+    const tab = await guestTab({});
+    await tab.switchUser(account('ada'));
+    await tab.followServer(visitor, vi.fn(), 'ada', isDeleted);
+    expect(tab.liveDrafts('')).toEqual([]);
+    expect(JSON.stringify(localStorage).includes('typed')).toBe(!isDeleted);
+  },
+);
+
+test('signing out warns of a draft that the server had no room for', async () => {
+  await guestTab({
+    '/api/guest': { kind: 'found' },
+    '/api/reviews': { answers: [{ kind: 'drafts-full' }] },
+    '/api/drafts?from=': { viewerId: guest.id, drafts: [] },
+  });
+  const { signOut } = await import('./account/sign-out.ts');
+  expect(await signOut('here', true, [])).toBe('unsent');
 });

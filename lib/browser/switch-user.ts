@@ -72,15 +72,17 @@ export async function switchUser(next: BrowserUser): Promise<void> {
   await forget(former);
 }
 
-function dropDraftsOf(userId: string): void {
+/** An account that was signed out from another device keeps its unsent drafts, which exist nowhere else. */
+function dropDraftsOf(userId: string, keepsUnsent: boolean): void {
   removeLocal(userId, localRows(userId));
+  if (keepsUnsent) return;
   unsent.remove(ownedBy(userId, unsent).filter(({ kind }) => kind === 'draft' || kind === 'code-draft'));
 }
 
 /** Leaves nothing of the user's work to the browser's next user. */
-export async function forgetSignedOut(): Promise<void> {
+export async function forgetSignedOut({ keepsUnsent = false } = {}): Promise<void> {
   dropDrafts();
-  dropDraftsOf(browserUser().id);
+  dropDraftsOf(browserUser().id, keepsUnsent);
   // A guest's work would go to the browser's next user. An account's does not.
   if (isStoredGuest(browserUser())) await switchUser({ id: browserUser().id, guest: false });
   await switchUser(visitor);
@@ -88,9 +90,9 @@ export async function forgetSignedOut(): Promise<void> {
 }
 
 /** A field that still showed a draft would save it for the browser's next user, so the page loads again. */
-async function followSignOut(): Promise<void> {
+async function followSignOut(keepsUnsent: boolean): Promise<void> {
   const mayShowDraft = hasDrafts();
-  await forgetSignedOut();
+  await forgetSignedOut({ keepsUnsent });
   if (mayShowDraft) window.location.reload();
 }
 
@@ -115,7 +117,7 @@ async function followGuest(known: BrowserUser): Promise<GuestReply['kind'] | 'un
   if (kind === 'found' && next) await switchUser({ ...next, guest: true });
   // An account's work must not go to the browser's next user.
   if (kind === 'signed-up') await switchUser({ id: next?.id ?? known.id, guest: false });
-  if (isSignedOut) await followSignOut();
+  if (isSignedOut) await followSignOut(kind === 'signed-up');
   if (kind === 'lost' || kind === 'signed-up') writeLocal(lostGuestKey, kind === 'lost' || kind);
   return kind;
 }
@@ -124,7 +126,12 @@ async function followGuest(known: BrowserUser): Promise<GuestReply['kind'] | 'un
  * Switches to the user whom the server has named, unless that would leave this browser's guest behind. Resolves to
  * false if it has not switched. `askAgain` is called if the page may show another user than the server now knows.
  */
-export async function followServer(named: BrowserUser, askAgain: () => void, signedOutId?: string): Promise<boolean> {
+export async function followServer(
+  named: BrowserUser,
+  askAgain: () => void,
+  signedOutId?: string,
+  isDeleted = false,
+): Promise<boolean> {
   const known = browserUser();
   if (isStoredGuest(known) && known.id !== named.id) {
     const kind = await followGuest(known);
@@ -135,9 +142,9 @@ export async function followServer(named: BrowserUser, askAgain: () => void, sig
       askAgain();
       if (browserUser().id !== named.id) return false;
     }
-  } else if (known.id === signedOutId) await followSignOut();
+  } else if (known.id === signedOutId) await followSignOut(!isDeleted);
   // This browser was told to sign in, and has kept that user's drafts since.
-  else if (signedOutId) dropDraftsOf(mergedGuests()[signedOutId] ?? signedOutId);
+  else if (signedOutId) dropDraftsOf(mergedGuests()[signedOutId] ?? signedOutId, !isDeleted);
   await switchUser(named);
   void outbox.flush();
   // A proof of an earlier release lacks the device's id before the dot.

@@ -63,3 +63,9 @@ test('a merge loses no new line of either device, and repeating it changes nothi
   });
   fc.assert(holds, { seed: 1, numRuns: 4000 });
 });
+
+test('a note with very many lines can be edited, and keeps the lines of an edit that competes', () => {
+  const long = `${'\n'.repeat(5000)}first`;
+  expect(mergedNote(long, { text: 'short', seen: [long] })).toBe('short');
+  expect(mergedNote(`${long}\nlaptop`, { text: `${long}\nphone`, seen: [long] })).toBe(`${long}\nlaptop\n\nphone`);
+});

@@ -23,18 +23,27 @@ export type NoteEdit = {
   readonly seen: readonly string[];
 };
 
+/** Comparing many equal lines takes quadratic time, and would block other requests. Longer notes are only joined. */
+const maxComparedLines = 1000;
+
 type Lines = readonly string[];
 
 const linesOf = (text: string): Lines => text.split('\n');
 const isFilled = (line: string): boolean => line.trim() !== '';
 const trimmed = (lines: Lines): Lines => lines.slice(lines.findIndex(isFilled), lines.findLastIndex(isFilled) + 1);
 
+/** The line at which `part` stands in one piece, or 0. */
+function startOf(part: Lines, whole: Lines): number {
+  if (part.length > maxComparedLines) return 0;
+  const framed = `\n${whole.join('\n')}\n`;
+  return linesOf(framed.slice(0, Math.max(0, framed.indexOf(`\n${part.join('\n')}\n`)))).length - 1;
+}
+
 /** Where each filled line of `part` stands in `whole`, in the same order; -1 for a line that is not there. */
 function placesOf(part: Lines, whole: Lines): readonly number[] {
   const last = new Map(whole.map((line, at) => [line, at]));
   // If `part` stands there in one piece, equal lines before it belong to something else.
-  const framed = `\n${whole.join('\n')}\n`;
-  let next = linesOf(framed.slice(0, Math.max(0, framed.indexOf(`\n${part.join('\n')}\n`)))).length - 1;
+  let next = startOf(part, whole);
   return part.filter(isFilled).map((line) => {
     if ((last.get(line) ?? -1) < next) return -1;
     next = whole.indexOf(line, next) + 1;
@@ -125,6 +134,8 @@ function edited(stored: string, { text, seen }: NoteEdit): string {
  * request would delete the others too, so all of them stay.
  */
 export function mergedNote(stored: string, edit: NoteEdit): string {
+  const isHuge = [stored, edit.text, ...edit.seen].some((text) => linesOf(text).length > maxComparedLines);
+  if (isHuge) return edit.seen.includes(stored) ? edit.text : joinedTexts(stored, edit.text);
   const once = edited(stored, edit);
   if (edited(once, edit) === once) return once;
   const joined = joinedTexts(stored, edit.text);

@@ -10,6 +10,8 @@ export type Me = {
   readonly viewerId?: string;
   /** The user of this browser's cookie, if they have signed it out or deleted their data. */
   readonly signedOutId?: string;
+  /** Whether that user's data is deleted. */
+  readonly isDeleted?: boolean;
   readonly due: number;
   readonly read: readonly string[];
   /** For each lesson: how many corrections were made since the learner read it. */

@@ -1,4 +1,5 @@
 // GET /api/me: what static pages need to know about the viewer, and the server's time.
+
 import { z } from 'zod';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { jsonRoute } from '#lib/node/server/http/json-route.ts';
@@ -11,6 +12,8 @@ import { session } from '#lib/node/server/session/session.ts';
 import { wasSignedOut } from '#lib/node/server/session/sign-outs.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
+import { findProfile } from '#lib/node/store/users.ts';
+import { findSurvivor } from '#lib/node/store/whole-user/departures.ts';
 
 const query = z.object({ lesson: z.string().max(80).optional() });
 const noMarks = { due: 0, read: [], changed: {}, kept: [], answers: [], levels: [], exercises: [] };
@@ -24,7 +27,8 @@ export const GET = jsonRoute(async (request) => {
   if (!who) {
     const ended = await session();
     const signedOutId = ended && (await wasSignedOut(ended, now)) ? ended.userId : undefined;
-    return { now, who: null, signedOutId, ...noMarks };
+    const isDeleted = signedOutId && !(await findProfile(await findSurvivor(signedOutId)));
+    return { now, who: null, signedOutId, isDeleted, ...noMarks };
   }
   const lesson = asked.data.lesson === undefined ? undefined : lessonBySlug(asked.data.lesson);
   const [due, read, changed, kept, answers, won, exercises, settings] = await Promise.all([

@@ -1,12 +1,21 @@
 // One press on a button that signs out: it sends what waits, and leaves only if the learner has seen every warning.
+
 import type { GuestWarning } from '#lib/sync/me.ts';
 import { isPlace } from '#lib/sync/operation.ts';
+import { fetchDrafts } from '../drafts/store.ts';
+import { hasRefusedNote } from '../notes.ts';
 import { outbox } from '../outbox/outbox.ts';
 import { forgetSignedOut, sendWaitingWork } from '../switch-user.ts';
 import { signOutEverywhere, signOutHere } from './session.ts';
 
 export type SignOutScope = 'here' | 'everywhere';
 export type SignOutWarning = GuestWarning | 'unsent' | 'deletes-guest';
+
+async function hasUnsentWork(): Promise<boolean> {
+  // This puts the drafts that the server has refused back into the outbox.
+  if (!outbox.state.trouble) await fetchDrafts('');
+  return !outbox.waiting().every(isPlace) || hasRefusedNote();
+}
 
 /** Resolves to the next warning, or to null once the session has ended. Rejects if it may not have ended. */
 export async function signOut(
@@ -17,7 +26,7 @@ export async function signOut(
   const deletesGuest = isGuest && scope === 'everywhere';
   if (deletesGuest && !seen.includes('deletes-guest')) return 'deletes-guest';
   await sendWaitingWork();
-  if (!deletesGuest && !seen.includes('unsent') && !outbox.waiting().every(isPlace)) return 'unsent';
+  if (!deletesGuest && !seen.includes('unsent') && (await hasUnsentWork())) return 'unsent';
   if (scope === 'here') {
     const { kind } = await signOutHere(seen.findLast((one) => one === 'last-device' || one === 'other-device') ?? null);
     if (kind !== 'signed-out') return kind;

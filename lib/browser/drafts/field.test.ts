@@ -118,3 +118,25 @@ test('typing in a tab of an earlier release makes one draft', async () => {
     expect(form.look()).toEqual([text]);
   }
 });
+
+test('typed text stays when a session ends, but not for another account or after a sign-out', async () => {
+  const form = await openForm();
+  form.type('Ada’s');
+  await form.switchUser({ id: 'visitor', guest: true });
+  expect(form.look()).toEqual(['Ada’s']);
+  await form.switchUser({ id: 'bob', guest: false });
+  expect(form.look()).toEqual(['']);
+  form.type('Bob’s');
+  await form.forgetSignedOut();
+  expect(form.look()).toEqual(['']);
+});
+
+test('an open tab of an earlier release that starts again does not overwrite its draft', async () => {
+  const form = await openForm();
+  for (const text of ['A long first answer', 'A long first answer.', 'x']) {
+    localStorage.setItem('fencepost.draft.answer', JSON.stringify({ text }));
+    vi.advanceTimersByTime(100);
+    form.look();
+  }
+  expect(form.look()).toEqual(['x', 'A long first answer.']);
+});

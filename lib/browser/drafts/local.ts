@@ -39,22 +39,23 @@ export function keepSeconds(owner: string, row: NamedDraft, seconds: number): vo
   if (stored?.at === row.at && stored.value !== null) writeLocal(key, { ...stored, seconds });
 }
 
-const oldWriterKey = 'fencepost-draft-writer';
+const keystroke = { characters: 10, ms: 60_000 };
 
-/** One for the browser, or a tab of an earlier release would make a new draft with each key. */
-function oldWriter(): string {
-  if (typeof readLocal(oldWriterKey) !== 'string') writeLocal(oldWriterKey, newId());
-  return String(readLocal(oldWriterKey));
+/** An open tab of an earlier release must not make a draft with each key. Any larger change may be another text. */
+function oldWriter(owner: string, name: string, at: number, value: string): string {
+  const isKeystroke = (row: NamedDraft): boolean =>
+    at - row.at < keystroke.ms && Math.abs(value.length - (row.value?.length ?? 0)) < keystroke.characters;
+  return localRows(owner, draftIdOf({ name, writer: 'old-' })).find(isKeystroke)?.writer ?? `old-${newId()}`;
 }
 
 /** Earlier releases stored one value for each name, with no owner. Removes these, and returns them as rows. */
-export function takeOldDrafts(at: number): readonly NamedDraft[] {
+export function takeOldDrafts(owner: string, at: number): readonly NamedDraft[] {
   return localKeys(draftsKey).flatMap((key) => {
     const name = key.slice(draftsKey.length);
     if (/^(@|note\.|code\.)/.test(name)) return [];
-    const value = readLocal(key);
+    const value = JSON.stringify(readLocal(key));
     writeLocal(key, null);
-    return value === null ? [] : { name, writer: oldWriter(), at, value: JSON.stringify(value) };
+    return value === 'null' ? [] : { name, writer: oldWriter(owner, name, at, value), at, value };
   });
 }
 

@@ -4,7 +4,7 @@ import { type DraftRow, type DraftsReply, draftIdOf, type NamedDraft, supersedes
 import { visitorId } from '#lib/sync/operation.ts';
 import { onReturn } from '../offline/on-return.ts';
 import { outbox, typingPauseMs } from '../outbox/outbox.ts';
-import { browserUser } from '../storage/browser-user.ts';
+import { browserUser, userKey } from '../storage/browser-user.ts';
 import { newId } from '../storage/id.ts';
 import { serverTime } from '../storage/server-time.ts';
 import { makeSignal } from '../storage/signal.ts';
@@ -43,11 +43,11 @@ export function saveDraftRows(name: string, rows: readonly DraftRow[], makesGues
 }
 
 export function moveOldDrafts(): void {
-  for (const row of takeOldDrafts(Math.round(serverTime()))) keep(row.name, [row]);
+  for (const row of takeOldDrafts(browserUser().id, Math.round(serverTime()))) keep(row.name, [row]);
 }
 
 /** Those whose names start with `prefix`, tombstones included. Newest first. */
-export function draftRows(prefix: string): readonly LocalDraft[] {
+function draftRows(prefix: string): readonly LocalDraft[] {
   moveOldDrafts();
   return localRows(browserUser().id, prefix).toSorted((one, two) => two.at - one.at);
 }
@@ -108,7 +108,7 @@ export async function fetchDrafts(prefix: string): Promise<void> {
 /** Calls the listener whenever drafts may have changed: here, in another tab or on another device. */
 export function watchDrafts(prefix: string, listener: () => void): () => void {
   const catchUp = (): void => void fetchDrafts(prefix);
-  const onStorage = ({ key }: StorageEvent): unknown => key?.startsWith(draftsKey) && listener();
+  const onStorage = ({ key }: StorageEvent): unknown => (key === userKey || key?.startsWith(draftsKey)) && listener();
   const stops = [changed.subscribe(listener), userChanged.subscribe(catchUp), onReturn(catchUp)];
   window.addEventListener('storage', onStorage);
   catchUp();
@@ -122,8 +122,8 @@ export function watchDrafts(prefix: string, listener: () => void): () => void {
 export function takeOverDrafts(formerOwners: readonly string[]): void {
   for (const former of formerOwners) {
     const rows = localRows(former);
-    removeLocal(former, rows);
     for (const row of rows) keep(row.name, [row]);
+    removeLocal(former, rows);
   }
   changed.emit();
   userChanged.emit();

@@ -54,7 +54,8 @@ export async function shownNotes(owner: Owner): Promise<Notes> {
 type NoteResult = { readonly kind: 'saved'; readonly text: string } | { readonly kind: 'too-long' };
 
 /** An empty note is deleted. The texts are made storable first, so that an edit finds what was stored of them. */
-export function storeNote(userId: string, about: string, edit: NoteEdit, now: number): Promise<NoteResult> {
+export async function storeNote(userId: string, about: string, edit: NoteEdit, now: number): Promise<NoteResult> {
+  if (edit.text.length > maxJoinedNote) return { kind: 'too-long' };
   return transact(userId, async (tx) => {
     const text = mergedNote(await findNote(tx, about), { text: storable(edit.text), seen: edit.seen.map(storable) });
     if (text.length > maxJoinedNote) return { kind: 'too-long' };
