@@ -95,13 +95,18 @@ export function MockStart({
       isOpen = false;
     };
   }, []);
+  const drafts = useDrafts(mockPrefix);
+  // Another device must not take away the field of a design that is not sent.
+  const [holdsDesign, setHoldsDesign] = useState(false);
   const { value, change, drop, others } = useDraft<MockDraft>(
     draftName,
     { exchanges: [], isDesigning: false },
-    { parse: mockDraftIn, textOf: questionsIn },
+    { parse: mockDraftIn, textOf: questionsIn, isBusy: holdsDesign },
   );
   const { exchanges, isDesigning } = value;
-  const leftovers = leftoversOf(useDrafts(mockPrefix), number);
+  const showsDesign = isDesigning && drafts.some(({ name }) => name === `${draftName}.design`);
+  if (showsDesign !== holdsDesign) setHoldsDesign(showsDesign);
+  const leftovers = leftoversOf(drafts, number);
   const known = knownFactsOf(exchanges);
   const progress = isDesigning ? 0.25 : 0.03 * known.length;
   useEffect(() => showProgress('mock', progress), [progress]);

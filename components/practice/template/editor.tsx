@@ -7,7 +7,7 @@ import { Button } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
 import { Actions, MainLink, mainButtonClass } from '#components/ui/screen.tsx';
-import { useDraft } from '#lib/browser/drafts/use-draft.ts';
+import { useDraft, useDrafts } from '#lib/browser/drafts/use-draft.ts';
 import { save } from '#lib/browser/save.ts';
 import { newId } from '#lib/browser/storage/id.ts';
 import { parseChoices, queryOfChoices, type TemplateChoices, withPick } from '#lib/practice/template/address.ts';
@@ -64,10 +64,13 @@ export function Editor({ template, given, serverId, post }: Props): ReactNode {
   const mayOpen = (stored: TemplateState): boolean =>
     (!given.id || given.id === stored.id) &&
     Object.entries(given.choices).every(([name, picks]) => `${stored.choices[name]},`.startsWith(`${picks},`));
+  // Another device must not take away the field of recalled words that are not sent.
+  const [holdsRecall, setHoldsRecall] = useState(false);
   const draft = useDraft(questionId, given, {
     parse: draftIn,
     textOf: ({ choices }) => wordsOf(template, choices),
     mayOpen,
+    isBusy: holdsRecall,
     watch,
   });
   const [refused, action] = useActionState(post, null);
@@ -76,6 +79,8 @@ export function Editor({ template, given, serverId, post }: Props): ReactNode {
   const step = useRef<HTMLDivElement>(null);
 
   const { choices, id, isRecalling, recalled } = draft.value;
+  const showsRecall = useDrafts(`${questionId}.recalled`).length > 0 && isRecalling === true;
+  if (showsRecall !== holdsRecall) setHoldsRecall(showsRecall);
   const filling = fillingOf(template, choices);
   const { open } = filling;
   const unused = unusedWordsIn(choices, choicesIn(filling));

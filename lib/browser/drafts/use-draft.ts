@@ -17,9 +17,9 @@ export function useDraft<Value extends object>(
   // biome-ignore lint/correctness/useExhaustiveDependencies: `initial` counts once for each name
   const field = useMemo(() => openField(name, initial, current), [name]);
   useEffect(() => {
-    field.catchUp();
-    return watchDrafts(name, field.catchUp);
-  }, [name, field]);
+    if (!options.isBusy) field.catchUp();
+  }, [field, options.isBusy]);
+  useEffect(() => watchDrafts(name, field.catchUp), [name, field]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: it runs at each tick of the clock
   useEffect(field.keepClock, [options.watch?.seconds]);
   const { change, fork, drop } = field;
