@@ -5,7 +5,7 @@ import { buildSync } from 'esbuild';
 import { earlyChangesScript } from '#lib/browser/translation/changes.ts';
 import { collectErrors, holdScripts, hydrated } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
-import { manners, translateHarshly } from './translator.fixture.ts';
+import { manners, translateAlways, translateHarshly } from './translator.fixture.ts';
 
 for (const manner of manners) {
   test(`no word is stale, lost or doubled under a translator that ${manner} text`, async ({ page }) => {
@@ -39,4 +39,17 @@ test('a page that is translated before its scripts arrive keeps what was typed',
   await expect(field).toHaveValue('ada@example.com');
   await expect(field).toBeFocused();
   expect(errors).toEqual([]);
+});
+
+test('a press counts when the words of its button are translated again before it ends', async ({ page }) => {
+  await translateAlways(page);
+  const release = await holdScripts(page);
+  await page.goto('/', { waitUntil: 'domcontentloaded' });
+  const button = page.getByRole('button', { name: 'Put a lock on it' });
+  await button.hover();
+  await page.mouse.down();
+  release();
+  await hydrated(button);
+  await page.mouse.up();
+  await expect(page.getByRole('button', { name: 'Now freeze the holder' })).toBeVisible();
 });
