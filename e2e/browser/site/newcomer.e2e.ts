@@ -76,7 +76,10 @@ async function practise(page: Page) {
   await passTemplate(page, questionId);
   await allSent(page);
   await page.goto(`/practice/${questionId}`);
-  await page.getByRole('region', { name: 'Your attempts' }).getByRole('link').click();
+  const attempt = page.getByRole('region', { name: 'Your attempts' }).getByRole('link');
+  // Hydration moves the list down.
+  await hydrated(attempt);
+  await attempt.click();
   await expect(page).toHaveURL(/\/practice\/[a-z-]+\/[0-9a-f-]{36}/);
 }
 
