@@ -66,6 +66,7 @@ test('after one visit, all that “Ready offline” names works offline, and so 
   const ready = page.getByRole('list', { name: 'Ready offline' });
   const named = ['Chapters and their demos', 'Card reviews', 'Cheat sheet'];
   await expect(ready.getByRole('listitem')).toHaveText(named, { timeout: 90_000 });
+  await expect(ready).toHaveCSS('display', 'block');
   await deckCopied(page, userId);
   await readyOffline(page);
   await expect.poll(() => isStored(page, '/lessons/leases')).toBe(true);
