@@ -171,8 +171,8 @@ test.each([
   expect(await viewer()).toBeNull();
   await expectRefused(open, 'invalid');
   expect(JSON.stringify(await site.everything()).includes(id), 'has rows').toBe(how === 'signs up');
-  const { signedOutId } = await (await getMe(new Request('http://localhost/api/me'))).json();
-  expect(signedOutId).toBe(how === 'signs up' ? undefined : id);
+  const { signedOutId, isDeleted } = await (await getMe(new Request('http://localhost/api/me'))).json();
+  expect([signedOutId, isDeleted]).toEqual(how === 'signs up' ? [undefined, undefined] : [id, true]);
 });
 
 test('the key that made a guest does not open them after they sign out', async () => {

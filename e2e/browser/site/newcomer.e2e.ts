@@ -77,9 +77,9 @@ async function practise(page: Page) {
   await allSent(page);
   await page.goto(`/practice/${questionId}`);
   const attempt = page.getByRole('region', { name: 'Your attempts' }).getByRole('link');
-  // Hydration moves the list down.
   await hydrated(attempt);
-  await attempt.click();
+  // The offer of speech recognition can move the list under a click.
+  await attempt.press('Enter');
   await expect(page).toHaveURL(/\/practice\/[a-z-]+\/[0-9a-f-]{36}/);
 }
 
