@@ -7,6 +7,7 @@ import { keyOf } from '#components/ui/shortcut.ts';
 import { catchUpNote, type NoteKey, statusOf, subscribeToNotes, writeNote, writtenText } from '#lib/browser/notes.ts';
 import { onReturn } from '#lib/browser/offline/on-return.ts';
 import { outbox } from '#lib/browser/outbox/outbox.ts';
+import { userChanged } from '#lib/browser/storage/browser-user.ts';
 import { maxNote } from '#lib/cards/note.ts';
 
 const statusWords: Readonly<Record<string, string>> = {
@@ -32,6 +33,8 @@ export function NoteField({ text, ...key }: NoteKey & { text: string }): ReactNo
     if (writtenText(key.about) !== undefined) void catchUpNote(key.about);
     return onReturn(() => catchUpNote(key.about));
   }, [key.about]);
+  // After a join on another device, the note can arrive before this tab knows its new user.
+  useEffect(() => userChanged.subscribe(() => catchUpNote(key.about)), [key.about]);
 
   function open(): void {
     flushSync(() => setOpenFor(key.about));

@@ -15,6 +15,7 @@ import {
   isStoredGuest,
   keepsWork,
   lostGuestKey,
+  userChanged,
   userKey,
   visitor,
 } from './storage/browser-user.ts';
@@ -66,6 +67,7 @@ export async function switchUser(next: BrowserUser): Promise<void> {
   }
   if (isSame) return;
   takeOverDrafts(former.guest ? [former.id] : []);
+  userChanged.emit();
   if (!keepsWork(next.id, former)) dropDrafts('code.');
   if (former.id === visitor.id) return writeLocal(undoKey(visitor.id), null);
   if (former.guest) unsent.transfer(former.id, next.id);

@@ -43,10 +43,14 @@ export const previewCode = (code: string): Promise<PhonePreview | PhoneRefusal> 
   post({ kind: 'preview', code, pressId: pressId() });
 
 export async function redeemCode(code: string, keepsPlan: boolean): Promise<PhoneArrival | PhoneRefusal> {
+  const wasVisitor = browserUser().id === visitor.id;
   const reply = await post<PhoneArrival | PhoneRefusal>({ kind: 'redeem', code, pressId: pressId(), keepsPlan });
   if (reply.kind !== 'carried') return reply;
   leaveEvening();
-  await switchUser({ id: reply.id, guest: reply.guest });
+  const user = { id: reply.id, guest: reply.guest };
+  // A save may have made a guest while the reply was on its way. Only their proof leads to that work.
+  if (wasVisitor && browserUser().proof) await followServer(user, refreshMe);
+  else await switchUser(user);
   // During the move, another tab can take this browser's guest for lost.
   writeLocal(lostGuestKey, null);
   writeLocal(pressKey, null);

@@ -2,6 +2,7 @@
 import { visitorId } from '#lib/sync/operation.ts';
 import { newId } from './id.ts';
 import { readLocal, readText, writeText } from './local-store.ts';
+import { makeSignal } from './signal.ts';
 
 export type BrowserUser = {
   readonly id: string;
@@ -20,6 +21,9 @@ export function browserUser(): BrowserUser {
   const stored = readLocal(userKey) as BrowserUser | null;
   return typeof stored?.id === 'string' ? stored : visitor;
 }
+
+/** This tab has switched to another user. */
+export const userChanged = makeSignal();
 
 export const isStoredGuest = ({ id, guest }: BrowserUser): boolean => guest && id !== visitorId;
 

@@ -124,3 +124,10 @@ test.each([
   },
   2 * maxShrinkMs,
 );
+
+test('a visitor keeps what they save while the reply to their scan is on its way', async () => {
+  await check([
+    [0, 'scanCode', 0, 2_000, ['slow reply']],
+    [0, 'addLine'],
+  ]);
+});
