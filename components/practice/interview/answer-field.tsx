@@ -34,6 +34,8 @@ type Props = {
   /** For a browser without script: where the form posts, and why the last post was refused. */
   readonly action?: (form: FormData) => void;
   readonly refusal?: string | undefined;
+  /** News from another device. It goes into the bar, so the field stays in its place. */
+  readonly news?: ReactNode;
   /** One short button for the bar, beside the main one. */
   readonly children?: ReactNode;
 };
@@ -65,6 +67,7 @@ export function AnswerField(props: Props) {
   );
   const { text } = value;
   const canSpeak = speech.state === 'available';
+  const news = props.news || (others.length > 0 && !isBusy && 'Another draft is below this field.');
   const startsWithSpeak = canSpeak && text === '';
 
   useRetry(message === refusals.offline, () => field.current?.form?.requestSubmit());
@@ -149,6 +152,9 @@ export function AnswerField(props: Props) {
       <Replies replies={props.replies ?? []} text={text} onChange={type} />
       <SpeechDownload speech={speech} />
       <Actions>
+        <p aria-live="polite" className={news && !message ? `${barMessageClass} text-[0.9375rem]` : 'sr-only'}>
+          {news}
+        </p>
         <p id={`${id}-message`} role="alert" className={message ? barMessageClass : 'sr-only'}>
           {message}
         </p>

@@ -3,7 +3,6 @@
 import { useRouter } from 'next/navigation';
 import { useActionState, useEffect, useState } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
-import { buttonClass } from '#components/ui/button.tsx';
 import { refreshMe } from '#lib/browser/me.ts';
 import { onReturn } from '#lib/browser/offline/on-return.ts';
 import { refusals } from '#lib/practice/interview/wording.ts';
@@ -45,21 +44,21 @@ export function FirstAnswer({ id, questionId, seconds, latestHref, save, post }:
 
   return (
     <>
-      <div aria-live="polite">
-        {newerHref && (
-          <p className="mt-5 flex max-w-[46rem] flex-wrap items-center gap-x-4 gap-y-2 border-l-2 border-ink pl-3">
-            <span>You have answered this question since you opened this page.</span>
-            <Anchor href={newerHref} className={buttonClass('quiet', 'small')}>
-              Open that answer
-            </Anchor>
-          </p>
-        )}
-      </div>
       <UnusedDrafts prefix={`${questionId}.unused`} />
       <AnswerField
         draftName={`${questionId}.spoken`}
         seconds={seconds}
         rows={7}
+        news={
+          newerHref && (
+            <>
+              Answered elsewhere.{' '}
+              <Anchor href={newerHref} className="py-3 underline underline-offset-4">
+                Open that answer
+              </Anchor>
+            </>
+          )
+        }
         onDone={send}
         action={action}
         initial={posted?.text}

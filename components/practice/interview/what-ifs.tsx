@@ -72,15 +72,15 @@ export function OpenWhatIf({ live, whatIf, isSending, onChange }: OpenProps): Re
 
   return (
     <CurrentStep lead={`What if${count}`} title={<InlineCode text={questionOf(rubric, whatIf)} />}>
-      <p aria-live="polite" className="max-w-[46rem] border-l-2 border-ink pl-3 text-[0.9375rem] not-empty:mt-2">
-        {isAnswered && 'You answered or skipped this in another window. If you reply here, this reply is kept too.'}
-      </p>
       <AnswerField
         draftName={`${attemptId}.${to}`}
         label="Your reply"
         button="Reply"
         seconds={null}
         rows={3}
+        news={
+          isAnswered && 'You answered or skipped this in another window. If you reply here, this reply is kept too.'
+        }
         onDone={reply}
       >
         <Button variant="plain" {...pressOnce} onClick={skip}>

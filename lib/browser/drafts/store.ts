@@ -4,7 +4,7 @@ import { type DraftRow, type DraftsReply, draftIdOf, type NamedDraft, supersedes
 import { visitorId } from '#lib/sync/operation.ts';
 import { onReturn } from '../offline/on-return.ts';
 import { outbox, typingPauseMs } from '../outbox/outbox.ts';
-import { browserUser, userKey } from '../storage/browser-user.ts';
+import { browserUser, userChanged, userKey } from '../storage/browser-user.ts';
 import { newId } from '../storage/id.ts';
 import { serverTime } from '../storage/server-time.ts';
 import { makeSignal } from '../storage/signal.ts';
@@ -15,7 +15,6 @@ const timeoutMs = 10_000;
 const tombstoneMs = 86_400_000;
 
 const changed = makeSignal();
-const userChanged = makeSignal();
 
 function send(name: string, drafts: readonly DraftRow[]): void {
   const owner = browserUser().id;
@@ -126,5 +125,4 @@ export function takeOverDrafts(formerOwners: readonly string[]): void {
     removeLocal(former, rows);
   }
   changed.emit();
-  userChanged.emit();
 }
