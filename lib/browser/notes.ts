@@ -2,7 +2,7 @@
 import type { WorkInputs } from '#lib/sync/operation.ts';
 import { draftsKey } from './drafts/local.ts';
 import { refreshMe } from './me.ts';
-import { outbox, typingPauseMs } from './outbox/outbox.ts';
+import { outbox, shortPauseMs } from './outbox/outbox.ts';
 import { browserUser } from './storage/browser-user.ts';
 import { newId } from './storage/id.ts';
 import { localKeys, readLocal, writeLocal } from './storage/local-store.ts';
@@ -63,7 +63,7 @@ export function writeNote({ viewerId, about }: NoteKey, before: string, text: st
   if (earlier && outbox.withdraw(earlier.id))
     seen = [...seen.slice(0, 2), ...seen.slice(2).slice(-1), earlier.input.text];
   written.set(about, text);
-  outbox.push({ kind: 'note', input: { about, text, seen }, id: newId() }, { owner: viewerId, delayMs: typingPauseMs });
+  outbox.push({ kind: 'note', input: { about, text, seen }, id: newId() }, { owner: viewerId, delayMs: shortPauseMs });
 }
 
 /** Null without a network. */

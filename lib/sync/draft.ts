@@ -21,6 +21,9 @@ export const maxDraftLength = 130_000;
 /** For one learner. */
 export const maxDrafts = { count: 500, characters: 2_000_000, tombstones: 2000 } as const;
 
+/** A text is sent after a pause this long: longer than one between words, and shorter than a change of device. */
+export const draftPauseMs = 2_000;
+
 export const placePrefix = 'place.';
 
 export const draftIdOf = ({ name, writer }: Pick<NamedDraft, 'name' | 'writer'>): string => `${name} ${writer}`;

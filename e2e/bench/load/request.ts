@@ -1,6 +1,8 @@
 // The requests that an evening is made of.
+
 import { randomUUID } from 'node:crypto';
-import { typingPauseMs } from '#lib/browser/outbox/outbox.ts';
+import { shortPauseMs } from '#lib/browser/outbox/outbox.ts';
+import { draftPauseMs } from '#lib/sync/draft.ts';
 import type { Client } from '../blocks/client.ts';
 
 /** `graded` saves words that the grader reads, `draft` saves a draft or a place, and `data` is JSON for a page. */
@@ -20,7 +22,7 @@ type Lazy<Value> = Value | (() => Value);
 const resolved = <Value>(lazy: Lazy<Value>): Value => (lazy instanceof Function ? lazy() : lazy);
 
 /** An assumption about typing: the longer a pause has to be, the rarer it is. */
-export const secondsPerDraft: number = (5 * typingPauseMs) / 1000;
+export const secondsPerDraft: number = (5 * draftPauseMs) / 1000;
 
 export const get = (second: number, path: string): EveningRequest => ({
   second,
@@ -63,5 +65,5 @@ export function typing(start: number, end: number, name: Lazy<string>, text: str
       seconds,
     });
   });
-  return [getDrafts(start, name), ...drafts, saveDraft(end + typingPauseMs / 1000, name, writer, null)];
+  return [getDrafts(start, name), ...drafts, saveDraft(end + shortPauseMs / 1000, name, writer, null)];
 }

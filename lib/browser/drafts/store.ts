@@ -1,9 +1,17 @@
 // Keeps this browser's drafts and the server's the same. A change is stored at once, and goes through the outbox when
 // typing pauses. A visitor has no other device, so their drafts stay here until they are a user.
-import { type DraftRow, type DraftsReply, draftIdOf, type NamedDraft, supersedes } from '#lib/sync/draft.ts';
+import {
+  type DraftRow,
+  type DraftsReply,
+  draftIdOf,
+  draftPauseMs,
+  type NamedDraft,
+  placePrefix,
+  supersedes,
+} from '#lib/sync/draft.ts';
 import { visitorId } from '#lib/sync/operation.ts';
 import { onReturn } from '../offline/on-return.ts';
-import { outbox, typingPauseMs } from '../outbox/outbox.ts';
+import { outbox, shortPauseMs } from '../outbox/outbox.ts';
 import { browserUser, userChanged, userKey } from '../storage/browser-user.ts';
 import { newId } from '../storage/id.ts';
 import { serverTime } from '../storage/server-time.ts';
@@ -24,7 +32,11 @@ function send(name: string, drafts: readonly DraftRow[]): void {
     const isSame = one.kind === 'draft' && one.owner === owner && one.input.name === name;
     if (isSame && one.input.rows?.every(isCovered)) outbox.withdraw(one.id);
   }
-  outbox.push({ kind: 'draft', input: { name, rows }, id: newId() }, { delayMs: typingPauseMs });
+  const isTyping = !name.startsWith(placePrefix) && rows.some(({ value }) => value);
+  outbox.push(
+    { kind: 'draft', input: { name, rows }, id: newId() },
+    { delayMs: isTyping ? draftPauseMs : shortPauseMs },
+  );
 }
 
 function keep(name: string, rows: readonly DraftRow[], makesGuest = false): void {

@@ -28,8 +28,8 @@ type PushOptions = {
 
 export const idle: OutboxState = { waiting: 0, trouble: null, isDurable: true };
 
-/** What is being typed is sent after a pause of this length. */
-export const typingPauseMs = 600;
+/** A note or a place is sent after a pause of this length. */
+export const shortPauseMs = 600;
 
 const firstRetryMs = 1_000;
 const maxRetryMs = 15_000;

@@ -20,7 +20,10 @@ async function jsonResponse(value: unknown, request: Request): Promise<Response>
   }
   const headers = { 'Content-Type': 'application/json', ETag: `W/"${hash.digest('base64url')}"` };
   if (request.headers.get('if-none-match') === headers.ETag) return new Response(null, { status: 304, headers });
-  return new Response(streamOf(chunks), { headers });
+  if (chunks.length > 1) return new Response(streamOf(chunks), { headers });
+  // With its length, a short answer is not compressed.
+  const body = Buffer.concat(chunks);
+  return new Response(body, { headers: { ...headers, 'Content-Length': String(body.length) } });
 }
 
 /** The outbox keeps its work after this answer, and sends it again. */
