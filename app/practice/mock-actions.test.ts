@@ -173,5 +173,5 @@ test.each(['aloud', 'in the template'])('an untaught point makes no card, %s', a
 test('a design that is sent again after a reload is one mock', async () => {
   const send = () => saveMockDesign({ id: randomUUID(), caseKey, inquiries: [], text, seconds: 9 });
   const { href } = await send();
-  expect(await send()).toEqual({ kind: 'saved', href });
+  for (let repeats = 0; repeats < 8; repeats += 1) expect(await send()).toEqual({ kind: 'saved', href });
 });

@@ -286,7 +286,7 @@ test('a data file may be larger than a deck, and is refused at its first bytes i
 });
 
 describe('the file of an earlier release', () => {
-  const jsonColumns = ['kept', 'steps', 'blanks', 'ticked', 'interview', 'weights', 'tags', 'memory'];
+  const jsonColumns = ['value', 'kept', 'steps', 'blanks', 'ticked', 'interview', 'weights', 'tags', 'memory'];
 
   /** As every release exports a column. */
   function exported(table: string, { name, type }: FileRow, value: never): unknown {
@@ -305,7 +305,9 @@ describe('the file of an earlier release', () => {
     const found = Object.keys(tables).flatMap((table) => {
       const columns = db.pragma(`table_info(${table})`) as FileRow[];
       if (!columns.some(({ name }) => name === 'userId')) return [];
-      const rows = db.prepare(`SELECT * FROM ${table} WHERE userId = ?`).all(userId) as Record<string, never>[];
+      // An export has no tombstones.
+      const where = `userId = ?${table === 'Draft' ? ' AND value IS NOT NULL' : ''}`;
+      const rows = db.prepare(`SELECT * FROM ${table} WHERE ${where}`).all(userId) as Record<string, never>[];
       const others = columns.filter(({ name }) => name !== 'userId');
       return [
         [

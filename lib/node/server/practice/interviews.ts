@@ -31,10 +31,13 @@ type SpokenAnswer = {
 
 const maxRepeatMs = 60 * 60_000;
 
+/** A mock's change is drawn by the attempt's id, so a repeat may have another. */
+const withoutChange = (mock: Mock | undefined): string => JSON.stringify({ ...mock, change: null });
+
 /** After a lost reply, a reloaded page or another device sends the same draft under a new id. */
 function isRepeatOf({ paragraph, interview, at }: Attempt, { text, mock }: SpokenAnswer, now: number): boolean {
   const isUntouched = interview?.stage === 'follow-up' && interview.replies.length === 0;
-  const isSame = paragraph === text && JSON.stringify(interview?.mock) === JSON.stringify(mock);
+  const isSame = paragraph === text && withoutChange(interview?.mock) === withoutChange(mock);
   return isUntouched && isSame && now - at.getTime() < maxRepeatMs;
 }
 
