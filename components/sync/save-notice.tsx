@@ -36,7 +36,7 @@ const names: Readonly<Record<Operation['kind'], string>> = {
 
 const reasons: Readonly<Record<string, string>> = {
   full: 'your deck is full',
-  'drafts-full': 'you have too many drafts. It stays on this device until you send or delete others',
+  'drafts-full': 'you have too many drafts',
   'too-long': 'it is too long',
   'too-little': 'it says too little',
   unusable: 'your chat’s reply could not be used',
@@ -50,6 +50,8 @@ const isUntold = ({ answer: { kind }, isOwn, waited }: Answered): boolean =>
 function refusalText({ kind, answer }: Answered): string {
   if (answer.kind === 'kept-as-draft')
     return 'A text could not be added to your answer. It is kept as a draft on the page of that answer or question.';
+  if (kind === 'draft' && answer.kind === 'drafts-full')
+    return 'Your draft was not saved: you have too many drafts. It stays on this device until you send or delete others.';
   const reason = answer.kind.startsWith('no-such-') ? 'what it belongs to is gone' : reasons[answer.kind];
   return `${names[kind] ?? 'Something'} was not saved: ${reason ?? 'the server refused it'}.`;
 }
