@@ -1,8 +1,9 @@
 // Typed words whose field is gone, or which the server could not add to their answer.
 import type { ReactNode } from 'react';
 import { OtherDrafts } from '#components/sync/other-drafts.tsx';
-import { discardDraft, valueIn } from '#lib/browser/drafts/store.ts';
+import { discardDraft } from '#lib/browser/drafts/store.ts';
 import { useDrafts } from '#lib/browser/drafts/use-draft.ts';
+import { valueIn } from '#lib/sync/draft.ts';
 
 /** `isUsed` gets a draft's name without the prefix. */
 type Props = { prefix: string; isUsed?: (name: string, text: string) => boolean };

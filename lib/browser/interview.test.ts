@@ -28,7 +28,7 @@ test('a page catches up, and neither an older copy nor a failed request takes th
     'fetch',
     vi
       .fn()
-      .mockResolvedValueOnce({ json: () => ({ interview: further }) })
+      .mockResolvedValueOnce({ ok: true, json: () => ({ interview: further }) })
       .mockRejectedValue(new TypeError()),
   );
   await store.catchUp();

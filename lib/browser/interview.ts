@@ -1,5 +1,4 @@
 // The browser's copy of an interview: all that it has had from the server, and on top the moves that still wait.
-
 import { type Interview, nextTimeOf } from '#lib/practice/interview/interview.ts';
 import {
   type AddressedMove,
@@ -16,6 +15,7 @@ import type { Rubric } from '#lib/practice/rubric.ts';
 import { mergeInterviews } from '#lib/sync/interview.ts';
 import type { Receipt } from '#lib/sync/operation.ts';
 import { fetchDrafts } from './drafts/store.ts';
+import { fetchJson } from './offline/fetch-json.ts';
 import { outbox } from './outbox/outbox.ts';
 import { save } from './save.ts';
 import { newId } from './storage/id.ts';
@@ -76,9 +76,9 @@ export function openInterview(rubric: Rubric, first: Interview, address: Intervi
   }
 
   async function catchUp(): Promise<void> {
-    const reply = await fetch(`/api/attempt?question=${address.questionId}&id=${address.attemptId}`)
-      .then((response): Promise<{ interview?: Interview }> => response.json())
-      .catch(() => null);
+    const reply = await fetchJson<{ interview?: Interview }>(
+      `/api/attempt?question=${address.questionId}&id=${address.attemptId}`,
+    );
     show(reply?.interview);
   }
 

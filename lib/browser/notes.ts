@@ -2,6 +2,7 @@
 import type { WorkInputs } from '#lib/sync/operation.ts';
 import { draftsKey } from './drafts/local.ts';
 import { refreshMe } from './me.ts';
+import { fetchJson } from './offline/fetch-json.ts';
 import { outbox, shortPauseMs } from './outbox/outbox.ts';
 import { browserUser } from './storage/browser-user.ts';
 import { newId } from './storage/id.ts';
@@ -68,9 +69,7 @@ export function writeNote({ viewerId, about }: NoteKey, before: string, text: st
 
 /** Null without a network. */
 export const fetchNote = (about: string): Promise<{ readonly viewerId: string; readonly text: string } | null> =>
-  fetch(`/api/notes?about=${encodeURIComponent(about)}`, { signal: AbortSignal.timeout(5000) })
-    .then((response) => (response.ok ? response.json() : null))
-    .catch(() => null);
+  fetchJson(`/api/notes?about=${encodeURIComponent(about)}`, { signal: AbortSignal.timeout(5000) });
 
 /** Takes the server's text, unless the learner has typed something that it may lack. The receipt brings both then. */
 export async function catchUpNote(about: string): Promise<void> {

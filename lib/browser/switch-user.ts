@@ -5,6 +5,7 @@ import { dropDrafts, hasDrafts, localRows, removeLocal } from './drafts/local.ts
 import { moveOldDrafts, takeOverDrafts } from './drafts/store.ts';
 import { leaveEvening } from './evening.ts';
 import { forgetLessonGrades } from './lesson-grades.ts';
+import { fetchJson } from './offline/fetch-json.ts';
 import { forgetMedia } from './offline/media.ts';
 import { answered, ownedBy, unsent } from './outbox/operation-store.ts';
 import { outbox } from './outbox/outbox.ts';
@@ -101,9 +102,11 @@ async function followSignOut(keepsUnsent: boolean): Promise<void> {
 /** Has the server open the guest's session again if it is lost, and stores their proof. Null without an answer. */
 async function findGuest({ id, proof }: BrowserUser): Promise<GuestReply | null> {
   const body = JSON.stringify({ id, proof });
-  const reply = await fetch('/api/guest', { method: 'POST', body, signal: AbortSignal.timeout(10_000) })
-    .then((response): Promise<GuestReply> | null => (response.ok ? response.json() : null))
-    .catch(() => null);
+  const reply = await fetchJson<GuestReply>('/api/guest', {
+    method: 'POST',
+    body,
+    signal: AbortSignal.timeout(10_000),
+  });
   const user = browserUser();
   if (reply?.kind === 'found' && user.id === id && user.guest) writeLocal(userKey, { ...user, proof: reply.proof });
   return reply;

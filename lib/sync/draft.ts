@@ -28,6 +28,15 @@ export const placePrefix = 'place.';
 
 export const draftIdOf = ({ name, writer }: Pick<NamedDraft, 'name' | 'writer'>): string => `${name} ${writer}`;
 
+/** Null for a tombstone or a damaged value. */
+export function valueIn(row: DraftRow | undefined): unknown {
+  try {
+    return JSON.parse(row?.value ?? 'null');
+  } catch {
+    return null;
+  }
+}
+
 type Version = { readonly at: number | Date; readonly value: string | null };
 
 /** The one rule for two rows with the same id. The order in which they arrive makes no difference. */

@@ -4,6 +4,7 @@ import { useRouter } from 'next/navigation';
 import { useActionState, useEffect, useState } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { refreshMe } from '#lib/browser/me.ts';
+import { fetchJson } from '#lib/browser/offline/fetch-json.ts';
 import { onReturn } from '#lib/browser/offline/on-return.ts';
 import { refusals } from '#lib/practice/interview/wording.ts';
 import { UnusedDrafts } from '../unused-drafts.tsx';
@@ -26,9 +27,7 @@ export function FirstAnswer({ id, questionId, seconds, latestHref, save, post }:
   useEffect(
     () =>
       onReturn(async () => {
-        const reply = await fetch(`/api/attempt?question=${questionId}`)
-          .then((response): Promise<{ href?: string }> => response.json())
-          .catch(() => null);
+        const reply = await fetchJson<{ href?: string }>(`/api/attempt?question=${questionId}`);
         if (reply?.href && reply.href !== latestHref) setNewerHref(reply.href);
       }),
     [questionId, latestHref],

@@ -1,10 +1,11 @@
 // The drafts of a mock before its design is sent. One holds the questions so far. The names of the question and the
 // design that are being typed start with its name.
 import type { OtherDraft } from '#lib/browser/drafts/field.ts';
-import { discardDraft, valueIn } from '#lib/browser/drafts/store.ts';
+import { discardDraft } from '#lib/browser/drafts/store.ts';
 import { topics } from '#lib/practice/interview/mock.ts';
 import { type Exchange, questionOf } from '#lib/practice/mock/asking.ts';
 import type { NamedDraft } from '#lib/sync/draft.ts';
+import { valueIn } from '#lib/sync/draft.ts';
 
 export type MockDraft = { readonly exchanges: readonly Exchange[]; readonly isDesigning: boolean };
 

@@ -1,11 +1,12 @@
 // One form's draft. It follows another tab or device only if that has seen all that was typed here. Otherwise the other
 // text is offered beside it.
 import type { DraftRow, NamedDraft } from '#lib/sync/draft.ts';
+import { valueIn } from '#lib/sync/draft.ts';
 import { browserUser, visitor } from '../storage/browser-user.ts';
 import { newId } from '../storage/id.ts';
 import { makeSignal } from '../storage/signal.ts';
 import { keepSeconds, type LocalDraft, localRows } from './local.ts';
-import { discardDraft, nextTime, rowsNamed, saveDraftRows, valueIn } from './store.ts';
+import { discardDraft, nextTime, rowsNamed, saveDraftRows } from './store.ts';
 
 export type DraftOptions<Value> = {
   /** Null for a value that is damaged or not worth keeping. */

@@ -8,8 +8,10 @@ import {
   type NamedDraft,
   placePrefix,
   supersedes,
+  valueIn,
 } from '#lib/sync/draft.ts';
 import { visitorId } from '#lib/sync/operation.ts';
+import { fetchJson } from '../offline/fetch-json.ts';
 import { onReturn } from '../offline/on-return.ts';
 import { outbox, shortPauseMs } from '../outbox/outbox.ts';
 import { browserUser, userChanged, userKey } from '../storage/browser-user.ts';
@@ -67,15 +69,6 @@ export const liveDrafts = (prefix: string): readonly LocalDraft[] => draftRows(p
 
 export const rowsNamed = (name: string): readonly LocalDraft[] => draftRows(name).filter((row) => row.name === name);
 
-/** Null for a tombstone or a damaged value. */
-export function valueIn(row: DraftRow | undefined): unknown {
-  try {
-    return JSON.parse(row?.value ?? 'null');
-  } catch {
-    return null;
-  }
-}
-
 /** The newest value with this name, or null. */
 export const readDraft = (name: string): unknown => valueIn(rowsNamed(name).find(({ value }) => value));
 
@@ -93,11 +86,9 @@ export async function fetchDrafts(prefix: string): Promise<void> {
   const owner = browserUser().id;
   if (owner === visitorId) return;
   const before = draftRows(prefix);
-  const reply = await fetch(`/api/drafts?from=${encodeURIComponent(prefix)}`, {
+  const reply = await fetchJson<DraftsReply>(`/api/drafts?from=${encodeURIComponent(prefix)}`, {
     signal: AbortSignal.timeout(timeoutMs),
-  })
-    .then((response): Promise<DraftsReply> | null => (response.ok ? response.json() : null))
-    .catch(() => null);
+  });
   if (reply?.viewerId !== owner || browserUser().id !== owner) return;
   mergeLocal(owner, reply.drafts);
   changed.emit();

@@ -5,6 +5,7 @@ import { z } from 'zod';
 import { exercises } from '#content/exercises/index.ts';
 import { exerciseById } from '#content/puzzles/exercises.ts';
 import { maxSourceLength } from '#lib/code/question.ts';
+import { storable } from '#lib/node/storable.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { saveCodeDraft, saveFirstPass, saveFirstReview } from '#lib/node/store/exercise-work.ts';
 import { isRightReview, ownLockId } from '#lib/practice/code/result.ts';
@@ -16,11 +17,7 @@ const exercise = z.string().min(1).max(80);
 /** Each line of a source takes at least one character. */
 const reviewAnswer = { line: z.int().min(1).max(maxSourceLength).nullable(), option: z.int().min(0).max(20) };
 
-// The database would change half a surrogate pair, and some of its readers end a text at a zero.
-export const storableSource = z
-  .string()
-  .max(maxSourceLength)
-  .overwrite((given) => given.replace(/[\p{Surrogate}\0]/gu, '\uFFFD'));
+export const storableSource = z.string().max(maxSourceLength).overwrite(storable);
 
 const saved = { kind: 'saved' } as const;
 const unknown = { kind: 'no-such-exercise' } as const;
