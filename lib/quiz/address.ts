@@ -76,6 +76,9 @@ export function toAddress({ seed, count, depth, of, only, kind, clock }: RoundAd
   });
 }
 
+/** Opens a new round. Link to it with a full page load, because the router would keep the round that it fetched. */
+export const quizAddress = (lesson?: string): string => withQuery('/quiz', { of: lesson });
+
 /** A round of one drill. Without a seed, the server draws one. */
 export const drillAddress = (id: string, seed?: number): string =>
   withQuery('/quiz', { seed: seed && seed % (maxRoundSeed + 1), n: 1, only: id });
