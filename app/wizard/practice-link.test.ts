@@ -12,7 +12,8 @@ import { practiceHref } from '#lib/wizard/address.ts';
 import { choicesOn } from '#lib/wizard/given.ts';
 
 const linked = allEnds().flatMap(({ outcome }) => (outcome.practice ? outcome : []));
-const links = Map.groupBy(linked, ({ practice }) => `${practice.question} ${practice.answer}`);
+const nameOf = ({ practice }) => `${practice.question} ${practice.answer}`;
+const links = new Map(linked.map(nameOf).map((name) => [name, linked.filter((end) => nameOf(end) === name)]));
 
 /** By question and answer: what both the wizard's sentence and the answer must say. */
 const sharedWords = {
