@@ -134,6 +134,7 @@ export function AnswerField(props: Props) {
             {canSpeak ? 'Speak' : isListening || watch.running ? 'Pause' : 'Resume'}
           </Button>
         )}
+        {text === '' && <SpeechDownload speech={speech} />}
         {seconds !== null && <Countdown seconds={seconds} taken={watch.seconds} />}
       </div>
       <textarea
@@ -150,7 +151,6 @@ export function AnswerField(props: Props) {
       />
       <OtherDrafts others={isBusy ? [] : others} />
       <Replies replies={props.replies ?? []} text={text} onChange={type} />
-      <SpeechDownload speech={speech} />
       <Actions>
         <p aria-live="polite" className={news && !message ? `${barMessageClass} text-[0.9375rem]` : 'sr-only'}>
           {news}
@@ -213,17 +213,18 @@ function Countdown({ seconds, taken }: { seconds: number; taken: number }) {
   );
 }
 
+/** It appears late, so it shares the label's line, where it moves nothing. */
 function SpeechDownload({ speech: { state, install } }: { speech: Dictation }) {
   if (state !== 'downloadable' && state !== 'installing') return null;
   return (
     <Button
       variant="plain"
       size="small"
-      className="self-start"
+      className="-my-3 self-center"
       aria-disabled={state === 'installing'}
       onClick={install}
     >
-      {state === 'installing' ? 'Downloading…' : 'Download speech recognition'}
+      {state === 'installing' ? 'Downloading…' : 'Download dictation'}
     </Button>
   );
 }

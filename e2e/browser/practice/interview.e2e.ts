@@ -209,7 +209,7 @@ test('speech is recognised on the device and added to the text, and the clock co
   await page.clock.install();
   const response = await page.goto('/practice/booking');
   expect(response?.headers()['permissions-policy']).toContain('microphone=(self)');
-  await button(page, 'Download speech recognition').click();
+  await button(page, 'Download dictation').click();
   await button(page, /^Speak/).click();
   await expect(field(page)).toHaveValue('I update the seat');
   await page.clock.fastForward('03:20');
