@@ -1,17 +1,22 @@
-// The learner's next question, the puzzles, and every question with its three degrees of help.
+// The learner's next question, the puzzles, and every question with its state.
 import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
 import { HelpLinks, helpHref } from '#components/practice/help-links.tsx';
+import { type ListedQuestion, QuestionList } from '#components/practice/question-list.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { Actions, MainLink } from '#components/ui/screen.tsx';
 import { allQuestions, questionById } from '#lib/node/course/practice/questions.ts';
 import { resultsByQuestion } from '#lib/node/server/practice/attempts.ts';
+import { loadAnswers } from '#lib/node/server/progress/spoken.ts';
+import { readScores } from '#lib/node/server/request/reads.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
+import { learnerDay } from '#lib/node/server/session/zone.ts';
+import { findDepth } from '#lib/node/store/plans.ts';
 import { mockMinutes } from '#lib/plan/dates.ts';
 import { type Help, helpAfter, nextQuestion } from '#lib/practice/interview/help.ts';
-import { counted } from '#lib/practice/interview/wording.ts';
+import { isScored } from '#lib/practice/interview/score.ts';
 
 export const metadata: Metadata = {
   title: 'Practice',
@@ -31,10 +36,22 @@ const others = [
   [anyMock, 'Mock on any question', `${mockMinutes} minutes`],
 ] as const;
 
+async function listQuestions(userId: string | undefined): Promise<readonly ListedQuestion[]> {
+  const scores = userId ? await readScores(userId) : [];
+  const day = await learnerDay(Date.now());
+  const answers = userId ? await loadAnswers(userId, await findDepth(userId), day) : [];
+  return allQuestions().map(({ id, title, asks }) => {
+    const last = scores.findLast(({ questionId }) => questionId === id);
+    const openHref =
+      last?.isSpoken && !isScored(last) ? `/practice/${last.isMock ? 'mock' : id}/${last.id}` : undefined;
+    return { id, title, asks, state: answers.find(({ question }) => question.id === id)?.state, openHref };
+  });
+}
+
 export default async function PracticePage(): Promise<ReactNode> {
   const who = await viewer();
   const results = who ? await resultsByQuestion(who.id) : {};
-  const questions = allQuestions();
+  const questions = await listQuestions(who?.id);
   const ids = questions.map(({ id }) => id);
   const next = questionById(nextQuestion(ids, results))!;
   const help = helpAfter(results[next.id]);
@@ -86,24 +103,7 @@ export default async function PracticePage(): Promise<ReactNode> {
         <h2 id="all" className="mb-2 font-[600]">
           All {questions.length} questions
         </h2>
-        <ol>
-          {questions.map(({ id, title, asks }) => {
-            const result = results[id];
-            return (
-              <li
-                key={id}
-                className="grid items-center gap-x-6 gap-y-2 border-t border-line py-3 sm:grid-cols-[1fr_18rem]"
-              >
-                <div>
-                  <h3 className="font-serif text-lg/snug font-[580]">{title}</h3>
-                  <p className="text-sm text-muted">{asks}</p>
-                  {result && <p className="text-sm">{counted(result.attempts, 'attempt')}</p>}
-                </div>
-                <HelpLinks questionId={id} title={title} />
-              </li>
-            );
-          })}
-        </ol>
+        <QuestionList questions={questions} />
       </section>
     </article>
   );

@@ -15,21 +15,18 @@ export const helpHref = (id: string, help: Help): string =>
 
 type Props = {
   readonly questionId: string;
-  /** Tells the questions of a list apart for a screen reader. */
-  readonly title?: string;
   /** The one that this page is, or that comes next. */
   readonly current?: Help;
   readonly isExplained?: boolean;
 };
 
-export function HelpLinks({ questionId, title, current, isExplained = false }: Props): ReactNode {
+export function HelpLinks({ questionId, current, isExplained = false }: Props): ReactNode {
   return (
     <div className="grid max-w-md grid-cols-3 divide-x divide-line rounded-[3px] border border-line font-sans text-sm">
       {helps.map((help) => (
         <Anchor
           key={help}
           href={helpHref(questionId, help)}
-          aria-label={title && `${helpNames[help]}: ${title}`}
           aria-current={help === current ? 'step' : undefined}
           className="min-h-11 px-2 py-3 text-center font-medium text-accent no-underline hover:bg-raised aria-[current]:bg-accent-soft aria-[current]:text-ink aria-[current]:shadow-[inset_0_-2px_var(--accent)]"
         >

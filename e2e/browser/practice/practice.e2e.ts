@@ -44,7 +44,9 @@ test('it opens on the general form, and each flawed pick gets its case and count
   await expectUnderThumb(button(page, 'Say it from memory'));
   await allSent(page);
   await page.goto('/practice');
-  await expect(page.getByText('1 attempt')).toBeVisible();
+  await expect(page.getByText('template only')).toBeVisible();
+  await page.getByRole('link', { name: /^Answer: / }).click();
+  await expect(region(page, 'Your attempts').getByRole('listitem')).toHaveCount(1);
 });
 
 test('the answer from memory outlasts a reload, stands beside the built one, and ends', async ({ page }) => {
@@ -94,7 +96,9 @@ test('choices survive a reload, and a template that is finished offline is saved
   await later.goto('/practice');
   await allSent(later);
   await later.reload();
-  await expect(later.getByText('1 attempt')).toBeVisible();
+  await expect(later.getByText('template only')).toBeVisible();
+  await later.getByRole('link', { name: /^Answer: / }).click();
+  await expect(region(later, 'Your attempts').getByRole('listitem')).toHaveCount(1);
 });
 
 test('the template works without script, and only its owner sees the attempt', async ({ page: other, browser }) => {

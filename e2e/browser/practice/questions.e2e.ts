@@ -16,6 +16,8 @@ test.use({ viewport: { width: 390, height: 844 } });
 
 const link = (within: Locator | Page, name: RegExp | string): Locator => within.getByRole('link', { name });
 const next = (page: Page): Locator => page.getByRole('region', { name: 'Your next question' });
+const row = (page: Page, name: string): Locator =>
+  page.getByRole('listitem').filter({ has: page.getByRole('heading', { name, exact: true }) });
 const heading = (page: Page): Locator => page.getByRole('heading', { level: 1 });
 
 test('the first screen names the template, and help fades with each attempt', async ({ page }) => {
@@ -45,13 +47,35 @@ test('the first screen names the template, and help fades with each attempt', as
   await expect(page).toHaveURL('/practice/mock');
 });
 
+test('a question has one button, which follows its state', async ({ page }) => {
+  const { id, title } = allQuestions()[0]!;
+  async function follow(state: string, words: string): Promise<void> {
+    await page.goto('/practice');
+    await expect(row(page, title)).toContainText(state);
+    await expect(row(page, title).getByRole('link')).toHaveText([words]);
+    await link(row(page, title), words).click();
+  }
+  await follow('not tried', 'Start');
+  await expect(page).toHaveURL(`/practice/${id}/build`);
+  await link(page, 'Own words').click();
+  await expect(page).toHaveURL(`/practice/${id}`);
+  await hydrated(page.getByLabel('Your answer'));
+  await page.getByLabel('Your answer').fill(rubricOf(id).points[0]!.reply);
+  await page.getByRole('button', { name: /^Done/ }).click();
+  await page.waitForURL(`/practice/${id}/*`);
+  const attempt = page.url();
+  await follow('not finished', 'Continue');
+  await expect(page).toHaveURL(attempt);
+  await finishConversation(page);
+  await follow('answered once', 'Answer again');
+  await expect(page).toHaveURL(`/practice/${id}`);
+});
+
 for (const { id, title, asks } of allQuestions()) {
   test(`${id} opens in the template, in own words and as a mock with its own facts`, async ({ page }) => {
-    async function open(help: string): Promise<void> {
-      await page.goto('/practice');
-      await link(page, `${help}: ${title}`).click();
-    }
-    await open('Template');
+    const open = (help: string): Promise<void> => link(page, help).press('Enter');
+    await page.goto('/practice');
+    await link(row(page, title), 'Start').click();
     await expect(page).toHaveTitle(new RegExp(title));
     await open('Own words');
     await expect(heading(page)).toHaveText(asks);

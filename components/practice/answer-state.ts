@@ -1,0 +1,10 @@
+import type { Answer } from '#lib/plan/progress/readiness.ts';
+
+/** Practice and Progress name a question's state alike. */
+export const answerStateWords: Readonly<Record<Answer['state'], string>> = {
+  template: 'template only',
+  unfinished: 'not finished',
+  once: 'answered once',
+  again: 'not ready yet',
+  ready: '✓ Ready',
+};
