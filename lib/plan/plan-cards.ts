@@ -1,6 +1,7 @@
 // The cards of a deck as the planner sees them.
 import { isOwnId } from '#lib/cards/card.ts';
-import { type DeckEntry, importanceOf, isFront, type Priorities } from '#lib/cards/schedule/priority.ts';
+import { waitingMistakes } from '#lib/cards/schedule/mistake.ts';
+import { type DeckEntry, importanceOf, type Priorities } from '#lib/cards/schedule/priority.ts';
 import { isUntouched } from '#lib/cards/schedule/schedule.ts';
 import { isBroughtToday, isWaiting, shareOf } from '#lib/cards/schedule/share.ts';
 import type { Day } from '#lib/day.ts';
@@ -8,6 +9,7 @@ import type { Progress } from './types.ts';
 
 /**
  * Of the own cards that wait, the planner gets only today's share, so that an imported deck does not become the plan.
+ * The mistakes that wait come first, in the order in which they are to be asked.
  */
 export function planCards(
   deck: readonly DeckEntry[],
@@ -17,7 +19,8 @@ export function planCards(
 ): Progress['cards'] {
   const share = new Set(shareOf(deck, learner, learner.minutes, today).share);
   const waits = (entry: DeckEntry): boolean => isWaiting(entry, learner, today);
-  return deck
+  const mistakes = new Set(waitingMistakes(deck, today));
+  return [...new Set([...mistakes, ...deck])]
     .filter((entry) => !entry.aside && (!isOwnId(entry.card.id) || share.has(entry) || !waits(entry)))
     .map((entry) => ({
       id: entry.card.id,
@@ -26,6 +29,7 @@ export function planCards(
       ...(entry.card.extraSeconds ? { extraSeconds: entry.card.extraSeconds } : {}),
       ...(isOwnId(entry.card.id) || !lessonsOfPath.includes(entry.card.lesson) ? { extra: true } : {}),
       importance: importanceOf(entry.card, learner),
-      ...(waits(entry) && (isFront(entry, learner) || isBroughtToday(entry, today)) ? { first: true } : {}),
+      ...(mistakes.has(entry) ? { isMistake: true } : {}),
+      ...(waits(entry) && isBroughtToday(entry, today) ? { first: true } : {}),
     }));
 }

@@ -96,7 +96,9 @@ export type PlanCard = {
   readonly memory: Memory | null;
   /** How much it matters in an interview; 1 by default. */
   readonly importance?: number;
-  /** Made, kept or missed today, or the learner was certain and wrong. */
+  /** An open mistake that is to be asked at the next sitting. */
+  readonly isMistake?: boolean;
+  /** Made, kept or missed today. */
   readonly first?: boolean;
   /** Imported, or of a lesson outside the path. Such cards get a limited share of an evening. */
   readonly extra?: boolean;

@@ -53,7 +53,8 @@ export const GET = jsonRoute(async (request) => {
     ...(!hasCourse && fields),
     course: digest,
     viewerId,
-    learner,
+    // The pages of earlier releases read this key.
+    learner: { ...learner, wrongAt: {} },
     tonight,
     deck: deck.map((item) => ({ ...item, card: sent(item.card) })),
     others: [...cards].filter((card) => !inDeck.has(card)).map(sent),

@@ -10,6 +10,7 @@ const unfolded = 12;
 const head = ['Day', 'Grade', 'Interval'];
 const eventNames = {
   bring: 'Added to your cards',
+  miss: 'Missed',
   aside: 'Set aside',
   pause: 'Paused',
   resume: 'Resumed',

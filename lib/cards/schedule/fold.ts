@@ -21,11 +21,10 @@ export type CardEvent = {
   | { readonly kind: 'grade'; readonly grade: GradeNumber }
   /** Takes back a grade or a setting aside, even one that arrives later. */
   | { readonly kind: 'undo'; readonly undoes: string }
-  /**
-   * Puts the card into today's queue, after a learner kept it from a lesson or missed it in a quiz. Also takes it back
-   * if it was set aside or paused.
-   */
+  /** Puts a card that the learner kept or made into today's queue. Also takes it back if it was set aside or paused. */
   | { readonly kind: 'bring' }
+  /** The same after a wrong answer outside the review. It also opens a mistake (mistake.ts). */
+  | { readonly kind: 'miss' }
   /** Removes the card from every queue until it is taken back. Its memory is kept. */
   | { readonly kind: 'aside' }
   | { readonly kind: 'back' }
@@ -55,9 +54,11 @@ export function effectiveEvents(events: readonly CardEvent[]): readonly CardEven
   return [...byId.values()].filter((event) => event.kind !== 'undo' && !undone.has(event.id)).sort(byTime);
 }
 
+const brings = ({ kind }: CardEvent): boolean => kind === 'bring' || kind === 'miss';
+
 /** The memory after one more event that counts. */
 function applied(cardId: string, memory: Memory, event: CardEvent, rules: Rules): Memory {
-  if (event.kind === 'bring') return { ...memory, due: Math.min(memory.due, event.at) };
+  if (brings(event)) return { ...memory, due: Math.min(memory.due, event.at) };
   if (event.kind === 'set') return event.memory;
   if (event.kind !== 'grade') return memory;
   const { at, grade } = event;
@@ -92,14 +93,14 @@ export function historyOf(cardId: string, events: readonly CardEvent[], rules: R
   return steps;
 }
 
-const takesBack = ({ kind }: CardEvent) => kind === 'back' || kind === 'bring';
+const takesBack = (event: CardEvent): boolean => event.kind === 'back' || brings(event);
 
 /** `aside`: the card is in no queue, because it is set aside or paused. The memory does not say. */
 export type QueuePlace = { readonly aside: boolean; readonly paused?: true };
 
 export function queuePlaceOf(events: readonly CardEvent[]): QueuePlace {
   const counts = effectiveEvents(events);
-  const pause = counts.findLast(({ kind }) => kind === 'pause' || kind === 'resume' || kind === 'bring');
+  const pause = counts.findLast((event) => event.kind === 'pause' || event.kind === 'resume' || brings(event));
   if (pause?.kind === 'pause') return { aside: true, paused: true };
   return { aside: counts.findLast((event) => event.kind === 'aside' || takesBack(event))?.kind === 'aside' };
 }

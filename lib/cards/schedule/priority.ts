@@ -13,6 +13,8 @@ export type DeckEntry = {
   readonly begunAt?: number | undefined;
   /** When the learner last made, kept or missed it. */
   readonly broughtAt?: number | undefined;
+  /** When it was last missed, on any day, while that mistake is open. Set by `withMistake`. */
+  readonly missedAt?: number | undefined;
   /** The time of a last review that was imported, and so took none of the evening. */
   readonly importedReview?: number | undefined;
 };
@@ -21,15 +23,7 @@ export type Priorities = {
   readonly level: Depth;
   /** The slugs of the lessons that every learner reads. */
   readonly path: readonly string[];
-  /** For each lesson, when the learner was last certain about one of its demos and wrong. */
-  readonly wrongAt: Readonly<Record<string, number>>;
 };
-
-/** The learner was certain about its lesson and wrong, and has not graded the card since. */
-export function isFront({ card, memory }: DeckEntry, { wrongAt }: Priorities): boolean {
-  if (!memory || card.practice || isOwnId(card.id)) return false;
-  return (memory.lastReview ?? 0) < (wrongAt[card.lesson] ?? 0);
-}
 
 /** 1 for an ordinary card of the path, and for one of the learner's own. */
 export function importanceOf({ id, lesson, depth, core, practice }: DeckEntry['card'], learner: Priorities): number {

@@ -7,7 +7,7 @@ export type QueuedCard = {
   readonly id: string;
   readonly memory: Memory;
   readonly version: number;
-  /** The learner was certain about its topic and wrong. When the card is due, it comes before all others. */
+  /** A mistake that waits: it comes before all others, until it is graded. */
   readonly front?: boolean | undefined;
   /** Set aside by the learner: never asked. */
   readonly aside?: boolean | undefined;

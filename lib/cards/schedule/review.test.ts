@@ -12,7 +12,7 @@ import { type GradeNumber, graded, newMemory, retrievability } from './schedule.
 const timeOn = (day: number): number => Date.UTC(2026, 8, 1 + day, 20);
 const dayOf = (day: number): Day => dayAt(timeOn(day), 'UTC');
 const today = dayOf(0);
-const learner: Learner = { level: 'senior', minutes: 25, path: ['main'], wrongAt: {}, planned: null };
+const learner: Learner = { level: 'senior', minutes: 25, path: ['main'], planned: null };
 
 const fresh = (id: string, facts: Partial<DeckEntry['card']> = {}): DeckEntry => ({
   card: { id, lesson: 'main', depth: 'mid', ...facts },
@@ -58,9 +58,9 @@ test('the share fits the minutes, and grading any part of it leaves exactly the 
   );
 });
 
-test('certain and wrong comes first, then core cards, weaker ones, the path, and last what is beyond the level', () => {
+test('a mistake comes first, then core cards, weaker ones, the path, and last what is beyond the level', () => {
   const deck = [
-    due('wrong', { lesson: 'missed' }),
+    { ...due('wrong', { lesson: 'missed' }), missedAt: timeOn(-1) },
     due('core', { core: true }),
     pressed(fresh('weaker'), 4, -25),
     due('path'),
@@ -68,9 +68,7 @@ test('certain and wrong comes first, then core cards, weaker ones, the path, and
     due('staff', { lesson: 'other', depth: 'staff' }),
     fresh('new'),
   ];
-  expect(asked(deck.toReversed(), { ...learner, wrongAt: { missed: timeOn(-1) } })).toEqual(
-    deck.map(({ card }) => card.id),
-  );
+  expect(asked(deck.toReversed())).toEqual(deck.map(({ card }) => card.id));
 });
 
 test('an imported pile gets a third of a full evening, and does not hold back the course’s new cards', () => {

@@ -2,7 +2,8 @@
 // today's share.
 import type { Day } from '#lib/day.ts';
 import { secondsPerCard } from './effort.ts';
-import { type DeckEntry, isFront, type Priorities } from './priority.ts';
+import { isWaitingMistake } from './mistake.ts';
+import type { DeckEntry, Priorities } from './priority.ts';
 import { isDue, isNew } from './queue.ts';
 import { isBroughtToday, isGradedToday, shareOf } from './share.ts';
 import { noteOf, onePerNote } from './siblings.ts';
@@ -82,7 +83,7 @@ export function reviewOf<E extends DeckEntry>(deck: readonly E[], learner: Learn
   return {
     cards: [...asked].map((entry) => ({
       ...entry,
-      ...(isFront(entry, learner) ? { front: true } : {}),
+      ...(isWaitingMistake(entry, today) ? { front: true } : {}),
       ...(entry.memory && !isDue(entry.memory, today) ? { ahead: true } : {}),
     })),
     nextDue:

@@ -1,16 +1,17 @@
 // Today's share of a deck: as many cards as fit the learner's minutes, the most important first. A card that was graded
 // today costs the same as while it waited, so the share shrinks by one with each card and never refills. New cards get
 // only the time that due cards leave. A note has one card in the share, and its others wait for the next days.
+// Mistakes come first, and no limit holds them back.
 import type { Day } from '#lib/day.ts';
 import { isOwnId } from '../card.ts';
 import { isBeyond } from '../depth.ts';
 import { secondsKnown, secondsNew, secondsPerCard } from './effort.ts';
+import { isWaitingMistake, waitingMistakes } from './mistake.ts';
 import {
   type DeckEntry,
   highestFirst,
   importanceOf,
   inTurns,
-  isFront,
   ownEvery,
   type Priorities,
   urgencyOf,
@@ -32,16 +33,15 @@ export function isWaiting({ card, memory, aside }: DeckEntry, { level }: Priorit
   return !aside && (memory ? isDue(memory, today) : !isBeyond(card.depth, level));
 }
 
-/** Certain and wrong first, then due cards, then new cards that the learner kept, then the other new cards. */
+/** Due cards first, then new cards that the learner kept, then the other new cards. */
 function rankOf(entry: DeckEntry, learner: Priorities, today: Day): number {
   if (!entry.memory || isUntouched(entry.memory)) return -2;
-  if (isFront(entry, learner)) return 10;
   return isNew(entry) ? -1 : importanceOf(entry.card, learner) * urgencyOf(entry.memory, today);
 }
 
 /** The cards of the course, or the learner's own. */
 type Lane<E> = {
-  /** Graded or brought today: part of the share, whatever time is left. */
+  /** Mistakes, and cards graded or brought today: part of the share, whatever time is left. */
   readonly fixed: readonly E[];
   /** The others that wait, best first. */
   readonly open: readonly E[];
@@ -93,14 +93,14 @@ export function shareOf<E extends DeckEntry>(
   minutes: number,
   today: Day,
 ): Share<E> {
-  const asked = deck.filter((entry) => isWaiting(entry, learner, today));
-  const all = highestFirst(asked, (entry) => rankOf(entry, learner, today));
+  const isMistake = (entry: E): boolean => isWaitingMistake(entry, today);
+  const isPromised = (entry: E): boolean => isMistake(entry) || isBroughtToday(entry, today);
+  const others = deck.filter((entry) => isWaiting(entry, learner, today) && !isMistake(entry));
+  const all = [...waitingMistakes(deck, today), ...highestFirst(others, (entry) => rankOf(entry, learner, today))];
   const graded = deck.filter((entry) => isGradedToday(entry, today));
-  const brought = all.filter((entry) => isBroughtToday(entry, today));
-  const ofToday = new Set(onePerNote([...brought, ...all], graded));
+  const ofToday = new Set(onePerNote([...all.filter(isPromised), ...all], graded));
   const ranked = all.filter((entry) => ofToday.has(entry));
-  const isFixed = (entry: E): boolean =>
-    isGradedToday(entry, today) || (isBroughtToday(entry, today) && ofToday.has(entry));
+  const isFixed = (entry: E): boolean => isGradedToday(entry, today) || (isPromised(entry) && ofToday.has(entry));
   const lane = (isOwn: boolean): Lane<E> => ({
     fixed: deck.filter((entry) => isFixed(entry) && isOwnId(entry.card.id) === isOwn),
     open: ranked.filter((entry) => !isFixed(entry) && isOwnId(entry.card.id) === isOwn),
@@ -113,7 +113,13 @@ export function shareOf<E extends DeckEntry>(
   const chosen = new Set(fitting.flatMap(({ fixed, open }) => [...fixed, ...open]));
   return {
     share: ranked.filter((entry) => chosen.has(entry)),
-    waiting: inTurns(ranked, ({ card }) => card.id),
+    waiting: [
+      ...ranked.filter(isMistake),
+      ...inTurns(
+        ranked.filter((entry) => !isMistake(entry)),
+        ({ card }) => card.id,
+      ),
+    ],
     hasPostponed: ranked.length < all.length,
   };
 }

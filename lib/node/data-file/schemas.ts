@@ -202,7 +202,7 @@ export function rowSchemas(now: number) {
         z.object({ ...logged, kind: z.literal('grade'), grade: z.literal([1, 2, 3, 4]) }),
         z.object({ ...logged, kind: z.literal('undo'), undoes: eventId }),
         z.object({ ...logged, kind: z.literal('set'), memory: memory(ms(maxIntervalDays), ms(1)) }),
-        z.object({ ...logged, kind: z.literal(['bring', 'aside', 'back', 'pause', 'resume']) }),
+        z.object({ ...logged, kind: z.literal(['bring', 'miss', 'aside', 'back', 'pause', 'resume']) }),
       ])
       .transform(({ version, seen, ...event }): CardEvent => ({ ...event, seen: seen ?? version - 1 })),
     Media: z.object({ name: z.string().max(100), bytes: z.string() } satisfies Columns<'Media'>),

@@ -26,14 +26,6 @@ export async function listPredictions(owner: Owner): Promise<readonly StoredPred
   );
 }
 
-/** The predictions that were certain and wrong, oldest first. */
-export async function listSurprises(owner: Owner): Promise<readonly [demo: string, question: string, at: number][]> {
-  const { prisma, userId } = await connect(owner);
-  const where = { userId, sureness: 3, correct: false };
-  const rows = await prisma.prediction.findMany({ where, orderBy: { at: 'asc' } });
-  return rows.map(({ demoId, question, at }) => [demoId, question, at.getTime()]);
-}
-
 /** Adding an id again changes nothing. Returns what is stored, or null if the id belongs to another prediction. */
 export async function addPrediction(
   { prisma, userId }: Transaction,

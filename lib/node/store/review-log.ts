@@ -1,6 +1,8 @@
 // The table ReviewLog: all that happened to each card. Raw SQL, since each grade reads a log and adds to it, and
 // an import stores thousands of rows: Prisma would block other requests for too long.
+import { ownPrefix } from '#lib/cards/card.ts';
 import type { CardEvent } from '#lib/cards/schedule/fold.ts';
+import { missedAtOf } from '#lib/cards/schedule/mistake.ts';
 import type { GradeNumber, Memory } from '#lib/cards/schedule/schedule.ts';
 import type { Day } from '#lib/day.ts';
 import type { CardRange } from './card-states.ts';
@@ -89,14 +91,38 @@ const notImported = `NOT ${startsWith('id', 'import-')}`;
 export type Activity = readonly [id: string, grades: number, firstGrade: number | null, lastBring: number | null];
 
 const selectActivity = `SELECT cardId, ${countWhere(`kind = 'grade'`)},
-  ${inMs(`min(at) FILTER (WHERE kind = 'grade')`)}, ${inMs(`max(at) FILTER (WHERE kind = 'bring')`)}
-  ${notUndoneSince} AND at <= :until AND kind IN ('grade', 'bring') AND ${notImported} GROUP BY cardId`;
+  ${inMs(`min(at) FILTER (WHERE kind = 'grade')`)}, ${inMs(`max(at) FILTER (WHERE kind <> 'grade')`)}
+  ${notUndoneSince} AND at <= :until AND kind IN ('grade', 'bring', 'miss') AND ${notImported} GROUP BY cardId`;
 
-/** The cards that the learner graded or brought on this day. */
+/** The cards that the learner graded, brought or missed on this day. */
 export async function findActivity(owner: Owner, { start, end }: Day): Promise<ReadonlyMap<string, Activity>> {
   const { query, userId } = await connect(owner);
   const rows = await query<Activity>(selectActivity, { userId, since: storedTime(start), until: storedTime(end) });
   return new Map(rows.map((row) => [row[0], row]));
+}
+
+/** Earlier releases logged a miss as `bring`. Only a miss brings the card of a point, or an own card made for a miss. */
+const isMiss = `(kind = 'miss' OR kind = 'bring' AND (${startsWith('cardId', 'practice-')} OR ${startsWith('cardId', ownPrefix)}))`;
+
+const missedAmong = (range: string): string =>
+  `SELECT cardId FROM ReviewLog WHERE userId = :userId AND ${range} AND ${isMiss}`;
+
+// Three ranges of keys, so that the logs of thousands of imported cards are never visited.
+const selectMissed = `SELECT cardId, ${eventColumns.replace('kind', `CASE WHEN ${isMiss} THEN 'miss' ELSE kind END`)}
+  FROM ReviewLog WHERE userId = :userId AND cardId IN (
+    ${missedAmong(`cardId < '${ownPrefix}'`)} UNION ${missedAmong(`cardId > '${ownPrefix}~'`)}
+    UNION SELECT id FROM OwnCard ${indexedBy('OwnCard_userId_guid_idx')}
+      WHERE userId = :userId AND guid > 'miss:' AND guid < 'miss;')
+  ORDER BY cardId`;
+
+/** The cards with an open mistake, and when each was last missed. */
+export async function findMistakes(owner: Owner, today: Day): Promise<ReadonlyMap<string, number>> {
+  const mistakes = new Map<string, number>();
+  for (const [cardId, log] of await readLogs(owner, selectMissed, {})) {
+    const missedAt = missedAtOf(log, today);
+    if (missedAt !== undefined) mistakes.set(cardId, missedAt);
+  }
+  return mistakes;
 }
 
 const selectForgotten = `SELECT cardId ${notUndoneSince} AND grade = 1`;

@@ -36,5 +36,5 @@ export function eventOf(row: LogRow): CardEvent {
   if (row.kind === 'grade') return { ...base, kind: 'grade', grade: row.grade as GradeNumber };
   if (row.kind === 'undo') return { ...base, kind: 'undo', undoes: row.undoes ?? '' };
   if (row.kind === 'set') return { ...base, kind: 'set', memory: JSON.parse(row.memory ?? '') as Memory };
-  return { ...base, kind: row.kind as 'bring' | 'aside' | 'back' | 'pause' | 'resume' };
+  return { ...base, kind: row.kind as 'bring' | 'miss' | 'aside' | 'back' | 'pause' | 'resume' };
 }

@@ -1,6 +1,7 @@
 // A learner's whole deck: their own cards, then those of the course. plan/due-cards.ts says which are asked today.
 import 'server-only';
 import { type DeckCard, forgottenDays } from '#lib/cards/deck/choice.ts';
+import { withMistake } from '#lib/cards/schedule/mistake.ts';
 import type { DeckEntry } from '#lib/cards/schedule/priority.ts';
 import type { Learner } from '#lib/cards/schedule/review.ts';
 import type { Day } from '#lib/day.ts';
@@ -10,7 +11,7 @@ import { listOwnCards } from '#lib/node/store/own-cards.ts';
 import { findForgotten } from '#lib/node/store/review-log.ts';
 import { inChunks } from '#lib/node/store/sql.ts';
 import { courseDeck, withActivity } from '../plan/candidates.ts';
-import { readActivity } from '../request/reads.ts';
+import { readActivity, readMistakes } from '../request/reads.ts';
 
 /** `planned` adds cards of unread lessons. */
 export async function deckCards(
@@ -19,6 +20,7 @@ export async function deckCards(
   planned: readonly string[] = [],
 ): Promise<readonly DeckCard[]> {
   const forgotten = await findForgotten(userId, today.end - forgottenDays * 86_400_000);
+  const mistakes = await readMistakes(userId, today);
   const own = [];
   for await (const cards of givingWay(inChunks(await listOwnCards(userId)))) {
     const states = await findStates(
@@ -28,7 +30,7 @@ export async function deckCards(
     own.push(...cards.map((card) => ({ card, ...(states.get(card.id) ?? unstarted) })));
   }
   return [...own, ...(await courseDeck(userId, planned))].map((item) => ({
-    ...item,
+    ...withMistake(item, mistakes.get(item.card.id), today),
     forgotten: forgotten.has(item.card.id),
   }));
 }

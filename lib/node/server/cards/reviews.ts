@@ -35,7 +35,7 @@ export type NewEvent = {
   | { readonly kind: 'grade'; readonly grade: GradeNumber }
   /** Without `undoes`, it takes back the newest event that it can. */
   | { readonly kind: 'undo'; readonly undoes?: string | undefined }
-  | { readonly kind: 'bring' | 'aside' | 'back' }
+  | { readonly kind: 'bring' | 'miss' | 'aside' | 'back' }
 );
 
 /** An event that was sent at once and claims to be older than this comes from a wrong clock. */
@@ -86,14 +86,16 @@ export async function bringCards(
   cardIds: readonly string[],
   causeId: string,
   at: number,
-  waited = false,
 ): Promise<void> {
   for (const cardId of cardIds) {
-    await appendEventIn(tx, { id: `${causeId} ${cardId}`, cardId, kind: 'bring', seenVersion: 'any', waited }, at);
+    await appendEventIn(tx, { id: `${causeId} ${cardId}`, cardId, kind: 'bring', seenVersion: 'any' }, at);
   }
 }
 
-/** The same for a miss, which can be reported again under a new id: a card that was just brought is left alone. */
+/** A second press, or a second tab, reports the same miss under a new id. */
+const sameMissMs = 60_000;
+
+/** The same for a miss, which also opens a mistake. It counts at its own time, even if newer reviews arrived first. */
 export async function bringMissedCards(
   tx: Transaction,
   cardIds: readonly string[],
@@ -101,7 +103,10 @@ export async function bringMissedCards(
   at: number,
 ): Promise<void> {
   for (const cardId of await availableCards(tx, cardIds)) {
-    if (effectiveEvents(await findLog(tx, cardId)).at(-1)?.kind !== 'bring')
-      await bringCards(tx, [cardId], causeId, at);
+    const last = effectiveEvents(await findLog(tx, cardId)).at(-1);
+    if (last?.kind === 'miss' && Math.abs(at - last.at) < sameMissMs) continue;
+    // A smaller difference comes from the clocks, and must not hide the miss behind a grade.
+    const waited = at < (last?.at ?? 0) - maxTripMs;
+    await appendEventIn(tx, { id: `${causeId} ${cardId}`, cardId, kind: 'miss', seenVersion: 'any', waited }, at);
   }
 }

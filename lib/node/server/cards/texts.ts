@@ -45,7 +45,13 @@ export async function renameCard(tx: Transaction, from: string, cardId: string):
   await storeEvents(tx, [{ cardId, log: [], added }], await findRules(tx));
 }
 
-async function write(tx: Transaction, text: EditedText, eventId: string, now: number): Promise<TextResult> {
+async function write(
+  tx: Transaction,
+  text: EditedText,
+  eventId: string,
+  now: number,
+  bring: typeof bringCards = bringCards,
+): Promise<TextResult> {
   const { guid, front, back, lesson } = text;
   const before = await findTexts(tx, [guid]);
   const gaps = cardGaps(front).toSorted((one, other) => one - other);
@@ -65,7 +71,7 @@ async function write(tx: Transaction, text: EditedText, eventId: string, now: nu
     return { id: idOf(gap), guid, gap, front, back, lesson, tags: JSON.stringify(text.tags), createdAt, changedAt };
   });
   await saveOwnRows(tx, rows);
-  await bringCards(tx, added.map(idOf), eventId, now);
+  await bring(tx, added.map(idOf), eventId, now);
   return { kind: 'saved', ids: idsOf(rows) };
 }
 
@@ -89,11 +95,11 @@ async function store(tx: Transaction, text: EditedText, now: number): Promise<Te
 export const storeText = (userId: string, text: EditedText, now: number): Promise<TextResult> =>
   transact(userId, (tx) => store(tx, text, now));
 
-/** Brings a text into today's review. Creates it only once, so the learner's edits stay. */
+/** Opens a mistake on a text, whose guid begins with `miss:`. Creates it only once, so the learner's edits stay. */
 export function bringText(userId: string, text: EditedText, eventId: string, now: number): Promise<TextResult> {
   return transact(userId, async (tx) => {
     const ids = idsOf(await findTexts(tx, [text.guid]));
-    if (ids.length === 0) return write(tx, text, eventId, now);
+    if (ids.length === 0) return write(tx, text, eventId, now, bringMissedCards);
     await bringMissedCards(tx, ids, eventId, now);
     return { kind: 'saved', ids };
   });

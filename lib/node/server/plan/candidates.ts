@@ -4,16 +4,16 @@ import { chapterNow, mainLessons } from '#content/path.ts';
 import { type Card, comesWithReading } from '#lib/cards/card.ts';
 import { defaultDepth } from '#lib/cards/depth.ts';
 import { secondsPerCard } from '#lib/cards/schedule/effort.ts';
+import { withMistake } from '#lib/cards/schedule/mistake.ts';
 import type { DeckEntry, Priorities } from '#lib/cards/schedule/priority.ts';
 import type { Day } from '#lib/day.ts';
 import { cardsFor, retiredCards } from '#lib/node/course/cards.ts';
-import { lessonAsking } from '#lib/node/course/lessons.ts';
 import { removedHomes } from '#lib/node/course/moved.ts';
 import { type CardStatus, findStates, unstarted } from '#lib/node/store/card-states.ts';
 import type { Activity } from '#lib/node/store/review-log.ts';
 import { loadShortlist } from '#lib/node/store/summaries/own-shortlist.ts';
 import { defaultMinutes, type PlanSettings } from '#lib/plan/types.ts';
-import { readActivity, readCourseStates, readLessons, readSurprises } from '../request/reads.ts';
+import { readActivity, readCourseStates, readLessons, readMistakes } from '../request/reads.ts';
 import { sharedRead } from '../request/shared-read.ts';
 import { studiedCards } from './studied-cards.ts';
 
@@ -25,15 +25,6 @@ export type Candidates = {
   /** All cards of the deck, those set aside too. */
   readonly inDeck: number;
 };
-
-async function findWrongAt(userId: string): Promise<Priorities['wrongAt']> {
-  return Object.fromEntries(
-    (await readSurprises(userId)).flatMap(([demo, question, at]) => {
-      const lesson = lessonAsking(demo, question);
-      return lesson ? [[lesson.slug, at]] : [];
-    }),
-  );
-}
 
 /**
  * The cards of missed points, then every card that the learner has kept or graded, or that came with a lesson, then
@@ -103,11 +94,14 @@ async function findCandidates(
 ): Promise<Candidates> {
   const { minutes = defaultMinutes, level = defaultDepth } = settings ?? {};
   const done = await readActivity(userId, today);
+  const mistakes = await readMistakes(userId, today);
   const course = await courseDeck(userId, planned);
-  const { own, total } = await ownShortlist(userId, today, minutes, [...planned, ...done.keys()]);
+  const { own, total } = await ownShortlist(userId, today, minutes, [...planned, ...done.keys(), ...mistakes.keys()]);
   return {
-    entries: [...own, ...course].map((entry) => withActivity(entry, done, today)),
-    learner: { minutes, level, path: mainLessons, wrongAt: await findWrongAt(userId) },
+    entries: [...own, ...course].map((entry) =>
+      withMistake(withActivity(entry, done, today), mistakes.get(entry.card.id), today),
+    ),
+    learner: { minutes, level, path: mainLessons },
     inDeck: course.length + total,
   };
 }

@@ -97,7 +97,7 @@ export function saversFor(operationId: string, at: number, waited: boolean): Sav
       prediction,
       // The engine decides what was right, not the page.
       (viewer, input) =>
-        storePrediction(viewer.id, { ...input, correct: predictionQuestion(input)?.right === input.given, waited }, at),
+        storePrediction(viewer.id, { ...input, correct: predictionQuestion(input)?.right === input.given }, at),
       (input) => (predictionQuestion(input) ? null : ({ kind: 'no-such-question' } as const)),
     ),
   };

@@ -1,0 +1,64 @@
+// A mistake is open from a miss until its card is right on a later day. That depends on the learner's time zone, which
+// a log does not know, so it is worked out when cards are read and is never stored.
+import type { Day } from '#lib/day.ts';
+import { type CardEvent, effectiveEvents, isAside } from './fold.ts';
+import type { GradeNumber, Memory } from './schedule.ts';
+
+const dayMs = 86_400_000;
+
+/** 0 for today. Other days count as 24 hours, so before a change of the clocks they begin at 3 or 5 instead of 4. */
+const dayNumberOf = (at: number, { start, end }: Day): number =>
+  at < end ? Math.min(0, Math.floor((at - start) / dayMs)) : 1 + Math.floor((at - end) / dayMs);
+
+/** `missedAt` after a grade. Again is one more miss, since knowing the answer a minute after reading it proves nothing. */
+export function missedAfter(
+  missedAt: number | undefined,
+  grade: GradeNumber,
+  at: number,
+  today: Day,
+): number | undefined {
+  if (missedAt === undefined) return undefined;
+  if (grade === 1) return Math.max(missedAt, at);
+  return dayNumberOf(at, today) > dayNumberOf(missedAt, today) ? undefined : missedAt;
+}
+
+/** When a card with this log was last missed, if that mistake is open. */
+export function missedAtOf(events: readonly CardEvent[], today: Day): number | undefined {
+  let missedAt: number | undefined;
+  for (const event of effectiveEvents(events)) {
+    if (event.kind === 'miss') missedAt = event.at;
+    if (event.kind === 'grade') missedAt = missedAfter(missedAt, event.grade, event.at, today);
+  }
+  return missedAt === undefined || isAside(events) ? undefined : missedAt;
+}
+
+type Missable = {
+  readonly memory: Memory | null;
+  readonly aside?: boolean | undefined;
+  readonly missedAt?: number | undefined;
+};
+
+/** An open mistake is due by the day after its miss, whatever the scheduler says. */
+export function dueAsMistake(memory: Memory, missedAt: number | undefined, today: Day): Memory {
+  if (missedAt === undefined) return memory;
+  return { ...memory, due: Math.min(memory.due, missedAt < today.start ? today.start : today.end) };
+}
+
+/** The card with its open mistake, if it has one, and with the date that follows from it. */
+export function withMistake<E extends Missable>(entry: E, missedAt: number | undefined, today: Day): E & Missable {
+  if (missedAt === undefined) return entry;
+  return { ...entry, missedAt, memory: entry.memory && dueAsMistake(entry.memory, missedAt, today) };
+}
+
+/** An open mistake that was not asked yet today, or was missed again since. It comes before all other cards. */
+export function isWaitingMistake({ memory, aside, missedAt }: Missable, today: Day): boolean {
+  if (missedAt === undefined || aside) return false;
+  // A miss makes the card due at once, and any grade moves that date on. This also orders two in one millisecond.
+  return missedAt < today.start || !memory || memory.due <= missedAt;
+}
+
+/** The mistakes that wait, those that were asked longest ago first, so that each gets its turn on short evenings. */
+export function waitingMistakes<E extends Missable>(deck: readonly E[], today: Day): readonly E[] {
+  const askedAt = ({ memory, missedAt = 0 }: E): number => Math.max(missedAt, memory?.lastReview ?? 0);
+  return deck.filter((entry) => isWaitingMistake(entry, today)).sort((one, two) => askedAt(one) - askedAt(two));
+}
