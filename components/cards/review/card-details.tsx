@@ -19,8 +19,7 @@ export function addressesOf(card: Card, page: SessionProps): Record<'lesson' | '
 
 type Props = { readonly shown: SessionCard; readonly page: SessionProps };
 
-export function CardDetails({ isFolded, ...props }: Props & { readonly isFolded: boolean }): ReactNode {
-  if (!isFolded) return <Details {...props} />;
+export function CardDetails(props: Props): ReactNode {
   return (
     <details className="*:mt-0">
       <summary className="w-fit cursor-pointer py-3 text-sm text-muted">

@@ -11,19 +11,19 @@ import { Verdict } from '#components/ui/verdict.tsx';
 import type { Card } from '#lib/cards/card.ts';
 import { cardKindWords } from '#lib/cards/card-kind.ts';
 import { plainAnswer } from '#lib/cards/gaps.ts';
-import type { SessionCard } from '#lib/cards/review/session-state.ts';
+import { isTypedWrong, type SessionCard, type SessionState } from '#lib/cards/review/session-state.ts';
 import { CardText } from '../card-text.tsx';
 import { TwoGrades } from '../two-grades.tsx';
 import { TypedAnswer } from '../typed-answer.tsx';
-import { GradeBar } from './grade-bar.tsx';
 import type { ReviewSession } from './use-session.ts';
 
 /** Compares the number typed on a card with the right one. Shows nothing if none was typed. */
-function TypedVerdict({ card, typed }: { card: Card; typed: number | null }) {
+function TypedVerdict({ card, state }: { card: Card; state: SessionState }): ReactNode {
+  const { typed } = state;
   if (typed === null || card.value === undefined) return null;
   return (
     <p className="mb-2 text-muted">
-      <Verdict right={Math.abs(typed - card.value) <= (card.tolerance ?? 0)} /> Your answer: {typed}
+      <Verdict right={!isTypedWrong(state)} /> Your answer: {typed}
       {card.unit ? ` ${card.unit}` : ''}.
     </p>
   );
@@ -94,8 +94,8 @@ type Props = { readonly shown: SessionCard; readonly review: ReviewSession; read
 
 /** Mount it again for each question, so that the focus moves. `children` show between the answer and the grades. */
 export function ReviewCard({ shown, review, children }: Props): ReactNode {
-  const { state, now, grade, reveal } = review;
-  const { id, card, memory } = shown;
+  const { state, grade, reveal } = review;
+  const { card } = shown;
   const questionId = useId();
   const hasActed = Object.keys(state.sent).length > 0;
   const formId = useId();
@@ -110,7 +110,7 @@ export function ReviewCard({ shown, review, children }: Props): ReactNode {
           <div aria-live="polite">
             {state.revealed && (
               <>
-                <TypedVerdict card={card} typed={state.typed} />
+                <TypedVerdict card={card} state={state} />
                 {hasGap && <p className="sr-only">{plainAnswer({ ...card, answer: '' })}</p>}
                 {card.own && !hasGap && <div ref={bringIntoView} className="scroll-mb-20" />}
                 <div ref={card.diagram && bringIntoView} className="font-serif text-xl leading-relaxed">
@@ -126,10 +126,8 @@ export function ReviewCard({ shown, review, children }: Props): ReactNode {
       </div>
       {state.revealed && children}
       <Actions>
-        {state.revealed && state.planned ? (
-          <TwoGrades grade={grade} />
-        ) : state.revealed ? (
-          <GradeBar cardId={id} memory={memory} now={now} today={state.today} weights={state.weights} grade={grade} />
+        {state.revealed ? (
+          <TwoGrades grade={grade} isWrong={isTypedWrong(state)} />
         ) : (
           <Button
             variant="primary"

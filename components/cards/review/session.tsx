@@ -8,9 +8,7 @@ import { Kbd } from '#components/ui/kbd.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
 import { showProgress } from '#lib/browser/evening.ts';
 import type { SessionProps } from '#lib/cards/review/session-props.ts';
-import { cardsDealt, cardsLeft, doneCounts, nextDateOf } from '#lib/cards/review/session-state.ts';
-import { countsOf } from '#lib/cards/schedule/queue.ts';
-import { grades } from '#lib/cards/schedule/schedule.ts';
+import { cardsDealt, cardsLeft, doneCounts, nextDateOf, placeWords } from '#lib/cards/review/session-state.ts';
 import { loadMarkdown } from '../card-text.tsx';
 import { twoGrades } from '../two-grades.tsx';
 import { CardDetails } from './card-details.tsx';
@@ -40,30 +38,24 @@ function SaveStatus(review: ReviewSession): ReactNode {
 /** So many cards have their formulas typeset before they are shown. */
 const cardsAhead = 3;
 
-function PlannedCount({ state, now, current }: ReviewSession): ReactNode {
+function Place({ state, now }: ReviewSession): ReactNode {
   const total = cardsDealt(state).size;
-  const left = cardsLeft(state, now).length;
-  const part = total === 0 ? 0 : 1 - left / total;
+  const part = state.planned && total > 0 ? 1 - cardsLeft(state, now).length / total : 0;
   useEffect(() => showProgress('cards', part), [part]);
-  return <p className="tabular-nums">{current && `Card ${total - left + 1} of ${total}`}</p>;
-}
-
-function Counts({ state, now }: ReviewSession): ReactNode {
-  const { fresh, learning, review } = countsOf(cardsLeft(state, now));
   return (
-    <p className="tabular-nums">
-      {fresh} new, {learning} learning, {review} to review
+    <p className="tabular-nums" data-card-place="">
+      {placeWords(state, now)}
     </p>
   );
 }
 
-function UndoAndAside({ state, last, current, undo, setAside }: ReviewSession): ReactNode {
-  const plain = state.planned && twoGrades.find(({ grade }) => grade === last?.grade)?.words;
+function UndoAndAside({ last, current, undo, setAside }: ReviewSession): ReactNode {
+  const { words } = twoGrades[last?.grade === 1 ? 0 : 1];
   return (
     <p className="mt-1 flex min-h-11 touch-manipulation flex-wrap gap-x-6" {...pressOnce}>
       {last && (
         <Button variant="plain" size="small" className="px-0!" onClick={undo}>
-          {last.grade === null ? 'Undo setting aside' : `Undo “${plain ?? grades[last.grade - 1]}”`} <Kbd>u</Kbd>
+          {last.grade === null ? 'Undo setting aside' : `Undo “${words}”`} <Kbd>u</Kbd>
         </Button>
       )}
       {current && (
@@ -90,7 +82,7 @@ export function Session(props: SessionProps): ReactNode {
   return (
     <div>
       <div className="flex min-h-11 flex-wrap items-center justify-between gap-x-6 text-sm text-muted">
-        {state.planned ? <PlannedCount {...review} /> : <Counts {...review} />}
+        <Place {...review} />
         <SaveStatus {...review} />
       </div>
       {state.notice && (
@@ -115,9 +107,7 @@ export function Session(props: SessionProps): ReactNode {
         />
       )}
       <UndoAndAside {...review} />
-      {current && state.revealed && (
-        <CardDetails key={current.id} shown={current} page={page} isFolded={state.planned !== null} />
-      )}
+      {current && state.revealed && <CardDetails key={current.id} shown={current} page={page} />}
     </div>
   );
 }

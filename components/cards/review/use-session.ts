@@ -1,6 +1,6 @@
 'use client';
 // Connects the state of a review to the clock and the outbox.
-import { useEffect, useState, useSyncExternalStore } from 'react';
+import { useState, useSyncExternalStore } from 'react';
 import type { OutboxState } from '#lib/browser/outbox/outbox.ts';
 import { newId } from '#lib/browser/storage/id.ts';
 import { serverTime } from '#lib/browser/storage/server-time.ts';
@@ -21,6 +21,7 @@ import { useOutbox, withWaiting } from './use-outbox.ts';
 
 export type ReviewSession = {
   readonly state: SessionState;
+  /** When the cards were dealt. */
   readonly now: number;
   readonly sending: OutboxState;
   readonly current: SessionCard | null;
@@ -49,21 +50,6 @@ function openSession({
   return [rendered, resumeSession(viewerId, start, now, serverTime(now))];
 }
 
-/** An answer may stay open for hours, and the dates on its buttons depend on the time. */
-const tickMs = 60_000;
-
-/** The server's time at the last change of `state`, or at the last tick. */
-function useNow(madeAt: number, state: SessionState): number {
-  const [now, setNow] = useState(madeAt);
-  useEffect(() => {
-    const tick = (): void => setNow(serverTime(madeAt));
-    tick();
-    const timer = state.revealed ? setInterval(tick, tickMs) : undefined;
-    return () => clearInterval(timer);
-  }, [madeAt, state]);
-  return now;
-}
-
 type Stamp = Pick<CardOperation, 'id' | 'cardId' | 'seenVersion'> & { readonly at: number };
 
 function stampFor({ id, version, memory }: SessionCard, madeAt: number): Stamp {
@@ -75,7 +61,6 @@ function stampFor({ id, version, memory }: SessionCard, madeAt: number): Stamp {
 export function useSession(page: SessionProps): ReviewSession {
   const [[rendered, store]] = useState(() => openSession(page));
   const state = useSyncExternalStore(store.subscribe, store.state, () => rendered);
-  const now = useNow(page.now, state);
   const { push, sending } = useOutbox(
     page.viewerId,
     ({ id, cardId }, answer) =>
@@ -83,7 +68,7 @@ export function useSession(page: SessionProps): ReviewSession {
         'version' in answer ? { ...answer, id, cardId, now: serverTime(page.now) } : { kind: 'refused', cardId },
       ),
     // The server does not count chosen cards, or more cards than today's share.
-    () => (page.chosen || location.search ? 0 : cardsLeft(store.state(), now).length),
+    () => (page.chosen || location.search ? 0 : cardsLeft(store.state(), page.now).length),
   );
   const current = shownCard(state);
   const last = state.undoable.at(-1);
@@ -95,7 +80,7 @@ export function useSession(page: SessionProps): ReviewSession {
 
   return {
     state,
-    now,
+    now: page.now,
     sending,
     current,
     last,

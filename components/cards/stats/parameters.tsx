@@ -11,7 +11,7 @@ function explanationOf(fit: Fit | null): string {
     const gain = 1 - fit.lossAfter / fit.lossBefore;
     const error = `${gain < 0.01 ? 'slightly' : percent(gain)} less error`;
     const interval = `${counted(sampleInterval(fit.weights), 'day')} (standard: ${sampleInterval(null)})`;
-    return `They predicted your latest reviews with ${error}. After three Good grades, a new card returns in about ${interval}.`;
+    return `They predicted your latest reviews with ${error}. A new card that you know three times returns in about ${interval}.`;
   }
   return 'Fit them to your memory. They change only if the fit predicts your latest reviews better. You can go back.';
 }

@@ -51,7 +51,7 @@ export function Retention({ days }: { days: StudyDays }): ReactNode {
         <>
           <Table caption="Cards recalled" head={['Period', ...head]} rows={rows} />
           <p className="mt-3 text-sm text-muted">
-            Only your first try of the day counts. Every grade but Again means that you recalled the card.
+            Only your first try of the day counts.
             {hasLongGaps && ' The columns say how long you had not seen it.'}
           </p>
         </>

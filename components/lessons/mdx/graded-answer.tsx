@@ -1,6 +1,7 @@
 'use client';
 // The fold of a core card, which is graded where it stands: under its answer, or in an evening in the thumb's bar.
 import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { grading, useCardKeys } from '#components/cards/card-keys.ts';
 import { TwoGrades } from '#components/cards/two-grades.tsx';
 import { useTask } from '#components/ui/lesson-screen.ts';
 import { gradeInLesson, lessonGradeOf } from '#lib/browser/lesson-grades.ts';
@@ -38,6 +39,12 @@ export function GradedAnswer({ cardId, children, more }: Props): ReactNode {
   }
 
   const screen = useTask(given ? null : isOpen ? { grade } : { words: 'Show answer', press: show });
+  useCardKeys((key) => {
+    // A whole page has several cards, so the keys go to the one with the focus.
+    if (given || !(screen || fold.current?.contains(document.activeElement))) return undefined;
+    if (!isOpen) return key === ' ' ? show : undefined;
+    return screen ? undefined : grading(key, grade);
+  });
   return (
     <details
       ref={fold}
@@ -48,8 +55,7 @@ export function GradedAnswer({ cardId, children, more }: Props): ReactNode {
       {children}
       <div className="pl-[1.125rem]">
         {isOpen && !given && !screen && (
-          // A page has several cards, so the keys work only in an evening.
-          <div className="my-3 max-w-80 text-base print:hidden [&_kbd]:hidden!">
+          <div className="my-3 max-w-96 text-base print:hidden [&_kbd]:invisible group-focus-within:[&_kbd]:visible">
             <TwoGrades grade={grade} />
           </div>
         )}

@@ -3,14 +3,14 @@
 // button leaves a screen only when its end is in view.
 import './lesson-screens.css';
 import { type ReactNode, useEffect, useLayoutEffect, useState } from 'react';
-import { gradeOfKey, TwoGrades } from '#components/cards/two-grades.tsx';
+import { grading, useCardKeys } from '#components/cards/card-keys.ts';
+import { TwoGrades } from '#components/cards/two-grades.tsx';
 import { StepEnd } from '#components/plan/step-end.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
 import { showScreen, type Task } from '#components/ui/lesson-screen.ts';
 import { pressOnce } from '#components/ui/press-once.ts';
 import { Actions, MainButton, mainButtonClass } from '#components/ui/screen.tsx';
-import { isShortcut, keyOf } from '#components/ui/shortcut.ts';
 import { keepPlace, keptPlace, watchPlace } from '#lib/browser/drafts/place.ts';
 import { showProgress } from '#lib/browser/evening.ts';
 import { linkedElement, onAnchorChange } from '#lib/browser/linked-element.ts';
@@ -166,16 +166,9 @@ export function LessonScreens({ slug, screens: planned, showWhole }: Props): Rea
 
 /** Enter presses neither, so that a hurried reader is not recorded as knowing the card. */
 function Grades({ grade }: { readonly grade: (given: GradeNumber) => void }): ReactNode {
-  useEffect(() => {
-    function press(event: KeyboardEvent): void {
-      const given = isShortcut(event) && gradeOfKey(keyOf(event));
-      if (given) grade(given);
-    }
-    window.addEventListener('keydown', press);
-    return () => window.removeEventListener('keydown', press);
-  }, [grade]);
+  useCardKeys((key) => grading(key, grade));
   return (
-    <div className={`${mainButtonClass} [&_button]:min-h-13`}>
+    <div className={`${mainButtonClass} sm:w-96 [&_button]:min-h-13`}>
       <TwoGrades grade={grade} />
     </div>
   );

@@ -9,7 +9,7 @@ import { allCards } from '#lib/node/course/cards.ts';
 import { allLessons, lessonBySlug } from '#lib/node/course/lessons.ts';
 import { PrismaClient } from '#lib/node/store/generated/client.ts';
 import { objections, objectionsInBothThemes } from '../../support/axe.ts';
-import { allSent, gradeCard, reveal } from '../../support/keys.ts';
+import { allSent, expectLeft, gradeCard, reveal } from '../../support/keys.ts';
 import { alertsAt, hydrated } from '../../support/scripts.ts';
 import { data } from '../../support/settings.ts';
 import { test } from '../../support/test.ts';
@@ -61,7 +61,7 @@ test('“s” sets a card aside, “u” takes that back, and neither waits for 
   await allSent(page);
   await page.reload();
   await expect(question(page)).toHaveText(second);
-  await expect(page.getByText(`${cards - 1} new, 0 learning, 0 to review`)).toBeVisible();
+  await expectLeft(page, cards - 1);
   await expect(page.getByRole('link', { name: new RegExp(`^Cards ?, ${cards - 1} due$`) })).toBeVisible();
 });
 
@@ -108,7 +108,7 @@ test('the list shows the state of each card, has a filter form, and sets cards a
   await page.getByText('Deck', { exact: true }).click();
   await page.getByRole('navigation', { name: 'Deck' }).getByRole('link', { name: 'Your deck' }).click();
   await expect(page.getByRole('heading', { level: 1, name: 'Your deck' })).toBeVisible();
-  await expect(row(page, first)).toContainText(/\d+ [A-Z][a-z]+|day/);
+  await expect(row(page, first)).toContainText('learning');
   await expect(row(page, second)).toContainText('new');
   await pressByKey(page, `Set aside: ${second}`);
   await expect(said(page)).toContainText(`Set aside: “${second}”`);
@@ -198,16 +198,16 @@ test('cards that are not due can be studied ahead, with a line that says what wa
   for (let card = 0; card < cards; card += 1) await gradeCard(page, 4);
   await expect(page.getByRole('heading', { name: 'Done for now.' })).toBeVisible();
   await allSent(page);
-  await page.goto('/review/deck?state=later');
+  await page.goto('/review/deck?state=learning');
   await page.getByRole('link', { name: `Study these ${cards} cards` }).click();
-  await expect(page).toHaveURL('/review?state=later');
-  await expect(page.getByText(`You chose what is not yet due: ${cards} cards, ahead of time.`)).toBeVisible();
+  await expect(page).toHaveURL('/review?state=learning');
+  await expect(page.getByText(`You chose cards that you are learning: ${cards} cards, ahead of time.`)).toBeVisible();
   for (let card = 0; card < cards; card += 1) await gradeCard(page, 3);
   await expect(page.getByRole('heading', { name: 'Done for now.' })).toBeFocused();
   await expect(page.getByText(`You graded ${cards} cards.`)).toBeVisible();
   await allSent(page);
   await page.getByRole('region', { name: 'Done' }).getByRole('link', { name: 'Back to your deck' }).click();
-  await expect(page).toHaveURL('/review/deck?state=later');
+  await expect(page).toHaveURL('/review/deck?state=learning');
   await page.goto('/review');
   await expect(page.getByRole('heading', { name: 'Nothing is due.' })).toBeVisible();
 });

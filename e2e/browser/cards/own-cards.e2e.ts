@@ -1,7 +1,7 @@
 // A learner's own cards and notes, and cards made of misses.
 import { expect, type Locator, type Page } from '@playwright/test';
 import { objectionsInBothThemes } from '../../support/axe.ts';
-import { allSent, reveal } from '../../support/keys.ts';
+import { allSent, openCardDetails, reveal } from '../../support/keys.ts';
 import { openFolds } from '../../support/lesson-page.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { finishConversation, pressInStep } from '../../support/site/conversation.ts';
@@ -46,6 +46,7 @@ test('a visitor writes a card with gaps, keeps it through a failed save, reviews
   await expect(region(page, 'Card').locator('pre')).toHaveText('SET <b> NX PX [ms]');
   await reveal(page);
   await expect(region(page, 'Card').locator('pre')).toHaveText('SET <b> NX PX 30');
+  await openCardDetails(page);
   await press(page, 'Add a note');
   await page.keyboard.type('use 1 s');
   await page.keyboard.press('Escape');
@@ -65,7 +66,7 @@ test('a visitor writes a card with gaps, keeps it through a failed save, reviews
   await page.keyboard.press('Control+Enter');
   await expect(region(page, 'Question')).toHaveText('The lease lasts […] ms.');
   await expect(page.getByLabel('Your note')).toHaveValue('use 1 s');
-  await expect(page.getByRole('row', { name: /Easy/ })).toBeVisible();
+  await expect(page.getByRole('row', { name: /Good/ })).toBeVisible();
   await press(page, 'Delete this card');
   expect(await objectionsInBothThemes(page, { within: 'main' })).toEqual([]);
   await press(page, 'Yes, delete 1 card');

@@ -4,7 +4,7 @@ import { type Browser, expect, type Page } from '@playwright/test';
 import type { CardEvent } from '#lib/cards/schedule/fold.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
-import { allSent, gradeCard, reveal } from '../../support/keys.ts';
+import { allSent, expectLeft, gradeCard } from '../../support/keys.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { type EveningSite, evening, learnerAt, openEveningSite } from '../../support/site/evening-site.ts';
 import { cardTables, sessionCookie, storeLearner, type Tables } from '../../support/site/stored-learner.ts';
@@ -43,8 +43,8 @@ async function learnerWith(browser: Browser, tables: Tables, moment: number): Pr
   return page;
 }
 
-async function gradeEasy(page: Page, cards: number): Promise<void> {
-  for (let card = 0; card < cards; card += 1) await page.keyboard.type(' 4');
+async function know(page: Page, cards: number): Promise<void> {
+  for (let card = 0; card < cards; card += 1) await page.keyboard.type('  ');
 }
 
 const shows = (page: Page, text: string | RegExp): Promise<void> => expect(page.getByRole('main')).toContainText(text);
@@ -53,12 +53,11 @@ const headerCounts = (page: Page, count: number): Promise<void> =>
 
 test('a card learned at 21:00 is due from the morning of its day', async ({ browser }) => {
   const page = await learnerWith(browser, kept(1), at(1, 21));
-  await gradeCard(page, 3);
-  await gradeCard(page, 3);
-  await reviewAt(page, at(2, 23));
+  await gradeCard(page, 2);
+  await reviewAt(page, at(1, 23));
   await shows(page, 'The next card is due tomorrow.');
-  await reviewAt(page, at(3, 8));
-  await shows(page, '0 new, 0 learning, 1 to review');
+  await reviewAt(page, at(2, 8));
+  await expectLeft(page, 1);
   await page.context().close();
 });
 
@@ -69,11 +68,12 @@ test('midnight in UTC between two grades changes no interval', async ({ browser 
     await gradeCard(page, 1);
     await gradeCard(page, 3);
     await reviewAt(page, evening(1, 23, minute + 11, 'UTC'));
+    await page.goto('/review?of=all');
     await gradeCard(page, 3);
     await shows(page, 'The next card is due tomorrow.');
     await reviewAt(page, evening(2, 23, 45, 'UTC'));
-    await reveal(page);
-    offered.push(await page.getByRole('group', { name: 'How well did you know it?' }).innerText());
+    await gradeCard(page, 3);
+    offered.push(await page.getByText(/The next card is due/).innerText());
     await page.context().close();
   }
   expect(offered[1]).toBe(offered[0]);
@@ -81,19 +81,19 @@ test('midnight in UTC between two grades changes no interval', async ({ browser 
 
 test('a day has twenty new cards, and the next twenty are there in the morning', async ({ browser }) => {
   const page = await learnerWith(browser, allRead, at(1, 6, 30));
-  await gradeEasy(page, 19);
+  await know(page, 19);
   await reviewAt(page, at(1, 22, 45));
-  await shows(page, /(?<!\d)1 new, 0 learning, 0 to review/);
-  await gradeEasy(page, 1);
+  await expectLeft(page, 1);
+  await know(page, 1);
   await shows(page, 'The next card is due tomorrow.');
   await reviewAt(page, at(2, 6, 5));
-  await shows(page, '20 new, 0 learning, 0 to review');
+  await expectLeft(page, 20);
   await page.context().close();
 });
 
 test('a backlog comes as one evening’s share, which ends, and no page shows the pile', async ({ browser }) => {
   const page = await learnerWith(browser, backlog, at(1, 20));
-  await shows(page, '0 new, 0 learning, 75 to review');
+  await expectLeft(page, 75);
   await headerCounts(page, 75);
   for (const address of ['/', '/progress', '/review/deck']) {
     const html = await (await page.request.get(address)).text();
@@ -101,13 +101,13 @@ test('a backlog comes as one evening’s share, which ends, and no page shows th
     if (address !== '/progress') expect(text, address).toMatch(/\b75\b/);
     expect(text, address).not.toMatch(/\b227\s+(cards|due)/);
   }
-  await gradeEasy(page, 75);
+  await know(page, 75);
   await shows(page, 'The rest is spread over the next evenings.');
   await reviewAt(page, at(1, 22));
-  await shows(page, '0 new, 0 learning, 0 to review');
+  await expectLeft(page, 0);
   await page.getByRole('link', { name: 'More cards' }).click();
-  await shows(page, '0 new, 0 learning, 20 to review');
+  await expectLeft(page, 20);
   await reviewAt(page, at(2, 20));
-  await shows(page, '0 new, 0 learning, 75 to review');
+  await expectLeft(page, 75);
   await page.context().close();
 });

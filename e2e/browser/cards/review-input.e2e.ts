@@ -5,6 +5,7 @@ import { drillById } from '#content/drills.ts';
 import { tonightKey } from '#lib/browser/storage/evening-script.ts';
 import { drillAddress } from '#lib/quiz/address.ts';
 import { sumOf } from '#lib/quiz/drill.ts';
+import { expectLeft } from '../../support/keys.ts';
 import { stopPace } from '../../support/pace.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { openReviewOf } from '../../support/site/seeded-review.fixture.ts';
@@ -13,9 +14,7 @@ import { test } from '../../support/test.ts';
 import { expectVerdict } from '../../support/verdict.ts';
 
 const button = (page: Page, name: RegExp): Locator => page.getByRole('button', { name });
-const grades = (page: Page): Locator => page.getByRole('group', { name: 'How well did you know it?' });
-const expectLeft = (page: Page, cards: number): Promise<void> =>
-  expect(page.getByText(`0 new, 0 learning, ${cards} to review`)).toBeVisible();
+const grades = (page: Page): Locator => page.getByRole('group', { name: 'Did you know it?' });
 
 /** Presses `target` once for each wait in ms, always at the same place: this share of its width. */
 type Press = (target: Locator, waits: readonly number[], share?: number) => Promise<void>;
@@ -66,7 +65,7 @@ for (const width of [360, 390, 1200]) {
         await press(button(page, /^Show answer/), [later, gap], [0.1, 0.6, 0.75, 0.9][done]);
         await expect(grades(page)).toBeInViewport();
         await expectLeft(page, 4 - done);
-        await press(button(page, /^Hard/), [50, gap]);
+        await press(button(page, /^I knew it/), [50, gap], done < 2 ? 0.8 : 0.1);
         await expectLeft(page, 3 - done);
         await expect(grades(page)).toBeHidden();
       }
@@ -128,7 +127,7 @@ test('keys work on other layouts, and the field of a number card has the focus',
     await expectLeft(page, 3);
   }
 
-  await button(page, /^Good/).focus();
+  await button(page, /^I knew it/).focus();
   await stopPace(page);
   const enter = { text: '\r', windowsVirtualKeyCode: 13, timestamp: Date.now() / 1_000 };
   for (const _ of [1, 2]) await strike(cdp, 'Enter', 'Enter', enter);

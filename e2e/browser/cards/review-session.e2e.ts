@@ -2,7 +2,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { cardById } from '#lib/node/course/cards.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
-import { allSent, gradeCard, reveal } from '../../support/keys.ts';
+import { allSent, expectLeft, gradeCard, openCardDetails, reveal } from '../../support/keys.ts';
 import { collectErrors, holdScripts } from '../../support/scripts.ts';
 import { address } from '../../support/settings.ts';
 import { evening, learnerAt, openEveningSite } from '../../support/site/evening-site.ts';
@@ -11,7 +11,7 @@ import { test } from '../../support/test.ts';
 
 const question = (page: Page): Locator => page.getByRole('heading', { level: 2 });
 const undo = (page: Page): Locator => page.getByRole('button', { name: /^Undo/ });
-const good = (page: Page): Locator => page.getByRole('button', { name: /^Good/ });
+const good = (page: Page): Locator => page.getByRole('button', { name: /^I knew it/ });
 
 test('the first card shows before the scripts arrive, and a press made then shows its answer', async ({ page }) => {
   await openReviewOf(page, [{ id: 'leases-failed-renewal' }, { id: 'leases-formula' }]);
@@ -44,26 +44,27 @@ test('undo and the open answer survive the lesson and a reload, and undo is exac
   await gradeCard(page, 4);
   await reveal(page);
   await allSent(page);
+  await openCardDetails(page);
   await page.getByRole('link', { name: 'Leases in practice' }).click();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^Leases/);
   for (const comeBack of [() => page.goBack(), () => page.reload()]) {
     await comeBack();
     await expect(good(page)).toBeVisible();
     await expect(question(page)).toHaveText(cardById('leases-formula')!.question);
-    await expect(page.getByText('0 new, 0 learning, 1 to review')).toBeVisible();
-    await expect(undo(page)).toContainText('Easy');
+    await expectLeft(page, 1);
+    await expect(undo(page)).toContainText('I knew it');
   }
-  await page.keyboard.press('3');
+  await page.keyboard.press('s');
   await allSent(page);
   await page.reload();
   await expect(question(page)).toHaveText('Nothing is due.');
-  await expect(undo(page)).toContainText('Good');
+  await expect(undo(page)).toContainText('setting aside');
 
   const otherTab = await context.newPage();
   await otherTab.goto('/review');
   await undo(otherTab).click();
   await expect(question(otherTab)).toHaveText(cardById('leases-formula')!.question);
-  await expect(undo(page)).toContainText('Easy');
+  await expect(undo(page)).toContainText('I knew it');
   await context.setOffline(true);
   await page.keyboard.press('u');
   await expect(question(page)).toHaveText(cardById('leases-failed-renewal')!.question);
@@ -73,11 +74,11 @@ test('undo and the open answer survive the lesson and a reload, and undo is exac
   expect(await storedCards(userId)).toEqual(before);
 });
 
-test('Easy again and again on one day does not stretch the interval', async ({ page }) => {
+test('knowing a card again and again on one day does not stretch the interval', async ({ page }) => {
   const userId = await openReviewOf(page, [{ id: 'leases-formula' }]);
   const intervals = new Set<number | undefined>();
   for (const reps of [21, 22, 23]) {
-    await page.goto('/review?lesson=leases');
+    await page.goto('/review?of=all');
     await gradeCard(page, 4);
     await allSent(page);
     const [card] = await storedCards(userId);
@@ -103,7 +104,7 @@ test('from its sixth lapse a card offers its paragraph, a run and a simpler card
   await expect(help.getByRole('link')).toHaveText(['Make a simpler card']);
   await page.keyboard.press('3');
   await reveal(page);
-  await expect(page.getByRole('region', { name: 'Card', exact: true })).toContainText(/Forgotten 6 times.*Again/);
+  await expect(page.getByRole('region', { name: 'Card', exact: true })).toContainText(/Forgotten 6 times.*I missed it/);
   await expect(help.getByRole('blockquote')).toContainText('delete the key only if it still holds your value');
   const section = help.getByRole('link', { name: 'Read the section' });
   await expect(section).toHaveAttribute('href', '/lessons/redis#release-and-extend');
@@ -122,13 +123,12 @@ test('an end screen left open for days shows the cards that became due, and coun
     await page.getByRole('button', { name: /Start with/ }).click();
     await gradeCard(page, 3);
     await page.keyboard.type('sssssss');
-    await gradeCard(page, 3);
     await expect(question(page)).toHaveText('Done for now.');
     await allSent(page);
     const later = evening(3, 20, 0, 'UTC');
     await site.moveTo(later);
     await page.clock.fastForward(later - Date.now());
-    await expect(page.getByText('0 new, 0 learning, 1 to review')).toBeVisible();
+    await expectLeft(page, 1);
     await reveal(page);
     await page.context().close();
   } finally {

@@ -2,7 +2,6 @@
 import path from 'node:path';
 import { expect } from '@playwright/test';
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
-import { durationText } from '#lib/cards/schedule/schedule.ts';
 import { forgetful, simulate } from '#lib/cards/stats/learner.fixture.ts';
 import { PrismaClient } from '#lib/node/store/generated/client.ts';
 import { storeReviews } from '#lib/node/store/reviews.fixture.ts';
@@ -53,14 +52,12 @@ test('a learner reads their statistics on a phone, fits parameters, reviews with
   await expect(parameters).toContainText(/use personal parameters.*less error/);
   await page.getByRole('link', { name: 'Study your cards' }).click();
   await reveal(page);
-  const promised = await page.getByRole('button', { name: /Easy/ }).innerText();
   const sent = page.waitForRequest('**/api/reviews');
   await page.keyboard.press('4');
   const [, cardId] = /"cardId":"([^"]+)"/.exec((await sent).postData()!)!;
   await allSent(page);
   await page.goto(`/review/cards/${cardId}`);
-  const [, days] = /Easy\s+(\d+) day/.exec(await part('History').getByRole('row').nth(1).innerText())!;
-  expect(promised).toContain(`in ${durationText(Number(days) * 86_400_000)}`);
+  await expect(part('History').getByRole('row').nth(1)).toContainText(/Good\s*\d+ (day|month)/);
 
   await page.goto('/review/stats');
   await press('Go back to standard');

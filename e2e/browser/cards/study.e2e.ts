@@ -1,13 +1,13 @@
 // Study and drill: a newcomer reads a lesson, answers its quiz, keeps cards, and reviews them by keyboard alone.
 
 import { expect, type Page } from '@playwright/test';
-import { addDays, dayAt, dayName } from '#lib/day.ts';
 import { recallTable } from '#lib/node/course/cards.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
-import { allSent, gradeCard, reveal } from '../../support/keys.ts';
+import { allSent, expectLeft, gradeCard, openCardDetails, reveal } from '../../support/keys.ts';
 import { openFolds } from '../../support/lesson-page.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { openReviewOf } from '../../support/site/seeded-review.fixture.ts';
+import { gradesOf, viewerOf } from '../../support/site/stored-work.fixture.ts';
 import { test } from '../../support/test.ts';
 
 async function readLesson(page: Page, slug: string) {
@@ -88,6 +88,7 @@ test('the answer of a card names its sources and the cards that it is often conf
   const firstCited = recallTable().findIndex(({ cites }) => cites.length > 0);
   for (let card = 0; card < firstCited; card += 1) await gradeCard(page, 4);
   await reveal(page);
+  await openCardDetails(page);
   await expect(page.getByText(/^Sources?: /)).toBeVisible();
 });
 
@@ -165,19 +166,18 @@ test.describe('review', () => {
     await page.getByRole('button', { name: /Start with \d+ cards/ }).focus();
     await page.keyboard.press('Enter');
     await expect(page.getByRole('heading', { level: 2 })).toBeVisible();
-    const counts = page.getByText(/\d+ new, \d+ learning, \d+ to review/);
-    const before = await counts.textContent();
-    for (let card = 0; card < 40; card += 1) {
-      if (await page.getByRole('heading', { name: 'Done for now.' }).isVisible()) break;
-      await gradeCard(page, 4);
+    for (let card = 1; card <= 8; card += 1) {
+      await expect(page.getByText(`Card ${card} of 8`)).toBeVisible();
+      await reveal(page);
+      await page.keyboard.press(' 234'[card % 4]!);
     }
     await expect(page.getByRole('heading', { name: 'Done for now.' })).toBeVisible();
-    await expect(page.getByText(/The next card is due/)).toBeVisible();
+    await expect(page.getByText('The next card is due tomorrow.')).toBeVisible();
     await expect(page.getByText('Saved', { exact: true })).toBeVisible();
-    expect(before).not.toBe(await counts.textContent());
+    expect((await gradesOf(await viewerOf(page))).map(({ grade }) => grade)).toEqual(Array(8).fill(3));
     await page.reload();
     await expect(page.getByRole('heading', { name: 'Nothing is due.' })).toBeVisible();
-    await expect(page.getByText(/The next card is due/)).toBeVisible();
+    await expect(page.getByText('The next card is due tomorrow.')).toBeVisible();
   });
 
   test('a card that asks for a number rejects other text with a message, and keeps its answer hidden', async ({
@@ -186,7 +186,7 @@ test.describe('review', () => {
     const asked = lessonBySlug('scale')!.cards.find(({ kind }) => kind === 'number')!;
     await openReviewOf(page, [{ id: asked.id }]);
     const field = page.getByRole('textbox', { name: 'Your number' });
-    const grades = page.getByRole('group', { name: 'How well did you know it?' });
+    const grades = page.getByRole('group', { name: 'Did you know it?' });
     await hydrated(field);
     await field.fill('abc');
     await field.press('Enter');
@@ -208,31 +208,41 @@ test.describe('review', () => {
     await expect(page.getByRole('heading', { level: 2 })).not.toHaveText(first ?? '');
     await page.keyboard.press('u');
     await expect(page.getByRole('heading', { level: 2 })).toHaveText(first ?? '');
-    await expect(page.getByRole('button', { name: /^Good/ })).toBeVisible();
+    await expect(page.getByRole('button', { name: /^I knew it/ })).toBeVisible();
     await allSent(page);
     await page.reload();
-    await expect(page.getByText(/8 new/)).toBeVisible();
+    await expectLeft(page, 8);
   });
 
-  test('the next date is the one that the grade’s button showed', async ({ page }) => {
-    await page.goto('/review');
-    await page.getByRole('button', { name: /Start with/ }).click();
-    await expect(page.getByRole('button', { name: /Show answer/ })).toBeVisible();
-    const promised: number[] = [];
-    for (let card = 0; card < 8; card += 1) {
-      await reveal(page);
-      await expect(page.getByRole('button', { name: /^Again/ })).toContainText('in 1 min');
-      promised.push(Number(/in (\d+) days?$/.exec(await page.getByRole('button', { name: /^Easy/ }).innerText())?.[1]));
-      await page.keyboard.press('4');
-    }
-    const next = page.getByText(/The next card is due/);
-    const day = /due (?:on )?(.+)\.$/.exec((await next.textContent()) ?? '')?.[1] ?? 'no day';
-    const zone = await page.evaluate(() => Intl.DateTimeFormat().resolvedOptions().timeZone);
-    const today = dayAt(Date.now(), zone).date;
-    expect(day).toBe(dayName(addDays(today, Math.min(...promised)), today));
+  test('a held Space grades nothing, and after a wrong number Space counts the card as missed', async ({ page }) => {
+    const userId = await openReviewOf(page, [{ id: 'leases-crash' }]);
+    await page.getByRole('textbox', { name: 'Your number' }).fill('12345');
+    await page.keyboard.press('Enter');
+    await expect(page.getByText('Wrong.', { exact: true })).toBeVisible();
+    await page.keyboard.press(' ');
+    await expect(page.getByText('Once more, 1 left')).toBeVisible();
+    for (let held = 0; held < 4; held += 1) await page.keyboard.down(' ');
+    await page.keyboard.up(' ');
+    await expect(page.getByRole('button', { name: /^I knew it/ })).toBeVisible();
     await allSent(page);
-    await page.reload();
-    await expect(next).toContainText(day);
+    expect((await gradesOf(userId)).map(({ grade }) => grade)).toEqual([1]);
+  });
+
+  test('in a chapter, the same keys go to the card that has the focus', async ({ page }) => {
+    await page.goto('/lessons/seat-14a');
+    for (const [at, [keys, words]] of (
+      [
+        ['  ', 'You knew it'],
+        [' 1', 'You missed it'],
+      ] as const
+    ).entries()) {
+      const card = page.locator('.recall-card').nth(at);
+      await hydrated(card);
+      await card.locator('summary').focus();
+      await page.keyboard.type(keys);
+      await expect(card).toContainText(words);
+    }
+    await expect(page.getByText(/^You (knew|missed) it/)).toHaveCount(2);
   });
 
   test('a browser whose clock is an hour slow is asked every card', async ({ page }) => {
@@ -240,7 +250,7 @@ test.describe('review', () => {
     await page.goto('/review');
     await page.getByRole('button', { name: /Start with 8 cards/ }).click();
     for (let left = 8; left > 0; left -= 1) {
-      await expect(page.getByText(`${left} new, 0 learning, 0 to review`)).toBeVisible();
+      await expectLeft(page, left);
       await gradeCard(page, 4);
     }
     await expect(page.getByText('You graded 8 cards.')).toBeVisible();
@@ -257,7 +267,7 @@ test.describe('review', () => {
     });
     // The browser's clock alone is not enough: the server has to agree that a day has passed.
     await page.clock.fastForward('24:00:00');
-    await expect(page.getByRole('button', { name: /^Good/ })).toBeVisible();
+    await expect(page.getByRole('button', { name: /^I knew it/ })).toBeVisible();
     expect(renders).toEqual([]);
     await page.route('**/api/me', async (route) => {
       const response = await route.fetch();
@@ -286,7 +296,7 @@ test.describe('review', () => {
     await one.keyboard.press('1');
     await expect(one.getByRole('main').getByRole('alert')).toContainText('was reviewed in another tab');
     await two.reload();
-    await expect(two.getByText(/7 new, 0 learning/)).toBeVisible();
+    await expectLeft(two, 7);
   });
 
   test('grading works without the network, and everything is saved when it is back', async ({ page, context }) => {
@@ -301,6 +311,6 @@ test.describe('review', () => {
     await context.setOffline(false);
     await expect(page.getByText('Saved', { exact: true })).toBeVisible({ timeout: 30_000 });
     await page.reload();
-    await expect(page.getByText(/5 new/)).toBeVisible();
+    await expectLeft(page, 5);
   });
 });

@@ -13,7 +13,7 @@ const card = lessonBySlug('leases')!.cards.find(({ kind }) => kind === 'sum')!;
 const faces = facesOf([card])[card.id]!;
 
 const question = (page: Page) => page.getByRole('heading', { level: 2 });
-const grades = (page: Page) => page.getByRole('group', { name: 'How well did you know it?' });
+const grades = (page: Page) => page.getByRole('group', { name: 'Did you know it?' });
 
 /** Types a number and shows the answer. */
 async function answer(page: Page, number: number) {

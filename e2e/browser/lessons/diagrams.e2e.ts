@@ -72,6 +72,6 @@ test('a card fills in its diagram with the answer, on its page and in the review
   await page.getByRole('button', { name: /Show answer/ }).click();
   await expect(picture).toHaveAccessibleName(filled);
   const answer = (await page.getByText(/^Debit with/).boundingBox())!;
-  const grade = (await page.getByRole('button', { name: /^Again/ }).boundingBox())!;
+  const grade = (await page.getByRole('button', { name: /^I missed it/ }).boundingBox())!;
   expect(answer.y + answer.height).toBeLessThan(grade.y);
 });

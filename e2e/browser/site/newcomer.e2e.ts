@@ -9,8 +9,6 @@ import { test } from '../../support/test.ts';
 import { passTemplate } from '../practice/template.fixture.ts';
 import { translateAlways } from './translator.fixture.ts';
 
-const counts = /\d+ new, \d+ learning, \d+ to review/;
-
 async function runFirstMinute(page: Page) {
   await page.goto('/');
   const minute = page.getByRole('region', { name: 'The first minute' });
@@ -55,7 +53,7 @@ async function reviewByKeyboard(page: Page) {
   await page.goto('/review');
   for (let card = 1; card <= 3; card += 1) {
     await gradeCard(page, 3);
-    await expect(page.getByText(counts)).toContainText(` ${card} learning`);
+    await expect(page.getByText(`Card ${card + 1} of`)).toBeVisible();
   }
   await expect(page.getByText('Saved', { exact: true })).toBeVisible();
 }
@@ -112,7 +110,7 @@ test('a newcomer walks all four journeys, signs up, and finds everything in a se
   await expect(second.getByText(/^(Right\.|Wrong\.)$/).first()).toBeVisible();
   expect((await second.goto(attempt))?.status()).toBe(200);
   await page.goto('/review');
-  const here = await page.getByText(counts).textContent();
+  const here = await page.getByText(/^Card 1 of/).textContent();
   await second.goto('/review');
   await expect(second.getByText(here ?? 'nothing')).toBeVisible();
   expect(here).toMatch(/ [1-9]\d* learning/);

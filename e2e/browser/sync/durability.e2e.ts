@@ -6,7 +6,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { expect, type Page, type Request } from '@playwright/test';
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
 import { PrismaClient } from '#lib/node/store/generated/client.ts';
-import { gradeCard } from '../../support/keys.ts';
+import { expectLeft, gradeCard } from '../../support/keys.ts';
 import { root, startSite } from '../../support/site/own-site.ts';
 import { test } from '../../support/test.ts';
 
@@ -73,7 +73,7 @@ test('killing the server at any moment loses no review that the browser was told
     expect(new Set(kept)).toEqual(sent);
     expect([...saved].filter((id) => !kept.includes(id))).toEqual([]);
     await page.reload();
-    await expect(page.getByText(`${20 - kept.length} new`)).toBeVisible();
+    await expectLeft(page, 20 - kept.length);
   } finally {
     await server.stop('SIGKILL');
   }

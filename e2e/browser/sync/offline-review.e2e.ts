@@ -1,7 +1,7 @@
 // The review from the browser's copy of the deck, with the network cut for the service worker too.
 import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { freshEmail, signUp } from '../../support/account-forms.ts';
-import { allSent, gradeCard } from '../../support/keys.ts';
+import { allSent, expectLeft, gradeCard } from '../../support/keys.ts';
 import { openFolds } from '../../support/lesson-page.ts';
 import { readyOffline, test } from '../../support/network.ts';
 import { paceContext } from '../../support/pace.ts';
@@ -115,17 +115,17 @@ test('a reload offline continues the review, also weeks later, and signing out l
   network.cut();
   await gradeCard(page, 4);
   await page.reload();
-  await expect(page.getByText('5 new, 0 learning, 0 to review')).toBeVisible();
+  await expectLeft(page, 5);
   await expect(page.getByText('1 not saved yet')).toBeVisible();
   for (const left of [6, 7]) {
     await page.keyboard.press('u');
     await expect(page.getByRole('link', { name: new RegExp(`Cards.*${left} due`) })).toBeVisible();
   }
-  await page.goto('/review?state=later');
+  await page.goto('/review?state=learning');
   await expect(page.getByText(/1 card, ahead of time/)).toBeVisible();
   await page.clock.setSystemTime(Date.now() + 20 * dayMs);
   await page.goto('/review');
-  await expect(page.getByText('7 new, 0 learning, 1 to review')).toBeVisible();
+  await expectLeft(page, 8);
 
   network.restore();
   await page.goto('/account');

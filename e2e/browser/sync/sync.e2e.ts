@@ -1,12 +1,11 @@
 // Grades that are given without a network, on two devices, or by a wrong clock.
 import { expect } from '@playwright/test';
-import { dateAt, daysBetween } from '#lib/day.ts';
 import { freshEmail, signIn, signUp } from '../../support/account-forms.ts';
-import { allSent, gradeCard, reveal } from '../../support/keys.ts';
+import { allSent, expectLeft, gradeCard, reveal } from '../../support/keys.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { address } from '../../support/settings.ts';
 import { openEveningSite } from '../../support/site/evening-site.ts';
-import { openReviewOf, storedCards, withDatabase } from '../../support/site/seeded-review.fixture.ts';
+import { openReviewOf, storedCards } from '../../support/site/seeded-review.fixture.ts';
 import { gradeCards, gradesOf, startDeck, viewerOf } from '../../support/site/stored-work.fixture.ts';
 import { test } from '../../support/test.ts';
 import { becomeVisitor, leavePage } from '../../support/visitor.ts';
@@ -45,12 +44,12 @@ test('a card whose grade was undone offline is back when the review opens online
   await allSent(page);
   await context.setOffline(true);
   await page.keyboard.press('u');
-  await expect(page.getByText(/6 new/)).toBeVisible();
+  await expectLeft(page, 6);
   await page.close();
   await context.setOffline(false);
   const again = await context.newPage();
   await again.goto('/review');
-  await expect(again.getByText(/6 new/)).toBeVisible();
+  await expectLeft(again, 6);
 });
 
 test('two devices that studied offline both count, and the next grade is not refused', async ({
@@ -77,7 +76,7 @@ test('two devices that studied offline both count, and the next grade is not ref
   await phone.close();
 });
 
-test('with a wrong clock no card vanishes, and the day on the button is the day that is stored', async ({ page }) => {
+test('with a wrong clock no card vanishes, and a grade is stored at the server’s time', async ({ page }) => {
   const ids = ['who-checks', 'random', 'seal', 'torn', 'gap', 'two-believers'].map((name) => ({
     id: `fencing-${name}`,
   }));
@@ -86,14 +85,11 @@ test('with a wrong clock no card vanishes, and the day on the button is the day 
     await page.clock.setSystemTime(Date.now() + offMs);
     await page.reload();
     await reveal(page);
-    const shown = await page.getByRole('button', { name: /^Good/ }).locator('> span').last().textContent();
     await page.keyboard.press('3');
-    await expect(page.getByText(`${5 - done} to review`)).toBeVisible();
+    await expectLeft(page, 5 - done);
     await allSent(page);
-    const { due } = await withDatabase((db) =>
-      db.cardState.findFirstOrThrow({ where: { userId }, orderBy: { lastReview: 'desc' } }),
-    );
-    expect(shown).toBe(`in ${daysBetween(dateAt(Date.now(), 'UTC'), dateAt(due.getTime(), 'UTC'))} days`);
+    const grades = await gradesOf(userId);
+    expect(grades.filter(({ at }) => Math.abs(at.getTime() - Date.now()) < dayMs / 24)).toHaveLength(done + 1);
   }
   await leavePage(page);
   await page.context().clearCookies();
@@ -104,7 +100,7 @@ test('with a wrong clock no card vanishes, and the day on the button is the day 
   await gradeCard(page, 3);
   await gradeCard(page, 4);
   await allSent(page);
-  await expect(page.getByText('6 new, 1 learning')).toBeVisible();
+  await expectLeft(page, 6);
 });
 
 test('a guest’s unsent grades reach the account, also those of an older release behind a damaged one', async ({
@@ -130,6 +126,6 @@ test('a guest’s unsent grades reach the account, also those of an older releas
     localStorage.setItem(`fencepost-outbox-${id}`, JSON.stringify(old));
   }, guestId);
   await signIn(page, email);
-  await expect.poll(async () => (await gradesOf(accountId)).map(({ grade }) => grade)).toEqual([4, 2]);
+  await expect.poll(async () => (await gradesOf(accountId)).map(({ grade }) => grade)).toEqual([3, 2]);
   await allSent(page);
 });

@@ -4,6 +4,7 @@ import { type Day, dayName, type LocalDay } from '#lib/day.ts';
 import type { Card, CardKind, Depth } from '../card.ts';
 import type { DeckEntry } from '../schedule/priority.ts';
 import { dueDate, isDue } from '../schedule/queue.ts';
+import { isKnownToday } from '../schedule/review.ts';
 import type { Memory } from '../schedule/schedule.ts';
 import { spreadApart } from '../schedule/siblings.ts';
 import { searchedText, searchFor } from './search.ts';
@@ -122,9 +123,10 @@ export function chosenCards<E extends Scheduled & Pick<DeckEntry, 'card'>>(
   found: readonly E[],
   today: Day,
 ): readonly (E & { readonly ahead: boolean })[] {
+  const partOf = (item: E): Standing => (!item.aside && isKnownToday(item, today) ? 'later' : standingOf(item, today));
   return sessionParts
     .flatMap((wanted) => {
-      const part = found.filter((item) => wanted.includes(standingOf(item, today)));
+      const part = found.filter((item) => wanted.includes(partOf(item)));
       if (!wanted.includes('new')) part.sort((one, two) => one.memory!.due - two.memory!.due);
       return spreadApart(part.slice(0, maxSpread)).map((item) => ({ ...item, ahead: wanted.includes('later') }));
     })

@@ -26,7 +26,7 @@ export type SessionProps = {
   readonly sharedOver?: number;
   /** For the address that asks for more cards than today’s share; null if there are none. */
   readonly more?: number | null;
-  /** Present in the review of a plan, which has two grades. */
+  /** Present in the review of a plan, which asks each card once. */
   readonly planned?: Planned | undefined;
   readonly nextDue: number | null;
   /** When the server rendered this page. */

@@ -3,7 +3,7 @@ import { dateAt, type LocalDay } from '#lib/day.ts';
 import type { Card } from '../card.ts';
 import { cardAsked, type Faces } from '../card-face.ts';
 import { dueDate, remaining } from '../schedule/queue.ts';
-import { isFinished, type Planned } from '../schedule/review.ts';
+import { isFinished, isKnownToday, type Planned } from '../schedule/review.ts';
 import { type GradeNumber, type Memory, newMemory, type Weights } from '../schedule/schedule.ts';
 
 /** A card as the server sends it. */
@@ -83,16 +83,29 @@ export function startSession(
   return showNext({ ...untouched, cards: list, faces, today, weights, planned }, now);
 }
 
-/** The cards that are still to be asked, in order. Outside a plan, a card comes back until it is learnt. */
+/** The cards that are still to be asked, in order. Outside a plan, a missed card repeats until it is known. */
 export function cardsLeft({ cards, done, today, planned }: SessionState, now: number): readonly SessionCard[] {
   const isOpen = (card: SessionCard): boolean =>
-    !planned || (done.every(({ cardId }) => cardId !== card.id) && !isFinished(card, planned.since));
+    planned
+      ? done.every(({ cardId }) => cardId !== card.id) && (card.ahead || !isFinished(card, planned.since))
+      : card.ahead || !isKnownToday(card, today);
   return remaining(cards.filter(isOpen), now, today);
 }
 
 /** The ids of all cards of this review. A plan's step keeps those that were finished before a reload. */
 export function cardsDealt({ cards, planned }: SessionState): ReadonlySet<string> {
   return new Set([...(planned?.cards ?? []), ...cards.map(({ id }) => id)]);
+}
+
+/** `Card 3 of 8, 1 to repeat`. A card that repeats keeps the total as it was promised. */
+export function placeWords(state: SessionState, now: number): string {
+  if (state.shown === null) return '';
+  const left = cardsLeft(state, now);
+  const repeats = left.filter(({ id }) => state.done.some(({ cardId }) => cardId === id));
+  if (repeats.some(({ id }) => id === state.shown)) return `Once more, ${left.length} left`;
+  const total = cardsDealt(state).size;
+  const place = `Card ${total - left.length + repeats.length + 1} of ${total}`;
+  return repeats.length > 0 ? `${place}, ${repeats.length} to repeat` : place;
 }
 
 export function showNext(state: SessionState, now: number): SessionState {
@@ -105,6 +118,11 @@ export function shownCard({ cards, faces, shown }: SessionState): SessionCard | 
   return found ? { ...found, card: cardAsked(found.card, faces[found.id], found.memory.reps) } : null;
 }
 
+export function isTypedWrong(state: SessionState): boolean {
+  const { value, tolerance = 0 } = shownCard(state)?.card ?? {};
+  return state.typed !== null && value !== undefined && Math.abs(state.typed - value) > tolerance;
+}
+
 /** For the end of a review. Counts a card once, however often it came back. */
 export function doneCounts(state: SessionState): { readonly graded: number; readonly aside: number } {
   const count = (isAside: boolean): number =>
@@ -115,9 +133,11 @@ export function doneCounts(state: SessionState): { readonly graded: number; read
 
 /** When the next card is due after this session. `elsewhere` is when the first card outside the session is due. */
 export function nextDateOf({ cards, today, planned }: SessionState, elsewhere: number | null): string | null {
-  // A plan leaves a card that is still being learnt for tomorrow.
+  // A card that is finished for today but still being learnt waits for tomorrow.
   const dateOf = ({ memory }: SessionCard): string =>
-    planned ? dateAt(Math.max(memory.due, today.end), today.zone) : dueDate(memory, today);
+    planned || isKnownToday({ memory }, today)
+      ? dateAt(Math.max(memory.due, today.end), today.zone)
+      : dueDate(memory, today);
   const dates = cards.filter((card) => !card.aside).map(dateOf);
   if (elsewhere !== null) dates.push(dateAt(elsewhere, today.zone));
   return dates.sort()[0] ?? null;

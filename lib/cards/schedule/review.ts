@@ -39,6 +39,11 @@ export function isFinished({ memory, aside }: Pick<DeckEntry, 'memory' | 'aside'
   return aside === true || (memory?.lastReview ?? 0) >= since;
 }
 
+/** A new card that was known today. The scheduler would ask it again in ten minutes, but it waits for tomorrow. */
+export function isKnownToday({ memory }: Pick<DeckEntry, 'memory'>, today: Day): boolean {
+  return memory?.state === 1 && memory.learningSteps > 0 && (memory.lastReview ?? 0) >= today.start;
+}
+
 /** A step gets no more cards than it promised. Those made, kept or missed today come when no step has any left. */
 function plannedCards<E extends DeckEntry>(
   deck: readonly E[],
@@ -66,13 +71,15 @@ export function reviewOf<E extends DeckEntry>(deck: readonly E[], learner: Learn
   const { share, waiting: unplanned, hasPostponed } = shareOf(deck, learner, minutes, today);
   const isGraded = (entry: E): boolean => isGradedToday(entry, today);
   const plan = planned?.date === today.date ? planned : null;
-  const first = plan ? plannedCards(deck, share, plan, today) : share;
+  const isOpen = (entry: E): boolean =>
+    !isKnownToday(entry, today) || (entry.broughtAt ?? 0) > (entry.memory?.lastReview ?? 0);
+  const first = plan ? plannedCards(deck, share, plan, today) : share.filter(isOpen);
   const asked = new Set(onePerNote(first, deck.filter(isGraded)));
   // The plan may have picked another card of a note than the share did.
   const askedNotes = new Set([...asked].map(noteOf));
   const waiting = unplanned
     .filter((entry) => asked.has(entry) || !askedNotes.has(noteOf(entry)))
-    .filter((entry) => !plan || !isFinished(entry, plan.since));
+    .filter((entry) => (plan ? !isFinished(entry, plan.since) : isOpen(entry)));
   const total = (): number => deck.filter((entry) => asked.has(entry) || isGraded(entry)).length;
   if (upTo > 0) {
     const room = Math.max(0, Math.min(cardsPerMore, upTo - total()));
@@ -84,7 +91,7 @@ export function reviewOf<E extends DeckEntry>(deck: readonly E[], learner: Learn
     cards: [...asked].map((entry) => ({
       ...entry,
       ...(isWaitingMistake(entry, today) ? { front: true } : {}),
-      ...(entry.memory && !isDue(entry.memory, today) ? { ahead: true } : {}),
+      ...(entry.memory && (!isDue(entry.memory, today) || isKnownToday(entry, today)) ? { ahead: true } : {}),
     })),
     nextDue:
       later.length > 0 || hasPostponed || waiting.length < unplanned.length ? today.end : nextDueOf(deck, asked, today),

@@ -32,7 +32,8 @@ async function listSoonest(view: DeckView, parts: readonly CountedSlice[]): Prom
 async function shortlist({ view, own }: FoundCards): Promise<readonly string[]> {
   const ids: string[] = [];
   for (const wanted of sessionParts) {
-    if (ids.length >= maxChosen) break;
+    // Learning cards that were known today come after the new ones, so those are always listed.
+    if (ids.length >= maxChosen && wanted.includes('later')) break;
     const parts = partsWith(own, ({ standing }) => wanted.includes(standing));
     const listed = wanted.includes('new')
       ? await listBetween(view, parts, 'oldest', { end: maxSpread })
