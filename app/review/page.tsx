@@ -1,7 +1,9 @@
 import { stringify } from 'node:querystring';
 import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
+import { ChapterChooser } from '#components/cards/review/chapter-chooser.tsx';
 import { OnlineReview } from '#components/cards/review/online-review.tsx';
+import { lessonTitles } from '#lib/node/course/lessons.ts';
 import { reviewData } from '#lib/node/server/cards/review/review-data.ts';
 import type { Query } from '#lib/query.ts';
 
@@ -17,6 +19,7 @@ export default async function ReviewPage({ searchParams }: { searchParams: Promi
     <article className="page">
       <noscript>Cards need JavaScript.</noscript>
       <OnlineReview key={stringify(query)} query={stringify(query)} sent={data && { json: JSON.stringify(data) }} />
+      <ChapterChooser titles={lessonTitles()} />
     </article>
   );
 }

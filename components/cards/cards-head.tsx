@@ -1,11 +1,8 @@
 // The top of Cards: the switch between its two modes, and the menu of deck tools. An evening shows only the title.
+
 import type { ReactNode } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
-
-const modes = [
-  ['/review', 'My cards'],
-  ['/quiz', 'Quiz me'],
-] as const;
+import { quizAddress } from '#lib/quiz/address.ts';
 
 const tools = [
   ['/review/deck', 'Your deck'],
@@ -19,16 +16,18 @@ const modeClass =
   'flex min-h-11 items-center border-b-2 border-transparent px-2 text-muted no-underline hover:text-ink ' +
   'aria-[current]:border-ink aria-[current]:font-[600] aria-[current]:text-ink sm:px-3';
 
-export function CardsHead({ mode }: { mode: (typeof modes)[number][0] }): ReactNode {
+export function CardsHead({ mode }: { mode: '/review' | '/quiz' }): ReactNode {
   return (
     <header className="-mt-2 flex flex-wrap items-center gap-x-3 border-b border-line sm:gap-x-6">
       <h1 className="font-serif text-2xl/11 font-[640] sm:text-[2rem]">Cards</h1>
       <nav aria-label="Mode" data-leads-away="" className="-mb-px flex self-end text-[0.9375rem]">
-        {modes.map(([href, name]) => (
-          <Anchor key={href} href={href} aria-current={href === mode ? 'page' : undefined} className={modeClass}>
-            {name}
-          </Anchor>
-        ))}
+        <Anchor href="/review" aria-current={mode === '/review' ? 'page' : undefined} className={modeClass}>
+          My cards
+        </Anchor>
+        {/* A full load, so that each press draws new questions. */}
+        <a href={quizAddress()} aria-current={mode === '/quiz' ? 'page' : undefined} className={modeClass}>
+          Quiz me
+        </a>
       </nav>
       <DeckMenu />
     </header>

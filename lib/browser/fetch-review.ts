@@ -24,10 +24,13 @@ export function isOutdated(rendered: ReviewData, isFromRouter: boolean): boolean
   return isFromRouter && changesOf(browserUser().id).filter(changesChoice).some(isRecent);
 }
 
+/** Sends what waits, but gives up waiting on a network that hangs. */
+export const sendSoon = (): Promise<unknown> =>
+  Promise.race([outbox.flush(), new Promise((resolve) => setTimeout(resolve, maxFlushWaitMs))]);
+
 /** Null if the server does not answer. */
 export async function fetchReview(query: string): Promise<ReviewData | null> {
-  if (isServerBehind())
-    await Promise.race([outbox.flush(), new Promise((resolve) => setTimeout(resolve, maxFlushWaitMs))]);
+  if (isServerBehind()) await sendSoon();
   return fetch(`/api/study?${query}`, { signal: AbortSignal.timeout(timeoutMs) })
     .then((response) => (response.ok ? response.json() : null))
     .catch(() => null);

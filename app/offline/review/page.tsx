@@ -1,6 +1,8 @@
 import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
+import { ChapterChooser } from '#components/cards/review/chapter-chooser.tsx';
 import { StoredReview } from '#components/cards/review/stored-review.tsx';
+import { lessonTitles } from '#lib/node/course/lessons.ts';
 
 export const metadata: Metadata = {
   title: 'Cards',
@@ -13,6 +15,7 @@ export default function OfflineReviewPage(): ReactNode {
     <article className="page">
       <noscript>Review your cards in a browser that runs JavaScript.</noscript>
       <StoredReview />
+      <ChapterChooser titles={lessonTitles()} />
     </article>
   );
 }

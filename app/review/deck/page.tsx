@@ -1,4 +1,5 @@
 // The learner's whole deck: its cards, where each one stands, and a way to study any part of it.
+
 import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
 import { AsideForm } from '#components/cards/deck/aside-form.tsx';
@@ -8,6 +9,7 @@ import { DeckTools, PageLinks } from '#components/cards/deck/deck-links.tsx';
 import { DeckList } from '#components/cards/deck/deck-list.tsx';
 import { ReadyChoices } from '#components/cards/deck/ready-choices.tsx';
 import { DeleteButton } from '#components/cards/editor/delete-button.tsx';
+import { ChapterChooser } from '#components/cards/review/chapter-chooser.tsx';
 import { EmptyDeck } from '#components/cards/review/empty-deck.tsx';
 import { NewDay } from '#components/plan/new-day.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
@@ -17,7 +19,7 @@ import { stateNames } from '#lib/cards/deck/choice-words.ts';
 import { filtersOf } from '#lib/cards/deck/options.ts';
 import { totalOf } from '#lib/cards/deck/tally.ts';
 import { recallTable } from '#lib/node/course/cards.ts';
-import { allLessons } from '#lib/node/course/lessons.ts';
+import { allLessons, lessonTitles } from '#lib/node/course/lessons.ts';
 import { loadDeckPage } from '#lib/node/server/cards/list/deck-page.ts';
 import { fromAddress, listAddress, maxLetters, studyAddress } from '#lib/node/server/cards/review/address.ts';
 import { dueCount } from '#lib/node/server/plan/due-cards.ts';
@@ -73,12 +75,14 @@ export default async function DeckPage({ searchParams }: { searchParams: Promise
           <ReadyChoices
             choices={[
               { title: 'Today’s cards', href: '/review', cards: await dueCount(who.id, today) },
+              ready(stateNames.missed, { state: 'missed' }, askable.state.get('missed')),
               ready('What you forgot in the last 7 days', { state: 'forgotten' }, askable.state.get('forgotten')),
               ready(stateNames.soon, { state: 'soon' }, askable.state.get('soon')),
               ready('Your own cards', { of: 'own' }, askable.of.get('own')),
             ]}
-            lessons={allLessons().map(({ slug, title }) => ready(title, { lesson: slug }, askable.lesson.get(slug)))}
-          />
+          >
+            <ChapterChooser titles={lessonTitles()} />
+          </ReadyChoices>
         </div>
         <div>
           <h2 className="mb-3 border-b border-ink pb-1.5 font-medium">All cards</h2>
@@ -117,6 +121,7 @@ function NoDeck({ children }: { children: ReactNode }) {
       <DeckTools />
       <PageHeader title="Your deck">{children}</PageHeader>
       <EmptyDeck starter={recallTable().map(({ id }) => id)} />
+      <ChapterChooser titles={lessonTitles()} />
     </article>
   );
 }

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { buttonClass } from '#components/ui/button.tsx';
 import { cardsOf } from '#lib/cards/card.ts';
 import { type CardChoice, maxChosen, type StateFilter } from '#lib/cards/deck/choice.ts';
-import { listAddress, studyAddress } from '#lib/cards/deck/choice-address.ts';
+import { listAddress, listedStudyAddress } from '#lib/cards/deck/choice-address.ts';
 import { type FilterCounts, type Tally, totalOf } from '#lib/cards/deck/tally.ts';
 
 const countIn = ({ state }: FilterCounts<'state'>, ...states: readonly StateFilter[]): number =>
@@ -55,7 +55,7 @@ export function FoundHead({ tally: { all, found }, choice }: { tally: Tally; cho
         </button>
       ))}
       {study > 0 && (
-        <Link href={studyAddress(choice)} prefetch={false} className={buttonClass('primary')}>
+        <Link href={listedStudyAddress(choice)} prefetch={false} className={buttonClass('primary')}>
           Study {study === total ? allOfThem : `${study} of these cards`}
         </Link>
       )}

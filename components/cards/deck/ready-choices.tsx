@@ -1,38 +1,25 @@
-// Ready selections of cards: forgotten cards, cards due soon, and the cards of each lesson. A selection without cards
-// is left out.
+// Ready selections of cards, such as open mistakes or cards due soon. A selection without cards is left out.
+
 import Link from 'next/link';
+import type { ReactNode } from 'react';
 import { cardsOf } from '#lib/cards/card.ts';
 
 type ReadyChoice = { readonly href: string; readonly title: string; readonly cards: number };
 
 export function ReadyChoices({
   choices,
-  lessons,
+  children,
 }: {
   choices: readonly ReadyChoice[];
-  lessons: readonly ReadyChoice[];
-}) {
-  const [shown, shownLessons] = [choices, lessons].map((list) => list.filter(({ cards }) => cards > 0));
-  if (!shown?.length && !shownLessons?.length) return null;
+  children: ReactNode;
+}): ReactNode {
   return (
     <nav aria-labelledby="ready" className="mb-12">
       <h2 id="ready" className="border-b border-ink pb-1.5 font-medium">
         Study now
       </h2>
-      <Choices choices={shown ?? []} />
-      {shownLessons && shownLessons.length > 0 && (
-        <details className="group border-b border-line">
-          <summary className="flex min-h-11 cursor-pointer list-none items-center gap-2 py-2 [&::-webkit-details-marker]:hidden">
-            <span aria-hidden="true" className="text-muted group-open:rotate-90">
-              ›
-            </span>
-            One lesson
-          </summary>
-          <div className="mb-3 border-t border-line pl-4 [&_li:last-child]:border-0">
-            <Choices choices={shownLessons} />
-          </div>
-        </details>
-      )}
+      <Choices choices={choices.filter(({ cards }) => cards > 0)} />
+      {children}
     </nav>
   );
 }

@@ -1,10 +1,11 @@
 'use client';
-// Choose a file, check the preview, import.
 import Link from 'next/link';
 import type { ChangeEvent, ReactNode } from 'react';
 import { Button, buttonClass } from '#components/ui/button.tsx';
 import { counted } from '#components/ui/figures.ts';
-import { listAddress } from '#lib/cards/deck/choice-address.ts';
+// Choose a file, check the preview, import.
+import type { CardChoice } from '#lib/cards/deck/choice.ts';
+import { listAddress, studyAddress } from '#lib/cards/deck/choice-address.ts';
 import { exampleNote, type ImportChoices, type ImportReport } from '#lib/cards/import.ts';
 import { FormatFields } from './format-fields.tsx';
 import { Limits } from './limits.tsx';
@@ -82,16 +83,14 @@ function NextStep({ state, send }: Props): ReactNode {
     );
   }
   if (isStored(state)) {
+    // Today's cards have no room for them once an evening has begun.
+    const imported: CardChoice = state.report?.tag ? { tag: state.report.tag } : { of: 'own' };
     return (
       <p className="flex gap-2">
-        <Link ref={focus} href="/review" prefetch={false} className={buttonClass('primary')}>
+        <Link ref={focus} href={studyAddress(imported)} prefetch={false} className={buttonClass('primary')}>
           Study now
         </Link>
-        <Link
-          href={listAddress(state.report?.tag ? { tag: state.report.tag } : { of: 'own' })}
-          prefetch={false}
-          className={buttonClass('plain')}
-        >
+        <Link href={listAddress(imported)} prefetch={false} className={buttonClass('plain')}>
           See cards
         </Link>
       </p>

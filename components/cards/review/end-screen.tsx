@@ -1,5 +1,4 @@
 'use client';
-// The end of a review, with the date of the next card.
 import Link from 'next/link';
 import { useEffect, useRef } from 'react';
 import { StepEnd } from '#components/plan/step-end.tsx';
@@ -10,6 +9,8 @@ import { cardsOf } from '#lib/cards/card.ts';
 import type { ChosenStudy } from '#lib/cards/review/pick-study.ts';
 import { dayName } from '#lib/day.ts';
 import { KeepStorage } from './keep-storage.tsx';
+// The end of a review, with the date of the next card and the offer of more.
+import { MoreLink } from './more-link.tsx';
 
 /** `today`, `tomorrow`, `on Thursday`, `on 15 October`. */
 function onDay(date: string, today: string): string {
@@ -17,11 +18,14 @@ function onDay(date: string, today: string): string {
   return /^to/.test(name) ? name : `on ${name}`;
 }
 
-function whatIsNext(others: number, sharedOver: number, nextDay: string | null): string {
-  if (others > 0) return `${others === 1 ? '1 other card is' : `${others} other cards are`} due.`;
+function whatIsNext(othersWait: boolean, sharedOver: number, nextDay: string | null): string {
+  if (othersWait) return 'Other cards are waiting.';
   if (sharedOver > 0) return 'The rest is spread over the next evenings.';
-  return nextDay ? `The next card is due ${nextDay}.` : 'New cards come from the lessons that you read.';
+  return nextDay ? `The next card is due ${nextDay}.` : 'You can take cards before you read their chapter.';
 }
+
+const mainClass = `${buttonClass('primary')} ${mainButtonClass}`;
+const quietClass = `${buttonClass('quiet')} min-h-13`;
 
 /** `graded` and `aside` count each card once, however often it came back. */
 export function EndScreen({
@@ -40,17 +44,14 @@ export function EndScreen({
   today: string;
   chosen: ChosenStudy | null;
   sharedOver: number;
-  more: number | null;
+  more: readonly string[] | null;
 }) {
   const hasDone = graded + aside > 0;
-  const others = chosen?.othersDue ?? 0;
+  const othersWait = Boolean(chosen?.othersDue) || next === today;
   const isInEvening = Boolean(useEvening());
-  const links = [
-    ...(others > 0 ? [{ href: '/review', words: 'Study what is due' }] : []),
-    ...(chosen ? [{ href: chosen.back, words: 'Back to your deck' }] : []),
-    { href: '/lessons', words: 'Read a lesson' },
-    ...(more === null ? [] : [{ href: `/review?more=${more}`, words: 'More cards' }]),
-  ];
+  const other = chosen?.othersDue
+    ? { href: '/review', words: 'Today’s cards' }
+    : { href: '/lessons', words: 'Read a lesson' };
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     if (hasDone) heading.current?.focus();
@@ -63,21 +64,17 @@ export function EndScreen({
       <p className="mt-3 min-h-14 text-lg">
         {graded > 0 && `You graded ${cardsOf(graded)}. `}
         {aside > 0 && `You set ${cardsOf(aside)} aside. `}
-        <span data-silent-tonight="">{whatIsNext(others, sharedOver, next && onDay(next, today))}</span>
+        <span data-silent-tonight="">{whatIsNext(othersWait, sharedOver, next && onDay(next, today))}</span>
       </p>
       <StepEnd kind="cards" isMain />
-      {!isInEvening && (
+      {isInEvening ? (
+        more && <MoreLink ids={more} className={quietClass} />
+      ) : (
         <Actions>
-          {links.map(({ href, words }, at) => (
-            <Link
-              key={href}
-              href={href}
-              prefetch={false}
-              className={at === 0 ? `${buttonClass('primary')} ${mainButtonClass}` : `${buttonClass('quiet')} min-h-13`}
-            >
-              {words}
-            </Link>
-          ))}
+          {more && <MoreLink ids={more} className={mainClass} />}
+          <Link href={other.href} prefetch={false} className={more ? quietClass : mainClass}>
+            {other.words}
+          </Link>
         </Actions>
       )}
       {hasDone && <KeepStorage />}

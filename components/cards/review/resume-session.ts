@@ -1,4 +1,5 @@
 // Holds the state of a review, and continues it after a reload or a visit to another page.
+import { userOfPage } from '#lib/browser/storage/browser-user.ts';
 import {
   hasStep,
   storedAnswer,
@@ -75,7 +76,7 @@ export function resumeSession(viewerId: string, start: SessionState, madeAt: num
   function dispatch(action: SessionStep): void {
     const before = state;
     state = step(before, action);
-    save(viewerId, before, state);
+    save(userOfPage(viewerId), before, state);
     const changed = state.cards.find((card, at) => card !== before.cards[at]);
     if (changed) visits.cards.set(changed.id, changed);
     visits.last = { madeAt, state };

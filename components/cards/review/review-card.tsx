@@ -47,7 +47,7 @@ type QuestionProps = {
 };
 
 function Question({ id, shown, takesFocus, isFilled }: QuestionProps): ReactNode {
-  const { card, front } = shown;
+  const { card, missedAt } = shown;
   const heading = useRef<HTMLDivElement>(null);
   // So that a screen reader reads the card and the keyboard starts there.
   useEffect(() => {
@@ -78,11 +78,7 @@ function Question({ id, shown, takesFocus, isFilled }: QuestionProps): ReactNode
       {(card.diagram || card.kind !== 'question' || card.depth !== 'mid') && (
         <p className="mt-2 text-sm text-muted">{cardKindWords(card)}</p>
       )}
-      {front && (
-        <p className="mt-2 text-sm text-muted">
-          This card comes first because you were certain about a prediction in its lesson and got it wrong.
-        </p>
-      )}
+      {missedAt !== undefined && <p className="mt-2 text-sm text-muted">You got this wrong before.</p>}
     </>
   );
 }

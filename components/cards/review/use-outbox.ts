@@ -1,10 +1,11 @@
 'use client';
-// The outbox as a review uses it.
 import { createContext, useContext, useEffect, useEffectEvent, useRef } from 'react';
 import { useOutboxState } from '#components/sync/use-save.ts';
 import { askAgain, showDue } from '#lib/browser/me.ts';
 import { changesOf } from '#lib/browser/outbox/operation-store.ts';
 import { type Answered, type OutboxState, outbox } from '#lib/browser/outbox/outbox.ts';
+// The outbox as a review uses it.
+import { userOfPage } from '#lib/browser/storage/browser-user.ts';
 import { serverTime } from '#lib/browser/storage/server-time.ts';
 import type { Weights } from '#lib/cards/schedule/schedule.ts';
 import { type ChangeableCard, withChanges } from '#lib/sync/changes.ts';
@@ -40,7 +41,10 @@ export function useOutbox(
     void outbox.flush();
     return unsubscribe;
   }, []);
-  return { push: (operation) => outbox.push(operation, { owner: viewerId, isFromCopy }), sending: useOutboxState() };
+  return {
+    push: (operation) => outbox.push(operation, { owner: userOfPage(viewerId), isFromCopy }),
+    sending: useOutboxState(),
+  };
 }
 
 /** A page's cards, with this browser's reviews that the page does not know of. Applying it twice changes nothing. */

@@ -206,7 +206,7 @@ test('cards that are not due can be studied ahead, with a line that says what wa
   await expect(page.getByRole('heading', { name: 'Done for now.' })).toBeFocused();
   await expect(page.getByText(`You graded ${cards} cards.`)).toBeVisible();
   await allSent(page);
-  await page.getByRole('region', { name: 'Done' }).getByRole('link', { name: 'Back to your deck' }).click();
+  await page.getByRole('link', { name: 'Back to your deck' }).click();
   await expect(page).toHaveURL('/review/deck?state=learning');
   await page.goto('/review');
   await expect(page.getByRole('heading', { name: 'Nothing is due.' })).toBeVisible();
@@ -221,8 +221,8 @@ test('forgotten cards are a ready choice, and so are those of each lesson', asyn
   await gradeCard(page, 4);
   await allSent(page);
   await page.goto('/review/deck');
-  await page.getByText('One lesson').click();
-  await expect(page.getByRole('link', { name: `${lesson.title} ${cards} cards` })).toBeVisible();
+  await page.getByText('Drill one chapter').click();
+  await expect(page.getByRole('link', { name: `1 ${lesson.title}` })).toBeVisible();
   await page.getByRole('link', { name: /What you forgot in the last 7 days 1 card/ }).click();
   await expect(page.getByText(/You chose what you forgot in the last 7 days: 1 card/)).toBeVisible();
   await expect(question(page)).toHaveText(first);
@@ -238,7 +238,7 @@ test('a malformed address gives a message and the ordinary page', async ({ page 
   }
   await page.goto('/review?kind=poem');
   await expect(alert).toHaveText(/ link .*\. Here is /);
-  await page.goto(`/review?lesson=fencing`);
+  await page.goto('/review?lesson=fencing&of=all');
   await expect(alert).toContainText('No cards in your deck match this link.');
   await expect(question(page)).toHaveText(first);
 });
@@ -305,7 +305,7 @@ test('axe finds nothing on the deck’s pages in either theme, and all of them f
   await page.goto('/review/deck');
   await pressByKey(page, `Set aside: ${second}`);
   await expect(said(page)).toContainText('Set aside');
-  await page.getByText('One lesson').click();
+  await page.getByText('Drill one chapter').click();
   await look('the deck');
   await page.goto('/review/deck?q=zebra');
   await look('nothing found');

@@ -103,3 +103,20 @@ test('files that would take minutes or gigabytes are stopped even if padded, oth
   expect((await request.post('/api/import?write=true&encoding=x', { data: 'x,y' })).status()).toBe(400);
   expect((await request.storageState()).cookies).toEqual([]);
 });
+
+test('“Study now” deals all imported cards, also in an evening that has begun', async ({ page }) => {
+  await page.goto('/plan');
+  for (const name of [/^Plan my evenings/, /^Start/]) {
+    await hydrated(page.getByRole('button', { name }));
+    await page.getByRole('button', { name }).click();
+  }
+  await page.waitForURL(/lessons/);
+  await page.goto('/review');
+  await expect(page.getByRole('link', { name: '8 more cards' })).toBeVisible();
+  await page.goto('/review/import');
+  await hydrated(page.getByLabel('Choose a file'));
+  await choose(page, Buffer.from(Array.from({ length: 15 }, (_, at) => `Why ${at}?\tBecause ${at}.`).join('\n')));
+  await page.getByRole('button', { name: 'Import 15 cards' }).click();
+  await page.getByRole('link', { name: 'Study now' }).click();
+  await expect(page.getByText('Card 1 of 15')).toBeVisible();
+});

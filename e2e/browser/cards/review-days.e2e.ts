@@ -105,8 +105,8 @@ test('a backlog comes as one evening’s share, which ends, and no page shows th
   await shows(page, 'The rest is spread over the next evenings.');
   await reviewAt(page, at(1, 22));
   await expectLeft(page, 0);
-  await page.getByRole('link', { name: 'More cards' }).click();
-  await expectLeft(page, 20);
+  await page.getByRole('link', { name: '8 more cards' }).click();
+  await expectLeft(page, 8);
   await reviewAt(page, at(2, 20));
   await expectLeft(page, 75);
   await page.context().close();

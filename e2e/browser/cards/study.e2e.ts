@@ -7,7 +7,7 @@ import { allSent, expectLeft, gradeCard, openCardDetails, reveal } from '../../s
 import { openFolds } from '../../support/lesson-page.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { openReviewOf } from '../../support/site/seeded-review.fixture.ts';
-import { gradesOf, viewerOf } from '../../support/site/stored-work.fixture.ts';
+import { gradeCards, gradesOf, viewerOf } from '../../support/site/stored-work.fixture.ts';
 import { test } from '../../support/test.ts';
 
 async function readLesson(page: Page, slug: string) {
@@ -56,7 +56,10 @@ test('a missed question explains every option and brings its card into today’s
   await page.reload();
   await expect(question.getByText('Wrong.', { exact: true })).toBeVisible();
   await page.goto('/review');
-  await expect(page.getByRole('button', { name: /Show answer/ })).toBeVisible();
+  await expect(page.getByText('You got this wrong before.')).toBeVisible();
+  await page.goto('/review/deck');
+  await page.getByRole('link', { name: 'Open mistakes 1 card' }).click();
+  await expect(page.getByText('You chose your open mistakes: 1 card.')).toBeVisible();
 });
 
 test('a section has a link of its own that is not part of its heading’s name', async ({ page }) => {
@@ -212,6 +215,29 @@ test.describe('review', () => {
     await allSent(page);
     await page.reload();
     await expectLeft(page, 8);
+  });
+
+  test('a visitor drills an unread chapter, and then takes as many more cards as the link says', async ({ page }) => {
+    const { title, cards } = lessonBySlug('sagas')!;
+    const count = cards.filter(({ core }) => core).length;
+    await page.goto('/review');
+    await page.getByText('Drill one chapter').click();
+    await page.getByRole('link', { name: title }).click();
+    await expect(page.getByText(`Card 1 of ${count}`)).toBeVisible();
+    expect(await viewerOf(page)).toBeUndefined();
+    await gradeCards(page, count, 4);
+    await page.getByRole('link', { name: '8 more cards' }).click();
+    await expect(page.getByText('Card 1 of 8')).toBeVisible();
+    await gradeCards(page, 8, 4);
+    await expect(page.getByText('You graded 8 cards.')).toBeVisible();
+    await allSent(page);
+    expect(await (await page.request.get('/api/me')).json()).toMatchObject({
+      read: [],
+      due: 0,
+      kept: { length: count + 8 },
+    });
+    await page.getByRole('link', { name: 'Quiz me' }).click();
+    await expect(page.getByText(/\b1 of \d+/).first()).toBeVisible();
   });
 
   test('a held Space grades nothing, and after a wrong number Space counts the card as missed', async ({ page }) => {

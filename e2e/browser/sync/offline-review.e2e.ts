@@ -123,6 +123,8 @@ test('a reload offline continues the review, also weeks later, and signing out l
   }
   await page.goto('/review?state=learning');
   await expect(page.getByText(/1 card, ahead of time/)).toBeVisible();
+  await page.goto('/review?lesson=sagas');
+  await expect(page.getByText(/You chose cards from/)).toBeVisible();
   await page.clock.setSystemTime(Date.now() + 20 * dayMs);
   await page.goto('/review');
   await expectLeft(page, 8);
@@ -139,4 +141,18 @@ test('a reload offline continues the review, also weeks later, and signing out l
   await page.waitForURL('/');
   network.cut();
   expect((await browserData(page)).includes(userId)).toBe(false);
+});
+
+test('offline, an empty deck offers the course’s cards, round after round', async ({ page, network }) => {
+  await page.goto('/');
+  await readyOffline(page);
+  await deckCopied(page, 'visitor');
+  network.cut();
+  await page.goto('/review');
+  for (const cards of [8, 1]) {
+    await page.getByRole('link', { name: '8 more cards' }).click();
+    await expect(page.getByText('Card 1 of 8')).toBeVisible();
+    await gradeCards(page, cards, 4);
+  }
+  await expect(page.getByText('9 not saved yet')).toBeVisible();
 });

@@ -22,6 +22,9 @@ export function browserUser(): BrowserUser {
   return typeof stored?.id === 'string' ? stored : visitor;
 }
 
+/** Whose work is done on a page that was made for this viewer. A visitor becomes a guest while the page is open. */
+export const userOfPage = (viewerId: string): string => (viewerId === visitorId ? browserUser().id : viewerId);
+
 /** This tab has switched to another user. */
 export const userChanged = makeSignal();
 

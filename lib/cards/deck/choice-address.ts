@@ -8,7 +8,8 @@ import { type CardChoice, origins, states } from './choice.ts';
 
 export type ChoiceInAddress =
   | { readonly kind: 'nothing' }
-  | { readonly kind: 'choice'; readonly choice: CardChoice }
+  /** `isDrill`: the address names only a lesson, and so asks for its cards whether it was read or not. */
+  | { readonly kind: 'choice'; readonly choice: CardChoice; readonly isDrill?: true }
   | { readonly kind: 'bad'; readonly why: string };
 
 /** The longest search text. */
@@ -39,6 +40,7 @@ export function askedIn(query: Query, isLesson: (slug: string) => boolean): Choi
   if (value('state') && !state) return bad('The card state in the link does not exist.');
   if (value('of') && !of && value('of') !== 'all') return bad('The link cannot be read.');
   const choice = { words, lesson, kind, depth, tag, state, of };
+  if (lesson && given.length === 1) return { kind: 'choice', choice, isDrill: true };
   const limits = Object.values(choice).some((limit) => limit !== undefined);
   return limits || value('of') ? { kind: 'choice', choice } : { kind: 'nothing' };
 }
@@ -62,6 +64,10 @@ export function studyAddress(choice: CardChoice): string {
   const isWhole = Object.values(choice).every((value) => value === undefined);
   return withQuery('/review', isWhole ? { of: 'all' } : queryOf(choice));
 }
+
+/** The review of exactly the cards that the list shows, which a drill would add to. */
+export const listedStudyAddress = (choice: CardChoice): string =>
+  choice.lesson ? withQuery('/review', { ...queryOf(choice), of: choice.of ?? 'all' }) : studyAddress(choice);
 
 function bad(why: string): ChoiceInAddress {
   return { kind: 'bad', why };

@@ -19,6 +19,8 @@ export type DeckCard = {
   readonly paused?: boolean | undefined;
   /** Graded Again within the last `forgottenDays`, today included. */
   readonly forgotten: boolean;
+  /** Set while it is an open mistake. */
+  readonly missedAt?: number | undefined;
 };
 
 export const forgottenDays = 7;
@@ -28,8 +30,8 @@ export const soonMs = 3 * 86_400_000;
 export const standings = ['new', 'learning', 'due', 'later', 'aside', 'paused'] as const;
 export type Standing = (typeof standings)[number];
 
-/** What a learner can filter by: a standing, or one of two groups that cut across them. */
-export const states = ['new', 'learning', 'due', 'soon', 'later', 'forgotten', 'aside', 'paused'] as const;
+/** What a learner can filter by: a standing, or one of three groups that cut across them. */
+export const states = ['new', 'learning', 'due', 'soon', 'later', 'missed', 'forgotten', 'aside', 'paused'] as const;
 export type StateFilter = (typeof states)[number];
 
 export const origins = ['own', 'course'] as const;
@@ -73,6 +75,7 @@ export type Traits = Pick<Card, 'lesson' | 'kind' | 'depth' | 'tags'> & {
   readonly standing: Standing;
   /** Its date is before `soonMs` after today. */
   readonly isNear: boolean;
+  readonly isMistake: boolean;
   readonly forgotten: boolean;
 };
 
@@ -80,12 +83,23 @@ export function traitsOf(item: DeckCard, today: Day): Traits {
   const { card, memory, forgotten } = item;
   const { lesson, kind, depth, tags } = card;
   const isNear = (memory?.due ?? 0) < today.end + soonMs;
-  return { lesson, kind, depth, tags, of: originOf(card), standing: standingOf(item, today), isNear, forgotten };
+  return {
+    lesson,
+    kind,
+    depth,
+    tags,
+    of: originOf(card),
+    standing: standingOf(item, today),
+    isNear,
+    isMistake: item.missedAt !== undefined,
+    forgotten,
+  };
 }
 
 export const canBeAsked = ({ standing }: Traits): boolean => standing !== 'aside' && standing !== 'paused';
 
 export function isIn(state: StateFilter, traits: Traits): boolean {
+  if (state === 'missed') return traits.isMistake && canBeAsked(traits);
   if (state === 'forgotten') return traits.forgotten && canBeAsked(traits);
   if (state !== 'soon') return traits.standing === state;
   // A new card has no due date.

@@ -15,7 +15,7 @@ export type Tally = {
   /** For each filter, the cards that pass all the others. */
   readonly left: FilterCounts<FilterName>;
   /** The cards of the deck that are neither set aside nor paused. */
-  readonly askable: FilterCounts<'lesson' | 'state' | 'of'>;
+  readonly askable: FilterCounts<'state' | 'of'>;
   /** The cards that pass every filter. */
   readonly found: FilterCounts<'state' | 'of'>;
 };
@@ -26,7 +26,7 @@ const noCounts = <Name extends FilterName>(...names: readonly Name[]): FilterCou
 export const emptyTally = (): Tally => ({
   all: noCounts(...filterNames),
   left: noCounts(...filterNames),
-  askable: noCounts('lesson', 'state', 'of'),
+  askable: noCounts('state', 'of'),
   found: noCounts('state', 'of'),
 });
 

@@ -1,15 +1,24 @@
 // The cards of one review: those that the plan asks for tonight, else the due ones, or those that the address chooses
-// from the learner's own deck, due or not. An address cannot add a card to the deck.
+// from the learner's own deck, due or not. The drill of a lesson also has cards that join the deck when graded.
+
 import type { LocalDay } from '#lib/day.ts';
-import type { Card } from '../card.ts';
+import { type Card, comesWithReading } from '../card.ts';
 import { type CardChoice, chosenCards, type DeckCard, matching } from '../deck/choice.ts';
 import { type ChoiceInAddress, listAddress, studyAddress } from '../deck/choice-address.ts';
 import { choiceWords } from '../deck/choice-words.ts';
+import { isBeyond } from '../depth.ts';
+import { isWaitingMistake } from '../schedule/mistake.ts';
+import type { Priorities } from '../schedule/priority.ts';
 import { isDue } from '../schedule/queue.ts';
 import type { Review } from '../schedule/review.ts';
 import type { Memory } from '../schedule/schedule.ts';
 
-export type DueCard = { readonly card: Card; readonly memory: Memory | null; readonly version: number };
+export type DueCard = {
+  readonly card: Card;
+  readonly memory: Memory | null;
+  readonly version: number;
+  readonly missedAt?: number | undefined;
+};
 /** `inDeck` counts the cards that are set aside too. */
 export type Deck = Review<DueCard> & { readonly inDeck: number };
 
@@ -21,10 +30,26 @@ export type Study = Deck & {
   readonly trouble: string | null;
 };
 
-export function dueStudy(due: Deck, asked: ChoiceInAddress, upTo: number): Study {
+export function dueStudy(due: Deck, asked: ChoiceInAddress, more: readonly string[]): Study {
   if (asked.kind === 'bad') return { ...due, key: `trouble: ${asked.why}`, chosen: null, trouble: asked.why };
-  return { ...due, key: upTo > 0 ? `up to ${upTo}` : 'due', chosen: null, trouble: null };
+  return { ...due, key: more.join() || 'due', chosen: null, trouble: null };
 }
+
+/** The cards of the `course` that a drill deals even if they are not in the deck: those that reading would bring. */
+export function drilledIds(
+  asked: ChoiceInAddress,
+  course: readonly Card[],
+  { path, level }: Priorities,
+): readonly string[] {
+  if (asked.kind !== 'choice' || !asked.isDrill) return [];
+  const cards = course.filter((card) => card.lesson === asked.choice.lesson && comesWithReading(card, path));
+  const atLevel = cards.filter(({ depth }) => !isBeyond(depth, level));
+  return (atLevel.length > 0 ? atLevel : cards).map(({ id }) => id);
+}
+
+/** Like today's cards, a drill leaves out the unseen cards of the deck that are beyond the learner's level. */
+export const fitsDrill = ({ card, memory }: DueCard, drilled: readonly string[]): boolean =>
+  drilled.length === 0 || memory !== null || card.own !== undefined || drilled.includes(card.id);
 
 /** What a choice takes from a deck. */
 export type Selection = {
@@ -57,23 +82,26 @@ export function selectedStudy(
   lessonTitle: string | undefined,
 ): Study {
   const key = studyAddress(choice);
-  if (picked.length === 0) return { ...due, key, chosen: null, trouble: 'No cards in your deck match this link.' };
+  if (picked.length === 0) {
+    const isMistakes = key === studyAddress({ state: 'missed' });
+    const trouble = isMistakes ? 'You have no open mistakes.' : 'No cards in your deck match this link.';
+    return { ...due, key, chosen: null, trouble };
+  }
   const ids = new Set(picked.map(({ card }) => card.id));
   const later = [...upcoming].flatMap(([id, { memory, aside }]) =>
     memory && !aside && !ids.has(id) && !isDue(memory, today) ? [memory.due] : [],
   );
-  const isFront = new Set(due.cards.flatMap(({ card, front }) => (front ? [card.id] : [])));
   return {
-    cards: picked.map(({ card, memory, version, ahead }) => ({
+    cards: picked.map(({ card, memory, version, ahead, missedAt }) => ({
       card,
       memory,
       version,
       ...(ahead ? { ahead } : {}),
-      ...(isFront.has(card.id) ? { front: true } : {}),
+      ...(missedAt === undefined ? {} : { missedAt }),
+      ...(isWaitingMistake({ memory, missedAt }, today) ? { front: true } : {}),
     })),
     nextDue: later.length > 0 ? Math.max(Math.min(...later), today.end) : null,
     sharedOver: 0,
-    more: null,
     inDeck: due.inDeck,
     key,
     trouble: null,
@@ -81,7 +109,7 @@ export function selectedStudy(
       words: choiceWords(choice, lessonTitle),
       back: listAddress(choice),
       total,
-      ahead: picked.filter((card) => card.ahead).length,
+      ahead: picked.filter((card) => card.ahead && !isWaitingMistake(card, today)).length,
       othersDue: due.cards.filter(({ card }) => !ids.has(card.id)).length,
     },
   };

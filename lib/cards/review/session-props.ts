@@ -24,8 +24,8 @@ export type SessionProps = {
   readonly paragraphs?: Readonly<Record<string, string>>;
   /** Over how many coming evenings a backlog is shared out; 0 without one. */
   readonly sharedOver?: number;
-  /** For the address that asks for more cards than today’s share; null if there are none. */
-  readonly more?: number | null;
+  /** The ids of the cards to offer at the end; null if there are none. */
+  readonly more?: readonly string[] | null;
   /** Present in the review of a plan, which asks each card once. */
   readonly planned?: Planned | undefined;
   readonly nextDue: number | null;

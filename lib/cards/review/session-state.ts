@@ -1,7 +1,9 @@
 // A review session as one value.
+
 import { dateAt, type LocalDay } from '#lib/day.ts';
 import type { Card } from '../card.ts';
 import { cardAsked, type Faces } from '../card-face.ts';
+import { dueAsMistake } from '../schedule/mistake.ts';
 import { dueDate, remaining } from '../schedule/queue.ts';
 import { isFinished, isKnownToday, type Planned } from '../schedule/review.ts';
 import { type GradeNumber, type Memory, newMemory, type Weights } from '../schedule/schedule.ts';
@@ -12,6 +14,7 @@ export type StudyCard = {
   /** Null for a new card. */
   readonly memory: Memory | null;
   readonly version: number;
+  readonly missedAt?: number | undefined;
   readonly front?: boolean;
   readonly ahead?: boolean;
   readonly aside?: boolean | undefined;
@@ -22,6 +25,7 @@ export type SessionCard = {
   readonly card: Card;
   readonly memory: Memory;
   readonly version: number;
+  readonly missedAt?: number | undefined;
   readonly front?: boolean | undefined;
   readonly aside?: boolean | undefined;
   readonly ahead?: boolean | undefined;
@@ -70,12 +74,13 @@ export function startSession(
   weights: Weights = null,
   planned: Planned | null = null,
 ): SessionState {
-  const list = cards.map(({ card, memory, version, front, ahead, aside }) => ({
+  const list = cards.map(({ card, memory, version, front, ahead, aside, missedAt }) => ({
     id: card.id,
     card,
     version,
     ...(front ? { front } : {}),
     ...(ahead ? { ahead } : {}),
+    ...(missedAt === undefined ? {} : { missedAt }),
     ...(aside ? { aside } : {}),
     memory: memory ?? newMemory(now),
   }));
@@ -134,10 +139,11 @@ export function doneCounts(state: SessionState): { readonly graded: number; read
 /** When the next card is due after this session. `elsewhere` is when the first card outside the session is due. */
 export function nextDateOf({ cards, today, planned }: SessionState, elsewhere: number | null): string | null {
   // A card that is finished for today but still being learnt waits for tomorrow.
-  const dateOf = ({ memory }: SessionCard): string =>
-    planned || isKnownToday({ memory }, today)
-      ? dateAt(Math.max(memory.due, today.end), today.zone)
-      : dueDate(memory, today);
+  const dateOf = (card: SessionCard): string => {
+    const memory = dueAsMistake(card.memory, card.missedAt, today);
+    const waits = planned || card.missedAt !== undefined || isKnownToday(card, today);
+    return waits ? dateAt(Math.max(memory.due, today.end), today.zone) : dueDate(memory, today);
+  };
   const dates = cards.filter((card) => !card.aside).map(dateOf);
   if (elsewhere !== null) dates.push(dateAt(elsewhere, today.zone));
   return dates.sort()[0] ?? null;

@@ -1,6 +1,8 @@
 // The pure reducer of a review. The next card shows at once; the server's answer only corrects it.
+
 import { cardAsked } from '../card-face.ts';
 import { plainQuestion } from '../gaps.ts';
+import { missedAfter } from '../schedule/mistake.ts';
 import { type GradeNumber, graded, type Memory, newMemory } from '../schedule/schedule.ts';
 import { type DoneCard, type SessionCard, type SessionState, showNext, shownCard } from './session-state.ts';
 
@@ -46,7 +48,12 @@ function finish(state: SessionState, grade: GradeNumber | null, { id, now }: Sta
   const change =
     grade === null
       ? { aside: true }
-      : { memory: graded(before.id, before.memory, grade, now, state.weights), front: undefined, ahead: undefined };
+      : {
+          memory: graded(before.id, before.memory, grade, now, state.weights),
+          missedAt: missedAfter(before.missedAt, grade, now, state.today),
+          front: undefined,
+          ahead: undefined,
+        };
   const next = withSent(state, { ...before, ...change, version: before.version + 1 }, id);
   const done = { id, cardId: before.id, before, grade, revealed: state.revealed, date: state.today.date };
   return showNext({ ...next, done: [...state.done, done], undoable: [...state.undoable, done] }, now);
@@ -81,7 +88,14 @@ const elsewhere = ({ aside }: ServerCard): string =>
 
 /** Takes the server's state of a card that has changed elsewhere. */
 function replaced(state: SessionState, old: SessionCard, { version, memory, aside, now }: ServerCard): SessionState {
-  const next = withCard(state, { ...old, version, memory: memory ?? newMemory(now), aside, ahead: undefined });
+  const next = withCard(state, {
+    ...old,
+    version,
+    memory: memory ?? newMemory(now),
+    aside,
+    front: undefined,
+    ahead: undefined,
+  });
   return state.shown === null || state.shown === old.id ? showNext(next, now) : next;
 }
 

@@ -6,7 +6,7 @@ import { chance } from '#lib/seeded-random.ts';
 import { isOwnId } from '../card.ts';
 import type { DeckEntry } from './priority.ts';
 import { isDue, isNew } from './queue.ts';
-import { type Learner, reviewOf, upToIn } from './review.ts';
+import { type Learner, reviewOf } from './review.ts';
 import { type GradeNumber, graded, newMemory, retrievability } from './schedule.ts';
 
 const timeOn = (day: number): number => Date.UTC(2026, 8, 1 + day, 20);
@@ -29,8 +29,8 @@ const { memory: faded } = pressed(fresh(''), 4, -20);
 const due: typeof fresh = (id, facts) => ({ ...fresh(id, facts), memory: faded });
 const many = (count: number, name: string, make = due): DeckEntry[] =>
   Array.from({ length: count }, (_, at) => make(`${name}${at}`));
-const asked = (deck: readonly DeckEntry[], who = learner, upTo = 0): string[] =>
-  reviewOf(deck, who, today, upTo).cards.map(({ card }) => card.id);
+const asked = (deck: readonly DeckEntry[], who = learner): string[] =>
+  reviewOf(deck, who, today).cards.map(({ card }) => card.id);
 const knowing = (deck: readonly DeckEntry[], ids: readonly string[]): DeckEntry[] =>
   deck.map((entry) => (ids.includes(entry.card.id) ? pressed(entry, 4) : entry));
 
@@ -78,17 +78,6 @@ test('an imported pile gets a third of a full evening, and does not hold back th
   expect(asked(pile)).toHaveLength(75);
 });
 
-test('asking for more gives twenty cards, and the same address gives no others', () => {
-  const deck = many(227, 'due');
-  const upTo = upToIn(String(reviewOf(deck, learner, today).more));
-  const done = knowing(deck, asked(deck));
-  const extra = asked(done, learner, upTo);
-  expect(extra).toHaveLength(20);
-  expect(asked(knowing(done, extra), learner, upTo)).toEqual([]);
-  expect(asked(done, learner, 99_999)).toEqual(extra);
-  expect([undefined, null, '-1', '1e9', ['1', '2']].map(upToIn)).toEqual([0, 0, 0, 0, 0]);
-});
-
 /** The learner forgets as the scheduler expects, and repeats each card until it is learnt. */
 function afterEvening(deck: readonly DeckEntry[], who: Learner, day: number): readonly DeckEntry[] {
   const share = new Set(reviewOf(deck, who, dayOf(day)).cards.map(({ card }) => card));
@@ -126,21 +115,20 @@ test.each([
 const gaps = (count: number, siblingKey: string, make = fresh): DeckEntry[] =>
   many(count, `own_${siblingKey}`, (id) => make(id, { siblingKey }));
 
-test('a day asks one card of a note, also after its grade and among more cards', () => {
+test('a day asks one card of a note, also after its grade', () => {
   const deck = [...gaps(3, 'a'), ...gaps(2, 'b', due)];
   expect(asked(deck)).toEqual(['own_b0', 'own_a0']);
-  expect(asked(deck, learner, 40)).toEqual(['own_b0', 'own_a0']);
   const done = knowing(deck, ['own_a0', 'own_b1']);
-  expect(reviewOf(done, learner, today, 40)).toMatchObject({ cards: [], more: null, nextDue: today.end });
+  expect(reviewOf(done, learner, today)).toMatchObject({ cards: [], nextDue: today.end });
   expect(reviewOf(done, learner, dayOf(1)).cards.map(({ card }) => card.id)).toEqual(['own_b0', 'own_a1']);
 });
 
 test('a failed card stays the one of its note, and a plan cannot add a sibling', () => {
   const deck = gaps(3, 'a');
   const who = { ...learner, planned: { date: today.date, cards: ['own_a1', 'own_a2'], since: today.start } };
-  expect(asked(deck, who, 40)).toEqual(['own_a1']);
+  expect(asked(deck, who)).toEqual(['own_a1']);
   const failed = deck.with(2, pressed(deck[2]!, 1));
-  expect([asked(failed), asked(failed, who, 40)]).toEqual([['own_a2'], []]);
+  expect([asked(failed), asked(failed, who)]).toEqual([['own_a2'], []]);
 });
 
 test('fewer long cards fit, and even the shortest evening has room for one', () => {
@@ -160,7 +148,7 @@ test('a card that was missed today does not lengthen the step that the plan prom
 test.each([1, 3] as const)('a plan does not deal a new card again that got grade %i in its lesson', (grade) => {
   const who = { ...learner, planned: { date: today.date, cards: ['taught'], since: today.start } };
   const deck = [{ ...pressed(fresh('taught'), grade), broughtAt: timeOn(0) }];
-  expect(reviewOf(deck, who, today, 40)).toMatchObject({ cards: [], more: null, nextDue: today.end });
+  expect(reviewOf(deck, who, today)).toMatchObject({ cards: [], nextDue: today.end });
 });
 
 test('a review belongs to a plan only on its date, and until the plan is stopped', () => {

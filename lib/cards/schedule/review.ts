@@ -26,17 +26,18 @@ export type Review<E> = {
   readonly nextDue: number | null;
   /** The fewest evenings that the due cards left for later need; 0 without a backlog. */
   readonly sharedOver: number;
-  /** The `upTo` that gives more cards after these; null when no others wait. */
-  readonly more: number | null;
   /** Present during a plan. */
   readonly planned?: Planned;
 };
 
-export const cardsPerMore = 20;
+export const cardsPerMore = 8;
 
-/** A plan asks a card once in an evening, in a lesson or in the review, whatever its grade. */
-export function isFinished({ memory, aside }: Pick<DeckEntry, 'memory' | 'aside'>, since: number): boolean {
-  return aside === true || (memory?.lastReview ?? 0) >= since;
+/** A plan asks a card once in an evening, whatever its grade, unless a miss has made it due again. */
+export function isFinished(
+  { memory, aside, missedAt = -1 }: Pick<DeckEntry, 'memory' | 'aside' | 'missedAt'>,
+  since: number,
+): boolean {
+  return aside === true || (memory !== null && (memory.lastReview ?? 0) >= since && memory.due > missedAt);
 }
 
 /** A new card that was known today. The scheduler would ask it again in ten minutes, but it waits for tomorrow. */
@@ -44,7 +45,22 @@ export function isKnownToday({ memory }: Pick<DeckEntry, 'memory'>, today: Day):
   return memory?.state === 1 && memory.learningSteps > 0 && (memory.lastReview ?? 0) >= today.start;
 }
 
-/** A step gets no more cards than it promised. Those made, kept or missed today come when no step has any left. */
+/** Whether a card that is due still needs an answer today. Missing or keeping it again outweighs having known it. */
+export function isUnsettled(entry: DeckEntry, today: Day): boolean {
+  const { memory, broughtAt = 0 } = entry;
+  return !isKnownToday(entry, today) || isWaitingMistake(entry, today) || broughtAt > (memory?.lastReview ?? 0);
+}
+
+/** With the marks by which a session orders it. */
+export function asDealt<E extends DeckEntry>(entry: E, today: Day): Review<E>['cards'][number] {
+  return {
+    ...entry,
+    ...(isWaitingMistake(entry, today) ? { front: true } : {}),
+    ...(entry.memory && (!isDue(entry.memory, today) || isKnownToday(entry, today)) ? { ahead: true } : {}),
+  };
+}
+
+/** A step gets no more cards than it promised. Other mistakes, and cards made or kept today, come right after it. */
 function plannedCards<E extends DeckEntry>(
   deck: readonly E[],
   share: readonly E[],
@@ -54,7 +70,8 @@ function plannedCards<E extends DeckEntry>(
   const byId = new Map(deck.map((entry) => [entry.card.id, entry]));
   const isOpen = (entry: E): boolean => !isFinished(entry, planned.since);
   const left = planned.cards.flatMap((id) => byId.get(id) ?? []).filter(isOpen);
-  return left.length > 0 ? left : share.filter((entry) => isBroughtToday(entry, today) && isOpen(entry));
+  if (left.length > 0) return left;
+  return share.filter((entry) => isWaitingMistake(entry, today) || (isBroughtToday(entry, today) && isOpen(entry)));
 }
 
 function nextDueOf(deck: readonly DeckEntry[], asked: ReadonlySet<DeckEntry>, today: Day): number | null {
@@ -65,14 +82,12 @@ function nextDueOf(deck: readonly DeckEntry[], asked: ReadonlySet<DeckEntry>, to
   return Number.isFinite(soonest) ? Math.max(soonest, today.end) : null;
 }
 
-/** `upTo` adds cards until the day has that many. It is a total, so that loading the same address again adds none. */
-export function reviewOf<E extends DeckEntry>(deck: readonly E[], learner: Learner, today: Day, upTo = 0): Review<E> {
+export function reviewOf<E extends DeckEntry>(deck: readonly E[], learner: Learner, today: Day): Review<E> {
   const { minutes, planned } = learner;
   const { share, waiting: unplanned, hasPostponed } = shareOf(deck, learner, minutes, today);
   const isGraded = (entry: E): boolean => isGradedToday(entry, today);
   const plan = planned?.date === today.date ? planned : null;
-  const isOpen = (entry: E): boolean =>
-    !isKnownToday(entry, today) || (entry.broughtAt ?? 0) > (entry.memory?.lastReview ?? 0);
+  const isOpen = (entry: E): boolean => isUnsettled(entry, today);
   const first = plan ? plannedCards(deck, share, plan, today) : share.filter(isOpen);
   const asked = new Set(onePerNote(first, deck.filter(isGraded)));
   // The plan may have picked another card of a note than the share did.
@@ -80,26 +95,12 @@ export function reviewOf<E extends DeckEntry>(deck: readonly E[], learner: Learn
   const waiting = unplanned
     .filter((entry) => asked.has(entry) || !askedNotes.has(noteOf(entry)))
     .filter((entry) => (plan ? !isFinished(entry, plan.since) : isOpen(entry)));
-  const total = (): number => deck.filter((entry) => asked.has(entry) || isGraded(entry)).length;
-  if (upTo > 0) {
-    const room = Math.max(0, Math.min(cardsPerMore, upTo - total()));
-    const extra = waiting.filter((entry) => !asked.has(entry) && !isGraded(entry)).slice(0, room);
-    for (const entry of [...waiting.filter(isGraded), ...extra]) asked.add(entry);
-  }
   const later = waiting.filter((entry) => !asked.has(entry));
   return {
-    cards: [...asked].map((entry) => ({
-      ...entry,
-      ...(isWaitingMistake(entry, today) ? { front: true } : {}),
-      ...(entry.memory && (!isDue(entry.memory, today) || isKnownToday(entry, today)) ? { ahead: true } : {}),
-    })),
+    cards: [...asked].map((entry) => asDealt(entry, today)),
     nextDue:
       later.length > 0 || hasPostponed || waiting.length < unplanned.length ? today.end : nextDueOf(deck, asked, today),
     sharedOver: Math.ceil((later.filter((entry) => !isNew(entry)).length * secondsPerCard) / (minutes * 60)),
-    more: later.length > 0 ? total() + cardsPerMore : null,
     ...(plan && !plan.isStopped && { planned: plan }),
   };
 }
-
-/** Reads `upTo` from `?more=`. Anything but a small whole number asks for no more cards. */
-export const upToIn = (value: unknown): number => (/^\d{1,5}$/.test(String(value)) ? Number(value) : 0);

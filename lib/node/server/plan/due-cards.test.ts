@@ -113,7 +113,7 @@ test('gaps and reversed cards come one a day, online and offline, and leave room
   });
   const expectAsked = async (ids: readonly string[]): Promise<void> => {
     const { learner } = await loadToday(userId, today);
-    const offline = reviewOf(await wholeDeck(userId, today, learner), learner, today, 40);
+    const offline = reviewOf(await wholeDeck(userId, today, learner), learner, today);
     expect([await asked(userId), offline.cards.map(({ card }) => card.id)]).toEqual([ids, ids]);
   };
   await expectAsked(['own_0', 'own_200', 'own_202', 'own_203']);

@@ -2,14 +2,15 @@
 // share of the deck. Every page that shows or counts them asks here.
 import 'server-only';
 import { type Card, isOwnId } from '#lib/cards/card.ts';
+import { reviewOfMore } from '#lib/cards/review/more.ts';
 import type { Deck } from '#lib/cards/review/pick-study.ts';
-import { type Learner, reviewOf } from '#lib/cards/schedule/review.ts';
+import { type Learner, type Review, reviewOf } from '#lib/cards/schedule/review.ts';
 import type { LocalDay } from '#lib/day.ts';
 import { findOwnCards } from '#lib/node/store/own-cards.ts';
 import { cardsIn } from '#lib/plan/types.ts';
 import { readSettings } from '../request/reads.ts';
 import { sharedRead } from '../request/shared-read.ts';
-import { type Candidates, loadCandidates } from './candidates.ts';
+import { type CandidateCard, type Candidates, loadCandidates } from './candidates.ts';
 import { dayPlan, stepsLeft } from './day-plan.ts';
 import { eveningNow, isOpen } from './evenings.ts';
 
@@ -38,23 +39,30 @@ async function findToday(userId: string, today: LocalDay): Promise<Today> {
 
 export const loadToday = sharedRead(findToday);
 
-async function findDeck(userId: string, today: LocalDay, upTo: number): Promise<Deck> {
-  const { entries, learner, inDeck } = await loadToday(userId, today);
-  const review = reviewOf(entries, learner, today, upTo);
+async function withTexts(userId: string, review: Review<CandidateCard>, inDeck: number): Promise<Deck> {
   const ownIds = review.cards.map(({ card }) => card.id).filter(isOwnId);
   const own = new Map((await findOwnCards(userId, ownIds)).map((card) => [card.id, card]));
-  const cards = review.cards.flatMap(({ card: facts, memory, version, front, ahead }) => {
+  const cards = review.cards.flatMap(({ card: facts, memory, version, front, ahead, missedAt }) => {
     // Only own cards were read without their texts.
     const card = isOwnId(facts.id) ? own.get(facts.id) : (facts as Card);
-    return card ? [{ card, memory, version, ...(front && { front }), ...(ahead && { ahead }) }] : [];
+    return card ? [{ card, memory, version, missedAt, ...(front && { front }), ...(ahead && { ahead }) }] : [];
   });
   return { ...review, cards, inDeck };
 }
 
-const readDeck = sharedRead(findDeck);
+async function findDeck(userId: string, today: LocalDay): Promise<Deck> {
+  const { entries, learner, inDeck } = await loadToday(userId, today);
+  return withTexts(userId, reviewOf(entries, learner, today), inDeck);
+}
 
-/** For `upTo`, see `reviewOf`. */
-export const loadDeck = (userId: string, today: LocalDay, upTo = 0): Promise<Deck> => readDeck(userId, today, upTo);
+export const loadDeck = sharedRead(findDeck);
+
+/** The cards that the learner takes beyond today's. */
+export async function loadMore(userId: string, today: LocalDay, ids: readonly string[]): Promise<Deck> {
+  const { learner } = await loadToday(userId, today);
+  const { entries, inDeck } = await loadCandidates(userId, today, await readSettings(userId), ids);
+  return withTexts(userId, reviewOfMore(entries, learner, today, ids), inDeck);
+}
 
 /** The number of waiting cards, for the navigation. */
 export async function dueCount(userId: string, today: LocalDay): Promise<number> {

@@ -9,7 +9,13 @@ import { cardOfRow } from '../own-cards.ts';
 import { idList, inMs, storedTime } from '../sql.ts';
 
 /** Whose cards, and what their standing depends on. */
-export type DeckView = { readonly userId: string; readonly today: Day; readonly forgotten: readonly string[] };
+export type DeckView = {
+  readonly userId: string;
+  readonly today: Day;
+  readonly forgotten: readonly string[];
+  /** When each open mistake was last missed. */
+  readonly mistakes: ReadonlyMap<string, number>;
+};
 
 type Position = readonly [createdAt: string, id: string];
 /** The cards from `start` up to `end`, oldest first. With `ids`, only those among them. */
@@ -62,17 +68,19 @@ const listOf = (name: string): string => idList.replaceAll(':ids', `:${name}`);
 
 const flag = (condition: string): string => `CASE WHEN ${condition} THEN 'y' ELSE 'n' END`;
 
-/** As `standingOf` and `isDue`. */
+/** As `standingOf`, `isDue` and `dueAsMistake`. */
 const standing = `CASE WHEN paused THEN 'paused' WHEN aside THEN 'aside' WHEN coalesce(state, 0) = 0 THEN 'new'
-  WHEN state <> 2 THEN 'learning' WHEN due >= :dayEnd THEN 'later'
+  WHEN state <> 2 THEN 'learning' WHEN id IN ${listOf('missedEarlier')} THEN 'due' WHEN due >= :dayEnd THEN 'later'
   WHEN lastReview >= :dayStart AND ${inMs('due')} >= ${inMs('lastReview')} + 86400000 THEN 'later' ELSE 'due' END`;
 
-/** Such as `due yn 0 fencing ["redis"]`. */
+/** Such as `due ynnnfencing ["redis"]`. */
 const groupKey = `${standing} || ' ' || ${flag('due < :near')} || ${flag(`id IN ${listOf('forgotten')}`)}
-  || ${flag('gap > 0')} || coalesce(lesson, '') || ' ' || tags`;
+  || ${flag(`id IN ${listOf('missed')}`)} || ${flag('gap > 0')} || coalesce(lesson, '') || ' ' || tags`;
 
 function groupOf([key, count]: readonly [string, number]): OwnGroup {
-  const [, standing, near, forgotten, cloze, lesson = '', tags = '[]'] = /^(\w+) (.)(.)(.)(\S*) (.*)$/s.exec(key)!;
+  const [, standing, near, forgotten, missed, cloze, lesson = '', tags = '[]'] = /^(\w+) (.)(.)(.)(.)(\S*) (.*)$/s.exec(
+    key,
+  )!;
   const card = cardOfRow({ id: '', gap: Number(cloze === 'y'), front: '', back: '', lesson, tags });
   return {
     key,
@@ -83,7 +91,8 @@ function groupOf([key, count]: readonly [string, number]): OwnGroup {
     depth: card.depth,
     tags: card.tags,
     standing: standing as Standing,
-    isNear: near === 'y',
+    isNear: near === 'y' || missed === 'y',
+    isMistake: missed === 'y',
     forgotten: forgotten === 'y',
   };
 }
@@ -92,12 +101,14 @@ const from = ({ ids }: Slice): string => `FROM OwnCard
   LEFT JOIN CardState ON CardState.userId = OwnCard.userId AND cardId = id
   WHERE ${inRange} ${ids ? `AND id IN ${listOf('ids')}` : ''}`;
 
-function valuesOf({ userId, today, forgotten }: DeckView, slice: Slice): Record<string, SqlValue> {
+function valuesOf({ userId, today, forgotten, mistakes }: DeckView, slice: Slice): Record<string, SqlValue> {
   return {
     userId,
     ...rangeOf(slice),
     ids: slice.ids ?? [],
     forgotten,
+    missed: [...mistakes.keys()],
+    missedEarlier: [...mistakes].flatMap(([id, at]) => (at < today.start ? id : [])),
     dayStart: storedTime(today.start),
     dayEnd: storedTime(today.end),
     near: storedTime(today.end + soonMs),

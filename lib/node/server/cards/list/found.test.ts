@@ -5,10 +5,12 @@ import { type CardChoice, type DeckCard, matching, states, traitsOf } from '#lib
 import { cardsPerPage } from '#lib/cards/deck/listing.ts';
 import { addToTally, emptyTally } from '#lib/cards/deck/tally.ts';
 import { chosenStudy, selectedStudy } from '#lib/cards/review/pick-study.ts';
+import { transact } from '#lib/node/store/database.ts';
 import { cardsPerSlice } from '#lib/node/store/summaries/own-groups.ts';
 import { openSite, type Site } from '../../fresh-site.fixture.ts';
 import { storeLessonRead } from '../../lessons/reading.ts';
 import { deckCards } from '../deck.ts';
+import { bringMissedCards } from '../reviews.ts';
 import { setAllPaused } from './bulk.ts';
 import { loadDeckPage } from './deck-page.ts';
 import { addDeck, now, today } from './large-deck.fixture.ts';
@@ -24,11 +26,14 @@ beforeAll(async () => {
   await addDeck(await site.newUser(), 20);
   await storeLessonRead(userId, 'fencing', now);
   await setAllPaused(userId, { tag: 'verbs', kind: 'cloze' }, 'pause', today, now);
+  const learnt = matching(await deckCards(userId, today), { state: 'later' }, today).slice(0, 3);
+  const missed = ['fencing-seal', ...learnt.map(({ card }) => card.id)];
+  await transact(userId, (tx) => bringMissedCards(tx, missed, 'quiz', now));
   deck = await deckCards(userId, today);
 });
 afterAll(() => site.close());
 
-const noneDue = { cards: [], nextDue: null, sharedOver: 0, more: null, inDeck: 1 };
+const noneDue = { cards: [], nextDue: null, sharedOver: 0, inDeck: 1 };
 
 test.each<CardChoice>([
   {},

@@ -3,6 +3,7 @@ import 'server-only';
 import { setImmediate } from 'node:timers/promises';
 import { type CardChoice, type DeckCard, matching, passes, traitsOf } from '#lib/cards/deck/choice.ts';
 import { addToTally, type CardGroup, type Tally } from '#lib/cards/deck/tally.ts';
+import { withMistake } from '#lib/cards/schedule/mistake.ts';
 import type { Day } from '#lib/day.ts';
 import { givingWay } from '#lib/node/give-way.ts';
 import { findStates, unstarted } from '#lib/node/store/card-states.ts';
@@ -56,12 +57,18 @@ async function findOwn(view: DeckView, choice: CardChoice, tally?: Tally): Promi
   return partsWith(parts, (group) => passes(group, choice));
 }
 
-/** Also adds the whole deck to `tally`. */
-export async function findCards(userId: string, choice: CardChoice, today: Day, tally?: Tally): Promise<FoundCards> {
+/** Also adds the whole deck to `tally`. The `drilled` cards count as part of the deck. */
+export async function findCards(
+  userId: string,
+  choice: CardChoice,
+  today: Day,
+  tally?: Tally,
+  drilled: readonly string[] = [],
+): Promise<FoundCards> {
   const view = await loadView(userId, today);
   const forgotten = new Set(view.forgotten);
-  const wholeCourse = (await courseDeck(userId, [])).map((item) => ({
-    ...item,
+  const wholeCourse = (await courseDeck(userId, drilled)).map((item) => ({
+    ...withMistake(item, view.mistakes.get(item.card.id), today),
     forgotten: forgotten.has(item.card.id),
   }));
   const withWords = matching(wholeCourse, { words: choice.words }, today);
@@ -96,11 +103,20 @@ export async function listBetween(
 }
 
 /** In the order of the ids, and without cards that were deleted meanwhile. */
-export async function loadOwn({ userId, forgotten }: DeckView, ids: readonly string[]): Promise<readonly DeckCard[]> {
+export async function loadOwn(
+  { userId, forgotten, mistakes, today }: DeckView,
+  ids: readonly string[],
+): Promise<readonly DeckCard[]> {
   const cards = new Map((await findOwnCards(userId, ids)).map((card) => [card.id, card]));
   const states = await findStates(userId, ids);
   return ids.flatMap((id) => {
     const card = cards.get(id);
-    return card ? { card, ...(states.get(id) ?? unstarted), forgotten: forgotten.includes(id) } : [];
+    return card
+      ? {
+          card,
+          ...withMistake(states.get(id) ?? unstarted, mistakes.get(id), today),
+          forgotten: forgotten.includes(id),
+        }
+      : [];
   });
 }

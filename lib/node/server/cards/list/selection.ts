@@ -10,7 +10,8 @@ import {
   maxSpread,
   sessionParts,
 } from '#lib/cards/deck/choice.ts';
-import type { Selection } from '#lib/cards/review/pick-study.ts';
+import { fitsDrill, type Selection } from '#lib/cards/review/pick-study.ts';
+import { withMistake } from '#lib/cards/schedule/mistake.ts';
 import type { Day } from '#lib/day.ts';
 import { type CardStatus, findStates, listOwnNearDue, unstarted } from '#lib/node/store/card-states.ts';
 import { findFacts } from '#lib/node/store/own-cards.ts';
@@ -43,14 +44,22 @@ async function shortlist({ view, own }: FoundCards): Promise<readonly string[]> 
   return ids;
 }
 
-export async function loadSelection(userId: string, choice: CardChoice, today: Day): Promise<Selection> {
-  const found = await findCards(userId, choice, today);
+export async function loadSelection(
+  userId: string,
+  choice: CardChoice,
+  today: Day,
+  drilled: readonly string[] = [],
+): Promise<Selection> {
+  const found = await findCards(userId, choice, today, undefined, drilled);
   const ids = await shortlist(found);
   // One more than a session has, so that one of them is not in it.
   const next = await listOwnNearDue(userId, today.end, maxChosen + 1);
   const states = await findStates(userId, [...ids, ...next]);
-  const own = [...(await findFacts(userId, ids))].map(([id, card]) => ({ card, ...(states.get(id) ?? unstarted) }));
-  const course = found.course.filter(({ aside }) => !aside);
+  const own = [...(await findFacts(userId, ids))].map(([id, card]) => ({
+    card,
+    ...withMistake(states.get(id) ?? unstarted, found.view.mistakes.get(id), today),
+  }));
+  const course = found.course.filter((item) => !item.aside && fitsDrill(item, drilled));
   const chosen = chosenCards([...own, ...course], today);
   const withTexts = await loadOwn(found.view, chosen.map(({ card }) => card.id).filter(isOwnId));
   const byId = new Map([...withTexts, ...course].map((item) => [item.card.id, item]));

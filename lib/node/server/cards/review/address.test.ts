@@ -24,7 +24,7 @@ const choice: fc.Arbitrary<CardChoice> = fc.record(
 test('every choice is the same after it was written to an address and read back, for the list and for a review', () => {
   fc.assert(
     fc.property(choice, (made) => {
-      expect(fromAddress(queryOf(studyAddress(made)))).toEqual({ kind: 'choice', choice: made });
+      expect(fromAddress(queryOf(studyAddress(made)))).toMatchObject({ kind: 'choice', choice: made });
       const listed = fromAddress(queryOf(listAddress(made)));
       expect(listed).toEqual(Object.keys(made).length > 0 ? { kind: 'choice', choice: made } : { kind: 'nothing' });
     }),

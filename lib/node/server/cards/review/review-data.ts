@@ -1,13 +1,14 @@
 // Everything that the review shows to the viewer of this request.
 import 'server-only';
-import { dueStudy, type Study, selectedStudy } from '#lib/cards/review/pick-study.ts';
+import { moreIn, moreOf } from '#lib/cards/review/more.ts';
+import { drilledIds, dueStudy, type Study, selectedStudy } from '#lib/cards/review/pick-study.ts';
 import type { ReviewData } from '#lib/cards/review/session-props.ts';
-import { upToIn } from '#lib/cards/schedule/review.ts';
 import type { LocalDay } from '#lib/day.ts';
-import { recallTable } from '#lib/node/course/cards.ts';
+import { allCards, recallTable } from '#lib/node/course/cards.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import type { Query } from '#lib/query.ts';
-import { loadDeck } from '../../plan/due-cards.ts';
+import { visitorId } from '#lib/sync/operation.ts';
+import { loadDeck, loadMore, loadToday } from '../../plan/due-cards.ts';
 import { viewer } from '../../session/viewer.ts';
 import { learnerDay } from '../../session/zone.ts';
 import { loadSelection } from '../list/selection.ts';
@@ -17,19 +18,30 @@ import { loadExtras } from './card-extras.ts';
 /** Loads the cards of one review from the database. */
 export async function loadStudy(userId: string, query: Query, today: LocalDay): Promise<Study> {
   const asked = fromAddress(query);
-  const upTo = upToIn(query.more);
-  const due = await loadDeck(userId, today, upTo);
-  if (asked.kind !== 'choice') return dueStudy(due, asked, upTo);
+  const more = moreIn(query.more);
+  const due = await (more.length > 0 ? loadMore(userId, today, more) : loadDeck(userId, today));
+  if (asked.kind !== 'choice') return dueStudy(due, asked, more);
+  const { learner } = await loadToday(userId, today);
   const { choice } = asked;
-  const selection = await loadSelection(userId, choice, today);
+  const selection = await loadSelection(userId, choice, today, drilledIds(asked, allCards(), learner));
   return selectedStudy(due, selection, choice, today, lessonBySlug(choice.lesson ?? '')?.title);
 }
 
+/** The ids of the cards that the end of this review offers. */
+export async function loadOffer(userId: string, { cards }: Study, today: LocalDay): Promise<readonly string[] | null> {
+  const { entries, learner } = await loadToday(userId, today);
+  return moreOf(entries, allCards(), learner, today, cards);
+}
+
+/** A visitor can drill a chapter too, and becomes a guest with the first grade. */
 export async function reviewData(query: Query): Promise<ReviewData> {
   const who = await viewer();
+  const viewerId = who?.id ?? visitorId;
   const now = Date.now();
   const today = await learnerDay(now);
-  const study = who && (await loadStudy(who.id, query, today));
-  if (!who || !study?.inDeck) return { kind: 'empty', starter: recallTable().map(({ id }) => id) };
-  return { kind: 'cards', viewerId: who.id, now, today, ...study, ...(await loadExtras(who.id, study.cards)) };
+  const study = (who || query.lesson || query.more) && (await loadStudy(viewerId, query, today));
+  if (!study || (study.inDeck === 0 && !study.chosen && !study.planned))
+    return { kind: 'empty', starter: recallTable().map(({ id }) => id) };
+  const more = await loadOffer(viewerId, study, today);
+  return { kind: 'cards', viewerId, now, today, ...study, more, ...(await loadExtras(viewerId, study.cards)) };
 }

@@ -1,17 +1,22 @@
-// The cards of a review that an address chooses, on a real database: only from the viewer's own deck, and without an
-// error for any address.
+// The cards of a review that an address chooses, on a real database: as many as were promised, and without an error
+// for any address.
+
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { mainLessons } from '#content/path.ts';
 import { comesWithReading } from '#lib/cards/card.ts';
+import { startSession } from '#lib/cards/review/session-state.ts';
 import { dayAt } from '#lib/day.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
+import { transact } from '#lib/node/store/database.ts';
 import { openSite, type Site } from '../../fresh-site.fixture.ts';
 import { storeLessonRead } from '../../lessons/reading.ts';
-import { loadDeck } from '../../plan/due-cards.ts';
-import { appendEvent, type NewEvent } from '../reviews.ts';
-import { loadStudy } from './review-data.ts';
+import { dueCount, loadDeck } from '../../plan/due-cards.ts';
+import { storeSettings } from '../../plan/plan.ts';
+import { loadTonight, startTonight } from '../../plan/tonight.ts';
+import { appendEvent, bringMissedCards, type NewEvent } from '../reviews.ts';
+import { loadOffer, loadStudy } from './review-data.ts';
 
 const day = 86_400_000;
 const now = Date.UTC(2026, 2, 1, 9);
@@ -64,14 +69,14 @@ test('a review of a choice has its due cards, then new ones, then those not yet 
   });
 });
 
-test('a review never has a card that is not in the deck or is set aside, whatever the address says', async () => {
+test('a review of the deck’s list has no card that is not in the deck or is set aside', async () => {
   const user = await site.newUser();
   await easy(user, first);
   await easy(user, second);
   await put(user, 'aside', second);
-  expect(ids(await loadStudy(user, { lesson: slug }, today))).toEqual([first]);
+  expect(ids(await loadStudy(user, { lesson: slug, of: 'all' }, today))).toEqual([first]);
   expect(ids(await loadStudy(user, { of: 'all' }, today))).toEqual([first]);
-  expect(await loadStudy(user, { lesson: elsewhere.lesson }, today)).toMatchObject({
+  expect(await loadStudy(user, { lesson: elsewhere.lesson, of: 'all' }, today)).toMatchObject({
     cards: [],
     chosen: null,
     trouble: 'No cards in your deck match this link.',
@@ -120,3 +125,60 @@ test('a choice changes no data', async () => {
   await loadStudy(user, { lesson: elsewhere.lesson }, today);
   expect(await site.everything()).toEqual(before);
 });
+
+const know = (userId: string, cardId: string, at = now): Promise<unknown> =>
+  appendEvent(userId, { id: randomUUID(), cardId, seenVersion: 'any', kind: 'grade', grade: 3 }, at);
+
+test('a lesson’s drill has the same cards unread and read, and as many as the navigation then counts', {
+  tags: 'slow',
+}, async () => {
+  for (const { slug: lesson } of allLessons().filter((one) => one.cards.length > 0)) {
+    const user = await site.newUser();
+    const unread = ids(await loadStudy(user, { lesson }, today));
+    expect(unread, lesson).not.toEqual([]);
+    await storeLessonRead(user, lesson, now);
+    expect(ids(await loadStudy(user, { lesson }, today)), lesson).toEqual(unread);
+    if (mainLessons.includes(lesson)) expect(await dueCount(user, today), lesson).toBe(unread.length);
+  }
+});
+
+test('a learner who only drills gets the next unseen cards each day, in the order of the chapters', {
+  tags: 'slow',
+}, async () => {
+  const user = await site.newUser();
+  for (const days of [0, 1, 2]) {
+    const at = now + days * day;
+    const then = dayAt(at, 'UTC');
+    const due = await loadStudy(user, {}, then);
+    const offer = await loadOffer(user, due, then);
+    for (const id of ids(due)) await know(user, id, at);
+    const dealt = ids(await loadStudy(user, { more: offer?.join() }, then));
+    expect(dealt).toEqual(fromReading.slice(days * 8, days * 8 + 8).map(({ id }) => id));
+    for (const id of dealt) await know(user, id, at);
+    expect(await dueCount(user, then)).toBe(0);
+  }
+});
+
+test.each(['no plan', 'a plan', 'a begun evening'])(
+  'with %s, all counts agree, and a card missed after its grade comes first',
+  { tags: 'slow' },
+  async (name) => {
+    const user = await site.newUser();
+    for (const id of [first, second, third]) await know(user, id, now - day);
+    if (name !== 'no plan') {
+      await storeSettings(user, { interview: '2026-03-15', minutes: 25, level: 'senior', zone: 'UTC', kept: [] }, now);
+      expect((await loadTonight(user, now, today)).evening.steps[0]?.title).toBe('Recall 3 cards');
+    }
+    if (name === 'a begun evening') await startTonight(user, now, today);
+    expect([await dueCount(user, today), ids(await loadStudy(user, {}, today)).length]).toEqual([3, 3]);
+    for (const id of [first, second, third]) await know(user, id);
+    await transact(user, (tx) => bringMissedCards(tx, [second], 'quiz', now + 1_000));
+    for (const query of [{}, { state: 'missed' }]) {
+      const study = await loadStudy(user, query, today);
+      expect(study.cards).toMatchObject([{ missedAt: now + 1_000 }]);
+      expect(startSession(study.cards, now + 2_000, today, {}, null, study.planned).shown).toBe(second);
+    }
+    await know(user, second, now + 3_000);
+    expect(await dueCount(user, today)).toBe(0);
+  },
+);
