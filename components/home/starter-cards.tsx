@@ -1,27 +1,64 @@
 'use client';
-// Three cards on what the runs have shown. Each hides its answer until the reader asks for it. Keeping them leads to
+// Three cards on what the runs have shown. They have the grades and keys of any card. Keeping them leads to
 // the interview date.
 import { useRouter } from 'next/navigation';
-import { useState } from 'react';
+import { type ReactNode, useRef, useState } from 'react';
+import { grading, useCardKeys } from '#components/cards/card-keys.ts';
+import { TwoGrades } from '#components/cards/two-grades.tsx';
 import { useSave } from '#components/sync/use-save.ts';
 import { Button } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
+import { Kbd } from '#components/ui/kbd.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
+import { gradeInLesson, lessonGradeOf } from '#lib/browser/lesson-grades.ts';
+import { refreshMe } from '#lib/browser/me.ts';
+import { outbox } from '#lib/browser/outbox/outbox.ts';
 import { keeping } from '#lib/browser/save.ts';
 import type { Card } from '#lib/cards/card.ts';
+import type { GradeNumber } from '#lib/cards/schedule/schedule.ts';
 
 export function StarterCards({ cards, again }: { cards: readonly Card[]; again: () => void }) {
   const router = useRouter();
   const { state, save } = useSave();
+  const ungradedNow = (): readonly Card[] => cards.filter(({ id }) => !lessonGradeOf(id));
+  const [ungraded, setUngraded] = useState(ungradedNow);
+  const [opened, setOpened] = useState<readonly string[]>([]);
+  const list = useRef<HTMLOListElement>(null);
+  const current = opened.findLast((id) => !lessonGradeOf(id)) ?? ungraded[0]?.id;
+  // The pressed button goes away, and would take the focus with it.
+  const holdFocus = (id: string): void => list.current?.querySelector<HTMLElement>(`[data-card="${id}"]`)?.focus();
+  function show(id: string): void {
+    setOpened([...opened, id]);
+    holdFocus(id);
+  }
+  function grade(id: string, given: GradeNumber): void {
+    gradeInLesson(id, given);
+    void outbox.flush().then(refreshMe);
+    setUngraded(ungradedNow);
+    holdFocus(id);
+  }
+  useCardKeys((key) => {
+    if (!current) return undefined;
+    if (opened.includes(current)) return grading(key, (given) => grade(current, given));
+    return key === ' ' ? () => show(current) : undefined;
+  });
   async function keep(): Promise<void> {
-    if (await save(...cards.map(({ id }) => keeping(id)))) router.push('/plan');
+    if (await save(...ungraded.map(({ id }) => keeping(id)))) router.push('/plan');
   }
   return (
     <div className="mt-1.5 max-w-[42rem]" {...pressOnce}>
-      <p>They come back tonight.</p>
-      <ol className="mt-4 border-t border-line">
+      <p>Grade them or keep them, and they come back in your cards.</p>
+      <ol ref={list} className="mt-4 border-t border-line">
         {cards.map((card) => (
-          <Recall key={card.id} card={card} />
+          <Recall
+            key={card.id}
+            card={card}
+            isOpen={opened.includes(card.id)}
+            hasKeys={card.id === current}
+            given={lessonGradeOf(card.id)}
+            show={() => show(card.id)}
+            grade={(given) => grade(card.id, given)}
+          />
         ))}
       </ol>
       <div className="mt-5 flex flex-wrap items-center gap-x-4 gap-y-3">
@@ -43,20 +80,35 @@ export function StarterCards({ cards, again }: { cards: readonly Card[]; again: 
   );
 }
 
-function Recall({ card }: { card: Card }) {
-  const [open, setOpen] = useState(false);
+type RecallProps = {
+  readonly card: Card;
+  readonly isOpen: boolean;
+  readonly hasKeys: boolean;
+  readonly given: GradeNumber | undefined;
+  readonly show: () => void;
+  readonly grade: (given: GradeNumber) => void;
+};
+
+function Recall({ card, isOpen, hasKeys, given, show, grade }: RecallProps): ReactNode {
   return (
-    <li className="border-b border-line py-3">
-      <p className="font-[560]">
+    <li className={`border-b border-line py-3 ${hasKeys ? '' : '[&_kbd]:invisible'}`}>
+      <p data-card={card.id} tabIndex={-1} className="font-[560] outline-none">
         <InlineCode text={card.question} />
       </p>
-      {open ? (
-        <p role="status" className="min-h-11 py-2.5 text-muted">
-          <InlineCode text={card.answer} />
+      <p aria-live="polite" className="text-muted not-empty:py-2.5">
+        {(isOpen || given) && <InlineCode text={card.answer} />}
+      </p>
+      {given ? (
+        <p role="status" className="flex min-h-14 items-center text-sm text-muted">
+          {given === 1 ? 'You missed it.' : 'You knew it.'}
         </p>
+      ) : isOpen ? (
+        <div className="max-w-96">
+          <TwoGrades grade={grade} />
+        </div>
       ) : (
-        <Button variant="plain" className="px-0!" onClick={() => setOpen(true)}>
-          Show answer
+        <Button variant="plain" className="px-0!" onClick={show}>
+          Show answer <Kbd>space</Kbd>
         </Button>
       )}
     </li>

@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { dayAt } from '#lib/day.ts';
-import { countsOf, dueDate, isDue, type QueuedCard, remaining as remainingAt } from './queue.ts';
+import { dueDate, isDue, type QueuedCard, remaining as remainingAt } from './queue.ts';
 import { graded, newMemory, preview } from './schedule.ts';
 
 const now = Date.UTC(2026, 0, 1, 12);
@@ -212,18 +212,6 @@ describe('a card chosen to be studied ahead', () => {
         expect(only(remaining(list, now))).toEqual(only(remaining(ordinary, now)));
         const due = list.map((one): QueuedCard => ({ ...one, ahead: isToday(one) }));
         expect(ids(remaining(due, now))).toEqual(ids(remaining(ordinary, now)));
-      }),
-    );
-  });
-});
-
-describe('countsOf', () => {
-  test('counts every card in exactly one of the three numbers', () => {
-    fc.assert(
-      fc.property(cards, (list) => {
-        const { fresh, learning, review } = countsOf(list);
-        expect(fresh + learning + review).toBe(list.length);
-        expect(learning).toBe(list.filter(isLearning).length);
       }),
     );
   });

@@ -15,8 +15,6 @@ export type QueuedCard = {
   readonly ahead?: boolean | undefined;
 };
 
-export type QueueCounts = { readonly fresh: number; readonly learning: number; readonly review: number };
-
 const dayMs = 86_400_000;
 /** New cards on one day, so that reading many lessons does not add too many cards at once. */
 export const newCardsPerDay = 20;
@@ -53,12 +51,4 @@ export function remaining<C extends QueuedCard>(cards: readonly C[], now: number
     ...asked.filter((card) => card.ahead && !isDue(card.memory, today)),
     ...learning.filter((card) => card.memory.due > now),
   ];
-}
-
-export function countsOf(cards: readonly QueuedCard[]): QueueCounts {
-  return {
-    fresh: cards.filter((card) => card.memory.state === 0).length,
-    learning: cards.filter((card) => isLearning(card.memory)).length,
-    review: cards.filter((card) => isReview(card.memory)).length,
-  };
 }

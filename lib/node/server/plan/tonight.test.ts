@@ -369,7 +369,7 @@ describe('an evening', () => {
       await appendEvent(user, { id: randomUUID(), cardId, kind: 'grade', grade: 3, seenVersion: 'any' }, now + 1);
     await endStep(user, { date: today.date, at: 0, outcome: 'done' }, now + 2);
     expect((await loadDeck(user, today)).cards).toEqual([]);
-    const asked = (await loadDeck(user, tomorrow, 40)).cards.map(({ card }) => card.id);
+    const asked = (await loadDeck(user, tomorrow)).cards.map(({ card }) => card.id);
     expect(asked.toSorted()).toEqual([passedOver, ...graded].toSorted());
     expect(asked.length).toBeLessThan(cards.length);
   });
