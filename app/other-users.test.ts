@@ -51,7 +51,8 @@ const inputs: Readonly<Record<string, readonly unknown[]>> = {
   'outbox prediction': [
     { id: predictionId, demo: 'crash-holder', question: 'after-crash', given: 'never', sureness: 2 },
   ],
-  'plan savePlan': form({ skip: '1' }),
+  'plan savePlan': form({ none: 'on', minutes: '25', level: 'senior' }),
+  'plan acceptOffer': form({ offer: '31' }),
   'plan startEvening': [],
   'plan endPlan': form({ next: 'stop' }).slice(-1),
   'outbox first-try': [{ date: today.date, slug: 'seat-14a', text: 'A lock' }],

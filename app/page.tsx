@@ -25,7 +25,7 @@ import { learnerDay } from '#lib/node/server/session/zone.ts';
 import type { StoredSettings } from '#lib/node/store/plans.ts';
 import { isOver } from '#lib/plan/dates.ts';
 import { currentStep } from '#lib/plan/shown.ts';
-import { endPlan, startEvening } from './plan/actions.ts';
+import { acceptOffer, endPlan, startEvening } from './plan/actions.ts';
 import { Setup } from './plan/setup.tsx';
 
 export const dynamic = 'force-dynamic';
@@ -107,7 +107,14 @@ async function Planned({
   }
   const pause = begun || !isUnderWay(settings, day.date) ? null : await breakBefore(userId, day, finished, plan);
   const isEarly = !begun && finished.length < placementEvenings && evening.steps.some(({ kind }) => kind === 'lesson');
-  return <TonightSteps {...shown} pause={pause} offersPlacement={isEarly && (await knownIdeas(userId)) === null} />;
+  return (
+    <TonightSteps
+      {...shown}
+      accept={acceptOffer}
+      pause={pause}
+      offersPlacement={isEarly && (await knownIdeas(userId)) === null}
+    />
+  );
 }
 
 function ChangedLessons({ changed }: { changed: Awaited<ReturnType<typeof changedLessons>> }) {

@@ -4,14 +4,14 @@ import { redirect } from 'next/navigation';
 import { z } from 'zod';
 import type { PlanFault } from '#components/plan/setup-form.tsx';
 import { depths } from '#lib/cards/card.ts';
-import { storeEnding, storeSettings } from '#lib/node/server/plan/plan.ts';
+import { storeEnding, storeMinutes, storeSettings } from '#lib/node/server/plan/plan.ts';
 import { replanTonight, startTonight } from '#lib/node/server/plan/tonight.ts';
 import { action } from '#lib/node/server/session/action.ts';
 import { learnerDay, learnerZone } from '#lib/node/server/session/zone.ts';
 import { findSettings } from '#lib/node/store/plans.ts';
-import { dateFault, maxMinutes, skippedSettings } from '#lib/plan/settings.ts';
+import { dateFault, maxMinutes } from '#lib/plan/settings.ts';
 import { currentStep } from '#lib/plan/shown.ts';
-import { outcomes, type PlanSettings } from '#lib/plan/types.ts';
+import { outcomes } from '#lib/plan/types.ts';
 
 const settings = z.strictObject({
   interview: z.string().max(10).nullable(),
@@ -20,11 +20,13 @@ const settings = z.strictObject({
   kept: z.array(z.string().max(80)).max(40),
 });
 
-const runSave = action(settings, async (viewer, input) => {
+const runSave = action(settings.extend({ isOffer: z.boolean() }), async (viewer, { isOffer, ...input }) => {
   const now = Date.now();
   const before = await findSettings(viewer.id);
   await storeSettings(viewer.id, { ...input, zone: await learnerZone() }, now);
-  const hasMoreMinutes = before !== null && input.minutes > before.minutes;
+  // Offered minutes are meant for this date, however many they are.
+  if (isOffer) await storeMinutes(viewer.id, input.minutes, now);
+  const hasMoreMinutes = !isOffer && before !== null && input.minutes > before.minutes;
   await replanTonight(viewer.id, now, await learnerDay(now), { hasMoreMinutes });
   return { kind: 'saved' as const };
 });
@@ -37,17 +39,37 @@ const notUnderstood: PlanFault = {
 export async function savePlan(_before: PlanFault | null, form: FormData): Promise<PlanFault | null> {
   // An action is a public address, so the input may not be a form.
   if (!(form instanceof FormData)) return notUnderstood;
+  // Released forms post their “Skip”.
+  if (form.has('skip')) redirect('/');
   const today = (await learnerDay(Date.now())).date;
   const read = (name: string) => String(form.get(name) ?? '');
   const interview = form.get('none') === null ? read('interview') : null;
-  const chosen = { interview, minutes: Number(read('minutes')), level: read('level') };
-  const wanted = form.get('skip') === null ? chosen : skippedSettings(chosen, today);
+  const isOffer = form.has('offer');
+  const wanted = { interview, minutes: Number(read(isOffer ? 'offer' : 'minutes')), level: read('level') };
   const fault = wanted.interview === null ? null : dateFault(wanted.interview, today);
   if (fault !== null) return { field: 'interview', message: fault };
   const kept = form.getAll('kept').map(String);
-  const result = await runSave({ ...wanted, kept } as PlanSettings & { kept: string[] });
+  const result = await runSave({ ...wanted, kept, isOffer } as Parameters<typeof runSave>[0]);
   if (result.kind !== 'saved') return notUnderstood;
   redirect('/');
+}
+
+const runAccept = action(
+  settings.pick({ minutes: true }),
+  async (viewer, { minutes }) => {
+    if (!(await findSettings(viewer.id))) return { kind: 'no-plan' as const };
+    await storeMinutes(viewer.id, minutes, Date.now());
+    return { kind: 'saved' as const };
+  },
+  (_, who) => (who ? null : ({ kind: 'no-plan' } as const)),
+);
+
+/** Gives the evenings that are not begun the minutes that the plan has offered. */
+export async function acceptOffer(_before: string, form: FormData): Promise<string> {
+  if (!(form instanceof FormData)) return notUnderstood.message;
+  const minutes = Number(form.get('offer'));
+  if ((await runAccept({ minutes })).kind !== 'saved') return notUnderstood.message;
+  return `Your plan now has ${minutes} minutes an evening.`;
 }
 
 const runStart = action(

@@ -1,7 +1,7 @@
 // What the plan leaves out because there are too few evenings. A ticked box keeps an item, and the plan drops another
 // rarely asked one instead.
 import { namesOfCourse } from '#lib/node/course/plan-names.ts';
-import { planFor } from '#lib/plan/plan.ts';
+import { planFor } from '#lib/plan/planner/plan.ts';
 import type { PlanSettings, Progress } from '#lib/plan/types.ts';
 
 export function KeepChoice({

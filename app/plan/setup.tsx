@@ -1,11 +1,10 @@
-// The three questions, with the data that the browser needs to preview the plan. Used by /plan and by the home page of
-// a visitor without a plan.
+// The three questions, with the data that the browser needs to preview the plan.
 import { NewDay } from '#components/plan/new-day.tsx';
 import { SetupForm } from '#components/plan/setup-form.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { namesOfCourse } from '#lib/node/course/plan-names.ts';
 import { isUnderWay, loadProgress } from '#lib/node/server/plan/plan.ts';
-import { eveningToPlan } from '#lib/node/server/plan/tonight.ts';
+import { eveningToPlan, minutesTaken } from '#lib/node/server/plan/tonight.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
 import { findSettings } from '#lib/node/store/plans.ts';
@@ -42,6 +41,7 @@ export async function Setup() {
         settings={{ interview: settings.interview, minutes: settings.minutes, level: settings.level }}
         suggested={suggested.interview ?? day.date}
         progress={progress}
+        taken={who ? await minutesTaken(who.id, from.day) : 0}
         names={namesOfCourse()}
         wasOneSitting={stored !== null && !isOver && isOneSitting(stored)}
         isChange={stored !== null}

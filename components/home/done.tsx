@@ -60,7 +60,7 @@ export function Done({
       {ending.results.map((result) => (
         <EveningResult key={result.question} {...result} />
       ))}
-      {next === interview && <p>Your interview is tomorrow. The morning has ten cards and your cheat sheet.</p>}
+      {next === interview && <p>Your interview is tomorrow. The morning has a few cards and your cheat sheet.</p>}
       {posts[0] && <Tomorrow tomorrow={ending.tomorrow} post={posts[0]} />}
       {hasDate && next !== interview && <div className="mt-6">{calendar}</div>}
       <EndStaleEvening />
@@ -74,6 +74,7 @@ export function Done({
           start={start}
         />
       )}
+      <PlanLinks hasEvenings={hasDate} />
       {hasDate && (
         <EveningPosts
           posts={[...finished.map((one) => postOf(one, names, true)), ...posts]}
@@ -82,7 +83,6 @@ export function Done({
           change
         />
       )}
-      <PlanLinks hasEvenings={hasDate} />
     </>
   );
 }

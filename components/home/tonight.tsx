@@ -3,16 +3,17 @@ import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { EveningPosts } from '#components/plan/evening-posts.tsx';
 import { EveningSteps } from '#components/plan/evening-steps.tsx';
-import { LeftOut } from '#components/plan/left-out.tsx';
+import { type AcceptOffer, OfferForm } from '#components/plan/offer-form.tsx';
 import { StartButton } from '#components/plan/start-button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { type Break, breakInWords, daysLeft, type Names, postsOf } from '#lib/plan/posts.ts';
+import type { Offer } from '#lib/plan/planner/cuts.ts';
+import { type Break, breakInWords, daysLeft, fitInWords, type Names, postsOf } from '#lib/plan/posts.ts';
 import { minutesLeft, type ShownEvening } from '#lib/plan/shown.ts';
 import type { Evening, Plan, PlanSettings } from '#lib/plan/types.ts';
 import { PlanLinks } from './plan-links.tsx';
 
 type TonightProps = {
-  readonly settings: PlanSettings & { readonly kept: readonly string[]; readonly startedOn: string };
+  readonly settings: PlanSettings & { readonly startedOn: string };
   readonly plan: Plan;
   readonly evening: ShownEvening;
   readonly begun: boolean;
@@ -20,6 +21,8 @@ type TonightProps = {
   readonly pause: Break | null;
   readonly offersPlacement: boolean;
   readonly names: Names;
+  readonly findOffer: () => Offer;
+  readonly accept: AcceptOffer;
   readonly start: () => Promise<void>;
 };
 
@@ -39,21 +42,20 @@ function Lead({
     );
   }
   if (interview === date) return <p>Your interview is today.</p>;
-  const fits = leftOut.lessons.length + leftOut.questions.length === 0;
   return (
     <p>
       {daysLeft(date, interview)} to your interview.{' '}
       {pause ? (
-        <span className="mt-1 block text-[0.9375rem]">{breakInWords(pause, names)}</span>
+        <span className="mt-1 block text-[0.9375rem]">{breakInWords(pause, leftOut, names)}</span>
       ) : (
-        fits && 'The plan fits.'
+        fitInWords(leftOut)
       )}
     </p>
   );
 }
 
 export function Tonight(props: TonightProps): ReactNode {
-  const { settings, plan, evening, begun, finished, offersPlacement, names, start } = props;
+  const { settings, plan, evening, begun, finished, offersPlacement, names, findOffer, accept, start } = props;
   const { startedOn, interview, level } = settings;
   const left = minutesLeft(evening);
   const isAhead = interview !== null && interview > evening.date;
@@ -75,9 +77,14 @@ export function Tonight(props: TonightProps): ReactNode {
           Know some of this? <Link href="/quiz/placement">Skip what you know</Link>, 3 min
         </p>
       )}
-      {!begun && interview !== evening.date && (
-        <LeftOut leftOut={plan.leftOut} names={names} hasKept={settings.kept.length > 0} />
-      )}
+      <PlanLinks hasEvenings={isAhead} />
+      <OfferForm
+        leftOut={plan.leftOut}
+        offer={begun ? undefined : findOffer()}
+        names={names}
+        isLast={plan.later.length === 0}
+        accept={accept}
+      />
       {isAhead && (
         <EveningPosts
           posts={postsOf(plan, evening.date, names, finished)}
@@ -86,7 +93,6 @@ export function Tonight(props: TonightProps): ReactNode {
           change
         />
       )}
-      <PlanLinks hasEvenings={isAhead} />
     </>
   );
 }

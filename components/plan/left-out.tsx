@@ -1,44 +1,55 @@
-// Says in one sentence which chapters and answers have no time, with a link that changes the plan.
-import Link from 'next/link';
-import { capitalised, type Names } from '#lib/plan/posts.ts';
-import type { Plan } from '#lib/plan/types.ts';
+// Names what a plan cuts, and offers the minutes that would save it. It stands in a form, which its button submits.
+import type { ReactNode } from 'react';
+import { Button } from '#components/ui/button.tsx';
+import type { Offer } from '#lib/plan/planner/cuts.ts';
+import { type Names, titlesInWords } from '#lib/plan/posts.ts';
+import { maxMinutes } from '#lib/plan/settings.ts';
+import { type Cuts, hasCuts } from '#lib/plan/types.ts';
 
-/** Longer lists of chapters are only counted. */
-const maxNamed = 3;
+const kinds: readonly (readonly [keyof Cuts, string])[] = [
+  ['lessons', 'Not taught'],
+  ['shortened', 'Shortened to the core'],
+  ['questions', 'Not asked'],
+  ['askedOnce', 'Not asked a second time'],
+];
 
-function listed(parts: readonly string[]): string {
-  return parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
-}
+export type LeftOutProps = {
+  readonly leftOut: Cuts;
+  readonly offer: Offer;
+  readonly names: Names;
+  /** Whether the plan has only one evening left. */
+  readonly isLast: boolean;
+  /** The end of a longer list is only counted. */
+  readonly maxNamed?: number;
+};
 
-function counted(count: number, one: string): string {
-  return count === 1 ? `one ${one}` : `${count} ${one}s`;
-}
-
-export function LeftOut({
-  leftOut: { lessons, questions },
-  names,
-  hasKept,
-}: {
-  leftOut: Plan['leftOut'];
-  names: Names;
-  /** Whether the learner has chosen what the plan must keep. */
-  hasKept: boolean;
-}) {
-  const parts = [
-    ...(lessons.length > maxNamed ? [counted(lessons.length, 'chapter')] : lessons.map((id) => names[id] ?? id)),
-    ...(questions.length > 0 ? [counted(questions.length, 'practice answer')] : []),
-  ];
-  if (parts.length === 0) return null;
-  const words = listed(parts);
+export function LeftOut({ leftOut, offer, names, isLast, maxNamed = 4 }: LeftOutProps): ReactNode {
+  if (!hasCuts(leftOut)) return null;
+  const unit = isLast ? 'minutes' : 'minutes an evening';
   return (
-    <section aria-labelledby="left-out" className="mt-8 max-w-none! gap-x-8 text-[0.9375rem] sm:flex">
+    <section aria-labelledby="left-out" className="mt-8 gap-x-8 text-[0.9375rem] sm:flex">
       <h2 id="left-out" className="font-medium whitespace-nowrap">
         Left out
       </h2>
-      <p className="text-muted">
-        {capitalised(words)}. {hasKept ? 'Your choices' : 'The most common interview topics'} come first.{' '}
-        <Link href="/plan">Change</Link>
-      </p>
+      <div className="space-y-2">
+        {kinds
+          .filter(([kind]) => leftOut[kind].length > 0)
+          .map(([kind, label]) => (
+            <p key={kind}>
+              {label}: <span className="text-muted">{titlesInWords(leftOut[kind], names, maxNamed)}.</span>
+            </p>
+          ))}
+        {offer === null && (
+          <p className="text-muted">
+            Even {maxMinutes} {unit} would not be enough for all of it.
+          </p>
+        )}
+        {offer && (
+          <Button type="submit" name="offer" value={offer}>
+            Keep it all with {offer} {unit}
+          </Button>
+        )}
+      </div>
     </section>
   );
 }

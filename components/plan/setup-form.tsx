@@ -1,8 +1,18 @@
 'use client';
 // Asks for the date of the interview, the time that the learner has and the level. Each change plans the evenings
 // below again.
-import { type FormEvent, type ReactNode, startTransition, useEffect, useMemo, useRef, useState } from 'react';
-import { Button } from '#components/ui/button.tsx';
+import Link from 'next/link';
+import {
+  type FormEvent,
+  type ReactNode,
+  startTransition,
+  useDeferredValue,
+  useEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react';
+import { Button, buttonClass } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
 import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
@@ -13,12 +23,14 @@ import { type Depth, depths } from '#lib/cards/card.ts';
 import { depthNames } from '#lib/cards/depth.ts';
 import { addDays } from '#lib/day.ts';
 import { isImminent } from '#lib/plan/dates.ts';
-import { planFor } from '#lib/plan/plan.ts';
+import { minutesToSave } from '#lib/plan/planner/cuts.ts';
+import { planFor } from '#lib/plan/planner/plan.ts';
 import { type Names, postsOf } from '#lib/plan/posts.ts';
 import { dateFault, defaultSitting, maxDays, minutesOffered, sittingsOffered, startFor } from '#lib/plan/settings.ts';
-import { defaultMinutes, type PlanSettings, type Progress } from '#lib/plan/types.ts';
+import { defaultMinutes, hasCuts, type Plan, type PlanSettings, type Progress } from '#lib/plan/types.ts';
 import { Choice, formRow } from './choice.tsx';
 import { EveningPosts } from './evening-posts.tsx';
+import { LeftOut } from './left-out.tsx';
 
 export type PlanFault = { readonly field: 'interview' | 'form'; readonly message: string };
 type SavePlan = (before: PlanFault | null, form: FormData) => Promise<PlanFault | null>;
@@ -31,6 +43,8 @@ type Props = {
   readonly suggested: string;
   /** The learner's state when the next evening begins. If tonight is over, that is tomorrow. */
   readonly progress: Progress;
+  /** The minutes of that evening that are already spent. */
+  readonly taken: number;
   readonly names: Names;
   /** Whether the minutes of `settings` are for one sitting, and not for each evening. */
   readonly wasOneSitting: boolean;
@@ -48,7 +62,7 @@ const offering = (offered: readonly number[], saved: number): readonly number[] 
   [...new Set([...offered, saved])].sort((one, two) => one - two);
 
 export function SetupForm(props: Props) {
-  const { present, settings, suggested, progress, names, wasOneSitting, isChange, save, children } = props;
+  const { present, settings, suggested, progress, taken, names, wasOneSitting, isChange, save, children } = props;
   const today = present.today.date;
   const [posted, post, pending] = useFormAction<PlanFault | null>(save, null, () => ({
     field: 'form',
@@ -76,11 +90,20 @@ export function SetupForm(props: Props) {
   const isSoon = !hasNone && message === null && isImminent(date, today);
   const isPlanned = !hasNone && message === null;
   const minutes = isSoon ? sitting : perEvening;
-  const posts = useMemo(() => {
+  const preview = useMemo(() => {
     if (!isPlanned) return null;
     const from = { ...progress, ...(isSoon && present), startedOn: startFor(date, today, progress.startedOn) };
-    return postsOf(planFor(from, { interview: date, minutes, level }), from.today.date, names);
-  }, [isPlanned, isSoon, progress, present, today, date, minutes, level, names]);
+    const planWith = (all: number): Plan =>
+      planFor(from, { interview: date, minutes: all, level }, { minutes: Math.max(0, isSoon ? all : all - taken) });
+    const plan = planWith(minutes);
+    return { posts: postsOf(plan, from.today.date, names), leftOut: plan.leftOut, minutes, planWith };
+  }, [isPlanned, isSoon, progress, taken, present, today, date, minutes, level, names]);
+  // The search makes many plans, so the posts are drawn first.
+  const settled = useDeferredValue(preview);
+  const offer = useMemo(
+    () => (settled && hasCuts(settled.leftOut) ? minutesToSave(settled.minutes, settled.planWith) : undefined),
+    [settled],
+  );
 
   useEffect(() => {
     if (posted?.field === 'interview') field.current?.focus();
@@ -90,12 +113,11 @@ export function SetupForm(props: Props) {
 
   function submit(event: FormEvent<HTMLFormElement>) {
     const { submitter } = event.nativeEvent as SubmitEvent;
-    if (submitter?.getAttribute('name') === 'skip') return takeLevel(level);
     event.preventDefault();
     if (message !== null) return field.current?.focus();
     takeLevel(level);
     // After its own post React resets the form, and a failed one would lose the choices.
-    startTransition(() => post(new FormData(event.currentTarget)));
+    startTransition(() => post(new FormData(event.currentTarget, submitter)));
   }
 
   return (
@@ -158,20 +180,21 @@ export function SetupForm(props: Props) {
       </div>
       {children}
       {/* Keeps its height, so that the buttons stay in place. */}
-      <div className="min-h-[11.5rem]">{posts && <EveningPosts posts={posts} interview={date} />}</div>
+      <div className="min-h-[11.5rem]">{preview && <EveningPosts posts={preview.posts} interview={date} />}</div>
       <Actions>
         <Button type="submit" variant="primary" data-enter="" disabled={pending} className={mainButtonClass}>
           {isChange ? 'Change the plan' : isSoon ? 'Plan my time' : 'Plan my evenings'} <Kbd>enter</Kbd>
         </Button>
         {!isChange && (
-          <Button type="submit" variant="plain" name="skip" value="yes">
+          <Link href="/" className={buttonClass('plain')}>
             Skip
-          </Button>
+          </Link>
         )}
         <p role="alert" className="order-first w-full empty:sr-only">
           {fault?.field === 'form' && fault.message}
         </p>
       </Actions>
+      {settled && <LeftOut leftOut={settled.leftOut} offer={offer} names={names} isLast={isSoon} />}
       <EnterClicksMainButton />
     </form>
   );

@@ -9,7 +9,7 @@ const hourMs = 3_600_000;
 /** An interview is expected at 9 in the morning. The learner's day begins at 4. */
 const afterDayStart = 5 * hourMs;
 
-/** How many evenings before the interview bring nothing new. The last of them has a mock interview. */
+/** How many evenings before the interview are meant for practice. The last of them has a mock interview. */
 export function reviewEvenings(startedOn: string, interview: string): number {
   const length = daysBetween(startedOn, interview);
   return length >= week ? 2 : Number(length >= 4);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { addDays } from '#lib/day.ts';
 import { breakInWords, daysLeft, drawnPosts, fenceOf, type Post, postsInWords, postsOf, shortDate } from './posts.ts';
-import type { Plan } from './types.ts';
+import { noCuts, type Plan } from './types.ts';
 
 const post = (cards: number, lesson: number, answer: number): Post => ({
   date: '2026-10-07',
@@ -26,7 +26,7 @@ test('tonight is the first post and says what it is for', () => {
       { kind: 'answer', question: 'booking', minutes: 8 },
     ],
     later: [{ date: '2026-10-08', steps: [{ kind: 'cards', cards: [], minutes: 25 }] }],
-    leftOut: { lessons: [], questions: [] },
+    leftOut: noCuts,
   };
   expect(postsOf(plan, '2026-10-07', { redlock: 'Redlock', booking: 'Sell each seat once' })).toEqual([
     {
@@ -73,10 +73,21 @@ test('formats dates and the days until the interview', () => {
 
 test('after a break, one line says what moved', () => {
   const names = { sagas: 'Sagas' };
-  expect(breakInWords({ moved: 'sagas', dropped: [] }, names)).toBe(
-    'Welcome back. “Sagas” moved to tonight. Every topic still fits.',
+  expect(breakInWords({ moved: 'sagas', dropped: [] }, noCuts, names)).toBe(
+    'Welcome back. “Sagas” moved to tonight. The plan fits.',
   );
-  expect(breakInWords({ moved: null, dropped: ['sagas', 'a', 'b'] }, names)).toBe(
-    'Welcome back. “Sagas” and 2 other topics dropped out.',
+  expect(breakInWords({ moved: null, dropped: ['sagas', 'a', 'b'] }, noCuts, names)).toBe(
+    'Welcome back. “Sagas” and 2 more dropped out.',
+  );
+});
+
+test.each([
+  ['lessons', '2 chapters are left out.'],
+  ['shortened', '2 chapters are shortened.'],
+  ['questions', '2 questions are left out.'],
+  ['askedOnce', 'There is time for every chapter.'],
+])('a plan with a cut among its %s does not say that it fits', (kind, words) => {
+  expect(breakInWords({ moved: null, dropped: [] }, { ...noCuts, [kind]: ['a', 'b'] }, {})).toBe(
+    `Welcome back. ${words}`,
   );
 });

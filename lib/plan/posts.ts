@@ -2,7 +2,7 @@
 // for.
 import { cardsOf } from '#lib/cards/card.ts';
 import { addDays, daysBetween } from '#lib/day.ts';
-import type { Evening, Plan, PlanSettings, Step } from './types.ts';
+import { type Cuts, type Evening, hasCuts, type Plan, type PlanSettings, type Step } from './types.ts';
 
 export type Post = {
   readonly date: string;
@@ -90,10 +90,28 @@ export type Break = {
   readonly dropped: readonly string[];
 };
 
-export function breakInWords({ moved, dropped }: Break, names: Names): string {
-  const [first, second] = dropped.map((id) => `“${names[id] ?? id}”`);
-  const others = dropped.length > 2 ? ` and ${dropped.length - 1} other topics` : second ? ` and ${second}` : '';
-  const out = first ? `${first}${others} dropped out.` : 'Every topic still fits.';
+/** The worst thing that a plan cuts. Only a plan that cuts nothing fits. */
+export function fitInWords({ lessons, shortened, questions, askedOnce }: Cuts): string {
+  const counted = ({ length }: readonly string[], noun: string): string =>
+    length === 1 ? `One ${noun} is` : `${length} ${noun}s are`;
+  if (lessons.length > 0) return `${counted(lessons, 'chapter')} left out.`;
+  if (shortened.length > 0) return `${counted(shortened, 'chapter')} shortened.`;
+  if (questions.length > 0) return `${counted(questions, 'question')} left out.`;
+  return askedOnce.length > 0 ? 'There is time for every chapter.' : 'The plan fits.';
+}
+
+/** `“Sagas”, “Redis” and 3 more`. A list of up to `max` titles is whole. */
+export function titlesInWords(ids: readonly string[], names: Names, max: number): string {
+  const titles = ids.map((id) => `“${names[id] ?? id}”`);
+  const parts = titles.length > max ? [...titles.slice(0, max - 1), `${titles.length - max + 1} more`] : titles;
+  return parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
+}
+
+export function breakInWords({ moved, dropped }: Break, cuts: Cuts, names: Names): string {
+  const out =
+    dropped.length > 0 && !hasCuts({ ...cuts, askedOnce: [] })
+      ? `${titlesInWords(dropped, names, 2)} dropped out.`
+      : fitInWords(cuts);
   return `Welcome back. ${moved ? `“${names[moved] ?? moved}” moved to tonight. ` : ''}${out}`;
 }
 

@@ -30,14 +30,6 @@ export function defaultSettings(today: string): PlanSettings {
   return { interview: addDays(today, defaultDays), minutes: defaultMinutes, level: defaultDepth };
 }
 
-type PostedSettings = { readonly interview: string | null; readonly minutes: number; readonly level: string };
-
-/** A learner who skips the question gave no date. Their other choices count, except the minutes of one sitting. */
-export function skippedSettings({ interview, minutes, level }: PostedSettings, today: string): PostedSettings {
-  const isSitting = interview !== null && isDate(interview) && isImminent(interview, today);
-  return { interview: null, minutes: (!isSitting && minutes) || defaultMinutes, level: level || defaultDepth };
-}
-
 /** Why there can be no plan for this date, or null. */
 export function dateFault(interview: string, today: string): string | null {
   if (!isDate(interview)) return 'Choose a date, or “No date yet”.';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { dateFault, defaultSettings, skippedSettings } from './settings.ts';
+import { dateFault, defaultSettings } from './settings.ts';
 import { currentStep, minutesLeft, type ShownEvening, type ShownStep, withEnded, withProgress } from './shown.ts';
 
 const step = (minutes: number): ShownStep => ({
@@ -35,14 +35,6 @@ test('the time left never rises within a step, as when the findings follow a mis
     return minutesLeft(answer);
   });
   expect(left).toEqual([8, 2, 2, 2, 1]);
-});
-
-test.each([
-  [{ interview: '2026-03-23', minutes: 40, level: 'staff' }, 40, 'staff'],
-  [{ interview: '2026-03-03', minutes: 120, level: 'mid' }, 25, 'mid'],
-  [{ interview: '', minutes: 0, level: '' }, 25, 'senior'],
-])('skipping %o gives no date', (posted, minutes, level) => {
-  expect(skippedSettings(posted, '2026-03-02')).toEqual({ interview: null, minutes, level });
 });
 
 test('an impossible date gives a message, and today and a year from now are allowed', () => {

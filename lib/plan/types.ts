@@ -160,6 +160,9 @@ export type Step = { readonly minutes: number } & (
 export const cardsIn = (steps: readonly Step[]): readonly string[] =>
   steps.flatMap((step) => (step.kind === 'cards' ? step.cards : []));
 
+export const lessonsIn = (steps: readonly Step[]): readonly string[] =>
+  steps.flatMap((step) => (step.kind === 'lesson' ? step.slug : []));
+
 export const keysReadIn = (steps: readonly Step[]): readonly string[] =>
   steps.flatMap((step) => (step.kind === 'lesson' ? step.passages.map((anchor) => passageKey(step.slug, anchor)) : []));
 
@@ -176,10 +179,25 @@ export function cardsReadIn({ chapters, extras }: Progress, steps: readonly Step
 /** In a coming evening, the reviews have their expected minutes but no cards yet. */
 export type Evening = { readonly date: string; readonly steps: readonly Step[] };
 
+/** What has no time before the interview. */
+export type Cuts = {
+  /** The chapters whose core is not read. */
+  readonly lessons: readonly string[];
+  /** The chapters whose core is read, but not all the rest. */
+  readonly shortened: readonly string[];
+  /** The questions that are not asked although their chapter's core is read. */
+  readonly questions: readonly string[];
+  /** The chapters' questions that do not return for a second answer. */
+  readonly askedOnce: readonly string[];
+};
+
+export const noCuts: Cuts = { lessons: [], shortened: [], questions: [], askedOnce: [] };
+
+export const hasCuts = (cuts: Cuts): boolean => Object.values(cuts).some((ids) => ids.length > 0);
+
 export type Plan = {
   readonly tonight: readonly Step[];
   /** One for each evening after tonight and before the interview; empty without a date. */
   readonly later: readonly Evening[];
-  /** The chapters whose core does not fit before the date, and the questions of the others that do not. */
-  readonly leftOut: { readonly lessons: readonly string[]; readonly questions: readonly string[] };
+  readonly leftOut: Cuts;
 };

@@ -4,8 +4,8 @@ import Link from 'next/link';
 import { redirect } from 'next/navigation';
 import type { ReactNode } from 'react';
 import { CalendarLink } from '#components/plan/calendar-link.tsx';
-import { LeftOut } from '#components/plan/left-out.tsx';
 import { NewDay } from '#components/plan/new-day.tsx';
+import { OfferForm } from '#components/plan/offer-form.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { Fold } from '#components/ui/fold.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
@@ -18,6 +18,7 @@ import { findSettings } from '#lib/node/store/plans.ts';
 import { minutesOf } from '#lib/plan/minutes.ts';
 import { capitalised, doneInWords, eveningsOf, type Names, shortDate, stepInWords } from '#lib/plan/posts.ts';
 import type { Evening, Step } from '#lib/plan/types.ts';
+import { acceptOffer } from '../actions.ts';
 
 export const metadata: Metadata = { title: 'The whole plan', description: 'Every evening until your interview.' };
 export const dynamic = 'force-dynamic';
@@ -93,9 +94,16 @@ export default async function EveningsPage(): Promise<ReactNode> {
       )}
       <div className={`${row} border-b`}>
         <h2 className="font-[600]">{shortDate(settings.interview!)}</h2>
-        <p>Ten cards, your cheat sheet, and the interview</p>
+        <p>A few cards, your cheat sheet, and the interview</p>
       </div>
-      <LeftOut leftOut={leftOut} names={names} hasKept={settings.kept.length > 0} />
+      <OfferForm
+        leftOut={leftOut}
+        offer={tonight.findOffer()}
+        names={names}
+        isLast={coming.length === 1}
+        maxNamed={Number.POSITIVE_INFINITY}
+        accept={acceptOffer}
+      />
       <p className="mt-6 flex flex-wrap items-center gap-3">
         <Link href="/" className={buttonClass('primary')}>
           Back to tonight

@@ -4,7 +4,7 @@
 import { secondsKnown, secondsNew } from '#lib/cards/schedule/effort.ts';
 import { graded, type Memory, newMemory, retrievability } from '#lib/cards/schedule/schedule.ts';
 import { addDays, dayAt } from '#lib/day.ts';
-import { planFor } from '#lib/plan/plan.ts';
+import { planFor } from '#lib/plan/planner/plan.ts';
 import {
   cardsReadIn,
   keysReadIn,

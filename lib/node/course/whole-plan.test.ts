@@ -10,7 +10,7 @@ import { isDue, isNew } from '#lib/cards/schedule/queue.ts';
 import { addDays } from '#lib/day.ts';
 import { afterSteps } from '#lib/plan/adjusted.ts';
 import { minutesOf } from '#lib/plan/minutes.ts';
-import { planFor } from '#lib/plan/plan.ts';
+import { planFor } from '#lib/plan/planner/plan.ts';
 import { minutesOffered, sittingsOffered } from '#lib/plan/settings.ts';
 import { cardsIn, cardsReadIn, keysReadIn, lacksCore } from '#lib/plan/types.ts';
 import { cardById } from './cards.ts';

@@ -12,7 +12,7 @@ import { wholeMinutes } from '#lib/plan/minutes.ts';
 import type { Plan, Step } from '#lib/plan/types.ts';
 import { sharedRead } from '../request/shared-read.ts';
 import { type CandidateCard, loadCandidates } from './candidates.ts';
-import { loadPlan } from './plan.ts';
+import { type LoadedPlan, loadPlan } from './plan.ts';
 
 async function beforeGrades(
   userId: string,
@@ -32,13 +32,16 @@ async function beforeGrades(
 /** Planned for seven in the evening, so that the hour of a visit changes nothing. */
 const afterDayStartMs = 15 * 3_600_000;
 
-async function loadDayPlan(userId: string, today: LocalDay, settings: StoredSettings | null): Promise<Plan> {
+async function loadDayPlan(userId: string, today: LocalDay, settings: StoredSettings | null): Promise<LoadedPlan> {
   const candidates = await loadCandidates(userId, today, settings);
   const deck = { ...candidates, entries: await beforeGrades(userId, candidates.entries, today) };
-  return (await loadPlan(userId, today.start + afterDayStartMs, today, { deck })).plan;
+  return loadPlan(userId, today.start + afterDayStartMs, today, { deck });
 }
 
-export const dayPlan = sharedRead(loadDayPlan);
+export const readDayPlan = sharedRead(loadDayPlan);
+
+export const dayPlan = async (userId: string, today: LocalDay, settings: StoredSettings | null): Promise<Plan> =>
+  (await readDayPlan(userId, today, settings)).plan;
 
 /** The steps without the cards that were finished today. */
 export function stepsLeft(steps: readonly Step[], entries: readonly CandidateCard[], today: Day): readonly Step[] {

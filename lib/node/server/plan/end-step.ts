@@ -7,9 +7,9 @@ import { isKnownLesson } from '#lib/node/course/moved.ts';
 import { type Owner, type Transaction, transact } from '#lib/node/store/database.ts';
 import { findEvening, type LessonStep, type StoredStep, saveEvening, withTries } from '#lib/node/store/evenings.ts';
 import { findDepth, findSettings } from '#lib/node/store/plans.ts';
-import { minutesForWizard } from '#lib/plan/extras.ts';
 import { minutesOf, wholeMinutes } from '#lib/plan/minutes.ts';
-import { sheetMinutes } from '#lib/plan/plan.ts';
+import { minutesForWizard } from '#lib/plan/planner/extras.ts';
+import { sheetMinutesOf } from '#lib/plan/sheet-minutes.ts';
 import { fitsEvening } from '#lib/plan/step-schema.ts';
 import { keysReadIn, passageKey, type Step } from '#lib/plan/types.ts';
 import type { WorkInputs } from '#lib/sync/operation.ts';
@@ -45,7 +45,7 @@ function readingStep(slug: string, passages: readonly string[]): Step {
 function unrecordedWork(task: string): Step | null {
   const { kind, id, anchors } = parseTask(task);
   if (kind === 'wizard') return { kind, minutes: minutesForWizard };
-  if (kind === 'sheet') return { kind, minutes: sheetMinutes.general };
+  if (kind === 'sheet') return { kind, minutes: sheetMinutesOf(0) };
   if (kind !== 'lesson' || !isKnownLesson(id)) return null;
   const { slug, passages } = readingNow(id, anchors);
   return readingStep(slug, passages);

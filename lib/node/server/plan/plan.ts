@@ -15,12 +15,13 @@ import type { StoredEvening, StoredStep } from '#lib/node/store/evenings.ts';
 import { findSettings, type StoredSettings, saveSettings } from '#lib/node/store/plans.ts';
 import { afterSteps, withoutSteps } from '#lib/plan/adjusted.ts';
 import { isImminent } from '#lib/plan/dates.ts';
-import { type PlanOptions, planFor } from '#lib/plan/plan.ts';
 import { planCards } from '#lib/plan/plan-cards.ts';
+import { type PlanOptions, planFor } from '#lib/plan/planner/plan.ts';
 import { isOneSitting, minutesOffered, minutesPerEvening, startFor } from '#lib/plan/settings.ts';
 import {
   defaultMinutes,
   type InterviewOutcome,
+  noCuts,
   type Plan,
   type PlanSettings,
   type Progress,
@@ -51,6 +52,14 @@ export function storeSettings(userId: string, choices: Choices, now: number): Pr
     const isPutOff = before && isOneSitting(before) && !isImminent(choices.interview, today);
     const minutes = isPutOff && choices.minutes > Math.max(...minutesOffered) ? defaultMinutes : choices.minutes;
     await saveSettings(tx, { ...choices, minutes, startedOn, outcome: null, isStopped: false }, now);
+  });
+}
+
+/** Changes only the minutes, so the plan keeps its first day, and a begun evening its steps. */
+export function storeMinutes(userId: string, minutes: number, now: number): Promise<void> {
+  return transact(userId, async (tx) => {
+    const before = await findSettings(tx);
+    if (before) await saveSettings(tx, { ...before, minutes }, now);
   });
 }
 
@@ -133,7 +142,7 @@ export async function loadProgress(userId: string, now: number, today: LocalDay,
   };
 }
 
-const noPlan: Plan = { tonight: [], later: [], leftOut: { lessons: [], questions: [] } };
+const noPlan: Plan = { tonight: [], later: [], leftOut: noCuts };
 
 type Options = PlanOptions & {
   readonly deck?: Candidates;
@@ -143,16 +152,24 @@ type Options = PlanOptions & {
   readonly open?: readonly Step[];
 };
 
+export type LoadedPlan = {
+  readonly settings: StoredSettings | null;
+  readonly plan: Plan;
+  /** The same plan with other minutes for an evening. */
+  readonly planWith: (minutes: number) => Plan;
+};
+
 /** The current plan; without settings, one without a date. */
 export async function loadPlan(
   userId: string,
   now: number,
   today: LocalDay,
   { deck, moved = [], open = [], ...tonight }: Options = {},
-): Promise<{ readonly settings: StoredSettings | null; readonly plan: Plan }> {
+): Promise<LoadedPlan> {
   const settings = await readSettings(userId);
-  if (settings?.isStopped) return { settings, plan: noPlan };
+  if (settings?.isStopped) return { settings, plan: noPlan, planWith: () => noPlan };
   const progress = afterSteps(withoutSteps(await loadProgress(userId, now, today, deck), moved), open);
   const wanted = settings ?? { interview: null, minutes: defaultMinutes, level: defaultDepth };
-  return { settings, plan: planFor(progress, wanted, tonight) };
+  const planWith = (minutes: number): Plan => planFor(progress, { ...wanted, minutes }, tonight);
+  return { settings, plan: planWith(wanted.minutes), planWith };
 }

@@ -5,14 +5,15 @@ import { addDays, type Day, dayAt, type LocalDay } from '#lib/day.ts';
 import type { StoredSettings } from '#lib/node/store/plans.ts';
 import { isImminent } from '#lib/plan/dates.ts';
 import { minutesOf } from '#lib/plan/minutes.ts';
+import { minutesToSave, type Offer } from '#lib/plan/planner/cuts.ts';
 import type { ShownEvening, ShownStep } from '#lib/plan/shown.ts';
-import { cardsIn, type Evening, type Plan, type Step } from '#lib/plan/types.ts';
+import { cardsIn, type Evening, hasCuts, type Plan, type Step } from '#lib/plan/types.ts';
 import { readSettings } from '../request/reads.ts';
 import { loadCandidates } from './candidates.ts';
-import { dayPlan, stepsLeft } from './day-plan.ts';
+import { readDayPlan, stepsLeft } from './day-plan.ts';
 import { beginEvening, type EveningNow, eveningNow, isOpen, replaceOpenSteps, type StepNow } from './evenings.ts';
 import { finishedEvenings } from './history.ts';
-import { loadPlan } from './plan.ts';
+import { type LoadedPlan, loadPlan } from './plan.ts';
 import { withReadingProgress } from './reading-progress.ts';
 import { shownEvening } from './shown-evening.ts';
 
@@ -36,6 +37,8 @@ export type Tonight = {
   readonly more: ShownEvening | null;
   /** Tomorrow's plan, once all steps of tonight are over; else null. */
   readonly tomorrow: Plan | null;
+  /** Searches for the minutes with which the coming evenings cut nothing. See `Offer`. */
+  readonly findOffer: () => Offer;
 };
 
 /** Fewer minutes are not worth offering after an evening. */
@@ -61,22 +64,23 @@ async function planTonight(
   now: number,
   day: LocalDay,
   running: EveningNow | null,
-): ReturnType<typeof loadPlan> {
+): Promise<LoadedPlan> {
   if (isAllOver(running)) return loadPlan(userId, now, day, { isExtra: true });
   if (running) {
     const open = running.steps.filter(isOpen).map(({ step }) => step);
-    const { settings, plan } = await loadPlan(userId, now, day, { open, minutes: 0 });
-    return { settings, plan: { ...plan, tonight: open } };
+    const { plan, ...loaded } = await loadPlan(userId, now, day, { open, minutes: 0 });
+    return { ...loaded, plan: { ...plan, tonight: open } };
   }
   const settings = await readSettings(userId);
-  const plan = await dayPlan(userId, day, settings);
+  const { plan, planWith } = await readDayPlan(userId, day, settings);
   const { entries } = await loadCandidates(userId, day, settings, cardsIn(plan.tonight));
-  return { settings, plan: { ...plan, tonight: stepsLeft(plan.tonight, entries, day) } };
+  return { settings, planWith, plan: { ...plan, tonight: stepsLeft(plan.tonight, entries, day) } };
 }
 
 export async function loadTonight(userId: string, now: number, day: LocalDay): Promise<Tonight> {
   const running = await eveningNow(userId, day);
-  const { settings, plan } = await planTonight(userId, now, day, running);
+  const loaded = await planTonight(userId, now, day, running);
+  const { settings, plan } = loaded;
   const evening = {
     date: day.date,
     steps: await withReadingProgress(userId, running?.steps ?? plan.tonight.map(notBegun)),
@@ -92,8 +96,12 @@ export async function loadTonight(userId: string, now: number, day: LocalDay): P
     begun: running !== null,
     more: more && minutesOf(plan.tonight) >= minMore ? shownEvening(more, day) : null,
     tomorrow: next?.plan ?? null,
+    findOffer: () => (running && plan.later.length === 0 ? undefined : offerOf(next ?? loaded)),
   };
 }
+
+const offerOf = ({ settings, plan, planWith }: LoadedPlan): Offer =>
+  settings && hasCuts(plan.leftOut) ? minutesToSave(settings.minutes, planWith) : undefined;
 
 export type WholePlan = Pick<Plan, 'leftOut'> & Readonly<Record<'finished' | 'coming', readonly Evening[]>>;
 
@@ -131,6 +139,15 @@ export async function startTonight(
   return running ?? { date: day.date, ends: day.end, steps: [] };
 }
 
+const minutesSpent = (steps: readonly StepNow[]): number =>
+  steps.reduce((sum, { step, state, done }) => sum + (state === 'moved' ? 0 : done) * step.minutes, 0);
+
+/** The minutes of this day's evening that a change of the plan cannot plan again. */
+export async function minutesTaken(userId: string, day: Day): Promise<number> {
+  const steps = (await eveningNow(userId, day))?.steps ?? [];
+  return Math.round(minutesSpent(steps) + minutesOf(steps.flatMap(({ step, isUnderWay }) => (isUnderWay ? step : []))));
+}
+
 /** Fewer minutes are not worth an evening. */
 const minMinutes = 5;
 
@@ -150,7 +167,7 @@ export async function replanTonight(
   const isSitting = isImminent(settings.interview, day.date);
   if (isAllOver(running) && !hasMoreMinutes && !isSitting) return;
   const before = isSitting ? [] : running.steps;
-  const spent = before.reduce((sum, { step, state, done }) => sum + (state === 'moved' ? 0 : done) * step.minutes, 0);
+  const spent = minutesSpent(before);
   // The planner takes these for answered, and would leave them out.
   const underWay = running.steps.flatMap(({ step, isUnderWay }) => (isUnderWay ? step : []));
   const left = Math.round(settings.minutes - spent - minutesOf(underWay));

@@ -1,6 +1,6 @@
 // Deals chapters to evenings, in order. A chapter comes with its answer, and is cut only if no evening could hold it.
-import { minutesOf, wholeMinutes } from './minutes.ts';
-import { closingQuiz, type Step, type UnreadText } from './types.ts';
+import { minutesOf, wholeMinutes } from '../minutes.ts';
+import { closingQuiz, type Step, type UnreadText } from '../types.ts';
 
 /** What a plan takes of a chapter. */
 export type Portion = UnreadText & {
@@ -10,11 +10,13 @@ export type Portion = UnreadText & {
 
 /** The evenings that can hold a chapter, tonight first. */
 export type EveningCapacity = {
-  readonly evenings: readonly { readonly minutes: number; readonly forCards: number }[];
+  readonly evenings: readonly { readonly minutes: number; readonly forCards: number; readonly forMistakes: number }[];
   /** The minutes that an ordinary evening has for a chapter and its answer. */
   readonly usual: number;
   /** Whether the interview follows the last of these evenings, so that what is left then is lost. */
   readonly hasEnd: boolean;
+  /** The most chapters that an evening reads without any answer. */
+  readonly maxUnanswered?: number;
 };
 
 export type ChapterSchedule = { readonly evenings: readonly (readonly Step[])[]; readonly left: readonly Portion[] };
@@ -58,14 +60,15 @@ function takeFirst(portion: Portion, free: number, usual: number): readonly [Por
 
 export function scheduleChapters(
   portions: readonly Portion[],
-  { evenings, usual, hasEnd }: EveningCapacity,
+  { evenings, usual, hasEnd, maxUnanswered = Number.POSITIVE_INFINITY }: EveningCapacity,
 ): ChapterSchedule {
   const queue = [...portions];
-  const dealt = evenings.map(({ minutes, forCards }, at): readonly Step[] => {
+  const dealt = evenings.map(({ minutes, forCards, forMistakes }, at): readonly Step[] => {
     const steps: Step[] = [];
     const isLastChance = hasEnd && at === evenings.length - 1;
     for (let next = queue[0]; next; next = queue[0]) {
-      const free = minutes - minutesOf(steps) - (isLastChance && next.isEssential ? 0 : forCards);
+      if (steps.length >= maxUnanswered && !next.answer && steps.every(({ kind }) => kind === 'lesson')) break;
+      const free = minutes - minutesOf(steps) - (isLastChance && next.isEssential ? forMistakes : forCards);
       const way = fits(next, free) ? ([next] as const) : steps.length === 0 && takeFirst(next, free, usual);
       if (!way) break;
       const [taken, ...rest] = way;

@@ -1,7 +1,8 @@
 // Chooses how much of each chapter fits until the interview: first every core, then the answers, then the rest.
+
+import { answeredBefore, firstAnswerOf, rehearsalOf } from '../question-choice.ts';
+import { closingQuiz, lacksCore, type OpenChapter, type Progress, passageKey } from '../types.ts';
 import { type ChapterSchedule, type EveningCapacity, type Portion, scheduleChapters } from './chapters.ts';
-import { answeredBefore, firstAnswerOf, rehearsalOf } from './question-choice.ts';
-import { closingQuiz, lacksCore, type OpenChapter, type Progress, passageKey } from './types.ts';
 
 /** Each size includes those before it. */
 const sizes = { none: 0, core: 1, answer: 2, whole: 3 } as const;
@@ -51,8 +52,11 @@ export function chooseChapters(
   isLastMinute: boolean,
 ): ChapterSchedule['evenings'] {
   const { chapters } = progress;
-  const inCourseOrder = isLastMinute ? undefined : chooseInOrder(chapters, progress, rooms, false);
-  if (inCourseOrder?.hasAllCores) return inCourseOrder.evenings;
+  // Three cores in a row are hard to take in, so an evening has them only if a core would be lost otherwise.
+  for (const way of isLastMinute ? [] : [{ ...rooms, maxUnanswered: 2 }, rooms]) {
+    const inCourseOrder = chooseInOrder(chapters, progress, way, false);
+    if (inCourseOrder.hasAllCores) return inCourseOrder.evenings;
+  }
   // A sitting may end early, and a plan without room may lose an evening. So they begin with what matters most.
   const urgency = (chapter: OpenChapter): number => 2 * Number(lacksCore(chapter)) + Number(chapter.isEssential);
   const urgentFirst = chapters.toSorted((one, two) => urgency(two) - urgency(one));
@@ -83,7 +87,7 @@ function chooseInOrder(
   function grow(chapter: OpenChapter, size: number, isUrgent = false): boolean {
     if ((chosen.get(chapter) ?? sizes.none) >= size) return true;
     const more = new Map(chosen).set(chapter, size);
-    // Only what is urgent may cost the last evening its cards.
+    // Only what is urgent may cost the last evening its cards, and never its mistakes.
     const dealt = attempt(more, isUrgent && rooms.hasEnd);
     const losesFirstAnswer = !hasAnswered && answersTonight(best) && !answersTonight(dealt);
     if (dealt.left.length > best.left.length || losesFirstAnswer) return false;

@@ -1,13 +1,13 @@
 // Plays through the evenings until the interview, with the cards that each is expected to bring.
 import { secondsKnown, secondsNew } from '#lib/cards/schedule/effort.ts';
 import { addDays, daysBetween } from '#lib/day.ts';
-import { afterSteps } from './adjusted.ts';
+import { afterSteps } from '../adjusted.ts';
+import { middleOf, mockMinutes } from '../dates.ts';
+import { minutesOf, wholeMinutes } from '../minutes.ts';
+import { cardsReadIn, lessonsIn, type PlanSettings, type Progress, type Step } from '../types.ts';
 import { chooseChapters } from './chapter-choice.ts';
-import { middleOf, mockMinutes } from './dates.ts';
 import { type Filled, type Occasion, practise, rehearse, teach } from './evening.ts';
-import { minutesOf, wholeMinutes } from './minutes.ts';
 import { addNewCards, type Load } from './review-load.ts';
-import { cardsReadIn, type PlanSettings, type Progress, type Step } from './types.ts';
 
 export type Outlook = {
   /** `interview` is null unless it lies ahead. */
@@ -15,8 +15,10 @@ export type Outlook = {
   readonly minutesTonight: number;
   /** One for each evening, tonight's included. */
   readonly load: Readonly<Load>;
-  /** How many of the evenings teach. The others practise. */
+  /** How many of the evenings teach. The others practise, and take only the chapters that are left over. */
   readonly teaching: number;
+  /** For tonight's open mistakes, which are part of the load. */
+  readonly mistakeSeconds: number;
   /** For the cards that fade before the interview, if they were all asked tonight. */
   readonly fadedSeconds: number;
   /** Whether tonight is all the time that the plan has. */
@@ -32,34 +34,52 @@ const minDaysBetweenMocks = 4;
 
 const minutesFor = (seconds: number): number => (seconds > 0 ? wholeMinutes(seconds / 60) : 0);
 
-/** The minutes that cards keep beside a chapter. A second answer can take some of them. */
-const keptForCards = (minutes: number): number => Math.max(1, Math.floor(minutes / 10));
+/** Cards keep this share of an evening, if that many wait. */
+const shareForCards = 1 / 5;
+
+const usualForCards = ({ settings }: Outlook): number => wholeMinutes(settings.minutes * shareForCards);
+
+/** A coming evening keeps the whole share, so that more cards than expected break no promise. */
+function keptForCards(outlook: Outlook, at: number): number {
+  return Math.min(usualForCards(outlook), at === 0 ? minutesFor(outlook.load[0]!) : Number.POSITIVE_INFINITY);
+}
+
+const minutesAt = (outlook: Outlook, at: number): number =>
+  at === 0 ? outlook.minutesTonight : outlook.settings.minutes;
+
+/** A mock needs room for the cards that open its evening. */
+const holdsMock = (outlook: Outlook, at: number): boolean =>
+  minutesAt(outlook, at) >= mockMinutes + keptForCards(outlook, at);
 
 function chaptersOf(progress: Progress, outlook: Outlook): readonly (readonly Step[])[] {
-  const { settings, minutesTonight, load, teaching, isLastMinute } = outlook;
-  const forCards = keptForCards(settings.minutes);
-  const tonight = { minutes: minutesTonight, forCards: Math.min(forCards, minutesFor(load[0]!)) };
-  const evenings = Array.from({ length: teaching }, (_, at) =>
-    at === 0 ? tonight : { minutes: settings.minutes, forCards },
-  );
-  const rooms = { evenings, usual: settings.minutes - forCards, hasEnd: settings.interview !== null };
+  const { settings, load, teaching, mistakeSeconds, isLastMinute } = outlook;
+  const evenings = load.map((_, at) => {
+    const forCards = keptForCards(outlook, at);
+    const isMockOpen = at > 0 || progress.lastMock !== progress.today.date;
+    const hasMock = at >= teaching && at === load.length - 1 && isMockOpen && holdsMock(outlook, at);
+    return {
+      minutes: minutesAt(outlook, at) - (hasMock ? mockMinutes : 0),
+      forCards,
+      forMistakes: at === 0 ? Math.min(forCards, minutesFor(mistakeSeconds)) : forCards,
+    };
+  });
+  const rooms = { evenings, usual: settings.minutes - usualForCards(outlook), hasEnd: settings.interview !== null };
   return chooseChapters(progress, rooms, isLastMinute);
 }
 
-/** `chapters` is undefined on an evening that does not teach. */
 function mockOf(
   { settings: { interview }, isLastMinute }: Outlook,
-  { date, minutes, dueMinutes, progress }: Occasion,
-  chapters: readonly Step[] | undefined,
+  { date, minutes, dueMinutes, keptMinutes, chapters, progress }: Occasion,
+  teaches: boolean,
 ): readonly Step[] {
   const { startedOn, lastMock, questions } = progress;
-  if (interview === null || minutes < mockMinutes || questions.every(({ needs }) => needs.length > 0)) return [];
+  if (interview === null || questions.every(({ needs }) => needs.length > 0)) return [];
   const mock: Step = { kind: 'mock', minutes: mockMinutes };
   const left = daysBetween(date, interview);
   const last = left === 1 && lastMock !== date ? [mock] : [];
-  if (!chapters) return last;
+  if (!teaches) return last;
   // A learner who asks for a longer last evening keeps its mock, if the chapters leave room.
-  if (isLastMinute) return minutesOf([...chapters, mock]) <= minutes ? last : [];
+  if (isLastMinute) return minutesOf([...chapters, mock]) + keptMinutes <= minutes ? last : [];
   const middle = middleOf(startedOn, interview);
   if (middle === null || date < middle || left <= minDaysBetweenMocks) return [];
   if (lastMock !== null && daysBetween(lastMock, middle) <= daysEarly) return [];
@@ -75,23 +95,28 @@ export function forecast(start: Progress, outlook: Outlook): readonly Filled[] {
   return load.map((_, at): Filled => {
     const date = addDays(start.today.date, at);
     const dueSeconds = load[at]!;
-    const minutes = at === 0 ? outlook.minutesTonight : settings.minutes;
-    const whole = { date, minutes, dueMinutes: minutesFor(dueSeconds), progress, isLastMinute };
-    const mock = mockOf(outlook, whole, chapters[at]);
-    const occasion = { ...whole, minutes: minutes - minutesOf(mock) };
-    const dealt = chapters
-      .slice(at)
-      .flatMap((steps) => steps.flatMap((step) => (step.kind === 'lesson' ? step.slug : [])));
+    const whole: Occasion = {
+      date,
+      minutes: minutesAt(outlook, at),
+      dueMinutes: minutesFor(dueSeconds),
+      keptMinutes: keptForCards(outlook, at),
+      mistakeMinutes: at === 0 ? minutesFor(outlook.mistakeSeconds) : 0,
+      chapters: chapters[at]!,
+      dealt: new Set(lessonsIn(chapters.slice(at).flat())),
+      isLast: settings.interview !== null && at === load.length - 1,
+      progress,
+      isLastMinute,
+    };
+    const mock = holdsMock(outlook, at) ? mockOf(outlook, whole, at < teaching) : [];
+    const occasion = { ...whole, minutes: whole.minutes - minutesOf(mock) };
     const { reviewMinutes, steps } =
-      at < teaching
-        ? teach(occasion, chapters[at]!, new Set(dealt))
-        : (at === load.length - 1 ? rehearse : practise)(occasion, minutesFor(fadedSeconds));
+      at < teaching ? teach(occasion) : (whole.isLast ? rehearse : practise)(occasion, minutesFor(fadedSeconds));
     const learnt = cardsReadIn(progress, steps).length;
     const missed = cardsPerAnswer * steps.filter((step) => step.kind === 'answer' && !step.isRehearsal).length;
     addNewCards(load, at, learnt);
     addNewCards(load, at + 1, missed);
     const leftOver = Math.max(0, dueSeconds - 60 * reviewMinutes - 30);
-    if (at + 1 < load.length) load[at + 1]! += leftOver + (at + 1 < teaching ? missed * secondsNew : 0);
+    if (at + 1 < load.length) load[at + 1]! += leftOver + missed * secondsNew;
     fadedSeconds = at < teaching ? fadedSeconds + ((learnt + missed) * secondsKnown) / 2 : fadedSeconds / 2;
     progress = afterSteps(progress, [...steps, ...mock], date);
     return { reviewMinutes, steps: [...steps, ...mock] };

@@ -1,8 +1,9 @@
 // What a plan does with the time that its chapters leave.
+
+import { minutesOf, wholeMinutes } from '../minutes.ts';
+import { firstAnswerOf } from '../question-choice.ts';
+import { closingQuiz, type Extra, type Progress, type Step, type UnreadText } from '../types.ts';
 import { readingSteps } from './chapters.ts';
-import { minutesOf, wholeMinutes } from './minutes.ts';
-import { firstAnswerOf } from './question-choice.ts';
-import { type Extra, lacksCore, type Progress, type Step, type UnreadText } from './types.ts';
 
 /** Time to read the goal, look at the run and try a few moves. */
 const minutesForPuzzle = 4;
@@ -16,7 +17,7 @@ export const puzzleSteps = ({ puzzles }: Progress): readonly Step[] =>
   puzzles.slice(0, 1).map((puzzle) => ({ kind: 'puzzle', puzzle, minutes: minutesForPuzzle }));
 
 /** Empty unless the question is taught and still unanswered. */
-function answerSteps({ questions }: Progress, id: string | null): readonly Step[] {
+function answerSteps({ questions }: Progress, id: string): readonly Step[] {
   return questions.filter((one) => one.id === id && one.said === null && one.needs.length === 0).map(firstAnswerOf);
 }
 
@@ -45,6 +46,10 @@ function stepsOf(extra: Extra, progress: Progress, minutes: number): readonly St
   }
 }
 
+/** What is unread of a chapter, unless that is only a scrap that an upgrade has added. */
+export const restOf = (chapter: UnreadText): readonly Step[] =>
+  readingSteps(chapter).filter((step) => step.minutes >= minReading || chapter.passages.some(({ anchor }) => anchor === closingQuiz));
+
 /** The questions of chapters that were read without their answer. Those that the learner keeps come first. */
 export function missedAnswers(progress: Progress): readonly Step[] {
   const isKept = (id: string): number => Number(progress.kept.includes(id));
@@ -59,7 +64,6 @@ export function missedAnswers(progress: Progress): readonly Step[] {
  * evenings.
  */
 export function extraSteps(progress: Progress, dealt: ReadonlySet<string>, minutes: number): readonly Step[] {
-  const begun = progress.chapters.filter((chapter) => !lacksCore(chapter) && !dealt.has(chapter.lesson));
   const ready = progress.extras.filter(({ needs }) => needs.length === 0);
   // Only the next reading, even if it waits for a chapter, so that one that is asked less does not take its place.
   const isComing = (key: string): boolean => dealt.has(key.split('#')[0]!);
@@ -67,11 +71,8 @@ export function extraSteps(progress: Progress, dealt: ReadonlySet<string>, minut
     (one) => one.kind === 'lesson' && one.passages.length > 0 && one.needs.every(isComing),
   );
   const isNext = (extra: Extra): boolean => extra.kind !== 'lesson' || (extra === reading && !dealt.has(extra.lesson));
-  return [
-    ...begun.flatMap((chapter) => [
-      ...readingSteps(chapter).filter((step) => step.minutes >= minReading),
-      ...answerSteps(progress, chapter.question),
-    ]),
-    ...ready.filter(isNext).flatMap((extra) => stepsOf(extra, progress, minutes)),
-  ].filter((step) => step.minutes <= minutes);
+  return ready
+    .filter(isNext)
+    .flatMap((extra) => stepsOf(extra, progress, minutes))
+    .filter((step) => step.minutes <= minutes);
 }

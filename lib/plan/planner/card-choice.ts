@@ -5,7 +5,7 @@ import { highestFirst, inTurns, urgencyOf } from '#lib/cards/schedule/priority.t
 import { isDue, isNew } from '#lib/cards/schedule/queue.ts';
 import { retrievability } from '#lib/cards/schedule/schedule.ts';
 import type { Day } from '#lib/day.ts';
-import type { PlanCard } from './types.ts';
+import type { PlanCard } from '../types.ts';
 
 /** A plan asks a card once in an evening. */
 const secondsOf = (card: PlanCard): number => (isNew(card) ? secondsNew : secondsKnown) + (card.extraSeconds ?? 0);

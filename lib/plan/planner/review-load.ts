@@ -3,7 +3,7 @@
 import { secondsKnown } from '#lib/cards/schedule/effort.ts';
 import { isDue, isNew } from '#lib/cards/schedule/queue.ts';
 import type { Day } from '#lib/day.ts';
-import type { PlanCard } from './types.ts';
+import type { PlanCard } from '../types.ts';
 
 /** Seconds for each evening, from tonight on. */
 export type Load = number[];

@@ -1,0 +1,48 @@
+// What a plan cuts from the course, and the minutes with which it would cut nothing.
+import { afterSteps } from '../adjusted.ts';
+import { maxMinutes } from '../settings.ts';
+import { type Cuts, hasCuts, lacksCore, type Plan, type Progress } from '../types.ts';
+import { restOf } from './extras.ts';
+
+export function cutsOf(progress: Progress, { tonight, later }: Omit<Plan, 'leftOut'>): Cuts {
+  const steps = [...tonight, ...later.flatMap((evening) => evening.steps)];
+  const { chapters } = afterSteps({ ...progress, cards: [] }, steps);
+  const taught = chapters.filter((chapter) => !lacksCore(chapter));
+  const questions = taught.flatMap(({ question }) => progress.questions.filter(({ id }) => id === question));
+  const timesAsked = (id: string): number =>
+    steps.filter((step) => step.kind === 'answer' && step.question === id).length;
+  // A question returns on a later day, so more minutes cannot bring back one that the last evening asks first.
+  const mayReturn = questions.filter(({ said }) => later.length > 0 || (said && said.on < progress.today.date));
+  return {
+    lessons: chapters.filter(lacksCore).map(({ lesson }) => lesson),
+    shortened: taught.filter((chapter) => restOf(chapter).length > 0).map(({ lesson }) => lesson),
+    questions: questions.filter(({ id, said }) => !said && timesAsked(id) === 0).map(({ id }) => id),
+    askedOnce: mayReturn
+      .filter(({ id, said }) => !said?.isRepeated && timesAsked(id) === (said ? 0 : 1))
+      .map(({ id }) => id),
+  };
+}
+
+/** The minutes that would save all; null if none would, and undefined if there is nothing to save or to lengthen. */
+export type Offer = number | null | undefined;
+
+/** A longer evening can pack its steps worse than a shorter one, so the search also looks this far below its result. */
+const maxGap = 6;
+
+/**
+ * The fewest minutes above `minutes` with which nothing is cut; null if even the longest evening cuts. It makes many
+ * plans, so only the pages that offer the result call it.
+ */
+export function minutesToSave(minutes: number, planWith: (minutes: number) => Plan): number | null {
+  const saves = (more: number): boolean => !hasCuts(planWith(more).leftOut);
+  if (!saves(maxMinutes)) return null;
+  let tooFew = minutes;
+  let enough: number = maxMinutes;
+  while (enough - tooFew > 1) {
+    const middle = Math.floor((tooFew + enough) / 2);
+    if (saves(middle)) enough = middle;
+    else tooFew = middle;
+  }
+  for (let fewer = tooFew - 1; fewer > minutes && fewer >= enough - maxGap; fewer -= 1) if (saves(fewer)) enough = fewer;
+  return enough;
+}

@@ -1,0 +1,189 @@
+// The plan: what to do tonight, what the evenings until the interview are for, and what has no time. It is computed
+// from the learner's progress each time. So a missed evening leaves no debt: the chapters get shorter instead.
+import type { Depth } from '#lib/cards/card.ts';
+import { isBeyond } from '#lib/cards/depth.ts';
+import { isNew } from '#lib/cards/schedule/queue.ts';
+import { retrievability } from '#lib/cards/schedule/schedule.ts';
+import { addDays, daysBetween } from '#lib/day.ts';
+import { afterSteps } from '../adjusted.ts';
+import { interviewMorning, isImminent, reviewEvenings } from '../dates.ts';
+import { minutesOf, wholeMinutes } from '../minutes.ts';
+import { sheetMinutesOf } from '../sheet-minutes.ts';
+import {
+  cardsReadIn,
+  type Evening,
+  lacksCore,
+  noCuts,
+  type OpenChapter,
+  type Plan,
+  type PlanCard,
+  type PlanSettings,
+  type Progress,
+  type Step,
+} from '../types.ts';
+import { cardsWithin, fadedCards, secondsOfAll } from './card-choice.ts';
+import { readingSteps } from './chapters.ts';
+import { cutsOf } from './cuts.ts';
+import type { Filled } from './evening.ts';
+import { forecast, type Outlook } from './forecast.ts';
+import { loadOf } from './review-load.ts';
+import { distinct, mistakesOf, spareCards, waitingCards } from './waiting-cards.ts';
+
+const cardsOnTheDay = 10;
+/** The plan looks at most a year ahead. */
+const maxEvenings = 366;
+/** Earlier than this before the interview, a look at a card that is not due adds little. */
+const maxEveningsForFaded = 7;
+/** A card that the learner will know this surely on the day needs no other look. */
+const knownEnough = 0.97;
+
+/** The plan leaves out new cards above the learner's level, but keeps those they have begun. */
+function atLevel(progress: Progress, level: Depth): Progress {
+  const isMeant = ({ depth }: { readonly depth: Depth }): boolean => !isBeyond(depth, level);
+  return {
+    ...progress,
+    questions: progress.questions.map((question) => ({ ...question, needs: question.needs.filter(isMeant) })),
+    cards: progress.cards.filter((card) => card.memory !== null || card.first || card.isMistake || isMeant(card)),
+    passedOver: progress.passedOver.filter(isMeant),
+  };
+}
+
+const isBeginner = ({ hasRead, cards, questions }: Progress): boolean =>
+  !hasRead && cards.every(isNew) && questions.every(({ said }) => said === null);
+
+export type PlanOptions = {
+  /** For the rest of an evening that was begun: the minutes that are left. */
+  readonly minutes?: number | undefined;
+  /** The learner has finished tonight's steps and asks for more. */
+  readonly isExtra?: boolean | undefined;
+};
+
+export function planFor(
+  all: Progress,
+  wanted: PlanSettings,
+  { minutes: minutesTonight = wanted.minutes, isExtra = false }: PlanOptions = {},
+): Plan {
+  const progress = atLevel(all, wanted.level);
+  const { today, now, startedOn, chapters } = progress;
+  const morning = interviewMorning(wanted.interview, today, now);
+  const interview = morning === null ? null : wanted.interview;
+  const days = interview === null ? 1 : daysBetween(today.date, interview);
+  // A learner who starts at the last minute, or has not studied until then, gets the best use of one sitting.
+  const isLastMinute = isImminent(interview, today.date) && (startedOn === today.date || isBeginner(progress));
+  if (days === 0 && !isLastMinute) return { tonight: morningOf(progress, minutesTonight), later: [], leftOut: noCuts };
+
+  const evenings = Math.min(Math.max(1, days), maxEvenings);
+  const reviews = interview === null ? 0 : reviewEvenings(startedOn, interview);
+  // Even one of the last evenings teaches if the learner lacks an essential core, or asks for more and lacks any.
+  const mustTeach = chapters.some((chapter) => lacksCore(chapter) && (isExtra || chapter.isEssential));
+  const teaching = Math.max(evenings - reviews, Number(isLastMinute || mustTeach));
+  const settings = { ...wanted, interview };
+  const frame = { settings, minutesTonight, evenings, teaching, isLastMinute, morning: morning ?? now };
+  // Before an interview on a later day, its morning has the cheat sheet.
+  return days === 0 && !progress.hadSheet ? planWithSheet(progress, frame) : planWithQuickRecall(progress, frame);
+}
+
+/** The cheat sheet shows the answers, so it ends the sitting. It grows with what the sitting teaches. */
+function planWithSheet(progress: Progress, frame: Frame, kept = sheetStep(progress).minutes): Plan {
+  const { settings, minutesTonight } = frame;
+  if (minutesTonight <= kept) return planWithQuickRecall(progress, frame);
+  const plan = planWithQuickRecall(progress, {
+    ...frame,
+    settings: { ...settings, minutes: settings.minutes - kept },
+    minutesTonight: minutesTonight - kept,
+  });
+  const sheet = sheetStep(afterSteps(progress, plan.tonight));
+  const tonight = [...plan.tonight, sheet];
+  return minutesOf(tonight) <= minutesTonight ? { ...plan, tonight } : planWithSheet(progress, frame, sheet.minutes);
+}
+
+/** The quick recall cards of these unread chapters. */
+function quickRecallIn({ quickRecall }: Progress, chapters: readonly OpenChapter[]): readonly PlanCard[] {
+  const ids = chapters.flatMap(({ passages }) => passages.flatMap(({ cards }) => cards));
+  return quickRecall.flatMap((id) => (ids.includes(id) ? { id, depth: 'mid', memory: null } : []));
+}
+
+/** The last evenings also ask the quick recall cards of the chapters that are left out. */
+function planWithQuickRecall(progress: Progress, frame: Frame): Plan {
+  const plan = planWithin(progress, frame);
+  const leftOut = progress.chapters.filter((one) => !one.isEssential && plan.leftOut.lessons.includes(one.lesson));
+  const read = cardsReadIn(progress, plan.tonight);
+  const cards = quickRecallIn(progress, leftOut).filter(({ id }) => !read.includes(id));
+  if (frame.teaching > 1 || cards.length === 0) return plan;
+  return planWithin({ ...progress, passedOver: [...cards, ...progress.passedOver] }, frame);
+}
+
+type Frame = Omit<Outlook, 'load' | 'fadedSeconds' | 'mistakeSeconds'> & {
+  readonly evenings: number;
+  /** When the cards must be known. */
+  readonly morning: number;
+};
+
+function planWithin(progress: Progress, frame: Frame): Plan {
+  const { settings, minutesTonight, evenings, teaching, isLastMinute, morning } = frame;
+  const { today, cards } = progress;
+  const mistakes = mistakesOf(progress);
+  const waiting = waitingCards(progress, settings.minutes, teaching > 0);
+  const faded = fadedCards(cards, today, morning).filter(
+    (card) => !waiting.includes(card) && retrievability(card.memory!, morning) < knownEnough,
+  );
+  const [{ steps }, ...coming] = forecast(progress, {
+    ...frame,
+    load: loadOf(cards, today, evenings).with(0, secondsOfAll(waiting)),
+    mistakeSeconds: secondsOfAll(mistakes),
+    fadedSeconds: secondsOfAll(faded),
+  }) as [Filled, ...Filled[]];
+  const isAllRead = !progress.chapters.some(lacksCore) && steps.every(({ kind }) => kind !== 'lesson');
+  const useful = distinct([
+    ...waiting,
+    ...(settings.interview !== null && evenings <= maxEveningsForFaded ? faded : []),
+    ...(teaching > 0 && !isLastMinute && isAllRead ? spareCards(progress, waiting) : []),
+  ]);
+  const free = minutesTonight - minutesOf(steps);
+  // A single sitting may end early, so only the mistakes come before its chapters.
+  const first = isLastMinute && steps.length > 0 ? mistakes : useful;
+  const opening = cardsFor(first, free);
+  const plan = {
+    tonight: [...opening, ...steps, ...cardsFor(useful.slice(first.length), free - minutesOf(opening))],
+    later: coming.map(
+      ({ reviewMinutes: minutes, steps }, at): Evening => ({
+        date: addDays(today.date, at + 1),
+        steps: minutes > 0 ? [{ kind: 'cards', cards: [], minutes }, ...steps] : steps,
+      }),
+    ),
+  };
+  return { ...plan, leftOut: settings.interview === null ? noCuts : cutsOf(progress, plan) };
+}
+
+/** The sheet has an answer to each question that the learner has tried, or whose chapter they have read. */
+function sheetStep({ chapters, questions }: Progress): Step {
+  const isRead = (id: string): boolean => chapters.some((chapter) => chapter.question === id && !lacksCore(chapter));
+  const answers = questions.filter(({ id, said }) => said !== null || isRead(id)).length;
+  return { kind: 'sheet', minutes: sheetMinutesOf(answers) };
+}
+
+function cardStep(cards: readonly PlanCard[], maxMinutes = Number.POSITIVE_INFINITY): readonly Step[] {
+  const minutes = Math.min(maxMinutes, wholeMinutes(secondsOfAll(cards) / 60));
+  return cards.length > 0 && minutes > 0 ? [{ kind: 'cards', cards: cards.map(({ id }) => id), minutes }] : [];
+}
+
+/** A step with the first cards that fit. Minutes are rounded, but a full step does not use that for more cards. */
+function cardsFor(cards: readonly PlanCard[], minutes: number): readonly Step[] {
+  return cardStep(secondsOfAll(cards) < 60 * minutes + 30 ? cards : cardsWithin(cards, 60 * minutes), minutes);
+}
+
+/** On the day of the interview: the mistakes, a few unseen or faded cards, unread essential cores, and the sheet. */
+function morningOf(progress: Progress, minutes: number): readonly Step[] {
+  const { cards, chapters, now, today } = progress;
+  const others = chapters.filter(({ isEssential }) => !isEssential);
+  const mistakes = cardsWithin(mistakesOf(progress), 60 * Math.max(1, minutes - sheetStep(progress).minutes));
+  const needed = distinct([...mistakes, ...quickRecallIn(progress, others)]);
+  const asked = distinct([...needed, ...fadedCards(cards, today, now)]).slice(
+    0,
+    Math.max(cardsOnTheDay, needed.length),
+  );
+  const cores = chapters
+    .filter(({ isEssential }) => isEssential)
+    .flatMap(({ lesson, passages }) => readingSteps({ lesson, passages: passages.filter(({ isCore }) => isCore) }));
+  return [...cardStep(asked), ...cores, sheetStep(afterSteps(progress, cores))];
+}
