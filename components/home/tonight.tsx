@@ -6,7 +6,7 @@ import { EveningSteps } from '#components/plan/evening-steps.tsx';
 import { type AcceptOffer, OfferForm } from '#components/plan/offer-form.tsx';
 import { StartButton } from '#components/plan/start-button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import type { Offer } from '#lib/plan/planner/cuts.ts';
+import type { OfferedMinutes } from '#lib/plan/planner/cuts.ts';
 import { type Break, breakInWords, daysLeft, fitInWords, type Names, postsOf } from '#lib/plan/posts.ts';
 import { minutesLeft, type ShownEvening } from '#lib/plan/shown.ts';
 import type { Evening, Plan, PlanSettings } from '#lib/plan/types.ts';
@@ -21,7 +21,7 @@ type TonightProps = {
   readonly pause: Break | null;
   readonly offersPlacement: boolean;
   readonly names: Names;
-  readonly findOffer: () => Offer;
+  readonly findOffer: () => OfferedMinutes;
   readonly accept: AcceptOffer;
   readonly start: () => Promise<void>;
 };

@@ -1,7 +1,7 @@
 // Names what a plan cuts, and offers the minutes that would save it. It stands in a form, which its button submits.
 import type { ReactNode } from 'react';
 import { Button } from '#components/ui/button.tsx';
-import type { Offer } from '#lib/plan/planner/cuts.ts';
+import type { OfferedMinutes } from '#lib/plan/planner/cuts.ts';
 import { type Names, titlesInWords } from '#lib/plan/posts.ts';
 import { maxMinutes } from '#lib/plan/settings.ts';
 import { type Cuts, hasCuts } from '#lib/plan/types.ts';
@@ -15,7 +15,7 @@ const kinds: readonly (readonly [keyof Cuts, string])[] = [
 
 export type LeftOutProps = {
   readonly leftOut: Cuts;
-  readonly offer: Offer;
+  readonly offer: OfferedMinutes;
   readonly names: Names;
   /** Whether the plan has only one evening left. */
   readonly isLast: boolean;

@@ -16,7 +16,7 @@ const flag = z.literal(true).optional();
 const firstTry = z.string().max(maxFirstTry).optional();
 
 export const stepSchema = z.union([
-  z.object({ ...common, kind: z.literal('cards'), cards: z.array(text), areNew: flag }),
+  z.object({ ...common, kind: z.literal('cards'), cards: z.array(text), areNew: flag, since: z.number().optional() }),
   z.object({ ...common, kind: z.literal('lesson'), slug: text, passages: z.array(text), firstTry }),
   z.object({
     ...common,

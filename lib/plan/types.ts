@@ -139,6 +139,8 @@ export type Step = { readonly minutes: number } & (
   | {
       readonly kind: 'cards';
       readonly cards: readonly string[];
+      /** For a step that was added to a begun evening: grades count from then, so it can ask a card missed since. */
+      readonly since?: number | undefined;
       /** Only in the evenings of older releases, which had a step for new cards. */
       readonly areNew?: true | undefined;
     }

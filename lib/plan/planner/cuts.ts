@@ -24,7 +24,7 @@ export function cutsOf(progress: Progress, { tonight, later }: Omit<Plan, 'leftO
 }
 
 /** The minutes that would save all; null if none would, and undefined if there is nothing to save or to lengthen. */
-export type Offer = number | null | undefined;
+export type OfferedMinutes = number | null | undefined;
 
 /** A longer evening can pack its steps worse than a shorter one, so the search also looks this far below its result. */
 const maxGap = 6;
@@ -43,6 +43,7 @@ export function minutesToSave(minutes: number, planWith: (minutes: number) => Pl
     if (saves(middle)) enough = middle;
     else tooFew = middle;
   }
-  for (let fewer = tooFew - 1; fewer > minutes && fewer >= enough - maxGap; fewer -= 1) if (saves(fewer)) enough = fewer;
+  for (let fewer = tooFew - 1; fewer > minutes && fewer >= enough - maxGap; fewer -= 1)
+    if (saves(fewer)) enough = fewer;
   return enough;
 }

@@ -48,7 +48,9 @@ function stepsOf(extra: Extra, progress: Progress, minutes: number): readonly St
 
 /** What is unread of a chapter, unless that is only a scrap that an upgrade has added. */
 export const restOf = (chapter: UnreadText): readonly Step[] =>
-  readingSteps(chapter).filter((step) => step.minutes >= minReading || chapter.passages.some(({ anchor }) => anchor === closingQuiz));
+  readingSteps(chapter).filter(
+    (step) => step.minutes >= minReading || chapter.passages.some(({ anchor }) => anchor === closingQuiz),
+  );
 
 /** The questions of chapters that were read without their answer. Those that the learner keeps come first. */
 export function missedAnswers(progress: Progress): readonly Step[] {

@@ -2,6 +2,7 @@
 // the same after each grade: a learner who goes straight to the review finishes its cards, and gets no others instead.
 import 'server-only';
 import { fold } from '#lib/cards/schedule/fold.ts';
+import { isWaitingMistake, missedAtOf, withMistake } from '#lib/cards/schedule/mistake.ts';
 import { isFinished } from '#lib/cards/schedule/review.ts';
 import { isGradedToday } from '#lib/cards/schedule/share.ts';
 import type { Day, LocalDay } from '#lib/day.ts';
@@ -25,7 +26,8 @@ async function beforeGrades(
   const logs = await findLogs(userId, graded);
   return entries.map((entry) => {
     const earlier = logs.get(entry.card.id)?.filter(({ kind, at }) => kind !== 'grade' || at < today.start);
-    return earlier ? { ...entry, memory: fold(entry.card.id, earlier, rules) } : entry;
+    if (!earlier) return entry;
+    return withMistake({ ...entry, memory: fold(entry.card.id, earlier, rules) }, missedAtOf(earlier, today), today);
   });
 }
 
@@ -43,9 +45,13 @@ export const readDayPlan = sharedRead(loadDayPlan);
 export const dayPlan = async (userId: string, today: LocalDay, settings: StoredSettings | null): Promise<Plan> =>
   (await readDayPlan(userId, today, settings)).plan;
 
-/** The steps without the cards that were finished today. */
+/** The steps without the cards that were finished today, and not missed since. */
 export function stepsLeft(steps: readonly Step[], entries: readonly CandidateCard[], today: Day): readonly Step[] {
-  const finished = new Set(entries.filter((entry) => isFinished(entry, today.start)).map(({ card }) => card.id));
+  const finished = new Set(
+    entries
+      .filter((entry) => isFinished(entry, today.start) && !isWaitingMistake(entry, today))
+      .map(({ card }) => card.id),
+  );
   return steps.flatMap((step): readonly Step[] => {
     if (step.kind !== 'cards') return [step];
     const cards = step.cards.filter((id) => !finished.has(id));

@@ -29,7 +29,7 @@ async function findToday(userId: string, today: LocalDay): Promise<Today> {
   const planned = {
     date: today.date,
     cards: (begun ?? cardsIn(unbegun ? [unbegun] : [])).filter(isAsked),
-    since: running?.startedAt ?? today.start,
+    since: (next?.step.kind === 'cards' ? next.step.since : undefined) ?? running?.startedAt ?? today.start,
     ...(settings?.isStopped && { isStopped: true }),
   };
   const tonight =

@@ -70,14 +70,15 @@ async function loadEvening(owner: Owner, day: Day): Promise<EveningNow | null> {
   const level = (await readSettings(owner))?.level ?? defaultDepth;
   /** Retired or deleted after the evening began. */
   const isGone = (id: string): boolean => (isOwnId(id) ? !own.includes(id) : !cardById(id) || !available.includes(id));
-  const isOver = (id: string): boolean => isFinished(cards.get(id) ?? unstarted, startedAt) || isGone(id);
+  const isOver = (id: string, since = startedAt): boolean =>
+    isFinished(cards.get(id) ?? unstarted, since) || isGone(id);
   const answers = said.filter(({ interview }) => !interview?.mock);
   const isDone = (step: Step, outcome: StepOutcome | undefined): boolean => {
     // An interview keeps its step open until it ends, or until the learner moves on.
     const isEnded = (attempt: Attempt): boolean => outcome !== undefined || !isUnfinished(attempt);
     switch (step.kind) {
       case 'cards':
-        return step.cards.every(isOver);
+        return step.cards.every((id) => isOver(id, step.since));
       case 'lesson': {
         const open = read.has(step.slug)
           ? passagesToFinish(lessonBySlug(step.slug), read.get(step.slug)?.level ?? level)
@@ -107,7 +108,7 @@ async function loadEvening(owner: Owner, day: Day): Promise<EveningNow | null> {
       const outcome = isReadAndGone ? 'done' : stored.outcome;
       const step = plannedStep({ ...stored, outcome }, level);
       const state = isDone(step, outcome) ? 'done' : (outcome ?? 'open');
-      const cardsLeft = step.kind === 'cards' ? step.cards.filter((id) => !isOver(id)) : [];
+      const cardsLeft = step.kind === 'cards' ? step.cards.filter((id) => !isOver(id, step.since)) : [];
       const part = step.kind === 'cards' ? 1 - cardsLeft.length / Math.max(1, step.cards.length) : 0;
       const { from = null, until = null } = 'until' in stored ? stored : {};
       const planned = 'passages' in stored && { slug: stored.slug, passages: stored.passages };
@@ -139,9 +140,12 @@ export function beginEvening(userId: string, day: Day, steps: readonly Step[], n
   return transact(userId, async (tx) => {
     const running = await eveningNow(tx, day);
     if (running?.steps.some(isOpen) || steps.length === 0) return;
-    await saveEvening(tx, day.date, [...stepsOver(running?.steps ?? []), ...steps], now);
+    await saveEvening(tx, day.date, running ? [...stepsOver(running.steps), ...addedAt(steps, now)] : steps, now);
   });
 }
+
+const addedAt = (steps: readonly Step[], since: number): readonly Step[] =>
+  steps.map((step) => (step.kind === 'cards' ? { ...step, since } : step));
 
 /** Finished steps stay finished, even if the learner forgets a card later. Of open cards, the finished ones count. */
 function stepsOver(steps: readonly StepNow[]): readonly StoredStep[] {
@@ -172,7 +176,7 @@ export function replaceOpenSteps(
   return transact(userId, async (tx) => {
     if (!isDeepStrictEqual(await eveningNow(tx, day), seen)) return false;
     const over = stepsOver(seen.steps);
-    const all = [...over, ...instead];
+    const all = [...over, ...addedAt(instead, now)];
     const hasWork =
       over.length > 0 ||
       seen.steps.some(({ isUnderWay }) => isUnderWay) ||

@@ -5,7 +5,7 @@ import { addDays, type Day, dayAt, type LocalDay } from '#lib/day.ts';
 import type { StoredSettings } from '#lib/node/store/plans.ts';
 import { isImminent } from '#lib/plan/dates.ts';
 import { minutesOf } from '#lib/plan/minutes.ts';
-import { minutesToSave, type Offer } from '#lib/plan/planner/cuts.ts';
+import { minutesToSave, type OfferedMinutes } from '#lib/plan/planner/cuts.ts';
 import type { ShownEvening, ShownStep } from '#lib/plan/shown.ts';
 import { cardsIn, type Evening, hasCuts, type Plan, type Step } from '#lib/plan/types.ts';
 import { readSettings } from '../request/reads.ts';
@@ -37,8 +37,8 @@ export type Tonight = {
   readonly more: ShownEvening | null;
   /** Tomorrow's plan, once all steps of tonight are over; else null. */
   readonly tomorrow: Plan | null;
-  /** Searches for the minutes with which the coming evenings cut nothing. See `Offer`. */
-  readonly findOffer: () => Offer;
+  /** Searches for the minutes with which the coming evenings cut nothing. See `OfferedMinutes`. */
+  readonly findOffer: () => OfferedMinutes;
 };
 
 /** Fewer minutes are not worth offering after an evening. */
@@ -100,7 +100,7 @@ export async function loadTonight(userId: string, now: number, day: LocalDay): P
   };
 }
 
-const offerOf = ({ settings, plan, planWith }: LoadedPlan): Offer =>
+const offerOf = ({ settings, plan, planWith }: LoadedPlan): OfferedMinutes =>
   settings && hasCuts(plan.leftOut) ? minutesToSave(settings.minutes, planWith) : undefined;
 
 export type WholePlan = Pick<Plan, 'leftOut'> & Readonly<Record<'finished' | 'coming', readonly Evening[]>>;
