@@ -1,12 +1,14 @@
 // The server judges each quiz answer itself. That loads the lock engine, which reading the answers does not need.
 import 'server-only';
 import { placement } from '#content/path.ts';
+import type { Day } from '#lib/day.ts';
 import { judgeAnswer } from '#lib/node/course/quiz/bank.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { addQuizAnswer } from '#lib/node/store/quiz-answers.ts';
-import { isDontKnow } from '#lib/quiz/placement.ts';
+import { isDontKnow, showsKnowledge } from '#lib/quiz/placement.ts';
 import type { QuizResponse } from '#lib/quiz/quiz.ts';
 import type { Sureness } from '#lib/quiz/sureness.ts';
+import { closeMistake } from './close-mistake.ts';
 
 type AnswerResult =
   | { readonly kind: 'saved'; readonly correct: boolean }
@@ -44,4 +46,17 @@ export async function storeAnswer(userId: string, input: GivenAnswer, now: numbe
   const answer = { quizId, given: input.given, correct, sureness: input.sureness ?? null, at: now };
   const stored = await transact(userId, (tx) => addQuizAnswer(tx, input.id, answer));
   return stored === null ? { kind: 'bad-input', message: 'id: already used' } : { kind: 'saved', correct: stored };
+}
+
+/** Also closes the mistake that the answer puts right. A lesson's answer closes none: its page shows the solution. */
+export async function saveAnswer(
+  userId: string,
+  input: GivenAnswer,
+  at: number,
+  findDay: (at: number) => Promise<Day>,
+): Promise<AnswerResult> {
+  const result = await storeAnswer(userId, input, at);
+  if (result.kind === 'saved' && showsKnowledge({ correct: result.correct, sureness: input.sureness ?? null }))
+    await closeMistake(userId, { ...input, at }, await findDay(at));
+  return result;
 }

@@ -22,8 +22,9 @@ import { addMissedPointCards } from '../practice/interviews.ts';
 import { templateSaver } from '../practice/save-template.ts';
 import { saveBreak, saveClaim, saveRepair } from '../puzzles/puzzles.ts';
 import { storePrediction } from '../quiz/predictions.ts';
-import { answerFault, storeAnswer } from '../quiz/save-answer.ts';
+import { answerFault, saveAnswer } from '../quiz/save-answer.ts';
 import { action } from '../session/action.ts';
+import { learnerDay } from '../session/zone.ts';
 import { saveDraft } from './drafts.ts';
 import { moveSaver } from './save-move.ts';
 
@@ -87,7 +88,7 @@ export function saversFor(operationId: string, at: number, waited: boolean): Sav
       (viewer, { slug }) => storeLessonRead(viewer.id, slug, at),
       ({ slug }) => (isKnownLesson(slug) ? null : ({ kind: 'no-such-lesson' } as const)),
     ),
-    answer: action(answer, (viewer, input) => storeAnswer(viewer.id, input, at), answerFault),
+    answer: action(answer, (viewer, input) => saveAnswer(viewer.id, input, at, learnerDay), answerFault),
     keep: action(
       keeping,
       (viewer, input) => appendEvent(viewer.id, { ...input, kind: 'bring', seenVersion: 'any', waited }, at),

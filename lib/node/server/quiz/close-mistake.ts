@@ -1,0 +1,23 @@
+// A missed question that is right in a round on a later day counts as “Good” for its card. That closes the mistake by
+// the log's own rule, also for a learner who never opens their cards.
+import 'server-only';
+import { missedAtOf } from '#lib/cards/schedule/mistake.ts';
+import type { Day } from '#lib/day.ts';
+import { questionById } from '#lib/node/course/quiz/bank.ts';
+import { transact } from '#lib/node/store/database.ts';
+import { listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
+import { findLog } from '#lib/node/store/review-log.ts';
+import { appendEventIn } from '../cards/reviews.ts';
+
+type RightAnswer = { readonly id: string; readonly quizId: string; readonly at: number };
+
+/** `day` is the learner's day at the time of the answer. Repeating it changes nothing. */
+export async function closeMistake(userId: string, { id, quizId, at }: RightAnswer, day: Day): Promise<void> {
+  const cardId = questionById(quizId)?.quiz.card;
+  if (!cardId || (await listQuizAnswers(userId, [quizId])).every(({ correct }) => correct)) return;
+  await transact(userId, async (tx) => {
+    const missedAt = missedAtOf(await findLog(tx, cardId), day);
+    if (missedAt === undefined || missedAt >= day.start) return;
+    await appendEventIn(tx, { id, cardId, kind: 'grade', grade: 3, seenVersion: 'any', waited: true }, at);
+  });
+}
