@@ -9,6 +9,7 @@ export const formulaDrills: readonly Drill[] = [
     id: 'redlock-votes-left',
     title: 'Redlock: votes still needed',
     lesson: 'redlock-debate',
+    heading: 'what-redlock-is',
     cites: ['redis-locks'],
     make: (pick) => {
       const n = pick(9, 11, 13, 8, 15, 12);
@@ -26,6 +27,7 @@ export const formulaDrills: readonly Drill[] = [
     id: 'redlock-may-still-fail',
     title: 'Redlock: how many more may fail',
     lesson: 'redlock-debate',
+    heading: 'what-redlock-is',
     cites: ['redis-locks'],
     make: (pick) => {
       const n = pick(9, 11, 13, 8, 10, 15);
@@ -43,6 +45,7 @@ export const formulaDrills: readonly Drill[] = [
     id: 'lease-least-ttl',
     title: 'Leases: the smallest TTL',
     lesson: 'leases',
+    heading: 'choosing-the-number',
     cites: [],
     make: (pick) => {
       const pause = pick(6, 4, 10, 12);
@@ -64,6 +67,7 @@ export const formulaDrills: readonly Drill[] = [
     id: 'lease-renew-every',
     title: 'Leases: how often to renew',
     lesson: 'redis',
+    heading: 'when-the-work-takes-longer-than-the-lease',
     cites: ['etcd-src'],
     make: (pick) => {
       const period = pick(10, 5, 6, 8, 4, 12);
@@ -83,6 +87,7 @@ export const formulaDrills: readonly Drill[] = [
     id: 'lease-stop-by',
     title: 'Leases: when the holder stops',
     lesson: 'leases',
+    heading: 'when-the-holder-must-stop',
     cites: ['ddb-lock'],
     make: (pick) => {
       const ttl = pick(20, 30, 15, 60);
@@ -101,6 +106,7 @@ export const formulaDrills: readonly Drill[] = [
     id: 'delayed-restart',
     title: 'Redis: a delayed restart',
     lesson: 'redis-client',
+    heading: 'a-restart-can-lose-locks-too',
     cites: ['redis-locks'],
     make: (pick) => {
       const ttl = pick(20, 60, 45, 40);
@@ -116,6 +122,7 @@ export const formulaDrills: readonly Drill[] = [
     id: 'clock-rate-margin',
     title: 'Clocks: how early to stop',
     lesson: 'clocks',
+    heading: 'rates',
     cites: [],
     make: (pick) => {
       const lease = pick(20, 10, 40, 50);
@@ -132,6 +139,7 @@ export const formulaDrills: readonly Drill[] = [
     id: 'split-row',
     title: 'SQL: splitting a hot row',
     lesson: 'scale',
+    heading: 'hot-rows',
     cites: [],
     make: (pick) => {
       const length = pick(10, 20, 8, 25);
@@ -148,6 +156,7 @@ export const formulaDrills: readonly Drill[] = [
     id: 'client-go-latest-takeover',
     title: 'Kubernetes: the latest takeover',
     lesson: 'kubernetes-lease',
+    heading: 'how-long-a-failover-takes',
     cites: ['clientgo-le'],
     make: (pick) => {
       const lease = pick(30, 40, 60, 45, 50);
@@ -168,6 +177,7 @@ export const formulaDrills: readonly Drill[] = [
     id: 'dynamodb-takeover-at',
     title: 'DynamoDB: the moment of takeover',
     lesson: 'other-services',
+    heading: 'taking-over-a-dynamodb-lock',
     cites: ['ddb-lock'],
     make: (pick) => {
       const lease = pick(10, 20, 30, 15);

@@ -9,6 +9,7 @@ const mainDrills: readonly Drill[] = [
     id: 'redlock-majority',
     title: 'Redlock: majority and failures',
     lesson: 'redlock-debate',
+    heading: 'what-redlock-is',
     cites: ['redis-locks'],
     make: (pick) => {
       const n = pick(7, 5, 3, 9, 11);
@@ -27,6 +28,7 @@ const mainDrills: readonly Drill[] = [
     id: 'redlock-validity',
     title: 'Redlock: remaining validity',
     lesson: 'redlock-debate',
+    heading: 'follow-ups-on-the-algorithm',
     cites: ['node-redlock', 'redis-locks'],
     make: (pick) => {
       const ttl = pick(5_000, 10_000, 2_000, 30_000, 8_000);
@@ -46,6 +48,7 @@ const mainDrills: readonly Drill[] = [
     id: 'redlock-too-late',
     title: 'Redlock: a majority that came too late',
     lesson: 'redlock-debate',
+    heading: 'what-redlock-is',
     cites: ['redis-locks'],
     make: (pick) => {
       const ttl = pick(200, 300, 500);
@@ -64,6 +67,7 @@ const mainDrills: readonly Drill[] = [
     id: 'zookeeper-session-most',
     title: 'ZooKeeper: asking for a long session',
     lesson: 'zookeeper',
+    heading: 'limits-on-the-session-timeout',
     cites: ['zk-sessions'],
     make: (pick) => {
       const tick = pick(2_000, 3_000, 1_000);
@@ -80,6 +84,7 @@ const mainDrills: readonly Drill[] = [
     id: 'zookeeper-session-least',
     title: 'ZooKeeper: asking for a short session',
     lesson: 'zookeeper',
+    heading: 'limits-on-the-session-timeout',
     cites: ['zk-sessions'],
     make: (pick) => {
       const tick = pick(2_000, 3_000, 4_000, 2_500, 5_000, 3_500);
@@ -96,6 +101,7 @@ const mainDrills: readonly Drill[] = [
     id: 'zookeeper-client-clock',
     title: 'ZooKeeper: the Java client’s own clock',
     lesson: 'zookeeper',
+    heading: 'timeline-of-a-lost-connection',
     cites: ['zk-src'],
     make: (pick) => {
       const session = pick(30, 15, 24, 12);
@@ -118,6 +124,7 @@ const mainDrills: readonly Drill[] = [
     id: 'etcd-keepalive',
     title: 'etcd: how often a session is kept alive',
     lesson: 'etcd',
+    heading: 'what-lock-does',
     cites: ['etcd-src'],
     make: (pick) => {
       const ttl = pick(constants.etcdSessionTtl.value, 30, 15, 90);
@@ -132,6 +139,7 @@ const mainDrills: readonly Drill[] = [
     id: 'etcd-least-lease',
     title: 'etcd: the shortest lease',
     lesson: 'etcd',
+    heading: 'lease-defaults-and-limits',
     cites: ['etcd-src'],
     make: (pick) => {
       const election = pick(1_000, 2_000, 3_000, 5_000, 2_500, 4_000, 1_500, 7_000, 6_000, 3_500, 9_000, 8_000, 10_000);
@@ -147,6 +155,7 @@ const mainDrills: readonly Drill[] = [
     id: 'client-go-stops',
     title: 'Kubernetes: when a leader stops',
     lesson: 'kubernetes-lease',
+    heading: 'the-three-timing-settings',
     cites: ['clientgo-le'],
     make: (pick) => {
       const retry = pick(constants.clientGoRetry.value, 3, 4, 5);
@@ -165,6 +174,7 @@ const mainDrills: readonly Drill[] = [
     id: 'client-go-jitter',
     title: 'Kubernetes: how often a follower checks',
     lesson: 'kubernetes-lease',
+    heading: 'how-long-a-failover-takes',
     cites: ['clientgo-le'],
     make: (pick) => {
       const retry = pick(constants.clientGoRetry.value, 5, 3, 4);
@@ -183,6 +193,7 @@ const mainDrills: readonly Drill[] = [
     id: 'redisson-watchdog',
     title: 'Redisson: when the watchdog renews',
     lesson: 'redis',
+    heading: 'when-the-work-takes-longer-than-the-lease',
     cites: ['redisson-src'],
     make: (pick) => {
       const timeout = pick(constants.redissonWatchdog.value, 45, 60, 15);
@@ -197,6 +208,7 @@ const mainDrills: readonly Drill[] = [
     id: 'consul-worst-wait',
     title: 'Consul: the wait after a crash',
     lesson: 'other-services',
+    heading: 'how-long-a-takeover-takes',
     cites: ['consul-session-ttl', 'consul-sessions'],
     make: (pick) => {
       const ttl = pick(constants.consulLockTtl.value, 10, 30, 20, 40);
@@ -212,6 +224,7 @@ const mainDrills: readonly Drill[] = [
     id: 'dynamodb-takeover',
     title: 'DynamoDB: the earliest takeover',
     lesson: 'other-services',
+    heading: 'taking-over-a-dynamodb-lock',
     cites: ['ddb-lock'],
     make: (pick) => {
       const lease = pick(constants.dynamodbLease.value, 10, 30);
@@ -233,6 +246,7 @@ const mainDrills: readonly Drill[] = [
     id: 'hot-row',
     title: 'SQL: the throughput of a hot row',
     lesson: 'scale',
+    heading: 'hot-rows',
     cites: [],
     make: (pick) => {
       const length = pick(8, 5, 20, 4, 10);
@@ -247,6 +261,7 @@ const mainDrills: readonly Drill[] = [
     id: 'fencing-order',
     title: 'Fencing: which writes are accepted',
     lesson: 'fencing',
+    heading: 'the-check-and-where-the-number-comes-from',
     cites: ['kleppmann', 'redisson-docs'],
     make: (pick) => {
       const highest = pick(35, 12, 60);

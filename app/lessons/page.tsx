@@ -12,6 +12,7 @@ import { minutesAt } from '#lib/node/course/mdx/minutes.ts';
 import { formerSlugs } from '#lib/node/course/moved.ts';
 import { parts } from '#lib/node/course/parts.ts';
 import { lessonsInDepth, pathLessons } from '#lib/node/course/path.ts';
+import { quizAddress } from '#lib/quiz/address.ts';
 
 export const metadata: Metadata = {
   title: 'Lessons',
@@ -34,6 +35,9 @@ export default function LessonsPage() {
     <article className="page page-wide">
       <PageHeader title="Lessons" />
       <nav aria-label="More to study" className="-mt-5 flex flex-wrap gap-x-3.5 text-sm sm:gap-x-6 sm:text-[0.9375rem]">
+        <a href={quizAddress()} className="inline-flex min-h-11 items-center">
+          Quiz me
+        </a>
         {beside.map(({ href, name }) => (
           <Link key={href} href={href} prefetch={false} className="inline-flex min-h-11 items-center">
             {name}

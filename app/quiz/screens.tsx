@@ -1,24 +1,16 @@
-// The two screens of “Quiz me”, for the address of a round and for that of one history.
-import type { ComponentProps, ReactNode } from 'react';
+// What “Quiz me” shows at the address of a round or of one history, and at an address that it cannot follow.
+import type { ReactNode } from 'react';
 import { CardsHead } from '#components/cards/cards-head.tsx';
-import { QuizStart } from '#components/quiz/quiz-start.tsx';
+import { QuizSettings } from '#components/quiz/quiz-settings.tsx';
 import { Round } from '#components/quiz/round.tsx';
+import { buttonClass } from '#components/ui/button.tsx';
 import { drills } from '#content/drills.ts';
 import { scenarioById } from '#content/scenarios/index.ts';
-import { allLessons } from '#lib/node/course/lessons.ts';
-import { firstLessons, questionsOf } from '#lib/node/course/quiz/round.ts';
-import { readSlugs } from '#lib/node/server/progress/progress.ts';
-import { viewer } from '#lib/node/server/session/viewer.ts';
-import { drillAddress, historyAddress, type RoundKind } from '#lib/quiz/address.ts';
-
-/** The lessons that this viewer has read, without those that the course no longer has. */
-export async function readByViewer(): Promise<readonly string[]> {
-  const who = await viewer();
-  const read = who ? await readSlugs(who.id) : [];
-  return allLessons()
-    .map(({ slug }) => slug)
-    .filter((slug) => read.includes(slug));
-}
+import { lessonBySlug } from '#lib/node/course/lessons.ts';
+import { pathLessons, pathPlaceOf } from '#lib/node/course/path.ts';
+import { questionsOf } from '#lib/node/course/quiz/round.ts';
+import { drillAddress, historyAddress, quizAddress, type RoundAddress } from '#lib/quiz/address.ts';
+import type { RoundQuestion } from '#lib/quiz/round-state.ts';
 
 function QuizPage({ children }: { children: ReactNode }): ReactNode {
   return (
@@ -29,36 +21,39 @@ function QuizPage({ children }: { children: ReactNode }): ReactNode {
   );
 }
 
-type StartProps = { readonly kind?: RoundKind | undefined; readonly trouble?: string | undefined };
-
-export async function StartScreen({ kind = 'all', trouble }: StartProps): Promise<ReactNode> {
-  const read = await readByViewer();
-  const of = read.length > 0 ? read : firstLessons();
+export function BadLinkScreen({ why }: { readonly why: string }): ReactNode {
   return (
     <QuizPage>
-      {trouble && (
-        <p role="alert" className="border-b border-line py-3">
-          {trouble} Start a new round below.
-        </p>
-      )}
-      <QuizStart
-        hasRead={read.length > 0}
-        kind={kind}
-        lessons={allLessons().flatMap(({ slug, title }) =>
-          of.includes(slug) ? { id: slug, title, href: `/lessons/${slug}` } : [],
-        )}
-        drills={drills.map(({ id, title }) => ({ id, title, href: drillAddress(id) }))}
-        histories={questionsOf('all', 'histories').map(({ id, quiz }) => ({
-          id,
-          title: `${scenarioById(quiz.demo ?? '')?.title}: ${quiz.question.replaceAll('`', '')}`,
-          href: historyAddress(id),
-        }))}
-      />
+      <p role="alert" className="py-4">
+        {why}
+      </p>
+      <a href={quizAddress()} className={buttonClass('primary')}>
+        Start a new round
+      </a>
     </QuizPage>
   );
 }
 
-export function RoundScreen(props: ComponentProps<typeof Round>): ReactNode {
+type RoundProps = { readonly questions: readonly RoundQuestion[]; readonly round: RoundAddress };
+
+export function RoundScreen({ questions, round }: RoundProps): ReactNode {
+  const lesson = round.of !== 'all' && round.of?.length === 1 ? lessonBySlug(round.of[0]!) : undefined;
+  const next = lesson && pathPlaceOf(lesson.slug).next;
+  const settings = (
+    <QuizSettings
+      round={round}
+      lessons={[...new Set([...pathLessons(), ...(lesson ? [lesson] : [])])].map(({ slug, title }) => ({
+        slug,
+        title,
+      }))}
+      drills={drills.map(({ id, title }) => ({ id, title, href: drillAddress(id) }))}
+      histories={questionsOf('all', 'histories').map(({ id, quiz }) => ({
+        id,
+        title: `${scenarioById(quiz.demo ?? '')?.title}: ${quiz.question.replaceAll('`', '')}`,
+        href: historyAddress(id),
+      }))}
+    />
+  );
   return (
     <QuizPage>
       <noscript>
@@ -66,7 +61,12 @@ export function RoundScreen(props: ComponentProps<typeof Round>): ReactNode {
           The quiz needs JavaScript to check your answers. You can read the questions at the end of each lesson.
         </p>
       </noscript>
-      <Round {...props} />
+      <Round
+        questions={questions}
+        round={round}
+        settings={settings}
+        nextLesson={next && { slug: next.slug, title: next.title }}
+      />
     </QuizPage>
   );
 }

@@ -1,4 +1,4 @@
-// The one ending of a lesson's page: a chapter's practice question, its cards, the wizard and the next lesson.
+// The one ending of a lesson's page: a chapter's practice question, its quiz and cards, the wizard and the next lesson.
 import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { helpHref } from '#components/practice/help-links.tsx';
@@ -8,6 +8,7 @@ import { wizardAnswersAfter } from '#content/lesson-wizards.ts';
 import type { Chapter } from '#content/path.ts';
 import { wizard } from '#content/wizard.ts';
 import { studyAddress } from '#lib/cards/deck/choice-address.ts';
+import { quizAddress } from '#lib/quiz/address.ts';
 import { wizardHref } from '#lib/wizard/address.ts';
 import { CardsLink } from './cards-link.tsx';
 import { ReadMarker } from './read-marker.tsx';
@@ -16,6 +17,7 @@ type Props = {
   readonly slug: string;
   /** A chapter's practice question. */
   readonly practice: (Pick<Chapter, 'help'> & { readonly question: string; readonly asks: string }) | undefined;
+  readonly hasQuiz: boolean;
   readonly hasCards: boolean;
   readonly next: { readonly slug: string; readonly title: string } | undefined;
 };
@@ -36,7 +38,7 @@ function RowWords({ name, children }: { readonly name: string; readonly children
   );
 }
 
-export function LessonEnd({ slug, practice, hasCards, next }: Props): ReactNode {
+export function LessonEnd({ slug, practice, hasQuiz, hasCards, next }: Props): ReactNode {
   const answers = wizardAnswersAfter[slug];
   return (
     <nav aria-label="After this lesson" data-silent-tonight="" className="mt-10 print:hidden">
@@ -53,6 +55,11 @@ export function LessonEnd({ slug, practice, hasCards, next }: Props): ReactNode 
             <span className="text-sm text-muted">{helpWords[practice.help]}</span>
           </p>
         </div>
+      )}
+      {hasQuiz && (
+        <a href={quizAddress(slug)} className={row}>
+          <RowWords name="Quiz me">On this chapter</RowWords>
+        </a>
       )}
       {hasCards && (
         <CardsLink slug={slug} href={studyAddress({ lesson: slug })} className={row}>

@@ -3,6 +3,7 @@
 // answered, it marks the line that breaks the property and links to the run.
 import Link from 'next/link';
 import type { TraceQuestion } from '#lib/quiz/trace-question.ts';
+import { DigitHint, useOptionDigits } from './digit-keys.tsx';
 import { OptionVerdict, optionTint } from './option-verdict.tsx';
 
 type Props = {
@@ -14,30 +15,36 @@ type Props = {
 };
 
 export function HistoryAnswer({ history, chosen, answered, choose, titleId }: Props) {
+  const fieldset = useOptionDigits();
   const { lines, options, brokenAt, told, right } = history;
   const below = options.flatMap((option, at) => (option.line === null ? [{ ...option, at }] : []));
+  const onLines = lines.map((_, place) => options.findIndex(({ line }) => line === place));
+  const shown = [...onLines.filter((at) => at >= 0), ...below.map(({ at }) => at)];
   const idOf = (at: number) => `${titleId}-${at}`;
   const radio = (at: number) => (
-    <input
-      type="radio"
-      id={idOf(at)}
-      name={titleId}
-      checked={chosen === at}
-      onChange={() => choose(at)}
-      className="size-4 shrink-0 translate-y-0.5 accent-accent"
-    />
+    <>
+      <DigitHint place={shown.indexOf(at)} />
+      <input
+        type="radio"
+        id={idOf(at)}
+        name={titleId}
+        checked={chosen === at}
+        onChange={() => choose(at)}
+        className="size-4 shrink-0 translate-y-0.5 accent-accent"
+      />
+    </>
   );
   const isMarked = (at: number) => answered && (at === right || at === chosen);
   const mark = (at: number) => isMarked(at) && <OptionVerdict right={at === right} chosen={at === chosen} />;
   const tint = (at: number) => (answered ? optionTint({ right: at === right, chosen: at === chosen }) : '');
   return (
-    <fieldset aria-labelledby={titleId} disabled={answered} className="min-w-0">
+    <fieldset ref={fieldset} aria-labelledby={titleId} disabled={answered} className="min-w-0">
       <p className="text-[0.9375rem] text-muted">
         The claim: <span className="text-ink">{history.claim}</span>
       </p>
       <ol aria-label="The history" className="mt-2 mb-1 list-none! border-y border-line py-1 pl-0! text-[0.9375rem]">
         {lines.map((line, place) => {
-          const at = options.findIndex((option) => option.line === place);
+          const at = onLines[place]!;
           const broken = answered && brokenAt === place;
           const words = (
             <>
@@ -58,7 +65,12 @@ export function HistoryAnswer({ history, chosen, answered, choose, titleId }: Pr
             <li key={place} className={`mt-0! px-2 ${tint(at)}`}>
               {at < 0 ? (
                 <span className="flex items-baseline gap-3 py-1">
-                  {options.some((option) => option.line !== null) && <span className="w-4 shrink-0" />}
+                  {options.some((option) => option.line !== null) && (
+                    <>
+                      <DigitHint />
+                      <span className="w-4 shrink-0" />
+                    </>
+                  )}
                   {words}
                 </span>
               ) : (

@@ -8,6 +8,7 @@ import { Verdict } from '#components/ui/verdict.tsx';
 import { numberIn, typedNumber } from '#lib/cards/typed-number.ts';
 import { type DrillField, fieldWords, fitsField } from '#lib/quiz/drill.ts';
 import type { AnswerProps } from './choice-answer.tsx';
+import { useDigits } from './digit-keys.tsx';
 
 export function NumberAnswer({ quiz, given, answered, choose, titleId }: AnswerProps): ReactNode {
   const { sum, answer = Number.NaN, tolerance = 0, unit = '' } = quiz;
@@ -24,9 +25,17 @@ export function NumberAnswer({ quiz, given, answered, choose, titleId }: AnswerP
     choose(sum ? typed.flatMap((one) => numberIn(one) ?? []) : numberIn(text));
   }
 
+  // The focus starts on the question, for a screen reader. The first digit moves it into the field.
+  const row = useRef<HTMLDivElement>(null);
+  useDigits((digit) => {
+    const at = Math.max(0, texts.indexOf(''));
+    row.current?.querySelectorAll('input')[at]?.focus();
+    type(at, `${texts[at]}${digit}`);
+  });
+
   return (
     <>
-      <div className="flex flex-wrap gap-x-6">
+      <div ref={row} className="flex flex-wrap gap-x-6">
         {fields.map((field, at) => (
           <NumberField
             key={field.label}

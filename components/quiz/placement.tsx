@@ -28,7 +28,9 @@ export function Placement({ questions, known, topics }: Props): ReactNode {
   if (!isOver) {
     return (
       <>
-        <p className="-mt-5 text-muted">Your plan skips what you get right, unless you mark it as a guess.</p>
+        <p className="-mt-5 text-muted">
+          Your plan skips what you get right, unless you mark it as a guess. A wrong answer comes back in your cards.
+        </p>
         <Round questions={asked} placementEnd={<Saving />} />
       </>
     );

@@ -6,6 +6,7 @@ import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Verdict, verdictTint } from '#components/ui/verdict.tsx';
 import type { Quiz } from '#lib/quiz/quiz.ts';
 import { quizKinds, quizKindWords } from '#lib/quiz/quiz-kind.ts';
+import { DigitKeys } from './digit-keys.tsx';
 
 const looks = {
   lesson: {
@@ -22,6 +23,7 @@ const staysInView = 'sticky top-0 z-1 bg-paper in-data-tonight:top-[3.1875rem]';
 export function QuestionFrame({
   quiz,
   place,
+  hasKeys,
   titleId,
   above,
   verdict,
@@ -34,6 +36,8 @@ export function QuestionFrame({
 }: {
   quiz: Quiz;
   place: keyof typeof looks;
+  /** It is the only question on the screen, so digits answer it. */
+  hasKeys: boolean;
   titleId: string;
   above?: ReactNode;
   /** Once it is answered. An answer of an earlier visit `isOld`, and may have no card. */
@@ -48,13 +52,15 @@ export function QuestionFrame({
   children: ReactNode;
 }) {
   const { section, title, Heading } = looks[place];
+  const state = verdict ? 'answered' : 'open';
   const isPrompting = !verdict && prompt !== '';
   return (
     <section
       ref={sectionRef}
       id={quiz.id}
       aria-labelledby={titleId}
-      data-question={verdict ? 'answered' : 'open'}
+      data-question={state}
+      data-digits={hasKeys ? '' : undefined}
       className={section}
     >
       {above}
@@ -81,7 +87,7 @@ export function QuestionFrame({
           </>
         )}
       </div>
-      {children}
+      <DigitKeys value={hasKeys ? state : 'none'}>{children}</DigitKeys>
     </section>
   );
 }

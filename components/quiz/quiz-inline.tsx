@@ -59,6 +59,7 @@ export function QuizInline({ quiz, lesson, children }: { quiz: Quiz; lesson: str
     <QuestionFrame
       quiz={quiz}
       place="lesson"
+      hasKeys={isInBar !== null}
       titleId={titleId}
       verdict={
         answer === null ? null : { right, words: verdictWords(quiz, answer, right), isOld: checked === undefined }

@@ -1,12 +1,13 @@
 'use client';
-// The result of a round: the questions missed, the most certain first, then the score by lesson and by certainty.
+// The result of a round: the score by chapter, what to read again, and the missed questions, the most certain first.
 import Link from 'next/link';
 import { type ReactNode, useEffect, useRef } from 'react';
-import { Button, buttonClass } from '#components/ui/button.tsx';
+import { buttonClass } from '#components/ui/button.tsx';
+import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
 import { Verdict } from '#components/ui/verdict.tsx';
-import type { Depth } from '#lib/cards/card.ts';
+import { anotherAddress, type RoundAddress, retryAddress } from '#lib/quiz/address.ts';
 import { surenessThen } from '#lib/quiz/calibration.ts';
 import { verdictWords } from '#lib/quiz/quiz.ts';
 import {
@@ -19,21 +20,24 @@ import {
   type RoundQuestion,
   type RoundState,
   rightWords,
+  weakestOf,
 } from '#lib/quiz/round-state.ts';
 import { notStated, surenessWords } from '#lib/quiz/sureness.ts';
+import { EnterHint } from './digit-keys.tsx';
 
 type Props = {
   readonly questions: readonly RoundQuestion[];
   readonly state: RoundState;
   readonly focus: boolean;
-  readonly another: string;
-  readonly depth: Depth;
-  readonly again: () => void;
+  readonly round: RoundAddress;
+  readonly nextLesson: RoundQuestion['lesson'] | undefined;
+  /** Drops the stored answers. A retry of every question would otherwise open on this result. */
+  readonly forget: () => void;
 };
 
 const cell = 'py-2.5 pr-6 text-left align-baseline';
 
-export function RoundEnd({ questions, state, focus, depth, another, again }: Props) {
+export function RoundEnd({ questions, state, focus, round, nextLesson, forget }: Props) {
   const title = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     if (focus) title.current?.focus();
@@ -42,12 +46,14 @@ export function RoundEnd({ questions, state, focus, depth, another, again }: Pro
   const late = state.answers.filter((answer) => answer.late).length;
   const ids = missed.map(({ question }) => question.quiz.id);
   const certainty = certaintyWords(state);
-  const anotherRound = { href: another, words: 'Another round' };
-  const retry = {
-    href: `/quiz?n=${ids.length}&depth=${depth}&only=${ids.join('.')}`,
-    words: `Retry the missed ${missed.length === 1 ? 'question' : 'questions'}`,
-  };
-  const main = missed.length > 0 ? retry : anotherRound;
+  const chapters = byLesson(questions, state);
+  const weakest = weakestOf(questions, state);
+  const retry = { href: retryAddress(round, ids), words: 'Retry the ones I missed' };
+  const [main, ...others] = [
+    ...(missed.length > 0 ? [retry] : []),
+    ...(nextLesson ? [{ href: `/lessons/${nextLesson.slug}`, words: `Next: ${nextLesson.title}` }] : []),
+    { href: anotherAddress(round), words: 'Another round' },
+  ] as const;
   return (
     <div>
       <h2 ref={title} tabIndex={-1} className="pt-4 text-2xl font-[600] outline-none">
@@ -57,20 +63,45 @@ export function RoundEnd({ questions, state, focus, depth, another, again }: Pro
       {late > 0 && (
         <p className="mt-1 text-muted">{late === 1 ? 'One answer' : `${late} answers`} came after time ran out.</p>
       )}
+      {weakest && (
+        <div className="mt-2">
+          <p>
+            {chapters.length > 1 ? `Your weakest chapter was “${weakest.lesson.title}”.` : 'Start with this section.'}
+          </p>
+          <SectionLink question={weakest} />
+        </div>
+      )}
+      <ResultTable
+        title="By chapter"
+        rowsAre="Chapter"
+        rows={chapters.map(({ slug, title, right, asked }) => ({
+          id: slug,
+          name: (
+            <Link href={`/lessons/${slug}`} prefetch={false}>
+              {title}
+            </Link>
+          ),
+          right: `${right} of ${asked}`,
+        }))}
+      />
       <Actions>
-        <a href={main.href} className={`${buttonClass('primary')} ${mainButtonClass}`}>
+        <a
+          href={main.href}
+          data-enter=""
+          onClick={main === retry ? forget : undefined}
+          className={`${buttonClass('primary')} ${mainButtonClass}`}
+        >
           {main.words}
+          <EnterHint />
         </a>
       </Actions>
+      <EnterClicksMainButton />
       <p className="flex flex-wrap items-center gap-x-5">
-        {main === retry && (
-          <a href={anotherRound.href} className={`${buttonClass('plain')} px-0!`}>
-            {anotherRound.words}
+        {others.map(({ href, words }) => (
+          <a key={href} href={href} className={`${buttonClass('plain')} px-0!`}>
+            {words}
           </a>
-        )}
-        <Button variant="plain" className="px-0!" onClick={again}>
-          Repeat this round
-        </Button>
+        ))}
       </p>
       {missed.length > 0 && (
         <section aria-labelledby="missed" className="mt-6">
@@ -85,19 +116,6 @@ export function RoundEnd({ questions, state, focus, depth, another, again }: Pro
           </ol>
         </section>
       )}
-      <ResultTable
-        title="By lesson"
-        rowsAre="Lesson"
-        rows={byLesson(questions, state).map(({ slug, title, right, asked }) => ({
-          id: slug,
-          name: (
-            <Link href={`/lessons/${slug}`} prefetch={false}>
-              {title}
-            </Link>
-          ),
-          right: `${right} of ${asked}`,
-        }))}
-      />
       {certainty && (
         <ResultTable
           title="By confidence"
@@ -116,8 +134,18 @@ export function RoundEnd({ questions, state, focus, depth, another, again }: Pro
   );
 }
 
+/** Names the section's lesson too, if that is not the question's own. */
+function SectionLink({ question: { paragraph, lesson } }: { readonly question: RoundQuestion }): ReactNode {
+  const { href, title, section } = paragraph;
+  return (
+    <Link href={href} prefetch={false} className="inline-block py-2.5">
+      {`Read: ${section ?? title}${section && title !== lesson.title ? ` (in “${title}”)` : ''}`}
+    </Link>
+  );
+}
+
 function MissedQuestion({ question, answer }: Missed) {
-  const { quiz, paragraph, history } = question;
+  const { quiz, history } = question;
   return (
     <li className="border-b border-line py-4">
       <p className={`text-[0.8125rem] ${answer.sureness === 3 ? 'font-[560]' : 'text-muted'}`}>
@@ -141,9 +169,7 @@ function MissedQuestion({ question, answer }: Missed) {
         </dd>
       </dl>
       <p className="mt-1 flex min-h-9 flex-wrap items-center gap-x-5 text-[0.9375rem]">
-        <Link href={paragraph.href} prefetch={false}>
-          Read it again: {paragraph.title}
-        </Link>
+        <SectionLink question={question} />
         {history && (
           <Link href={history.href} prefetch={false}>
             Open the run
@@ -164,7 +190,7 @@ function ResultTable({
   rows: readonly { readonly id: string | number; readonly name: ReactNode; readonly right: string }[];
 }) {
   return (
-    <table className="mt-10 w-full">
+    <table className="mt-5 w-full">
       <caption className="mb-2 text-left text-lg font-[600]">{title}</caption>
       <thead>
         <tr className="border-b border-ink text-sm text-muted">

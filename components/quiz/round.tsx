@@ -1,18 +1,18 @@
 'use client';
 // A round of mixed questions, one at a time. The lesson of a question is named only after the answer, since it would
 // give part of it away. The page judges the answers and saves them in the background. The placement test is a
-// round without verdicts: it asks what was not taught yet, so it explains nothing and makes no cards.
+// round without verdicts: it asks what was not taught yet, so it explains nothing.
 import Link from 'next/link';
 import { type ReactNode, useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import { SurenessChoice, surenessIn } from '#components/demo/sureness-choice.tsx';
 import { Button, buttonClass } from '#components/ui/button.tsx';
+import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
 import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
 import { save } from '#lib/browser/save.ts';
 import { newId } from '#lib/browser/storage/id.ts';
 import { readText, writeText } from '#lib/browser/storage/local-store.ts';
-import type { Depth } from '#lib/cards/card.ts';
-import { drillAddress, historyAddress } from '#lib/quiz/address.ts';
+import { drillAddress, historyAddress, type RoundAddress } from '#lib/quiz/address.ts';
 import { dontKnow, isDontKnow } from '#lib/quiz/placement.ts';
 import { fitsQuestion, type QuizResponse, verdictWords } from '#lib/quiz/quiz.ts';
 import {
@@ -28,6 +28,7 @@ import {
 import { notStated } from '#lib/quiz/sureness.ts';
 import { AnswerFields } from './answer-fields.tsx';
 import { askForAnswer } from './ask-for-answer.ts';
+import { EnterHint } from './digit-keys.tsx';
 import { HistoryAnswer } from './history-answer.tsx';
 import { QuestionFrame } from './question-frame.tsx';
 import { limitOf, RoundClock } from './round-clock.tsx';
@@ -37,10 +38,11 @@ import { saveAnswer } from './save-answer.ts';
 const key = 'fencepost-round';
 
 type Mixed = {
-  readonly clock: boolean;
-  /** The address of another round of the same kind. */
-  readonly another: string;
-  readonly depth: Depth;
+  readonly round: RoundAddress;
+  /** Shown under the first question and under the result. */
+  readonly settings: ReactNode;
+  /** For a round on one lesson: the lesson after it. */
+  readonly nextLesson: RoundQuestion['lesson'] | undefined;
 };
 
 type Props = { readonly questions: readonly RoundQuestion[] } & (Mixed | { readonly placementEnd: ReactNode });
@@ -48,8 +50,9 @@ type Props = { readonly questions: readonly RoundQuestion[] } & (Mixed | { reado
 export function Round(props: Props) {
   const { questions } = props;
   const isPlacement = 'placementEnd' in props;
+  const seed = isPlacement ? null : props.round.seed;
   const [state, setState] = useState<RoundState>(emptyRound);
-  const [ticking, setTicking] = useState(!isPlacement && props.clock);
+  const [ticking, setTicking] = useState(!isPlacement && props.round.clock);
   /** Once the reader has done something in this visit, the focus follows what is shown. */
   const touched = useRef(false);
   const loaded = useRef(false);
@@ -61,12 +64,12 @@ export function Round(props: Props) {
   useLayoutEffect(() => {
     if (loaded.current || isPlacement) return;
     loaded.current = true;
-    setState(fromStore(questions, readText(key, 'sessionStorage')));
-  }, [questions, isPlacement]);
+    setState(fromStore(questions, readText(key, 'sessionStorage'), seed));
+  }, [questions, isPlacement, seed]);
   useEffect(() => {
     if (!loaded.current || (state === emptyRound && !touched.current)) return;
-    writeText(key, toStore(questions, state), 'sessionStorage');
-  }, [questions, state]);
+    writeText(key, toStore(questions, state, seed), 'sessionStorage');
+  }, [questions, state, seed]);
 
   const change = (to: (before: RoundState) => RoundState) => {
     touched.current = true;
@@ -78,46 +81,57 @@ export function Round(props: Props) {
     for (const [at, { id, given, sureness, correct, kept }] of state.answers.entries()) {
       if (kept) continue;
       const { quiz, history } = questions[at]!;
-      // “I don’t know” is no guess, so it stays out of the learner's calibration.
+      // “I don’t know” is no guess and no mistake, so it stays out of the learner's calibration and cards.
       const input = { id, quizId: quiz.id, given, ...(!isDontKnow(given) && { sureness }) };
-      if (isPlacement) void save({ kind: 'answer', input });
+      if (isDontKnow(given)) void save({ kind: 'answer', input });
       else if (!quiz.sum) saveAnswer(input, correct, history?.seed);
       // Of a drill, only a miss is saved: as a card with the same numbers.
       else if (!correct) void save({ kind: 'miss', input: { kind: 'drill', id: quiz.id, seed: quiz.sum.seed } });
     }
     setState((before) => ({ ...before, answers: before.answers.map((one) => ({ ...one, kept: true })) }));
-  }, [questions, state.answers, isPlacement]);
+  }, [questions, state.answers]);
 
   if (!question) {
     if (isPlacement) return state.answers.every(({ kept }) => kept) && props.placementEnd;
     return (
-      <RoundEnd
-        questions={questions}
-        state={state}
-        focus={touched.current}
-        depth={props.depth}
-        another={props.another}
-        again={() => change(() => emptyRound)}
-      />
+      <>
+        <RoundEnd
+          questions={questions}
+          state={state}
+          focus={touched.current}
+          round={props.round}
+          nextLesson={props.nextLesson}
+          forget={() => writeText(key, '', 'sessionStorage')}
+        />
+        {props.settings}
+      </>
     );
   }
+  const isAlone = !isPlacement && !props.round.ask && questions.length === 1;
   return (
-    <AskedQuestion
-      key={question.quiz.id}
-      question={question}
-      place={place}
-      of={questions.length}
-      answer={state.explaining ? (state.answers[place] ?? null) : null}
-      focus={touched.current}
-      isPlacement={isPlacement}
-      stopClock={ticking ? () => setTicking(false) : null}
-      check={(answer) => change(({ answers }) => ({ answers: [...answers, answer], explaining: !isPlacement }))}
-      next={() => change((before) => ({ ...before, explaining: false }))}
-    />
+    <>
+      <AskedQuestion
+        renewal={isAlone ? renewalOf(question) : null}
+        key={question.quiz.id}
+        question={question}
+        place={place}
+        of={questions.length}
+        answer={state.explaining ? (state.answers[place] ?? null) : null}
+        focus={touched.current}
+        isPlacement={isPlacement}
+        stopClock={ticking ? () => setTicking(false) : null}
+        check={(answer) => change(({ answers }) => ({ answers: [...answers, answer], explaining: !isPlacement }))}
+        next={() => change((before) => ({ ...before, explaining: false }))}
+      />
+      {!isPlacement && place === 0 && props.settings}
+    </>
   );
 }
 
+type Renewal = { readonly words: string; readonly href: string };
+
 type AskedProps = {
+  readonly renewal: Renewal | null;
   readonly question: RoundQuestion;
   readonly place: number;
   readonly of: number;
@@ -131,7 +145,18 @@ type AskedProps = {
   readonly next: () => void;
 };
 
-function AskedQuestion({ question, place, of, answer, focus, isPlacement, stopClock, check, next }: AskedProps) {
+function AskedQuestion({
+  question,
+  renewal,
+  place,
+  of,
+  answer,
+  focus,
+  isPlacement,
+  stopClock,
+  check,
+  next,
+}: AskedProps) {
   const { quiz, history, paragraph } = question;
   const titleId = useId();
   const [chosen, setChosen] = useState<QuizResponse | null>(null);
@@ -143,15 +168,14 @@ function AskedQuestion({ question, place, of, answer, focus, isPlacement, stopCl
   const given = answer?.given ?? chosen;
   const answered = answer !== null;
   const isReady = given !== null && fitsQuestion(quiz, given);
-  const renewal = of === 1 ? renewalOf(question) : null;
 
   // A new question is read from its title; after the verdict, the main button is at hand.
   useEffect(() => {
-    // “Start” loads a new page, where nothing has the focus. The reader may have scrolled already.
+    // “Quiz me” loads a new page, where nothing has the focus. The reader may have scrolled already.
     if (!focus && document.activeElement === document.body) title.current?.focus({ preventScroll: true });
     if (!focus) return;
     if (!answered) return title.current?.focus();
-    form.current?.querySelector<HTMLElement>('[data-main]')?.focus({ preventScroll: true });
+    form.current?.querySelector<HTMLElement>('[data-enter]')?.focus({ preventScroll: true });
     verdict.current?.scrollIntoView({ block: 'nearest' });
   }, [focus, answered]);
 
@@ -172,6 +196,7 @@ function AskedQuestion({ question, place, of, answer, focus, isPlacement, stopCl
     <QuestionFrame
       quiz={quiz}
       place="round"
+      hasKeys
       prompt={isReady ? '' : prompt}
       verdictRef={verdict}
       titleId={titleId}
@@ -233,15 +258,21 @@ function AskedQuestion({ question, place, of, answer, focus, isPlacement, stopCl
             {renewal.words}
           </a>
         )}
-        <div className="contents" onClickCapture={pressOnce.onClickCapture}>
+        <div
+          className="contents"
+          onClickCapture={pressOnce.onClickCapture}
+          // One Enter too many would leave the result unread.
+          onKeyDownCapture={answered && place + 1 === of ? pressOnce.onKeyDownCapture : undefined}
+        >
           <Actions>
             {renewal && answered ? (
-              <a href={renewal.href} data-main="" className={`${buttonClass('primary')} ${mainButtonClass}`}>
+              <a href={renewal.href} data-enter="" className={`${buttonClass('primary')} ${mainButtonClass}`}>
                 {renewal.words}
               </a>
             ) : (
-              <Button type="submit" variant="primary" data-main="" className={`${mainButtonClass} sm:min-w-44`}>
+              <Button type="submit" variant="primary" data-enter="" className={`${mainButtonClass} sm:min-w-44`}>
                 {isPlacement ? 'Next' : answered ? onward : 'Check'}
+                <EnterHint />
               </Button>
             )}
             {isPlacement && (
@@ -252,12 +283,13 @@ function AskedQuestion({ question, place, of, answer, focus, isPlacement, stopCl
           </Actions>
         </div>
       </form>
+      <EnterClicksMainButton />
     </QuestionFrame>
   );
 }
 
 /** A drill or a history that is played alone leads to the same question with fresh numbers, and needs no result. */
-function renewalOf({ quiz, history }: RoundQuestion): { readonly words: string; readonly href: string } | null {
+function renewalOf({ quiz, history }: RoundQuestion): Renewal | null {
   if (quiz.sum) return { words: 'New numbers', href: drillAddress(quiz.id, quiz.sum.nextSeed) };
   return history && { words: 'Another history', href: historyAddress(quiz.id) };
 }

@@ -81,6 +81,7 @@ export function TraceInline({ quiz, first, scenario, lesson }: Props) {
     <QuestionFrame
       quiz={quiz}
       place="lesson"
+      hasKeys={isInBar !== null}
       titleId={titleId}
       verdict={answered ? { right: chosen === history.right } : null}
       prompt={chosen === null ? prompt : ''}

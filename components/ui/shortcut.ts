@@ -20,10 +20,10 @@ export function keyOf({ key, code, shiftKey, isComposing, keyCode }: KeyPress): 
 }
 
 /** A field with `data-shortcuts` lets the page's shortcuts through. */
-const fields = 'input:not([data-shortcuts]), textarea, select, [contenteditable]';
+const usualFields = 'input:not([data-shortcuts]), textarea, select, [contenteditable]';
 
 /** Whether a key press may be a shortcut of the page: a single key, not typed into a field, and no dialog is open. */
-export function isShortcut(event: KeyboardEvent): boolean {
+export function isShortcut(event: KeyboardEvent, fields: string = usualFields): boolean {
   if (event.ctrlKey || event.metaKey || event.altKey || event.repeat || event.defaultPrevented) return false;
   const { target } = event;
   if (target instanceof HTMLElement && target.closest(fields)) return false;

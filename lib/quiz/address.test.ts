@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { depths } from '#lib/cards/card.ts';
 import type { Query } from '#lib/query.ts';
-import { fromAddress, maxRoundSeed, numberIn, toAddress } from './address.ts';
+import { fromAddress, maxRoundSeed, numberIn, ownLessons, toAddress, usualRound } from './address.ts';
 
 const queryOf = (address: string): Query => Object.fromEntries(new URL(address, 'http://x').searchParams);
 const names = fc.uniqueArray(fc.stringMatching(/^[a-z]{1,8}(-[a-z0-9]{1,5})?$/), { minLength: 1, maxLength: 20 });
@@ -17,19 +17,20 @@ test('a round is the same after it was written to an address and read back', () 
         depth: fc.constantFrom(...depths),
         of: fc.oneof(fc.constant(null), fc.constant('all' as const), names),
         only: fc.option(names),
+        ask: fc.option(names, { nil: undefined }),
         clock: fc.boolean(),
       }),
       (round) => {
-        fc.pre(Array.isArray(round.of) ? round.of.join('.') !== 'all' : true);
+        fc.pre(Array.isArray(round.of) ? !['all', ownLessons].includes(round.of.join('.')) : true);
         expect(fromAddress(queryOf(toAddress(round)))).toEqual({ kind: 'round', round });
       },
     ),
   );
 });
 
-test('an empty address has no round', () => {
-  expect(fromAddress({})).toEqual({ kind: 'nothing' });
-  expect(fromAddress({ utm_source: 'x' })).toEqual({ kind: 'nothing' });
+test('an empty address asks for the usual round', () => {
+  for (const query of [{}, { utm_source: 'x' }, { of: ownLessons }])
+    expect(fromAddress(query)).toEqual({ kind: 'round', round: usualRound });
 });
 
 test('without a number, a round has ten questions, at every depth', () => {
@@ -57,6 +58,7 @@ describe('a bad value gives a message', () => {
     [{ n: 'ten' }, /number of questions/],
     [{ n: '5', depth: 'constructor' }, /depth/],
     [{ n: '5', of: '../../etc' }, /lessons/],
+    [{ ask: '' }, /questions/],
     [{ n: '5', of: '' }, /lessons/],
     [{ n: '5', only: ['a', 'b'] }, /questions/],
     [{ n: '5', only: Array.from({ length: 101 }, (_, at) => `q${at}`).join('.') }, /questions/],

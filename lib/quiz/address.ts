@@ -5,7 +5,7 @@ import { type Depth, depths } from '#lib/cards/card.ts';
 import { defaultDepth } from '#lib/cards/depth.ts';
 import { type Query, withQuery } from '#lib/query.ts';
 
-export const roundKinds = ['all', 'questions', 'drills', 'histories'] as const;
+export const roundKinds = ['questions', 'drills', 'histories', 'all'] as const;
 export type RoundKind = (typeof roundKinds)[number];
 
 export type RoundAddress = {
@@ -13,25 +13,36 @@ export type RoundAddress = {
   readonly seed: number | null;
   readonly count: number;
   readonly depth: Depth;
-  /** Slugs of lessons. Null: the lessons that the viewer has read. */
+  /** Slugs of lessons. Null: the server chooses them for the viewer. */
   readonly of: readonly string[] | 'all' | null;
-  /** Only these questions, for instance those missed in another round. */
+  /** Only these questions, mixed by the seed. */
   readonly only: readonly string[] | null;
-  /** Without it, a round has questions and histories, so that saved addresses keep their rounds. */
+  /** Exactly these questions, in this order. The other settings then describe the next round. */
+  readonly ask?: readonly string[] | undefined;
+  /** With a seed and no kind, a round has questions and histories, so that saved addresses keep their rounds. */
   readonly kind?: RoundKind | undefined;
   readonly clock: boolean;
 };
 
 type FromAddress =
-  | { readonly kind: 'nothing' }
-  | { readonly kind: 'round'; readonly round: RoundAddress }
-  | { readonly kind: 'bad'; readonly why: string };
+  { readonly kind: 'round'; readonly round: RoundAddress } | { readonly kind: 'bad'; readonly why: string };
 
 export const counts = [5, 10, 20] as const;
 const usual = 10;
 const maxCount = 20;
 export const maxRoundSeed = 999_999;
 const maxNames = 100;
+/** What a form sends as `of` to leave the lessons to the server. */
+export const ownLessons = 'mine';
+
+export const usualRound: RoundAddress = {
+  seed: null,
+  count: usual,
+  depth: defaultDepth,
+  of: null,
+  only: null,
+  clock: false,
+};
 
 /** A whole number between these limits, written in digits; else null. */
 export function numberIn(text: string | readonly string[] | undefined, from: number, to: number): number | null {
@@ -40,12 +51,11 @@ export function numberIn(text: string | readonly string[] | undefined, from: num
   return number >= from && number <= to ? number : null;
 }
 
-export const kindIn = ({ kind }: Query): RoundKind | undefined => roundKinds.find((one) => one === kind);
+const kindIn = ({ kind }: Query): RoundKind | undefined => roundKinds.find((one) => one === kind);
 
 /** `level` is the depth of a new round that names none. With a seed and no depth, an address means “staff”. */
 export function fromAddress(query: Query, level: Depth = defaultDepth): FromAddress {
-  const { seed, n, depth, of, only, clock } = query;
-  if ([seed, n, depth, of, only].every((one) => one === undefined)) return { kind: 'nothing' };
+  const { seed, n, depth, of = ownLessons, only, clock } = query;
   const count = n === undefined ? usual : numberIn(n, 1, maxCount);
   if (count === null) return bad(`The number of questions in the link must be a whole number from 1 to ${maxCount}.`);
   const number = seed === undefined ? null : numberIn(seed, 0, maxRoundSeed);
@@ -54,17 +64,18 @@ export function fromAddress(query: Query, level: Depth = defaultDepth): FromAddr
   }
   const known = depths.find((one) => one === (depth ?? (seed === undefined ? level : 'staff')));
   if (!known) return bad(`The depth in the link must be one of ${depths.join(', ')}.`);
-  const lessons: RoundAddress['of'] | undefined = of === undefined ? null : of === 'all' ? 'all' : namesIn(of);
+  const lessons: RoundAddress['of'] | undefined = of === ownLessons ? null : of === 'all' ? 'all' : namesIn(of);
   const questions = only === undefined ? null : namesIn(only);
-  if (lessons === undefined || questions === undefined)
+  const ask = query.ask === undefined ? null : namesIn(query.ask)?.slice(0, maxCount);
+  if (lessons === undefined || questions === undefined || ask === undefined)
     return bad('The lessons or questions in the link cannot be read.');
   const kind = kindIn(query);
   if (query.kind !== undefined && !kind) return bad(`The kind in the link must be one of ${roundKinds.join(', ')}.`);
   const round = { seed: number, count, depth: known, of: lessons, only: questions, kind, clock: clock === 'on' };
-  return { kind: 'round', round };
+  return { kind: 'round', round: { ...round, ask: ask ?? undefined } };
 }
 
-export function toAddress({ seed, count, depth, of, only, kind, clock }: RoundAddress): string {
+export function toAddress({ seed, count, depth, of, only, ask, kind, clock }: RoundAddress): string {
   return withQuery('/quiz', {
     seed: seed ?? undefined,
     n: count,
@@ -73,8 +84,24 @@ export function toAddress({ seed, count, depth, of, only, kind, clock }: RoundAd
     of: of === 'all' ? of : of?.join('.'),
     only: only?.join('.'),
     clock: clock ? 'on' : undefined,
+    ask: ask?.join('.'),
   });
 }
+
+/** A new round with the settings of this one. */
+export const anotherAddress = (round: RoundAddress): string =>
+  toAddress({
+    ...round,
+    seed: null,
+    of: round.only ? null : round.of,
+    only: null,
+    ask: undefined,
+    count: Math.max(round.count, counts[0]),
+  });
+
+/** Some questions of this round again. The same seed gives them the same numbers and histories. */
+export const retryAddress = (round: RoundAddress, ask: readonly string[]): string =>
+  toAddress({ ...round, only: null, ask });
 
 /** Opens a new round. Link to it with a full page load, because the router would keep the round that it fetched. */
 export const quizAddress = (lesson?: string): string => withQuery('/quiz', { of: lesson });

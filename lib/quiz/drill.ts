@@ -21,6 +21,8 @@ export type Drill = {
   readonly id: string;
   readonly title: string;
   readonly lesson: string;
+  /** The anchor of the section that teaches it. */
+  readonly heading: string;
   /** Keys of the bibliography. */
   readonly cites: readonly string[];
   readonly make: (pick: PickOne) => Sum;

@@ -15,6 +15,7 @@ import {
   type RoundQuestion,
   rightWords,
   toStore,
+  weakestOf,
 } from './round-state.ts';
 
 const option = (text: string, correct = false) => ({ text, correct, why: 'because' });
@@ -54,6 +55,19 @@ test('results are sorted by lesson, the weakest first', () => {
     { slug: 'two', title: 'TWO', right: 0, asked: 1 },
     { slug: 'one', title: 'ONE', right: 2, asked: 2 },
   ]);
+});
+
+test('the section to read is that of a missed question of the weakest lesson, and in that lesson if possible', () => {
+  const elsewhere = questions.with(0, { ...questions[0]!, paragraph: questions[1]!.paragraph });
+  expect(weakestOf(questions, of(answer(false), answer(false), answer(true)))?.quiz.id).toBe('b');
+  expect(weakestOf(elsewhere, of(answer(false), answer(false), answer(false)))?.quiz.id).toBe('c');
+  expect(weakestOf(questions, of(answer(true), answer(true), answer(true)))).toBeUndefined();
+});
+
+test('a new round that drew the same questions starts empty, and one stored without a seed goes on', () => {
+  const state = of(answer(true));
+  expect(fromStore(questions, toStore(questions, state, 1), 2)).toBe(emptyRound);
+  for (const seed of [2, undefined]) expect(fromStore(questions, toStore(questions, state, seed), 2)).toEqual(state);
 });
 
 test.each([

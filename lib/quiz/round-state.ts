@@ -10,7 +10,7 @@ export type RoundQuestion = {
   readonly quiz: Quiz;
   readonly lesson: { readonly slug: string; readonly title: string };
   /** The paragraph that answers it. It may be in another lesson. */
-  readonly paragraph: { readonly href: string; readonly title: string };
+  readonly paragraph: { readonly href: string; readonly title: string; readonly section?: string };
   /** The run that this round shows, for a question of kind `trace`. */
   readonly history: TraceQuestion | null;
 };
@@ -70,7 +70,18 @@ export function byLesson(questions: readonly RoundQuestion[], { answers }: Round
     const right = sofar.right + (answers[at]?.correct ? 1 : 0);
     results.set(lesson.slug, { ...sofar, right, asked: sofar.asked + 1 });
   }
-  return [...results.values()].sort((one, two) => one.right / one.asked - two.right / two.asked);
+  return [...results.values()].sort(
+    (one, two) => one.right / one.asked - two.right / two.asked || two.asked - one.asked,
+  );
+}
+
+/** A missed question of the weakest lesson, if possible one that this lesson itself teaches. */
+export function weakestOf(questions: readonly RoundQuestion[], state: RoundState): RoundQuestion | undefined {
+  const [weakest] = byLesson(questions, state);
+  const missed = missedOf(questions, state).flatMap(({ question }) =>
+    question.lesson.slug === weakest?.slug ? question : [],
+  );
+  return missed.find(({ paragraph, lesson }) => paragraph.title === lesson.title) ?? missed[0];
 }
 
 export function calibrationOfRound({ answers }: RoundState): readonly Calibrated[] {
@@ -121,15 +132,21 @@ function inOrder(texts: readonly string[]): string {
   return texts.map((text, at) => `${at + 1}. ${text}`).join('\n');
 }
 
-/** The text that goes into session storage. */
-export function toStore(questions: readonly RoundQuestion[], state: RoundState): string {
-  return JSON.stringify({ asked: idOf(questions), ...state });
+/** The text that goes into session storage. The `seed` tells apart two rounds that drew the same questions. */
+export function toStore(questions: readonly RoundQuestion[], state: RoundState, seed?: number | null): string {
+  return JSON.stringify({ asked: idOf(questions), seed, ...state });
 }
 
 /** Judges the stored answers again. An empty round if the text belongs to other questions or cannot be read. */
-export function fromStore(questions: readonly RoundQuestion[], text: string | null): RoundState {
+export function fromStore(questions: readonly RoundQuestion[], text: string | null, seed?: number | null): RoundState {
   try {
-    const { asked, answers, explaining } = JSON.parse(text ?? '') as { [key: string]: unknown };
+    const {
+      asked,
+      answers,
+      explaining,
+      seed: storedSeed = seed,
+    } = JSON.parse(text ?? '') as { [key: string]: unknown };
+    if (storedSeed !== seed) return emptyRound;
     if (asked !== idOf(questions) || !Array.isArray(answers) || answers.length > questions.length) return emptyRound;
     const read = answers.map((answer, at) => readAnswer(questions[at]!, answer));
     if (read.some((answer) => answer === null)) return emptyRound;

@@ -96,6 +96,7 @@ export default async function LessonPage({ params }: Props) {
         <LessonEnd
           slug={lesson.slug}
           practice={chapter && question && { question: question.id, asks: question.asks, help: chapter.help }}
+          hasQuiz={onPath}
           hasCards={lesson.cards.length > 0}
           next={next}
         />

@@ -6,9 +6,9 @@ import type { ReactNode } from 'react';
 import { questionById } from '#lib/node/course/quiz/bank.ts';
 import { questionsNamed, questionsOf } from '#lib/node/course/quiz/round.ts';
 import type { Query } from '#lib/query.ts';
-import { historyAddress, numberIn } from '#lib/quiz/address.ts';
+import { historyAddress, numberIn, usualRound } from '#lib/quiz/address.ts';
 import { maxSeed } from '#lib/quiz/history.ts';
-import { RoundScreen, StartScreen } from '../screens.tsx';
+import { BadLinkScreen, RoundScreen } from '../screens.tsx';
 
 type Props = { searchParams: Promise<Query> };
 
@@ -22,18 +22,15 @@ export default async function HistoryPage({ searchParams }: Props): Promise<Reac
   const all = questionsOf('all', 'histories');
   const fresh = Math.floor(Math.random() * (maxSeed + 1));
   const question = query.q === undefined ? all[fresh % all.length] : questionById(String(query.q));
-  if (question?.quiz.kind !== 'trace')
-    return <StartScreen kind="histories" trouble="The question in the link does not exist." />;
+  if (question?.quiz.kind !== 'trace') return <BadLinkScreen why="The question in the link does not exist." />;
   const { id, depth } = question;
   if (query.q === undefined || query.seed === undefined) redirect(historyAddress(id, fresh));
   const seed = numberIn(query.seed, 0, maxSeed);
   const questions = seed === null ? [] : questionsNamed([id], seed);
   if (questions.length === 0) {
-    return (
-      <StartScreen kind="histories" trouble={`The seed in the link must be a whole number from 0 to ${maxSeed}.`} />
-    );
+    return <BadLinkScreen why={`The seed in the link must be a whole number from 0 to ${maxSeed}.`} />;
   }
   return (
-    <RoundScreen key={`${id} ${seed}`} questions={questions} clock={false} depth={depth} another={historyAddress(id)} />
+    <RoundScreen key={`${id} ${seed}`} questions={questions} round={{ ...usualRound, depth, kind: 'histories' }} />
   );
 }

@@ -54,8 +54,6 @@ test('the old address offers a round of drills, also to a newcomer, and its anch
   page,
 }) => {
   await page.goto('/drills');
-  await expect(page.getByRole('radio', { name: /^Numeric drills/ })).toBeChecked();
-  await page.getByRole('button', { name: 'Start' }).click();
   await expect(page.getByText('Question 1 of 10')).toBeVisible();
   await expect(page.getByText('Numeric drill', { exact: true })).toBeVisible();
   await page.goto('/drills#hot-row');

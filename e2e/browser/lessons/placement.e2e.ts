@@ -1,6 +1,7 @@
-// The placement test: what counts as known, that it makes no cards, and that a second visit changes nothing.
+// The placement test: what counts as known, which answers bring a card, and that a second visit changes nothing.
 import { expect } from '@playwright/test';
 import { placement } from '#content/path.ts';
+import { cardById } from '#lib/node/course/cards.ts';
 import { questionById } from '#lib/node/course/quiz/bank.ts';
 import { shownOrder } from '#lib/quiz/quiz.ts';
 import { allSent } from '../../support/keys.ts';
@@ -24,7 +25,7 @@ test('only right answers that are no guess are skipped, and the lessons ask the 
     }
     const options = shownOrder(quiz).map((index, place) => ({ ...quiz.options[index]!, place }));
     for (const { place } of options.filter(({ correct }) => correct !== (way === 'wrong')))
-      await question.locator('li input').nth(place).check();
+      await question.getByRole('heading').press(`${place + 1}`);
     if (way !== 'unsaid') await question.getByRole('radio', { name: way === 'wrong' ? 'Certain' : way }).check();
     await question.getByRole('button', { name: 'Next' }).press('Enter');
   }
@@ -36,5 +37,8 @@ test('only right answers that are no guess are skipped, and the lessons ask the 
   await expect(page.getByText('Only first answers count.')).toBeVisible();
   // Of this chapter's questions, one was passed, one guessed and one known.
   const answers = [{ quizId: placement[ways.indexOf('unsaid')]!.quiz, correct: true }];
-  expect(await (await page.request.get('/api/me?lesson=redis')).json()).toMatchObject({ due: 0, answers });
+  expect(await (await page.request.get('/api/me?lesson=redis')).json()).toMatchObject({ due: 1, answers });
+  await page.goto('/review');
+  const missed = cardById(questionById(placement[ways.indexOf('wrong')]!.quiz)!.quiz.card)!;
+  await expect(page.getByRole('region', { name: 'Card', exact: true })).toContainText(missed.q.replaceAll('`', ''));
 });

@@ -3,6 +3,7 @@
 import { expect, type Page } from '@playwright/test';
 import { histories } from '#content/histories.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
+import { questionById } from '#lib/node/course/quiz/bank.ts';
 import { judge, traceQuestionOf } from '#lib/node/course/quiz/judge.ts';
 import { type Quiz, shownOrder } from '#lib/quiz/quiz.ts';
 import { allSent } from '../../support/keys.ts';
@@ -23,6 +24,7 @@ async function answerByKeyboard(page: Page) {
   const main = page.getByRole('main');
   const place = await main.getByText(/^Question \d+ of \d+$/).textContent();
   const kind = await main
+    .locator('[data-question]')
     .getByText(/^(Choose one|Choose all|Put in order|Type a number|Predict|Judge a history|Numeric drill)/)
     .textContent();
   const reach = async (what: () => Promise<boolean>) => {
@@ -72,7 +74,8 @@ test('a newcomer does a round by keyboard alone, sees where they were certain an
   test.setTimeout(120_000);
   await page.goto('/quiz');
   await hydrated(page);
-  await expect(page.getByText('You have not read a lesson yet')).toBeVisible();
+  await page.getByText('Quiz settings').press('Enter');
+  await page.getByRole('radio', { name: /^Everything/ }).press('Space');
   await page.getByRole('radio', { name: '5', exact: true }).focus();
   await page.keyboard.press('Space');
   await page.keyboard.press('Enter');
@@ -84,7 +87,7 @@ test('a newcomer does a round by keyboard alone, sees where they were certain an
   const result = page.getByRole('heading', { name: /^\d of 5 right$/ });
   await expect(result).toBeFocused();
   await expect(page.getByText(/^You were certain 5 times/)).toBeVisible();
-  await expect(page.getByRole('table', { name: 'By lesson' }).getByRole('row')).not.toHaveCount(0);
+  await expect(page.getByRole('table', { name: 'By chapter' }).getByRole('row')).not.toHaveCount(0);
   await expect(page.getByRole('table', { name: 'By confidence' }).getByRole('row')).toHaveCount(4);
   const right = Number((await result.textContent())?.[0]);
   if (right === 5) return;
@@ -93,8 +96,8 @@ test('a newcomer does a round by keyboard alone, sees where they were certain an
   await expect(missed.first().getByRole('term')).toHaveText(['You answered', 'The right answer']);
   await expect(missed.locator('[data-mark=tick]')).toHaveCount(0);
   await expect(page.getByText(/back in your cards/)).toBeVisible();
-  await page.getByRole('link', { name: /Retry the missed/ }).click();
-  await expect(page).toHaveURL(/depth=senior&only=/);
+  await page.getByRole('link', { name: 'Retry the ones I missed' }).click();
+  await expect(page).toHaveURL(/&ask=/);
   await expect(page.getByText(`Question 1 of ${5 - right}`)).toBeVisible();
 });
 
@@ -185,13 +188,15 @@ test('a round has questions from the lessons that were read, no deeper than chos
   await page.goto('/lessons/fencing');
   await page.getByRole('button', { name: 'Mark as read' }).click();
   await expect(page.getByText('You have read this lesson.')).toBeVisible();
+  await allSent(page);
   await page.goto('/quiz');
-  await hydrated(page);
-  await expect(page.getByText('You have read one lesson')).toBeVisible();
+  await page.getByText('Quiz settings').click();
   await page.getByRole('radio', { name: 'Mid', exact: true }).check();
-  await page.getByRole('button', { name: 'Start' }).click();
-  await expect(page).toHaveURL(/depth=mid&kind=all&of=fencing$/);
-  await page.goto('/quiz');
+  await page.getByRole('button', { name: 'Start a new round' }).click();
+  await expect(page).toHaveURL(/depth=mid&kind=questions&ask=/);
+  for (const id of new URL(page.url()).searchParams.get('ask')!.split('.'))
+    expect(questionById(id)).toMatchObject({ lesson: 'fencing', depth: 'mid' });
+  await page.getByText('Quiz settings').click();
   await expect(page.getByRole('radio', { name: 'Mid', exact: true })).toBeChecked();
 });
 
@@ -297,6 +302,7 @@ test('a quiz link with a bad value shows a message and a way on', async ({ page 
     ['/quiz?seed=1&n=5&depth=principal', 'The depth in the link'],
     ['/quiz?seed=1&n=5&kind=poems', 'The kind in the link'],
     ['/quiz?seed=1&n=5&of=no-such-lesson', 'These lessons have no questions'],
+    ['/quiz?of=no-such-lesson', 'These lessons have no questions'],
     ['/quiz?seed=1&only=no-such-question', 'These lessons have no questions'],
     ['/quiz/history?q=no-such-question', 'The question in the link does not exist'],
     [`/quiz/history?q=${asked.id}&seed=-5`, 'The seed in the link must be'],

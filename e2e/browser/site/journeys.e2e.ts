@@ -56,8 +56,7 @@ test('“Skip” plans tonight with the chosen minutes, and no page has a date',
   await expect(page.getByRole('radio', { name: '40' })).toBeChecked();
 });
 
-test('after “Start”, the first question of a quiz has the focus', async ({ page }) => {
+test('the first question of a quiz has the focus', async ({ page }) => {
   await page.goto('/quiz');
-  await page.getByRole('button', { name: 'Start' }).press('Enter');
   await expect(page.locator('[data-question=open]').getByRole('heading', { level: 2 })).toBeFocused();
 });

@@ -110,7 +110,7 @@ test('the thumb does a whole evening in one place, and skips nothing', async ({ 
 test('outside an evening the main button is above the tabs, and the end of the page is above it', async ({ page }) => {
   for (const [address, words] of [
     ['/review', /^Start with/],
-    ['/quiz', /^Start$/],
+    ['/quiz', /^Check$/],
     ['/quiz?n=5&kind=drills', /^Check$/],
     ['/quiz/history', /^Check$/],
     ['/quiz/placement', /^Next$/],

@@ -1,10 +1,10 @@
 // The questions of a round on the real course: only from its lessons, no deeper than chosen, and the same every time.
 import { describe, expect, test } from 'vitest';
 import { depths } from '#lib/cards/card.ts';
-import type { RoundAddress } from '#lib/quiz/address.ts';
+import { fromAddress, type RoundAddress, retryAddress } from '#lib/quiz/address.ts';
 import { lessonBySlug } from '../lessons.ts';
 import { allQuestions, judgeAnswer, questionById } from './bank.ts';
-import { firstLessons, roundOf } from './round.ts';
+import { firstLessons, questionsOf, roundOf } from './round.ts';
 
 const plain = { seed: 7, count: 10, depth: 'staff', of: 'all', only: null, clock: false } as const;
 const ids = async (round: Partial<RoundAddress> & { seed?: number } = {}) =>
@@ -27,7 +27,7 @@ describe('a round', () => {
     }
   });
 
-  test('of missed questions has exactly these, with other histories', async () => {
+  test('of named questions has exactly these, with other histories', async () => {
     const only = ['history-pause-no-fence-safe', 'history-blind-delete-step'];
     const one = await roundOf({ ...plain, only });
     const two = await roundOf({ ...plain, seed: 8, only });
@@ -46,14 +46,32 @@ describe('a round', () => {
     expect((await ids({ of: firstLessons(), depth: 'mid' })).length).toBeGreaterThanOrEqual(8);
   });
 
-  test('links each question to an existing heading', { tags: 'slow' }, async () => {
-    const only = allQuestions().map(({ id }) => id);
-    for (const { paragraph } of await roundOf({ ...plain, only, count: only.length })) {
-      const [, slug, anchor] = /^\/lessons\/([a-z0-9-]+)(?:#(.+))?$/.exec(paragraph.href) ?? [];
+  test('links each question and drill to an existing section', { tags: 'slow' }, async () => {
+    const ask = questionsOf('all', 'all').map(({ id }) => id);
+    for (const { quiz, paragraph } of await roundOf({ ...plain, ask })) {
+      const [, slug, anchor] = /^\/lessons\/([a-z0-9-]+)#(.+)$/.exec(paragraph.href) ?? [];
       const lesson = lessonBySlug(slug ?? '');
-      expect(lesson?.title).toBe(paragraph.title);
-      if (anchor) expect(lesson?.headings.map((heading) => heading.anchor)).toContain(anchor);
+      expect(lesson?.title, quiz.id).toBe(paragraph.title);
+      expect(lesson?.headings).toContainEqual(expect.objectContaining({ anchor, text: paragraph.section }));
     }
+  });
+
+  test('that is retried has the same numbers and histories', async () => {
+    const round = { ...plain, only: ['hot-row', 'history-pause-no-fence-safe', 'fencing-quiz-count'] };
+    const missed = (await roundOf(round)).filter(({ quiz }) => quiz.kind !== 'number').toReversed();
+    const address = retryAddress(
+      round,
+      missed.map(({ quiz }) => quiz.id),
+    );
+    const retry = fromAddress(Object.fromEntries(new URL(address, 'http://x').searchParams));
+    expect(retry.kind === 'round' && (await roundOf({ ...retry.round, seed: retry.round.seed! }))).toEqual(missed);
+  });
+
+  test('has no question that points to a text outside it', () => {
+    const pointer =
+      /\b(above|below)[.,?]|\b(code|text|table|picture|example) (above|below)|\b(this|the) (lesson|chapter|demo)\b/i;
+    const texts = allQuestions().flatMap(({ quiz }) => [quiz.question, ...quiz.options.map(({ text }) => text)]);
+    expect(texts.filter((text) => pointer.test(text))).toEqual([]);
   });
 });
 

@@ -1,7 +1,7 @@
 // Chooses the questions of a round on the server: from the lessons in its address, no deeper than asked, mixed by its
 // seed. So a page contains only its own questions.
 
-import { drills } from '#content/drills.ts';
+import { drillById, drills } from '#content/drills.ts';
 import { givingWay } from '#lib/node/give-way.ts';
 import type { RoundAddress, RoundKind } from '#lib/quiz/address.ts';
 import { otherNumbers, sumOf } from '#lib/quiz/drill.ts';
@@ -45,6 +45,9 @@ export function questionsOf(of: RoundAddress['of'], kind?: RoundKind): readonly 
   return questionsOfKind(kind).filter(({ lesson }) => slugs?.includes(lesson) ?? true);
 }
 
+const named = (ids: readonly string[]): readonly QuizQuestion[] =>
+  ids.flatMap((id) => questionById(id) ?? drillQuestions.filter((drill) => drill.id === id));
+
 /** Ignores slugs and ids that the course does not have; empty when none are left. */
 export async function roundOf({
   seed,
@@ -52,14 +55,13 @@ export async function roundOf({
   depth,
   of,
   only,
+  ask,
   kind,
 }: RoundAddress & { readonly seed: number }): Promise<readonly RoundQuestion[]> {
-  const among = only
-    ? only.flatMap((id) => questionById(id) ?? drillQuestions.filter((drill) => drill.id === id))
-    : upTo(questionsOf(of, kind), depth);
+  const asked = ask ? named(ask) : mix(only ? named(only) : upTo(questionsOf(of, kind), depth), { seed, count });
   const round = [];
   // The engine makes some of them.
-  for await (const question of givingWay(mix(among, { seed, count })))
+  for await (const question of givingWay(asked))
     round.push(shown(question, question.quiz.kind === 'drill' ? seed : seedOf(`${seed} ${question.id}`)));
   return round.filter((question) => question !== null);
 }
@@ -88,8 +90,12 @@ function shown({ lesson, quiz }: QuizQuestion, seed: number): RoundQuestion | nu
   };
 }
 
-function paragraphOf({ card: id }: Quiz, own: { slug: string; title: string }): RoundQuestion['paragraph'] {
-  const card = cardById(id);
-  const { slug, title } = (card && lessonBySlug(card.lesson)) ?? own;
-  return { href: `/lessons/${slug}${card?.heading ? `#${card.heading}` : ''}`, title };
+function paragraphOf(quiz: Quiz, own: { slug: string; title: string }): RoundQuestion['paragraph'] {
+  const place = quiz.kind === 'drill' ? drillById(quiz.id) : cardById(quiz.card);
+  const lesson = place && lessonBySlug(place.lesson);
+  const { slug, title } = lesson ?? own;
+  const section = lesson?.headings.find(({ anchor }) => anchor === place?.heading);
+  return section
+    ? { href: `/lessons/${slug}#${section.anchor}`, title, section: section.text }
+    : { href: `/lessons/${slug}`, title };
 }

@@ -1,0 +1,99 @@
+// A quiz from the one press that starts it, through digits and Enter, to its result and the retry.
+import { expect, type Locator, type Page } from '@playwright/test';
+import { mainLessons } from '#content/path.ts';
+import { questionById } from '#lib/node/course/quiz/bank.ts';
+import { quizAddress } from '#lib/quiz/address.ts';
+import { shownOrder } from '#lib/quiz/quiz.ts';
+import { objectionsInBothThemes } from '../../support/axe.ts';
+import { hydrated } from '../../support/scripts.ts';
+import { beginEveningWith } from '../../support/site/shown-evening.ts';
+import { test } from '../../support/test.ts';
+
+const link = (page: Page, name: string): Locator => page.getByRole('main').getByRole('link', { name }).first();
+
+function digitsOf(id: string, isRight: boolean): string {
+  const { quiz } = questionById(id)!;
+  if (quiz.kind === 'number') return `${quiz.answer}`;
+  const shown = shownOrder(quiz);
+  return quiz.options
+    .flatMap(({ correct }, at) => (quiz.kind === 'order' || correct === isRight ? shown.indexOf(at) + 1 : []))
+    .join('');
+}
+
+async function answer(page: Page, id: string, isRight: boolean): Promise<void> {
+  const question = page.locator(`#${id}`);
+  await expect(question.getByRole('heading')).toBeFocused();
+  await page.keyboard.type(`${digitsOf(id, isRight)}\n`);
+  await expect(question.getByRole('status')).toContainText(isRight ? 'Right' : 'Wrong');
+  await page.keyboard.press('Enter');
+}
+
+test('“Quiz me” shows a first question at once, and a fresh round the second time', async ({ page }) => {
+  for (const address of ['/', '/review', '/lessons', '/lessons/sagas']) {
+    await page.goto(address);
+    const rounds = new Set<string>();
+    for (let press = 0; press < 2; press += 1) {
+      await hydrated(link(page, 'Quiz me'));
+      await link(page, 'Quiz me').click();
+      await expect(page.getByText(/^Question 1 of/)).toBeVisible();
+      await expect(page.getByRole('button', { name: 'Start a new round' })).toBeHidden();
+      rounds.add(page.url());
+      await page.goBack();
+      await expect(page.getByText(/^Question 1 of/)).toBeHidden();
+    }
+    expect(rounds.size, address).toBe(2);
+  }
+  for (const slug of mainLessons)
+    expect(await (await page.request.get(`/lessons/${slug}`)).text()).toContain(`href="${quizAddress(slug)}"`);
+});
+
+test('digits and Enter answer every kind of question, and the result leads to the section and the retry', async ({
+  page,
+}) => {
+  const missed = 'redis-quiz-release';
+  const ids = ['recall-table-quiz-crash', 'decide-quiz-order', missed, 'three-mistakes-quiz-ttl'];
+  await page.goto(`/quiz?seed=1&kind=questions&ask=${ids.join('.')}`);
+  for (const id of ids) await answer(page, id, id !== missed);
+  await expect(page.getByRole('table', { name: 'By chapter' }).getByRole('cell')).toHaveText([
+    '1 of 2',
+    '1 of 1',
+    '1 of 1',
+  ]);
+  expect(await objectionsInBothThemes(page)).toEqual([]);
+  await link(page, 'Read: Release and extend').click();
+  await expect(page.locator('#release-and-extend')).toBeInViewport();
+  await page.goBack();
+  // The second retry has the address of the first.
+  for (const isRight of [false, true]) {
+    await link(page, 'Retry the ones I missed').click();
+    await answer(page, missed, isRight);
+  }
+  await expect(page.getByRole('heading', { name: '1 of 1 right' })).toBeFocused();
+  await expect(page.getByText('Quiz settings')).toBeVisible();
+  await page.keyboard.press('Enter');
+  await expect(page.getByText('Question 1 of 10')).toBeVisible();
+});
+
+test('on a chapter’s screen, a digit chooses in the shown question only, and Enter checks and goes on', async ({
+  page,
+}) => {
+  const href = '/lessons/fencing';
+  await beginEveningWith(page, {
+    kind: 'lesson',
+    id: 'fencing',
+    title: 'Read',
+    name: 'Fencing',
+    href,
+    passages: ['one-fact-changes'],
+  });
+  await page.setViewportSize({ width: 1280, height: 1000 });
+  await page.goto(href);
+  const question = page.locator('#fencing-case-database');
+  await expect(question.locator('kbd').first()).toBeVisible();
+  await page.keyboard.type(digitsOf('fencing-case-database', true));
+  await expect(page.locator('[data-question] input:checked')).toHaveCount(1);
+  await page.keyboard.press('Enter');
+  await expect(question.getByText('Right.', { exact: true })).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(question).toBeHidden();
+});

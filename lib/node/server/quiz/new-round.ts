@@ -1,0 +1,62 @@
+// Fills in what the address of a round leaves open, from what the learner has read, drilled and answered.
+import 'server-only';
+import type { Day } from '#lib/day.ts';
+import { allLessons } from '#lib/node/course/lessons.ts';
+import { questionById } from '#lib/node/course/quiz/bank.ts';
+import { nextRoundOf, type QuizLearner } from '#lib/node/course/quiz/next-round.ts';
+import { firstLessons, questionsOf } from '#lib/node/course/quiz/round.ts';
+import { listQuizAnswers, type QuizAnswer } from '#lib/node/store/quiz-answers.ts';
+import { maxRoundSeed, type RoundAddress } from '#lib/quiz/address.ts';
+import { upTo } from '#lib/quiz/mix.ts';
+import { isDontKnow } from '#lib/quiz/placement.ts';
+import { readCourseStates, readLessons, readMistakes } from '../request/reads.ts';
+
+type Learner = QuizLearner & { readonly read: readonly string[] };
+
+async function loadLearner(userId: string | undefined, now: number, today: Day): Promise<Learner> {
+  const time = { now, dayStart: today.start };
+  if (!userId) return { ...time, read: [], studied: [], answers: new Map(), openCards: new Set() };
+  const [read, states, mistakes, stored] = await Promise.all([
+    readLessons(userId),
+    readCourseStates(userId),
+    readMistakes(userId, today),
+    listQuizAnswers(userId),
+  ]);
+  const answers = stored.filter(({ given }) => !isDontKnow(given));
+  const byQuestion = new Map<string, QuizAnswer[]>(answers.map(({ quizId }) => [quizId, []]));
+  for (const answer of answers) byQuestion.get(answer.quizId)?.push(answer);
+  // A card that a quiz brought says nothing about the rest of its lesson.
+  const brought = new Set(answers.flatMap(({ quizId, correct }) => (correct ? [] : questionById(quizId)?.quiz.card)));
+  const isDrilled = ({ id }: { id: string }): boolean =>
+    !brought.has(id) && Boolean(states.get(id)?.memory?.lastReview);
+  return {
+    ...time,
+    read: allLessons().flatMap(({ slug }) => (read.has(slug) ? slug : [])),
+    studied: allLessons().flatMap(({ slug, cards }) => (read.has(slug) || cards.some(isDrilled) ? slug : [])),
+    answers: byQuestion,
+    openCards: new Set(mistakes.keys()),
+  };
+}
+
+/** The result names its seed and its questions or lessons, so it is the same round for anybody on any day. */
+export async function newRound(
+  userId: string | undefined,
+  round: RoundAddress,
+  now: number,
+  today: Day,
+  freshSeed: number = Math.floor(Math.random() * (maxRoundSeed + 1)),
+): Promise<RoundAddress> {
+  const seed = round.seed ?? freshSeed;
+  if (round.only || round.ask) return { ...round, seed };
+  const learner = await loadLearner(userId, now, today);
+  if (round.seed === null && (round.kind ?? 'questions') === 'questions') {
+    const ask = nextRoundOf({ ...round, seed }, learner);
+    return { ...round, seed, kind: 'questions', ask: ask.length > 0 ? ask : undefined };
+  }
+  // A saved address with a seed and no lessons means the lessons that were read.
+  const own = round.seed === null ? learner.studied : learner.read;
+  const of = round.of ?? (own.length === allLessons().length ? 'all' : own.length > 0 ? own : firstLessons());
+  // Many lessons have no drill and no history.
+  const hasNone = upTo(questionsOf(of, round.kind), round.depth).length === 0;
+  return { ...round, seed, of: hasNone ? 'all' : of };
+}
