@@ -1,4 +1,4 @@
-// The short part of the cheat sheet. It has to fit two phone screens. Square brackets mark a blank and hold its label.
+// Sentences for the cheat sheet and for practice. Square brackets mark a blank and hold its label.
 
 /** The general form of an answer, which also opens the template. */
 export const answerWithLock: string =
@@ -26,32 +26,4 @@ export const answerStarters: readonly string[] = [
   'For [use case], the rule is [what must stay true].',
   'The store enforces it with [a conditional update / a unique constraint / another way], so I don’t need a distributed lock.',
   'When a step fails or repeats, [what happens].',
-];
-
-export const fiveLocks: readonly { readonly name: string; readonly use: string; readonly catch: string }[] = [
-  {
-    name: 'Redis',
-    use: 'When a duplicate only wastes work.',
-    catch: 'But a pause or a failover can let two clients act.',
-  },
-  {
-    name: 'Redlock',
-    use: 'When a Redis lock must survive a failed node.',
-    catch: 'But it depends on timing and has no fencing token.',
-  },
-  {
-    name: 'ZooKeeper',
-    use: 'For correctness.',
-    catch: 'But a paused client can lose its session, so the store must check a token: the `czxid`.',
-  },
-  {
-    name: 'etcd',
-    use: 'For correctness.',
-    catch: 'But the lease can expire during the work, so the store must check a token: the revision.',
-  },
-  {
-    name: 'The database',
-    use: 'When the data is in it: `FOR UPDATE`.',
-    catch: 'But it protects nothing outside that database.',
-  },
 ];

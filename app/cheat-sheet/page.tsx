@@ -1,10 +1,15 @@
-// The cheat sheet, which opens with the answers to the viewer's questions. So it is private, and no cache stores it.
+// The cheat sheet, with the viewer's mistakes and answers. So it is private, and no cache stores it.
 import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
 import { AnswerSheet } from '#components/progress/answer-sheet.tsx';
+import { essentialChapters } from '#content/path.ts';
+import { chapterAnswers } from '#lib/node/course/cheat-sheet.ts';
+import { loadOpenMistakes } from '#lib/node/server/cards/mistakes.ts';
 import { loadSheetAnswers } from '#lib/node/server/progress/sheet-answers.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
+import { sheetMistakesOf } from '#lib/practice/sheet/sheet-mistakes.ts';
+import { OpenMistakes } from './open-mistakes.tsx';
 import { CheatSheet } from './sheet.tsx';
 
 export const metadata: Metadata = {
@@ -15,10 +20,23 @@ export const dynamic = 'force-dynamic';
 
 export default async function CheatSheetPage(): Promise<ReactNode> {
   const who = await viewer();
-  const answers = who ? await loadSheetAnswers(who.id, (await learnerDay(Date.now())).zone) : [];
+  const today = await learnerDay(Date.now());
+  const [answers, mistakes] = who
+    ? await Promise.all([loadSheetAnswers(who.id, today.zone), loadOpenMistakes(who.id, today)])
+    : [[], []];
   return (
-    <CheatSheet>
-      <AnswerSheet answers={answers} lead="Read these model answers before your interview." />
-    </CheatSheet>
+    <CheatSheet
+      mistakes={<OpenMistakes {...sheetMistakesOf(mistakes.map(({ card }) => card))} />}
+      answers={
+        answers.length > 0 ? (
+          <AnswerSheet answers={answers} lead="Read these model answers before your interview." />
+        ) : (
+          <AnswerSheet
+            answers={chapterAnswers(essentialChapters)}
+            lead="Start with these model answers. Once you practise, this sheet answers the questions that you have tried."
+          />
+        )
+      }
+    />
   );
 }

@@ -1,46 +1,82 @@
-// What the cheat sheet has for every learner. The answers to their questions go above it.
+// The cheat sheet: five parts that print on one page, and then the answers.
 import type { ReactNode } from 'react';
+import { Figure } from '#components/diagram/figure.tsx';
 import { PrintButton } from '#components/lessons/print-button.tsx';
 import { StepEnd } from '#components/plan/step-end.tsx';
-import { Fold } from '#components/ui/fold.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { answerWithLock, answerWithoutLock, fiveLocks } from '#content/cheat-sheet.ts';
-import { constants } from '#content/constants.ts';
-import { recallTable } from '#lib/node/course/cards.ts';
-import { debateInShort, threeMistakes } from '#lib/node/course/cheat-sheet.ts';
+import { answerWithLock, answerWithoutLock } from '#content/cheat-sheet.ts';
+import { decisionTable, threeMistakes } from '#lib/node/course/cheat-sheet.ts';
+import { lessonFigure } from '#lib/node/course/diagrams/drawings.ts';
 
-/** Without answers: two phone screens with the fold closed, and one printed page with all of it. */
-export function CheatSheet({ children }: { readonly children: ReactNode }): ReactNode {
+type Props = { readonly mistakes: ReactNode; readonly answers: ReactNode };
+
+export function CheatSheet({ mistakes, answers }: Props): ReactNode {
   return (
     <article className="page page-wide cheat-sheet">
-      <PageHeader title="Cheat sheet" />
-      {children}
-      <div className="columns brief">
-        <Part title="With a lock">
-          <Template text={answerWithLock} />
+      <div className="flex flex-wrap items-start justify-between gap-x-4">
+        <PageHeader title="Cheat sheet" />
+        <PrintButton />
+      </div>
+      <div className="first-page">
+        <Part title="Which lock to choose" className="print:col-span-full">
+          <DecisionTable />
         </Part>
-        <Part title="Without a lock">
+        <Part title="The template, with a lock and without" className="print:col-span-full">
+          <Template text={answerWithLock} />
           <Template text={answerWithoutLock} />
         </Part>
-        <Part title="Five locks">
-          <ul>
-            {fiveLocks.map((lock) => (
-              <li key={lock.name}>
-                <b>{lock.name}.</b> <InlineCode text={`${lock.use} ${lock.catch}`} />
-              </li>
+        <Part title="Three mistakes, and what to say instead">
+          <dl>
+            {threeMistakes().map(({ said, better }) => (
+              <div key={said}>
+                <dt>Not {said}</dt>
+                <dd>
+                  <InlineCode text={better} />
+                </dd>
+              </div>
             ))}
-          </ul>
+          </dl>
+        </Part>
+        <Part title="Fencing tokens">
+          <Figure figure={lessonFigure('fencing')} />
+        </Part>
+        <Part title="Your open mistakes, corrected" className="col-span-full">
+          {mistakes}
         </Part>
       </div>
+      {answers}
       <StepEnd kind="sheet" isMain />
-      <Fold heading="The full sheet, to read or print" note={null} className="fold mt-0">
-        <p className="mb-6 print:hidden">
-          <PrintButton />
-        </p>
-        <Reference />
-      </Fold>
     </article>
+  );
+}
+
+function DecisionTable(): ReactNode {
+  const { heads, rows } = decisionTable();
+  return (
+    <table>
+      <thead>
+        <tr>
+          {heads.map((head) => (
+            <th key={head} scope="col">
+              {head}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map(([need, ...cells]) => (
+          <tr key={need}>
+            <th scope="row">{need}</th>
+            {cells.map((cell) => (
+              <td key={cell}>
+                <InlineCode text={cell} />
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
   );
 }
 
@@ -52,67 +88,9 @@ function Template({ text }: { text: string }): ReactNode {
   );
 }
 
-function Reference(): ReactNode {
+function Part({ title, className, children }: { title: string; className?: string; children: ReactNode }): ReactNode {
   return (
-    <div className="columns">
-      <Part title="The essentials">
-        <dl>
-          {recallTable().map(({ id, question, answer }) => (
-            <div key={id}>
-              <dt>
-                {/* A gap to fill in makes no sense on paper. */}
-                <InlineCode text={question.replace(/_{3,}\.?$/, '…')} />
-              </dt>
-              <dd>
-                <InlineCode text={answer} />
-              </dd>
-            </div>
-          ))}
-        </dl>
-      </Part>
-      <Part title="Three mistakes, and what to say instead">
-        <dl>
-          {threeMistakes().map(({ said, better }) => (
-            <div key={said}>
-              <dt>{said}</dt>
-              <dd>
-                <InlineCode text={better} />
-              </dd>
-            </div>
-          ))}
-        </dl>
-      </Part>
-      <Part title="The Redlock debate">
-        <p>
-          <InlineCode text={debateInShort()} />
-        </p>
-      </Part>
-      <Part title="Numbers">
-        <table>
-          <tbody>
-            {Object.values(constants)
-              .filter(({ detail }) => !detail)
-              .map(({ system, what, value, unit }) => (
-                <tr key={`${system} ${what}`}>
-                  <th scope="row">{system}</th>
-                  <td>
-                    <InlineCode text={what} />
-                  </td>
-                  <td className="whitespace-nowrap tabular-nums">
-                    {value.toLocaleString('en-GB')} {unit}
-                  </td>
-                </tr>
-              ))}
-          </tbody>
-        </table>
-      </Part>
-    </div>
-  );
-}
-
-function Part({ title, children }: { title: string; children: ReactNode }) {
-  return (
-    <section>
+    <section className={className}>
       <h2>{title}</h2>
       {children}
     </section>

@@ -43,7 +43,7 @@ export function MarkedAnswer({ answer, marked, alsoMissed, own }: SheetAnswer): 
       <AnswerText
         answer={answer}
         show={(blank) => <RightWords blank={blank} isMissed={marked.includes(blank.name)} />}
-        className="font-serif text-[1.0625rem]/[1.5] wrap-anywhere print:text-[9.5pt]/[1.35]"
+        className="font-serif text-[1.0625rem]/[1.5] wrap-anywhere print:text-[10pt]/[1.3]"
       />
       <Notes title="Also missed in your last try:" notes={alsoMissed} />
       {own && <OwnWords {...own} />}

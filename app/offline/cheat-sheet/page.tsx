@@ -2,10 +2,8 @@
 import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
 import { AnswerSheet } from '#components/progress/answer-sheet.tsx';
-import { chapters } from '#content/path.ts';
-import { defaultDepth } from '#lib/cards/depth.ts';
-import { questionById } from '#lib/node/course/practice/questions.ts';
-import { sheetAnswerOf } from '#lib/practice/sheet/sheet-answer.ts';
+import { mainLessons } from '#content/path.ts';
+import { chapterAnswers } from '#lib/node/course/cheat-sheet.ts';
 import { CheatSheet } from '../../cheat-sheet/sheet.tsx';
 
 export const metadata: Metadata = {
@@ -15,15 +13,15 @@ export const metadata: Metadata = {
 
 /** The service worker shows this page for /cheat-sheet when the server does not answer. */
 export default function OfflineCheatSheetPage(): ReactNode {
-  const answers = chapters.flatMap(({ question }) =>
-    question ? sheetAnswerOf(questionById(question)!, [], defaultDepth) : [],
-  );
   return (
-    <CheatSheet>
-      <AnswerSheet
-        answers={answers}
-        lead="Read these model answers before your interview. To see your misses and your own words, you need a connection."
-      />
-    </CheatSheet>
+    <CheatSheet
+      mistakes={<p>To see your open mistakes here, you need a connection.</p>}
+      answers={
+        <AnswerSheet
+          answers={chapterAnswers(mainLessons)}
+          lead="Read these model answers before your interview. To see your misses and your own words, you need a connection."
+        />
+      }
+    />
   );
 }

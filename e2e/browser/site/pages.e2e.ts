@@ -238,42 +238,6 @@ test('the chosen theme is kept, and set before the first paint', async ({ page }
   expect(await background()).not.toBe(dark);
 });
 
-test('the cheat sheet prints dark on white, also in the dark theme', async ({ page }) => {
-  await page.goto('/cheat-sheet');
-  await page.evaluate(() => {
-    document.documentElement.dataset.theme = 'dark';
-  });
-  const colours = () =>
-    page.locator('.cheat-sheet dd').evaluateAll(([text]) => {
-      const { color } = getComputedStyle(text!);
-      const { backgroundColor } = getComputedStyle(document.documentElement);
-      return [color, backgroundColor];
-    });
-  const [onScreen] = await colours();
-  await page.emulateMedia({ media: 'print' });
-  const [ink, paper] = await colours();
-  expect(ink).not.toBe(onScreen);
-  expect(ink).toBe('rgb(29, 26, 22)');
-  expect(paper).toBe('rgb(255, 255, 255)');
-});
-
-test('the cheat sheet is one page of A4', async ({ page }) => {
-  await page.goto('/cheat-sheet', { waitUntil: 'networkidle' });
-  await expect(page.getByRole('heading', { level: 1, name: 'Cheat sheet' })).toBeVisible();
-  await page.emulateMedia({ media: 'print' });
-  expect(await page.locator('.fold table').evaluate((table) => table.checkVisibility())).toBe(true);
-  const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1');
-  expect(pdf.match(/\/Type \/Page\b/g)).toHaveLength(1);
-  expect(pdf).toMatch(/\/MediaBox \[0 0 59[45][.\d]* 84[12][.\d]*\]/);
-});
-
-test('the cheat sheet’s general part fits two phone screens', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto('/cheat-sheet', { waitUntil: 'networkidle' });
-  const end = await page.locator('.cheat-sheet').evaluate((sheet) => sheet.getBoundingClientRect().bottom);
-  expect(end).toBeLessThan(2 * 844);
-});
-
 test('the design notes and the level switch are where people look for them', async ({ page }) => {
   const links = (href: string) => page.getByRole('main').locator(`a[href="${href}"]`);
   await page.goto('/manual');

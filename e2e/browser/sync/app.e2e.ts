@@ -86,8 +86,9 @@ test('after one visit, all that “Ready offline” names works offline, and so 
   await leaveFor('/wizard', 'Card reviews');
   await gradeCard(page, 3);
   await leaveFor('/practice', 'Cheat sheet');
-  await page.getByText('The full sheet, to read or print').click();
-  await expect(page.getByRole('heading', { name: 'Numbers' })).toBeVisible();
+  await expect(page.getByRole('img', { name: /fencing token/ })).toBeVisible();
+  await expect(page.getByText('To see your open mistakes here, you need a connection.')).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Sell each seat once' })).toBeVisible();
   await leaveFor('/', 'Chapters and their demos');
   await expect(title(page)).toHaveText('Lessons');
   for (const lesson of pathLessons()) {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { debateInShort, threeMistakes } from './cheat-sheet.ts';
+import { decisionTable, threeMistakes } from './cheat-sheet.ts';
 
 test('each of the three mistakes is a quoted sentence, with one to say instead', () => {
   const mistakes = threeMistakes();
@@ -16,7 +16,15 @@ test('each of the three mistakes is a quoted sentence, with one to say instead',
   }
 });
 
-test('the debate in short is one paragraph with both sides', () => {
-  expect(debateInShort()).toMatch(/^“Redlock.*Kleppmann.*antirez.*”$/);
-  expect(debateInShort().length).toBeLessThan(450);
+test('the decision framework has five rows, which make sense outside their chapter', () => {
+  const rows = decisionTable().rows.map((cells) => cells.join(' '));
+  const expected = [
+    /best-effort.*Redis/,
+    /Correctness.*tokens/,
+    /database.*FOR UPDATE/,
+    /one region/,
+    /Kubernetes Lease/,
+  ];
+  expect(rows).toEqual(expected.map((row) => expect.stringMatching(row)));
+  expect(rows.join()).not.toMatch(/below|above/);
 });

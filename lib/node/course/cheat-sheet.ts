@@ -1,12 +1,16 @@
 // Finds the cheat sheet's sentences in the lessons, so that they are written once. A missing heading stops the build.
 import { sayInstead } from '#content/cheat-sheet.ts';
+import { chapters } from '#content/path.ts';
+import { defaultDepth } from '#lib/cards/depth.ts';
+import { type SheetAnswer, sheetAnswerOf } from '#lib/practice/sheet/sheet-answer.ts';
 import { lessonBySlug } from './lessons.ts';
 import { lineOf, type MdxNode, plainText } from './mdx/mdx.ts';
+import { questionById } from './practice/questions.ts';
 
-export type SheetMistake = { readonly said: string; readonly better: string };
+export type CommonMistake = { readonly said: string; readonly better: string };
 
 /** The sentences that end interviews, each with what to say instead. */
-export function threeMistakes(): readonly SheetMistake[] {
+export function threeMistakes(): readonly CommonMistake[] {
   const quoted = (lessonBySlug('common-mistakes')?.headings ?? []).flatMap(({ text, depth }) =>
     depth === 2 && /^“.+”$/.test(text) ? text : [],
   );
@@ -15,11 +19,21 @@ export function threeMistakes(): readonly SheetMistake[] {
   return quoted.map((said, at) => ({ said, better: sayInstead[at]! }));
 }
 
-/** Both sides of the debate about Redlock, and the chapter's answer. */
-export function debateInShort(): string {
-  const box = sectionOf('redlock-debate', 'summarising-the-debate').find(({ name }) => name === 'SayThis');
-  if (!box) throw new Error('redlock-debate has no <SayThis> under #summarising-the-debate');
-  return plainText(box).trim();
+type Cells = readonly string[];
+
+/** The decision framework, as its chapter corrects it. */
+export function decisionTable(): { readonly heads: Cells; readonly rows: readonly Cells[] } {
+  const table = sectionOf('trade-offs', 'which-one-to-choose').find(({ type }) => type === 'table');
+  const [heads, ...rows] = table?.children?.map(({ children = [] }) => children.map(plainText)) ?? [];
+  if (!heads) throw new Error('trade-offs has no table under #which-one-to-choose');
+  return { heads, rows };
+}
+
+/** The model answers of these chapters, without anything of a learner's. */
+export function chapterAnswers(slugs: readonly string[]): readonly SheetAnswer[] {
+  return chapters.flatMap(({ lesson, question }) =>
+    question && slugs.includes(lesson) ? sheetAnswerOf(questionById(question)!, [], defaultDepth) : [],
+  );
 }
 
 /** The blocks between a heading and the next one. */

@@ -38,7 +38,7 @@ const pages: readonly (readonly [href: string, title: string, text: string])[] =
   ['/demos/scripted', 'Scripted runs', 'demos catalogue'],
   ['/demos/matrix', 'The matrix', 'lock fault fencing table'],
   ['/demos/experiment', 'Experiment', 'any lock any fault knobs'],
-  ['/cheat-sheet', 'Cheat sheet', 'print one page numbers recall'],
+  ['/cheat-sheet', 'Cheat sheet', 'print one page summary recall'],
   ['/quiz?kind=drills', 'Numeric drills', 'sums numbers arithmetic'],
   ['/sources', 'Sources', 'bibliography'],
   ['/progress', 'Progress', 'calibration predictions ready'],

@@ -1,4 +1,4 @@
-// The answers that open a learner's cheat sheet: one for each question that they tried, or whose chapter they read.
+// The answers on a learner's cheat sheet: one for each question that they tried, or whose chapter they read.
 import 'server-only';
 import { chapters } from '#content/path.ts';
 import { coreOf } from '#lib/node/course/path.ts';
