@@ -83,16 +83,16 @@ async function play(id: string, moves: InterviewMove[]): Promise<void> {
   for (const [at, move] of moves.entries()) expect(await send(id, at, move)).toMatchObject({ kind: 'saved' });
 }
 
-test('the last pick brings the score and the cards, and a change to worse brings its card', async () => {
+test('each miss brings its card, the last pick brings the score, and a change to worse brings its card', async () => {
   const id = await answer();
   await play(id, picks.slice(0, -1));
   expect(await row(id)).toMatchObject({ ticked: '[]', mistakes: null });
-  expect(await cardsOf(id)).toBe('');
+  expect(await cardsOf(id)).toBe('answer-template-empty-blanks,seat-14a-constraint');
   await send(id, picks.length - 1, picks.at(-1));
   expect(await row(id)).toMatchObject({ ticked: '[1]', mistakes: 0 });
   expect(await send(id, picks.length, { kind: 'repair', text: 'asdf' })).toEqual({ kind: 'too-little' });
-  expect(await cardsOf(id)).toContain('unique-constraint');
-  expect(await cardsOf(id)).not.toMatch(/expiring-hold|conditional-update/);
+  expect(await cardsOf(id)).toContain('seat-14a-constraint');
+  expect(await cardsOf(id)).not.toMatch(/seat-14a-hold|conditional-update/);
   await send(id, picks.length, pick('conditional-update', 'flawed'));
   expect(await row(id)).toMatchObject({ ticked: '[]', mistakes: 1 });
   expect(await cardsOf(id)).toContain('conditional-update');
@@ -195,7 +195,7 @@ test.each(['finishes', 'moves on'])(
     expect(await state()).toBe('open');
     await (how === 'finishes' ? play(id, picks) : savers().step({ date: day.date, at: 0, outcome: 'moved' }));
     expect(await state()).toBe('done');
-    expect(await cardsOf(id)).toContain('unique-constraint');
+    expect(await cardsOf(id)).toContain('seat-14a-constraint');
   },
 );
 

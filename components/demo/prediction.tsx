@@ -1,9 +1,8 @@
 'use client';
 // Asks before it tells: the picture of a demo and its explanation stay folded until the reader has predicted the
 // outcome. The fold also opens without script, for a search in the page, and in print.
-import Link from 'next/link';
 import { type ReactNode, type RefObject, useEffect, useId, useRef, useState } from 'react';
-import { useSave } from '#components/sync/use-save.ts';
+import { ComesBack } from '#components/sync/comes-back.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { useTask } from '#components/ui/lesson-screen.ts';
 import { Verdict } from '#components/ui/verdict.tsx';
@@ -24,7 +23,6 @@ type Props = { posed: Posed; name: string; children: ReactNode };
 export function AskFirst({ posed, name, children }: Props): ReactNode {
   const key = `${posed.demo} ${posed.question}`;
   const [answer, setAnswer] = useState(() => answers.get(key));
-  const saving = useSave();
   const box = useRef<HTMLElement>(null);
   const hasJustAnswered = useRef(false);
   const reveal = (given: string | null, movesFocus: boolean): void => {
@@ -41,7 +39,7 @@ export function AskFirst({ posed, name, children }: Props): ReactNode {
   const predict = (given: string, sureness: Sureness): void => {
     reveal(given, true);
     const input = { id: newId(), demo: posed.demo, question: posed.question, given, sureness };
-    void saving.save({ kind: 'prediction', input });
+    void save({ kind: 'prediction', input });
     if (given !== posed.right)
       void save({ kind: 'miss', input: { kind: 'prediction', id: posed.question, of: posed.demo } });
   };
@@ -54,12 +52,11 @@ export function AskFirst({ posed, name, children }: Props): ReactNode {
   const skip = { words: 'Skip the prediction', press: pass };
   const press = (): void => form.current?.requestSubmit();
   const isInBar = useTask(answer ? null : { words: 'Show what happens', press, skip }) !== null;
-  const brought = (saving.receipt && 'brought' in saving.receipt && saving.receipt.brought) || 0;
   return (
     <section ref={box} tabIndex={-1} aria-label={name} className="scroll-mt-16 outline-none">
       <div className="font-sans text-base leading-normal print:hidden">
         {!answer && <PredictionForm posed={posed} predict={predict} form={form} isInBar={isInBar} />}
-        <div role="status">{answer?.given && <Result posed={posed} given={answer.given} brought={brought} />}</div>
+        <div role="status">{answer?.given && <Result posed={posed} given={answer.given} />}</div>
       </div>
       <details
         open={answer !== undefined}
@@ -153,11 +150,8 @@ function PredictionForm({ posed, predict, form, isInBar }: FormProps): ReactNode
   );
 }
 
-/**
- * A prediction comes before its explanation, so a miss is not called wrong. `brought`: how many cards come first,
- * because the reader was certain.
- */
-function Result({ posed, given, brought }: { posed: Posed; given: string; brought: number }): ReactNode {
+/** A prediction comes before its explanation, so a miss is not called wrong. */
+function Result({ posed, given }: { posed: Posed; given: string }): ReactNode {
   const right = given === posed.right;
   return (
     <div className="mb-4 border-y border-line py-3">
@@ -166,14 +160,7 @@ function Result({ posed, given, brought }: { posed: Posed; given: string; brough
       </p>
       {!right && (
         <p className="text-[0.9375rem] text-muted">
-          You said: “{posed.options.find(({ id }) => id === given)?.text}”. It comes back in your cards.
-        </p>
-      )}
-      {brought > 0 && (
-        <p className="text-[0.9375rem] text-muted">
-          You were certain, so{' '}
-          {brought === 1 ? 'a card from this lesson comes' : `${brought} cards from this lesson come`} first in{' '}
-          <Link href="/review">your cards</Link>.
+          You said: “{posed.options.find(({ id }) => id === given)?.text}”. <ComesBack ids={[posed.demo]} />
         </p>
       )}
     </div>

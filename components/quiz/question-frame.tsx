@@ -2,6 +2,7 @@
 // What every quiz question has in common: its kind, its text, and under it the verdict with what to do next. The
 // answers are its children. The room of the verdict is always there, so nothing moves when it comes.
 import type { ReactNode, Ref } from 'react';
+import { ComesBack } from '#components/sync/comes-back.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Verdict, verdictTint } from '#components/ui/verdict.tsx';
 import type { Quiz } from '#lib/quiz/quiz.ts';
@@ -82,7 +83,9 @@ export function QuestionFrame({
             </Verdict>
             {next}
             {!verdict.right && !verdict.isOld && (
-              <span className="text-sm text-muted">It comes back in your cards.</span>
+              <span className="text-sm text-muted">
+                <ComesBack ids={[quiz.id]} />
+              </span>
             )}
           </>
         )}

@@ -2,6 +2,7 @@
 // The result of a round: the score by chapter, what to read again, and the missed questions, the most certain first.
 import Link from 'next/link';
 import { type ReactNode, useEffect, useRef } from 'react';
+import { ComesBack } from '#components/sync/comes-back.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
@@ -108,7 +109,9 @@ export function RoundEnd({ questions, state, focus, round, nextLesson, forget }:
           <h3 id="missed" className="text-lg font-[600]">
             Your mistakes{certainty && ', most confident first'}
           </h3>
-          <p className="text-muted">{missed.length === 1 ? 'It comes' : 'They come'} back in your cards.</p>
+          <p className="text-muted">
+            <ComesBack ids={missed.map(({ question }) => question.quiz.id)} />
+          </p>
           <ol className="mt-2 border-t border-line">
             {missed.map((one) => (
               <MissedQuestion key={one.question.quiz.id} {...one} />

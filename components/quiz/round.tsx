@@ -85,7 +85,7 @@ export function Round(props: Props) {
       const input = { id, quizId: quiz.id, given, ...(!isDontKnow(given) && { sureness }) };
       if (isDontKnow(given)) void save({ kind: 'answer', input });
       else if (!quiz.sum) saveAnswer(input, correct, history?.seed);
-      // Of a drill, only a miss is saved: as a card with the same numbers.
+      // Of a drill, only a miss is saved.
       else if (!correct) void save({ kind: 'miss', input: { kind: 'drill', id: quiz.id, seed: quiz.sum.seed } });
     }
     setState((before) => ({ ...before, answers: before.answers.map((one) => ({ ...one, kept: true })) }));

@@ -1,6 +1,7 @@
 // The learner predicts what breaks. Only then are the pick and the prediction judged, so neither gives the other away.
 import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'react';
 import { ChoiceAnswer } from '#components/quiz/choice-answer.tsx';
+import { ComesBack } from '#components/sync/comes-back.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
@@ -112,7 +113,7 @@ function Quote({ lines, span }: { lines: Lines; span: LineSpan }): ReactNode {
 type FeedbackProps = Pick<Props, 'exercise' | 'review' | 'line'> & { readonly option: number };
 
 /** It takes the focus, since the options are disabled now, and a screen reader then reads it. */
-function Feedback({ exercise: { source, lines, lesson }, review, line, option }: FeedbackProps): ReactNode {
+function Feedback({ exercise: { id, source, lines, lesson }, review, line, option }: FeedbackProps): ReactNode {
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
     box.current?.focus({ preventScroll: true });
@@ -130,7 +131,7 @@ function Feedback({ exercise: { source, lines, lesson }, review, line, option }:
         <InlineCode text={review.why} />
       </p>
       <p className="text-sm text-muted">
-        {!isRight && 'It comes back in your cards. '}
+        {!isRight && <ComesBack ids={[id]} />}{' '}
         <Anchor href={`/lessons/${lesson}`} data-leads-away="" className="inline-flex min-h-11 items-center">
           Read the lesson
         </Anchor>

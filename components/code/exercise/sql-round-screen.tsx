@@ -1,6 +1,7 @@
 // One round on the board of an SQL exercise: its words, the way on, and the pass.
-import { type ReactNode, useLayoutEffect, useState } from 'react';
+import { type ReactNode, useEffect, useLayoutEffect, useState } from 'react';
 import { savePass } from '#lib/browser/code/results.ts';
+import { save } from '#lib/browser/save.ts';
 import { turnsOf, turnsTextOf } from '#lib/code/sql/attempt.ts';
 import { countOrders } from '#lib/code/sql/orders.ts';
 import type { ShownSqlExercise } from '#lib/node/course/code/shown-exercise.ts';
@@ -42,6 +43,9 @@ export function SqlRoundScreen({ live, exercise, tried, turns, isReviewRight, on
     onShowsPass(true);
     return () => onShowsPass(false);
   }, [isPass, id, onShowsPass]);
+  useEffect(() => {
+    if (order.hasMiss) void save({ kind: 'miss', input: { kind: 'exercise', id } });
+  }, [order.hasMiss, id]);
 
   const leave = {
     label: breaking > 0 ? 'Mend it' : 'Try a change',

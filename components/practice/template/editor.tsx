@@ -125,6 +125,9 @@ export function Editor({ template, given, serverId, post }: Props): ReactNode {
   function pick(name: string, option: string): void {
     const next = withPick(choices, name, option);
     const filled = fillingOf(template, next);
+    // The attempt is saved only at its last blank, and the learner may leave before that.
+    const point = open?.blank.wrong.find((one) => one.id === option)?.point;
+    if (point) void save({ kind: 'miss', input: { kind: 'point', id: point, of: questionId } });
     watch.startByTyping();
     show({ choices: next, id: filled.open ? undefined : record(filled) }, filled.open !== undefined);
   }

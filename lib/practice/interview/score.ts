@@ -1,9 +1,10 @@
 // The result of an answer before its repair, which cards and the plan go by.
-import { isAbove, type Level, type Point, type Rubric } from '../rubric.ts';
+import { isAbove, type Level, levels, type Point, type Rubric } from '../rubric.ts';
 import { findingsOf, isMissed, isOpen, mistakesIn } from './findings.ts';
 import { checkedPointsOf, passes } from './former-checks.ts';
 import { formerGapsOf, formerMistakesOf } from './former-verdict.ts';
 import { firstTryOf, type Interview, isFormer, isSurelyHeard, turnsOf } from './interview.ts';
+import { picksOn } from './picks.ts';
 import { isMostlyHeard, mistakesOf } from './verdict.ts';
 import { counted, describeShare } from './wording.ts';
 
@@ -57,7 +58,7 @@ export function scoreOf(rubric: Rubric, interview: Interview): Score {
   };
 }
 
-/** The points that deserve a card. Where the learner left before a pick, those that were not heard. */
+/** The missed points. Where the learner left before a pick, those that were not heard. */
 export function missedIn(rubric: Rubric, interview: Interview): readonly Point[] {
   const first = firstTryOf(interview);
   const mayBeFine = (point: Point): boolean =>
@@ -66,6 +67,28 @@ export function missedIn(rubric: Rubric, interview: Interview): readonly Point[]
     .filter((one) => one.isMissed || (one.isOpen && !mayBeFine(one.point)))
     .map(({ point }) => point)
     .filter(({ id }) => !interview.untaught?.includes(id));
+}
+
+/** The points for which the learner picked a flawed way, or said that they left out what they had been taught. */
+export function wronglyPickedIn({ points }: Rubric, interview: Interview): readonly Point[] {
+  return points.filter((point) =>
+    picksOn(interview, point).some(
+      ({ result }) => result === 'flawed' || (result === 'missing' && !interview.untaught?.includes(point.id)),
+    ),
+  );
+}
+
+/** More would let one abandoned answer fill the next review. */
+const maxUnpickedCards = 3;
+
+/** The points that come back as cards: every wrong pick, and the heaviest misses that this level expects. */
+export function returningIn(rubric: Rubric, interview: Interview): readonly Point[] {
+  const heaviest = missedIn(rubric, interview)
+    .filter(({ level }) => !isAbove(level, interview.level))
+    .sort((one, two) => two.weight - one.weight || levels.indexOf(one.level) - levels.indexOf(two.level))
+    .slice(0, maxUnpickedCards);
+  const picked = wronglyPickedIn(rubric, interview);
+  return rubric.points.filter((point) => picked.includes(point) || heaviest.includes(point));
 }
 
 /** The points that an answer is expected to make: those up to its level that the learner had been taught. */

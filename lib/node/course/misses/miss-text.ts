@@ -1,4 +1,5 @@
-// Writes the card for a miss. It carries its own context, because it is asked days later and far from its page.
+// Writes the card for a miss that the course has no card for. It carries its own context, because it is asked days
+// later and far from its page.
 import { targetOf } from '#content/attacks.ts';
 import { drillById } from '#content/drills.ts';
 import { attackAnswers, attackQuestions } from '#content/misses/attacks.ts';
@@ -9,16 +10,13 @@ import { scenarioById } from '#content/scenarios/index.ts';
 import type { Miss } from '#lib/cards/miss.ts';
 import { asMarkdown, type EditedText } from '#lib/cards/own-card.ts';
 import { threatsTo } from '#lib/practice/attack/target.ts';
-import { gapById } from '#lib/practice/rubric.ts';
 import { sumOf } from '#lib/quiz/drill.ts';
 import { pose } from '#lib/quiz/prediction.ts';
 import { type Quiz, shownOrder } from '#lib/quiz/quiz.ts';
 import { quizKinds } from '#lib/quiz/quiz-kind.ts';
-import type { TraceQuestion } from '#lib/quiz/trace-question.ts';
 import { lessonAsking } from '../lessons.ts';
 import { questionById as practiceById } from '../practice/questions.ts';
 import { questionById } from '../quiz/bank.ts';
-import { traceQuestionOf } from '../quiz/judge.ts';
 
 /** Paragraphs of plain text, and the address of a run. */
 type Sides = { readonly front: readonly string[]; readonly back: readonly string[]; readonly run?: string };
@@ -26,7 +24,6 @@ type Written = Sides & { readonly lesson: string | null };
 
 const bullets = (items: readonly string[]): string => items.map((item) => `- ${item}`).join('\n');
 const numbered = (items: readonly string[]): string => items.map((item, at) => `${at + 1}. ${item}`).join('\n');
-const steps = (lines: TraceQuestion['lines']): string => numbered(lines.map(({ at, text }) => `At ${at} ms: ${text}`));
 /** A card shows an option and its reason on one line. */
 const asSentence = (text: string): string => (/[.!?]”?$/.test(text) ? text : `${text}.`);
 const amount = (value: number | undefined, unit: string | undefined): string => `${value} ${unit ?? ''}`.trim();
@@ -43,22 +40,9 @@ function quizSides(quiz: Quiz): Sides {
   };
 }
 
-function historySides(quiz: Quiz, seed: number): Sides | null {
-  const history = traceQuestionOf(quiz, seed);
-  const right = history?.options[history.right];
-  if (!history || !right) return null;
-  return {
-    front: [quiz.question, `> The claim: ${history.claim}`, steps(history.lines)],
-    back: [right.line === null ? `${right.text}.` : `Step ${right.line + 1}.`, history.told],
-    run: history.href,
-  };
-}
-
-function ofQuiz(id: string, seed = 0): Written | null {
+function ofQuiz(id: string): Written | null {
   const asked = questionById(id);
-  if (!asked) return null;
-  const sides = asked.quiz.kind === 'trace' ? historySides(asked.quiz, seed) : quizSides(asked.quiz);
-  return sides && { ...sides, lesson: asked.lesson };
+  return asked ? { ...quizSides(asked.quiz), lesson: asked.lesson } : null;
 }
 
 function ofDrill(id: string, seed: number | null): Written | null {
@@ -89,13 +73,6 @@ function ofPuzzle(id: string): Written | null {
   return puzzle && card ? { front: [card[0]], back: [card[1]], lesson: puzzle.lesson } : null;
 }
 
-function ofFollowUp(questionId: string, id: string): Written | null {
-  const question = practiceById(questionId);
-  const gap = question && gapById(question, id);
-  if (!question || !gap) return null;
-  return { front: [`> ${question.title}:`, gap.ask], back: [gap.reply], lesson: gap.section.split('#')[0]! };
-}
-
 function ofAttack(questionId: string, id: string): Written | null {
   const question = practiceById(questionId);
   if (!question) return null;
@@ -112,7 +89,7 @@ function ofAttack(questionId: string, id: string): Written | null {
 function written(miss: Miss): Written | null {
   switch (miss.kind) {
     case 'quiz':
-      return ofQuiz(miss.id, miss.seed);
+      return ofQuiz(miss.id);
     case 'drill':
       return ofDrill(miss.id, miss.seed ?? null);
     case 'level':
@@ -122,18 +99,19 @@ function written(miss: Miss): Written | null {
     case 'attack':
       return ofAttack(miss.of, miss.id);
     default:
-      return ofFollowUp(miss.of, miss.id);
+      return null;
   }
 }
 
 const joined = (paragraphs: readonly string[]): string => paragraphs.filter(Boolean).map(asMarkdown).join('\n\n');
 
-/** Null if the course has no such thing. The same miss always has the same guid. */
+/** Null if the course has no such thing. The same miss always has the same guid, whatever its numbers. */
 export function missText(miss: Miss): EditedText | null {
   const text = written(miss);
   if (!text) return null;
   return {
-    guid: ['miss', miss.kind, 'of' in miss ? miss.of : '', miss.id, 'seed' in miss ? miss.seed : ''].join(':'),
+    // Stored guids end with a colon.
+    guid: ['miss', miss.kind, 'of' in miss ? miss.of : '', miss.id, ''].join(':'),
     front: joined(text.front),
     back: joined(text.back) + (text.run ? `\n\n[See it run](<${text.run}>)` : ''),
     tags: ['missed'],

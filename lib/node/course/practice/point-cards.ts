@@ -1,5 +1,5 @@
 // The card of each point of a rubric. No lesson shows it: it enters a deck when the learner misses the point in an
-// answer.
+// answer, unless the point shares another card (content/misses/shared-cards.ts).
 import type { Card } from '#lib/cards/card.ts';
 import type { Point } from '#lib/practice/rubric.ts';
 import { pointCardSides } from '../diagrams/drawings.ts';
@@ -7,10 +7,12 @@ import { allQuestions } from './questions.ts';
 
 const prefix = 'practice-';
 
+export const pointCardId = (questionId: string, pointId: string): string => `${prefix}${questionId}-${pointId}`;
+
 export function pointCard(questionId: string, { id, card, level, section }: Point): Card {
   const [lesson, anchor] = section.split('#') as [string, string];
   return {
-    id: `${prefix}${questionId}-${id}`,
+    id: pointCardId(questionId, id),
     kind: 'question',
     question: card.q,
     answer: card.a,

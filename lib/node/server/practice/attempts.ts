@@ -13,7 +13,6 @@ import { queryOfChoices, type TemplateChoices } from '#lib/practice/template/add
 import { formerWaysIn, unusedWordsIn } from '#lib/practice/template/former.ts';
 import { choicesIn, fillingOf, firstMissesIn } from '#lib/practice/template/template.ts';
 import { type BlankOption, textOfAnswer } from '#lib/practice/template/whole-answer.ts';
-import { untaughtPoints } from '../plan/taught.ts';
 import { bringPointCards } from './point-cards.ts';
 
 type SaveResult =
@@ -67,8 +66,6 @@ export async function storeAttempt(userId: string, input: FilledTemplate, now: n
   const score = isScored ? { ticked, mistakes: misses.length } : { ticked: [], mistakes: null };
   const blanks = { level, choices: queryOfChoices(choices), recalled };
   const attempt = { questionId, blanks, paragraph, seconds, ...score, interview: null, at: new Date(now) };
-  const untaught = (await untaughtPoints(userId)).get(questionId) ?? [];
-  const forgotten = missed.filter((point) => !untaught.includes(point));
   return transact(userId, async (tx) => {
     const saved = (id: string): SaveResult => ({ kind: 'saved', id, questionId });
     const before = (await findAttempt(tx, questionId, input.id))?.blanks;
@@ -77,7 +74,7 @@ export async function storeAttempt(userId: string, input: FilledTemplate, now: n
       return saved(input.id);
     }
     if (await addAttempt(tx, { ...attempt, id: input.id })) {
-      await bringPointCards(tx, questionId, forgotten, input.id, now);
+      await bringPointCards(tx, questionId, missed, input.id, now);
       return saved(input.id);
     }
     // Other words for a taken id, as from a second tab, get an attempt of their own.

@@ -3,7 +3,6 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
-import { pointCard } from '#lib/node/course/practice/point-cards.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { type Attempt, addAttempt, findAttempt, listAttempts, updateAttempt } from '#lib/node/store/attempts.ts';
@@ -13,7 +12,7 @@ import { repeatedFlawsOf } from '#lib/practice/interview/findings.ts';
 import { type Interview, type ModelReading, turnOf } from '#lib/practice/interview/interview.ts';
 import type { Mock } from '#lib/practice/interview/mock.ts';
 import { beginInterview, receiveReading } from '#lib/practice/interview/moves.ts';
-import { missedIn, scoreOf } from '#lib/practice/interview/score.ts';
+import { returningIn, scoreOf, wronglyPickedIn } from '#lib/practice/interview/score.ts';
 import type { AttemptToRead } from '#lib/practice/model/service.ts';
 import type { Hearing } from '#lib/practice/rubric.ts';
 import { untaughtPoints } from '../plan/taught.ts';
@@ -103,6 +102,11 @@ export function replaceInterview(
     const isDue = after.cards
       ? !isDeepStrictEqual([after.readings, after.picks, after.replies], [readings, picks, replies])
       : after.stage === 'end';
+    // A wrong pick does not wait for the end, since the learner may leave right after it.
+    if (!isDue && !isDeepStrictEqual(after.picks, picks)) {
+      const pointIds = wronglyPickedIn(rubricOf(attempt.questionId), after).map(({ id }) => id);
+      await bringPointCards(tx, attempt.questionId, pointIds, attempt.id, now);
+    }
     const brought = isDue && (await bringMissed(tx, { ...attempt, interview: after }, now));
     const interview = brought ? { ...after, cards: [...new Set([...(after.cards ?? []), ...brought])] } : after;
     await updateAttempt(tx, attempt.id, { interview, ...score });
@@ -114,10 +118,10 @@ export function replaceInterview(
 async function bringMissed(tx: Transaction, attempt: Attempt, now: number): Promise<string[]> {
   const { id, questionId } = attempt;
   const question = questionById(questionId);
-  const missed = question ? missedIn(question, openInterview(attempt, await findDepth(tx))) : [];
+  const missed = question ? returningIn(question, openInterview(attempt, await findDepth(tx))) : [];
   const missedIds = missed.map((point) => point.id);
-  const cardIds = (await bringPointCards(tx, questionId, missedIds, id, now)).map((card) => card.id);
-  return missed.filter((point) => cardIds.includes(pointCard(questionId, point).id)).map((point) => point.id);
+  await bringPointCards(tx, questionId, missedIds, id, now);
+  return missedIds;
 }
 
 /** Makes the cards of answers that the learner left unfinished. Call it when they move on to something else. */

@@ -1,13 +1,17 @@
 // Cards for missed points on a real database: which ones enter the deck, and that they then work like any card.
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { mainLessons } from '#content/path.ts';
 import type { Card, Depth } from '#lib/cards/card.ts';
 import { addDays, dayAt } from '#lib/day.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
+import { findAttempt } from '#lib/node/store/attempts.ts';
 import { transact } from '#lib/node/store/database.ts';
+import { answerIdOf } from '#lib/practice/interview/own-words.ts';
 import { mergeGuest } from '../account/merge-guest.ts';
 import { deckCards } from '../cards/deck.ts';
+import { loadOpenMistakes } from '../cards/mistakes.ts';
 import { appendEvent } from '../cards/reviews.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { storeLessonRead } from '../lessons/reading.ts';
@@ -15,14 +19,15 @@ import { loadDeck } from '../plan/due-cards.ts';
 import { storeSettings } from '../plan/plan.ts';
 import { startTonight } from '../plan/tonight.ts';
 import { loadReadiness } from '../progress/readiness.ts';
+import { addMissedPointCards, replaceInterview, startInterview } from './interviews.ts';
+import { openInterview } from './open-attempt.ts';
 import { bringPointCards } from './point-cards.ts';
 
 const now = Date.UTC(2026, 2, 2, 19);
 const today = dayAt(now, 'UTC');
-const everyPoint = questionById('cron')!.points.map(({ id }) => id);
-const runKey = 'practice-cron-run-key';
-const eachMail = 'practice-cron-each-mail';
-const lockGap = 'practice-cron-lock-gap';
+/** No lesson's card asks these two points. */
+const resume = 'practice-cron-resume';
+const whichWorse = 'practice-cron-which-worse';
 
 let site: Site;
 beforeAll(async () => {
@@ -36,38 +41,64 @@ async function newLearner(level: Depth = 'senior'): Promise<string> {
   return user;
 }
 
-const miss = async (user: string, points: readonly string[], attempt: string = randomUUID()) =>
-  (await transact(user, (tx) => bringPointCards(tx, 'cron', points, attempt, now))).map(({ id }) => id);
+const miss = (user: string, points: readonly string[], attempt: string = randomUUID()) =>
+  transact(user, (tx) => bringPointCards(tx, 'cron', points, attempt, now));
 const idsOf = (deck: readonly { readonly card: Card }[] | null) => (deck ?? []).map(({ card }) => card.id);
 const due = async (user: string, day = today) =>
   idsOf((await loadDeck(user, day)).cards.filter(({ memory }) => memory));
 const know = (user: string, cardId: string) =>
   appendEvent(user, { id: randomUUID(), cardId, kind: 'grade', grade: 4, seenVersion: 'any' }, now);
 
-test('the three heaviest missed points become cards, and none above the learner’s level', async () => {
-  const user = await newLearner();
-  expect(await miss(user, everyPoint)).toEqual([runKey, eachMail, lockGap]);
-  expect((await due(user)).toSorted()).toEqual([eachMail, lockGap, runKey]);
-  expect(await miss(await newLearner('mid'), everyPoint)).toEqual([runKey, eachMail]);
-  expect(await miss(user, ['no-promise', 'no-such-point'])).toEqual([]);
-  expect(await transact(user, (tx) => bringPointCards(tx, 'no-such-question', everyPoint, randomUUID(), now))).toEqual(
-    [],
-  );
+const mistakesOf = async (user: string) => idsOf(await loadOpenMistakes(user, today)).toSorted();
+
+function answerPoorly(user: string): Promise<string> {
+  const hearing = { score: 0, points: [], mistakes: [], tooLittle: false, hasLock: true };
+  return startInterview(user, { id: randomUUID(), questionId: 'cron', text: 'A lock.', seconds: 1, hearing }, now);
+}
+
+test.each([
+  ['senior', ['redlock-rerun', 'use-cases-cron', 'use-cases-cron-key']],
+  ['mid', ['redlock-rerun', 'use-cases-cron-key']],
+] as const)(
+  'an abandoned answer brings at most three points, and none above %s',
+  { tags: 'slow' },
+  async (level, cards) => {
+    const user = await newLearner(level);
+    for (const slug of mainLessons) await storeLessonRead(user, slug, now);
+    await answerPoorly(user);
+    await transact(user, (tx) => addMissedPointCards(tx, now));
+    expect(await mistakesOf(user)).toEqual(cards);
+  },
+);
+
+test('each flawed pick opens its mistake at once, and a right pick opens none', { tags: 'slow' }, async () => {
+  for (const isFlawed of [true, false]) {
+    const user = await newLearner('staff');
+    const id = await answerPoorly(user);
+    for (const [at, point] of questionById('cron').points.entries()) {
+      const attempt = await findAttempt(user, 'cron', id);
+      const before = openInterview(attempt, 'staff');
+      const way = point.ways.find(({ flaw }) => Boolean(flaw) === isFlawed).id;
+      const pick = { id: randomUUID(), at: now, point: point.id, way, answerId: answerIdOf(before) };
+      await replaceInterview(user, attempt, { ...before, picks: [...before.picks, pick] }, now);
+      expect(await mistakesOf(user)).toHaveLength(isFlawed ? at + 1 : 0);
+    }
+  }
 });
 
 test('repeating it changes nothing, but missing the point in another attempt makes its card due again', async () => {
   const user = await newLearner();
   const attempt = randomUUID();
-  await miss(user, ['run-key'], attempt);
-  await know(user, runKey);
+  await miss(user, ['resume'], attempt);
+  await know(user, resume);
   const before = await site.everything();
-  expect(await miss(user, ['run-key'], attempt)).toEqual([runKey]);
+  await miss(user, ['resume'], attempt);
   expect(await site.everything()).toEqual(before);
-  // In a plan, a card that was graded today waits for tomorrow.
-  const tomorrow = dayAt(today.end, 'UTC');
-  expect(await due(user, tomorrow)).toEqual([]);
-  await miss(user, ['run-key']);
-  expect(await due(user, tomorrow)).toEqual([runKey]);
+  await appendEvent(user, { id: randomUUID(), cardId: resume, kind: 'grade', grade: 4, seenVersion: 'any' }, today.end);
+  const later = dayAt(today.end + 86_400_000, 'UTC');
+  expect(await due(user, later)).toEqual([]);
+  await transact(user, (tx) => bringPointCards(tx, 'cron', ['resume'], randomUUID(), today.end + 1));
+  expect(await due(user, later)).toEqual([resume]);
 });
 
 test('reading brings no such card, and tonight asks a missed point before hundreds of other new cards', {
@@ -76,28 +107,28 @@ test('reading brings no such card, and tonight asks a missed point before hundre
   const user = await newLearner();
   for (const { slug } of allLessons()) await storeLessonRead(user, slug, now);
   expect((await deckCards(user, today)).filter(({ card }) => card.practice)).toEqual([]);
-  await miss(user, ['run-key']);
+  await miss(user, ['resume']);
   await startTonight(user, now, today, []);
-  expect(idsOf((await loadDeck(user, today)).cards)[0]).toBe(runKey);
-  await know(user, runKey);
-  expect(await due(user)).not.toContain(runKey);
+  expect(idsOf((await loadDeck(user, today)).cards)[0]).toBe(resume);
+  await know(user, resume);
+  expect(await due(user)).not.toContain(resume);
 });
 
 test('a guest’s cards move to their account, and one that was set aside stays aside', async () => {
   const guest = await site.newUser();
   const account = await newLearner();
-  await miss(guest, ['run-key', 'each-mail']);
-  await miss(account, ['run-key']);
-  await appendEvent(guest, { id: randomUUID(), cardId: eachMail, kind: 'aside', seenVersion: 1 }, now);
+  await miss(guest, ['resume', 'which-worse']);
+  await miss(account, ['resume']);
+  await appendEvent(guest, { id: randomUUID(), cardId: whichWorse, kind: 'aside', seenVersion: 1 }, now);
   await mergeGuest(guest, account);
-  expect(idsOf(await deckCards(account, today))).toEqual([runKey, eachMail]);
-  expect(await due(account)).toEqual([runKey]);
+  expect(idsOf(await deckCards(account, today))).toEqual([resume, whichWorse]);
+  expect(await due(account)).toEqual([resume]);
 });
 
-test('the card of a missed point changes no figure of readiness', async () => {
+test('a point’s own card changes no figure of readiness', async () => {
   const user = await newLearner();
   const before = await loadReadiness(user, [], now, today);
-  await miss(user, ['run-key']);
-  await know(user, runKey);
+  await miss(user, ['resume']);
+  await know(user, resume);
   expect((await loadReadiness(user, [], now, today)).rows).toEqual(before.rows);
 });
