@@ -6,6 +6,7 @@ import { writeText } from '#lib/browser/storage/local-store.ts';
 import { makeSignal } from '#lib/browser/storage/signal.ts';
 
 const changed = makeSignal();
+const opposites = { light: 'dark', dark: 'light' } as const;
 
 function subscribe(listener: () => void): () => void {
   const system = window.matchMedia('(prefers-color-scheme: dark)');
@@ -25,15 +26,16 @@ function current(): 'light' | 'dark' {
 
 export function ThemeButton() {
   const theme = useSyncExternalStore(subscribe, current, () => null);
-  const next = theme === 'dark' ? 'light' : 'dark';
   function change() {
+    // A press from before hydration is replayed while `theme` may still be unknown.
+    const next = opposites[current()];
     document.documentElement.dataset.theme = next;
     writeText(themeKey, next);
     changed.emit();
   }
   return (
-    <button type="button" onClick={change}>
-      Use the {next} theme
+    <button type="button" data-early-press="" onClick={change}>
+      Use the {theme ? opposites[theme] : 'other'} theme
     </button>
   );
 }
