@@ -1,24 +1,25 @@
 import Link from 'next/link';
+import type { ReactNode } from 'react';
 import { Done } from '#components/home/done.tsx';
-import { GoodLuck, HowDidItGo, Stopped } from '#components/home/ending.tsx';
+import { GoodLuck, HowDidItGo } from '#components/home/ending.tsx';
+import { Returning } from '#components/home/returning.tsx';
 import { Tonight as TonightSteps } from '#components/home/tonight.tsx';
 import { Welcome } from '#components/home/welcome.tsx';
 import { CalendarLink } from '#components/plan/calendar-link.tsx';
 import { NewDay } from '#components/plan/new-day.tsx';
+import { RefreshOnBack } from '#components/progress/refresh-on-back.tsx';
 import { rushRuns } from '#content/live/rush.ts';
-import { cardsOf } from '#lib/cards/card.ts';
 import type { LocalDay } from '#lib/day.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { namesOfCourse } from '#lib/node/course/plan-names.ts';
 import { changedLessons } from '#lib/node/server/lessons/reading.ts';
-import { dueCount } from '#lib/node/server/plan/due-cards.ts';
 import { loadEnding } from '#lib/node/server/plan/ending.ts';
 import { breakBefore } from '#lib/node/server/plan/history.ts';
 import { isUnderWay } from '#lib/node/server/plan/plan.ts';
 import { knownIdeas } from '#lib/node/server/plan/taught.ts';
 import { loadTonight, wholePlan } from '#lib/node/server/plan/tonight.ts';
-import { isReturning } from '#lib/node/server/progress/progress.ts';
+import { loadOverview } from '#lib/node/server/progress/overview.ts';
 import { readSettings } from '#lib/node/server/request/reads.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
@@ -26,14 +27,10 @@ import type { StoredSettings } from '#lib/node/store/plans.ts';
 import { isOver } from '#lib/plan/dates.ts';
 import { currentStep } from '#lib/plan/shown.ts';
 import { acceptOffer, endPlan, startEvening } from './plan/actions.ts';
-import { Setup } from './plan/setup.tsx';
 
 export const dynamic = 'force-dynamic';
 
 const firstCards = ['seat-14a-race', 'recall-ttl-too-short', 'recall-fencing-token'];
-
-/** A visitor who has just kept their first cards is still in the introduction, so the page must not change yet. */
-const firstVisitMs = 10 * 60_000;
 
 /** Later, the plan has taught most of what the placement test asks. */
 const placementEvenings = 2;
@@ -42,10 +39,10 @@ export default async function HomePage() {
   const who = await viewer();
   const now = Date.now();
   const settings = who && (await readSettings(who.id));
-  if (!who || (!settings && who.guest && !(await isReturning(who.id, firstVisitMs, now)))) return <Newcomer />;
+  if (!who) return <WithoutPlan />;
   const day = await learnerDay(now);
   const changed = await changedLessons(who.id);
-  if (settings) {
+  if (settings && !settings.isStopped) {
     return (
       <article className="page page-wide">
         <NewDay today={day} refreshesOnReturn />
@@ -60,17 +57,15 @@ export default async function HomePage() {
       </article>
     );
   }
-  const due = await dueCount(who.id, day);
+  const { hasBegun, steps, due } = await loadOverview(who.id, [], now, day);
+  if (!hasBegun && !settings) return <WithoutPlan />;
   return (
-    <article className="page page-wide">
-      <Setup />
-      {due > 0 && (
-        <p className="mt-6">
-          {cardsOf(due)} {due === 1 ? 'is' : 'are'} due. <Link href="/review">Open your cards</Link>
-        </p>
-      )}
+    <WithoutPlan>
+      <NewDay today={day} refreshesOnReturn />
+      <RefreshOnBack renderedAt={now} />
+      <Returning steps={steps} due={due} ended={settings} />
       <ChangedLessons changed={changed} />
-    </article>
+    </WithoutPlan>
   );
 }
 
@@ -86,7 +81,6 @@ async function Planned({
   now: number;
   day: LocalDay;
 }) {
-  if (settings.isStopped) return <Stopped outcome={settings.outcome} />;
   // A plan that is made on the day itself is for an interview that is still to come.
   if (isOver(settings.interview, day, now) && settings.startedOn !== day.date) return <HowDidItGo end={endPlan} />;
   const tonight = await loadTonight(userId, now, day);
@@ -137,7 +131,11 @@ function ChangedLessons({ changed }: { changed: Awaited<ReturnType<typeof change
 }
 
 /** The server computes the runs, so that the page needs no engine. */
-function Newcomer() {
+function WithoutPlan({ children }: { readonly children?: ReactNode }): ReactNode {
   const cards = firstCards.flatMap((id) => allCards().find((card) => card.id === id) ?? []);
-  return <Welcome cards={cards} runs={rushRuns()} />;
+  return (
+    <Welcome cards={cards} runs={rushRuns()}>
+      {children}
+    </Welcome>
+  );
 }

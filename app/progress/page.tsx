@@ -1,195 +1,145 @@
-// The two things to fix tonight, then how ready a learner is. Below: how often they are right when they are certain,
-// and the puzzles.
-
+// The mistakes that are still open, how far the learner is with each chapter, and then all else that they have done.
 import type { Metadata } from 'next';
-import Link from 'next/link';
-import { AtLevel } from '#components/lessons/at-level.tsx';
+import type { ReactNode } from 'react';
 import { NewDay } from '#components/plan/new-day.tsx';
+import { AnswerNotes } from '#components/progress/answer-notes.tsx';
 import { Calibration } from '#components/progress/calibration.tsx';
 import { ChapterTable } from '#components/progress/chapter-table.tsx';
-import { Fixes } from '#components/progress/fixes.tsx';
-import { type Surprise, Surprises } from '#components/progress/surprises.tsx';
+import { OpenMistakes } from '#components/progress/open-mistakes.tsx';
+import { RefreshOnBack } from '#components/progress/refresh-on-back.tsx';
+import { Anchor } from '#components/ui/anchor.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
+import { mainLessons } from '#content/path.ts';
 import { allExercises } from '#content/puzzles/exercises.ts';
 import { breakPuzzles, repairPuzzles } from '#content/puzzles/index.ts';
-import { scenarioById } from '#content/scenarios/index.ts';
-import { lessonAsking } from '#lib/node/course/lessons.ts';
-import { minutesAt } from '#lib/node/course/mdx/minutes.ts';
-import { pathLessons } from '#lib/node/course/path.ts';
-import { loadDeck } from '#lib/node/server/plan/due-cards.ts';
+import type { LocalDay } from '#lib/day.ts';
+import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { loadTonight, wholePlan } from '#lib/node/server/plan/tonight.ts';
-import { loadReadiness, type ReadinessNow } from '#lib/node/server/progress/readiness.ts';
+import { loadOverview, type Overview } from '#lib/node/server/progress/overview.ts';
 import { lastMockInWords } from '#lib/node/server/progress/spoken.ts';
 import { answersWithSureness } from '#lib/node/server/quiz/quiz-answers.ts';
+import { readSettings } from '#lib/node/server/request/reads.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
-import { listExerciseResults } from '#lib/node/store/exercise-work.ts';
-import { listPredictions, type StoredPrediction } from '#lib/node/store/predictions.ts';
-import { listPuzzlesWon } from '#lib/node/store/puzzle-results.ts';
 import { doneInWords } from '#lib/plan/posts.ts';
-import { calibrationOf, firstOfEach } from '#lib/quiz/calibration.ts';
-import { pose } from '#lib/quiz/prediction.ts';
+import { mockStep } from '#lib/plan/progress/next-steps.ts';
+import { quizScoreOf, recallInWords } from '#lib/plan/progress/readiness.ts';
+import type { Evening } from '#lib/plan/types.ts';
+import { calibrationOf } from '#lib/quiz/calibration.ts';
 
 export const metadata: Metadata = {
   title: 'Progress',
-  description:
-    'What to fix tonight, which questions are ready, and what you should recall on the day of your interview.',
+  description: 'Your open mistakes, and your reading, cards, quiz and answer for each chapter.',
 };
 export const dynamic = 'force-dynamic';
 
-const headings = ['Nothing to fix tonight', 'One thing for tonight', 'Two things for tonight'];
-
-const dayAndMonth = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'long', timeZone: 'UTC' });
-
-export default async function ProgressPage() {
-  const who = await viewer();
-  if (!who) return <NothingYet />;
+export default async function ProgressPage(): Promise<ReactNode> {
+  // No user has the empty id, so a visitor sees the chapters with nothing done.
+  const userId = (await viewer())?.id ?? '';
   const now = Date.now();
   const day = await learnerDay(now);
-  const tonight = await loadTonight(who.id, now, day);
-  const { settings } = tonight;
-  const { finished = [], coming = [] } = settings ? await wholePlan(who.id, settings, tonight) : {};
-  const [ready, mock, predictions, answers, deck, won, results] = await Promise.all([
-    loadReadiness(who.id, coming, now, day),
-    lastMockInWords(who.id),
-    listPredictions(who.id),
-    answersWithSureness(who.id),
-    loadDeck(who.id, day),
-    listPuzzlesWon(who.id),
-    listExerciseResults(who.id),
+  const plan = await loadEvenings(userId, now, day);
+  const [overview, mock, quizAnswers] = await Promise.all([
+    loadOverview(userId, plan?.coming ?? [], now, day),
+    lastMockInWords(userId),
+    answersWithSureness(userId),
   ]);
-  const judged = [...predictions, ...answers];
-  if (!settings && !ready.hasBegun && deck.inDeck + judged.length + won.length + results.length === 0)
-    return <NothingYet />;
-  const isWon = new Set(won.map(({ puzzle }) => puzzle));
-  const isPassed = new Set(results.flatMap(({ exercise, isPassed }) => (isPassed ? exercise : [])));
-  const waitingIn = (slug: string) => deck.cards.filter(({ card, front }) => front && card.lesson === slug).length;
-  const surprises = firstOfEach(predictions)
-    .filter(({ sureness, correct }) => sureness === 3 && !correct)
-    .toReversed()
-    .flatMap((one) => surpriseOf(one, waitingIn) ?? []);
-  const hasEvenings = settings && ready.interview && settings.startedOn < ready.interview;
-  const evenings = hasEvenings && doneInWords(finished.length, settings.startedOn, ready.interview!);
-  const date = ready.interview && dayAndMonth.format(Date.parse(ready.interview));
+  const { rows, mistakes, hasBegun } = overview;
+  const judged = [...overview.predictions, ...quizAnswers];
+  const read = rows.filter(({ reading }) => reading === 'whole').length;
+  const next = plan ? { href: '/', action: 'Back to tonight' } : (overview.steps[0] ?? mockStep);
   return (
-    <article className="page page-wide">
+    <article className="page">
       <NewDay today={day} />
-      <h1 className="mb-2 font-serif text-[2rem] leading-[1.15] font-[600] tracking-[-0.015em] text-balance md:text-[2.5rem]">
-        {headings[ready.fixes.length]}
-      </h1>
-      <Fixes fixes={ready.fixes} />
-      <Link href="/" className={`${buttonClass('plain')} mt-6 max-md:min-h-13 max-md:w-full`}>
-        {settings ? 'Back to tonight' : 'Plan my evenings'}
-      </Link>
-      <section aria-labelledby="ready" className="mt-12">
-        <h2 id="ready" className="text-lg font-[600]">
-          {ready.ready} of {ready.rows.filter(({ question }) => question).length} questions ready
-          {ready.answered > ready.ready && `, ${ready.answered - ready.ready} more answered`}
-        </h2>
-        <p className="mt-1 mb-5 text-pretty text-muted">
-          To get a question ready, answer it again on a later day, without looking. The site must hear most points in
-          your words, and your first choices or a second opinion must confirm every point. {evenings && `${evenings}. `}
-          {recallInWords(ready)} {mock}{' '}
-          {ready.answered > 0 && (
-            <Link href="/cheat-sheet" prefetch={false}>
-              Read your cheat sheet
-            </Link>
-          )}
+      <RefreshOnBack renderedAt={now} />
+      <PageHeader title="Progress">
+        <p>
+          {hasBegun ? `${read} of ${rows.length} chapters read.` : 'What you read, drill and answer shows here.'}{' '}
+          {plan?.done} {hasBegun && mistakes.length === 0 && 'No mistake is open.'}
         </p>
-        <ChapterTable
-          rows={ready.rows}
-          readOn={ready.readOn}
-          today={day.date}
-          expected={date ? `Expected on ${date}` : 'Expected today'}
-        />
-        <p className="mt-3 max-w-[42rem] text-sm text-pretty text-muted">
-          {date
-            ? `Expected: the share of cards that you will still know on ${date}, without another review.`
-            : 'Expected: the share of cards that you know today.'}{' '}
-          A card that you have not seen, or missed last time, counts as not known.
-          {!date && (
-            <>
-              {' '}
-              <Link href="/plan">Set your interview date</Link> to see a forecast for that day.
-            </>
-          )}
-        </p>
-        <p className="mt-3">
-          <Link href="/review/stats">Card statistics</Link>: forecast, retention and study days.
-        </p>
-      </section>
-      <section aria-labelledby="calibration" className="mt-14">
-        <h2 id="calibration" className="mb-3 text-lg font-[600]">
-          How often you are right when you are sure
-        </h2>
-        {judged.length > 0 ? (
-          <Calibration rows={calibrationOf(judged)} />
-        ) : (
-          <p className="max-w-[42rem]">
-            You have not predicted anything yet. Demos in the lessons ask you what will happen, and the{' '}
-            <Link href="/quiz">quiz</Link> asks how sure you are.
-          </p>
-        )}
-      </section>
-      {surprises.length > 0 && (
-        <section aria-labelledby="surprises" className="mt-12">
-          <h2 id="surprises" className="mb-3 text-lg font-[600]">
-            Certain and wrong
-          </h2>
-          <Surprises surprises={surprises} />
-        </section>
+      </PageHeader>
+      {mistakes.length > 0 ? (
+        <Section id="mistakes" title={mistakes.length === 1 ? '1 open mistake' : `${mistakes.length} open mistakes`}>
+          <OpenMistakes cards={mistakes} />
+        </Section>
+      ) : (
+        <Anchor href={next.href} className={`${buttonClass('primary')} min-h-12 max-sm:w-full`}>
+          {next.action}
+        </Anchor>
       )}
-      <p className="mt-10">
-        <Link href="/practice/puzzles">Puzzles</Link> solved. Break it: {solved(breakPuzzles, isWon)}. Fix it:{' '}
-        {solved(repairPuzzles, isWon)}. Find the bug: {solved(allExercises, isPassed)}.
-      </p>
+      <Section id="chapters" title="Chapters">
+        <ChapterTable rows={rows} readOn={overview.readOn} today={day.date} />
+        <p className="mt-3 text-pretty text-muted">{recallInWords(overview, overview.interview)}</p>
+      </Section>
+      {overview.answers.length > 0 && <Answers {...overview} mock={mock} />}
+      {judged.length > 0 && (
+        <Section id="calibration" title="How often you are right when you are sure">
+          <Calibration rows={calibrationOf(judged)} />
+        </Section>
+      )}
+      {hasBegun && <OtherWork {...overview} />}
     </article>
   );
 }
 
-function recallInWords({ recalled, cards, expected, interview }: ReadinessNow): string {
-  if (recalled === 0) return `The chapters have ${cards} cards to learn.`;
-  const known = `${Math.round(expected * cards)} of the chapters’ ${cards} cards`;
-  return `You should recall ${known} ${interview ? 'on the day' : 'today'}.`;
+type Evenings = { readonly coming: readonly Evening[]; readonly done: string };
+
+/** Null without a plan, and after it was stopped. */
+async function loadEvenings(userId: string, now: number, day: LocalDay): Promise<Evenings | null> {
+  const settings = await readSettings(userId);
+  if (!settings || settings.isStopped) return null;
+  const { startedOn, interview } = settings;
+  const { finished, coming } = await wholePlan(userId, settings, await loadTonight(userId, now, day));
+  const isCounted = interview !== null && startedOn < interview && interview >= day.date;
+  return { coming, done: isCounted ? `${doneInWords(finished.length, startedOn, interview)}.` : '' };
 }
 
-function NothingYet() {
-  const [first] = pathLessons();
+function Section({ id, title, children }: { id: string; title: string; children: ReactNode }): ReactNode {
   return (
-    <article className="page">
-      <PageHeader title="Progress">
-        <p>Read a chapter and review its cards. This page then shows how much you will recall in your interview.</p>
-      </PageHeader>
-      {first && (
-        <Link href={`/lessons/${first.slug}`} className={`${buttonClass('primary')} max-md:min-h-13 max-md:w-full`}>
-          <AtLevel text={(depth) => `Read the first chapter, ${minutesAt(first.passages, depth)} min`} />
-        </Link>
-      )}
-    </article>
+    <section aria-labelledby={id} className="mt-8">
+      <h2 id={id} className="mb-2 text-lg font-[600]">
+        {title}
+      </h2>
+      {children}
+    </section>
+  );
+}
+
+function Answers({ rows, answers, answered, ready, mock }: Overview & { readonly mock: string }): ReactNode {
+  const more = answered > ready ? `, ${answered - ready} more answered` : '';
+  return (
+    <Section id="ready" title={`${ready} of ${rows.filter(({ question }) => question).length} questions ready${more}`}>
+      <p className="text-pretty text-muted">
+        To get a question ready, answer it again on a later day, without looking. The site must hear most points in your
+        words, and your first choices or a second opinion must confirm every point. {mock}{' '}
+        <Anchor href="/cheat-sheet">Read your cheat sheet</Anchor>
+      </p>
+      <AnswerNotes answers={answers} />
+    </Section>
+  );
+}
+
+function OtherWork({ read, quizzed, inDeck, puzzlesWon, exercisesPassed }: Overview): ReactNode {
+  const titles = read.flatMap((slug) => (mainLessons.includes(slug) ? [] : (lessonBySlug(slug)?.title ?? [])));
+  const quiz = quizScoreOf(quizzed.filter(({ lesson }) => !mainLessons.includes(lesson)));
+  return (
+    <Section id="other" title="Beyond the chapters">
+      <ul className="space-y-3">
+        {titles.length > 0 && <li>{`Read in the reference: ${titles.join('; ')}.`}</li>}
+        {quiz.answered > 0 && <li>{`Quiz questions on the reference: ${quiz.right} of ${quiz.answered} right.`}</li>}
+        <li>
+          {`Cards in your deck: ${inDeck}.`} <Anchor href="/review/stats">Card statistics</Anchor>
+        </li>
+        <li>
+          <Anchor href="/practice/puzzles">Puzzles</Anchor> solved. Break it: {solved(breakPuzzles, puzzlesWon)}. Fix
+          it: {solved(repairPuzzles, puzzlesWon)}. Find the bug: {solved(allExercises, exercisesPassed)}.
+        </li>
+      </ul>
+    </Section>
   );
 }
 
 function solved(puzzles: readonly { readonly id: string }[], ids: ReadonlySet<string>): string {
   return `${puzzles.filter(({ id }) => ids.has(id)).length} of ${puzzles.length}`;
-}
-
-/** Null if the course no longer asks this. */
-function surpriseOf(
-  { key, demo, question, given }: StoredPrediction,
-  waitingIn: (slug: string) => number,
-): Surprise | null {
-  const scenario = scenarioById(demo);
-  const lesson = lessonAsking(demo, question);
-  if (!scenario || !lesson) return null;
-  const { ask, told, options } = pose(scenario, question);
-  return {
-    key,
-    ask,
-    told,
-    given: options.find(({ id }) => id === given)?.text ?? given,
-    demo: { id: scenario.id, title: scenario.title },
-    lesson: { slug: lesson.slug, title: lesson.title },
-    waiting: waitingIn(lesson.slug),
-  };
 }

@@ -39,7 +39,7 @@ function Refused({ kind }: PhoneRefusal): ReactNode {
         {kind === 'other-account' ? (
           <MainLink href="/account">Open your account</MainLink>
         ) : (
-          <MainLink href="/">Go to Tonight</MainLink>
+          <MainLink href="/">Go to Home</MainLink>
         )}
       </Actions>
     </>

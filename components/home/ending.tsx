@@ -2,18 +2,14 @@
 import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { Choice } from '#components/plan/choice.tsx';
-import { Button, buttonClass } from '#components/ui/button.tsx';
+import { Button } from '#components/ui/button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { type InterviewOutcome, outcomes } from '#lib/plan/types.ts';
+import { HomeLinks } from './plan-links.tsx';
 
 type End = (form: FormData) => Promise<void>;
 
 const outcomeNames: Readonly<Record<InterviewOutcome, string>> = { well: 'Well', unsure: 'Not sure', badly: 'Badly' };
-const replies: Readonly<Record<InterviewOutcome, string>> = {
-  well: 'Well done.',
-  unsure: 'The waiting is the hard part.',
-  badly: 'One interview is not the last.',
-};
 
 function OutcomeForm({ end, legend }: { end: End; legend: string }): ReactNode {
   return (
@@ -47,6 +43,7 @@ export function GoodLuck({ end }: { end: End }): ReactNode {
         <summary className="cursor-pointer py-3 text-muted">After the interview</summary>
         <OutcomeForm end={end} legend="How did it go?" />
       </details>
+      <HomeLinks />
     </>
   );
 }
@@ -60,19 +57,7 @@ export function HowDidItGo({ end }: { end: End }): ReactNode {
         </p>
       </PageHeader>
       <OutcomeForm end={end} legend="It went" />
-    </>
-  );
-}
-
-export function Stopped({ outcome }: { outcome: InterviewOutcome | null }): ReactNode {
-  return (
-    <>
-      <PageHeader title="Your plan has ended">
-        <p>{outcome && replies[outcome]} No cards are due, and your progress is kept.</p>
-      </PageHeader>
-      <Link href="/plan" className={buttonClass('primary')}>
-        Plan another interview
-      </Link>
+      <HomeLinks />
     </>
   );
 }

@@ -1,11 +1,24 @@
-import Link from 'next/link';
+// The quiz and Progress are one press from home, beside the way to the plan.
 import type { ReactNode } from 'react';
+import { Anchor } from '#components/ui/anchor.tsx';
+import { quizAddress } from '#lib/quiz/address.ts';
 
-export function PlanLinks({ hasEvenings }: { hasEvenings: boolean }): ReactNode {
+export function HomeLinks({ children }: { readonly children?: ReactNode }): ReactNode {
   return (
-    <p className="mt-4 flex flex-wrap gap-x-6 text-[0.9375rem] *:py-2.5">
-      <Link href="/progress">How ready am I?</Link>
-      {hasEvenings ? <Link href="/plan/evenings">The whole plan</Link> : <Link href="/plan">Change the plan</Link>}
+    <p className="mt-4 flex flex-wrap gap-x-6 text-[0.9375rem] *:py-3">
+      <a href={quizAddress()}>Quiz me</a>
+      <Anchor href="/progress">Progress</Anchor>
+      {children}
     </p>
+  );
+}
+
+export function PlanLinks({ hasEvenings }: { readonly hasEvenings: boolean }): ReactNode {
+  return (
+    <HomeLinks>
+      <Anchor href={hasEvenings ? '/plan/evenings' : '/plan'}>
+        {hasEvenings ? 'The whole plan' : 'Change the plan'}
+      </Anchor>
+    </HomeLinks>
   );
 }

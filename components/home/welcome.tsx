@@ -1,47 +1,60 @@
-// The home page of a first visit: what this is, the way to a plan, and seat 14A.
-import type { ComponentProps, ReactNode } from 'react';
+'use client';
+// The home page without a plan: what this is or what to continue, seat 14A, and the journeys.
+import { type ComponentProps, type ReactNode, useState } from 'react';
 import { buttonClass } from '#components/ui/button.tsx';
 import { HoverPrefetchLink } from '#components/ui/hover-prefetch-link.tsx';
 import { defaultMinutes } from '#lib/plan/types.ts';
+import { quizAddress } from '#lib/quiz/address.ts';
 import { FirstMinute } from './first-minute.tsx';
+import { LinkRows } from './link-rows.tsx';
 
 const journeys = [
-  { href: '/lessons', name: 'Study lessons', about: 'Every failure in them really runs.' },
-  { href: '/review', name: 'Drill cards', about: 'Each returns before you forget it.' },
-  { href: '/wizard', name: 'Choose a lock', about: 'Often the answer is none.' },
-  { href: '/practice', name: 'Practise the answer', about: 'With a template, in a mock, or on puzzles.' },
+  { href: '/lessons', action: 'Study lessons', why: 'Every failure in them really runs.' },
+  { href: '/review', action: 'Drill cards', why: 'Each returns before you forget it.' },
+  { href: '/wizard', action: 'Choose a lock', why: 'Often the answer is none.' },
+  { href: '/practice', action: 'Practise the answer', why: 'With a template, in a mock, or on puzzles.' },
 ] as const;
 
-export function Welcome(props: ComponentProps<typeof FirstMinute>): ReactNode {
+const progress = { href: '/progress', action: 'Progress', why: 'Each chapter, and your open mistakes.' };
+
+function Introduction(): ReactNode {
   return (
-    <article className="page page-wide grid gap-x-16 gap-y-5 lg:grid-cols-[5fr_6fr] lg:grid-rows-[auto_1fr] lg:gap-y-10">
-      <header>
-        <h1 className="font-serif text-[1.75rem]/[1.12] font-[640] tracking-[-0.015em] sm:text-[2.5rem]">
-          Learn distributed locks before your interview
-        </h1>
-        <p className="mt-2 text-muted max-sm:text-[0.9375rem]/snug sm:mt-4 sm:text-lg">
-          {defaultMinutes} minutes an evening: short lessons, cards, and answers that you repair and keep.
-        </p>
-        <HoverPrefetchLink
-          href="/plan"
-          className={`${buttonClass('primary')} mt-3 min-h-12 max-sm:w-full sm:mt-6 sm:px-6`}
-        >
+    <header>
+      <h1 className="font-serif text-[1.625rem]/[1.1] font-[640] tracking-[-0.015em] sm:text-[2.5rem]">
+        Learn distributed locks before your interview
+      </h1>
+      <p className="mt-1 text-muted max-sm:text-[0.9375rem]/snug sm:mt-4 sm:text-lg">
+        {`Lessons, cards and quizzes, ${defaultMinutes} minutes a day.`}
+      </p>
+      <p className="mt-2.5 flex gap-3 sm:mt-6 sm:*:min-h-12 sm:*:px-6">
+        <HoverPrefetchLink href="/plan" className={`${buttonClass('primary')} max-sm:flex-1`}>
           Plan my evenings
         </HoverPrefetchLink>
-      </header>
-      <div className="min-w-0 lg:row-span-2 lg:pt-2">
-        <FirstMinute {...props} />
+        <a href={quizAddress()} className={buttonClass()}>
+          Quiz me
+        </a>
+      </p>
+    </header>
+  );
+}
+
+/** `children` is what a returning visitor sees in place of the introduction. */
+type Props = ComponentProps<typeof FirstMinute> & { readonly children: ReactNode };
+
+export function Welcome({ children, ...minute }: Props): ReactNode {
+  // Saved work refreshes the page. Once a newcomer has touched the seat, that must not move it.
+  const [isHeld, setHeld] = useState(false);
+  const isNew = isHeld || !children;
+  return (
+    <article
+      data-newcomer={isNew || undefined}
+      className="page page-wide grid gap-x-16 gap-y-8 max-sm:data-newcomer:gap-y-3 max-sm:data-newcomer:pt-3 lg:grid-cols-[5fr_6fr] lg:grid-rows-[auto_1fr] lg:gap-y-10"
+    >
+      {isNew ? <Introduction /> : <div className="min-w-0">{children}</div>}
+      <div className="min-w-0 lg:row-span-2 lg:pt-2" onFocusCapture={() => setHeld(isNew)}>
+        <FirstMinute {...minute} />
       </div>
-      <ul aria-label="Or go your own way" className="self-start border-t border-ink">
-        {journeys.map(({ href, name, about }) => (
-          <li key={href} className="border-b border-line">
-            <HoverPrefetchLink href={href} className="group block py-2.5 no-underline">
-              <span className="font-[560] group-hover:underline">{name}</span>
-              <span className="block text-[0.9375rem] text-muted">{about}</span>
-            </HoverPrefetchLink>
-          </li>
-        ))}
-      </ul>
+      <LinkRows label="Or go your own way" links={isNew ? [...journeys, progress] : journeys} />
     </article>
   );
 }

@@ -1,9 +1,15 @@
-// A row for each chapter: the cards recalled, the answer to its question, and the expected recall as a bar and a
-// number. On a phone a chapter takes two lines above its bar. That layout is a grid, in which some browsers drop the
-// table's roles, so they are set here.
-import Link from 'next/link';
+// A row for each chapter: its reading, cards, quiz and answer, each as a link to do it, above how far the learner is.
+// On a phone the title has a line of its own. That layout is a grid, in which some browsers drop the table's roles, so
+// they are set here.
+import type { ReactNode } from 'react';
+import { answerStateWords } from '#components/practice/answer-state.ts';
+import { Anchor } from '#components/ui/anchor.tsx';
+import { cardsOf } from '#lib/cards/card.ts';
+import { studyAddress } from '#lib/cards/deck/choice-address.ts';
 import { dayName } from '#lib/day.ts';
-import type { Answer, ChapterRow } from '#lib/plan/progress/readiness.ts';
+import { answerHrefOf } from '#lib/plan/progress/next-steps.ts';
+import type { ChapterRow } from '#lib/plan/progress/readiness.ts';
+import { quizAddress } from '#lib/quiz/address.ts';
 
 const table = { role: 'table' };
 const group = { role: 'rowgroup' };
@@ -12,145 +18,98 @@ const columnHead = { role: 'columnheader' };
 const rowHead = { role: 'rowheader' };
 const cell = { role: 'cell' };
 
-const lineClass = 'relative border-b max-md:grid max-md:grid-cols-3 max-md:gap-x-2';
-const linkClass = 'inline-block py-1 text-ink no-underline hover:underline';
+const columns = ['Chapter', 'Reading', 'Cards', 'Quiz', 'Answer'];
+const readWords = { part: 'begun', core: 'core read', whole: '✓ read' } as const;
 
-export function ChapterTable({
-  rows,
-  readOn,
-  today,
-  expected,
-}: {
-  rows: readonly ChapterRow[];
-  /** The date on which the plan reads each chapter. Shown until the learner has seen one of its cards. */
-  readOn: ReadonlyMap<string, string>;
-  today: string;
-  expected: string;
-}) {
+type Props = {
+  readonly rows: readonly ChapterRow[];
+  /** The date on which a plan reads each chapter. */
+  readonly readOn: ReadonlyMap<string, string>;
+  readonly today: string;
+};
+
+export function ChapterTable({ rows, readOn, today }: Props): ReactNode {
   return (
-    <table {...table} className="w-full text-left tabular-nums max-md:block">
-      <thead
-        {...group}
-        className="text-sm text-muted max-md:sticky max-md:top-0 max-md:z-10 max-md:block max-md:bg-paper"
-      >
-        <tr {...row} className={`${lineClass} border-ink [&>th]:py-1.5 [&>th]:pr-4 [&>th]:font-normal`}>
-          <th {...columnHead} scope="col" className="max-md:sr-only">
-            Chapter
-          </th>
-          <th {...columnHead} scope="col">
-            Cards recalled
-          </th>
-          <th {...columnHead} scope="col">
-            Question
-          </th>
-          <th {...columnHead} scope="col" className="w-[22%] max-md:sr-only">
-            {expected}
-          </th>
+    <table {...table} className="w-full border-ink text-left max-md:block max-md:border-t">
+      <thead {...group} className="text-sm text-muted max-md:sr-only">
+        <tr {...row} className="border-b border-ink">
+          {columns.map((name) => (
+            <th {...columnHead} key={name} scope="col" className="py-1.5 font-normal">
+              {name}
+            </th>
+          ))}
         </tr>
       </thead>
       <tbody {...group} className="max-md:block">
-        {rows.map((chapter) => (
-          <tr
-            {...row}
-            key={chapter.id}
-            className={`${lineClass} border-line max-md:py-2 md:h-[2.625rem] [&>td]:pr-4 max-md:[&>td]:pr-0`}
-          >
-            <th {...rowHead} scope="row" className="pr-4 font-serif text-lg font-[600] max-md:col-span-2">
-              <Link href={`/lessons/${chapter.id}`} prefetch={false} className={linkClass}>
-                {chapter.title}
-              </Link>
-            </th>
-            <td {...cell} className="max-md:row-start-2 max-md:py-1 max-md:text-[0.9375rem]">
-              {chapter.recalled}/{chapter.cards}{' '}
-              {chapter.age !== null && (
-                <small className="text-[0.8125rem] whitespace-nowrap text-muted">{ageWords(chapter.age)}</small>
-              )}
-            </td>
-            <QuestionCell chapter={chapter} />
-            <td
-              {...cell}
-              className="pr-0! max-md:col-start-3 max-md:row-start-1 max-md:self-center max-md:justify-self-end"
-            >
-              {chapter.age !== null ? (
-                <Expected share={chapter.expected} />
-              ) : (
-                <span className="block text-muted max-md:text-right max-md:text-sm">
-                  {chapter.reading === 'unread'
-                    ? startWords(readOn.get(chapter.id), today)
-                    : readWords[chapter.reading]}
-                </span>
-              )}
-            </td>
-          </tr>
+        {rows.map((chapter, at) => (
+          <Row key={chapter.id} {...chapter} number={at + 1} start={startWords(readOn.get(chapter.id), today)} />
         ))}
       </tbody>
     </table>
   );
 }
 
-const stateWords: Readonly<Record<Answer['state'], string>> = {
-  template: 'template only',
-  unfinished: 'not finished',
-  once: 'answered once',
-  again: 'not ready yet',
-  ready: '✓ Ready',
-};
+function startWords(date: string | undefined, today: string): string | undefined {
+  return date && (date === today ? 'tonight' : dayName(date, today));
+}
 
-function QuestionCell({ chapter: { question, answer } }: { chapter: ChapterRow }) {
-  const place = 'max-md:col-span-2 max-md:row-start-2 max-md:text-[0.9375rem]';
-  if (!question)
-    return (
-      <td {...cell} className={`${place} py-1 text-muted`}>
-        No question of its own
-      </td>
-    );
+function Row(chapter: ChapterRow & { readonly number: number; readonly start: string | undefined }): ReactNode {
+  const { id, title, number, start, reading, cards, seen, recalled, quiz, question, answer } = chapter;
   return (
-    <td {...cell} className={place}>
-      <Link href={`/practice/${question.id}`} prefetch={false} className={`${linkClass} mr-1`}>
-        {question.title}
-      </Link>{' '}
-      <small
-        className={`inline-block text-[0.8125rem] ${answer?.state === 'ready' ? 'font-medium text-held' : 'text-muted'}`}
-      >
-        {answer ? stateWords[answer.state] : 'not yet'}
-      </small>
-      {answer?.last && (
-        <small className="block max-w-[28rem] pb-1 text-[0.8125rem] text-muted">
-          {answer.last.note}{' '}
-          {answer.last.opinionHref && (
-            <Link href={answer.last.opinionHref} prefetch={false} className="underline">
-              Open your answer
-            </Link>
-          )}
-        </small>
+    <tr
+      {...row}
+      className="border-b border-line align-baseline max-md:grid max-md:grid-cols-[4fr_5fr_5fr_5.5fr] max-md:gap-x-1.5 max-md:pt-2"
+    >
+      <th {...rowHead} scope="row" className="col-span-4 font-serif text-lg font-[600]">
+        <span aria-hidden="true" className="mr-2 inline-block font-sans text-sm font-normal text-muted md:w-5">
+          {number}
+        </span>
+        {title}
+      </th>
+      <Act verb="Read" subject={title} href={`/lessons/${id}`} before={start}>
+        {reading !== 'unread' && readWords[reading]}
+      </Act>
+      <Act verb="Drill" subject={title} href={studyAddress({ lesson: id })} before={cardsOf(cards)}>
+        {seen > 0 && `${recalled} of ${cards} known`}
+      </Act>
+      <Act verb="Quiz me" subject={title} href={quizAddress(id)}>
+        {quiz.answered > 0 && `${quiz.right} of ${quiz.answered} right`}
+      </Act>
+      {question ? (
+        <Act verb="Answer" subject={question.title} href={answerHrefOf(question, answer)}>
+          {answer && answerStateWords[answer.state]}
+        </Act>
+      ) : (
+        <td {...cell} className="py-1.5 text-[0.8125rem] text-muted">
+          No question <span className="block">of its own</span>
+        </td>
       )}
-    </td>
+    </tr>
   );
 }
 
-const readWords = { part: 'partly read', core: 'core read', whole: 'read' } as const;
+type ActProps = {
+  readonly verb: string;
+  /** Tells the links of a column apart for a screen reader. */
+  readonly subject: string;
+  readonly href: string;
+  /** What the cell says until the learner has begun. */
+  readonly before?: string | undefined;
+  readonly children: string | false | null;
+};
 
-function startWords(date: string | undefined, today: string): string {
-  if (!date) return 'not seen yet';
-  return `starts ${date === today ? 'tonight' : dayName(date, today)}`;
-}
-
-function ageWords(days: number): string {
-  if (days === 0) return 'today';
-  return days === 1 ? '1 day' : `${days} days`;
-}
-
-function Expected({ share }: { share: number }) {
-  const percent = Math.round(share * 100);
+function Act({ verb, subject, href, before = 'not yet', children: state }: ActProps): ReactNode {
+  // The router would show its copy of an earlier round.
+  const Link = href.startsWith(quizAddress()) ? 'a' : Anchor;
   return (
-    <span className="flex items-center justify-end gap-4">
-      <span
-        aria-hidden="true"
-        className="h-[3px] flex-1 bg-line max-md:absolute max-md:inset-x-0 max-md:-bottom-px max-md:h-0.5 max-md:bg-transparent"
-      >
-        <span className="block h-full bg-ink" style={{ width: `${percent}%` }} />
-      </span>
-      <span className="font-medium whitespace-nowrap md:w-12 md:text-right">{percent}%</span>
-    </span>
+    <td {...cell} className="md:w-[15%]">
+      <Link href={href} className="group block pt-1 pb-2 no-underline md:pt-2">
+        <span className="text-[0.9375rem] group-hover:underline">{verb}</span>
+        <span className="sr-only">{`: ${subject},`}</span>{' '}
+        <span className={`block text-[0.8125rem] ${state ? 'font-[600] text-ink' : 'text-muted'}`}>
+          {state || before}
+        </span>
+      </Link>
+    </td>
   );
 }

@@ -2,7 +2,7 @@
 type Place = { readonly href: string; readonly name: string; readonly under: readonly string[] };
 
 export const places: readonly Place[] = [
-  { href: '/', name: 'Tonight', under: ['/plan', '/progress', '/quiz/placement'] },
+  { href: '/', name: 'Home', under: ['/plan', '/progress', '/quiz/placement'] },
   { href: '/lessons', name: 'Lessons', under: ['/demos', '/cheat-sheet', '/sources'] },
   { href: '/review', name: 'Cards', under: ['/quiz'] },
   { href: '/wizard', name: 'Wizard', under: [] },

@@ -1,6 +1,6 @@
 'use client';
-// What is not a place: Find, the account, the phone, the manual, the theme and the installed app. The browser opens
-// and closes the menu, so it works before the scripts arrive.
+// What is not a place: Find, the quiz, Progress, the account, the phone, the manual, the theme and the installed app.
+// The browser opens and closes the menu, so it works before the scripts arrive.
 import { type ReactNode, useRef } from 'react';
 import { AppStatus } from '#components/offline/app-status.tsx';
 import { HoverPrefetchLink } from '#components/ui/hover-prefetch-link.tsx';
@@ -25,6 +25,12 @@ export function SiteMenu({ find }: { find: () => void }): ReactNode {
         <button type="button" onClick={closeAndFind} aria-haspopup="dialog" aria-keyshortcuts="Control+K Meta+K">
           Find <Kbd>ctrl k</Kbd>
         </button>
+        <a href="/quiz" onClick={close}>
+          Quiz
+        </a>
+        <HoverPrefetchLink href="/progress" onClick={close}>
+          Progress
+        </HoverPrefetchLink>
         <HoverPrefetchLink href={me?.who && !me.who.guest ? '/account' : '/sign-in'} onClick={close}>
           Account
         </HoverPrefetchLink>

@@ -61,5 +61,5 @@ test('a guest downloads their deck for Anki and their data, each once, and moves
   await expect(page.getByRole('term').filter({ visible: true })).toHaveText(['Lessons read']);
   await page.getByRole('button', { name: 'Import progress' }).click();
   await page.getByRole('link', { name: 'Continue' }).click();
-  await expect(page.getByText(`${guids.length} cards are due.`)).toBeVisible();
+  await expect(page.getByRole('link', { name: `Review ${guids.length} cards` })).toBeVisible();
 });

@@ -110,6 +110,8 @@ test('a guest whose cookie is lost is found again, by an open page and by a new 
   await context.clearCookies();
   await page.getByLabel('Your note').fill('typed without a cookie');
   await expect.poll(() => savedNote(page)).toBe('typed without a cookie');
+  // An open page would restore the cookie by itself.
+  await page.goto('about:blank');
   await context.clearCookies();
   await page.goto('/');
   await expect(page.getByRole('heading', { level: 1 })).not.toContainText(/^Learn distributed locks/);

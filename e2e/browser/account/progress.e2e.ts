@@ -1,4 +1,4 @@
-// Progress: what to do tonight, and what a learner should recall of each chapter. Also the evenings as a calendar file.
+// Progress: how far a learner is with each chapter. Also the evenings as a calendar file.
 
 import { expect, type Page } from '@playwright/test';
 import { addDays } from '#lib/day.ts';
@@ -37,47 +37,42 @@ async function planFor(page: Page, days: number): Promise<string> {
   return interview;
 }
 
-test('a newcomer gets one sentence and the first chapter', async ({ page }) => {
-  await page.goto('/progress');
-  await expect(page.getByRole('table')).toHaveCount(0);
-  await page.getByRole('link', { name: /^Read the first chapter, \d+ min$/ }).press('Enter');
+test('a newcomer sees the twelve chapters, and is led to the first', async ({ page }) => {
+  await page.goto('/');
+  await page.getByRole('link', { name: /^Progress/ }).click();
+  await expect(page.getByRole('rowheader')).toHaveCount(12);
+  await page.getByRole('link', { name: `Read “${first.title}”` }).press('Enter');
   await expect(page).toHaveURL(`/lessons/${first.slug}`);
 });
 
-test('after the first chapter, two things to do lead, and the totals are those of all twelve', async ({ page }) => {
+test('a chapter shows its reading, cards, quiz and answer, and only a plan brings talk of tonight', async ({
+  page,
+}) => {
   await studyFirstLesson(page);
   await page.goto('/progress');
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Two things for tonight');
-  const fixes = page.getByRole('list', { name: 'To do tonight' }).getByRole('link');
-  await expect(fixes).toHaveText([`Read “${lessonBySlug('sql')!.title}”`, 'Answer “Sell each seat once”']);
-  await expect(page.getByRole('heading', { name: '0 of 10 questions ready' })).toBeVisible();
-  await expect(page.getByText(`You should recall ${cards} of the chapters’ ${allCards} cards today.`)).toBeVisible();
-  await expect(page.getByRole('columnheader', { name: 'Expected today' })).toBeVisible();
-  const booking = page.getByRole('row', { name: /^Seat 14A/ });
-  await expect(booking.getByRole('cell').first()).toHaveText(`${cards}/${cards} today`);
-  await expect(booking.getByRole('cell').last()).toHaveText(/^(9\d|100)%$/);
-  expect(await objections(page)).toEqual([]);
+  const main = page.getByRole('main');
+  await expect(main).toContainText('1 of 12 chapters read.');
+  await expect(main).not.toContainText(/tonight|evening/i);
+  await expect(main).toContainText(`you recall ${cards} of the ${cards} cards that you have studied`);
+  await expect(main).toContainText(`The chapters have ${allCards - cards} more.`);
+  const acts = page.getByRole('row', { name: /^Seat 14A/ }).getByRole('link');
+  await expect(acts).toContainText(['✓ read', `${cards} of ${cards} known`, 'not yet', 'not yet']);
+  expect(await acts.evaluateAll((links) => links.map((link) => link.getAttribute('href')))).toEqual([
+    '/lessons/seat-14a',
+    '/review?lesson=seat-14a',
+    '/quiz?of=seat-14a',
+    '/practice/booking/build',
+  ]);
   await page.setViewportSize({ width: 320, height: 700 });
-  const sideways = () =>
-    page
-      .locator('table')
-      .first()
-      .evaluate((table) => table.scrollWidth - table.clientWidth);
-  await expect.poll(sideways).toBeLessThanOrEqual(0);
+  expect(await objections(page)).toEqual([]);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
 
   await planFor(page, 10);
-  await page.goto('/progress');
-  await expect(page.getByText('0 of 10 evenings done.')).toBeVisible();
-  await expect(page.getByText(`of the chapters’ ${allCards} cards on the day.`)).toBeVisible();
-  await expect(page.getByRole('columnheader', { name: /^Expected on \d+ \w+$/ })).toHaveCount(1);
-  await expect(
-    page
-      .getByRole('row', { name: /^Pauses and fencing tokens/ })
-      .getByRole('cell')
-      .last(),
-  ).toHaveText(/^starts /);
-  await booking.getByRole('link', { name: 'Sell each seat once' }).press('Enter');
-  await expect(page).toHaveURL('/practice/booking');
+  await expect(main.getByRole('link', { name: 'Quiz me' })).toHaveAttribute('href', '/quiz');
+  await main.getByRole('link', { name: 'Progress' }).click();
+  await expect(main).toContainText('0 of 10 evenings done.');
+  await expect(main).toContainText(/Expected on \d+ \w+, even without another review/);
+  await expect(main.getByRole('link', { name: /^Read\W+Pauses and fencing tokens/ })).not.toContainText('not yet');
 });
 
 test('the evenings can be downloaded as a calendar file, only by their learner', async ({ page, browser }) => {

@@ -106,7 +106,7 @@ test('a newcomer walks all four journeys, signs up, and finds everything in a se
   await second.getByLabel('E-mail').fill(email);
   await second.getByLabel('Password').fill('a long enough password');
   await second.getByRole('button', { name: 'Sign in', exact: true }).click();
-  await expect(second.getByRole('heading', { level: 1, name: 'When is your interview?' })).toBeVisible();
+  await expect(second.getByRole('heading', { level: 1, name: 'Keep going' })).toBeVisible();
   await second.goto('/lessons/fencing');
   await expect(second.getByText('You have read this lesson.')).toBeVisible();
   await expect(second.getByText(/^(Right\.|Wrong\.)$/).first()).toBeVisible();
@@ -129,13 +129,6 @@ test('a newcomer walks all four journeys while the browser translates each page'
     await expect(page.locator(':is(code, pre, kbd) font')).toHaveCount(0);
   }
   expect(errors).toEqual([]);
-});
-
-test('a learner without a plan is asked for the interview date, and told what is due', async ({ page }) => {
-  await readAndAnswer(page);
-  await page.goto('/');
-  await expect(page.getByRole('heading', { level: 1, name: 'When is your interview?' })).toBeVisible();
-  await expect(page.getByText(/\d+ cards are due/)).toBeVisible();
 });
 
 test('on a phone a run plays in view, and its result is in view when it ends', async ({ page }) => {

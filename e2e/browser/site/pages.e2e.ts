@@ -120,6 +120,8 @@ async function visitAsLearner(page: Page, look: (what: string) => Promise<void>)
   await expect(page.getByText('You have read this lesson.')).toBeVisible();
   await look('a lesson that was read and answered');
   await page.goto('/');
+  await look('what to continue');
+  await page.getByRole('link', { name: 'Plan my evenings' }).click();
   await expect(page.getByRole('heading', { level: 1, name: 'When is your interview?' })).toBeVisible();
   await look('the three questions');
   await page.getByRole('button', { name: /Plan my evenings/ }).click();

@@ -11,7 +11,7 @@ const heightOf = (page: Page) => page.evaluate(() => document.documentElement.sc
 test('the first screen of a phone says what this is, and each place is one press away', async ({ page }) => {
   await page.setViewportSize(phone);
   await page.goto('/');
-  await expect(tabs(page).getByRole('link')).toHaveText(['Tonight', 'Lessons', 'Cards', 'Wizard', 'Practice']);
+  await expect(tabs(page).getByRole('link')).toHaveText(['Home', 'Lessons', 'Cards', 'Wizard', 'Practice']);
   const bar = (await tabs(page).boundingBox())!;
   expect(bar.y + bar.height).toBe(phone.height);
   for (const part of [
@@ -40,7 +40,7 @@ test('the first screen of a phone says what this is, and each place is one press
 test('a page marks its place, and the tabs fit the smallest phone', async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 700 });
   for (const [route, place] of [
-    ['/progress', 'Tonight'],
+    ['/progress', 'Home'],
     ['/map', 'Lessons'],
     ['/demos', 'Lessons'],
     ['/drills', 'Cards'],
@@ -64,13 +64,15 @@ test('a small phone shows the four chapters that stand alone, above all twelve i
   await expect(rows).toContainText(mainLessons.map((slug, at) => `${at + 1}${lessonBySlug(slug)!.title}`));
 });
 
-test('the menu has Find, the account and the manual, and closes when one is chosen', async ({ page }) => {
+test('the menu has Find, the quiz, Progress, the account and the manual, and closes when one is chosen', async ({
+  page,
+}) => {
   await page.goto('/lessons');
   const header = page.getByRole('banner');
   await expect(header.getByRole('link', { name: 'Manual' })).toBeHidden();
   await header.getByRole('button', { name: 'Menu' }).click();
   await expect(header.getByRole('button', { name: /^Find/ })).toBeVisible();
-  await expect(header.getByRole('link', { name: 'Account' })).toBeVisible();
+  for (const name of ['Quiz', 'Progress', 'Account']) await expect(header.getByRole('link', { name })).toBeVisible();
   await header.getByRole('link', { name: 'Manual' }).click();
   await expect(page).toHaveURL('/manual');
   await expect(header.getByRole('link', { name: 'Manual' })).toBeHidden();

@@ -18,6 +18,14 @@ export const listDrafts = (owner: Owner, prefix = ''): Promise<readonly NamedDra
 export const findDrafts = (owner: Owner, ids: readonly string[]): Promise<readonly NamedDraft[]> =>
   selectDrafts(owner, `id IN ${idList}`, { ids });
 
+/** When each draft was last written, by name and the latest first. The texts can be large, so they are not read. */
+export async function findDraftTimes(owner: Owner): Promise<ReadonlyMap<string, number>> {
+  const { query, userId } = await connect(owner);
+  const sql = `SELECT name, ${inMs('at')} FROM Draft WHERE userId = :userId AND value IS NOT NULL ORDER BY at`;
+  const latest = new Map(await query<[string, number]>(sql, { userId }));
+  return new Map([...latest].sort(([, one], [, two]) => two - one));
+}
+
 export type DraftUsage = { readonly count: number; readonly characters: number; readonly tombstones: number };
 
 export async function findDraftUsage(owner: Owner): Promise<DraftUsage> {

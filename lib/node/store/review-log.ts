@@ -133,13 +133,6 @@ export async function findForgotten(owner: Owner, since: number): Promise<Readon
   return new Set((await query<[string]>(selectForgotten, { userId, since: storedTime(since) })).flat());
 }
 
-/** With `before`, events other than grades count only if they are older. */
-export async function hasEvents(owner: Owner, before?: number): Promise<boolean> {
-  const { prisma, userId } = await connect(owner);
-  const filter = before === undefined ? {} : { OR: [{ kind: 'grade' }, { at: { lt: new Date(before) } }] };
-  return (await prisma.reviewLog.findFirst({ where: { userId, ...filter }, select: { id: true } })) !== null;
-}
-
 /** `length` is that of the card's log before. */
 export type NewEvents = { readonly cardId: string; readonly length: number; readonly added: readonly CardEvent[] };
 

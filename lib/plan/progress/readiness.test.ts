@@ -5,7 +5,7 @@ import { type GradeNumber, graded, type Memory, newMemory } from '#lib/cards/sch
 import { addDays, dayAt } from '#lib/day.ts';
 import { interviewMorning } from '../dates.ts';
 import { fenceOf, postOf } from '../posts.ts';
-import { type Answer, ageInDays, type CardDone, type CoreChapter, readiness, type WorkDone } from './readiness.ts';
+import { type Answer, type CardDone, type CoreChapter, readiness, recallInWords, type WorkDone } from './readiness.ts';
 
 const now = Date.parse('2026-12-18T20:00:00Z');
 const today = dayAt(now, 'UTC');
@@ -16,8 +16,8 @@ function memory(grades: readonly GradeNumber[], daysAgo = 0): Memory {
   const first = now - (daysAgo + grades.length - 1) * dayMs;
   return grades.reduce((before, grade, at) => graded('x', before, grade, first + at * dayMs), newMemory(first));
 }
-const known = (daysAgo = 0): CardDone => ({ memory: memory([3, 3, 3], daysAgo), knew: true, aside: false });
-const forgotten = (): CardDone => ({ memory: memory([3, 3, 1]), knew: false, aside: false });
+const known = (daysAgo = 0): CardDone => ({ memory: memory([3, 3, 3], daysAgo), knew: true });
+const forgotten = (): CardDone => ({ memory: memory([3, 3, 1]), knew: false });
 
 const core: readonly CoreChapter[] = ['race', 'sql', 'redis', 'fencing'].map((id) => ({
   id,
@@ -25,26 +25,27 @@ const core: readonly CoreChapter[] = ['race', 'sql', 'redis', 'fencing'].map((id
   cards: [0, 1, 2, 3].map((at) => `${id}-${at}`),
   question: { id: `${id}-aloud`, title: id },
 }));
-const nothing: WorkDone = { cards: new Map(), read: new Map(), answers: [] };
+const nothing: WorkDone = { cards: new Map(), read: new Map(), answers: [], quizzed: [] };
 const cardsDone = (one: () => CardDone) => new Map(core[0]!.cards.map((id) => [id, one()]));
-const at = (done: Partial<WorkDone>, when = now) => readiness(core, { ...nothing, ...done }, { day: today, now, when });
+const at = (done: Partial<WorkDone>, when = now) => readiness(core, { ...nothing, ...done }, when);
 const answerTo = (question: Answer['question'], isReady: boolean): Answer => ({
   question,
   state: isReady ? 'ready' : 'unfinished',
   isToday: false,
+  unfinished: null,
   last: null,
 });
 
 describe('readiness', () => {
-  test('counts the cards that were recalled and those that fade, with the age of the newest review', () => {
+  test('counts the cards that were seen, and those that were recalled', () => {
     const cards = new Map([
       ['race-0', known(300)],
       ['race-1', known(1)],
       ['race-2', forgotten()],
     ]);
     const [race, sql] = at({ cards }).rows;
-    expect(race).toMatchObject({ recalled: 2, cards: 4, age: 0, fading: 2 });
-    expect(sql).toMatchObject({ recalled: 0, cards: 4, age: null, fading: 0, expected: 0 });
+    expect(race).toMatchObject({ recalled: 2, cards: 4, seen: 3 });
+    expect(sql).toMatchObject({ recalled: 0, cards: 4, seen: 0, expected: 0 });
   });
 
   test('counts nothing outside the core', () => {
@@ -67,9 +68,13 @@ describe('readiness', () => {
     expect([0, 2].map((days) => at({ cards }, now + days * dayMs).expected)).toEqual([0, 0]);
   });
 
-  test('keeps a card that is set aside in the total, and does not ask for its review', () => {
-    const cards = cardsDone(() => ({ ...forgotten(), aside: true }));
-    expect(at({ cards }).rows[0]).toMatchObject({ cards: 4, fading: 0, expected: 0 });
+  test('the forecast is about the studied cards, missed ones included, and counts the others apart', () => {
+    const cards = new Map([...cardsDone(known), ['sql-0', forgotten()]]);
+    expect(recallInWords(at({ cards }), null)).toBe(
+      'Expected today: you recall 4 of the 5 cards that you have studied. The chapters have 11 more.',
+    );
+    expect(recallInWords(at({ cards }), '2027-01-08')).toMatch(/^Expected on 8 January/);
+    expect(recallInWords(at({}), '2027-01-08')).toBe('The chapters have 16 cards to learn.');
   });
 
   test('missing evenings never lowers a total or raises a share', () => {
@@ -87,7 +92,7 @@ describe('readiness', () => {
         const figures = (done: typeof all, when: number) => {
           const cards = done.flatMap(({ cards, grades, day }) =>
             grades.map((grade, place) => {
-              const card = { memory: memory([grade], plan.length - day), knew: grade > 1, aside: false };
+              const card = { memory: memory([grade], plan.length - day), knew: grade > 1 };
               return [cards[place]!, card] as const;
             }),
           );
@@ -118,13 +123,6 @@ describe('readiness', () => {
 });
 
 describe('the day', () => {
-  test('an age counts the learner’s days, not hours', () => {
-    expect(ageInDays(today.start, today)).toBe(0);
-    expect(ageInDays(today.start - 1, today)).toBe(1);
-    expect(ageInDays(today.start - dayMs, today)).toBe(1);
-    expect(ageInDays(today.start - dayMs - 1, today)).toBe(2);
-  });
-
   test('the interview is at nine in the learner’s time zone', () => {
     const there = dayAt(now, 'Asia/Tokyo');
     expect(there.date).toBe('2026-12-19');

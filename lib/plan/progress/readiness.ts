@@ -1,22 +1,24 @@
 // How ready a learner is for the interview, measured against a fixed core: the chapters' cards and questions. What
 // the plan has time for plays no part, so doing less never makes a total smaller.
+
+import { cardsOf } from '#lib/cards/card.ts';
 import { type Memory, retrievability } from '#lib/cards/schedule/schedule.ts';
-import { dateAt, daysBetween, type LocalDay } from '#lib/day.ts';
 
 /** A point in time since 1970, in real milliseconds. */
 type Ms = number;
 
 export type Named = { readonly id: string; readonly title: string };
 
+/** With `hasTemplate`, a first answer begins on the template. */
+type ChapterQuestion = Named & { readonly hasTemplate?: boolean };
+
 /** A chapter with the ids of its core cards, and its practice question if it has one. */
-export type CoreChapter = Named & { readonly cards: readonly string[]; readonly question: Named | null };
+export type CoreChapter = Named & { readonly cards: readonly string[]; readonly question: ChapterQuestion | null };
 
 export type CardDone = {
   readonly memory: Memory;
   /** Whether the learner knew it at the last review. */
   readonly knew: boolean;
-  /** Set aside: it stays in the total, but no review asks it. */
-  readonly aside: boolean;
 };
 
 /** Where the learner stands with a practice question. */
@@ -26,11 +28,12 @@ export type Answer = {
   readonly state: 'template' | 'unfinished' | 'once' | 'again' | 'ready';
   /** After an attempt today, only a later day can make it ready. */
   readonly isToday: boolean;
+  /** Where and when the learner left the question, if they left it in the middle. */
+  readonly unfinished: { readonly href: string; readonly at: Ms } | null;
   /** The last answer in own words that was judged. */
   readonly last: {
     /** What the question still needs. Once it is ready, who has read the answer. */
     readonly note: string;
-    readonly isMet: boolean;
     /** Of the points that the level needs, taught yet or not. */
     readonly share: number;
     /** The correction of the gravest mistake that stands. */
@@ -43,41 +46,43 @@ export type Answer = {
 /** How much of a chapter was read: nothing, less than its core, its core, or all that an evening deals. */
 export type ChapterReading = 'unread' | 'part' | 'core' | 'whole';
 
+/** The newest answer to one quiz question. */
+export type Quizzed = { readonly lesson: string; readonly isRight: boolean };
+type QuizScore = { readonly answered: number; readonly right: number };
+
+export const quizScoreOf = (quizzed: readonly Quizzed[]): QuizScore => ({
+  answered: quizzed.length,
+  right: quizzed.filter(({ isRight }) => isRight).length,
+});
+
 /** The learner's progress, by the permanent ids of the course. */
 export type WorkDone = {
   readonly cards: ReadonlyMap<string, CardDone>;
   readonly read: ReadonlyMap<string, ChapterReading>;
   readonly answers: readonly Answer[];
+  readonly quizzed: readonly Quizzed[];
 };
 
 export type ChapterRow = Named & {
-  readonly question: Named | null;
+  readonly question: ChapterQuestion | null;
   readonly answer: Answer | null;
   readonly reading: ChapterReading;
+  readonly quiz: QuizScore;
   readonly cards: number;
+  /** Cards that have a grade. */
+  readonly seen: number;
   /** Cards that were known at their last review. */
   readonly recalled: number;
-  /** Days since the last review of a card; null before the first. */
-  readonly age: number | null;
-  /** Cards that the learner has seen and may not know today. */
-  readonly fading: number;
   /** The share of its cards that the learner will probably know at the given time, from 0 to 1. */
   readonly expected: number;
 };
 
-export type Readiness = Pick<ChapterRow, 'cards' | 'recalled' | 'expected'> & {
+export type Readiness = Pick<ChapterRow, 'cards' | 'seen' | 'recalled' | 'expected'> & {
   readonly rows: readonly ChapterRow[];
   /** How many of the chapters' questions have a verdict on own words, and how many of those are ready. */
   readonly answered: number;
   readonly ready: number;
 };
-
-/** A little below the chance at which a card comes due, so a card that is reviewed on time never counts as fading. */
-const fadingBelow = 0.85;
-
-export function ageInDays(at: Ms, today: LocalDay): number {
-  return Math.max(0, daysBetween(dateAt(at, today.zone), today.date));
-}
 
 /**
  * The probability that the learner knows a card at a time. After a miss the schedule says nearly 1, since the learner
@@ -88,24 +93,19 @@ const chance = ({ memory, knew }: CardDone, when: Ms): number => (knew ? retriev
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0);
 
 /** `when` is the time for which recall is predicted. A card that was never seen counts as not known. */
-export function readiness(
-  core: readonly CoreChapter[],
-  done: WorkDone,
-  { day, now, when }: { readonly day: LocalDay; readonly now: Ms; readonly when: Ms },
-): Readiness {
+export function readiness(core: readonly CoreChapter[], done: WorkDone, when: Ms): Readiness {
   const rows = core.map(({ id, title, cards, question }): ChapterRow => {
     const seen = cards.flatMap((card) => done.cards.get(card) ?? []).filter(({ memory }) => memory.reps > 0);
-    const reviews = seen.map(({ memory }) => memory.lastReview ?? 0);
     return {
       id,
       title,
       question,
       answer: done.answers.find((answer) => answer.question.id === question?.id) ?? null,
       reading: done.read.get(id) ?? 'unread',
+      quiz: quizScoreOf(done.quizzed.filter(({ lesson }) => lesson === id)),
       cards: cards.length,
+      seen: seen.length,
       recalled: seen.filter(({ knew }) => knew).length,
-      age: seen.length > 0 ? ageInDays(Math.max(...reviews), day) : null,
-      fading: seen.filter((card) => !card.aside && chance(card, now) < fadingBelow).length,
       expected: sum(seen.map((card) => chance(card, when))) / Math.max(1, cards.length),
     };
   });
@@ -113,9 +113,20 @@ export function readiness(
   return {
     rows,
     cards,
+    seen: sum(rows.map(({ seen }) => seen)),
     recalled: sum(rows.map(({ recalled }) => recalled)),
     expected: sum(rows.map((row) => row.expected * row.cards)) / Math.max(1, cards),
     answered: rows.filter(({ answer }) => answer?.last).length,
     ready: rows.filter(({ answer }) => answer?.state === 'ready').length,
   };
+}
+
+const dayAndMonth = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'long', timeZone: 'UTC' });
+
+/** The forecast covers the cards studied so far. The others are still to come, so they are counted apart. */
+export function recallInWords({ cards, seen, expected }: Readiness, interview: string | null): string {
+  if (seen === 0) return `The chapters have ${cards} cards to learn.`;
+  const when = interview ? `on ${dayAndMonth.format(Date.parse(interview))}, even without another review` : 'today';
+  const known = `you recall ${Math.round(expected * cards)} of the ${cardsOf(seen)} that you have studied`;
+  return `Expected ${when}: ${known}.${seen < cards ? ` The chapters have ${cards - seen} more.` : ''}`;
 }

@@ -14,7 +14,7 @@ import { dueCount, loadDeck } from '../plan/due-cards.ts';
 import { resultsByQuestion, storeAttempt, storeTicks } from '../practice/attempts.ts';
 import { answersWithSureness, newestAnswers } from '../quiz/quiz-answers.ts';
 import { storeAnswer } from '../quiz/save-answer.ts';
-import { isReturning, keptCards, loadCounts, readSlugs } from './progress.ts';
+import { keptCards, loadCounts, readSlugs } from './progress.ts';
 
 const day = 86_400_000;
 const now = Date.UTC(2026, 2, 1, 9);
@@ -166,18 +166,6 @@ test('an account counts each question answered once, every attempt, and what is 
   // Both attempts missed the same points, which became three cards.
   const cards = length + 3;
   expect(await loadCounts(user, today)).toEqual({ inDeck: cards, due: cards, read: 1, answered: 1, attempts: 2 });
-});
-
-test('a learner is returning once they have done more than keep a card, or some time after that card', async () => {
-  const fresh = await site.newUser();
-  const reader = await site.newUser();
-  const [card] = allCards();
-  const keep = { id: randomUUID(), cardId: card!.id, seenVersion: 'any', kind: 'bring' } as const;
-  await appendEvent(fresh, keep, now);
-  expect(await isReturning(fresh, 600_000, now + 599_000)).toBe(false);
-  expect(await isReturning(fresh, 600_000, now + 601_000)).toBe(true);
-  await storeLessonRead(reader, 'seat-14a', now);
-  expect(await isReturning(reader, 600_000, now)).toBe(true);
 });
 
 describe('two users', { tags: 'slow' }, () => {

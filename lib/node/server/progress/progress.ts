@@ -4,9 +4,6 @@ import { mainLessons } from '#content/path.ts';
 import { comesWithReading } from '#lib/cards/card.ts';
 import type { LocalDay } from '#lib/day.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
-import { listPredictions } from '#lib/node/store/predictions.ts';
-import { listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
-import { hasEvents } from '#lib/node/store/review-log.ts';
 import { loadDeck } from '../plan/due-cards.ts';
 import { newestAnswers } from '../quiz/quiz-answers.ts';
 import { readCourseStates, readLessons, readScores } from '../request/reads.ts';
@@ -25,13 +22,6 @@ export async function keptCards(userId: string, slug?: string): Promise<readonly
     ...ofRead.flatMap((card) => (comesWithReading(card, mainLessons) ? card.id : [])),
   ]);
   return [...kept].filter((id) => !states.get(id)?.aside);
-}
-
-/** A learner who has done more than keep a card, or first came some time ago, no longer needs the introduction. */
-export async function isReturning(userId: string, firstVisitMs: number, now: number): Promise<boolean> {
-  if ((await readLessons(userId)).size > 0 || (await hasEvents(userId, now - firstVisitMs))) return true;
-  const lists = await Promise.all([listQuizAnswers(userId), readScores(userId), listPredictions(userId)]);
-  return lists.some((list) => list.length > 0);
 }
 
 /** The totals of an account. */

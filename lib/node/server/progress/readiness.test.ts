@@ -5,7 +5,11 @@ import { addDays, dayAt } from '#lib/day.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { pathLessons } from '#lib/node/course/path.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
+import { listAttempts } from '#lib/node/store/attempts.ts';
+import { transact } from '#lib/node/store/database.ts';
+import { saveDrafts } from '#lib/node/store/drafts.ts';
 import { findSettings } from '#lib/node/store/plans.ts';
+import { addQuizAnswer } from '#lib/node/store/quiz-answers.ts';
 import { fenceOf, postOf, postsInWords } from '#lib/plan/posts.ts';
 import { appendEvent } from '../cards/reviews.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
@@ -14,6 +18,8 @@ import { endStep } from '../plan/end-step.ts';
 import { storeSettings } from '../plan/plan.ts';
 import { loadTonight, startTonight, wholePlan } from '../plan/tonight.ts';
 import { fullAnswer, storeAnswer } from '../practice/answers.fixture.ts';
+import { learnerAfter } from './history.fixture.ts';
+import { loadOverview } from './overview.ts';
 import { loadReadiness } from './readiness.ts';
 
 const day = 86_400_000;
@@ -21,7 +27,7 @@ const now = Date.UTC(2026, 11, 18, 20);
 const today = dayAt(now, 'UTC');
 const cards = lessonBySlug('seat-14a')!.cards.filter(({ core }) => core);
 const booking = rubricOf('booking');
-const at = (user: string, time = now) => loadReadiness(user, [], time, dayAt(time, 'UTC'));
+const at = (user: string, time = now) => loadOverview(user, [], time, dayAt(time, 'UTC'));
 
 let site: Site;
 beforeAll(async () => {
@@ -34,6 +40,10 @@ const grade = (user: string, cardId: string, given: 1 | 3, time = now) =>
 
 const answer = (user: string, text: string, time: number) => storeAnswer(user, 'booking', time, text);
 
+const links = async (user: string) => (await at(user)).steps.map(({ href }) => href);
+const draft = (user: string, name: string, time: number, value: string | null = '{}') =>
+  transact(user, (tx) => saveDrafts(tx, [{ name, writer: 'tab', at: time, value }]));
+
 describe('loadReadiness', () => {
   test('distinguishes known cards from unknown ones, also after an undo', async () => {
     const user = await site.newUser();
@@ -42,49 +52,67 @@ describe('loadReadiness', () => {
     await grade(user, two, 1);
     await grade(user, three, 3);
     await grade(user, three, 1, now + 1);
-    expect((await at(user)).rows[0]).toMatchObject({ recalled: 1, cards: cards.length, age: 0 });
+    expect((await at(user)).rows[0]).toMatchObject({ recalled: 1, cards: cards.length, seen: 3 });
     await appendEvent(user, { id: randomUUID(), cardId: three, seenVersion: 'any', kind: 'undo' }, now + 2);
-    expect((await at(user, now + 2 * day)).rows[0]).toMatchObject({ recalled: 2, age: 2 });
+    expect((await at(user, now + 2 * day)).rows[0]).toMatchObject({ recalled: 2, seen: 3 });
   });
 
-  test('leads with a mistake that stands, and counts answered and ready questions apart', async () => {
+  test('corrects a mistake that stands, and counts answered and ready questions apart', async () => {
     const user = await site.newUser();
     await answer(
       user,
       'I take a Redis lock on the seat. The lock guarantees that only one server can sell it.',
       now + 1,
     );
-    expect((await at(user)).fixes[0]).toEqual({
-      action: 'Correct your answer to “Sell each seat once”',
-      why: expect.stringContaining(booking.mistakes.find(({ id }) => id === 'lock-alone')!.correction),
-      href: '/practice/booking',
-    });
+    expect((await at(user)).answers[0].last.correction).toContain(
+      booking.mistakes.find(({ id }) => id === 'lock-alone')!.correction,
+    );
 
     await answer(user, fullAnswer('booking'), now + 2);
-    const { answered, ready, fixes } = await at(user);
+    const { answered, ready, steps } = await at(user);
     expect([answered, ready]).toEqual([1, 0]);
-    expect(fixes.map(({ href }) => href)).not.toContain('/practice/booking');
+    expect(steps.map(({ href }) => href)).not.toContain('/practice/booking');
     await answer(user, fullAnswer('booking'), now + day);
     expect(await at(user, now + day)).toMatchObject({ answered: 1, ready: 1 });
   });
 
-  test('moves on to the next chapter once one is read', async () => {
+  test('after a chapter come its cards, the next chapter and its question', async () => {
     const user = await site.newUser();
-    const links = async () => (await at(user)).fixes.map(({ href }) => href);
-    expect(await links()).toEqual(['/lessons/seat-14a', '/practice/booking']);
+    expect(await links(user)).toEqual(['/lessons/seat-14a']);
     await storeLessonRead(user, 'seat-14a', now);
-    expect(await links()).toEqual(['/lessons/sql', '/practice/booking']);
+    expect(await links(user)).toEqual(['/review', '/lessons/sql', '/practice/booking/build']);
   });
 
-  test('names the most asked chapter that a plan has dropped, and none while a plan has no date', async () => {
+  test('a place in a chapter begins it, and the latest one is continued', async () => {
     const user = await site.newUser();
-    await storeLessonRead(user, 'seat-14a', now);
-    const linksWith = async (interview: string | null) => {
-      await storeSettings(user, { interview, minutes: 25, level: 'senior', zone: 'UTC', kept: [] }, now);
-      return (await at(user)).fixes.map(({ href }) => href);
-    };
-    expect(await linksWith(addDays(today.date, 1))).toEqual(['/lessons/redis', '/practice/booking']);
-    expect(await linksWith(null)).toEqual(['/practice/booking']);
+    await draft(user, 'place.sql', now);
+    await draft(user, 'place.fencing', now + 1);
+    await draft(user, 'place.redis', now + 2, null);
+    const { rows, hasBegun } = await at(user);
+    expect(rows.filter(({ reading }) => reading === 'part').map(({ id }) => id)).toEqual(['sql', 'fencing']);
+    expect([hasBegun, await links(user)]).toEqual([true, ['/lessons/fencing']]);
+  });
+
+  test('the answer that was left last is continued: an attempt, typed words or a template', async () => {
+    const user = await learnerAfter(site, 'unchecked');
+    const [{ id }] = await listAttempts(user);
+    expect(await links(user)).toContain(`/practice/booking/${id}`);
+    await draft(user, 'file.spoken', now + 1);
+    expect(await links(user)).toContain('/practice/file');
+    await draft(user, 'transfer', now + 2);
+    expect(await links(user)).toContain('/practice/transfer/build');
+    expect((await at(user)).rows[1].answer.state).toBe('unfinished');
+  });
+
+  test('a quiz question counts once, by its newest answer, also a wrong one in the placement test', async () => {
+    const user = await site.newUser();
+    async function scoreAfter(correct: boolean, time: number) {
+      const given = { quizId: 'seat-14a-quiz-3', given: [0], correct, sureness: 3, at: time };
+      await transact(user, (tx) => addQuizAnswer(tx, randomUUID(), given));
+      return (await at(user)).rows[0].quiz;
+    }
+    expect(await scoreAfter(false, now)).toEqual({ answered: 1, right: 0 });
+    expect(await scoreAfter(true, now + 1)).toEqual({ answered: 1, right: 1 });
   });
 
   test('a learner who stops after the first of 12 evenings keeps every total to the end', {

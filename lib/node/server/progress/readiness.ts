@@ -1,6 +1,6 @@
-// Loads what shows how ready a learner is: their cards, their reading and their last answers.
+// Loads what shows how ready a learner is: their cards, their reading, their quizzes and their last answers.
 import 'server-only';
-import { chapters, mainLessons, mostAsked } from '#content/path.ts';
+import { chapters, mainLessons } from '#content/path.ts';
 import type { Depth } from '#lib/cards/card.ts';
 import { defaultDepth, isBeyond } from '#lib/cards/depth.ts';
 import { eventToUndo } from '#lib/cards/schedule/fold.ts';
@@ -8,44 +8,53 @@ import type { LocalDay } from '#lib/day.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { coreOf, dealtOf } from '#lib/node/course/path.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
+import { questionById as quizById } from '#lib/node/course/quiz/bank.ts';
+import { findDraftTimes } from '#lib/node/store/drafts.ts';
+import { listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
 import { findLogs } from '#lib/node/store/review-log.ts';
 import { interviewMorning } from '#lib/plan/dates.ts';
-import { fixesFor, type NextFix } from '#lib/plan/progress/fixes.ts';
 import {
+  type Answer,
   type CardDone,
   type ChapterReading,
   type CoreChapter,
+  type Quizzed,
   type Readiness,
   readiness,
 } from '#lib/plan/progress/readiness.ts';
 import { type Evening, passageKey, type Step } from '#lib/plan/types.ts';
+import { placePrefix } from '#lib/sync/draft.ts';
 import { passagesTaught } from '../plan/taught.ts';
 import { readCourseStates, readSettings } from '../request/reads.ts';
-import { loadAnswers } from './spoken.ts';
+import { loadAnswers, withDrafts } from './spoken.ts';
 
 export type ReadinessNow = Readiness & {
   /** The date of the interview for which recall is predicted; null to predict it for now. */
   readonly interview: string | null;
-  readonly fixes: readonly NextFix[];
+  readonly answers: readonly Answer[];
+  readonly quizzed: readonly Quizzed[];
   /** For each chapter that the plan will read, the date of its next evening. */
   readonly readOn: ReadonlyMap<string, string>;
-  /** Whether the learner has graded a card, read a chapter or answered a question. */
-  readonly hasBegun: boolean;
+  /** The lessons in which the learner has a place, the latest first. */
+  readonly places: readonly string[];
 };
 
 function coreAt(level: Depth): readonly CoreChapter[] {
-  return chapters.map(({ lesson, question }) => {
+  return chapters.map(({ lesson, question, help }) => {
     const { title, cards } = lessonBySlug(lesson)!;
     return {
       id: lesson,
       title,
       cards: cards.flatMap(({ id, core, depth }) => (core && !isBeyond(depth, level) ? id : [])),
-      question: question === null ? null : { id: question, title: questionById(question)!.title },
+      question:
+        question === null
+          ? null
+          : { id: question, title: questionById(question)!.title, hasTemplate: help === 'template' },
     };
   });
 }
 
-/** The `coming` evenings decide what is left to the plan. They change no figure. */
+/** The `coming` evenings say when a chapter is read. They change no figure. */
 export async function loadReadiness(
   userId: string,
   coming: readonly Evening[],
@@ -54,29 +63,36 @@ export async function loadReadiness(
 ): Promise<ReadinessNow> {
   const settings = await readSettings(userId);
   const { level = defaultDepth, interview = null } = settings ?? {};
-  const [cards, taught, answers] = await Promise.all([
+  const [cards, taught, sent, quizzed, drafts] = await Promise.all([
     cardsDone(userId),
     passagesTaught(userId, level),
     loadAnswers(userId, level, day),
+    loadQuizzed(userId),
+    findDraftTimes(userId),
   ]);
   const morning = interviewMorning(interview, day, now);
-  const done = { cards, read: chaptersRead(taught), answers };
-  const ready = readiness(coreAt(level), done, { day, now, when: morning ?? now });
-  const readOn = readingDates(coming, taught);
-  // A plan without a date drops no chapter, though it names only the next one.
-  const kept = settings && interview === null ? mainLessons : [...readOn.keys()];
-  const planned = new Map(kept.map((slug) => [slug, readOn.get(slug) === day.date ? 'tonight' : 'later'] as const));
-  // Without an interview ahead there is time to read in order.
-  const order = morning === null ? mainLessons : mostAsked;
-  const rows = ready.rows.toSorted((one, two) => order.indexOf(one.id) - order.indexOf(two.id));
-  const asked = (coming[0]?.steps ?? []).flatMap((step) => (step.kind === 'answer' ? step.question : []));
+  const places = [...drafts.keys()].flatMap((name) =>
+    name.startsWith(placePrefix) ? name.slice(placePrefix.length) : [],
+  );
+  const answers = withDrafts(sent, drafts);
+  const done = { cards, read: chaptersRead(taught, places), answers, quizzed };
   return {
-    ...ready,
+    ...readiness(coreAt(level), done, morning ?? now),
     interview: morning === null ? null : interview,
-    fixes: fixesFor(rows, answers, planned, asked),
-    readOn,
-    hasBegun: answers.length > 0 || ready.rows.some(({ age, reading }) => age !== null || reading !== 'unread'),
+    answers,
+    quizzed,
+    readOn: readingDates(coming, taught),
+    places,
   };
+}
+
+/** Not `newestAnswers`, which leaves out some wrong answers so that a lesson asks them again. */
+async function loadQuizzed(userId: string): Promise<readonly Quizzed[]> {
+  const newest = new Map((await listQuizAnswers(userId)).map(({ quizId, correct }) => [quizId, correct]));
+  return [...newest].flatMap(([id, isRight]) => {
+    const lesson = quizById(id)?.lesson;
+    return lesson ? { lesson, isRight } : [];
+  });
 }
 
 /** Tonight keeps its finished steps, so a step counts only while it has something unread. */
@@ -90,12 +106,12 @@ function readingDates(coming: readonly Evening[], taught: ReadonlySet<string>): 
   );
 }
 
-function chaptersRead(taught: ReadonlySet<string>): ReadonlyMap<string, ChapterReading> {
+function chaptersRead(taught: ReadonlySet<string>, places: readonly string[]): ReadonlyMap<string, ChapterReading> {
   const isTaught = (key: string): boolean => taught.has(key);
   function readingOf(slug: string): ChapterReading {
     if (dealtOf(slug).every(isTaught)) return 'whole';
     if (coreOf(slug).every(isTaught)) return 'core';
-    return dealtOf(slug).some(isTaught) ? 'part' : 'unread';
+    return places.includes(slug) || dealtOf(slug).some(isTaught) ? 'part' : 'unread';
   }
   return new Map(mainLessons.map((slug) => [slug, readingOf(slug)]));
 }
@@ -116,9 +132,6 @@ async function cardsDone(userId: string): Promise<ReadonlyMap<string, CardDone>>
     }),
   );
   return new Map(
-    states.map(([cardId, { memory, aside }]) => [
-      cardId,
-      { memory, knew: memory.reps > 0 && !failed.has(cardId), aside },
-    ]),
+    states.map(([cardId, { memory }]) => [cardId, { memory, knew: memory.reps > 0 && !failed.has(cardId) }]),
   );
 }

@@ -13,7 +13,6 @@ import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { loadPlan, loadProgress } from '../plan/plan.ts';
 import { storeInterview } from '../practice/answers.fixture.ts';
 import { interviews, learnerAfter, rightPicks, timeOn } from './history.fixture.ts';
-import { loadReadiness } from './readiness.ts';
 import { shortfallNotes } from './shortfall.ts';
 import { loadAnswers } from './spoken.ts';
 
@@ -89,9 +88,9 @@ test.each([
 test('“Another way” leads to a second opinion on that answer, and the plan does not keep asking', async () => {
   const user = await learnerAfter(site, 'read other | other');
   const [{ id }] = await listAttempts(user);
-  expect((await loadReadiness(user, [], now, today)).fixes).toContainEqual(
-    expect.objectContaining({ action: expect.stringContaining('second opinion'), href: `/practice/booking/${id}` }),
-  );
+  expect(await loadAnswers(user, 'senior', today)).toMatchObject([
+    { last: { opinionHref: `/practice/booking/${id}` } },
+  ]);
   expect((await loadPlan(user, now, today)).plan.tonight.map(({ question }) => question)).not.toContain('booking');
 });
 

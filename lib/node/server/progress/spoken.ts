@@ -2,6 +2,7 @@
 import 'server-only';
 import type { Depth } from '#lib/cards/card.ts';
 import { dateAt, type LocalDay } from '#lib/day.ts';
+import { allQuestions } from '#lib/node/course/practice/questions.ts';
 import { type Attempt, findAttempts, findMockBefore } from '#lib/node/store/attempts.ts';
 import type { Answer } from '#lib/plan/progress/readiness.ts';
 import { isFormer } from '#lib/practice/interview/interview.ts';
@@ -30,11 +31,31 @@ function resultOf({ question, isReady }: QuestionStanding, attempt: Attempt | un
     : 'Answer it again on a later day, without looking.';
   return {
     note: reason ? shortfallNotes[reason] : noteIfMet,
-    isMet: !shortfall,
     share: strengthOf(question, attempt, level).share,
     correction: mistakesOf(question, interview)[0] ?? null,
     opinionHref: reason === 'another-way' ? attemptHrefOf(question.id, attempt) : null,
   };
+}
+
+function unfinishedOf({ question, scores }: QuestionStanding): Answer['unfinished'] {
+  const latest = scores.at(-1);
+  if (!latest?.isSpoken || isScored(latest)) return null;
+  return { href: `/practice/${latest.isMock ? 'mock' : question.id}/${latest.id}`, at: latest.at.getTime() };
+}
+
+/** Adds the answers that were begun and not sent, in own words or in the template. `drafts` has their times by name. */
+export function withDrafts(answers: readonly Answer[], drafts: ReadonlyMap<string, number>): readonly Answer[] {
+  return allQuestions().flatMap(({ id, title }): Answer | [] => {
+    const answer = answers.find(({ question }) => question.id === id);
+    const left = [
+      answer?.unfinished ?? { href: '', at: 0 },
+      { href: `/practice/${id}`, at: drafts.get(`${id}.spoken`) ?? 0 },
+      { href: `/practice/${id}/build`, at: drafts.get(id) ?? 0 },
+    ];
+    const [unfinished] = left.filter(({ at }) => at > 0).sort((one, two) => two.at - one.at);
+    if (!unfinished) return answer ?? [];
+    return { question: { id, title }, state: 'unfinished', isToday: false, last: null, ...answer, unfinished };
+  });
 }
 
 /** For each practice question with an attempt, also for those of no chapter. */
@@ -48,6 +69,7 @@ export async function loadAnswers(userId: string, level: Depth, { date, zone }: 
       question: { id: question.id, title: question.title },
       state: stateOf(standing),
       isToday: dateAt(scores.at(-1)!.at.getTime(), zone) === date,
+      unfinished: unfinishedOf(standing),
       last: resultOf(standing, last && attempts.get(last.id), level),
     };
   });

@@ -1,0 +1,34 @@
+// Each question that the learner has tried, with what it still needs.
+import type { ReactNode } from 'react';
+import { answerStateWords } from '#components/practice/answer-state.ts';
+import { Anchor } from '#components/ui/anchor.tsx';
+import { InlineCode } from '#components/ui/inline-code.tsx';
+import { answerHrefOf } from '#lib/plan/progress/next-steps.ts';
+import type { Answer } from '#lib/plan/progress/readiness.ts';
+
+export function AnswerNotes({ answers }: { readonly answers: readonly Answer[] }): ReactNode {
+  return (
+    <ul className="mt-4 border-t border-ink">
+      {answers.map((answer) => {
+        const { question, state, last } = answer;
+        return (
+          <li key={question.id} className="border-b border-line">
+            <Anchor
+              href={answerHrefOf(question, answer)}
+              className="group flex items-baseline justify-between gap-x-4 py-2.5 no-underline"
+            >
+              <span className="group-hover:underline">{question.title}</span>{' '}
+              <span className="shrink-0 text-[0.8125rem] font-[600] text-ink">{answerStateWords[state]}</span>
+            </Anchor>
+            {last && (
+              <p className="pb-2.5 text-sm text-muted">
+                {last.note} {last.correction && <InlineCode text={last.correction} />}{' '}
+                {last.opinionHref && <Anchor href={last.opinionHref}>Open your answer</Anchor>}
+              </p>
+            )}
+          </li>
+        );
+      })}
+    </ul>
+  );
+}

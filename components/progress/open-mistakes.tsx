@@ -1,0 +1,52 @@
+// The questions that the learner got wrong and has not known since. Their answers are folded, or the review that
+// follows would prove nothing.
+import type { ReactNode } from 'react';
+import { Anchor } from '#components/ui/anchor.tsx';
+import { buttonClass } from '#components/ui/button.tsx';
+import { InlineCode } from '#components/ui/inline-code.tsx';
+import type { Card } from '#lib/cards/card.ts';
+
+/** More would push the chapters off a phone's second screen. */
+const maxUnfolded = 3;
+
+type Props = { readonly cards: readonly Card[] };
+
+function Questions({ cards }: Props): ReactNode {
+  return (
+    <ul>
+      {cards.map(({ id, question, answer }) => (
+        <li key={id} className="border-b border-line font-serif wrap-anywhere">
+          <details>
+            <summary className="cursor-pointer py-2.5">
+              <InlineCode text={question} />
+            </summary>
+            <p className="pb-2.5 text-muted">
+              <InlineCode text={answer} />
+            </p>
+          </details>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+export function OpenMistakes({ cards }: Props): ReactNode {
+  const folded = cards.slice(maxUnfolded);
+  return (
+    <>
+      <p className="text-muted">A mistake stays open until you know its card on a later day.</p>
+      <Anchor href="/review?state=missed" className={`${buttonClass('primary')} mt-3 min-h-12 max-sm:w-full`}>
+        {cards.length === 1 ? 'Study my mistake' : 'Study my mistakes'}
+      </Anchor>
+      <div className="mt-4 border-t border-ink">
+        <Questions cards={cards.slice(0, maxUnfolded)} />
+      </div>
+      {folded.length > 0 && (
+        <details>
+          <summary className="cursor-pointer py-2.5 text-muted">{`${folded.length} more`}</summary>
+          <Questions cards={folded} />
+        </details>
+      )}
+    </>
+  );
+}

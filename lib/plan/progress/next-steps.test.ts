@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest';
+import { nextStepsOf } from './next-steps.ts';
+
+const named = (id: string) => ({ id, title: id });
+const row = (id: string, reading: string, answer?: object) => ({
+  ...named(id),
+  reading,
+  question: named(id),
+  answer: answer ? { question: named(id), state: 'once', last: { share: 1 }, ...answer } : null,
+});
+const stepsOf = (rows, more = {}) =>
+  nextStepsOf({ due: 0, mistakes: 0, places: [], rows, answers: rows.flatMap(({ answer }) => answer ?? []), ...more });
+const actions = (rows, more = {}) => stepsOf(rows, more).map(({ action }) => action);
+
+test('cards come first, then an unfinished answer, then the chapter that is begun', () => {
+  const rows = [row('a', 'unread'), row('b', 'part'), row('c', 'whole', { unfinished: { href: '/c', at: 1 } })];
+  expect(stepsOf(rows, { due: 5, mistakes: 2 })).toEqual([
+    { action: 'Review 5 cards', why: 'Your 2 mistakes come first.', href: '/review' },
+    { action: 'Finish your answer', why: 'c.', href: '/c' },
+    { action: 'Finish “b”', why: 'Chapter 2 of 3.', href: '/lessons/b' },
+  ]);
+});
+
+test('a place in a chapter that is read does not hold the learner there', () => {
+  expect(actions([row('a', 'whole'), row('b', 'unread')], { places: ['a'] })).toEqual(['Read “b”', 'Answer “a”']);
+});
+
+test('a flawed answer comes before a missing one, and that before a weak one', () => {
+  const rows = [row('a', 'whole', { last: { share: 0.4 } }), row('b', 'whole')];
+  const flawed = row('c', 'whole', { last: { share: 1, correction: 'A holder can pause.' } });
+  expect([actions([...rows, flawed]), actions(rows)]).toEqual([['Answer “c” again'], ['Answer “b”']]);
+});
+
+test('an answer is asked for again until it is ready, but not on its own day', () => {
+  const after = (answer: object) => actions([row('a', 'whole', answer)]);
+  expect([{}, { isToday: true }, { state: 'ready' }].map(after)).toEqual([['Answer “a” again'], [], []]);
+});

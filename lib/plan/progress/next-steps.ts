@@ -1,0 +1,83 @@
+// What a learner without a plan can continue: their cards, a chapter and an answer, the most pressing first.
+import { cardsOf } from '#lib/cards/card.ts';
+import type { Answer, ChapterRow } from './readiness.ts';
+
+export type NextStep = { readonly action: string; readonly why: string; readonly href: string };
+
+export type OpenWork = {
+  /** The cards that a review asks now. */
+  readonly due: number;
+  /** How many of those are open mistakes. */
+  readonly mistakes: number;
+  readonly rows: readonly ChapterRow[];
+  readonly answers: readonly Answer[];
+  /** The lessons in which the learner has a place, the latest first. */
+  readonly places: readonly string[];
+};
+
+/** For a learner who has nothing to continue. */
+export const mockStep: NextStep = {
+  action: 'Try a mock interview',
+  why: 'You have read every chapter, and no card is due.',
+  href: '/practice/mock',
+};
+
+function cardsStep({ due, mistakes }: OpenWork): NextStep | null {
+  if (due === 0) return null;
+  const whyDue = due === 1 ? 'It is due today.' : 'They are due today.';
+  const whyMissed = mistakes === 1 ? 'Your mistake comes first.' : `Your ${mistakes} mistakes come first.`;
+  return { action: `Review ${cardsOf(due)}`, why: mistakes > 0 ? whyMissed : whyDue, href: '/review' };
+}
+
+function chapterStep(row: ChapterRow, rows: readonly ChapterRow[]): NextStep {
+  return {
+    action: `${row.reading === 'unread' ? 'Read' : 'Finish'} “${row.title}”`,
+    why: `Chapter ${rows.indexOf(row) + 1} of ${rows.length}.`,
+    href: `/lessons/${row.id}`,
+  };
+}
+
+function unfinishedStep(answers: readonly Answer[]): NextStep | null {
+  const begun = answers.flatMap(({ question, unfinished }) => (unfinished ? { ...unfinished, ...question } : []));
+  const [latest] = begun.sort((one, two) => two.at - one.at);
+  return latest ? { action: 'Finish your answer', why: `${latest.title}.`, href: latest.href } : null;
+}
+
+/** After an answer in own words today, only a later day can make the question ready. */
+const needsAnswer = (answer: Answer | null): boolean => !answer?.last || !(answer.state === 'ready' || answer.isToday);
+
+/** The weakest question of the chapters that were read. One without an answer has no points. */
+function answerStep(rows: readonly ChapterRow[]): NextStep | null {
+  const shareOf = ({ answer }: ChapterRow): number => (answer?.last?.correction ? -1 : (answer?.last?.share ?? 0));
+  const [row] = rows
+    .filter(({ question, reading, answer }) => question && (reading === 'whole' || answer) && needsAnswer(answer))
+    .sort((one, two) => shareOf(one) - shareOf(two));
+  if (!row?.question) return null;
+  const { question, answer } = row;
+  const whyAgain = answer?.last?.correction ? 'Your last answer had a flaw.' : 'Say it in your own words.';
+  return {
+    action: `Answer “${question.title}”${answer?.last ? ' again' : ''}`,
+    why: answer ? whyAgain : 'You have read its chapter.',
+    href: answerHrefOf(question, answer),
+  };
+}
+
+/** Where the work on a question goes on. Only a first answer gets the chapter's template. */
+export function answerHrefOf({ id, hasTemplate }: NonNullable<ChapterRow['question']>, answer: Answer | null): string {
+  return answer?.unfinished?.href ?? `/practice/${id}${hasTemplate && !answer ? '/build' : ''}`;
+}
+
+/** At most one of each kind. Cards come first, since they hold the mistakes; then what is begun, then what is new. */
+export function nextStepsOf(work: OpenWork): readonly NextStep[] {
+  const { rows, answers, places } = work;
+  const open = rows.filter(({ reading }) => reading !== 'whole');
+  const [begun] = [
+    ...places.flatMap((slug) => open.filter(({ id }) => id === slug)),
+    ...open.filter(({ reading }) => reading === 'part'),
+  ];
+  const chapter = begun ?? open[0];
+  const reading = chapter && chapterStep(chapter, rows);
+  const unfinished = unfinishedStep(answers);
+  const rest = unfinished ? [unfinished, reading] : [reading, answerStep(rows)];
+  return [cardsStep(work), ...rest].flatMap((step) => step ?? []);
+}
