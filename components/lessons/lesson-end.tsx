@@ -10,7 +10,6 @@ import { wizard } from '#content/wizard.ts';
 import { studyAddress } from '#lib/cards/deck/choice-address.ts';
 import { quizAddress } from '#lib/quiz/address.ts';
 import { wizardHref } from '#lib/wizard/address.ts';
-import { CardsLink } from './cards-link.tsx';
 import { ReadMarker } from './read-marker.tsx';
 
 type Props = {
@@ -62,9 +61,9 @@ export function LessonEnd({ slug, practice, hasQuiz, hasCards, next }: Props): R
         </a>
       )}
       {hasCards && (
-        <CardsLink slug={slug} href={studyAddress({ lesson: slug })} className={row}>
+        <Anchor href={studyAddress({ lesson: slug })} className={row}>
           <RowWords name="Review its cards">They join your deck</RowWords>
-        </CardsLink>
+        </Anchor>
       )}
       {answers && (
         <Anchor href={wizardHref(wizard, answers)} className={row}>

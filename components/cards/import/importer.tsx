@@ -1,9 +1,9 @@
 'use client';
+// Choose a file, check the preview, import.
 import Link from 'next/link';
 import type { ChangeEvent, ReactNode } from 'react';
 import { Button, buttonClass } from '#components/ui/button.tsx';
 import { counted } from '#components/ui/figures.ts';
-// Choose a file, check the preview, import.
 import type { CardChoice } from '#lib/cards/deck/choice.ts';
 import { listAddress, studyAddress } from '#lib/cards/deck/choice-address.ts';
 import { exampleNote, type ImportChoices, type ImportReport } from '#lib/cards/import.ts';

@@ -1,4 +1,5 @@
 'use client';
+// The end of a review, with the date of the next card and the offer of more.
 import Link from 'next/link';
 import { useEffect, useRef } from 'react';
 import { StepEnd } from '#components/plan/step-end.tsx';
@@ -9,7 +10,6 @@ import { cardsOf } from '#lib/cards/card.ts';
 import type { ChosenStudy } from '#lib/cards/review/pick-study.ts';
 import { dayName } from '#lib/day.ts';
 import { KeepStorage } from './keep-storage.tsx';
-// The end of a review, with the date of the next card and the offer of more.
 import { MoreLink } from './more-link.tsx';
 
 /** `today`, `tomorrow`, `on Thursday`, `on 15 October`. */

@@ -1,4 +1,5 @@
 'use client';
+// The review, made in the browser from its copy of the deck.
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { buttonClass } from '#components/ui/button.tsx';
 import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
@@ -6,7 +7,6 @@ import { type DeckNow, deckNow } from '#lib/browser/deck-now.ts';
 import { browserUser } from '#lib/browser/storage/browser-user.ts';
 import { serverTime } from '#lib/browser/storage/server-time.ts';
 import { askedIn } from '#lib/cards/deck/choice-address.ts';
-// The review, made in the browser from its copy of the deck.
 import { moreIn, moreOf, reviewOfMore } from '#lib/cards/review/more.ts';
 import { chosenStudy, drilledIds, dueStudy, fitsDrill, type Study } from '#lib/cards/review/pick-study.ts';
 import { reviewOf } from '#lib/cards/schedule/review.ts';

@@ -1,10 +1,10 @@
 'use client';
+// The outbox as a review uses it.
 import { createContext, useContext, useEffect, useEffectEvent, useRef } from 'react';
 import { useOutboxState } from '#components/sync/use-save.ts';
 import { askAgain, showDue } from '#lib/browser/me.ts';
 import { changesOf } from '#lib/browser/outbox/operation-store.ts';
 import { type Answered, type OutboxState, outbox } from '#lib/browser/outbox/outbox.ts';
-// The outbox as a review uses it.
 import { userOfPage } from '#lib/browser/storage/browser-user.ts';
 import { serverTime } from '#lib/browser/storage/server-time.ts';
 import type { Weights } from '#lib/cards/schedule/schedule.ts';

@@ -1,5 +1,5 @@
 // When a card comes back: FSRS-6 (ts-fsrs). Pure: the time is an argument and the fuzz is seeded by card id and
-// repetition, so that the interval on a button is the interval that is applied, in the browser and on the server alike.
+// repetition, so that the browser and the server give a grade the same interval.
 import {
   createEmptyCard,
   FSRS,
@@ -138,7 +138,7 @@ export const graded: Rule = (cardId, memory, grade, now, weights) => {
   return gradedByElapsedDays(cardId, memory, grade, at, weights);
 };
 
-/** What each of the four buttons would do. */
+/** What each of the four grades would do. */
 export function preview(
   cardId: string,
   memory: Memory,

@@ -416,10 +416,13 @@ describe('the deck', () => {
     expect(await dueCount(user, dayOf(end - 1))).toBe(1);
   });
 
-  test('shows a learning card at once, since its minutes are counted in the session', async () => {
+  test('shows a missed card at once, and leaves it for tomorrow when it is known', async () => {
     const user = await site.newUser();
-    await appendEvent(user, grade(0, 3), now);
+    await appendEvent(user, grade(0, 1), now);
     expect(ids(await loadDeck(user, dayOf(now)))).toEqual([card]);
+    await appendEvent(user, grade(1, 3), now);
+    expect(await loadDeck(user, dayOf(now))).toMatchObject({ cards: [], nextDue: dayOf(now).end });
+    expect(ids(await loadDeck(user, dayOf(now + day)))).toEqual([card]);
   });
 
   test('has no cards of other learners', async () => {

@@ -172,7 +172,7 @@ test.each(['no plan', 'a plan', 'a begun evening'])(
     if (name === 'a begun evening') await startTonight(user, now, today);
     expect([await dueCount(user, today), ids(await loadStudy(user, {}, today)).length]).toEqual([3, 3]);
     for (const id of [first, second, third]) await know(user, id);
-    await transact(user, (tx) => bringMissedCards(tx, [second], 'quiz', now + 1_000));
+    await transact(user, (tx) => bringMissedCards(tx, [second], randomUUID(), now + 1_000));
     for (const query of [{}, { state: 'missed' }]) {
       const study = await loadStudy(user, query, today);
       expect(study.cards).toMatchObject([{ missedAt: now + 1_000 }]);
