@@ -2,10 +2,13 @@
 import { describe, expect, test } from 'vitest';
 import { expectTrueHeading } from '#content/live/headings.fixture.ts';
 import { demoOfChapter } from '#content/live/index.ts';
+import { playingSeconds } from '#content/live/playing-times.ts';
 import { mainLessons, chapters as path } from '#content/path.ts';
-import { play } from '#lib/demo/live/play.ts';
+import { afterPress, play } from '#lib/demo/live/play.ts';
 import { readSetting } from '#lib/demo/live/setting.ts';
 import { protectionOf } from '#lib/demo/live/verdict.ts';
+import { nextTick, type Pace } from '#lib/story/clock/pace.ts';
+import type { Timeline } from '#lib/story/clock/timeline.ts';
 import { type Lesson, lessonBySlug, passageOf } from './lessons.ts';
 import { shownAt } from './mdx/folds.ts';
 import { attributes, elements, type MdxNode, plainText } from './mdx/mdx.ts';
@@ -19,6 +22,12 @@ const coreCards = (some: readonly Lesson[]): readonly string[] =>
   some.flatMap(({ cards }) => cards.flatMap(({ id, core }) => (core ? id : [])));
 const blocksOf = ({ tree }: Lesson): readonly MdxNode[] => shownAt(tree, 'staff').children ?? [];
 
+function secondsToPlay(timeline: Timeline, pace: Pace, from = 0): number {
+  if (from >= timeline.end) return 0;
+  const { at, after } = nextTick(timeline, from, pace);
+  return after / 1000 + secondsToPlay(timeline, pace, at);
+}
+
 describe.each(chapters)('$slug', (chapter) => {
   const blocks = blocksOf(chapter);
   const earlier = chapters.slice(0, chapters.indexOf(chapter));
@@ -28,6 +37,21 @@ describe.each(chapters)('$slug', (chapter) => {
 
   test('gives an evening 10 to 12 minutes', () => {
     expect(minutesAt(dealt, 'staff')).toBeOneOf([10, 11, 12]);
+  });
+
+  test('counts the time that its live demo plays, to within five seconds', () => {
+    const demo = demoOfChapter(chapter.slug);
+    const ways = elements(chapter.tree, 'Way').map(attributes);
+    const opening = play(demo, { on: demo.opensWith ?? [], presses: [] });
+    const runs =
+      ways.length > 0
+        ? ways.map((way) => play(demo, readSetting(demo, way.on ?? '', way.do)))
+        : demo.buttons.map(({ id }) => afterPress(demo, opening, id, 0).run);
+    const seconds = runs.map(({ timeline, setting }) => {
+      const beforeFault = timeline.sentences.findLast(({ at }) => at < setting.presses[0]?.at);
+      return secondsToPlay(timeline, 'steady') + secondsToPlay(timeline, 'fast', beforeFault?.at);
+    });
+    expect(playingSeconds[chapter.slug]).toBeCloseTo(Math.max(...seconds), -1);
   });
 
   test('has something to decide on at least every third screen of its evening', () => {
@@ -133,7 +157,8 @@ test('the first evening has an answer and its attack within five minutes', () =>
   const upToAttack = screens.slice(0, screens.findIndex(({ decision }) => decision === 'demo') + 1);
   const children = [...new Set(upToAttack.flatMap(({ nodes }) => nodes))];
   expect(elements({ type: 'root', children }, 'Try')).not.toEqual([]);
-  expect(passagesOf({ type: 'root', children }).reduce((sum, { minutes }) => sum + minutes, 0)).toBeLessThan(5);
+  const passages = passagesOf({ type: 'root', children }, { demoSeconds: playingSeconds[chapters[0].slug] });
+  expect(passages.reduce((sum, { minutes }) => sum + minutes, 0)).toBeLessThan(5);
 });
 
 test.each(['fencing-who-checks', 'sql-skip-locked', 'redlock-kleppmann-time', 'redlock-antirez-tokens'])(

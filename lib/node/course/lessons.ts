@@ -4,6 +4,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import type { z } from 'zod';
+import { playingSeconds } from '#content/live/playing-times.ts';
 import { retiredPredictions } from '#content/retired-predictions.ts';
 import { scenarioById } from '#content/scenarios/index.ts';
 import type { Card } from '#lib/cards/card.ts';
@@ -172,7 +173,7 @@ function read(name: string, text: string): Lesson {
     part: partOf(Number(order)),
     body,
     tree,
-    passages: passagesOf(tree),
+    passages: passagesOf(tree, { top: [front.title, front.question].join(' '), demoSeconds: playingSeconds[slug] }),
     cards,
     quizzes: elements(tree, 'Quiz').map((node) => readQuiz(node, where)),
     claims: every('Claim', claimSchema),

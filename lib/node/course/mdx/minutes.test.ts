@@ -1,33 +1,41 @@
 import { describe, expect, test } from 'vitest';
 import { depths } from '#lib/cards/card.ts';
+import { lessonFigure } from '../diagrams/drawings.ts';
 import { parse } from './mdx.ts';
-import { minutesAt, passagesOf } from './minutes.ts';
+import { minutesAt, passagesOf, wordsIn } from './minutes.ts';
 
 const words = (count: number) => Array.from({ length: count }, (_, at) => `word${at}`).join(' ');
 
 describe('the minutes of a text', () => {
   const minutes = (text: string): number[] => passagesOf(parse(text)).map((passage) => passage.minutes);
 
-  test('count 200 words as a minute, and a picture as 20 words and 15 seconds', () => {
-    expect(minutes(`${words(400)}\n\n<Demo id="x" />`)[0]).toBeCloseTo(2.35);
-    expect(minutes('<Diagram id="x" />')).toEqual(minutes('<Demo id="x" />'));
+  test('count 200 words as a minute, with the title and the question above the text', () => {
+    expect(passagesOf(parse(words(380)), { top: words(20) })[0].minutes).toBeCloseTo(2);
   });
 
-  test('count an order of statements with its task, 40 words of its own and 35 seconds', () => {
-    expect(minutes(`<Orders id="x" ask="${words(10)}" />`)[0]).toBeCloseTo(0.25 + 35 / 60);
+  test('count the labels of a diagram, and its caption unless it is on a card', () => {
+    const { svg, caption } = lessonFigure('fencing');
+    const wordsOf = (text: string): number => passagesOf(parse(text))[0].words;
+    const labels = wordsOf('<Card core diagram="fencing" />');
+    expect(labels).toBeCloseTo(wordsIn(svg.replace(/<[^>]*>/g, ' ').replace(/ \d /g, ' ')), -1);
+    expect(wordsOf('<Diagram id="fencing" />')).toBe(labels + wordsIn(caption));
   });
 
-  test('count a question with its options, the reason of the right one and the time to answer', () => {
-    const option = (mark: string): string => `<Option ${mark} why="${words(50)}">${words(25)}</Option>`;
-    const quiz = `<Quiz core question="${words(100)}">\n${option('correct')}\n${option('')}\n</Quiz>`;
-    expect(minutes(quiz)[0]).toBeCloseTo(1 + 8 / 60);
+  test('count an order of statements with its task, 90 words of its own and four decisions', () => {
+    expect(minutes(`<Orders id="x" ask="${words(10)}" />`)[0]).toBeCloseTo(0.5 + 20 / 60);
   });
 
-  test('count the first try’s typing, its choice and its live demo', () => {
-    const way = `<Way says="${words(5)}" />`;
-    const [passage] = passagesOf(parse(`<Try>\n${way}\n${way}\n</Try>`));
-    expect(passage.words).toBe(40);
-    expect(passage.minutes).toBeCloseTo(0.2 + (30 + 8 + 40) / 60);
+  test('count a question with its options, its verdict, and the reasons of the right option and of one wrong one', () => {
+    const option = (mark: string): string => `<Option ${mark} why="${words(50)}">${words(20)}</Option>`;
+    const quiz = `<Quiz core question="${words(32)}">\n${['correct', '', ''].map(option).join('\n')}\n</Quiz>`;
+    expect(minutes(quiz)[0]).toBeCloseTo(1 + 5 / 60);
+  });
+
+  test('count the first try’s typing, its choice, a switch and the time that its live demo plays', () => {
+    const way = `<Way says="${words(10)}" />`;
+    const [passage] = passagesOf(parse(`<Try>\n${way}\n${way}\n</Try>`), { demoSeconds: 50 });
+    expect(passage.words).toBe(100);
+    expect(passage.minutes).toBeCloseTo(0.5 + (30 + 5 + 5 + 50) / 60);
   });
 
   test('count a fold by itself, and only from its level on', () => {
@@ -39,7 +47,7 @@ describe('the minutes of a text', () => {
 
   test('count only the cards of the core', () => {
     const sides = `q="${words(100)}" a="${words(100)}"`;
-    expect(minutes(`<Card core ${sides} />\n\n<Card ${sides} />`)[0]).toBeCloseTo(1 + 8 / 60);
+    expect(minutes(`<Card core ${sides} />\n\n<Card ${sides} />`)[0]).toBeCloseTo(1 + 5 / 60);
   });
 
   test('start again at each heading of the second level, with the anchor that the page gives it', () => {

@@ -1,64 +1,84 @@
 // The passages of a lesson, with the words that each shows and the time to read them and make every decision.
+import { lessonDiagrams } from '#content/diagrams/lessons/index.ts';
+import { scenarioById } from '#content/scenarios/index.ts';
 import type { Depth } from '#lib/cards/card.ts';
 import { isBeyond } from '#lib/cards/depth.ts';
+import type { Diagram } from '#lib/diagram/diagram.ts';
 import { intro, type Passage } from '#lib/plan/types.ts';
 import { levelOf, shownAt } from './folds.ts';
-import { attributes, elements, headingsOf, lineOf, type MdxNode, plainText } from './mdx.ts';
+import { attributes, elements, headingsOf, lineOf, type MdxNode } from './mdx.ts';
 
 export function wordsIn(text: string): number {
   return text.split(/\s+/).filter((word) => /[\p{L}\p{N}]/u.test(word)).length;
 }
 
+/** What a learner does on some screens: words to read and to type, decisions to make, and seconds to watch. */
+export type Effort = Partial<Readonly<Record<'words' | 'typed' | 'decisions' | 'seconds', number>>>;
+
 const readPerMinute = 200;
 const typedPerMinute = 30;
-const wordsOfFirstTry = 15;
-/** The words that a component adds to the author's: labels, instructions, or a prediction's question and options. */
-const added = { picture: 20, prediction: 35, firstTry: 10, orders: 40 };
-/** On top of reading: choosing an option or grading a card, following a picture's arrows, and ordering statements. */
-const seconds = { decision: 8, picture: 15, orders: 35 };
+const secondsToDecide = 5;
 
-type Effort = { readonly words: number; readonly seconds: number };
+export const minutesToDo = ({ words = 0, typed = 0, decisions = 0, seconds = 0 }: Effort): number =>
+  words / readPerMinute + typed / typedPerMinute + (decisions * secondsToDecide + seconds) / 60;
 
-const sumOf = (efforts: readonly Effort[]): Effort => ({
-  words: efforts.reduce((sum, one) => sum + one.words, 0),
-  seconds: efforts.reduce((sum, one) => sum + one.seconds, 0),
-});
-const decision = (...texts: readonly unknown[]): Effort => ({
-  words: wordsIn(texts.join(' ')),
-  seconds: seconds.decision,
-});
-const picture: Effort = { words: added.picture, seconds: seconds.picture };
-const prediction: Effort = { words: added.prediction, seconds: seconds.decision };
-/** The learner's own try, and one replay with a switch turned. Its sentences are read while it plays. */
-const liveDemo: Effort = { words: added.picture, seconds: 40 };
-const firstTry: Effort = { words: added.firstTry, seconds: (60 * wordsOfFirstTry) / typedPerMinute };
+/** What a component adds to the author's words, on average. evenings.e2e.ts compares the sums with the screens. */
+export const added = {
+  /** The instructions, the learner's sentence and the choice of a way. */
+  firstTry: { words: 25, typed: 15, decisions: 1 },
+  /** Its headings, code and last sentence, and one switch. The other sentences are read while it plays. */
+  liveDemo: { words: 55, decisions: 1 },
+  /** The labels in the picture of a run. */
+  run: { words: 35 },
+  /** Its question, options and outcome. */
+  prediction: { words: 70, decisions: 1 },
+  /** The verdict. */
+  quiz: { words: 8, decisions: 1 },
+  card: { decisions: 1 },
+  /** The statements with their results, and whose turn it is. */
+  orders: { words: 90, decisions: 4 },
+} as const satisfies Record<string, Effort>;
 
-function effortOf(node: MdxNode): Effort {
-  const inside = (node.children ?? []).map(effortOf);
-  if (!node.type.startsWith('mdx')) return sumOf([{ words: wordsIn(node.value ?? ''), seconds: 0 }, ...inside]);
-  const { q, a, question, why, predict, ask } = attributes(node);
+const reading = (...texts: readonly unknown[]): Effort => ({ words: wordsIn(texts.join(' ')) });
+
+function labelsOf({ boxes, groups = {}, arrows }: Diagram): Effort {
+  return reading(
+    ...Object.values(boxes).flatMap(({ name, note, check }) => [name, note, check]),
+    ...Object.values(groups).map(({ name }) => name),
+    ...arrows.flatMap(({ label, check, fails }) => [label, check, fails]),
+  );
+}
+
+function effortsOf(node: MdxNode, demoSeconds: number): readonly Effort[] {
+  const inside = (node.children ?? []).flatMap((child) => effortsOf(child, demoSeconds));
+  if (!node.type.startsWith('mdx')) return [reading(node.value), ...inside];
+  const { id, q, a, question, why, predict, ask, says, diagram } = attributes(node);
+  const drawn = lessonDiagrams[String(node.name === 'Diagram' ? id : diagram)];
   switch (node.name) {
     case 'Card':
-      return decision(q, a);
+      return [added.card, reading(q, a), drawn ? labelsOf(drawn) : {}];
     case 'Quiz': {
-      // A reader sees every option, but the reason of the right one only.
-      const options = elements(node, 'Option');
-      const reasons = options.map(attributes).flatMap((option) => (option.correct ? option.why : []));
-      return decision(question, why, ...options.map(plainText), ...reasons);
+      // A reader sees the reasons of the right options, and after a mistake that of their own.
+      const options = elements(node, 'Option').map(attributes);
+      const explained = [...options.filter(({ correct }) => correct), options.find(({ correct }) => !correct)];
+      return [added.quiz, reading(question, why, ...explained.map((option) => option?.why)), ...inside];
     }
-    case 'Try': {
-      const ways = elements(node, 'Way').map((way) => attributes(way).says);
-      return sumOf([firstTry, decision(...ways), liveDemo]);
-    }
+    case 'Try':
+      return [added.firstTry, added.liveDemo, { seconds: demoSeconds }, ...inside];
+    case 'Way':
+      return [reading(says)];
     case 'LiveDemo':
-      return liveDemo;
-    case 'Demo':
+      return [added.liveDemo, { seconds: demoSeconds }];
+    case 'Demo': {
+      const { title, point } = scenarioById(String(id)) ?? {};
+      return [added.run, reading(title, point), predict ? added.prediction : {}, ...inside];
+    }
     case 'Diagram':
-      return sumOf([picture, ...(predict ? [prediction] : []), ...inside]);
+      return drawn ? [labelsOf(drawn), reading(drawn.caption)] : [];
     case 'Orders':
-      return { words: added.orders + wordsIn(String(ask)), seconds: seconds.orders };
+      return [added.orders, reading(ask)];
     default:
-      return sumOf(inside);
+      return inside;
   }
 }
 
@@ -76,8 +96,11 @@ export type LessonPassage = Passage & {
   readonly mark: SectionMark;
 };
 
+/** What a lesson shows besides its text: its title and question, and a live demo that plays for this long. */
+type Surroundings = { readonly top?: string; readonly demoSeconds?: number | undefined };
+
 /** The text before the first heading, each section without its folds, and each fold, in the order of their headings. */
-export function passagesOf(tree: MdxNode): readonly LessonPassage[] {
+export function passagesOf(tree: MdxNode, { top, demoSeconds = 0 }: Surroundings = {}): readonly LessonPassage[] {
   const headings = headingsOf(tree);
   const headingAt = (node: MdxNode) => headings.find(({ line }) => line === lineOf(node));
   const passage = (anchor: string, section: string, depth: Depth) => ({
@@ -90,6 +113,11 @@ export function passagesOf(tree: MdxNode): readonly LessonPassage[] {
   });
   let section = passage(intro, intro, 'mid');
   const passages = [section];
+  function add(owner: typeof section, effort: Effort): void {
+    owner.words += effort.words ?? 0;
+    owner.minutes += minutesToDo(effort);
+  }
+  add(section, reading(top));
   for (const block of tree.children ?? []) {
     if (block.name === 'Section') section.mark = attributes(block).is as SectionMark;
     const fold = block.name === 'Depth' && block.children?.[0] && headingAt(block.children[0]);
@@ -97,9 +125,8 @@ export function passagesOf(tree: MdxNode): readonly LessonPassage[] {
     if (heading?.depth === 2) section = passage(heading.anchor, heading.anchor, 'mid');
     const owner = fold ? passage(fold.anchor, section.anchor, levelOf(block)) : section;
     if (!passages.includes(owner)) passages.push(owner);
-    const effort = effortOf(shownAt({ type: 'root', children: [block] }, 'staff'));
-    owner.words += effort.words;
-    owner.minutes += effort.words / readPerMinute + effort.seconds / 60;
+    const shown = shownAt({ type: 'root', children: [block] }, 'staff');
+    for (const effort of effortsOf(shown, demoSeconds)) add(owner, effort);
   }
   return passages;
 }
