@@ -57,8 +57,8 @@ export function Done({
   return (
     <>
       <PageHeader title="Done for tonight" />
-      {ending.results.map((result) => (
-        <EveningResult key={result.question} {...result} />
+      {ending.results.map((result, at) => (
+        <EveningResult key={result.question} {...result} isFirst={at === 0} />
       ))}
       {next === interview && <p>Your interview is tomorrow. The morning has a few cards and your cheat sheet.</p>}
       {posts[0] && <Tomorrow tomorrow={ending.tomorrow} post={posts[0]} />}

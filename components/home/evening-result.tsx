@@ -1,6 +1,7 @@
 // One question of tonight: the learner's first try, beside the answer to say.
 import type { ReactNode } from 'react';
 import { MarkedAnswer, markLegend } from '#components/progress/marked-answer.tsx';
+import { Fold } from '#components/ui/fold.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import type { QuestionResult } from '#lib/practice/sheet/evening-ending.ts';
 
@@ -15,32 +16,45 @@ export function Part({ title, children }: { readonly title: string; readonly chi
   );
 }
 
-export function EveningResult({ question, firstTries, toSay, sayThis }: QuestionResult): ReactNode {
+export function EveningResult({ isFirst, ...result }: QuestionResult & { readonly isFirst: boolean }): ReactNode {
+  // An evening's minutes count only one whole answer at its end.
+  if (!isFirst && result.toSay)
+    return (
+      <Fold heading={<span>{result.question}</span>} note="Answer" style={{ margin: '0 0 2.5rem' }}>
+        <Answers {...result} />
+      </Fold>
+    );
   return (
     <div className="mb-10">
-      <p className="mb-5 font-serif text-lg">{question}</p>
-      <div className="flex flex-col gap-x-16 gap-y-6 sm:flex-row">
-        {firstTries.length > 0 && (
-          <Part title={firstTries.length > 1 ? 'Your first tries' : 'Your first try'}>
-            {firstTries.map((text) => (
-              <p key={text} className="font-serif text-lg text-muted wrap-anywhere">{`“${text}”`}</p>
-            ))}
-          </Part>
-        )}
-        {toSay && (
-          <Part title="Say it like this">
-            {toSay.marked.length > 0 && <p className="text-sm text-muted">{markLegend}</p>}
-            <MarkedAnswer {...toSay} />
-          </Part>
-        )}
-        {sayThis && (
-          <Part title="Try saying this tomorrow">
-            <p className={largeWords}>
-              <InlineCode text={sayThis} />
-            </p>
-          </Part>
-        )}
-      </div>
+      <p className="mb-5 font-serif text-lg">{result.question}</p>
+      <Answers {...result} />
+    </div>
+  );
+}
+
+function Answers({ firstTries, toSay, sayThis }: QuestionResult): ReactNode {
+  return (
+    <div className="flex flex-col gap-x-16 gap-y-6 sm:flex-row">
+      {firstTries.length > 0 && (
+        <Part title={firstTries.length > 1 ? 'Your first tries' : 'Your first try'}>
+          {firstTries.map((text) => (
+            <p key={text} className="font-serif text-lg text-muted wrap-anywhere">{`“${text}”`}</p>
+          ))}
+        </Part>
+      )}
+      {toSay && (
+        <Part title="Say it like this">
+          {toSay.marked.length > 0 && <p className="text-sm text-muted">{markLegend}</p>}
+          <MarkedAnswer {...toSay} />
+        </Part>
+      )}
+      {sayThis && (
+        <Part title="Try saying this tomorrow">
+          <p className={largeWords}>
+            <InlineCode text={sayThis} />
+          </p>
+        </Part>
+      )}
     </div>
   );
 }

@@ -3,9 +3,9 @@
 import { daysBetween } from '#lib/day.ts';
 import type { LastAnswer, PracticeQuestion, Progress, Step, Strength, Weakness } from './types.ts';
 
-/** The answer, two what-ifs, a pick for each point and the model answer. */
-const minutesToAnswer = 7;
-/** The same conversation, with a known question and one what-if. */
+/** The answer, two what-ifs, a pick for each point, the verdict, and the evening's ending with its model answer. */
+const minutesToAnswer = 8;
+/** The same conversation, with one what-if and less to read after a right pick. */
 const minutesToRehearse = 5;
 
 const weakShare = 0.5;

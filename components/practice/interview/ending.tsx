@@ -72,12 +72,12 @@ export function Ending({ live, mock, answers, figure, isTonight, onRepair, onCha
         )}
       </CurrentStep>
       {isFinished && (
-        <Part title="A strong answer" className="mb-2">
+        <StrongAnswer isTonight={isTonight}>
           <AnswerText
             answer={nearest}
             show={(blank) => <RightWords blank={blank} isMissed={missed.some(({ id }) => blank.points.includes(id))} />}
           />
-        </Part>
+        </StrongAnswer>
       )}
       <p className="mb-3 flex flex-wrap items-center gap-x-4 text-sm">
         {takesRepair(interview) && (
@@ -123,6 +123,20 @@ export function Ending({ live, mock, answers, figure, isTonight, onRepair, onCha
       {cards && <p className="mt-4 text-sm text-muted">Added to your next review: {cards}.</p>}
       <Onward live={live} isTonight={isTonight} />
     </>
+  );
+}
+
+/** An evening folds it, because the picks have shown its sentences and the evening ends on a whole answer. */
+function StrongAnswer({ isTonight, children }: { isTonight: boolean; children: ReactNode }): ReactNode {
+  const title = 'A strong answer';
+  return isTonight ? (
+    <Fold heading={<h2>{title}</h2>} note={null} style={{ margin: '0 0 0.75rem' }}>
+      {children}
+    </Fold>
+  ) : (
+    <Part title={title} className="mb-2">
+      {children}
+    </Part>
   );
 }
 

@@ -24,7 +24,14 @@ export type PointProps = {
 const asLink = { variant: 'plain', size: 'small', className: 'px-0!' } as const;
 const quoteClass = 'font-serif text-base/snug text-muted';
 
-export function PointFeedback({ live, answers, finding, onChange }: PointProps): ReactNode {
+/** `isBrief` leaves out the sentence to say. */
+export function PointFeedback({
+  live,
+  answers,
+  finding,
+  onChange,
+  isBrief,
+}: PointProps & { isBrief?: boolean }): ReactNode {
   const { questionId, rubric, interview } = live;
   const { point, state, pick, read, isRead, isExpected, faults, flaw, omission } = finding;
   const latest = picksOn(interview, point).at(-1);
@@ -66,12 +73,14 @@ export function PointFeedback({ live, answers, finding, onChange }: PointProps):
       {read?.engineCase && <p>{read.engineCase}</p>}
       {isRead && state === 'right' && <p className={quoteClass}>“{read?.quote}”</p>}
       {state === 'other' && <p>Your AI chat can read it: use “Copy for a second opinion” below.</p>}
-      <p className="font-serif text-lg/snug">
-        <b className="font-sans text-[0.9375rem] font-[600]">
-          {state === 'other' || state === 'no-lock' ? 'One right way:' : 'Say:'}
-        </b>{' '}
-        <InlineCode text={sentenceAfterPick(rubric, interview, answers, point)} />
-      </p>
+      {!isBrief && (
+        <p className="font-serif text-lg/snug">
+          <b className="font-sans text-[0.9375rem] font-[600]">
+            {state === 'other' || state === 'no-lock' ? 'One right way:' : 'Say:'}
+          </b>{' '}
+          <InlineCode text={sentenceAfterPick(rubric, interview, answers, point)} />
+        </p>
+      )}
       <p className="text-[0.9375rem]">
         <b className="font-[600]">The detail:</b> <InlineCode text={point.detail} />
       </p>

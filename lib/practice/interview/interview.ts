@@ -135,6 +135,9 @@ export const subjectOf = (rubric: Rubric, target: Target): Subject => ({ rubric,
 
 export const isFormer = ({ formerFormat }: Pick<Interview, 'formerFormat'>): boolean => formerFormat !== undefined;
 
+/** Only a question that was answered before gets a single what-if. */
+export const isReturning = ({ whatIfs }: Interview): boolean => whatIfs.length === 1;
+
 export const turnOf = (text: string, hearing: Hearing): Turn => ({ text, hearing, corrections: {} });
 
 export type HeardIds = { readonly points: readonly string[]; readonly mistakes: readonly string[] };
