@@ -24,19 +24,27 @@ export async function scrollToEnd(page: Page): Promise<void> {
   }).toPass();
 }
 
-/** Presses through tonight's screens from within the page, which is much quicker. Each card is graded as known. */
-export async function skimToEnd(page: Page): Promise<void> {
-  await lessonBar(page).evaluate(async (bar) => {
+/**
+ * Presses through tonight's screens from within the page, which is much quicker. Each card is graded as known.
+ * A question is skipped, unless `choices` has the place of an option for its id.
+ */
+export async function skimToEnd(page: Page, choices: Readonly<Record<string, number>> = {}): Promise<void> {
+  await lessonBar(page).evaluate(async (bar, places) => {
     for (let presses = 0; presses < 300; presses += 1) {
       // At the end of a screen, the main button leads on. The event would otherwise wait for the next frame.
       scrollTo(0, document.body.scrollHeight);
       dispatchEvent(new Event('scroll'));
       await Promise.resolve();
       if (bar.querySelector('[data-step-end]')) return;
-      (bar.querySelector<HTMLElement>('[data-skip]') ?? [...bar.querySelectorAll('button')].at(-1))?.click();
+      const question = document.querySelector('[data-shown=now] [data-question=open]');
+      const option = question?.querySelectorAll('input')[places[question.id] ?? -1];
+      option?.click();
+      await Promise.resolve();
+      const skip = option ? null : bar.querySelector<HTMLElement>('[data-skip]');
+      (skip ?? [...bar.querySelectorAll('button')].at(-1))?.click();
       // React draws the next screen in a microtask.
       await Promise.resolve();
     }
-  });
+  }, choices);
   await expect(partEnd(page)).toBeVisible();
 }

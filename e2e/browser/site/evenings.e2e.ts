@@ -9,6 +9,7 @@ import { collectErrors, hydrated } from '../../support/scripts.ts';
 import { insecureHost } from '../../support/settings.ts';
 import { type EveningSite, evening, learnerAt, openEveningSite } from '../../support/site/evening-site.ts';
 import { button, doTonight } from '../../support/site/evening-steps.ts';
+import { takeMinutes, watchScreensOf } from '../../support/site/screen-time.ts';
 import { test } from '../../support/test.ts';
 
 const port = Number(process.env.E2E_PORT ?? 3210) + 2;
@@ -33,14 +34,16 @@ async function firstVisit(page: Page, press: InputMethod): Promise<void> {
   await expect(page.getByRole('heading', { level: 1, name: 'When is your interview?' })).toBeVisible();
 }
 
+const promisedBy = (step: string): number => Number(/(\d+) min/.exec(step)?.[1]);
+const sumOf = (times: readonly number[]): number => times.reduce((sum, time) => sum + time, 0);
+
 /** The first screen says what to do and how long it takes, and that fits the minutes of the plan. */
 async function readTonight(page: Page, days: number): Promise<readonly string[]> {
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^Tonight, \d+ minutes$/);
   await expect(page.getByText(new RegExp(`^${days} days? to your interview`))).toBeVisible();
   await expect(button(page, /^Start/)).toBeInViewport();
   const steps = await page.getByRole('main').locator('ol > li').allInnerTexts();
-  const times = steps.map((text) => Number(/(\d+) min/.exec(text)?.[1]));
-  const total = times.reduce((sum, time) => sum + time, 0);
+  const total = sumOf(steps.map(promisedBy));
   expect(total).toBeLessThanOrEqual(minutes);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(`Tonight, ${total} minutes`);
   return steps;
@@ -53,6 +56,22 @@ async function comeBack(page: Page, moment: number): Promise<void> {
 }
 
 const title = (page: Page) => page.getByRole('heading', { level: 1 });
+
+/** Does these steps by touch, and compares their promised minutes with what their screens and the ending show. */
+async function doInTime(page: Page, steps: readonly string[]): Promise<readonly string[]> {
+  const taken: number[] = [];
+  await takeMinutes(page);
+  const paths = await doTonight(page, byTouch, async () => taken.push(await takeMinutes(page)));
+  await expect(title(page)).toHaveText('Done for tonight');
+  expect(taken).toHaveLength(steps.length);
+  const ending = await takeMinutes(page);
+  for (const [at, step] of steps.entries()) {
+    expect.soft(taken[at], step).toBeLessThan(promisedBy(step) + 1);
+    if (paths[at].startsWith('/lessons/')) expect.soft(taken[at], step).toBeGreaterThan(promisedBy(step) - 2);
+  }
+  expect.soft(sumOf(taken) + ending, steps.join()).toBeLessThan(sumOf(steps.map(promisedBy)) + 2);
+  return paths;
+}
 
 test('a newcomer plans and does the first evening with the keyboard alone', async ({ browser }) => {
   // Hundreds of presses, which may each be recorded in a trace.
@@ -80,8 +99,9 @@ test('a learner on a phone follows a plan of fourteen evenings, misses some, and
     hasTouch: true,
     isMobile: true,
     baseURL: `http://${insecureHost}:${port}`,
-    viewport: { width: 390, height: 844 },
+    viewport: { width: 390, height: 664 },
   });
+  await watchScreensOf(page);
   const errors = collectErrors(page);
   await firstVisit(page, byTouch);
   expect(await page.evaluate(() => isSecureContext)).toBe(false);
@@ -93,13 +113,13 @@ test('a learner on a phone follows a plan of fourteen evenings, misses some, and
   for (const day of days) {
     // Each evening begins earlier than the one before, and yesterday's cards are due all the same.
     if (day > 1) await comeBack(page, at(day, 20, 60 - 4 * day));
-    const steps = (await readTonight(page, 15 - day)).join();
+    const steps = await readTonight(page, 15 - day);
     const isBack = day > 1 && !days.includes(day - 1);
-    if (isBack || day < 12) await expect(page.getByText(isBack ? 'Welcome back.' : 'The plan fits.')).toBeVisible();
-    if (day === 3 || day === 14) expect(steps).toMatch(/Answer again/);
-    if (day > 12) expect(steps).not.toMatch(/Read|Continue|Learn/);
-    paths.set(day, await doTonight(page, byTouch));
-    await expect(title(page)).toHaveText('Done for tonight');
+    if (isBack) await expect(page.getByText('Welcome back.')).toBeVisible();
+    if (day < 12) await expect(page.getByText('There is time for every chapter.')).toBeVisible();
+    if (day === 12) await expect(page.getByText('One chapter is shortened.')).toBeVisible();
+    if (day === 7) expect(steps.join()).toMatch(/Answer again/);
+    paths.set(day, await doInTime(page, steps));
     await expect(page.getByText(`${paths.size} of 14 evenings done`)).toBeVisible();
     const toSay = page.getByRole('region', { name: 'Say it like this' });
     if (day <= 2) {
@@ -141,7 +161,7 @@ test('a learner on a phone follows a plan of fourteen evenings, misses some, and
   await page.context().close();
 });
 
-test('with the interview tomorrow the form asks for the time, and the sheet and two answers come first', async ({
+test('with the interview tomorrow the form asks for the time, and two chapters with their answers come first', async ({
   browser,
 }) => {
   const look = { timezoneId: 'Europe/Berlin', viewport: { width: 390, height: 844 } };
@@ -154,13 +174,7 @@ test('with the interview tomorrow the form asks for the time, and the sheet and 
   await page.getByRole('group', { name: 'How much time do you have?' }).getByText('2 h').click();
   await button(page, /^Plan my time/).click();
   await expect(title(page)).toHaveText(/^Tonight, (11\d|120) minutes$/);
-  await expect(page.getByRole('main').locator('ol > li')).toContainText([
-    /cheat sheet/,
-    /Read/,
-    /Answer/,
-    /Read/,
-    /Answer/,
-  ]);
+  await expect(page.getByRole('main').locator('ol > li')).toContainText([/Read/, /Answer/, /Read/, /Answer/]);
   await page.context().close();
 });
 

@@ -1,6 +1,8 @@
 // Does the steps of an evening as a learner would, with the session bar and the buttons to the next step.
 import { expect, type Locator, type Page } from '@playwright/test';
+import { pathLessons } from '#lib/node/course/path.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
+import { shownOrder } from '#lib/quiz/quiz.ts';
 import { byTouch, type InputMethod } from '../input-methods.ts';
 import { lessonBar, partEnd, scrollToEnd, skimToEnd } from '../lesson-page.ts';
 import { solvePuzzle } from '../puzzle-page.ts';
@@ -41,6 +43,13 @@ async function readLesson(page: Page, press: InputMethod): Promise<void> {
     // A wrong answer would add cards to the plan. After a card's answer, the last button is “I knew it”.
     await press(page, (await skip.isVisible()) ? skip : main);
   }
+}
+
+function rightChoices(): Readonly<Record<string, number>> {
+  const quizzes = pathLessons().flatMap((lesson) => lesson.quizzes.filter(({ kind }) => kind === 'single'));
+  return Object.fromEntries(
+    quizzes.map((quiz) => [quiz.id, shownOrder(quiz).findIndex((at) => quiz.options[at]!.correct)]),
+  );
 }
 
 async function say(page: Page, press: InputMethod, label: string, text: string): Promise<void> {
@@ -99,7 +108,11 @@ export async function doStep(page: Page, press: InputMethod, path: string): Prom
 }
 
 /** Returns the paths of the steps. To save time, only the first chapter is read press by press. */
-export async function doTonight(page: Page, press: InputMethod): Promise<readonly string[]> {
+export async function doTonight(
+  page: Page,
+  press: InputMethod,
+  afterStep?: () => Promise<unknown>,
+): Promise<readonly string[]> {
   const paths: string[] = [];
   await press(page, button(page, /^Start/));
   await page.waitForURL((url) => url.pathname !== '/');
@@ -107,8 +120,9 @@ export async function doTonight(page: Page, press: InputMethod): Promise<readonl
     expect(paths.push(path), 'the evening ends').toBeLessThan(12);
     await expect(page.getByRole('region', { name: 'Tonight' })).toContainText(/\d+ min left/);
     const isSkimmed = path.startsWith('/lessons/') && path !== '/lessons/seat-14a';
-    if (path.startsWith('/lessons/')) await (isSkimmed ? skimToEnd(page) : readLesson(page, press));
+    if (path.startsWith('/lessons/')) await (isSkimmed ? skimToEnd(page, rightChoices()) : readLesson(page, press));
     else await doStep(page, press, path);
+    await afterStep?.();
     const before = page.url();
     const stepEnd = page.locator('[data-step-end]').getByRole('button');
     await press(page, stepEnd);
