@@ -11,3 +11,6 @@ export type Miss =
       readonly id: string;
       readonly of: string;
     };
+
+/** Names the own card that is written for a miss, whatever its numbers. Stored guids end with a colon. */
+export const guidOfMiss = (miss: Miss): string => `miss:${miss.kind}:${'of' in miss ? miss.of : ''}:${miss.id}:`;

@@ -7,7 +7,7 @@ import { situations } from '#content/misses/predictions.ts';
 import { puzzleCards } from '#content/misses/puzzles.ts';
 import { breakPuzzleById, repairPuzzleById } from '#content/puzzles/index.ts';
 import { scenarioById } from '#content/scenarios/index.ts';
-import type { Miss } from '#lib/cards/miss.ts';
+import { guidOfMiss, type Miss } from '#lib/cards/miss.ts';
 import { asMarkdown, type EditedText } from '#lib/cards/own-card.ts';
 import { threatsTo } from '#lib/practice/attack/target.ts';
 import { sumOf } from '#lib/quiz/drill.ts';
@@ -105,13 +105,12 @@ function written(miss: Miss): Written | null {
 
 const joined = (paragraphs: readonly string[]): string => paragraphs.filter(Boolean).map(asMarkdown).join('\n\n');
 
-/** Null if the course has no such thing. The same miss always has the same guid, whatever its numbers. */
+/** Null if the course has no such thing. */
 export function missText(miss: Miss): EditedText | null {
   const text = written(miss);
   if (!text) return null;
   return {
-    // Stored guids end with a colon.
-    guid: ['miss', miss.kind, 'of' in miss ? miss.of : '', miss.id, ''].join(':'),
+    guid: guidOfMiss(miss),
     front: joined(text.front),
     back: joined(text.back) + (text.run ? `\n\n[See it run](<${text.run}>)` : ''),
     tags: ['missed'],

@@ -14,8 +14,8 @@ export type QuizLearner = {
   readonly studied: readonly string[];
   /** By question, oldest first. */
   readonly answers: ReadonlyMap<string, readonly Answer[]>;
-  /** The cards of their open mistakes. */
-  readonly openCards: ReadonlySet<string>;
+  /** The answered questions whose card is an open mistake. */
+  readonly open: ReadonlySet<string>;
   readonly now: number;
   readonly dayStart: number;
 };
@@ -48,7 +48,7 @@ export function nextRoundOf({ seed, count, depth, of }: Wanted, learner: QuizLea
     answersTo(one).at(-1)?.correct === false && askedAt(one) < learner.now - sittingMs;
   // A right retry on the day of the miss closes nothing, so that question returns too.
   const isMistake = (one: QuizQuestion): boolean =>
-    learner.openCards.has(one.quiz.card) &&
+    learner.open.has(one.id) &&
     answersTo(one).some(({ correct }) => !correct) &&
     (askedAt(one) < learner.dayStart || wasLeftWrong(one));
 

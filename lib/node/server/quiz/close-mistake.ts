@@ -3,18 +3,18 @@
 import 'server-only';
 import { missedAtOf } from '#lib/cards/schedule/mistake.ts';
 import type { Day } from '#lib/day.ts';
-import { questionById } from '#lib/node/course/quiz/bank.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
 import { findLog } from '#lib/node/store/review-log.ts';
 import { appendEventIn } from '../cards/reviews.ts';
+import { cardOfQuestion } from './question-card.ts';
 
 type RightAnswer = { readonly id: string; readonly quizId: string; readonly at: number };
 
 /** `day` is the learner's day at the time of the answer. Repeating it changes nothing. */
 export async function closeMistake(userId: string, { id, quizId, at }: RightAnswer, day: Day): Promise<void> {
-  const cardId = questionById(quizId)?.quiz.card;
-  if (!cardId || (await listQuizAnswers(userId, [quizId])).every(({ correct }) => correct)) return;
+  const cardId = cardOfQuestion(quizId);
+  if ((await listQuizAnswers(userId, [quizId])).every(({ correct }) => correct)) return;
   await transact(userId, async (tx) => {
     const missedAt = missedAtOf(await findLog(tx, cardId), day);
     if (missedAt === undefined || missedAt >= day.start) return;

@@ -3,7 +3,9 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { mainLessons } from '#content/path.ts';
+import { isOwnId } from '#lib/cards/card.ts';
 import { dayAt } from '#lib/day.ts';
+import { missText } from '#lib/node/course/misses/miss-text.ts';
 import { questionById } from '#lib/node/course/quiz/bank.ts';
 import { firstLessons } from '#lib/node/course/quiz/round.ts';
 import { transact } from '#lib/node/store/database.ts';
@@ -12,9 +14,11 @@ import type { Quiz, QuizResponse } from '#lib/quiz/quiz.ts';
 import type { Sureness } from '#lib/quiz/sureness.ts';
 import { loadOpenMistakes } from '../cards/mistakes.ts';
 import { appendEvent, bringMissedCards } from '../cards/reviews.ts';
+import { bringText } from '../cards/texts.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { storeLessonRead } from '../lessons/reading.ts';
 import { newRound } from './new-round.ts';
+import { cardOfQuestion } from './question-card.ts';
 import { saveAnswer } from './save-answer.ts';
 
 let site: Site;
@@ -61,7 +65,10 @@ async function answer(
   const { quiz } = questionById(quizId)!;
   const input = { id: randomUUID(), quizId, given: responseOf(quiz, correct), sureness: sureness ?? undefined };
   expect(await saveAnswer(user, input, at, async () => dayAt(at, 'UTC'))).toEqual({ kind: 'saved', correct });
-  if (!correct) await transact(user, (tx) => bringMissedCards(tx, [quiz.card], randomUUID(), at));
+  if (correct) return;
+  const cardId = cardOfQuestion(quizId);
+  if (isOwnId(cardId)) await bringText(user, missText({ kind: 'quiz', id: quizId }), randomUUID(), at);
+  else await transact(user, (tx) => bringMissedCards(tx, [cardId], randomUUID(), at));
 }
 
 test('a newcomer gets the first chapters, and no history there or in any chapter’s quiz', async () => {
@@ -104,8 +111,8 @@ test('one round a day opens with yesterday’s mistakes, repeats nothing else, a
     expect(ids.slice(0, missed.length)).toEqual(missed);
     expect(ids.filter((id) => seen.has(id))).toEqual(missed);
     // A question whose card was missed again through another would rightly return as well.
-    const cards = [...seen].map((id) => questionById(id)!.quiz.card);
-    missed = ids.filter((id) => !cards.includes(questionById(id)!.quiz.card)).slice(-2);
+    const cards = [...seen].map((id) => cardOfQuestion(id));
+    missed = ids.filter((id) => !cards.includes(cardOfQuestion(id))).slice(-2);
     for (const [place, id] of ids.entries()) {
       await answer(user, id, !missed.includes(id), timeOn(day, place));
       seen.add(id);
@@ -137,4 +144,13 @@ test('only a right answer in a round on a later day, which is no guess, closes t
   await answer(user, id, true, timeOn(5));
   expect(await countOpen(user, timeOn(5))).toBe(0);
   expect(await asked(user, timeOn(6))).not.toContain(id);
+});
+
+test('a question that became a card of its own also returns until it is right', async () => {
+  const user = await site.newUser();
+  const id = 'in-process-quiz-tool';
+  await answer(user, id, false, timeOn(0));
+  expect((await asked(user, timeOn(1)))[0]).toBe(id);
+  await answer(user, id, true, timeOn(1));
+  expect(await asked(user, timeOn(2))).not.toContain(id);
 });

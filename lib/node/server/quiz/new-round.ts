@@ -2,7 +2,6 @@
 import 'server-only';
 import type { Day } from '#lib/day.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
-import { questionById } from '#lib/node/course/quiz/bank.ts';
 import { nextRoundOf, type QuizLearner } from '#lib/node/course/quiz/next-round.ts';
 import { firstLessons, questionsOf } from '#lib/node/course/quiz/round.ts';
 import { listQuizAnswers, type QuizAnswer } from '#lib/node/store/quiz-answers.ts';
@@ -10,12 +9,13 @@ import { maxRoundSeed, type RoundAddress } from '#lib/quiz/address.ts';
 import { upTo } from '#lib/quiz/mix.ts';
 import { isDontKnow } from '#lib/quiz/placement.ts';
 import { readCourseStates, readLessons, readMistakes } from '../request/reads.ts';
+import { cardOfQuestion } from './question-card.ts';
 
 type Learner = QuizLearner & { readonly read: readonly string[] };
 
 async function loadLearner(userId: string | undefined, now: number, today: Day): Promise<Learner> {
   const time = { now, dayStart: today.start };
-  if (!userId) return { ...time, read: [], studied: [], answers: new Map(), openCards: new Set() };
+  if (!userId) return { ...time, read: [], studied: [], answers: new Map(), open: new Set() };
   const [read, states, mistakes, stored] = await Promise.all([
     readLessons(userId),
     readCourseStates(userId),
@@ -26,7 +26,7 @@ async function loadLearner(userId: string | undefined, now: number, today: Day):
   const byQuestion = new Map<string, QuizAnswer[]>(answers.map(({ quizId }) => [quizId, []]));
   for (const answer of answers) byQuestion.get(answer.quizId)?.push(answer);
   // A card that a quiz brought says nothing about the rest of its lesson.
-  const brought = new Set(answers.flatMap(({ quizId, correct }) => (correct ? [] : questionById(quizId)?.quiz.card)));
+  const brought = new Set(answers.flatMap(({ quizId, correct }) => (correct ? [] : cardOfQuestion(quizId))));
   const isDrilled = ({ id }: { id: string }): boolean =>
     !brought.has(id) && Boolean(states.get(id)?.memory?.lastReview);
   return {
@@ -34,7 +34,7 @@ async function loadLearner(userId: string | undefined, now: number, today: Day):
     read: allLessons().flatMap(({ slug }) => (read.has(slug) ? slug : [])),
     studied: allLessons().flatMap(({ slug, cards }) => (read.has(slug) || cards.some(isDrilled) ? slug : [])),
     answers: byQuestion,
-    openCards: new Set(mistakes.keys()),
+    open: new Set([...byQuestion.keys()].filter((id) => mistakes.has(cardOfQuestion(id)))),
   };
 }
 
