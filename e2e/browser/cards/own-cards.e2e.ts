@@ -90,7 +90,7 @@ test('a visitor’s note and miss, made offline, are sent by the next page', asy
   await context.setOffline(false);
   const next = await context.newPage();
   await Promise.all([next.waitForResponse('**/api/reviews'), next.goto('/review/deck')]);
-  await expect(region(next, 'Found')).toContainText('reliable fencing token');
+  await expect(region(next, 'Found')).toContainText('serve as a fencing token');
   await leavePage(next);
   await next.evaluate(() => localStorage.clear());
   await next.goto('/lessons/fencing');
@@ -98,27 +98,20 @@ test('a visitor’s note and miss, made offline, are sent by the next page', asy
   await expect(next.getByLabel('Your note')).toHaveValue('The <store> checks.');
 });
 
-test('a missed prediction, drill, claim, repair and answer each become one card, and a filter pauses and deletes them', async ({
+test('misses that the course has no card for become own cards, and a filter pauses and deletes them', async ({
   page,
 }) => {
   async function makeCard(within: Locator | Page = page): Promise<void> {
     await within.getByRole('button', { name: 'Make it a card' }).first().dblclick();
     await expect(within.getByRole('button', { name: 'In today’s cards' })).toBeFocused();
   }
-  await page.goto('/demos/break/open-seat');
+  await page.goto('/demos/break/released-twice');
   await press(page, 'More');
   await makeCard();
-  await page.goto('/demos/fix/fix-double-job');
+  await page.goto('/demos/fix/fix-bare-delete');
   await press(page, 'Attack this design');
   await makeCard();
-  await page.goto('/lessons/redis');
-  const demo = page.locator('[data-demo=crash-holder]');
-  await demo.getByRole('radio', { name: 'B waits forever' }).check();
-  await demo.getByRole('radio', { name: 'Fairly sure' }).check();
-  await hydrated(demo.getByRole('button', { name: 'Show what happens' }));
-  await demo.getByRole('button', { name: 'Show what happens' }).click();
-  await expect(page.getByText(/It comes back in your cards/)).toBeVisible();
-  await page.goto('/quiz?n=1&only=redlock-majority');
+  await page.goto('/quiz?n=1&only=redlock-validity');
   await hydrated(button(page, 'Check'));
   for (const field of await page.locator('main form').first().getByRole('textbox').all()) await field.fill('999');
   await press(page, 'Check');
@@ -137,17 +130,15 @@ test('a missed prediction, drill, claim, repair and answer each become one card,
 
   await page.goto('/review/deck?tag=missed');
   await expect(region(page, 'Found').getByRole('listitem')).toHaveText([
-    /What stops its write/,
-    /\d/,
-    /What happens to B/,
-    /nightly job/,
-    /sold twice/,
+    /node-redlock/,
+    /two changes/,
+    /gets no reply/,
   ]);
-  await press(page, 'Pause 5 cards');
-  await expect(button(page, 'Resume 5 cards')).toBeFocused();
-  await expect(page.getByText('8 cards: 3 new, 5 paused.')).toBeVisible();
-  await press(page, 'Delete 5 cards');
-  await press(page, 'Yes, delete 5 cards');
-  // The course's cards stay: three missed points.
-  await expect(page.getByText('3 cards: 3 new.')).toBeVisible();
+  await press(page, 'Pause 3 cards');
+  await expect(button(page, 'Resume 3 cards')).toBeFocused();
+  await expect(page.getByText('8 cards: 5 new, 3 paused.')).toBeVisible();
+  await press(page, 'Delete 3 cards');
+  await press(page, 'Yes, delete 3 cards');
+  // The course's cards stay: five missed points.
+  await expect(page.getByText('5 cards: 5 new.')).toBeVisible();
 });

@@ -1,9 +1,7 @@
-// A prediction in a real browser: the demo asks first, then tells, and a wrong but certain prediction comes back in the
-// review.
+// A prediction in a real browser: the demo asks first, and then tells.
 
 import { expect, type Page } from '@playwright/test';
 import { scenarioById } from '#content/scenarios/index.ts';
-import { facesOf } from '#lib/node/course/card-faces.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { objections } from '../../support/axe.ts';
 import { allSent } from '../../support/keys.ts';
@@ -55,29 +53,17 @@ test('a demo reveals nothing before the answer, and then says whether the predic
   await expect(page.getByRole('row', { name: /^Certain none yet/ })).toBeVisible();
 });
 
-test('after a certain but wrong prediction, its cards come first in the review, and the progress page shows it', async ({
-  page,
-}) => {
+test('the progress page shows a wrong prediction as an open mistake', async ({ page }) => {
   await openLesson(page);
   await predict(page, untruth, 'Certain');
   await expect(block(page).getByRole('status').first()).toContainText(
     /^It goes differently\..*You said: “B waits forever/,
   );
   await expect(block(page).locator('[data-mark=tick]')).toHaveCount(0);
-  const forSenior = lesson.cards.filter(({ core, depth }) => core && depth !== 'staff');
-  await expect(page.getByText(`${forSenior.length} cards from this lesson come first`)).toBeVisible();
-  // A review reloads when waiting work arrives, which would cancel the step to the progress page.
   await allSent(page);
-  await page.goto('/review');
-  await expect(page.getByText(/comes first because you were certain/)).toBeVisible();
-  const first = page.getByRole('region', { name: 'Card' }).getByRole('heading');
-  // A sum has other numbers here than in its lesson.
-  const faces = facesOf(lesson.cards);
-  const asked = lesson.cards.map(({ id, question }) => faces[id]?.[0]?.question ?? question);
-  expect(asked.map(plain)).toContain(plain(await first.innerText()));
   await page.goto('/progress');
   await expect(page.getByRole('row', { name: /^Certain 0 of 1 right/ })).toBeVisible();
-  await expect(page.getByRole('link', { name: demo.title })).toBeVisible();
+  await expect(page.getByRole('region', { name: '1 open mistake' })).toBeVisible();
 });
 
 test('all of it works from the keyboard', async ({ page }) => {
@@ -140,7 +126,8 @@ test('axe finds nothing, neither in the question nor on the progress page', asyn
   await openLesson(page);
   expect(await objections(page, { within: 'form' })).toEqual([]);
   await predict(page, untruth, 'Certain');
-  await expect(page.getByText(/come first/)).toBeVisible();
+  await expect(page.getByText('It comes back in your cards.')).toBeVisible();
+  await allSent(page);
   await page.goto('/progress');
   expect(await objections(page)).toEqual([]);
 });

@@ -1,5 +1,7 @@
 // A spoken answer from the question to its cards, and the field that it is given in.
 import { expect, type Page } from '@playwright/test';
+import { cardById } from '#lib/node/course/cards.ts';
+import { cardOfMiss } from '#lib/node/course/misses/course-card.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { byKeyboard, byTouch, type InputMethod } from '../../support/input-methods.ts';
@@ -91,7 +93,9 @@ async function editAndKeep(page: Page, press: InputMethod): Promise<void> {
   await page.goto('/cheat-sheet');
   await expect(page.getByRole('main')).toContainText(`${sound} ${job}`);
   await page.goto('/review/deck');
-  await expect(page.getByRole('main')).toContainText(settled.card.q);
+  await expect(page.getByRole('main')).toContainText(
+    cardById(cardOfMiss({ kind: 'point', id: settled.id, of: 'payments' })).question,
+  );
 }
 
 const phone = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
