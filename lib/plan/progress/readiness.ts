@@ -1,6 +1,5 @@
-// How ready a learner is for the interview, measured against a fixed core: the chapters' cards and questions. What
-// the plan has time for plays no part, so doing less never makes a total smaller.
-
+// How ready a learner is for the interview, measured against all chapters' cards and questions. What the plan has
+// time for plays no part, so a missed evening never makes a total smaller.
 import { cardsOf } from '#lib/cards/card.ts';
 import { type Memory, retrievability } from '#lib/cards/schedule/schedule.ts';
 
@@ -12,7 +11,7 @@ export type Named = { readonly id: string; readonly title: string };
 /** With `hasTemplate`, a first answer begins on the template. */
 type ChapterQuestion = Named & { readonly hasTemplate?: boolean };
 
-/** A chapter with the ids of its core cards, and its practice question if it has one. */
+/** A chapter with the ids of its cards, and its practice question if it has one. */
 export type CoreChapter = Named & { readonly cards: readonly string[]; readonly question: ChapterQuestion | null };
 
 export type CardDone = {

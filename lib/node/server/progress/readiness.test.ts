@@ -11,6 +11,7 @@ import { saveDrafts } from '#lib/node/store/drafts.ts';
 import { findSettings } from '#lib/node/store/plans.ts';
 import { addQuizAnswer } from '#lib/node/store/quiz-answers.ts';
 import { fenceOf, postOf, postsInWords } from '#lib/plan/posts.ts';
+import { loadStudy } from '../cards/review/review-data.ts';
 import { appendEvent } from '../cards/reviews.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { storeLessonRead } from '../lessons/reading.ts';
@@ -81,6 +82,15 @@ describe('loadReadiness', () => {
     expect(await links(user)).toEqual(['/lessons/seat-14a']);
     await storeLessonRead(user, 'seat-14a', now);
     expect(await links(user)).toEqual(['/review', '/lessons/sql', '/practice/booking/build']);
+  });
+
+  test('a chapter has as many cards as its drill, also with an extra card and one set aside', async () => {
+    const user = await site.newUser();
+    await grade(user, lessonBySlug('fencing').cards.find(({ core }) => !core).id, 3);
+    await appendEvent(user, { id: randomUUID(), cardId: cards[0].id, seenVersion: 'any', kind: 'aside' }, now);
+    const { rows } = await at(user);
+    expect(rows[0].cards).toBe(cards.length - 1);
+    for (const row of rows) expect((await loadStudy(user, { lesson: row.id }, today)).cards).toHaveLength(row.cards);
   });
 
   test('a place in a chapter begins it, and the latest one is continued', async () => {

@@ -1,7 +1,7 @@
 // Loads what shows how ready a learner is: their cards, their reading, their quizzes and their last answers.
 import 'server-only';
 import { chapters, mainLessons } from '#content/path.ts';
-import type { Depth } from '#lib/cards/card.ts';
+import type { Card, Depth } from '#lib/cards/card.ts';
 import { defaultDepth, isBeyond } from '#lib/cards/depth.ts';
 import { eventToUndo } from '#lib/cards/schedule/fold.ts';
 import type { LocalDay } from '#lib/day.ts';
@@ -39,13 +39,17 @@ export type ReadinessNow = Readiness & {
   readonly places: readonly string[];
 };
 
-function coreAt(level: Depth): readonly CoreChapter[] {
+/** A chapter has the course's cards that its drill deals: the core, and others that the learner has taken up. */
+async function loadChapters(userId: string, level: Depth): Promise<readonly CoreChapter[]> {
+  const states = await readCourseStates(userId);
+  const isDrilled = ({ id, core, depth }: Card): boolean =>
+    states.has(id) ? !states.get(id)?.aside : core === true && !isBeyond(depth, level);
   return chapters.map(({ lesson, question, help }) => {
     const { title, cards } = lessonBySlug(lesson)!;
     return {
       id: lesson,
       title,
-      cards: cards.flatMap(({ id, core, depth }) => (core && !isBeyond(depth, level) ? id : [])),
+      cards: cards.filter(isDrilled).map(({ id }) => id),
       question:
         question === null
           ? null
@@ -77,7 +81,7 @@ export async function loadReadiness(
   const answers = withDrafts(sent, drafts);
   const done = { cards, read: chaptersRead(taught, places), answers, quizzed };
   return {
-    ...readiness(coreAt(level), done, morning ?? now),
+    ...readiness(await loadChapters(userId, level), done, morning ?? now),
     interview: morning === null ? null : interview,
     answers,
     quizzed,
