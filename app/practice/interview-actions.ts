@@ -2,10 +2,12 @@
 // Saves the first answer, from script or from a plain form.
 import { redirect } from 'next/navigation';
 import { z } from 'zod';
+import { findOpenAnswer } from '#lib/node/server/plan/evenings.ts';
 import { readAnswer } from '#lib/node/server/practice/grading.ts';
 import { questionIdSchema, textSchema } from '#lib/node/server/practice/inputs.ts';
 import { startInterview } from '#lib/node/server/practice/interviews.ts';
 import { action } from '#lib/node/server/session/action.ts';
+import { learnerDay } from '#lib/node/server/session/zone.ts';
 import { refusalOf, refusals } from '#lib/practice/interview/wording.ts';
 
 const answer = z
@@ -20,7 +22,9 @@ const answer = z
 const runAnswer = action(
   answer,
   async (viewer, input) => {
-    const id = await startInterview(viewer.id, input, Date.now());
+    const now = Date.now();
+    const step = await findOpenAnswer(viewer.id, input.questionId, await learnerDay(now));
+    const id = await startInterview(viewer.id, { ...input, isRehearsal: step?.isRehearsal === true }, now);
     return { kind: 'saved', href: `/practice/${input.questionId}/${id}` } as const;
   },
   ({ hearing }) => (hearing.tooLittle ? ({ kind: 'too-little' } as const) : null),

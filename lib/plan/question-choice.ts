@@ -5,7 +5,7 @@ import type { LastAnswer, PracticeQuestion, Progress, Step, Strength, Weakness }
 
 /** The answer, two what-ifs, a pick for each point, the verdict, and the evening's ending with its model answer. */
 const minutesToAnswer = 8;
-/** The same conversation, with one what-if and less to read after a right pick. */
+/** The same conversation, without what-ifs and with less to read after a right pick. */
 const minutesToRehearse = 5;
 
 const weakShare = 0.5;

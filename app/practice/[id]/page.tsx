@@ -11,9 +11,8 @@ import { Anchor } from '#components/ui/anchor.tsx';
 import { Heading } from '#components/ui/screen.tsx';
 import { answerStarters } from '#content/cheat-sheet.ts';
 import { chapters } from '#content/path.ts';
-import type { Day } from '#lib/day.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
-import { eveningNow, isOpen } from '#lib/node/server/plan/evenings.ts';
+import { findOpenAnswer } from '#lib/node/server/plan/evenings.ts';
 import { latestAnswerHrefOf } from '#lib/node/server/practice/open-attempt.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
@@ -32,12 +31,6 @@ type Props = {
 export async function generateMetadata({ params }: Props): Promise<Metadata> {
   const question = questionById((await params).id);
   return question ? { title: question.title, description: question.prompt } : {};
-}
-
-/** Any open step counts, because the browser opens this page before the server has heard that the last step ended. */
-async function isTonightsStep(userId: string, questionId: string, day: Day): Promise<boolean> {
-  const open = (await eveningNow(userId, day))?.steps.filter(isOpen) ?? [];
-  return open.some(({ step }) => step.kind === 'answer' && step.question === questionId);
 }
 
 function Starters(): ReactNode {
@@ -66,7 +59,7 @@ export default async function QuestionPage({ params, searchParams }: Props) {
   const unfinished =
     query.again === undefined && attempts.slice(0, 1).find((one) => isUnfinished(one) && !one.interview?.mock);
   const day = await learnerDay(Date.now());
-  const isTonight = who !== null && (await isTonightsStep(who.id, id, day));
+  const isTonight = who !== null && (await findOpenAnswer(who.id, id, day)) !== undefined;
   // Tonight's step leads to this page, also when the learner left in the middle of the interview.
   if (isTonight && unfinished && unfinished.at.getTime() >= day.start) redirect(addressOf(unfinished));
   // A question that comes back gets no help.

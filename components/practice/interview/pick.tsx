@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
-import { isReturning } from '#lib/practice/interview/interview.ts';
+import { isRehearsal } from '#lib/practice/interview/interview.ts';
 import { answerIdOf } from '#lib/practice/interview/own-words.ts';
 import { mayLackLock, noWay, type PickResult, picksOn, waysToPick } from '#lib/practice/interview/picks.ts';
 import type { Point } from '#lib/practice/rubric.ts';
@@ -73,7 +73,7 @@ export function AfterPick({ onNext, ...props }: PointProps & { onNext: () => voi
   const result = picksOn(props.live.interview, point).at(-1)?.result ?? 'other';
   const isContradicted = result !== 'flawed' && [...faults, flaw].some((one) => one && !one.isDismissed);
   // The sentence would repeat the pick, and the learner has read it before.
-  const isBrief = props.finding.state === 'right' && isReturning(props.live.interview);
+  const isBrief = props.finding.state === 'right' && isRehearsal(props.live.interview);
   return (
     <CurrentStep title={isContradicted ? 'Your words have a flaw to check' : titles[result]} onNext={onNext}>
       <PointFeedback {...props} isBrief={isBrief} />

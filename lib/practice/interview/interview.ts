@@ -135,8 +135,8 @@ export const subjectOf = (rubric: Rubric, target: Target): Subject => ({ rubric,
 
 export const isFormer = ({ formerFormat }: Pick<Interview, 'formerFormat'>): boolean => formerFormat !== undefined;
 
-/** Only a question that was answered before gets a single what-if. */
-export const isReturning = ({ whatIfs }: Interview): boolean => whatIfs.length === 1;
+/** Only a question that returns in an evening has no what-if. */
+export const isRehearsal = ({ whatIfs }: Interview): boolean => whatIfs.length === 0;
 
 export const turnOf = (text: string, hearing: Hearing): Turn => ({ text, hearing, corrections: {} });
 

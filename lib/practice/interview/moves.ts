@@ -98,6 +98,10 @@ export function beginInterview(
   return { format: 3, version: 0, stage: 'follow-up', ...first, whatIfs, ...lists, cards: null };
 }
 
+/** A question that returns in an evening goes straight to its picks, if it has any. Its minutes hold no what-if. */
+export const asRehearsal = (rubric: Rubric, begun: Interview): Interview =>
+  findingsOf(rubric, begun).some(isOpen) ? { ...begun, stage: 'findings', whatIfs: [] } : begun;
+
 export function withStage(rubric: Rubric, interview: Interview): Interview {
   if (isFormer(interview)) {
     const isChecking = interview.formerFormat === 2 && interview.stage === 'findings';

@@ -133,6 +133,16 @@ export const eveningNow = sharedRead(loadEvening);
 
 export const isOpen = ({ state }: StepNow): boolean => state === 'open';
 
+/** Any open step counts, because the browser opens a question before the server has heard that the last step ended. */
+export async function findOpenAnswer(
+  userId: string,
+  questionId: string,
+  day: Day,
+): Promise<Extract<Step, { kind: 'answer' }> | undefined> {
+  const open = (await eveningNow(userId, day))?.steps.filter(isOpen) ?? [];
+  return open.flatMap(({ step }) => (step.kind === 'answer' && step.question === questionId ? step : []))[0];
+}
+
 /**
  * Begins the evening of this day, or adds steps if all its steps are over. An evening with open steps stays as it is.
  */

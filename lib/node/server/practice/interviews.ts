@@ -11,7 +11,7 @@ import { findDepth } from '#lib/node/store/plans.ts';
 import { repeatedFlawsOf } from '#lib/practice/interview/findings.ts';
 import { type Interview, type ModelReading, turnOf } from '#lib/practice/interview/interview.ts';
 import type { Mock } from '#lib/practice/interview/mock.ts';
-import { beginInterview, receiveReading } from '#lib/practice/interview/moves.ts';
+import { asRehearsal, beginInterview, receiveReading } from '#lib/practice/interview/moves.ts';
 import { returningIn, scoreOf, wronglyPickedIn } from '#lib/practice/interview/score.ts';
 import type { AttemptToRead } from '#lib/practice/model/service.ts';
 import type { Hearing } from '#lib/practice/rubric.ts';
@@ -26,6 +26,8 @@ type SpokenAnswer = {
   readonly seconds: number;
   readonly hearing: Hearing;
   readonly mock?: Mock;
+  /** It is tonight's “Answer again”. */
+  readonly isRehearsal?: boolean;
 };
 
 const maxRepeatMs = 60 * 60_000;
@@ -35,7 +37,7 @@ const withoutChange = (mock: Mock | undefined): string => JSON.stringify({ ...mo
 
 /** After a lost reply, a reloaded page or another device sends the same draft under a new id. */
 function isRepeatOf({ paragraph, interview, at }: Attempt, { text, mock }: SpokenAnswer, now: number): boolean {
-  const isUntouched = interview?.stage === 'follow-up' && interview.replies.length === 0;
+  const isUntouched = interview?.stage !== 'end' && interview?.replies.length === 0 && interview.picks.length === 0;
   const isSame = paragraph === text && withoutChange(interview?.mock) === withoutChange(mock);
   return isUntouched && isSame && now - at.getTime() < maxRepeatMs;
 }
@@ -50,7 +52,8 @@ export async function startInterview(userId: string, answer: SpokenAnswer, now: 
   const level = await findDepth(userId);
   const begun = beginInterview(rubric, turnOf(text, hearing), level, { untaught, ...(mock && { mock }) }, asked);
   const readings = earlier.slice(-1).flatMap((last) => repeatedFlawsOf(rubric, { level, ...last }, begun.answer));
-  const interview = { ...begun, ...(readings.length > 0 && { readings }) };
+  const whole = { ...begun, ...(readings.length > 0 && { readings }) };
+  const interview = answer.isRehearsal ? asRehearsal(rubric, whole) : whole;
   const score = scoreOf(rubric, interview);
   const attempt = { questionId, seconds, blanks: null, paragraph: text, interview, ...score, at: new Date(now) };
   return transact(userId, async (tx) => {
