@@ -130,10 +130,8 @@ test('a learner on a phone follows a plan of fourteen evenings, misses some, and
   }
   const daysWith = (path: string) => [...paths].flatMap(([day, all]) => (all.includes(path) ? day : []));
   expect(daysWith('/practice/mock')).toEqual([14]);
-  expect(chapters.map(({ lesson }) => daysWith(`/lessons/${lesson}`))).toEqual(
-    [1, 2, 3, 4, 5, 7, 8, 9, 10, 12, 12, 12].map((day) => [day]),
-  );
-  for (const [at, { question }] of chapters.slice(0, 9).entries())
+  expect(chapters.map(({ lesson }) => daysWith(`/lessons/${lesson}`))).toEqual(days.map((day) => [day]));
+  for (const [at, { question }] of chapters.entries())
     if (question) expect(daysWith(`/practice/${question}`)[0], question).toBe(days[at]);
   expect(daysWith('/practice/booking')).toEqual([1, 3]);
   await byTouch(page, page.getByRole('link', { name: 'The whole plan' }));

@@ -1,6 +1,6 @@
 // Measures a step by what a browser really shows: the words on its screens, and the decisions that they ask for.
 import type { Page } from '@playwright/test';
-import { playingSeconds } from '#content/live/playing-times.ts';
+import { playingSeconds } from '#content/playing-times.ts';
 import { added, minutesToDo, wordsIn } from '#lib/node/course/mdx/minutes.ts';
 
 export type Shown = { readonly texts: readonly string[]; readonly decisions: number };

@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { expectTrueHeading } from '#content/live/headings.fixture.ts';
 import { demoOfChapter } from '#content/live/index.ts';
-import { playingSeconds } from '#content/live/playing-times.ts';
 import { mainLessons, chapters as path } from '#content/path.ts';
+import { playingSeconds } from '#content/playing-times.ts';
 import { afterPress, play } from '#lib/demo/live/play.ts';
 import { readSetting } from '#lib/demo/live/setting.ts';
 import { protectionOf } from '#lib/demo/live/verdict.ts';
