@@ -46,7 +46,7 @@ export default async function ProgressPage(): Promise<ReactNode> {
     answersWithSureness(userId),
   ]);
   const { rows, mistakes, hasBegun } = overview;
-  const judged = [...overview.predictions, ...quizAnswers];
+  const calibration = calibrationOf([...overview.predictions, ...quizAnswers]);
   const read = rows.filter(({ reading }) => reading === 'whole').length;
   const next = plan ? { href: '/', action: 'Back to tonight' } : (overview.steps[0] ?? mockStep);
   return (
@@ -73,9 +73,9 @@ export default async function ProgressPage(): Promise<ReactNode> {
         <p className="mt-3 text-pretty text-muted">{recallInWords(overview, overview.interview)}</p>
       </Section>
       {overview.answers.length > 0 && <Answers {...overview} mock={mock} />}
-      {judged.length > 0 && (
+      {calibration.some(({ came }) => came.length > 0) && (
         <Section id="calibration" title="How often you are right when you are sure">
-          <Calibration rows={calibrationOf(judged)} />
+          <Calibration rows={calibration} />
         </Section>
       )}
       {hasBegun && <OtherWork {...overview} />}
@@ -120,14 +120,16 @@ function Answers({ rows, answers, answered, ready, mock }: Overview & { readonly
   );
 }
 
-function OtherWork({ read, quizzed, inDeck, puzzlesWon, exercisesPassed }: Overview): ReactNode {
+function OtherWork({ read, quizzed, predictions, inDeck, puzzlesWon, exercisesPassed }: Overview): ReactNode {
   const titles = read.flatMap((slug) => (mainLessons.includes(slug) ? [] : (lessonBySlug(slug)?.title ?? [])));
+  const foreseen = predictions.filter(({ correct }) => correct).length;
   const quiz = quizScoreOf(quizzed.filter(({ lesson }) => !mainLessons.includes(lesson)));
   return (
-    <Section id="other" title="Beyond the chapters">
+    <Section id="other" title="Your other work">
       <ul className="space-y-3">
         {titles.length > 0 && <li>{`Read in the reference: ${titles.join('; ')}.`}</li>}
         {quiz.answered > 0 && <li>{`Quiz questions on the reference: ${quiz.right} of ${quiz.answered} right.`}</li>}
+        {predictions.length > 0 && <li>{`Predictions: ${foreseen} of ${predictions.length} right.`}</li>}
         <li>
           {`Cards in your deck: ${inDeck}.`} <Anchor href="/review/stats">Card statistics</Anchor>
         </li>

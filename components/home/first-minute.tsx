@@ -20,7 +20,8 @@ const nextSteps = [
 ];
 
 /** A short phone cannot show the introduction and the whole run, so the first button waits above the tabs. */
-const aboveTabs = 'bottom-(--tabs-height) z-2 -my-1.5 bg-paper py-1.5 max-sm:in-data-newcomer:sticky';
+const aboveTabs =
+  'bottom-(--tabs-height) z-2 -my-1 bg-paper py-1 max-sm:in-data-newcomer:sticky [:has(:focus-visible)+&]:static!';
 
 type Props = { readonly runs: readonly LiveRun[] } & Omit<ComponentProps<typeof StarterCards>, 'again'>;
 
@@ -80,7 +81,7 @@ function Run({ runs, at, go }: Pick<Props, 'runs'> & { at: number; go(to: number
         <Button
           type="submit"
           variant={at > 0 && clock.now >= timeline.end ? 'primary' : 'quiet'}
-          className="min-h-12 max-sm:flex-1"
+          className="max-sm:flex-1 sm:min-h-12"
         >
           {nextSteps[at]}
         </Button>

@@ -19,7 +19,7 @@ const rowHead = { role: 'rowheader' };
 const cell = { role: 'cell' };
 
 const columns = ['Chapter', 'Reading', 'Cards', 'Quiz', 'Answer'];
-const readWords = { part: 'begun', core: 'core read', whole: '✓ read' } as const;
+const readWords = { part: 'begun', core: 'core read', whole: '✓ done' } as const;
 
 type Props = {
   readonly rows: readonly ChapterRow[];
@@ -58,7 +58,7 @@ function Row(chapter: ChapterRow & { readonly number: number; readonly start: st
   return (
     <tr
       {...row}
-      className="border-b border-line align-baseline max-md:grid max-md:grid-cols-[4fr_5fr_5fr_5.5fr] max-md:gap-x-1.5 max-md:pt-2"
+      className="border-b border-line align-baseline max-md:grid max-md:grid-cols-4 max-md:gap-x-1.5 max-md:pt-2"
     >
       <th {...rowHead} scope="row" className="col-span-4 font-serif text-lg font-[600]">
         <span aria-hidden="true" className="mr-2 inline-block font-sans text-sm font-normal text-muted md:w-5">

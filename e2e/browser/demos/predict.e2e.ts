@@ -106,7 +106,8 @@ test('a prediction runs without confidence, and then counts in no row of the pro
   await expectVerdict(page.getByText('Right.', { exact: true }), 'right');
   await allSent(page);
   await page.goto('/progress');
-  await expect(page.getByRole('row', { name: /^(A guess|Fairly sure|Certain) none yet/ })).toHaveCount(3);
+  await expect(page.getByText('Predictions: 1 of 1 right.')).toBeVisible();
+  await expect(page.getByRole('row', { name: /^(A guess|Fairly sure|Certain)/ })).toHaveCount(0);
 });
 
 test('nothing shows before an outcome is chosen, and a skipped prediction is not saved', async ({ page }) => {

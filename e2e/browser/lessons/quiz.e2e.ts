@@ -182,7 +182,8 @@ test('Check without an answer says what to do, and an answer without confidence 
   await expect(page.getByRole('main')).not.toContainText(/certain|guess|confiden/i);
   await allSent(page);
   await page.goto('/progress');
-  await expect(page.getByRole('row', { name: /^(A guess|Fairly sure|Certain) none yet/ })).toHaveCount(3);
+  await expect(page.getByRole('main')).toContainText(/\d of \d right/);
+  await expect(page.getByRole('row', { name: /^(A guess|Fairly sure|Certain)/ })).toHaveCount(0);
 });
 
 test('a round has questions from the lessons that were read, no deeper than chosen', async ({ page }) => {
