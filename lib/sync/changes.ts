@@ -15,14 +15,15 @@ function isIncluded({ version, memory }: CardState, { kind, seenVersion, at = 0 
  */
 function stateAfter(state: CardState, change: Change, weights: Weights, now: number): CardState | null {
   const { answer, at = now } = change;
+  const memory = state.memory ?? newMemory(at);
+  const brought = { memory: { ...memory, due: Math.min(memory.due, at) }, aside: false };
+  // The version stays, because the server may take a miss for a repeat, and its receipt does not say.
+  if (change.kind === 'miss') return at < (memory.lastReview ?? 0) ? null : { ...brought, version: state.version };
   if (answer) {
     if (!('version' in answer && answer.version > state.version)) return null;
     return { version: answer.version, memory: answer.memory, aside: answer.aside ?? false };
   }
-  const memory = state.memory ?? newMemory(at);
-  if (change.kind === 'keep') {
-    return { version: state.version + 1, memory: { ...memory, due: Math.min(memory.due, at) }, aside: false };
-  }
+  if (change.kind === 'keep') return { ...brought, version: state.version + 1 };
   if (!('cardId' in change) || isIncluded(state, change)) return null;
   const version = Math.max(state.version, change.seenVersion) + 1;
   if (change.kind === 'aside') return { version, memory, aside: true };

@@ -1,6 +1,8 @@
 // A copy of a learner's deck, brought up to date with what they have done in this browser since.
 import { type Card, comesWithReading } from '#lib/cards/card.ts';
 import { type DeckCard, forgottenDays } from '#lib/cards/deck/choice.ts';
+import { guidOfMiss } from '#lib/cards/miss.ts';
+import { missedAfter, withMistake } from '#lib/cards/schedule/mistake.ts';
 import type { DeckEntry } from '#lib/cards/schedule/priority.ts';
 import { isFinished, type Learner } from '#lib/cards/schedule/review.ts';
 import type { Weights } from '#lib/cards/schedule/schedule.ts';
@@ -18,7 +20,17 @@ export type StoredDeck = {
   readonly learner: Learner;
   /** The cards of each of tonight's steps. The learner's plan has only those of the first. */
   readonly tonight: readonly (readonly string[])[];
+  /** By `guidOfMiss`: the course's card for each miss. Earlier releases stored none. */
+  readonly missCards?: Readonly<Record<string, string>>;
 };
+
+/** A page only names a miss. This adds its card, unless the server has yet to write one. */
+function withMissedCard({ deck, missCards }: StoredDeck, change: Change): Change & { readonly cardId?: string } {
+  if (change.kind !== 'miss') return change;
+  const guid = guidOfMiss(change.input);
+  const cardId = missCards?.[guid] ?? deck.find(({ card }) => card.siblingKey === guid)?.card.id;
+  return cardId ? { ...change, cardId } : change;
+}
 
 /** Without those that were refused or undone. */
 function counting(changes: readonly Change[]): readonly Change[] {
@@ -39,22 +51,31 @@ function addedCards({ others, learner }: StoredDeck, changes: readonly Change[])
 }
 
 /** Notes what the server would read from the log, such as the first grades that count towards a day's new cards. */
-function marked(one: StoredCard, change: Change, now: number): StoredCard {
+function marked(one: StoredCard, change: Change, now: number, today: Day): StoredCard {
   const { at = now } = change;
   if (change.kind === 'keep') return { ...one, broughtAt: at };
+  if (change.kind === 'miss') {
+    // The copy may have a review from a later day, which has closed this mistake.
+    const unlessKnown = missedAfter(at, 3, one.memory?.lastReview ?? 0, today);
+    return { ...one, broughtAt: at, missedAt: one.missedAt ? Math.max(one.missedAt, at) : unlessKnown };
+  }
   if (change.kind !== 'grade') return one;
   const forgotten = one.forgotten || (change.grade === 1 && now - at < forgottenDays * 86_400_000);
-  return { ...one, forgotten, begunAt: one.begunAt ?? (one.memory?.reps ? undefined : at) };
+  const missedAt = missedAfter(one.missedAt, change.grade, at, today);
+  return { ...one, forgotten, missedAt, begunAt: one.begunAt ?? (one.memory?.reps ? undefined : at) };
 }
 
-function deckAfter(stored: StoredDeck, changes: readonly Change[], now: number): readonly StoredCard[] {
+function deckAfter(stored: StoredDeck, sent: readonly Change[], now: number, today: Day): readonly StoredCard[] {
+  const changes = sent.map((change) => withMissedCard(stored, change));
   const { deck, weights } = stored;
   const byId = new Map([...deck, ...addedCards(stored, changes)].map((one) => [one.card.id, one]));
   for (const change of counting(changes)) {
     const one = byId.get(cardIdOf(change) ?? '');
-    if (one) byId.set(one.card.id, marked(one, change, now));
+    if (one) byId.set(one.card.id, marked(one, change, now, today));
   }
-  return withChanges([...byId.values()], changes, weights, now);
+  return withChanges([...byId.values()], changes, weights, now).map((one) =>
+    one.aside ? { ...one, missedAt: undefined } : withMistake(one, one.missedAt, today),
+  );
 }
 
 /** The cards that the plan asks after a lesson. For a lesson outside the plan, its core cards. */
@@ -75,7 +96,7 @@ export function caughtUp(
 ): Pick<StoredDeck, 'deck' | 'learner'> {
   const { learner, tonight, others } = stored;
   const { planned } = learner;
-  const deck = deckAfter(stored, changes, now);
+  const deck = deckAfter(stored, changes, now, today);
   if (planned?.date !== today.date) return { deck, learner };
   const finished = new Map(deck.map((one) => [one.card.id, isFinished(one, planned.since)]));
   const step = tonight.find((ids) => ids.some((id) => !finished.get(id))) ?? [];

@@ -2,6 +2,7 @@
 import type { ReactNode } from 'react';
 import { counted, numberText, percent, shortDate } from '#components/ui/figures.ts';
 import type { HistoryStep } from '#lib/cards/schedule/fold.ts';
+import { missedAtOf } from '#lib/cards/schedule/mistake.ts';
 import { durationText, grades, retrievability } from '#lib/cards/schedule/schedule.ts';
 import { dateAt, type LocalDay } from '#lib/day.ts';
 import { Folded, Table } from './table.tsx';
@@ -36,6 +37,7 @@ export function CardHistory({
   now: number;
 }): ReactNode {
   const memory = history.at(-1)?.after;
+  const events = history.map(({ event }) => event);
   const rows = history.map((step) => rowOf(step, today)).reverse();
   return (
     <section aria-labelledby="history" className="mt-12">
@@ -46,6 +48,8 @@ export function CardHistory({
         {memory?.lastReview
           ? `${counted(memory.reps, 'review')}, ${counted(memory.lapses, 'lapse')}. Your chance to recall it now: ${percent(retrievability(memory, now))}.`
           : 'You have not reviewed this card yet.'}
+        {missedAtOf(events, today) !== undefined &&
+          ' You missed it, so it comes back each day until you know it on a later day.'}
       </p>
       {rows.length > 0 && <Table caption="History, newest first" head={head} rows={rows.slice(0, unfolded)} />}
       {rows.length > unfolded && (

@@ -147,7 +147,7 @@ export class Outbox {
   #settle(batch: readonly Sent[], receipts: readonly Receipt[]): void {
     const done = batch.map((one, at) => ({ ...one, answer: receipts[at]!, isOwn: this.#own.has(one.id) }));
     // The visitor may have become a guest meanwhile.
-    const forDeck = done.filter((one) => one.kind === 'read' || cardIdOf(one));
+    const forDeck = done.filter((one) => one.kind === 'read' || one.kind === 'miss' || cardIdOf(one));
     answered.add(forDeck.map((one) => ({ ...one, owner: one.owner === visitorId ? browserUser().id : one.owner })));
     for (const { id } of done) this.#pending.delete(id);
     unsent.remove(done);

@@ -10,7 +10,7 @@ const dayMs = 86_400_000;
 const dayNumberOf = (at: number, { start, end }: Day): number =>
   at < end ? Math.min(0, Math.floor((at - start) / dayMs)) : 1 + Math.floor((at - end) / dayMs);
 
-/** `missedAt` after a grade. Again is one more miss, since knowing the answer a minute after reading it proves nothing. */
+/** `missedAt` after a grade. Again is one more miss: knowing the answer a minute after reading it proves nothing. */
 export function missedAfter(
   missedAt: number | undefined,
   grade: GradeNumber,

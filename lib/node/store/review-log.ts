@@ -101,11 +101,17 @@ export async function findActivity(owner: Owner, { start, end }: Day): Promise<R
   return new Map(rows.map((row) => [row[0], row]));
 }
 
-/** Earlier releases logged a miss as `bring`. Only a miss brings the card of a point, or an own card made for a miss. */
-const isMiss = `(kind = 'miss' OR kind = 'bring' AND (${startsWith('cardId', 'practice-')} OR ${startsWith('cardId', ownPrefix)}))`;
+/** Earlier releases logged a miss as `bring`. Only a miss brings a point's card, or an own card made for a miss. */
+const isMiss = `(kind = 'miss'
+  OR kind = 'bring' AND (${startsWith('cardId', 'practice-')} OR ${startsWith('cardId', ownPrefix)}))`;
 
-const missedAmong = (range: string): string =>
-  `SELECT cardId FROM ReviewLog WHERE userId = :userId AND ${range} AND ${isMiss}`;
+const lastTime = (condition: string): string => `coalesce(${inMs(`max(at) FILTER (WHERE ${condition})`)}, 0)`;
+const maxDayMs = 25 * 3_600_000;
+
+/** Leaves out the mistakes that are closed in every time zone, which in time are nearly all. */
+const missedAmong = (range: string): string => `SELECT cardId FROM ReviewLog WHERE userId = :userId AND ${range}
+  GROUP BY cardId HAVING ${countWhere(isMiss)} > 0
+    AND (count(undoes) > 0 OR ${lastTime('grade > 1')} < ${lastTime(`grade = 1 OR ${isMiss}`)} + ${maxDayMs})`;
 
 // Three ranges of keys, so that the logs of thousands of imported cards are never visited.
 const selectMissed = `SELECT cardId, ${eventColumns.replace('kind', `CASE WHEN ${isMiss} THEN 'miss' ELSE kind END`)}

@@ -1,6 +1,7 @@
 // Everything that the page of card statistics shows.
 import 'server-only';
 import { type Card, isOwnId } from '#lib/cards/card.ts';
+import { dueAsMistake } from '#lib/cards/schedule/mistake.ts';
 import { reviewOf } from '#lib/cards/schedule/review.ts';
 import type { Memory } from '#lib/cards/schedule/schedule.ts';
 import { type StudyDays, studyDays } from '#lib/cards/stats/days.ts';
@@ -16,6 +17,7 @@ import { findSettings } from '#lib/node/store/plans.ts';
 import { minutesOf } from '#lib/plan/minutes.ts';
 import { dayPlan } from '../../plan/day-plan.ts';
 import { loadToday } from '../../plan/due-cards.ts';
+import { readMistakes } from '../../request/reads.ts';
 import { findCard } from '../cards.ts';
 import { allSeries } from './history.ts';
 
@@ -42,7 +44,8 @@ async function seenCards(userId: string): Promise<readonly Seen[]> {
 async function forecastFor(userId: string, seen: readonly Seen[], today: LocalDay): Promise<DueForecast> {
   const { entries, learner } = await loadToday(userId, today);
   const asked = new Set(reviewOf(entries, learner, today).cards.map(({ card }) => card.id));
-  const dues = seen.flatMap(({ id, due }) => (asked.has(id) ? [] : [due]));
+  const mistakes = await readMistakes(userId, today);
+  const dues = seen.flatMap((one) => (asked.has(one.id) ? [] : [dueAsMistake(one, mistakes.get(one.id), today).due]));
   const settings = await findSettings(userId);
   const later = settings ? (await dayPlan(userId, today, settings)).later : [];
   const minutesOn = (day: number): number => {

@@ -1,0 +1,103 @@
+// Mistakes from the stored log to the review, on a real database.
+// @module-tag slow
+import { randomUUID } from 'node:crypto';
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import type { GradeNumber } from '#lib/cards/schedule/schedule.ts';
+import { dayAt, type LocalDay } from '#lib/day.ts';
+import { allCards } from '#lib/node/course/cards.ts';
+import { allPointCards } from '#lib/node/course/practice/point-cards.ts';
+import { transact } from '#lib/node/store/database.ts';
+import { mergeGuest } from '../account/merge-guest.ts';
+import { openSite, type Site } from '../fresh-site.fixture.ts';
+import { storeLessonRead } from '../lessons/reading.ts';
+import { choices, fileOf, importHere } from '../merge/merge.fixture.ts';
+import { loadDeck } from '../plan/due-cards.ts';
+import { storeSettings } from '../plan/plan.ts';
+import { ownCardId } from './cards.ts';
+import { loadOpenMistakes } from './mistakes.ts';
+import { appendEvent, bringCards, bringMissedCards } from './reviews.ts';
+import { loadStatistics } from './stats/stats.ts';
+import { bringText, storeText } from './texts.ts';
+
+let site: Site;
+let user: string;
+beforeAll(async () => {
+  site = await openSite();
+});
+beforeEach(async () => {
+  user = await site.newUser();
+});
+afterAll(() => site.close());
+
+const card = allCards().findLast(({ depth }) => depth === 'staff')!.id;
+const timeOn = (day: number): number => Date.UTC(2026, 8, 1 + day, 20);
+const dayOf = (day: number): LocalDay => dayAt(timeOn(day), 'UTC');
+const text = { guid: 'miss:level::a:', front: 'Why?', back: 'So.', tags: [], lesson: null, changedAt: null };
+const ownCard = ownCardId(text.guid, 0);
+
+const miss = (day: number): Promise<void> =>
+  transact(user, (tx) => bringMissedCards(tx, [card], randomUUID(), timeOn(day)));
+const press = (grade: GradeNumber, day: number, cardId = card): Promise<unknown> =>
+  appendEvent(user, { id: randomUUID(), cardId, kind: 'grade', grade, seenVersion: 'any' }, timeOn(day));
+const open = async (day: number, who = user): Promise<string[]> =>
+  (await loadOpenMistakes(who, dayOf(day))).map((one) => one.card.id);
+const first = async (day: number): Promise<string | undefined> => (await loadDeck(user, dayOf(day))).cards[0]?.card.id;
+
+test.each(['without', 'with'])('%s a plan, a mistake comes first until it is right on a later day', async (plan) => {
+  if (plan === 'with') await storeSettings(user, { ...choices, level: 'mid', kept: [] }, timeOn(0));
+  await storeLessonRead(user, 'seat-14a', timeOn(0));
+  await press(4, 0);
+  await miss(0);
+  for (const [day, grade] of ([4, 1, 4] as const).entries()) {
+    expect([await first(day), await open(day)]).toEqual([card, [card]]);
+    await press(grade, day);
+    expect((await loadDeck(user, dayOf(day))).cards.filter(({ front }) => front)).toEqual([]);
+  }
+  expect(await open(2)).toEqual([]);
+});
+
+test('the next date and the forecast say tomorrow for a mistake that was easy today', async () => {
+  await miss(0);
+  await press(4, 0);
+  expect(await loadDeck(user, dayOf(0))).toMatchObject({ cards: [], nextDue: dayOf(1).start });
+  expect((await loadStatistics(user, dayOf(0)))?.forecast.counts.slice(0, 2)).toEqual([0, 1]);
+});
+
+test('a miss counts at its own time, when it arrives late and when it follows another', async () => {
+  await press(3, 1);
+  await miss(0);
+  expect(await open(1)).toEqual([]);
+  await miss(2);
+  await miss(3);
+  await press(3, 3);
+  expect(await open(3)).toEqual([card]);
+});
+
+test('undoing the grade that closed a mistake opens it again', async () => {
+  await miss(0);
+  await press(3, 5);
+  expect(await open(5)).toEqual([]);
+  await appendEvent(user, { id: randomUUID(), cardId: card, kind: 'undo', seenVersion: 'any' }, timeOn(5));
+  expect(await open(5)).toEqual([card]);
+});
+
+test('an own card of a miss is found behind more cards than the database shortlists', async () => {
+  for (let at = 0; at < 80; at++) await storeText(user, { ...text, guid: `a${at}`, front: `${at}` }, timeOn(3));
+  await bringText(user, text, randomUUID(), timeOn(0));
+  await press(4, 0, ownCard);
+  expect(await first(1)).toBe(ownCard);
+});
+
+test('mistakes, with those that earlier releases logged as kept, survive a data file and signing in', async () => {
+  const [point, known] = allPointCards().map(({ id }) => id) as [string, string];
+  await transact(user, (tx) => bringCards(tx, [point, known, allCards()[0]!.id], randomUUID(), timeOn(0)));
+  await press(3, 1, known);
+  await storeText(user, text, timeOn(1));
+  await storeText(user, { ...text, guid: 'mine', front: 'How?' }, timeOn(1));
+  await miss(2);
+  const importer = await site.newUser();
+  const account = await site.newUser();
+  await importHere(importer, await fileOf(user));
+  await mergeGuest(user, account);
+  for (const who of [importer, account]) expect(await open(3, who)).toEqual([card, ownCard, point]);
+});
