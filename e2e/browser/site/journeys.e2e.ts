@@ -1,5 +1,6 @@
 // The journeys lead to each other, and none of them makes up an answer for the learner.
 import { expect, type Locator, type Page } from '@playwright/test';
+import { addDays } from '#lib/day.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
@@ -39,11 +40,38 @@ test('a newcomer gets the cards of a lesson that has no question, also before it
   await expect(page.getByRole('button', { name: /^(Show answer|Check)/ })).toBeVisible();
 });
 
-test('“Skip” plans tonight with the chosen minutes, and no page has a date', async ({ page }) => {
+test('a short plan names its cuts, and one press saves them, in the form and on the home page', async ({ page }) => {
+  const leftOut = page.getByRole('region', { name: 'Left out' });
+  const offer = leftOut.getByRole('button', { name: /^Keep it all with \d+ minutes/ });
   await page.goto('/plan');
-  await hydrated(page.getByRole('button', { name: 'Skip' }));
+  const date = page.getByLabel('Date', { exact: true });
+  await hydrated(date);
+  await date.fill(addDays((await date.getAttribute('min'))!, 7));
+  await expect(leftOut).toContainText('Shortened to the core: “');
+  await offer.click();
+  await expect(page.getByText('The plan fits.')).toBeVisible();
+
+  await page.goto('/plan');
+  await hydrated(date);
+  await page.getByText('25', { exact: true }).click();
+  await page.getByRole('button', { name: /^Change the plan/ }).click();
+  await expect(page.getByText(/to your interview/)).toContainText(/chapters? (is|are)/);
+  await hydrated(offer);
+  await offer.click();
+  await expect(page.getByText('The plan fits.')).toBeVisible();
+  await expect(page.getByText(/^Your plan now has/)).toBeFocused();
+  await expect(leftOut).toHaveCount(0);
+});
+
+test('“Skip” makes no plan, and “No date yet” makes one in which no page has a date', async ({ page }) => {
+  await page.goto('/plan');
+  await page.getByRole('link', { name: 'Skip', exact: true }).click();
+  await expect(page.getByText('One seat, 47 tickets')).toBeVisible();
+  await page.goto('/plan');
+  await hydrated(page.getByRole('checkbox', { name: 'No date yet' }));
+  await page.getByRole('checkbox', { name: 'No date yet' }).check();
   await page.getByText('40', { exact: true }).click();
-  await page.getByRole('button', { name: 'Skip' }).click();
+  await page.getByRole('button', { name: /^Plan my evenings/ }).click();
   await expect(page.getByText('No interview date.')).toBeVisible();
   await expect(page.getByRole('button', { name: /^Start/ })).toBeVisible();
   await expect(page.getByRole('main')).not.toContainText(/to your interview|evenings done/);

@@ -1,12 +1,20 @@
 // A simulated learner who follows the real plan. They forget as FSRS predicts with its default weights, grade each
-// card once in an evening, in its lesson or in the review, and get a card for each point that an answer misses.
+// card once in an evening, in its lesson or in the review, and get one in four quizzes, predictions and picks wrong.
 
+import { mainLessons } from '#content/path.ts';
+import { ownPrefix } from '#lib/cards/card.ts';
+import { isBeyond } from '#lib/cards/depth.ts';
+import type { Miss } from '#lib/cards/miss.ts';
 import { secondsKnown, secondsNew } from '#lib/cards/schedule/effort.ts';
+import { missedAfter, withMistake } from '#lib/cards/schedule/mistake.ts';
+import type { DeckEntry } from '#lib/cards/schedule/priority.ts';
 import { graded, type Memory, newMemory, retrievability } from '#lib/cards/schedule/schedule.ts';
 import { addDays, dayAt } from '#lib/day.ts';
+import { planCards } from '#lib/plan/plan-cards.ts';
 import { planFor } from '#lib/plan/planner/plan.ts';
 import {
   cardsReadIn,
+  intro,
   keysReadIn,
   type LastAnswer,
   type Plan,
@@ -15,7 +23,14 @@ import {
   type Step,
 } from '#lib/plan/types.ts';
 import { chance as draws } from '#lib/seeded-random.ts';
+import { cardById } from './cards.ts';
+import { lessonBySlug } from './lessons.ts';
+import { attributes, elements, lineOf, type MdxNode } from './mdx/mdx.ts';
+import { cardOfMiss } from './misses/course-card.ts';
+import { missText } from './misses/miss-text.ts';
 import { openPath } from './open-path.ts';
+import { lessonsOfPath } from './path.ts';
+import { questionById } from './practice/questions.ts';
 
 export type Life = Omit<PlanSettings, 'interview'> & {
   readonly days: number;
@@ -32,6 +47,8 @@ export type LivedEvening = {
   readonly plan: Plan;
   /** The time that its cards really took. */
   readonly cardMinutes: number;
+  /** The card of each wrong answer. */
+  readonly mistakes: readonly string[];
 };
 
 export type Lived = {
@@ -47,17 +64,68 @@ const puzzles = Array.from({ length: 20 }, (_, at) => `puzzle-${at}`);
 /** The share of new cards that learners know at first sight. */
 const rightAtFirst = 0.75;
 
+/** The share of quizzes, predictions and picks that they get wrong, also in a second answer. */
+const wrongShare = 0.25;
+
+type Studied = DeckEntry & {
+  readonly memory: Memory;
+  /** Missed since its last grade. Whatever FSRS expects, it is then known no better than a new card. */
+  readonly isShaken?: boolean;
+};
+type Deck = Map<string, Studied>;
+
+const chanceOf = ({ memory, isShaken }: Studied, now: number): number =>
+  Math.min(retrievability(memory, now), isShaken ? rightAtFirst : 1);
+
 /** Grades each card once, and returns the seconds that it takes. */
-function study(deck: Map<string, Memory>, ids: readonly string[], start: number, chance: () => number): number {
+function study(deck: Deck, ids: readonly string[], start: number, chance: () => number): number {
+  const today = dayAt(start, 'UTC');
   return ids.reduce((seconds, id) => {
     const now = start + seconds * 1000;
-    const memory = deck.get(id) ?? newMemory(now);
-    const isNew = memory.reps === 0;
-    const isRight = chance() < (isNew ? rightAtFirst : retrievability(memory, now));
-    deck.set(id, graded(id, memory, isRight ? 3 : 1, now));
+    const entry: Studied = deck.get(id) ?? { card: cardById(id)!, memory: newMemory(now) };
+    const isNew = entry.memory.reps === 0;
+    const grade = chance() < (isNew ? rightAtFirst : chanceOf(entry, now)) ? 3 : 1;
+    const missedAt = missedAfter(entry.missedAt, grade, now, today);
+    deck.set(id, { card: entry.card, memory: graded(id, entry.memory, grade, now), missedAt });
     return seconds + (isNew ? secondsNew : secondsKnown);
   }, 0);
 }
+
+/** The course's card for a miss, or else the own card that the site writes for it. */
+function cardFor(miss: Miss): DeckEntry['card'] {
+  const id = cardOfMiss(miss);
+  if (id) return cardById(id)!;
+  const { guid, lesson } = missText(miss)!;
+  return { id: ownPrefix + guid, lesson: lesson ?? '', depth: 'mid' };
+}
+
+/** Returns the id of the card. */
+function saveMiss(deck: Deck, miss: Miss, now: number): string {
+  const card = cardFor(miss);
+  const memory = deck.get(card.id)?.memory ?? newMemory(now);
+  deck.set(card.id, { card, memory: { ...memory, due: Math.min(memory.due, now) }, missedAt: now, isShaken: true });
+  return card.id;
+}
+
+/** The quizzes and predictions of these passages. */
+function askedIn(slug: string, anchors: readonly string[]): readonly Miss[] {
+  const { tree, headings, passages } = lessonBySlug(slug)!;
+  const starts = headings.filter(({ anchor }) => passages.some((passage) => passage.anchor === anchor));
+  const isRead = (node: MdxNode): boolean =>
+    anchors.includes(starts.findLast(({ line }) => line <= lineOf(node))?.anchor ?? intro);
+  const read = (name: string) => elements(tree, name).filter(isRead).map(attributes);
+  return [
+    ...read('Quiz').map(({ id }): Miss => ({ kind: 'quiz', id: String(id) })),
+    ...read('Demo').flatMap(({ id, predict }): Miss | [] =>
+      predict ? { kind: 'prediction', id: String(predict), of: String(id) } : [],
+    ),
+  ];
+}
+
+const picksOf = (question: string, level: Life['level']): readonly Miss[] =>
+  questionById(question)!
+    .points.filter((point) => !isBeyond(point.level, level))
+    .map(({ id }) => ({ kind: 'point', id, of: question }));
 
 export function live({ days, minutes, level, missed = [], seed = 1, start = 0 }: Life): Lived {
   const draw = draws(seed);
@@ -65,7 +133,7 @@ export function live({ days, minutes, level, missed = [], seed = 1, start = 0 }:
   const firstEvening = Date.UTC(2026, 0, 1 + start, 20);
   const startedOn = dayAt(firstEvening, 'UTC').date;
   const settings = { interview: addDays(startedOn, days), minutes, level };
-  const deck = new Map<string, Memory>();
+  const deck: Deck = new Map();
   const taught = new Set<string>();
   const said = new Map<string, LastAnswer>();
   const played = new Set<'puzzle' | 'wizard'>();
@@ -73,44 +141,51 @@ export function live({ days, minutes, level, missed = [], seed = 1, start = 0 }:
   let lastMock: string | null = null;
 
   function progressAt(now: number): Progress {
-    const begun = new Set([...deck].flatMap(([id, { reps }]) => (reps > 0 ? id : [])));
+    const begun = new Set([...deck].flatMap(([id, { memory }]) => (memory.reps > 0 ? id : [])));
+    const today = dayAt(now, 'UTC');
+    const entries = [...deck.values()].map((entry) => withMistake(entry, entry.missedAt, today));
     return {
       ...openPath({ taught, begun, said, played, exercised }),
       kept: [],
       hadSheet: false,
       now,
-      today: dayAt(now, 'UTC'),
+      today,
       startedOn,
       puzzles,
       lastMock,
       hasRead: taught.size > 0,
       begunToday: 0,
-      cards: [...deck].map(([id, memory]) => ({ id, memory, depth: 'mid' })),
+      cards: planCards(entries, { minutes, level, path: mainLessons }, today, lessonsOfPath()),
     };
   }
 
-  function work(step: Step, now: number, progress: Progress): number {
-    if (step.kind === 'cards') return study(deck, step.cards, now, chance);
+  const wrongAmong = (asked: readonly Miss[]): readonly Miss[] => asked.filter(() => chance() < wrongShare);
+
+  function answer(question: string, on: string): readonly Miss[] {
+    const picks = picksOf(question, level);
+    const wrong = wrongAmong(picks);
+    const isRepeated = said.has(question);
+    said.set(question, {
+      on,
+      share: 1 - wrong.length / picks.length,
+      isRepeated,
+      isReady: isRepeated && wrong.length === 0,
+    });
+    return wrong;
+  }
+
+  /** Does a step other than the cards, and returns its wrong answers. */
+  function work(step: Step, now: number, progress: Progress): readonly Miss[] {
     for (const key of keysReadIn([step])) taught.add(key);
     study(deck, cardsReadIn(progress, [step]), now, chance);
     if (step.kind === 'puzzle' || step.kind === 'wizard') played.add(step.kind);
     if (step.kind === 'exercise') exercised.add(step.exercise);
-    if (step.kind === 'mock') lastMock = progress.today.date;
-    if (step.kind === 'answer') {
-      const points = Math.floor(chance() * 4);
-      const isRepeated = said.has(step.question);
-      said.set(step.question, {
-        on: progress.today.date,
-        share: 1 - points / 5,
-        isRepeated,
-        isReady: isRepeated && points === 0,
-      });
-      for (let point = 0; point < points; point += 1) {
-        const id = `practice-${step.question}-${point}`;
-        if (!deck.has(id)) deck.set(id, newMemory(now));
-      }
-    }
-    return 0;
+    if (step.kind === 'lesson') return wrongAmong(askedIn(step.slug, step.passages));
+    if (step.kind === 'answer') return answer(step.question, progress.today.date);
+    if (step.kind !== 'mock') return [];
+    lastMock = progress.today.date;
+    const cases = progress.questions.filter(({ needs }) => needs.length === 0);
+    return wrongAmong(picksOf(cases[draw(cases.length)]!.id, level));
   }
 
   const evenings = Array.from({ length: days }, (_, at) => at)
@@ -118,10 +193,18 @@ export function live({ days, minutes, level, missed = [], seed = 1, start = 0 }:
     .map((at): LivedEvening => {
       const progress = progressAt(firstEvening + at * 24 * hourMs);
       const plan = planFor(progress, settings);
-      const seconds = plan.tonight.reduce((sum, step) => sum + work(step, progress.now + sum * 1000, progress), 0);
-      return { at, progress, plan, cardMinutes: seconds / 60 };
+      const mistakes: string[] = [];
+      let seconds = 0;
+      let { now } = progress;
+      for (const step of plan.tonight) {
+        const end = now + step.minutes * 60_000;
+        if (step.kind === 'cards') seconds += study(deck, step.cards, now, chance);
+        else mistakes.push(...work(step, now, progress).map((miss) => saveMiss(deck, miss, end)));
+        now = end;
+      }
+      return { at, progress, plan, cardMinutes: seconds / 60, mistakes };
     });
   const nine = firstEvening + (days * 24 - 11) * hourMs;
-  const recallOf = (id: string): number => (deck.get(id)?.reps ? retrievability(deck.get(id)!, nine) : 0);
+  const recallOf = (id: string): number => (deck.get(id)?.memory.reps ? chanceOf(deck.get(id)!, nine) : 0);
   return { evenings, morning: planFor(progressAt(nine), settings), recallOf };
 }

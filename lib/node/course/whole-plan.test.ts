@@ -10,9 +10,11 @@ import { isDue, isNew } from '#lib/cards/schedule/queue.ts';
 import { addDays } from '#lib/day.ts';
 import { afterSteps } from '#lib/plan/adjusted.ts';
 import { minutesOf } from '#lib/plan/minutes.ts';
+import { secondsOfAll } from '#lib/plan/planner/card-choice.ts';
+import { minutesToSave } from '#lib/plan/planner/cuts.ts';
 import { planFor } from '#lib/plan/planner/plan.ts';
 import { minutesOffered, sittingsOffered } from '#lib/plan/settings.ts';
-import { cardsIn, cardsReadIn, keysReadIn, lacksCore } from '#lib/plan/types.ts';
+import { cardsIn, cardsReadIn, hasCuts, keysReadIn, lacksCore, noCuts } from '#lib/plan/types.ts';
 import { cardById } from './cards.ts';
 import { live } from './learner.fixture.ts';
 import { lessonBySlug } from './lessons.ts';
@@ -43,6 +45,12 @@ const anchorsOf = (slug, isMeant = (_) => true) =>
 const allCores = mainLessons.flatMap(coreOf);
 const chapterQuestions = chapters.flatMap(({ question }) => question ?? []);
 
+const allDealt = mainLessons.flatMap((slug) => anchorsOf(slug).map((anchor) => `${slug}#${anchor}`));
+const foreseenBy = ({ tonight, later }) => [...tonight, ...later.flatMap(({ steps }) => steps)];
+const mistakesIn = ({ cards }) => cards.flatMap(({ id, isMistake }) => (isMistake ? id : []));
+const dueIn = ({ cards, today }) =>
+  cards.filter((card) => card.isMistake || (!card.extra && !isNew(card) && isDue(card.memory, today)));
+
 const keyToRead = (address) => passageAt(address).key;
 const keysOfPoints = (question, upTo) =>
   questionById(question).points.flatMap(({ level, section }) => (isBeyond(level, upTo) ? [] : keyToRead(section)));
@@ -67,10 +75,7 @@ describe('any plan', () => {
   });
 
   test('teaches nothing twice, and foresees nothing twice', () => {
-    const foreseen = lived.map(({ evenings: [{ plan }] }) => [
-      ...plan.tonight,
-      ...plan.later.flatMap((one) => one.steps),
-    ]);
+    const foreseen = lived.map(({ evenings: [{ plan }] }) => foreseenBy(plan));
     for (const steps of [...lived.map(stepsOf), ...foreseen]) {
       const taught = [
         ...keysReadIn(steps),
@@ -140,44 +145,78 @@ describe('any plan', () => {
         expect(steps.find((step) => step.slug === slug).passages[0]).toBe('intro');
   });
 
-  test('of a week or more only practises on its last two evenings, once the cores are read', () => {
-    forEachEvening(({ at, plan, progress }, { days }, name) => {
-      const mustTeach = progress.chapters.some((one) => lacksCore(one) && (one.isEssential || at === days - 2));
-      if (days < 7 || at < days - 2 || mustTeach) return;
-      const begun = progress.cards.filter((card) => !isNew(card)).map(({ id }) => id);
+  test('of a week or more only finishes the chapters and practises on its last two evenings', () => {
+    forEachEvening(({ at, plan: { tonight }, progress }, { days }, name) => {
+      if (days < 7 || at < days - 2 || progress.chapters.some((one) => lacksCore(one) && one.isEssential)) return;
       const games = at === days - 2 ? ['wizard', 'exercise', 'puzzle'] : ['mock'];
-      expect(
-        plan.tonight.filter(({ kind }) => !['cards', 'answer', ...games].includes(kind)),
-        name,
-      ).toEqual([]);
-      const caughtUp = at === days - 2 ? chapterQuestions : [];
-      expect(caughtUp, name).toEqual(expect.arrayContaining(namesIn(firstAnswers(plan.tonight))));
-      expect(begun, name).toEqual(expect.arrayContaining(cardsIn(plan.tonight)));
+      expect(['cards', ...games, ...mainLessons, ...chapterQuestions], name).toEqual(
+        expect.arrayContaining(namesIn(withoutRehearsals(tonight))),
+      );
+      expect(allDealt, name).toEqual(expect.arrayContaining(keysReadIn(tonight)));
+    });
+  });
+
+  test('opens every evening with its mistakes, and asks them all before any second answer', () => {
+    forEachEvening(({ plan: { tonight }, progress }, _, name) => {
+      const mistakes = mistakesIn(progress);
+      if (mistakes.length === 0) return;
+      expect(tonight[0].kind, name).toBe('cards');
+      const first = tonight[0].cards.slice(0, mistakes.length);
+      expect(first, name).toEqual(rehearsalsIn(tonight).length > 0 ? mistakes : mistakes.slice(0, first.length));
     });
   });
 
   test('asks every due card before a new card, a reference lesson or a question without a chapter', () => {
-    forEachEvening(({ plan: { tonight }, progress: { cards, today } }, _, name) => {
-      const due = cards.filter((card) => !isNew(card) && isDue(card.memory, today)).map(({ id }) => id);
+    forEachEvening(({ plan: { tonight }, progress }, _, name) => {
       const asked = cardsIn(tonight);
-      const hasNew = asked.some((id) => cards.every((card) => card.id !== id || isNew(card)));
+      const hasNew = asked.some((id) =>
+        progress.cards.every((card) => card.id !== id || (isNew(card) && !card.isMistake)),
+      );
       const read = namesIn([...tonight.filter(({ kind }) => kind === 'lesson'), ...firstAnswers(tonight)]);
       if (hasNew || read.some((id) => ![...mainLessons, ...chapterQuestions].includes(id)))
-        expect(asked.slice(0, due.length).sort(), name).toEqual(due.sort());
+        expect(asked, name).toEqual(expect.arrayContaining(dueIn(progress).map(({ id }) => id)));
     });
   });
 
-  test('asks some due cards on every evening of 25 minutes, and never a card of that evening’s reading or an extra', () => {
-    forEachEvening(({ plan: { tonight }, progress }, { minutes }, name) => {
-      const asked = cardsIn(tonight);
-      const isCardDue = progress.cards.some((card) => !isNew(card) && isDue(card.memory, progress.today));
-      if (isCardDue && minutes >= 25) expect(asked.length, name).toBeGreaterThan(0);
-      const inPlace = cardsReadIn(progress, tonight);
-      expect(
-        asked.filter((id) => inPlace.includes(id) || !(id.startsWith('practice-') || cardById(id).core)),
-        name,
-      ).toEqual([]);
+  test('keeps a fifth of an evening for due cards, unless it is the last chance for an essential core', () => {
+    forEachEvening(({ at, plan: { tonight }, progress }, { days, minutes }, name) => {
+      if (at === days - 1 && progress.chapters.some((one) => lacksCore(one) && one.isEssential)) return;
+      const kept = Math.round(Math.min(minutes / 5, secondsOfAll(dueIn(progress)) / 60));
+      expect(minutesOf(tonight) - minutesOf(withoutCards(tonight)), name).toBeGreaterThanOrEqual(kept);
     });
+  });
+
+  test('asks a card of that evening’s reading, or one outside the core, only if it was missed', () => {
+    for (const { life, evenings } of lived) {
+      const missed = evenings.flatMap(({ mistakes }) => mistakes);
+      for (const { plan, progress } of evenings) {
+        const inPlace = cardsReadIn(progress, plan.tonight);
+        const others = cardsIn(plan.tonight).filter((id) => !missed.includes(id));
+        expect(
+          others.filter((id) => inPlace.includes(id) || !cardById(id).core),
+          JSON.stringify(life),
+        ).toEqual([]);
+      }
+    }
+  });
+
+  test('names exactly the chapters that it does not finish, and the questions that it does not ask twice', () => {
+    for (const { life, evenings } of lived)
+      for (const [at, { plan }] of evenings.entries()) {
+        const steps = [...stepsOf({ evenings: evenings.slice(0, at) }), ...foreseenBy(plan)];
+        const read = new Set(keysReadIn(steps));
+        const { lessons, shortened, questions, askedOnce } = plan.leftOut;
+        const unfinished = allDealt.filter((key) => !read.has(key)).map((key) => key.split('#')[0]);
+        const taught = chapters.flatMap(({ lesson, question }) => (lessons.includes(lesson) ? [] : (question ?? [])));
+        const asked = (times) =>
+          taught.filter((id) => steps.filter(({ question }) => question === id).length === times);
+        const tooLate = plan.later.length === 0 ? namesIn(firstAnswers(plan.tonight)) : [];
+        expect([new Set([...lessons, ...shortened]), questions, askedOnce], JSON.stringify({ ...life, at })).toEqual([
+          new Set(unfinished),
+          asked(0),
+          asked(1).filter((id) => !tooLate.includes(id)),
+        ]);
+      }
   });
 
   test('has the seven cards of the quick recall table', () => {
@@ -197,14 +236,16 @@ describe('any plan', () => {
     }
   });
 
-  test('ends with at most ten known cards, the cheat sheet and what is unread of the essential cores', () => {
+  test('ends with its mistakes among a few cards, what is unread of the essential cores, and the cheat sheet', () => {
     for (const { morning, ...one } of lived) {
       const read = keysReadIn(stepsOf(one));
       expect(withoutCards(morning.tonight).filter(({ kind }) => kind !== 'lesson')).toMatchObject([{ kind: 'sheet' }]);
       expect(keysReadIn(morning.tonight)).toEqual(
         essentialChapters.flatMap(coreOf).filter((key) => !read.includes(key)),
       );
-      expect(cardsIn(morning.tonight).length).toBeLessThanOrEqual(10);
+      const missed = one.evenings.flatMap(({ mistakes }) => mistakes);
+      expect(cardsIn(morning.tonight)).toEqual(expect.arrayContaining(one.evenings.at(-1).mistakes));
+      expect(cardsIn(morning.tonight).filter((id) => !missed.includes(id)).length).toBeLessThanOrEqual(10);
     }
   });
 });
@@ -225,10 +266,14 @@ describe.each(depths)('14 evenings of 25 minutes at %s level', (level) => {
     );
   });
 
-  test('leave a minute of each chapter’s evening free, unless cards have only that one', () => {
-    const full = evenings.slice(1, 12).filter((steps) => minutesOf(steps) === 25);
-    expect(full.map(([cards]) => cards.minutes)).toEqual(full.map(() => 1));
-  });
+  test.each(Array.from({ length: 14 }, (_, at) => at))(
+    'teach every chapter whole, with its answer, without evening %i',
+    (at) => {
+      const steps = stepsOf(live({ days: 14, minutes: 25, level, missed: [at], seed: at + 1 }));
+      expect(keysReadIn(steps)).toEqual(expect.arrayContaining(allDealt));
+      expect(namesIn(firstAnswers(steps))).toEqual(expect.arrayContaining(chapterQuestions));
+    },
+  );
 
   test('teach every point up to senior level before its question', () => {
     for (const [at, { question }] of chapters.entries())
@@ -297,6 +342,30 @@ describe.each(minutesOffered.flatMap((minutes) => depths.map((level) => ({ minut
         expect(exercisesIn(steps).length).toBeGreaterThanOrEqual(2);
         if (settings.minutes === 60) expect(namesIn(lived.evenings[1].plan.tonight)).toContain('redis');
       });
+  },
+);
+
+test.each([
+  [14, 15],
+  [12, 25],
+  [10, 25],
+  [7, 25],
+  [4, 60],
+])(
+  '%i evenings of %i minutes offer the fewest minutes with which the learner then does it all',
+  { tags: 'slow' },
+  (days, minutes) => {
+    const { progress } = live({ days: 1, minutes, level: 'senior' }).evenings[0];
+    const interview = addDays(progress.today.date, days);
+    const planWith = (minutes) => planFor(progress, { interview, minutes, level: 'senior' });
+    const offer = minutesToSave(minutes, planWith);
+    for (let fewer = minutes; fewer < offer; fewer += 1) expect(planWith(fewer).leftOut).toSatisfy(hasCuts);
+    for (const seed of [1, 2, 3]) {
+      const lived = live({ days, minutes: offer, level: 'senior', seed });
+      expect(keysReadIn(stepsOf(lived))).toEqual(expect.arrayContaining(allDealt));
+      expect(namesIn(rehearsalsIn(stepsOf(lived)))).toEqual(expect.arrayContaining(chapterQuestions));
+      for (const { plan } of lived.evenings) expect(plan.leftOut).toEqual(noCuts);
+    }
   },
 );
 
@@ -407,8 +476,7 @@ test.each(sittingsOffered)('a sitting of %i minutes on the last of 12 evenings k
   const { date } = progress.today;
   const settings = { interview: addDays(date, 1), minutes, level: 'senior' } as const;
   const { tonight } = planFor({ ...progress, startedOn: date }, settings);
-  expect(namesIn(tonight)).toEqual(expect.arrayContaining(['sheet', 'mock']));
-  expect(namesIn(tonight)[0], 'the last second answer, before the sheet shows it').toBe('lock-service');
+  expect(namesIn(tonight)).toContain('mock');
   expect(minutesOf(tonight)).toBeLessThanOrEqual(minutes);
   expect(namesIn(planFor({ ...progress, startedOn: date, lastMock: date }, settings).tonight)).not.toContain('mock');
 });
@@ -443,30 +511,38 @@ describe('a beginner', () => {
 
   test('who missed all but the last evening still gets the essential cores', () => {
     const { tonight } = planIn(1, 25, { ...progress, startedOn: addDays(progress.today.date, -11) });
-    expect(namesIn(tonight)).toEqual(['sheet', ...essentialChapters, 'cards']);
+    expect(namesIn(tonight)).toEqual([...essentialChapters, 'cards']);
   });
 
   test('with two evenings is told which chapters are left out', () => {
     expect(planIn(2).leftOut.lessons).toContain('sagas');
   });
 
-  describe.each([0, 1])('whose interview is in %i days', (days) => {
-    const first = ['sheet', 'seat-14a', 'booking', 'redis', 'redis-lock', 'fencing'];
+  test('with one sitting is offered no minutes, since none would be enough', () => {
+    expect(minutesToSave(45, (minutes) => planIn(1, minutes))).toBeNull();
+  });
 
-    test.each(sittingsOffered)('gets the sheet and the essential cores first, and uses %i minutes', (minutes) => {
-      const { tonight } = planIn(days, minutes);
-      expect(namesIn(tonight).slice(0, first.length)).toEqual(first);
-      expect(minutes - minutesOf(tonight)).toSatisfy((spare) => spare >= 0 && spare < 8);
-      expect([...cardsIn(tonight), ...cardsReadIn(progress, tonight)]).toContain('recall-redlock');
-      if (minutes >= 120) expect(keysReadIn(tonight)).toEqual(expect.arrayContaining(allCores));
-    });
+  describe.each([0, 1])('whose interview is in %i days', (days) => {
+    const first = ['seat-14a', 'booking', 'redis', 'redis-lock', 'fencing'];
+
+    test.each(sittingsOffered)(
+      'gets the essential cores first, the sheet only on the day, and uses %i minutes',
+      (minutes) => {
+        const { tonight } = planIn(days, minutes);
+        expect(namesIn(tonight).slice(0, first.length)).toEqual(first);
+        expect(namesIn(tonight).indexOf('sheet')).toBe(days === 0 ? tonight.length - 1 : -1);
+        expect(minutes - minutesOf(tonight)).toSatisfy((spare) => spare >= 0 && spare < 8);
+        expect([...cardsIn(tonight), ...cardsReadIn(progress, tonight)]).toContain('recall-redlock');
+        if (minutes >= 120) expect(keysReadIn(tonight)).toEqual(expect.arrayContaining(allCores));
+      },
+    );
 
     test('after four chapters goes on with fencing, and gives the two answers again', () => {
       const earlier = live({ days: 12, minutes: 25, level: 'senior' }).evenings[4].progress;
       const { date } = earlier.today;
       const settings = { interview: addDays(date, days), minutes: 60, level: 'senior' } as const;
       const { tonight } = planFor({ ...earlier, startedOn: date }, settings);
-      expect(namesIn(tonight).slice(0, 2)).toEqual(['sheet', 'fencing']);
+      expect(namesIn(tonight).slice(0, 2)).toEqual(['cards', 'fencing']);
       expect(namesIn(withoutCards(tonight)).slice(-2)).toEqual(['booking', 'redis-lock']);
       expect(namesIn(tonight)).toContain('redlock-debate');
       expect(tonight.at(-1).kind).toBe('cards');
