@@ -4,8 +4,8 @@ import { answeredBefore, firstAnswerOf, rehearsalOf } from '../question-choice.t
 import { closingQuiz, lacksCore, type OpenChapter, type Progress, passageKey } from '../types.ts';
 import { type ChapterSchedule, type EveningCapacity, type Portion, scheduleChapters } from './chapters.ts';
 
-/** Each size includes those before it. */
-const sizes = { none: 0, core: 1, answer: 2, whole: 3 } as const;
+/** Each size includes those before it, except that `text` is all the reading without the answer. */
+const sizes = { none: 0, core: 1, text: 2, answer: 3, whole: 4 } as const;
 type Sizes = ReadonlyMap<OpenChapter, number>;
 
 /** On the last day, the questions of the most asked chapters come before any other core. */
@@ -24,7 +24,9 @@ function portionsOf(chosen: Sizes, { chapters, questions, today }: Progress): re
     const lastNeeded = chapter.passages.findLastIndex(
       ({ anchor, isCore }) => !isCore && needs.includes(passageKey(lesson, anchor)),
     );
-    const passages = chapter.passages.filter(({ isCore }, at) => size === sizes.whole || isCore || at <= lastNeeded);
+    const passages = chapter.passages.filter(
+      ({ isCore }, at) => size === sizes.whole || size === sizes.text || isCore || at <= lastNeeded,
+    );
     for (const { anchor } of passages) taught.add(passageKey(lesson, anchor));
     const asked = needs.every((key) => taught.has(key)) ? open : undefined;
     const [again] = question && passages.length === 0 ? answeredBefore([question], today.date).map(rehearsalOf) : [];
@@ -38,6 +40,9 @@ function isAtBreak({ passages, question }: OpenChapter, { questions }: Progress)
   const isOpen = questions.some(({ id, said }) => id === question && said === null);
   return isOpen && passages[0]?.anchor === closingQuiz;
 }
+
+const answersIn = ({ evenings }: ChapterSchedule): number =>
+  evenings.flat().filter(({ kind }) => kind === 'answer').length;
 
 const answersTonight = ({ evenings }: ChapterSchedule): boolean =>
   evenings[0]?.some(({ kind }) => kind === 'answer') ?? false;
@@ -58,7 +63,8 @@ export function chooseChapters(
     if (inCourseOrder.hasAllCores) return inCourseOrder.evenings;
   }
   // A sitting may end early, and a plan without room may lose an evening. So they begin with what matters most.
-  const urgency = (chapter: OpenChapter): number => 2 * Number(lacksCore(chapter)) + Number(chapter.isEssential);
+  const urgency = (chapter: OpenChapter): number =>
+    2 * Number(lacksCore(chapter) || (!isLastMinute && isAtBreak(chapter, progress))) + Number(chapter.isEssential);
   const urgentFirst = chapters.toSorted((one, two) => urgency(two) - urgency(one));
   return chooseInOrder(urgentFirst, progress, rooms, isLastMinute).evenings;
 }
@@ -90,14 +96,17 @@ function chooseInOrder(
     // Only what is urgent may cost the last evening its cards, and never its mistakes.
     const dealt = attempt(more, isUrgent && rooms.hasEnd);
     const losesFirstAnswer = !hasAnswered && answersTonight(best) && !answersTonight(dealt);
-    if (dealt.left.length > best.left.length || losesFirstAnswer) return false;
+    const isInVain = size === sizes.answer && answersIn(dealt) <= answersIn(best) && chosen.has(chapter);
+    if (dealt.left.length > best.left.length || losesFirstAnswer || isInVain) return false;
     chosen = more;
     best = dealt;
     return true;
   }
 
-  const first = hasAnswered ? [] : chapters.filter(lacksCore).slice(0, 1);
+  const first = hasAnswered ? [] : [...atBreak, ...chapters.filter(lacksCore)].slice(0, 1);
   for (const chapter of isLastMinute ? byRank.slice(0, lastMinuteAnswers) : first) grow(chapter, sizes.answer, true);
+  // An evening too short for a core and its answer stops at the break, and the next one has the first answer.
+  if (!isLastMinute && answersIn(best) === 0) for (const chapter of first) grow(chapter, sizes.whole);
   for (const chapter of unread) {
     if (kept.includes(chapter.lesson)) grow(chapter, sizes.core);
     if (chapter.question && kept.includes(chapter.question)) grow(chapter, sizes.answer);
@@ -107,5 +116,6 @@ function chooseInOrder(
   const withCore = unread.filter((chapter) => chosen.has(chapter));
   for (const chapter of withCore) grow(chapter, sizes.answer);
   for (const chapter of [...atBreak, ...withCore]) grow(chapter, sizes.whole);
+  if (inOrder === chapters) for (const chapter of withCore) grow(chapter, sizes.text);
   return { evenings: best.evenings, hasAllCores: best.left.length === 0 && unread.every((one) => chosen.has(one)) };
 }

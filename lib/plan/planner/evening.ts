@@ -58,7 +58,10 @@ function extrasWithin(progress: Progress, dealt: ReadonlySet<string>, minutes: n
 function chapterSteps({ date, minutes, keptMinutes, chapters, dealt, progress }: Occasion): readonly Step[] {
   const room = minutes - keptMinutes;
   const begun = progress.chapters.filter((chapter) => !lacksCore(chapter) && !dealt.has(chapter.lesson));
-  const read = [...chapters, ...within(begun.flatMap(restOf), room - minutesOf(chapters))];
+  // The rest of a chapter uses the terms of those before it.
+  const gap = progress.chapters.findIndex((one) => lacksCore(one) && !lessonsIn(chapters).includes(one.lesson));
+  const rests = begun.filter((chapter) => gap < 0 || progress.chapters.indexOf(chapter) < gap).flatMap(restOf);
+  const read = [...chapters, ...within(rests, room - minutesOf(chapters))];
   const answers = missedAnswers({ ...afterSteps(progress, read, date), chapters: begun });
   return [...read, ...within(answers, room - minutesOf(read))];
 }

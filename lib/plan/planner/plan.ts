@@ -142,7 +142,7 @@ function planWithin(progress: Progress, frame: Frame): Plan {
   const free = minutesTonight - minutesOf(steps);
   // A single sitting may end early, so only the mistakes come before its chapters.
   const first = isLastMinute && steps.length > 0 ? mistakes : useful;
-  const opening = cardsFor(first, free);
+  const opening = cardsFor(first, free, [mistakes, waiting]);
   const plan = {
     tonight: [...opening, ...steps, ...cardsFor(useful.slice(first.length), free - minutesOf(opening))],
     later: coming.map(
@@ -167,16 +167,17 @@ function cardStep(cards: readonly PlanCard[], maxMinutes = Number.POSITIVE_INFIN
   return cards.length > 0 && minutes > 0 ? [{ kind: 'cards', cards: cards.map(({ id }) => id), minutes }] : [];
 }
 
-/** A step with the first cards that fit. Minutes are rounded, but a full step does not use that for more cards. */
-function cardsFor(cards: readonly PlanCard[], minutes: number): readonly Step[] {
-  return cardStep(secondsOfAll(cards) < 60 * minutes + 30 ? cards : cardsWithin(cards, 60 * minutes), minutes);
+/** A step with the first cards that fit. Its minutes are rounded down only to finish one of the `groups` at its top. */
+function cardsFor(cards: readonly PlanCard[], minutes: number, groups = [cards]): readonly Step[] {
+  const finished = groups.map(secondsOfAll).filter((seconds) => seconds < 60 * minutes + 30);
+  return cardStep(cardsWithin(cards, Math.max(60 * minutes, ...finished)), minutes);
 }
 
 /** On the day of the interview: the mistakes, a few unseen or faded cards, unread essential cores, and the sheet. */
 function morningOf(progress: Progress, minutes: number): readonly Step[] {
   const { cards, chapters, now, today } = progress;
   const others = chapters.filter(({ isEssential }) => !isEssential);
-  const mistakes = cardsWithin(mistakesOf(progress), 60 * Math.max(1, minutes - sheetStep(progress).minutes));
+  const mistakes = cardsWithin(mistakesOf(progress), 60 * minutes);
   const needed = distinct([...mistakes, ...quickRecallIn(progress, others)]);
   const asked = distinct([...needed, ...fadedCards(cards, today, now)]).slice(
     0,
