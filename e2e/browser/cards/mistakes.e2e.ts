@@ -1,0 +1,302 @@
+// Each sentence that promises a return: make the mistake, move the clock, and meet the card. A learner here has
+// two cards that are long overdue, so a mistake has to pass them.
+import { type Browser, expect, type Locator, type Page } from '@playwright/test';
+import { exportQueue } from '#content/exercises/sql/export-queue.ts';
+import { walletTransfer } from '#content/exercises/sql/wallet-transfer.ts';
+import { placement } from '#content/path.ts';
+import { cardById } from '#lib/node/course/cards.ts';
+import { cardOfMiss } from '#lib/node/course/misses/course-card.ts';
+import { questionById as practiceById } from '#lib/node/course/practice/questions.ts';
+import { questionById } from '#lib/node/course/quiz/bank.ts';
+import { blanksIn } from '#lib/practice/template/whole-answer.ts';
+import { shownOrder } from '#lib/quiz/quiz.ts';
+import { stepsOfStory } from '../../support/first-minute.ts';
+import { freePort } from '../../support/free-port.ts';
+import { allSent, gradeCard } from '../../support/keys.ts';
+import { hydrated } from '../../support/scripts.ts';
+import { finishConversation, pickWay } from '../../support/site/conversation.ts';
+import { type EveningSite, evening, learnerAt, openEveningSite } from '../../support/site/evening-site.ts';
+import { cardTables, sessionCookie, storeLearner } from '../../support/site/stored-learner.ts';
+import { test } from '../../support/test.ts';
+
+const zone = 'Europe/Berlin';
+const timeOn = (day: number): number => evening(day, 19, 0, zone);
+const promise = 'It comes back in your cards.';
+const overdue = ['sagas-outbox', 'sagas-stuck'];
+const booking = practiceById('booking');
+
+let site: EveningSite;
+let learner: Page | undefined;
+test.beforeAll(async () => {
+  site = await openEveningSite('mistakes', await freePort());
+});
+test.afterAll(() => site.close());
+test.afterEach(() => learner?.context().close());
+// The tests share the server's clock.
+test.describe.configure({ mode: 'default' });
+
+const card = (page: Page): Locator => page.getByRole('region', { name: 'Card', exact: true });
+const questionOf = (cardId: string): string => cardById(cardId).question.replaceAll('`', '');
+
+async function press(within: Page | Locator, name: RegExp | string): Promise<void> {
+  const button = within.getByRole('button', { name }).first();
+  await hydrated(button);
+  await button.click();
+}
+
+type Habit = 'plan' | 'no plan';
+
+/** On day 1. */
+async function newLearner(browser: Browser, habit: Habit): Promise<Page> {
+  const known = { id: '', seen: 0, kind: 'grade', grade: 4, at: timeOn(-40) } as const;
+  const { token } = await storeLearner(site.file, cardTables(overdue.map((id) => [id, [known]])));
+  await site.moveTo(timeOn(1));
+  const page = await learnerAt(browser, site, timeOn(1), { timezoneId: zone, reducedMotion: 'reduce' });
+  learner = page;
+  const cookies = Object.entries({ [sessionCookie]: token, 'fencepost-zone': zone });
+  await page.context().addCookies(cookies.map(([name, value]) => ({ name, value, url: site.address })));
+  if (habit === 'plan') {
+    await page.goto('/plan');
+    await press(page, /^Plan my evenings/);
+    await page.waitForURL('/');
+  }
+  return page;
+}
+
+async function returnOn(page: Page, day: number, path: string): Promise<void> {
+  await allSent(page);
+  // An open page would reload itself for the new day.
+  await page.goto('about:blank');
+  await site.moveTo(timeOn(day));
+  await page.clock.setSystemTime(timeOn(day));
+  await page.goto(path);
+}
+
+/** The next day's sitting opens with the card that asks this. */
+async function meetFirst(page: Page, habit: Habit, question: string): Promise<void> {
+  await returnOn(page, 2, habit === 'plan' ? '/' : '/review');
+  if (habit === 'plan') await press(page, /^Start/);
+  await expect(card(page)).toContainText(question);
+  await expect(card(page)).toContainText('You got this wrong before.');
+}
+
+/** Knows the next cards, and returns their questions. */
+async function know(page: Page, count: number): Promise<string[]> {
+  const questions = [];
+  while (questions.length < count) {
+    questions.push((await card(page).getByRole('heading').first().innerText()).replaceAll('\u00a0', ' '));
+    await gradeCard(page, 2);
+  }
+  return questions;
+}
+
+async function answer(page: Page, quizId: string, isRight: boolean, button = 'Check'): Promise<void> {
+  const { quiz } = questionById(quizId);
+  const question = page.locator(`#${quizId}`);
+  await question.scrollIntoViewIfNeeded();
+  await hydrated(question.getByRole('button', { name: button }));
+  for (const [place, option] of shownOrder(quiz).entries())
+    if (quiz.options[option].correct === isRight) await question.locator('input').nth(place).check();
+  await press(question, button);
+}
+
+/** Gives a design, picks a flawed way, and returns the question of its card. */
+async function pickFlawed(page: Page, label: string): Promise<string> {
+  const field = page.getByRole('textbox', { name: label });
+  await hydrated(field);
+  await field.fill(booking.points.map(({ reply }) => reply).join(' '));
+  await field.press('Control+Enter');
+  await finishConversation(page, undefined, 'findings');
+  const way = await pickWay(page, 'flawed');
+  const { id } = booking.points.find(({ ways }) => ways.includes(way));
+  return questionOf(cardOfMiss({ kind: 'point', id, of: booking.id }));
+}
+
+test('a wrong answer in a chapter returns each day, until it is right on a later day', async ({ browser }) => {
+  const page = await newLearner(browser, 'no plan');
+  const question = questionOf('seat-14a-retry-zero');
+  await page.goto('/lessons/seat-14a');
+  await answer(page, 'seat-14a-quiz-zero-rows', false);
+  await expect(page.getByText(promise)).toBeVisible();
+  await allSent(page);
+  await page.goto('/review');
+  expect(await know(page, 1)).toEqual([question]);
+
+  await meetFirst(page, 'no plan', question);
+  await gradeCard(page, 1);
+
+  await returnOn(page, 3, '/');
+  await expect(page.getByText('Your mistake comes first.')).toBeVisible();
+  await page.getByRole('link', { name: /^Review \d+ cards/ }).click();
+  expect(await know(page, 1)).toEqual([question]);
+
+  await returnOn(page, 4, '/review');
+  await expect(card(page)).toBeVisible();
+  await expect(card(page)).not.toContainText('You got this wrong before.');
+});
+
+test('the mistakes of a round open the next evening, with one card for each idea', async ({ browser }) => {
+  const page = await newLearner(browser, 'plan');
+  const ids = ['sql-case-tips', 'sql-case-houses', 'in-process-quiz-tool'];
+  await page.goto(`/quiz?n=3&only=${ids.join('.')}`);
+  for (const _ of ids) {
+    const asked = page.locator(ids.map((id) => `#${id}`).join());
+    await answer(page, await asked.getAttribute('id'), false);
+    await expect(page.getByText(promise)).toBeVisible();
+    await page.keyboard.press('Enter');
+    await expect(page.getByText(promise)).toBeHidden();
+  }
+  await expect(page.getByText('They come back in your cards.')).toBeVisible();
+  await returnOn(page, 2, '/');
+  await press(page, /^Start/);
+  const ownCard = expect.stringContaining(questionById('in-process-quiz-tool').quiz.question);
+  expect((await know(page, 2)).toSorted()).toEqual([ownCard, questionOf('sql-row-locks-suffice')]);
+  await expect(card(page)).not.toContainText('You got this wrong before.');
+});
+
+test('a wrong drill comes back', async ({ browser }) => {
+  const page = await newLearner(browser, 'no plan');
+  await page.goto('/quiz?n=1&only=hot-row');
+  await hydrated(page.getByRole('textbox'));
+  await page.getByRole('textbox').fill('1');
+  await press(page, 'Check');
+  await expect(page.getByText(promise)).toBeVisible();
+  await meetFirst(page, 'no plan', questionOf('options-db-hot-row'));
+});
+
+test('a wrong prediction comes back', async ({ browser }) => {
+  const page = await newLearner(browser, 'plan');
+  await page.goto('/lessons/redis');
+  const demo = page.locator('[data-demo=crash-holder]');
+  await demo.getByRole('radio', { name: 'B waits forever' }).check();
+  await press(demo, 'Show what happens');
+  await expect(demo.getByText(promise)).toBeVisible();
+  await meetFirst(page, 'plan', questionOf('redis-free-after-crash'));
+});
+
+test('a wrong review of code comes back', async ({ browser }) => {
+  const page = await newLearner(browser, 'no plan');
+  await page.goto(`/practice/code/${walletTransfer.id}`);
+  await press(page, /^Nothing is wrong/);
+  await page.getByRole('radio', { name: walletTransfer.review.options[0].text }).check();
+  await press(page, /^Check/);
+  await expect(page.getByText(promise)).toBeVisible();
+  await meetFirst(page, 'no plan', questionOf('sql-lock-order'));
+});
+
+test('a wrong prediction about an SQL statement comes back', async ({ browser }) => {
+  const page = await newLearner(browser, 'no plan');
+  await page.goto(`/practice/code/${exportQueue.id}#run`);
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Pick the order');
+  for (const key of 'b ArrowLeft a b ArrowDown ArrowDown Enter'.split(' ')) await page.keyboard.press(key);
+  await expect(page.locator('[data-prediction]')).not.toHaveText(/^Right/);
+  await meetFirst(page, 'no plan', questionOf(exportQueue.review.card));
+});
+
+test('“Make it a card” puts a puzzle in today’s cards, where it waits', async ({ browser }) => {
+  const page = await newLearner(browser, 'plan');
+  await page.goto('/demos/break/open-seat');
+  await press(page, 'More');
+  await page.context().setOffline(true);
+  await press(page, 'Make it a card');
+  await expect(page.getByText('Will be added when you are online')).toBeVisible();
+  await page.context().setOffline(false);
+  await expect(page.getByText('In today’s cards')).toBeVisible();
+  await page.goto('/review');
+  await expect(card(page)).toContainText(questionOf('seat-14a-race'));
+  await meetFirst(page, 'plan', questionOf('seat-14a-race'));
+});
+
+test('the cards that a verdict adds to the next review open it', async ({ browser }) => {
+  const page = await newLearner(browser, 'no plan');
+  await page.goto('/practice/booking');
+  const question = await pickFlawed(page, 'Your answer');
+  await finishConversation(page);
+  await expect(page.getByText('Added to your next review: 1 card.')).toBeVisible();
+  await meetFirst(page, 'no plan', question);
+});
+
+test('a wrong pick comes back from an abandoned mock', async ({ browser }) => {
+  const page = await newLearner(browser, 'no plan');
+  await page.goto('/practice/mock?question=booking');
+  await press(page, 'Give my design');
+  await meetFirst(page, 'no plan', await pickFlawed(page, 'Your design'));
+});
+
+test('a wrong pick comes back from an abandoned template', async ({ browser }) => {
+  const page = await newLearner(browser, 'plan');
+  const [{ says, point }] = blanksIn(booking.answers[0])[0].wrong;
+  await page.goto('/practice/booking/build');
+  await press(page, says.replaceAll('`', ''));
+  await expect(page.getByText('This breaks:')).toBeVisible();
+  await meetFirst(page, 'plan', questionOf(cardOfMiss({ kind: 'point', id: point, of: booking.id })));
+});
+
+test('a card that was graded in a chapter comes back, whether it was missed or known', async ({ browser }) => {
+  const page = await newLearner(browser, 'no plan');
+  const graded = { missed: questionOf('seat-14a-race'), knew: questionOf('seat-14a-constraint') };
+  await page.goto('/lessons/seat-14a');
+  for (const [grade, question] of Object.entries(graded)) {
+    await page.locator('summary', { hasText: question }).click();
+    await press(page, `I ${grade} it`);
+    await expect(page.getByText(`You ${grade} it. ${promise}`)).toBeVisible();
+  }
+  await returnOn(page, 6, '/review');
+  expect(await know(page, 4)).toEqual(expect.arrayContaining(Object.values(graded)));
+});
+
+test('the home page’s cards come back, whether they were graded or kept', async ({ browser }) => {
+  await site.moveTo(timeOn(1));
+  learner = await learnerAt(browser, site, timeOn(1), { timezoneId: zone, reducedMotion: 'reduce' });
+  const page = learner;
+  await page.goto('/');
+  for (const name of stepsOfStory) await press(page, name);
+  await expect(page.getByText(/they come back in your cards/i)).toBeVisible();
+  const questions = await page.locator('[data-card]').allInnerTexts();
+  for (const name of [/^Show answer/, /^I missed it/, /^Keep them/]) await press(page, name);
+  await expect(page.getByRole('button', { name: /^Keep them/ })).toBeHidden();
+  await returnOn(page, 2, '/review');
+  expect((await know(page, 3)).toSorted()).toEqual(questions.toSorted());
+});
+
+test('a wrong answer in the placement test comes back, and so does a topic whose card is missed', async ({
+  browser,
+}) => {
+  const page = await newLearner(browser, 'plan');
+  const chapter = page
+    .getByRole('main')
+    .getByText(/^Read “Seat 14A/)
+    .first();
+  await page.goto('/quiz/placement');
+  await expect(page.getByText('A wrong answer comes back in your cards.')).toBeVisible();
+  for (const [at, { quiz }] of placement.entries())
+    await (at < 3 ? answer(page, quiz, at < 2, 'Next') : press(page.locator(`#${quiz}`), 'I don’t know'));
+  await expect(page.getByText('If you miss one, its topic comes back.')).toBeVisible();
+  await page.getByRole('link', { name: 'Go to your plan' }).click();
+  await expect(page.getByRole('button', { name: /^Start/ })).toBeVisible();
+  await expect(chapter).toBeHidden();
+  await meetFirst(page, 'plan', questionOf('options-redis-acquire'));
+  await gradeCard(page, 2);
+  await expect(card(page)).not.toContainText('You got this wrong before.');
+  for (let cards = 0; !(await card(page).innerText()).includes(questionOf('seat-14a-race')); cards += 1) {
+    expect(cards, 'a card checks the skipped topic').toBeLessThan(12);
+    await gradeCard(page, 2);
+  }
+  await gradeCard(page, 1);
+  await returnOn(page, 3, '/');
+  await expect(chapter).toBeVisible();
+});
+
+test('nothing is promised if the server refuses the miss', async ({ page }) => {
+  // As for a question that a new release no longer has.
+  await page.route('**/api/reviews', (route) =>
+    route.continue({ postData: route.request().postData()?.replace('"id":"sql-case-tips"', '"id":"gone"') }),
+  );
+  await page.goto('/quiz?n=1&only=sql-case-tips');
+  await answer(page, 'sql-case-tips', false);
+  await expect(page.getByText(/^A card was not saved/)).toBeVisible();
+  await expect(page.getByText(promise)).toBeHidden();
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('heading', { name: /^Your mistakes/ })).toBeVisible();
+  await expect(page.getByText(promise)).toBeHidden();
+});
