@@ -1,5 +1,4 @@
 // The words of the cheat sheet: what it says of open mistakes, and how long it takes to read.
-import fc from 'fast-check';
 import { AppRouterContext } from 'next/dist/shared/lib/app-router-context.shared-runtime.js';
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
@@ -13,6 +12,7 @@ import { allQuestions } from '#lib/node/course/practice/questions.ts';
 import { sheetMinutesOf } from '#lib/plan/sheet-minutes.ts';
 import { sheetAnswerOf } from '#lib/practice/sheet/sheet-answer.ts';
 import { sheetMistakesOf } from '#lib/practice/sheet/sheet-mistakes.ts';
+import { textOfAnswer } from '#lib/practice/template/whole-answer.ts';
 import { OpenMistakes } from './open-mistakes.tsx';
 import { CheatSheet } from './sheet.tsx';
 
@@ -41,20 +41,20 @@ function textInView(cards, answers): string {
 /** At 200 words a minute, with 15 seconds for the picture's arrows. */
 const minutesToRead = (cards, answers): number => wordsIn(textInView(cards, answers)) / 200 + 0.25;
 
-test('the sheet takes its promised minutes, and at most ten, with any mistakes', { tags: 'slow' }, () => {
-  const answers = allQuestions().map(allMissed);
-  fc.assert(
-    fc.property(
-      fc.shuffledSubarray([...allCards()]),
-      fc.shuffledSubarray(answers, { minLength: 1 }),
-      (cards, tried) => {
-        const promised = sheetMinutesOf(tried.length);
-        expect(promised).toBeLessThanOrEqual(10);
-        expect(promised - minutesToRead(cards, tried)).toSatisfy((spare) => spare >= 0 && spare < 2.5);
-      },
-    ),
-    { numRuns: 40 },
-  );
+test('the sheet keeps to its minutes, at most ten, with the longest answers and every point missed', {
+  tags: 'slow',
+}, () => {
+  const lengthOf = ({ answer, alsoMissed }): number => wordsIn([textOfAnswer(answer), ...alsoMissed].join(' '));
+  const answers = allQuestions()
+    .map((question) => question.answers.map((answer) => allMissed({ ...question, answers: [answer] })))
+    .map((choices) => choices.reduce((one, other) => (lengthOf(one) > lengthOf(other) ? one : other)))
+    .sort((one, other) => lengthOf(other) - lengthOf(one));
+  for (const count of [1, 3, 6, answers.length]) {
+    const promised = sheetMinutesOf(count);
+    expect(promised).toBeLessThanOrEqual(10);
+    expect(minutesToRead(allCards(), answers.slice(0, count)), `${count} answers`).toBeLessThanOrEqual(promised);
+    expect(minutesToRead([], answers.slice(-count))).toBeGreaterThan(promised - 2.5);
+  }
 });
 
 test('the answers of a learner who has none yet also fit their minutes', () => {
