@@ -9,7 +9,7 @@ import { loadSheetAnswers } from '#lib/node/server/progress/sheet-answers.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
 import { sheetMistakesOf } from '#lib/practice/sheet/sheet-mistakes.ts';
-import { OpenMistakes } from './open-mistakes.tsx';
+import { Corrections } from './corrections.tsx';
 import { CheatSheet } from './sheet.tsx';
 
 export const metadata: Metadata = {
@@ -26,7 +26,7 @@ export default async function CheatSheetPage(): Promise<ReactNode> {
     : [[], []];
   return (
     <CheatSheet
-      mistakes={<OpenMistakes {...sheetMistakesOf(mistakes.map(({ card }) => card))} />}
+      mistakes={<Corrections {...sheetMistakesOf(mistakes.map(({ card }) => card))} />}
       answers={
         answers.length > 0 ? (
           <AnswerSheet answers={answers} lead="Read these model answers before your interview." />

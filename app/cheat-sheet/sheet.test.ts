@@ -13,7 +13,7 @@ import { sheetMinutesOf } from '#lib/plan/sheet-minutes.ts';
 import { sheetAnswerOf } from '#lib/practice/sheet/sheet-answer.ts';
 import { sheetMistakesOf } from '#lib/practice/sheet/sheet-mistakes.ts';
 import { textOfAnswer } from '#lib/practice/template/whole-answer.ts';
-import { OpenMistakes } from './open-mistakes.tsx';
+import { Corrections } from './corrections.tsx';
 import { CheatSheet } from './sheet.tsx';
 
 const own = (question: string, answer: string, more = {}) => ({
@@ -24,7 +24,7 @@ const own = (question: string, answer: string, more = {}) => ({
   own: { gap: 0 },
   ...more,
 });
-const mistakesOf = (cards) => createElement(OpenMistakes, sheetMistakesOf(cards));
+const mistakesOf = (cards) => createElement(Corrections, sheetMistakesOf(cards));
 const attemptWithoutPoints = { id: 'one', isSpoken: false, blanks: {}, interview: null, ticked: [], mistakes: 0 };
 const allMissed = (question) => sheetAnswerOf(question, [attemptWithoutPoints], 'senior');
 

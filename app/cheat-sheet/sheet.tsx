@@ -1,6 +1,6 @@
 // The cheat sheet: five parts that print on one page, and then the answers.
 import type { ReactNode } from 'react';
-import { Figure } from '#components/diagram/figure.tsx';
+import { Picture } from '#components/diagram/picture.tsx';
 import { PrintButton } from '#components/lessons/print-button.tsx';
 import { StepEnd } from '#components/plan/step-end.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
@@ -39,9 +39,9 @@ export function CheatSheet({ mistakes, answers }: Props): ReactNode {
           </dl>
         </Part>
         <Part title="Fencing tokens">
-          <Figure figure={lessonFigure('fencing')} />
+          <Picture className="mt-2" drawing={lessonFigure('fencing')} />
         </Part>
-        <Part title="Your open mistakes, corrected" className="col-span-full">
+        <Part title="Your open mistakes, corrected" className="col-span-full print:mb-0">
           {mistakes}
         </Part>
       </div>

@@ -49,6 +49,8 @@ test('with many mistakes, the five parts print on one page, and Progress has the
   expect(shown).toBeGreaterThan(3);
   // With only the answers' heading left, a third page would mean that the first has overflowed.
   await page.addStyleTag({ content: '#answers-to-say ~ * { display: none }' });
+  // The longest list has twelve lines, and one more allows for an error of the estimate.
+  await page.addStyleTag({ content: '.first-page ul { min-height: 13lh }' });
   expect([await pagesOn(page, 'A4'), await pagesOn(page, 'Letter')]).toEqual([2, 2]);
 
   await page.getByRole('link', { name: 'See them all in Progress' }).click();

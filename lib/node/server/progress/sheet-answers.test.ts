@@ -3,11 +3,11 @@ import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { mainLessons } from '#content/path.ts';
 import { dayAt } from '#lib/day.ts';
-import { wordsIn } from '#lib/node/course/mdx/minutes.ts';
 import { findAttempt } from '#lib/node/store/attempts.ts';
+import { sheetMinutesOf } from '#lib/plan/sheet-minutes.ts';
 import { finish, hearing, rubric, textOn } from '#lib/practice/interview/interview.fixture.ts';
 import { mistakesOf } from '#lib/practice/interview/verdict.ts';
-import { blanksIn, textOfAnswer } from '#lib/practice/template/whole-answer.ts';
+import { blanksIn } from '#lib/practice/template/whole-answer.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { storeLessonRead } from '../lessons/reading.ts';
 import { loadPlan, storeSettings } from '../plan/plan.ts';
@@ -69,7 +69,7 @@ test('the sheet has the chapters’ questions first, and only the learner’s ow
   expect(await loadSheetAnswers(await site.newUser(), 'UTC')).toEqual([]);
 });
 
-test.each([3, 12])('after %i chapters, the morning has time to read the sheet at 200 words a minute', async (count) => {
+test.each([3, 12])('after %i chapters, the morning has time for the answers that the sheet shows', async (count) => {
   const user = await site.newUser();
   const morning = dayAt(timeOn(5), 'UTC');
   await storeSettings(
@@ -78,10 +78,9 @@ test.each([3, 12])('after %i chapters, the morning has time to read the sheet at
     timeOn(0),
   );
   for (const slug of mainLessons.slice(0, count)) await storeLessonRead(user, slug, timeOn(0));
-  const texts = (await loadSheetAnswers(user, 'UTC')).map(({ answer }) => textOfAnswer(answer));
+  const answers = await loadSheetAnswers(user, 'UTC');
   const { minutes } = (await loadPlan(user, morning.start, morning)).plan.tonight.find(({ kind }) => kind === 'sheet');
-  // Between one and two minutes go to the general part.
-  expect(minutes - wordsIn(texts.join(' ')) / 200).toSatisfy((spare) => spare > 1 && spare < 4);
+  expect(minutes).toBe(sheetMinutesOf(answers.length));
 });
 
 test('a found flaw stays when a new answer repeats its words, whatever is picked', async () => {

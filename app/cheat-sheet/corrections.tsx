@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import type { SheetMistakes } from '#lib/practice/sheet/sheet-mistakes.ts';
 
-export function OpenMistakes({ shown, total }: SheetMistakes): ReactNode {
+export function Corrections({ shown, total }: SheetMistakes): ReactNode {
   if (total === 0) return <p>You have no open mistakes.</p>;
   return (
     <>
