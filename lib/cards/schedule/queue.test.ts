@@ -3,8 +3,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { dayAt } from '#lib/day.ts';
+import { preview } from './preview.fixture.ts';
 import { dueDate, isDue, type QueuedCard, remaining as remainingAt } from './queue.ts';
-import { graded, newMemory, preview } from './schedule.ts';
+import { graded, newMemory } from './schedule.ts';
 
 const now = Date.UTC(2026, 0, 1, 12);
 const minute = 60_000;

@@ -1,6 +1,7 @@
 // The grade buttons show the interval that is then applied. Histories are random, so every state occurs.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { preview } from './preview.fixture.ts';
 import {
   durationText,
   elapsedDays,
@@ -9,7 +10,6 @@ import {
   grades,
   type Memory,
   newMemory,
-  preview,
   retrievability,
 } from './schedule.ts';
 

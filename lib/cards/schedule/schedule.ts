@@ -138,16 +138,6 @@ export const graded: Rule = (cardId, memory, grade, now, weights) => {
   return gradedByElapsedDays(cardId, memory, grade, at, weights);
 };
 
-/** What each of the four grades would do. */
-export function preview(
-  cardId: string,
-  memory: Memory,
-  now: Ms,
-  weights?: Weights,
-): readonly { grade: GradeNumber; after: Memory }[] {
-  return ([1, 2, 3, 4] as const).map((grade) => ({ grade, after: graded(cardId, memory, grade, now, weights) }));
-}
-
 /** The chance, from 0 to 1, that the learner still knows the card; 0 for a card never graded. */
 export function retrievability(memory: Memory, now: Ms): number {
   if (memory.state === State.New || memory.lastReview === null) return 0;

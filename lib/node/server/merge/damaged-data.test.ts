@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { targetOf } from '#content/attacks.ts';
 import type { ImportReport } from '#lib/cards/import.ts';
-import { preview } from '#lib/cards/schedule/schedule.ts';
+import { preview } from '#lib/cards/schedule/preview.fixture.ts';
 import { dayAt } from '#lib/day.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { listAttempts } from '#lib/node/store/attempts.ts';

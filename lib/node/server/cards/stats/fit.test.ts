@@ -3,7 +3,7 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { fold } from '#lib/cards/schedule/fold.ts';
-import { preview } from '#lib/cards/schedule/schedule.ts';
+import { preview } from '#lib/cards/schedule/preview.fixture.ts';
 import { sampleInterval } from '#lib/cards/stats/fit.ts';
 import { forgetful, simulate } from '#lib/cards/stats/learner.fixture.ts';
 import type { Series } from '#lib/cards/stats/series.ts';
