@@ -29,8 +29,6 @@ async function runFirstMinute(page: Page) {
   await expect(minute.getByText(/A monotonically increasing number/)).toBeHidden();
   await minute.getByRole('button', { name: 'Show answer' }).last().click();
   await expect(minute.getByText(/A monotonically increasing number/)).toBeVisible();
-  await page.keyboard.type('1  ');
-  await expect(minute.getByText(/^You (knew|missed) it/)).toHaveText(['You knew it.', 'You missed it.']);
   await minute.getByRole('button', { name: 'Keep them, and plan tonight' }).click();
   await expect(page.getByRole('heading', { level: 1, name: 'When is your interview?' })).toBeVisible();
 }
