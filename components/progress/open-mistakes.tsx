@@ -5,6 +5,7 @@ import { Anchor } from '#components/ui/anchor.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import type { Card } from '#lib/cards/card.ts';
+import { plainAnswer, plainQuestion } from '#lib/cards/gaps.ts';
 
 /** More would push the chapters off a phone's second screen. */
 const maxUnfolded = 3;
@@ -14,14 +15,14 @@ type Props = { readonly cards: readonly Card[] };
 function Questions({ cards }: Props): ReactNode {
   return (
     <ul>
-      {cards.map(({ id, question, answer }) => (
-        <li key={id} className="border-b border-line font-serif wrap-anywhere">
+      {cards.map((card) => (
+        <li key={card.id} className="border-b border-line font-serif wrap-anywhere">
           <details>
             <summary className="cursor-pointer py-2.5">
-              <InlineCode text={question} />
+              <InlineCode text={plainQuestion(card)} />
             </summary>
             <p className="pb-2.5 text-muted">
-              <InlineCode text={answer} />
+              <InlineCode text={plainAnswer(card)} />
             </p>
           </details>
         </li>
