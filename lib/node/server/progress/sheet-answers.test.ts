@@ -78,9 +78,11 @@ test.each([3, 12])('after %i chapters, the morning has time for the answers that
     timeOn(0),
   );
   for (const slug of mainLessons.slice(0, count)) await storeLessonRead(user, slug, timeOn(0));
+  const { tonight } = (await loadPlan(user, morning.start, morning)).plan;
+  // The morning's own chapters add their answers before the sheet is read.
+  for (const step of tonight) if (step.kind === 'lesson') await storeLessonRead(user, step.slug, morning.start);
   const answers = await loadSheetAnswers(user, 'UTC');
-  const { minutes } = (await loadPlan(user, morning.start, morning)).plan.tonight.find(({ kind }) => kind === 'sheet');
-  expect(minutes).toBe(sheetMinutesOf(answers.length));
+  expect(tonight.at(-1)).toEqual({ kind: 'sheet', minutes: sheetMinutesOf(answers.length) });
 });
 
 test('a found flaw stays when a new answer repeats its words, whatever is picked', async () => {
