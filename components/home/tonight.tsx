@@ -3,13 +3,14 @@ import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { EveningPosts } from '#components/plan/evening-posts.tsx';
 import { EveningSteps } from '#components/plan/evening-steps.tsx';
+import { LinkToLeftOut } from '#components/plan/left-out.tsx';
 import { type AcceptOffer, OfferForm } from '#components/plan/offer-form.tsx';
 import { StartButton } from '#components/plan/start-button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import type { OfferedMinutes } from '#lib/plan/planner/cuts.ts';
 import { type Break, breakInWords, daysLeft, fitInWords, type Names, postsOf } from '#lib/plan/posts.ts';
 import { minutesLeft, type ShownEvening } from '#lib/plan/shown.ts';
-import type { Evening, Plan, PlanSettings } from '#lib/plan/types.ts';
+import { type Evening, hasCuts, type Plan, type PlanSettings } from '#lib/plan/types.ts';
 import { PlanLinks } from './plan-links.tsx';
 
 type TonightProps = {
@@ -45,11 +46,9 @@ function Lead({
   return (
     <p>
       {daysLeft(date, interview)} to your interview.{' '}
-      {pause ? (
-        <span className="mt-1 block text-[0.9375rem]">{breakInWords(pause, leftOut, names)}</span>
-      ) : (
-        fitInWords(leftOut)
-      )}
+      <span className={pause || hasCuts(leftOut) ? 'mt-1 block text-[0.9375rem]' : ''}>
+        {pause ? breakInWords(pause, leftOut, names) : fitInWords(leftOut)} <LinkToLeftOut leftOut={leftOut} />
+      </span>
     </p>
   );
 }

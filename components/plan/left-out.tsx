@@ -23,6 +23,17 @@ export type LeftOutProps = {
   readonly maxNamed?: number;
 };
 
+/** Follows the sentence about the worst cut, since the list is below a phone's first screen. */
+export function LinkToLeftOut({ leftOut }: Pick<LeftOutProps, 'leftOut'>): ReactNode {
+  return (
+    hasCuts(leftOut) && (
+      <a href="#left-out" className="whitespace-nowrap">
+        What is cut?
+      </a>
+    )
+  );
+}
+
 export function LeftOut({ leftOut, offer, names, isLast, maxNamed = 4 }: LeftOutProps): ReactNode {
   if (!hasCuts(leftOut)) return null;
   const unit = isLast ? 'minutes' : 'minutes an evening';

@@ -25,12 +25,12 @@ import { addDays } from '#lib/day.ts';
 import { isImminent } from '#lib/plan/dates.ts';
 import { minutesToSave } from '#lib/plan/planner/cuts.ts';
 import { planFor } from '#lib/plan/planner/plan.ts';
-import { type Names, postsOf } from '#lib/plan/posts.ts';
+import { fitInWords, type Names, postsOf } from '#lib/plan/posts.ts';
 import { dateFault, defaultSitting, maxDays, minutesOffered, sittingsOffered, startFor } from '#lib/plan/settings.ts';
 import { defaultMinutes, hasCuts, type Plan, type PlanSettings, type Progress } from '#lib/plan/types.ts';
 import { Choice, formRow } from './choice.tsx';
 import { EveningPosts } from './evening-posts.tsx';
-import { LeftOut } from './left-out.tsx';
+import { LeftOut, LinkToLeftOut } from './left-out.tsx';
 
 export type PlanFault = { readonly field: 'interview' | 'form'; readonly message: string };
 type SavePlan = (before: PlanFault | null, form: FormData) => Promise<PlanFault | null>;
@@ -178,6 +178,13 @@ export function SetupForm(props: Props) {
           choose={setLevel}
         />
       </div>
+      <p aria-live="polite" className="mt-1.5 -mb-4 min-h-6 text-sm">
+        {preview && (
+          <>
+            {fitInWords(preview.leftOut)} <LinkToLeftOut leftOut={preview.leftOut} />
+          </>
+        )}
+      </p>
       {children}
       {/* Keeps its height, so that the buttons stay in place. */}
       <div className="min-h-[11.5rem]">{preview && <EveningPosts posts={preview.posts} interview={date} />}</div>

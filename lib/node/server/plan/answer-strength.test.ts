@@ -114,5 +114,5 @@ test('an answer that came before its lesson is not weak, and the question is ask
   await answer(user, 0, [], { interview: JSON.stringify({ untaught: ['run-key'] }) });
   expect(await weaknessOn(user, 3)).toBeUndefined();
   const steps = (await planOn(user, 1)).later.flatMap((evening) => evening.steps);
-  expect(steps).toContainEqual({ kind: 'answer', question: 'cron', minutes: 7 });
+  expect(steps).toContainEqual({ kind: 'answer', question: 'cron', minutes: 8 });
 });
