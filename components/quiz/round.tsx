@@ -174,7 +174,10 @@ function AskedQuestion({
     // “Quiz me” loads a new page, where nothing has the focus. The reader may have scrolled already.
     if (!focus && document.activeElement === document.body) title.current?.focus({ preventScroll: true });
     if (!focus) return;
-    if (!answered) return title.current?.focus();
+    if (!answered) {
+      window.scrollTo(0, 0);
+      return title.current?.focus();
+    }
     form.current?.querySelector<HTMLElement>('[data-enter]')?.focus({ preventScroll: true });
     verdict.current?.scrollIntoView({ block: 'nearest' });
   }, [focus, answered]);
@@ -253,11 +256,6 @@ function AskedQuestion({
         ) : (
           <SurenessChoice />
         )}
-        {renewal && !answered && (
-          <a href={renewal.href} className="inline-flex min-h-11 items-center text-sm">
-            {renewal.words}
-          </a>
-        )}
         <div
           className="contents"
           onClickCapture={pressOnce.onClickCapture}
@@ -274,6 +272,11 @@ function AskedQuestion({
                 {isPlacement ? 'Next' : answered ? onward : 'Check'}
                 <EnterHint />
               </Button>
+            )}
+            {renewal && !answered && (
+              <a href={renewal.href} className="inline-flex min-h-11 items-center text-sm">
+                {renewal.words}
+              </a>
             )}
             {isPlacement && (
               <Button className="min-h-13" onClick={pass}>

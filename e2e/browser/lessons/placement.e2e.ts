@@ -40,5 +40,7 @@ test('only right answers that are no guess are skipped, and the lessons ask the 
   expect(await (await page.request.get('/api/me?lesson=redis')).json()).toMatchObject({ due: 1, answers });
   await page.goto('/review');
   const missed = cardById(questionById(placement[ways.indexOf('wrong')]!.quiz)!.quiz.card)!;
-  await expect(page.getByRole('region', { name: 'Card', exact: true })).toContainText(missed.q.replaceAll('`', ''));
+  await expect(page.getByRole('region', { name: 'Card', exact: true })).toContainText(
+    missed.question.replaceAll('`', ''),
+  );
 });

@@ -32,7 +32,7 @@ const ofEachKind = [
   '/cheat-sheet',
   '/manual/running',
   ...lessonsOfEachKind,
-  '/quiz',
+  '/quiz?seed=1&kind=questions&ask=decide-quiz-order',
   '/quiz/placement',
   '/quiz?seed=3&n=5&depth=staff&of=seat-14a.fencing',
   '/quiz/history?q=history-pause-no-fence-step&seed=1',
