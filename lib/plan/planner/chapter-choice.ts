@@ -12,7 +12,11 @@ type Sizes = ReadonlyMap<OpenChapter, number>;
 const lastMinuteAnswers = 2;
 
 function portionsOf(chosen: Sizes, { chapters, questions, today }: Progress): readonly Portion[] {
-  const taught = new Set<string>();
+  const taught = new Map<string, Portion['passages']>();
+  function isTaught(key: string): boolean {
+    const [lesson = '', anchor] = key.split('#');
+    return taught.get(lesson)?.some((passage) => passage.anchor === anchor) ?? false;
+  }
   return chapters.flatMap((chapter): readonly Portion[] => {
     const { lesson } = chapter;
     const isEssential = chapter.isEssential && lacksCore(chapter);
@@ -27,8 +31,8 @@ function portionsOf(chosen: Sizes, { chapters, questions, today }: Progress): re
     const passages = chapter.passages.filter(
       ({ isCore }, at) => size === sizes.whole || size === sizes.text || isCore || at <= lastNeeded,
     );
-    for (const { anchor } of passages) taught.add(passageKey(lesson, anchor));
-    const asked = needs.every((key) => taught.has(key)) ? open : undefined;
+    taught.set(lesson, passages);
+    const asked = needs.every(isTaught) ? open : undefined;
     const [again] = question && passages.length === 0 ? answeredBefore([question], today.date).map(rehearsalOf) : [];
     const answer = asked ? firstAnswerOf(asked) : again;
     return answer || passages.length > 0 ? [{ lesson, passages, isEssential, answer }] : [];
@@ -113,9 +117,13 @@ function chooseInOrder(
   }
   // A core that does not fit ends the list, so that a shorter one that is asked less does not take its place.
   for (const chapter of unread) if (!grow(chapter, sizes.core)) break;
+  const hasAllCores = best.left.length === 0 && unread.every((one) => chosen.has(one));
+  // The course's order is given up if it loses a core, so the rest of its choice is not needed.
+  const isCourseOrder = inOrder === chapters;
+  if (isCourseOrder && !hasAllCores) return { evenings: best.evenings, hasAllCores };
   const withCore = unread.filter((chapter) => chosen.has(chapter));
   for (const chapter of withCore) grow(chapter, sizes.answer);
   for (const chapter of [...atBreak, ...withCore]) grow(chapter, sizes.whole);
-  if (inOrder === chapters) for (const chapter of withCore) grow(chapter, sizes.text);
-  return { evenings: best.evenings, hasAllCores: best.left.length === 0 && unread.every((one) => chosen.has(one)) };
+  if (isCourseOrder) for (const chapter of withCore) grow(chapter, sizes.text);
+  return { evenings: best.evenings, hasAllCores };
 }

@@ -3,7 +3,7 @@
 import { addDays } from '#lib/day.ts';
 import { afterSteps, withoutSteps } from '../adjusted.ts';
 import { minutesOf } from '../minutes.ts';
-import { answeredBefore, isDueAgain, isWeak, rehearsalOf, secondAnswers } from '../question-choice.ts';
+import { afterAnswers, answeredBefore, isDueAgain, isWeak, rehearsalOf, secondAnswers } from '../question-choice.ts';
 import { lacksCore, lessonsIn, type Progress, type Step } from '../types.ts';
 import { extraSteps, missedAnswers, puzzleSteps, restOf } from './extras.ts';
 
@@ -62,6 +62,8 @@ function chapterSteps({ date, minutes, keptMinutes, chapters, dealt, progress }:
   const gap = progress.chapters.findIndex((one) => lacksCore(one) && !lessonsIn(chapters).includes(one.lesson));
   const rests = begun.filter((chapter) => gap < 0 || progress.chapters.indexOf(chapter) < gap).flatMap(restOf);
   const read = [...chapters, ...within(rests, room - minutesOf(chapters))];
+  const isOwed = progress.questions.some(({ id, said }) => !said && begun.some(({ question }) => question === id));
+  if (!isOwed) return read;
   const answers = missedAnswers({ ...afterSteps(progress, read, date), chapters: begun });
   return [...read, ...within(answers, room - minutesOf(read))];
 }
@@ -74,7 +76,10 @@ function mainSteps(occasion: Occasion): readonly Step[] {
   const { date, chapters, progress, isLast, isLastMinute } = occasion;
   const steps = chapterSteps(occasion);
   // Only the last evening repeats yesterday's answer.
-  const due = secondAnswers(afterSteps(progress, steps, date), isLast ? date : addDays(date, -1));
+  const due = secondAnswers(
+    { ...progress, questions: afterAnswers(progress.questions, steps, date) },
+    isLast ? date : addDays(date, -1),
+  );
   const again = within(due, besideCards(occasion) - minutesOf(steps));
   // A sitting may end early, so nothing holds up an unread chapter.
   return steps.toSpliced(
@@ -90,6 +95,7 @@ export function teach(occasion: Occasion): Filled {
   const unused = minutes - minutesOf(main);
   const reviewMinutes = Math.min(dueMinutes, unused);
   const spare = unused - reviewMinutes;
+  if (spare === 0) return { reviewMinutes, steps: main };
   const after = afterSteps(progress, main, date);
   const opened = new Set([...dealt, ...lessonsIn(main)]);
   const again = unseenQuestions(after, main, date).filter((one) => isDueAgain(one, date));
