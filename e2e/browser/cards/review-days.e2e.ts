@@ -103,7 +103,8 @@ test('a day has twenty new cards, and the next twenty are there in the morning',
   await know(page, 1);
   await shows(page, 'The next card is due tomorrow.');
   await reviewAt(page, at(2, 6, 5));
-  await expectLeft(page, 20);
+  // Yesterday's twenty come back beside them.
+  await expectLeft(page, 20 + 20);
   await page.context().close();
 });
 
