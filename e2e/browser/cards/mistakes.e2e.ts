@@ -119,6 +119,8 @@ test('a wrong answer in a chapter returns each day, until it is right on a later
   await answer(page, 'seat-14a-quiz-zero-rows', false);
   await expect(page.getByText(promise)).toBeVisible();
   await allSent(page);
+  await page.goto('/review/cards/seat-14a-retry-zero');
+  await expect(page.getByRole('main')).toContainText('it comes back each day until you know it on a later day');
   await page.goto('/review');
   expect(await know(page, 1)).toEqual([question]);
 
