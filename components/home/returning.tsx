@@ -44,7 +44,7 @@ export function Returning({ steps, due, ended }: Props): ReactNode {
         {main.why}
       </p>
       {others.length > 0 && <LinkRows label="Also to continue" links={others} />}
-      <HomeLinks>{!isResting && <Anchor href="/plan">Plan my evenings</Anchor>}</HomeLinks>
+      <HomeLinks>{!isResting && <Anchor href="/plan">Plan for an interview</Anchor>}</HomeLinks>
     </>
   );
 }
