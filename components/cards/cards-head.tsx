@@ -22,7 +22,7 @@ export function CardsHead({ mode }: { mode: '/review' | '/quiz' }): ReactNode {
       <h1 className="font-serif text-2xl/11 font-[640] sm:text-[2rem]">Cards</h1>
       <nav aria-label="Mode" data-leads-away="" className="-mb-px flex self-end text-[0.9375rem]">
         <Anchor href="/review" aria-current={mode === '/review' ? 'page' : undefined} className={modeClass}>
-          My cards
+          Review
         </Anchor>
         {/* A full load, so that each press draws new questions. */}
         <a href={quizAddress()} aria-current={mode === '/quiz' ? 'page' : undefined} className={modeClass}>

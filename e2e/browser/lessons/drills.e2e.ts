@@ -33,7 +33,7 @@ test('a drill is checked by keyboard, shows its working, becomes a card, and can
   await allSent(page);
   await page.keyboard.press('Enter');
   await expect(drill.getByRole('heading')).not.toHaveText(question);
-  await page.getByRole('link', { name: 'My cards' }).click();
+  await page.getByRole('link', { name: 'Review', exact: true }).click();
   await expect(page.getByRole('region', { name: 'Card', exact: true })).toContainText(question);
 });
 

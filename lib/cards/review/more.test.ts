@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { DeckEntry } from '../schedule/priority.ts';
 import { type Learner, type Review, reviewOf } from '../schedule/review.ts';
 import { type GradeNumber, graded, newMemory } from '../schedule/schedule.ts';
-import { moreIn, moreOf, reviewOfMore } from './more.ts';
+import { moreIn, moreOf, moreUpTo, reviewOfMore } from './more.ts';
 import type { DueCard } from './pick-study.ts';
 import { begin, cardOf, start, today } from './session.fixture.ts';
 import { placeWords, type SessionState, startSession } from './session-state.ts';
@@ -75,6 +75,14 @@ test('with any plan or none, each offer is dealt as promised and only once, unti
 test('a link names at most eight cards, each once, and a released or damaged one names none', () => {
   expect(moreIn('a,a,b,c,d,e,f,g,h,i')).toEqual([...'abcdefg']);
   expect([undefined, '', '40', ['a', 'b'], 'a\0'].flatMap(moreIn)).toEqual([]);
+});
+
+test('a released link fills the day up to its number, by twenty cards at most', () => {
+  const deck = Array.from({ length: 60 }, (_, at) => studied(`card-${at}`, 3, 9));
+  const counts = ['1', '22', '99', 'a', undefined].map((value) => moreUpTo(value, deck, learner, today).length);
+  expect(counts).toEqual([15, 22, 35, 0, 0]);
+  const review = reviewOfMore(deck, learner, today, moreUpTo('22', deck, learner, today));
+  expect(moreUpTo('22', afterKnowing(deck, review), learner, today)).toEqual([]);
 });
 
 test('a missed card repeats without changing the promised total', () => {

@@ -50,10 +50,22 @@ export function moreOf(
 
 export const moreAddress = (ids: readonly string[]): string => `/review?more=${ids.map(encodeURIComponent).join()}`;
 
-/** The ids in `?more=`. Earlier releases put a number there, which opens today's cards. */
+/** The ids in `?more=`. */
 export function moreIn(value: unknown): readonly string[] {
   if (typeof value !== 'string' || !/^[ -~]+$/.test(value) || /^\d+$/.test(value)) return [];
   return [...new Set(value.split(',', cardsPerMore))];
+}
+
+const maxAddedByTotal = 20;
+
+/** Released links have a number in `?more=`: today's cards, and waiting ones until the day has that many. */
+export function moreUpTo(value: unknown, deck: readonly DeckEntry[], learner: Learner, today: Day): readonly string[] {
+  if (!/^\d{1,5}$/.test(String(value))) return [];
+  const dealt = idsOf(reviewOf(deck, learner, today).cards);
+  const counted = new Set([...dealt, ...idsOf(deck.filter((entry) => isGradedToday(entry, today)))]);
+  const room = Math.max(0, Math.min(maxAddedByTotal, Number(value) - counted.size));
+  const waiting = idsOf(shareOf(deck, learner, learner.minutes, today).waiting);
+  return [...dealt, ...waiting.filter((id) => !counted.has(id)).slice(0, room)];
 }
 
 /** The review of the cards that a link names. `deck` includes the unseen ones among them. */

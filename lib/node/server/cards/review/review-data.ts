@@ -1,6 +1,6 @@
 // Everything that the review shows to the viewer of this request.
 import 'server-only';
-import { moreIn, moreOf } from '#lib/cards/review/more.ts';
+import { moreIn, moreOf, moreUpTo } from '#lib/cards/review/more.ts';
 import { drilledIds, dueStudy, type Study, selectedStudy } from '#lib/cards/review/pick-study.ts';
 import type { ReviewData } from '#lib/cards/review/session-props.ts';
 import type { LocalDay } from '#lib/day.ts';
@@ -19,9 +19,10 @@ import { loadExtras } from './card-extras.ts';
 export async function loadStudy(userId: string, query: Query, today: LocalDay): Promise<Study> {
   const asked = fromAddress(query);
   const more = moreIn(query.more);
-  const due = await (more.length > 0 ? loadMore(userId, today, more) : loadDeck(userId, today));
+  const { entries, learner } = await loadToday(userId, today);
+  const ids = [...more, ...moreUpTo(query.more, entries, learner, today)];
+  const due = await (ids.length > 0 ? loadMore(userId, today, ids) : loadDeck(userId, today));
   if (asked.kind !== 'choice') return dueStudy(due, asked, more);
-  const { learner } = await loadToday(userId, today);
   const { choice } = asked;
   const selection = await loadSelection(userId, choice, today, drilledIds(asked, allCards(), learner));
   return selectedStudy(due, selection, choice, today, lessonBySlug(choice.lesson ?? '')?.title);
