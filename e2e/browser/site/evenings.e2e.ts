@@ -122,9 +122,9 @@ test('a learner on a phone follows a plan of fourteen evenings, misses some, and
     paths.set(day, await doInTime(page, steps));
     await expect(page.getByText(`${paths.size} of 14 evenings done`)).toBeVisible();
     const toSay = page.getByRole('region', { name: 'Say it like this' });
-    if (day <= 2) {
+    if (day === 1 || day === 13) {
       await expect(toSay).toContainText('Your own words');
-      await expect(toSay.getByText('Learn the underlined')).toHaveCount(day - 1);
+      await expect(toSay.getByText('Learn the underlined')).toHaveCount(day === 1 ? 0 : 1);
     }
     if (day === 1) await expect(page.getByRole('region', { name: 'Tomorrow’s question' })).toContainText('move money');
   }
@@ -133,7 +133,7 @@ test('a learner on a phone follows a plan of fourteen evenings, misses some, and
   expect(chapters.map(({ lesson }) => daysWith(`/lessons/${lesson}`))).toEqual(days.map((day) => [day]));
   for (const [at, { question }] of chapters.entries())
     if (question) expect(daysWith(`/practice/${question}`)[0], question).toBe(days[at]);
-  expect(daysWith('/practice/booking')).toEqual([1, 3]);
+  expect(daysWith('/practice/booking')).toEqual([1, 7]);
   await byTouch(page, page.getByRole('link', { name: 'The whole plan' }));
   await expect(page.getByText('✓ Done')).toHaveCount(days.length);
   await page.goBack();

@@ -60,11 +60,11 @@ async function say(page: Page, press: InputMethod, label: string, text: string):
   await page.keyboard.insertText(text);
 }
 
-/** The first question gets every point. The others get one, so that there are weak answers to rehearse. */
+/** Each question gets every point, but for the last chapter's, whose answer is weak. */
 async function answerAloud(page: Page, press: InputMethod): Promise<void> {
   const question = page.url();
   const id = question.split('/').at(-1)!;
-  const points = rubricOf(id).points.slice(0, id === 'booking' ? 5 : 1);
+  const points = rubricOf(id).points.slice(0, id === 'lock-service' ? 1 : undefined);
   await say(page, press, 'Your answer', points.map(({ reply }) => reply).join(' '));
   await expect(page.getByRole('link', { name: 'Own words' })).toHaveCount(0);
   await press(page, button(page, /^Done/));
