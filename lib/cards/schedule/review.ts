@@ -15,6 +15,8 @@ export type Planned = {
   readonly since: number;
   /** The plan has ended, and asks nothing. */
   readonly isStopped?: boolean;
+  /** Cards that the learner has taken up since then fall due as they do without a plan. */
+  readonly stoppedAt?: number | undefined;
 };
 
 export type Learner = Priorities & { readonly minutes: number; readonly planned: Planned | null };
@@ -82,8 +84,18 @@ function nextDueOf(deck: readonly DeckEntry[], asked: ReadonlySet<DeckEntry>, to
   return Number.isFinite(soonest) ? Math.max(soonest, today.end) : null;
 }
 
+function isTakenUp({ memory, missedAt, broughtAt = 0 }: DeckEntry, since: number): boolean {
+  // A card that was never graded is due from when it was kept.
+  return missedAt !== undefined || Math.max(broughtAt, memory?.lastReview ?? memory?.due ?? 0) >= since;
+}
+
 export function reviewOf<E extends DeckEntry>(deck: readonly E[], learner: Learner, today: Day): Review<E> {
   const { minutes, planned } = learner;
+  const stoppedAt = planned?.cards.length === 0 ? planned.stoppedAt : undefined;
+  if (stoppedAt !== undefined) {
+    const takenUp = deck.filter((entry) => isTakenUp(entry, stoppedAt));
+    return reviewOf(takenUp, { ...learner, planned: null }, today);
+  }
   const { share, waiting: unplanned, hasPostponed } = shareOf(deck, learner, minutes, today);
   const isGraded = (entry: E): boolean => isGradedToday(entry, today);
   const plan = planned?.date === today.date ? planned : null;

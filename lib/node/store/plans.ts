@@ -35,6 +35,11 @@ export async function findSettings(owner: Owner): Promise<StoredSettings | null>
   };
 }
 
+export async function findStoppedAt(owner: Owner): Promise<number | undefined> {
+  const { prisma, userId } = await connect(owner);
+  return (await prisma.plan.findFirst({ where: { userId }, select: { stoppedAt: true } }))?.stoppedAt?.getTime();
+}
+
 /** The level of the learner's plan, or a newcomer's level. */
 export const findDepth = async (owner: Owner): Promise<Depth> => (await findSettings(owner))?.level ?? defaultDepth;
 

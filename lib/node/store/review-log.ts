@@ -102,8 +102,17 @@ export async function findActivity(owner: Owner, { start, end }: Day): Promise<R
 }
 
 /** Earlier releases logged a miss as `bring`. Only a miss brings a point's card, or an own card made for a miss. */
-const isMiss = `(kind = 'miss'
-  OR kind = 'bring' AND (${startsWith('cardId', 'practice-')} OR ${startsWith('cardId', ownPrefix)}))`;
+const isMiss = `(kind = 'miss' OR kind = 'bring' AND ${startsWith('cardId', 'practice-')})`;
+const madeForMisses = `SELECT id FROM OwnCard ${indexedBy('OwnCard_userId_guid_idx')}
+  WHERE userId = :userId AND guid > 'miss:' AND guid < 'miss;'`;
+const kindNow = `CASE WHEN ${isMiss} OR kind = 'bring' AND cardId IN (${madeForMisses}) THEN 'miss' ELSE kind END`;
+
+const selectWithMisses = (ids: string): string => `SELECT cardId, ${eventColumns.replace('kind', kindNow)}
+  FROM ReviewLog WHERE userId = :userId AND cardId IN ${ids} ORDER BY cardId`;
+
+/** Only for reading: these logs have `miss` also where an earlier release has stored `bring`. */
+export const findLogsWithMisses = (owner: Owner, ids: readonly string[]): Promise<Logs> =>
+  readLogs(owner, selectWithMisses(idList), { ids });
 
 const lastTime = (condition: string): string => `coalesce(${inMs(`max(at) FILTER (WHERE ${condition})`)}, 0)`;
 const maxDayMs = 25 * 3_600_000;
@@ -114,12 +123,8 @@ const missedAmong = (range: string): string => `SELECT cardId FROM ReviewLog WHE
     AND (count(undoes) > 0 OR ${lastTime('grade > 1')} < ${lastTime(`grade = 1 OR ${isMiss}`)} + ${maxDayMs})`;
 
 // Three ranges of keys, so that the logs of thousands of imported cards are never visited.
-const selectMissed = `SELECT cardId, ${eventColumns.replace('kind', `CASE WHEN ${isMiss} THEN 'miss' ELSE kind END`)}
-  FROM ReviewLog WHERE userId = :userId AND cardId IN (
-    ${missedAmong(`cardId < '${ownPrefix}'`)} UNION ${missedAmong(`cardId > '${ownPrefix}~'`)}
-    UNION SELECT id FROM OwnCard ${indexedBy('OwnCard_userId_guid_idx')}
-      WHERE userId = :userId AND guid > 'miss:' AND guid < 'miss;')
-  ORDER BY cardId`;
+const selectMissed = selectWithMisses(`(${missedAmong(`cardId < '${ownPrefix}'`)}
+  UNION ${missedAmong(`cardId > '${ownPrefix}~'`)} UNION ${madeForMisses})`);
 
 /** The cards with an open mistake, and when each was last missed. */
 export async function findMistakes(owner: Owner, today: Day): Promise<ReadonlyMap<string, number>> {

@@ -2,17 +2,25 @@
 // @module-tag slow
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { guidOfMiss } from '#lib/cards/miss.ts';
 import type { GradeNumber } from '#lib/cards/schedule/schedule.ts';
 import { dayAt, type LocalDay } from '#lib/day.ts';
 import { allCards } from '#lib/node/course/cards.ts';
+import { allMisses } from '#lib/node/course/misses/all-misses.ts';
+import { cardOfMiss } from '#lib/node/course/misses/course-card.ts';
 import { allPointCards } from '#lib/node/course/practice/point-cards.ts';
 import { transact } from '#lib/node/store/database.ts';
+import { addQuizAnswer } from '#lib/node/store/quiz-answers.ts';
 import { mergeGuest } from '../account/merge-guest.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { storeLessonRead } from '../lessons/reading.ts';
 import { choices, fileOf, importHere } from '../merge/merge.fixture.ts';
 import { loadDeck } from '../plan/due-cards.ts';
-import { storeSettings } from '../plan/plan.ts';
+import { beginEvening } from '../plan/evenings.ts';
+import { storeEnding, storeSettings } from '../plan/plan.ts';
+import { runningEvening } from '../plan/tonight.ts';
+import { loadOverview } from '../progress/overview.ts';
+import { closeMistake } from '../quiz/close-mistake.ts';
 import { ownCardId } from './cards.ts';
 import { loadOpenMistakes } from './mistakes.ts';
 import { appendEvent, bringCards, bringMissedCards } from './reviews.ts';
@@ -100,4 +108,48 @@ test('mistakes, with those that earlier releases logged as kept, survive a data 
   await importHere(importer, await fileOf(user));
   await mergeGuest(user, account);
   for (const who of [importer, account]) expect(await open(3, who)).toEqual([card, ownCard, point]);
+});
+
+test('a new mistake goes to the front of an evening’s opening cards, and counts among them', async () => {
+  const cards = allCards()
+    .slice(0, 3)
+    .map(({ id }) => id);
+  await beginEvening(user, dayOf(0), [{ kind: 'cards', cards, minutes: 1 }], timeOn(0));
+  const shown = async () => (await runningEvening(user, dayOf(0)))!.steps[0]!;
+  const { task } = await shown();
+  await press(3, 0, cards[0]);
+  await miss(0);
+  for (const left of [[card, ...cards.slice(1)], cards.slice(1)]) {
+    const deck = await loadDeck(user, dayOf(0));
+    expect([deck.cards.map((one) => one.card.id), deck.planned?.cards.length]).toEqual([left, 4]);
+    expect(await shown()).toMatchObject({ task, title: `Recall ${left.length} cards` });
+    await press(1, 0);
+  }
+});
+
+test('after a plan has stopped, only the cards that were graded since fall due', async () => {
+  await storeSettings(user, { ...choices, interview: dayOf(1).date }, timeOn(0));
+  await press(3, 0, allCards()[0]!.id);
+  await storeEnding(user, 'well', true, dayOf(1).date, timeOn(1));
+  expect(await first(2)).toBeUndefined();
+  await press(3, 2);
+  expect((await loadDeck(user, dayOf(3))).cards.map((one) => one.card.id)).toEqual([card]);
+});
+
+test('a later quiz closes a mistake that an earlier release logged', async () => {
+  const missed = allMisses().find((one) => one.kind === 'quiz' && !cardOfMiss(one))!;
+  const wrong = { quizId: missed.id, given: [0], correct: false, sureness: null, at: timeOn(0) };
+  await transact(user, (tx) => addQuizAnswer(tx, randomUUID(), wrong));
+  await storeText(user, { ...text, guid: guidOfMiss(missed) }, timeOn(0));
+  expect(await open(1)).toHaveLength(1);
+  await closeMistake(user, { id: randomUUID(), quizId: missed.id, at: timeOn(1) }, dayOf(1));
+  expect(await open(1)).toEqual([]);
+});
+
+test('home says that a mistake comes first only until it was asked', async () => {
+  const reasons = async () => (await loadOverview(user, [], timeOn(0), dayOf(0))).steps.map(({ why }) => why);
+  await miss(0);
+  expect(await reasons()).toContain('Your mistake comes first.');
+  await press(1, 0);
+  expect(await reasons()).not.toContain('Your mistake comes first.');
 });

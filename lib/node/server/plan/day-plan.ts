@@ -7,7 +7,7 @@ import { isFinished } from '#lib/cards/schedule/review.ts';
 import { isGradedToday } from '#lib/cards/schedule/share.ts';
 import type { Day, LocalDay } from '#lib/day.ts';
 import type { StoredSettings } from '#lib/node/store/plans.ts';
-import { findLogs } from '#lib/node/store/review-log.ts';
+import { findLogsWithMisses } from '#lib/node/store/review-log.ts';
 import { findRules } from '#lib/node/store/site/rule-changes.ts';
 import { wholeMinutes } from '#lib/plan/minutes.ts';
 import type { Plan, Step } from '#lib/plan/types.ts';
@@ -23,7 +23,7 @@ async function beforeGrades(
   const graded = entries.filter((entry) => isGradedToday(entry, today)).map(({ card }) => card.id);
   if (graded.length === 0) return entries;
   const rules = await findRules(userId);
-  const logs = await findLogs(userId, graded);
+  const logs = await findLogsWithMisses(userId, graded);
   return entries.map((entry) => {
     const earlier = logs.get(entry.card.id)?.filter(({ kind, at }) => kind !== 'grade' || at < today.start);
     if (!earlier) return entry;

@@ -7,6 +7,7 @@ import type { Deck } from '#lib/cards/review/pick-study.ts';
 import { type Learner, type Review, reviewOf } from '#lib/cards/schedule/review.ts';
 import type { LocalDay } from '#lib/day.ts';
 import { findOwnCards } from '#lib/node/store/own-cards.ts';
+import { findStoppedAt } from '#lib/node/store/plans.ts';
 import { cardsIn } from '#lib/plan/types.ts';
 import { readSettings } from '../request/reads.ts';
 import { sharedRead } from '../request/shared-read.ts';
@@ -21,7 +22,7 @@ async function findToday(userId: string, today: LocalDay): Promise<Today> {
   const settings = await readSettings(userId);
   const running = await eveningNow(userId, today);
   const next = running?.steps.find((step) => isOpen(step) && step.cardsLeft.length > 0);
-  const begun = next && cardsIn([next.step]);
+  const begun = next && cardsIn([next.widened ?? next.step]);
   const steps = settings && !running ? (await dayPlan(userId, today, settings)).tonight : [];
   const found = await loadCandidates(userId, today, settings, begun ?? cardsIn(steps));
   const isAsked = (id: string): boolean => found.entries.some(({ card, aside }) => card.id === id && !aside);
@@ -30,7 +31,7 @@ async function findToday(userId: string, today: LocalDay): Promise<Today> {
     date: today.date,
     cards: (begun ?? cardsIn(unbegun ? [unbegun] : [])).filter(isAsked),
     since: (next?.step.kind === 'cards' ? next.step.since : undefined) ?? running?.startedAt ?? today.start,
-    ...(settings?.isStopped && { isStopped: true }),
+    ...(settings?.isStopped && { isStopped: true, stoppedAt: await findStoppedAt(userId) }),
   };
   const tonight =
     running?.steps.filter(isOpen).map(({ cardsLeft }) => cardsLeft) ?? steps.map((step) => cardsIn([step]));

@@ -5,6 +5,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { mainLessons } from '#content/path.ts';
 import { type Depth, isOwnId } from '#lib/cards/card.ts';
 import { defaultDepth } from '#lib/cards/depth.ts';
+import { secondsNew } from '#lib/cards/schedule/effort.ts';
 import { isFinished } from '#lib/cards/schedule/review.ts';
 import type { Day } from '#lib/day.ts';
 import { cardById } from '#lib/node/course/cards.ts';
@@ -22,15 +23,18 @@ import {
 } from '#lib/node/store/evenings.ts';
 import { filterOwnIds } from '#lib/node/store/own-cards.ts';
 import { countRows } from '#lib/node/store/whole-user/rows.ts';
+import { wholeMinutes } from '#lib/plan/minutes.ts';
 import { maxEvenings } from '#lib/plan/step-schema.ts';
 import { closingQuiz, type Step } from '#lib/plan/types.ts';
-import { readExerciseResults, readLessons, readPuzzlesWon, readSettings } from '../request/reads.ts';
+import { readExerciseResults, readLessons, readMistakes, readPuzzlesWon, readSettings } from '../request/reads.ts';
 import { sharedRead } from '../request/shared-read.ts';
 import { availableCards } from './studied-cards.ts';
 import { passagesIn, passagesToFinish } from './taught.ts';
 
 export type StepNow = {
   readonly step: Step;
+  /** The opening cards with the mistakes made since. `step` stays as stored, because its cards name its task. */
+  readonly widened?: Step;
   /** For a lesson: its slug and passages as stored. They differ from the step's if the text has moved since. */
   readonly planned?: { readonly slug: string; readonly passages: readonly string[] };
   /** For a lesson that an older release planned: the headings at which it starts and stops. */
@@ -128,8 +132,33 @@ async function loadEvening(owner: Owner, day: Day): Promise<EveningNow | null> {
   };
 }
 
+/** Mistakes made while the opening cards are unfinished come first among them. A later step would overrun. */
+async function withNewMistakes(owner: Owner, day: Day, evening: EveningNow | null): Promise<EveningNow | null> {
+  const opening = evening?.steps[0];
+  if (!evening || opening?.step.kind !== 'cards' || !isOpen(opening)) return evening;
+  const { step } = opening;
+  const since = step.since ?? evening.startedAt;
+  const missed = [...(await readMistakes(owner, day))]
+    .filter(([, at]) => at >= since)
+    .sort((one, two) => one[1] - two[1]);
+  if (missed.length === 0) return evening;
+  const ids = missed.map(([id]) => id);
+  const states = await findStates(owner, ids);
+  const waiting = missed.filter(([id, missedAt]) => !isFinished({ ...(states.get(id) ?? unstarted), missedAt }, since));
+  const cards = [...new Set([...ids, ...step.cards])];
+  const cardsLeft = [...new Set([...waiting.map(([id]) => id), ...opening.cardsLeft])];
+  const minutes = wholeMinutes(step.minutes + ((cards.length - step.cards.length) * secondsNew) / 60);
+  const done = 1 - cardsLeft.length / cards.length;
+  return {
+    ...evening,
+    steps: evening.steps.with(0, { ...opening, widened: { ...step, cards, minutes }, cardsLeft, done }),
+  };
+}
+
 /** The evening of this day with its progress; null if it was not begun. */
-export const eveningNow = sharedRead(loadEvening);
+export const eveningNow = sharedRead(async (owner: Owner, day: Day) =>
+  withNewMistakes(owner, day, await loadEvening(owner, day)),
+);
 
 export const isOpen = ({ state }: StepNow): boolean => state === 'open';
 

@@ -105,7 +105,7 @@ export function shownEvening({ date, steps }: Pick<EveningNow, 'date' | 'steps'>
     const words = wordsOf(now);
     const href = from ? `${words.href}#${from}` : words.href;
     const kind = step.kind === 'puzzle' ? 'level' : step.kind;
-    return { task: tasks[at], kind, state, done, minutes: step.minutes, until, ...words, href };
+    return { task: tasks[at], kind, state, done, minutes: (now.widened ?? step).minutes, until, ...words, href };
   });
   return { date, ends: day.end, steps: shown };
 }

@@ -42,7 +42,6 @@ export async function loadOverview(
     readPuzzlesWon(userId),
     readExerciseResults(userId),
   ]);
-  const missed = new Set(open.map(({ card }) => card.id));
   const due = cards.length;
   const begun = ready.rows.filter(({ reading }) => reading !== 'unread');
   const work = [begun, ready.answers, ready.quizzed, read, predictions, won, results];
@@ -51,7 +50,7 @@ export async function loadOverview(
     due,
     inDeck,
     mistakes: open.map(({ card }) => card),
-    steps: nextStepsOf({ ...ready, due, mistakes: cards.filter(({ card }) => missed.has(card.id)).length }),
+    steps: nextStepsOf({ ...ready, due, mistakes: cards.filter(({ front }) => front).length }),
     read,
     predictions,
     puzzlesWon: new Set(won.map(({ puzzle }) => puzzle)),

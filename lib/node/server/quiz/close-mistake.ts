@@ -5,7 +5,7 @@ import { missedAtOf } from '#lib/cards/schedule/mistake.ts';
 import type { Day } from '#lib/day.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
-import { findLog } from '#lib/node/store/review-log.ts';
+import { findLogsWithMisses } from '#lib/node/store/review-log.ts';
 import { appendEventIn } from '../cards/reviews.ts';
 import { cardOfQuestion } from './question-card.ts';
 
@@ -16,7 +16,7 @@ export async function closeMistake(userId: string, { id, quizId, at }: RightAnsw
   const cardId = cardOfQuestion(quizId);
   if ((await listQuizAnswers(userId, [quizId])).every(({ correct }) => correct)) return;
   await transact(userId, async (tx) => {
-    const missedAt = missedAtOf(await findLog(tx, cardId), day);
+    const missedAt = missedAtOf((await findLogsWithMisses(tx, [cardId])).get(cardId) ?? [], day);
     if (missedAt === undefined || missedAt >= day.start) return;
     await appendEventIn(tx, { id, cardId, kind: 'grade', grade: 3, seenVersion: 'any', waited: true }, at);
   });
