@@ -7,6 +7,7 @@ import { DepthChoice } from '#components/plan/depth.tsx';
 import { Fold } from '#components/ui/fold.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { standaloneChapters } from '#content/path.ts';
+import type { Depth } from '#lib/cards/card.ts';
 import { type Lesson, lessonBySlug } from '#lib/node/course/lessons.ts';
 import { minutesAt } from '#lib/node/course/mdx/minutes.ts';
 import { formerSlugs } from '#lib/node/course/moved.ts';
@@ -29,7 +30,8 @@ const beside = [
 
 export default function LessonsPage() {
   const path = pathLessons();
-  const minutes = path.reduce((sum, { passages }) => sum + minutesAt(passages, 'mid'), 0);
+  const hoursAt = (depth: Depth): string =>
+    (path.reduce((sum, { passages }) => sum + minutesAt(passages, depth), 0) / 60).toFixed(1);
   const inDepth = lessonsInDepth();
   return (
     <article className="page page-wide">
@@ -63,7 +65,7 @@ export default function LessonsPage() {
       </nav>
       <h2 className="font-serif text-2xl font-[620]">Chapters</h2>
       <p className="text-muted">
-        Start with the first, and read them in order. They take {(minutes / 60).toFixed(1)} hours.
+        Start with the first, and read them in order. They take <AtLevel text={hoursAt} /> hours.
       </p>
       <ol aria-label="Chapters" className={`mt-2 mb-12 border-t border-ink ${columns}`}>
         {path.map((lesson, at) => (

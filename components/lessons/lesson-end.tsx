@@ -47,6 +47,7 @@ export function LessonEnd({ slug, practice, hasQuiz, hasCards, next }: Props): R
           <p className="mt-4 flex items-center gap-x-4">
             <Anchor
               href={helpHref(practice.question, practice.help)}
+              data-marks-read=""
               className={`${buttonClass('primary')} min-h-12 px-6`}
             >
               Now answer it
@@ -73,7 +74,7 @@ export function LessonEnd({ slug, practice, hasQuiz, hasCards, next }: Props): R
       <div className="flex items-center justify-between gap-x-6 border-t border-line pt-5">
         <ReadMarker slug={slug} />
         {next && (
-          <Link href={`/lessons/${next.slug}`} className="text-right no-underline hover:underline">
+          <Link href={`/lessons/${next.slug}`} data-marks-read="" className="text-right no-underline hover:underline">
             <span className="block text-sm text-muted">Next</span> {next.title}
           </Link>
         )}

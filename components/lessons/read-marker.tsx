@@ -1,5 +1,6 @@
 'use client';
-// Scrolling to this after a minute marks the lesson as read; so does the button.
+// Scrolling to this after a minute marks the lesson as read; so do the button and the links beside it that
+// have `data-marks-read`.
 import { useCallback, useEffect, useRef } from 'react';
 import { useSave } from '#components/sync/use-save.ts';
 import { Button } from '#components/ui/button.tsx';
@@ -36,6 +37,14 @@ export function ReadMarker({ slug }: { slug: string }) {
     });
     observer.observe(end.current);
     return () => observer.disconnect();
+  }, [isRead, mark]);
+
+  useEffect(() => {
+    if (isRead) return;
+    const listening = new AbortController();
+    for (const link of document.querySelectorAll('[data-marks-read]'))
+      link.addEventListener('click', mark, { signal: listening.signal });
+    return () => listening.abort();
   }, [isRead, mark]);
 
   return (

@@ -62,6 +62,8 @@ test('a small phone shows the four chapters that stand alone, above all twelve i
   const rows = page.getByRole('list', { name: 'Chapters' }).getByRole('link');
   await expect(rows).toHaveCount(12);
   await expect(rows).toContainText(mainLessons.map((slug, at) => `${at + 1}${lessonBySlug(slug)!.title}`));
+  const minutes = (await rows.allInnerTexts()).reduce((sum, text) => sum + Number(/^(\d+) min$/m.exec(text)![1]), 0);
+  expect(await page.getByText(/They take/).innerText()).toContain(`take ${(minutes / 60).toFixed(1)} hours`);
 });
 
 test('the menu has Find, the quiz, Progress, the account and the manual, and closes when one is chosen', async ({
