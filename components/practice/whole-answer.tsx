@@ -12,7 +12,7 @@ export function RightWords({ blank, isMissed = false }: { blank: Blank; isMissed
   const words = <InlineCode text={blank.right.says} />;
   if (!isMissed) return words;
   return (
-    <mark className="rounded-[2px] bg-accent-soft box-decoration-clone font-[620] text-ink [&_code]:bg-transparent">
+    <mark className="rounded-[2px] bg-wrong-soft box-decoration-clone font-[620] text-ink underline decoration-1 underline-offset-3 [&_code]:bg-transparent">
       {words}
       <span className="sr-only"> (you missed this)</span>
     </mark>

@@ -27,7 +27,7 @@ function Notes({ title, notes }: { title: string; notes: readonly string[] }): R
 
 function OwnWords({ text, readBy, flaws }: AnswerInOwnWords): ReactNode {
   return (
-    <Fold heading="Your own words" note={flaws.length > 0 && 'has a warning'} className="fold mt-3 print:hidden">
+    <Fold heading="Your own words" note={flaws.length > 0 && 'with a warning'} className="fold mt-3 print:hidden">
       <p>{readBy}</p>
       <Notes title="Check your words against this:" notes={flaws} />
       <blockquote className="mt-2 border-l-2 border-line pl-3 whitespace-pre-wrap text-muted wrap-anywhere">
@@ -39,7 +39,7 @@ function OwnWords({ text, readBy, flaws }: AnswerInOwnWords): ReactNode {
 
 export function MarkedAnswer({ answer, marked, alsoMissed, own }: SheetAnswer): ReactNode {
   return (
-    <div className="[&_mark]:underline [&_mark]:decoration-1 [&_mark]:underline-offset-3">
+    <div>
       <AnswerText
         answer={answer}
         show={(blank) => <RightWords blank={blank} isMissed={marked.includes(blank.name)} />}

@@ -211,6 +211,7 @@ export function Editor({ template, given, serverId, post }: Props): ReactNode {
               filling={filling}
               open={open}
               choices={choices}
+              hasPicked={presses > 0}
               onPick={(option) => pick(open.blank.name, option)}
             />
           ) : (

@@ -14,6 +14,8 @@ type Props = {
   readonly filling: Filling;
   readonly open: AskedBlank;
   readonly choices: TemplateChoices;
+  /** False as long as all choices came with a link or a draft. */
+  readonly hasPicked: boolean;
   readonly onPick: (id: string) => void;
 };
 
@@ -21,7 +23,14 @@ export function HiddenFields({ values }: { values: Readonly<Record<string, strin
   return Object.entries(values).map(([name, value]) => <input key={name} type="hidden" name={name} value={value} />);
 }
 
-export function OpenBlank({ template, filling: { answer, asked }, open, choices, onPick }: Props): ReactNode {
+export function OpenBlank({
+  template,
+  filling: { answer, asked },
+  open,
+  choices,
+  hasPicked,
+  onPick,
+}: Props): ReactNode {
   const { blank, options, misses } = open;
   const sentence = answer.paragraphs.flat().find((parts) => parts.includes(blank))!;
   const end = sentence.indexOf(blank) + 1;
@@ -30,6 +39,7 @@ export function OpenBlank({ template, filling: { answer, asked }, open, choices,
   const miss = misses.at(-1);
   const point = template.points.find(({ id }) => id === miss?.point);
   const place = asked.indexOf(open);
+  const praise = hasPicked ? 'That works. ' : '';
   const gap = (
     <span className="inline-block w-20 border-b-2 border-accent">
       <span className="sr-only">blank</span>
@@ -38,7 +48,7 @@ export function OpenBlank({ template, filling: { answer, asked }, open, choices,
   const legend = (
     <>
       <span className="block text-sm font-normal text-muted">
-        {miss ? 'Pick again' : place === 0 ? 'Pick a tool' : `That works. Choice ${place + 1} of ${asked.length}`}
+        {miss ? 'Pick again' : place === 0 ? 'Pick a tool' : `${praise}Choice ${place + 1} of ${asked.length}`}
       </span>
       <span className="font-serif text-lg/snug">
         <Sentence parts={parts} show={(one) => (one === blank ? gap : <RightWords blank={one} />)} />

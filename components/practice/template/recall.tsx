@@ -6,7 +6,7 @@ import { alignedRecall, wordsAround } from '#lib/practice/template/recall.ts';
 import type { AnswerTemplate, Filling } from '#lib/practice/template/template.ts';
 import { ownWordsClass } from '../interview/step.tsx';
 import { RightWords, Sentence } from '../whole-answer.tsx';
-import { BuiltAnswer, pickedClass } from './built-answer.tsx';
+import { BuiltAnswer } from './built-answer.tsx';
 
 const headingClass = 'font-serif text-2xl/tight font-[620]';
 
@@ -51,7 +51,7 @@ export function Comparison({ filling, recalled }: { filling: Filling; recalled: 
   return (
     <section aria-labelledby="comparison" tabIndex={-1} className="outline-none!">
       <h2 id="comparison" className={headingClass}>
-        Compare the underlined parts
+        Compare the bold parts
       </h2>
       <p className="mt-1 mb-3 text-sm text-muted">
         Your words are only sorted, not judged. Did you say the same thing?
@@ -62,7 +62,7 @@ export function Comparison({ filling, recalled }: { filling: Filling; recalled: 
             <Sentence
               parts={parts}
               show={(blank) => (
-                <span className={pickedClass}>
+                <span className="font-[620]">
                   <RightWords blank={blank} />
                 </span>
               )}

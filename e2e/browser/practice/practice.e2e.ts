@@ -82,6 +82,15 @@ test('the keyboard alone fills a template', async ({ page }) => {
   await expect(verdictOn(page)).toBeFocused();
 });
 
+test('a tool from the wizard gets its own form, and praise waits for a pick', async ({ page }) => {
+  await open(page, '/practice/payments/build?lock=none');
+  await expect(region(page, 'The general form')).toContainText('I’d use no lock');
+  await expect(page.getByText(/^Choice 2 of/)).toBeVisible();
+  const { blank } = fillingOf(templateOf(questionById('payments')!, 'senior'), { lock: 'none' }).open!;
+  await optionOf(page, blank.name, blank.right.id).click();
+  await expect(page.getByText(/^That works. Choice 3 of/)).toBeVisible();
+});
+
 test('choices survive a reload, and a template that is finished offline is saved later', async ({ page, context }) => {
   await open(page, '/practice/transfer/build');
   await fillTemplate(page, 'transfer', { until: 'lock-order' });
