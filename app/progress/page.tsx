@@ -71,6 +71,9 @@ export default async function ProgressPage(): Promise<ReactNode> {
       <Section id="chapters" title="Chapters">
         <ChapterTable rows={rows} readOn={overview.readOn} today={day.date} />
         <p className="mt-3 text-pretty text-muted">{recallInWords(overview, overview.interview)}</p>
+        <Anchor href="/cheat-sheet" className="inline-flex min-h-11 items-center">
+          Read your cheat sheet
+        </Anchor>
       </Section>
       {overview.answers.length > 0 && <Answers {...overview} mock={mock} />}
       {calibration.some(({ came }) => came.length > 0) && (
@@ -111,9 +114,9 @@ function Answers({ rows, answers, answered, ready, mock }: Overview & { readonly
   return (
     <Section id="ready" title={`${ready} of ${rows.filter(({ question }) => question).length} questions ready${more}`}>
       <p className="text-pretty text-muted">
-        To get a question ready, answer it again on a later day, without looking. The site must hear most points in your
-        words, and your first choices or a second opinion must confirm every point. {mock}{' '}
-        <Anchor href="/cheat-sheet">Read your cheat sheet</Anchor>
+        This counts the chapters’ questions, and Practice has more. To get a question ready, answer it again on a later
+        day, without looking. The site must hear most points in your words, and your first choices or a second opinion
+        must confirm every point. {mock}
       </p>
       <AnswerNotes answers={answers} />
     </Section>

@@ -1,8 +1,9 @@
 'use client';
-// What is not a place: Find, the quiz, Progress, the account, the phone, the manual, the theme and the installed app.
-// The browser opens and closes the menu, so it works before the scripts arrive.
+// What is not a place: Find, the quiz, Progress, the cheat sheet, the account, the phone, the manual, the theme and the
+// installed app. The browser opens and closes the menu, so it works before the scripts arrive.
 import { type ReactNode, useRef } from 'react';
 import { AppStatus } from '#components/offline/app-status.tsx';
+import { Anchor } from '#components/ui/anchor.tsx';
 import { HoverPrefetchLink } from '#components/ui/hover-prefetch-link.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
 import { useMe } from '#lib/browser/me.ts';
@@ -31,6 +32,9 @@ export function SiteMenu({ find }: { find: () => void }): ReactNode {
         <HoverPrefetchLink href="/progress" onClick={close}>
           Progress
         </HoverPrefetchLink>
+        <Anchor href="/cheat-sheet" onClick={close}>
+          Cheat sheet
+        </Anchor>
         <HoverPrefetchLink href={me?.who && !me.who.guest ? '/account' : '/sign-in'} onClick={close}>
           Account
         </HoverPrefetchLink>

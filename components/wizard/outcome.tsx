@@ -31,6 +31,7 @@ export function WizardOutcome({ tree, answers, outcome, lessonTitle }: Props): R
   const { candidate, alternative, path, objection, reasons, demo } = outcome;
   const links = [
     [`/lessons/${candidate.lesson}`, `Lesson: ${lessonTitle}`],
+    ...(outcome.practice ? [] : [['/practice', 'Practise another question'] as const]),
     [livePathOf('five-locks'), 'Compare five locks under one fault'],
     [wizardHref(tree, {}), 'Start again'],
   ] as const;

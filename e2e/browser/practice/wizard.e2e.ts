@@ -140,6 +140,14 @@ test('the recommended design holds in its live demo, which leaves the address al
   await expect(page.getByRole('main')).toContainText('I’d use a lease in etcd');
 });
 
+test('advice that no answer matches leads to Practice, and claims no match', async ({ page }) => {
+  await page.goto('/wizard?need=best-effort&work=cron&twice=same');
+  const link = page.getByRole('link', { name: /^Practise/ });
+  await expect(link).toHaveText(['Practise another question']);
+  await link.click();
+  await expect(page).toHaveURL('/practice');
+});
+
 test('a laptop shows one sentence to say, and its main button above the example', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
   await page.goto('/wizard?need=correctness&risk=sale&hold=moment');

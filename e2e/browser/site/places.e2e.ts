@@ -74,7 +74,8 @@ test('the menu has Find, the quiz, Progress, the account and the manual, and clo
   await expect(header.getByRole('link', { name: 'Manual' })).toBeHidden();
   await header.getByRole('button', { name: 'Menu' }).click();
   await expect(header.getByRole('button', { name: /^Find/ })).toBeVisible();
-  for (const name of ['Quiz', 'Progress', 'Account']) await expect(header.getByRole('link', { name })).toBeVisible();
+  for (const name of ['Quiz', 'Progress', 'Cheat sheet', 'Account'])
+    await expect(header.getByRole('link', { name })).toBeVisible();
   await header.getByRole('link', { name: 'Manual' }).click();
   await expect(page).toHaveURL('/manual');
   await expect(header.getByRole('link', { name: 'Manual' })).toBeHidden();
