@@ -1,7 +1,7 @@
 // Names what a plan cuts, and offers the minutes that would save it. It stands in a form, which its button submits.
 import type { ReactNode } from 'react';
 import { Button } from '#components/ui/button.tsx';
-import type { OfferedMinutes } from '#lib/plan/planner/cuts.ts';
+import type { MinutesOffer, OfferedMinutes } from '#lib/plan/planner/cuts.ts';
 import { type Names, titlesInWords } from '#lib/plan/posts.ts';
 import { maxMinutes } from '#lib/plan/settings.ts';
 import { type Cuts, hasCuts } from '#lib/plan/types.ts';
@@ -12,6 +12,12 @@ const kinds: readonly (readonly [keyof Cuts, string])[] = [
   ['questions', 'Not asked'],
   ['askedOnce', 'Not asked a second time'],
 ];
+
+const promises: Readonly<Record<MinutesOffer['saves'], string>> = {
+  cores: 'you read the core of every chapter',
+  chapters: 'every chapter is whole and its question is asked',
+  returns: 'these questions are asked a second time',
+};
 
 export type LeftOutProps = {
   readonly leftOut: Cuts;
@@ -56,9 +62,14 @@ export function LeftOut({ leftOut, offer, names, isLast, maxNamed = 4 }: LeftOut
           </p>
         )}
         {offer && (
-          <Button type="submit" name="offer" value={offer}>
-            Keep it all with {offer} {unit}
-          </Button>
+          <>
+            <p>
+              With {offer.minutes} minutes, {promises[offer.saves]}.
+            </p>
+            <Button type="submit" name="offer" value={offer.minutes}>
+              Plan {offer.minutes} {unit}
+            </Button>
+          </>
         )}
       </div>
     </section>

@@ -101,7 +101,10 @@ export function SetupForm(props: Props) {
   // The search makes many plans, so the posts are drawn first.
   const settled = useDeferredValue(preview);
   const offer = useMemo(
-    () => (settled && hasCuts(settled.leftOut) ? minutesToSave(settled.minutes, settled.planWith) : undefined),
+    () =>
+      settled && hasCuts(settled.leftOut)
+        ? minutesToSave(settled.minutes, settled.leftOut, settled.planWith)
+        : undefined,
     [settled],
   );
 

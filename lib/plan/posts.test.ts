@@ -74,7 +74,7 @@ test('formats dates and the days until the interview', () => {
 test('after a break, one line says what moved', () => {
   const names = { sagas: 'Sagas' };
   expect(breakInWords({ moved: 'sagas', dropped: [] }, noCuts, names)).toBe(
-    'Welcome back. “Sagas” moved to tonight. The plan fits.',
+    'Welcome back. “Sagas” moved to tonight. All chapters and questions fit.',
   );
   expect(breakInWords({ moved: null, dropped: ['sagas', 'a', 'b'] }, noCuts, names)).toBe(
     'Welcome back. “Sagas” and 2 more dropped out.',

@@ -90,14 +90,14 @@ export type Break = {
   readonly dropped: readonly string[];
 };
 
-/** The worst thing that a plan cuts. Only a plan that cuts nothing fits. */
+/** The worst thing that a plan cuts. It says nothing of exercises and puzzles, which only get spare time. */
 export function fitInWords({ lessons, shortened, questions, askedOnce }: Cuts): string {
   const counted = ({ length }: readonly string[], noun: string): string =>
     length === 1 ? `One ${noun} is` : `${length} ${noun}s are`;
   if (lessons.length > 0) return `${counted(lessons, 'chapter')} left out.`;
   if (shortened.length > 0) return `${counted(shortened, 'chapter')} shortened.`;
   if (questions.length > 0) return `${counted(questions, 'question')} left out.`;
-  return askedOnce.length > 0 ? 'There is time for every chapter.' : 'The plan fits.';
+  return askedOnce.length > 0 ? 'There is time for every chapter.' : 'All chapters and questions fit.';
 }
 
 /** `“Sagas”, “Redis” and 3 more`. A list of up to `max` titles is whole. */

@@ -16,8 +16,9 @@ type Started = PlanSettings & { readonly startedOn: string };
 /** Whether the minutes of this plan were meant for one sitting. */
 export const isOneSitting = ({ interview, startedOn }: Started): boolean => isImminent(interview, startedOn);
 
-/** The minutes with which this plan goes on after its interview. */
-export const minutesPerEvening = (plan: Started): number => (isOneSitting(plan) ? defaultMinutes : plan.minutes);
+/** The minutes with which this plan goes on after its interview. More than the page offers was a last effort. */
+export const minutesPerEvening = (plan: Started): number =>
+  isOneSitting(plan) || plan.minutes > Math.max(...minutesOffered) ? defaultMinutes : plan.minutes;
 
 /** The first day of a plan that is saved today. For an interview today or tomorrow it is a new plan, of one sitting. */
 export const startFor = (interview: string | null, today: string, startedOn: string): string =>

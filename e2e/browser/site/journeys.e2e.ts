@@ -42,14 +42,14 @@ test('a newcomer gets the cards of a lesson that has no question, also before it
 
 test('a short plan names its cuts, and one press saves them, in the form and on the home page', async ({ page }) => {
   const leftOut = page.getByRole('region', { name: 'Left out' });
-  const offer = leftOut.getByRole('button', { name: /^Keep it all with \d+ minutes/ });
+  const offer = leftOut.getByRole('button', { name: /^Plan \d+ minutes/ });
   await page.goto('/plan');
   const date = page.getByLabel('Date', { exact: true });
   await hydrated(date);
   await date.fill(addDays((await date.getAttribute('min'))!, 7));
   await expect(leftOut).toContainText('Shortened to the core: “');
   await offer.click();
-  await expect(page.getByText('The plan fits.')).toBeVisible();
+  await expect(page.getByText('There is time for every chapter.')).toBeVisible();
 
   await page.goto('/plan');
   await hydrated(date);
@@ -58,8 +58,11 @@ test('a short plan names its cuts, and one press saves them, in the form and on 
   await expect(page.getByText(/to your interview/)).toContainText(/chapters? (is|are)/);
   await hydrated(offer);
   await offer.click();
-  await expect(page.getByText('The plan fits.')).toBeVisible();
+  await expect(page.getByText('There is time for every chapter.')).toBeVisible();
   await expect(page.getByText(/^Your plan now has/)).toBeFocused();
+  await expect(leftOut).toContainText('these questions are asked a second time');
+  await offer.click();
+  await expect(page.getByText('All chapters and questions fit.')).toBeVisible();
   await expect(leftOut).toHaveCount(0);
 });
 

@@ -11,10 +11,10 @@ import { addDays } from '#lib/day.ts';
 import { afterSteps } from '#lib/plan/adjusted.ts';
 import { minutesOf } from '#lib/plan/minutes.ts';
 import { secondsOfAll } from '#lib/plan/planner/card-choice.ts';
-import { minutesToSave } from '#lib/plan/planner/cuts.ts';
+import { isSaved, minutesToSave } from '#lib/plan/planner/cuts.ts';
 import { planFor } from '#lib/plan/planner/plan.ts';
 import { minutesOffered, sittingsOffered } from '#lib/plan/settings.ts';
-import { cardsIn, cardsReadIn, hasCuts, keysReadIn, lacksCore, noCuts } from '#lib/plan/types.ts';
+import { cardsIn, cardsReadIn, keysReadIn, lacksCore, noCuts } from '#lib/plan/types.ts';
 import { cardById } from './cards.ts';
 import { live } from './learner.fixture.ts';
 import { lessonBySlug } from './lessons.ts';
@@ -124,13 +124,19 @@ describe('any plan', () => {
     }
   });
 
-  test('of 15 minutes or more cuts a chapter only by its marks, or before its closing questions', () => {
-    forEachEvening(({ plan }, { minutes }, name) => {
+  test('of 15 minutes or more cuts a chapter only by its marks, at its break, or in a core that goes on', () => {
+    forEachEvening(({ plan, progress }, { minutes }, name) => {
       for (const { slug, passages } of plan.tonight.filter(({ slug }) => mainLessons.includes(slug) && minutes >= 15)) {
-        const all = anchorsOf(slug);
-        const marked = ['core', 'dealt'].map((wanted) => anchorsOf(slug, ({ mark }) => mark === wanted));
+        const unread = progress.chapters.find(({ lesson }) => lesson === slug).passages;
+        const [all, core] = [unread, unread.filter(({ isCore }) => isCore)].map((some) =>
+          some.map(({ anchor }) => anchor),
+        );
+        const goesOn =
+          plan.later.some(({ steps }) => namesIn(steps).includes(slug)) || plan.leftOut.lessons.includes(slug);
+        const parts =
+          goesOn && !passages.includes(core.at(-1)) ? [all, core].map((one) => one.slice(0, passages.length)) : [];
         if (passages.some((anchor) => all.includes(anchor)))
-          expect([all, ...marked, all.slice(0, -1), all.slice(-1)], name).toContainEqual(passages);
+          expect([all, core, all.slice(0, -1), ...parts], name).toContainEqual(passages);
       }
     });
   });
@@ -178,10 +184,12 @@ describe('any plan', () => {
     });
   });
 
-  test('keeps a fifth of an evening for due cards, unless it is the last chance for an essential core', () => {
+  test('keeps a fifth for due cards, or a seventh below 25 minutes, but for an essential core’s last chance', () => {
     forEachEvening(({ at, plan: { tonight }, progress }, { days, minutes }, name) => {
       if (at === days - 1 && progress.chapters.some((one) => lacksCore(one) && one.isEssential)) return;
-      const kept = Math.round(Math.min(minutes / 5, secondsOfAll(dueIn(progress)) / 60));
+      const due = secondsOfAll(dueIn(progress)) / 60;
+      const missed = secondsOfAll(progress.cards.filter(({ isMistake }) => isMistake)) / 60;
+      const kept = Math.round(Math.max(Math.min(minutes / 5, missed), Math.min(minutes / (minutes < 25 ? 7 : 5), due)));
       expect(minutesOf(tonight) - minutesOf(withoutCards(tonight)), name).toBeGreaterThanOrEqual(kept);
     });
   });
@@ -283,8 +291,8 @@ describe.each(depths)('14 evenings of 25 minutes at %s level', (level) => {
         );
   });
 
-  test('answer again on the thirteenth, and have their only mock on the last', () => {
-    expect(evenings[12].map(({ kind }) => kind)).toEqual(['cards', 'answer', 'answer', 'answer', 'answer']);
+  test('practise on the thirteenth, and have their only mock on the last', () => {
+    expect(evenings[12].map(({ kind }) => kind)).toEqual(['cards', 'answer', 'answer', 'answer', 'wizard']);
     expect(evenings.flatMap((steps, at) => (namesIn(steps).includes('mock') ? at : []))).toEqual([13]);
   });
 });
@@ -299,9 +307,15 @@ describe.each(minutesOffered.flatMap((minutes) => depths.map((level) => ({ minut
       expect(keysReadIn(steps)).toEqual(expect.arrayContaining(settings.minutes < 25 ? allCores : allDealt));
     });
 
-    test('have an answer right after the first chapter, with time for its repair', () => {
-      const next = withoutCards(steps).find(({ slug }) => slug !== 'seat-14a');
-      expect(next).toEqual({ kind: 'answer', question: 'booking', minutes: 8 });
+    test('ask every chapter’s question, or nine of the ten in 15 minutes', () => {
+      const unasked = chapterQuestions.filter((id) => !namesIn(firstAnswers(steps)).includes(id));
+      expect(unasked).toEqual(settings.minutes < 25 ? ['order-saga'] : []);
+      for (const { plan } of lived.evenings) expect(plan.leftOut).toMatchObject({ lessons: [], questions: unasked });
+    });
+
+    test('have an answer on the first evening that can hold one, with time for its repair', () => {
+      const { tonight } = lived.evenings[settings.minutes < 25 ? 1 : 0].plan;
+      expect(tonight[1]).toEqual({ kind: 'answer', question: 'booking', minutes: 8 });
     });
 
     test('end with a mock', () => {
@@ -309,8 +323,8 @@ describe.each(minutesOffered.flatMap((minutes) => depths.map((level) => ({ minut
     });
 
     if (settings.minutes === 25)
-      test('ask seven questions a second time', () => {
-        expect(new Set(namesIn(rehearsalsIn(steps))).size).toBeGreaterThanOrEqual(7);
+      test('ask six questions a second time', () => {
+        expect(new Set(namesIn(rehearsalsIn(steps))).size).toBeGreaterThanOrEqual(6);
       });
 
     if (settings.minutes >= 40)
@@ -343,19 +357,52 @@ test.each([
   [7, 25],
   [4, 60],
 ])(
-  '%i evenings of %i minutes offer the fewest minutes with which the learner then does it all',
+  '%i evenings of %i minutes offer the fewest minutes for the chapters, and then for the second answers',
   { tags: 'slow' },
   (days, minutes) => {
     const { progress } = live({ days: 1, minutes, level: 'senior' }).evenings[0];
     const interview = addDays(progress.today.date, days);
     const planWith = (minutes) => planFor(progress, { interview, minutes, level: 'senior' });
-    const offer = minutesToSave(minutes, planWith);
-    for (let fewer = minutes; fewer < offer; fewer += 1) expect(planWith(fewer).leftOut).toSatisfy(hasCuts);
+    const offerAt = (minutes) => minutesToSave(minutes, planWith(minutes).leftOut, planWith);
+    const first = offerAt(minutes);
+    const second = offerAt(first.minutes);
+    expect([first.saves, second.saves]).toEqual(['chapters', 'returns']);
+    for (let fewer = minutes; fewer < second.minutes; fewer += 1)
+      expect(planWith(fewer).leftOut, `${fewer}`).not.toSatisfy(
+        isSaved[fewer < first.minutes ? 'chapters' : 'returns'],
+      );
+    for (const offer of [first, second])
+      for (const seed of [1, 2, 3]) {
+        const lived = live({ days, minutes: offer.minutes, level: 'senior', seed });
+        const asked = (offer === first ? firstAnswers : rehearsalsIn)(stepsOf(lived));
+        for (const { at, plan } of lived.evenings)
+          expect(plan.leftOut, JSON.stringify({ ...offer, seed, at })).toSatisfy(isSaved[offer.saves]);
+        expect(keysReadIn(stepsOf(lived))).toEqual(expect.arrayContaining(allDealt));
+        expect(namesIn(asked)).toEqual(expect.arrayContaining(chapterQuestions));
+      }
+  },
+);
+
+test.each([
+  [12, 15, 6],
+  [10, 25, 10],
+  [7, 25, 5],
+  [7, 15, 3],
+  [4, 25, 3],
+])(
+  '%i evenings of %i minutes ask %i questions, and cut about what the first names',
+  { tags: 'slow' },
+  (days, minutes, count) => {
     for (const seed of [1, 2, 3]) {
-      const lived = live({ days, minutes: offer, level: 'senior', seed });
-      expect(keysReadIn(stepsOf(lived))).toEqual(expect.arrayContaining(allDealt));
-      expect(namesIn(rehearsalsIn(stepsOf(lived)))).toEqual(expect.arrayContaining(chapterQuestions));
-      for (const { plan } of lived.evenings) expect(plan.leftOut).toEqual(noCuts);
+      const lived = live({ days, minutes, level: 'senior', seed });
+      const asked = namesIn(firstAnswers(stepsOf(lived)));
+      expect(asked.length).toBeGreaterThanOrEqual(count);
+      expect(asked).toEqual(expect.arrayContaining(['booking', 'redis-lock', 'long-job']));
+      const [named, cut] = [0, -1].map((at) => lived.evenings.at(at).plan.leftOut);
+      expect(named.lessons).toEqual(expect.arrayContaining(cut.lessons));
+      expect(
+        cut.shortened.filter((slug) => ![...named.lessons, ...named.shortened].includes(slug)).length,
+      ).toBeLessThanOrEqual(1);
     }
   },
 );
@@ -394,13 +441,15 @@ test.each([2, 3, 4, 7, 11, 14].flatMap((days) => [15, 25].map((minutes) => [days
   (days, minutes) => {
     const lived = live({ days, minutes, level: 'senior' });
     expect(keysReadIn(stepsOf(lived))).toEqual(expect.arrayContaining(essentialChapters.flatMap(coreOf)));
-    if (minutes === 15 && days < 7) return;
+    if (minutes === 15 && days < 3) return;
     expect(namesIn(lived.evenings[minutes === 15 ? 1 : 0].plan.tonight)).toContain('booking');
   },
 );
 
 test.each([[[]], [[1]], [[2]]])('3 evenings of 15 minutes begin with the essential cores, with %j missed', (missed) => {
-  const steps = stepsOf(live({ days: 3, minutes: 15, level: 'senior', missed }));
+  const lived = live({ days: 3, minutes: 15, level: 'senior', missed });
+  // Only the morning can make up for the last evening.
+  const steps = [...stepsOf(lived), ...(missed.includes(2) ? lived.morning.tonight : [])];
   expect(
     keysReadIn(steps)
       .filter((key) => allCores.includes(key))
@@ -483,7 +532,7 @@ test.each([
   [45, false],
   [180, true],
 ])('a sitting of %i minutes after a short plan reads the missing cores first, so a mock is %s', (minutes, hasMock) => {
-  const { progress } = live({ days: 4, minutes: 25, level: 'senior' }).evenings[2];
+  const { progress } = live({ days: 4, minutes: 25, level: 'senior' }).evenings[3];
   const { date } = progress.today;
   const plan = planFor({ ...progress, startedOn: date }, { interview: addDays(date, 1), minutes, level: 'senior' });
   expect(namesIn(plan.tonight).includes('mock')).toBe(hasMock);
@@ -516,8 +565,13 @@ describe('a beginner', () => {
     expect(planIn(2).leftOut.lessons).toContain('sagas');
   });
 
-  test('with one sitting is offered no minutes, since none would be enough', () => {
-    expect(minutesToSave(45, (minutes) => planIn(1, minutes))).toBeNull();
+  test('with one sitting is offered the minutes for every core, since none are enough for the rest', () => {
+    const offerAt = (minutes) => minutesToSave(minutes, planIn(1, minutes).leftOut, (more) => planIn(1, more));
+    const { minutes, saves } = offerAt(45);
+    expect(saves).toBe('cores');
+    expect(keysReadIn(planIn(1, minutes).tonight)).toEqual(expect.arrayContaining(allCores));
+    expect(planIn(1, minutes - 1).leftOut.lessons).not.toEqual([]);
+    expect(offerAt(minutes)).toBeNull();
   });
 
   describe.each([0, 1])('whose interview is in %i days', (days) => {

@@ -1,15 +1,25 @@
-// Chooses how much of each chapter fits until the interview: first every core, then the answers, then the rest.
+// Chooses how much of each chapter fits until the interview: the essential cores and their answers, the other
+// cores, their answers, and then the rest.
 
+import { afterSteps } from '../adjusted.ts';
+import { minutesOf } from '../minutes.ts';
 import { answeredBefore, firstAnswerOf, rehearsalOf } from '../question-choice.ts';
 import { closingQuiz, lacksCore, type OpenChapter, type Progress, passageKey } from '../types.ts';
 import { type ChapterSchedule, type EveningCapacity, type Portion, scheduleChapters } from './chapters.ts';
+import { missedAnswers } from './extras.ts';
+import { begunUnanswered, packChapters } from './packed-chapters.ts';
 
 /** Each size includes those before it, except that `text` is all the reading without the answer. */
 const sizes = { none: 0, core: 1, text: 2, answer: 3, whole: 4 } as const;
 type Sizes = ReadonlyMap<OpenChapter, number>;
 
+/** A core is easier to follow in one piece, so a plan is packed only if it then loses less. */
+type Manner = 'sitting' | 'unbroken' | 'packed';
+
 /** On the last day, the questions of the most asked chapters come before any other core. */
 const lastMinuteAnswers = 2;
+/** Three cores in a row are hard to take in, so an evening has them only if a core would be lost otherwise. */
+const maxUnanswered = 2;
 
 function portionsOf(chosen: Sizes, { chapters, questions, today }: Progress): readonly Portion[] {
   const taught = new Map<string, Portion['passages']>();
@@ -39,11 +49,12 @@ function portionsOf(chosen: Sizes, { chapters, questions, today }: Progress): re
   });
 }
 
+const isUnanswered = ({ question }: OpenChapter, { questions }: Progress): boolean =>
+  questions.some(({ id, said }) => id === question && said === null);
+
 /** The learner stopped at the break, and has the rest and the answer ahead. */
-function isAtBreak({ passages, question }: OpenChapter, { questions }: Progress): boolean {
-  const isOpen = questions.some(({ id, said }) => id === question && said === null);
-  return isOpen && passages[0]?.anchor === closingQuiz;
-}
+const isAtBreak = (chapter: OpenChapter, progress: Progress): boolean =>
+  isUnanswered(chapter, progress) && chapter.passages[0]?.anchor === closingQuiz;
 
 const answersIn = ({ evenings }: ChapterSchedule): number =>
   evenings.flat().filter(({ kind }) => kind === 'answer').length;
@@ -60,32 +71,80 @@ export function chooseChapters(
   rooms: EveningCapacity,
   isLastMinute: boolean,
 ): ChapterSchedule['evenings'] {
+  const unbroken = chooseOrder(progress, rooms, isLastMinute ? 'sitting' : 'unbroken');
+  if (isLastMinute || !rooms.hasEnd) return unbroken;
+  const losses = lossesOf(unbroken, progress, rooms);
+  if (losses.every((count) => count === 0)) return unbroken;
+  const packed = chooseOrder(progress, rooms, 'packed');
+  const gains = lossesOf(packed, progress, rooms).map((count, at) => losses[at]! - count);
+  return (gains.find((gain) => gain !== 0) ?? 0) > 0 ? packed : unbroken;
+}
+
+/** Counts each kind of thing that these evenings give up, the worst kind first. */
+function lossesOf(
+  evenings: ChapterSchedule['evenings'],
+  progress: Progress,
+  rooms: EveningCapacity,
+): readonly number[] {
+  const dealt = afterSteps({ ...progress, cards: [] }, evenings.flat());
+  const spare = rooms.evenings.map(({ minutes, forCards }, at) => minutes - forCards - minutesOf(evenings[at]!));
+  // Spare minutes will go to the questions of chapters that were read earlier.
+  const caughtUp = missedAnswers({ ...dealt, chapters: progress.chapters.filter((one) => !lacksCore(one)) }).filter(
+    ({ minutes }) => {
+      const at = spare.findIndex((free) => free >= minutes);
+      if (at >= 0) spare[at]! -= minutes;
+      return at >= 0;
+    },
+  );
+  const after = afterSteps(dealt, caughtUp);
+  const unread = after.chapters.filter(lacksCore);
+  const unasked = after.chapters.filter((chapter) => isUnanswered(chapter, after));
+  return [
+    unread.filter(({ isEssential }) => isEssential),
+    progress.kept.filter(
+      (id) => unread.some(({ lesson }) => lesson === id) || unasked.some(({ question }) => question === id),
+    ),
+    unasked.filter(({ isEssential }) => isEssential),
+    unread,
+    unasked,
+    evenings.filter((steps) => begunUnanswered(steps) > maxUnanswered),
+    // A packed plan must not give up the whole chapters that it has promised. A first evening has promised nothing.
+    after.chapters.filter(
+      ({ passages }, at) => progress.hasRead && passages.length > 0 && lacksCore(progress.chapters[at]!),
+    ),
+  ].map(({ length }) => length);
+}
+
+function chooseOrder(progress: Progress, rooms: EveningCapacity, manner: Manner): ChapterSchedule['evenings'] {
   const { chapters } = progress;
-  // Three cores in a row are hard to take in, so an evening has them only if a core would be lost otherwise.
-  for (const way of isLastMinute ? [] : [{ ...rooms, maxUnanswered: 2 }, rooms]) {
-    const inCourseOrder = chooseInOrder(chapters, progress, way, false);
+  const isLastMinute = manner === 'sitting';
+  for (const way of isLastMinute ? [] : [{ ...rooms, maxUnanswered }, rooms]) {
+    const inCourseOrder = chooseInOrder(chapters, progress, way, manner);
     if (inCourseOrder.hasAllCores) return inCourseOrder.evenings;
   }
   // A sitting may end early, and a plan without room may lose an evening. So they begin with what matters most.
   const urgency = (chapter: OpenChapter): number =>
     2 * Number(lacksCore(chapter) || (!isLastMinute && isAtBreak(chapter, progress))) + Number(chapter.isEssential);
   const urgentFirst = chapters.toSorted((one, two) => urgency(two) - urgency(one));
-  return chooseInOrder(urgentFirst, progress, rooms, isLastMinute).evenings;
+  return chooseInOrder(urgentFirst, progress, rooms, manner).evenings;
 }
 
 function chooseInOrder(
   inOrder: readonly OpenChapter[],
   progress: Progress,
   rooms: EveningCapacity,
-  isLastMinute: boolean,
+  manner: Manner,
 ): Pick<ChapterSchedule, 'evenings'> & { readonly hasAllCores: boolean } {
   const { chapters, questions, kept } = progress;
+  const isLastMinute = manner === 'sitting';
+  const isPacked = manner === 'packed';
+  const deal = isPacked ? packChapters : scheduleChapters;
   const byRank = chapters.toSorted((one, two) => one.rank - two.rank);
   const unread = byRank.filter(lacksCore);
-  const atBreak = isLastMinute ? [] : byRank.filter((chapter) => isAtBreak(chapter, progress));
+  const atBreak = manner !== 'unbroken' ? [] : byRank.filter((chapter) => isAtBreak(chapter, progress));
   const attempt = (chosen: Sizes, hasEnd = rooms.hasEnd): ChapterSchedule =>
-    scheduleChapters(portionsOf(chosen, { ...progress, chapters: inOrder }), { ...rooms, hasEnd });
-  if (!isLastMinute) {
+    deal(portionsOf(chosen, { ...progress, chapters: inOrder }), { ...rooms, hasEnd });
+  if (manner === 'unbroken') {
     const everything = attempt(new Map([...unread, ...atBreak].map((chapter) => [chapter, sizes.whole])));
     if (everything.left.length === 0 || !rooms.hasEnd) return { evenings: everything.evenings, hasAllCores: true };
   }
@@ -107,14 +166,14 @@ function chooseInOrder(
     return true;
   }
 
-  const first = hasAnswered ? [] : [...atBreak, ...chapters.filter(lacksCore)].slice(0, 1);
+  const unanswered = byRank.filter((chapter) => isUnanswered(chapter, progress) && (isPacked || lacksCore(chapter)));
+  const first = hasAnswered ? [] : (isPacked ? unanswered : [...atBreak, ...chapters.filter(lacksCore)]).slice(0, 1);
   for (const chapter of isLastMinute ? byRank.slice(0, lastMinuteAnswers) : first) grow(chapter, sizes.answer, true);
   // An evening too short for a core and its answer stops at the break, and the next one has the first answer.
-  if (!isLastMinute && answersIn(best) === 0) for (const chapter of first) grow(chapter, sizes.whole);
-  for (const chapter of unread) {
-    if (kept.includes(chapter.lesson)) grow(chapter, sizes.core);
-    if (chapter.question && kept.includes(chapter.question)) grow(chapter, sizes.answer);
-  }
+  if (manner === 'unbroken' && answersIn(best) === 0) for (const chapter of first) grow(chapter, sizes.whole);
+  for (const chapter of unread) if (kept.includes(chapter.lesson)) grow(chapter, sizes.core);
+  for (const chapter of unanswered) if (kept.includes(chapter.question!)) grow(chapter, sizes.answer);
+  for (const chapter of unanswered) if (chapter.isEssential && !isLastMinute) grow(chapter, sizes.answer);
   // A core that does not fit ends the list, so that a shorter one that is asked less does not take its place.
   for (const chapter of unread) if (!grow(chapter, sizes.core)) break;
   const hasAllCores = best.left.length === 0 && unread.every((one) => chosen.has(one));
@@ -122,7 +181,7 @@ function chooseInOrder(
   const isCourseOrder = inOrder === chapters;
   if (isCourseOrder && !hasAllCores) return { evenings: best.evenings, hasAllCores };
   const withCore = unread.filter((chapter) => chosen.has(chapter));
-  for (const chapter of withCore) grow(chapter, sizes.answer);
+  for (const chapter of unanswered) if (chosen.has(chapter) || !lacksCore(chapter)) grow(chapter, sizes.answer);
   for (const chapter of [...atBreak, ...withCore]) grow(chapter, sizes.whole);
   if (isCourseOrder) for (const chapter of withCore) grow(chapter, sizes.text);
   return { evenings: best.evenings, hasAllCores };

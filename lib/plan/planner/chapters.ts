@@ -21,6 +21,9 @@ export type EveningCapacity = {
 
 export type ChapterSchedule = { readonly evenings: readonly (readonly Step[])[]; readonly left: readonly Portion[] };
 
+/** Less than this of a lesson is not worth opening it. */
+export const minReading = 2;
+
 export function readingSteps({ lesson, passages }: UnreadText): readonly Step[] {
   const anchors = passages.map(({ anchor }) => anchor);
   return anchors.length > 0

@@ -1,4 +1,4 @@
-// What a plan cuts from the course, and the minutes with which it would cut nothing.
+// What a plan cuts from the course, and the minutes that would save it.
 import { afterSteps } from '../adjusted.ts';
 import { maxMinutes } from '../settings.ts';
 import { type Cuts, hasCuts, lacksCore, type Plan, type Progress } from '../types.ts';
@@ -23,19 +23,32 @@ export function cutsOf(progress: Progress, { tonight, later }: Omit<Plan, 'leftO
   };
 }
 
-/** The minutes that would save all; null if none would, and undefined if there is nothing to save or to lengthen. */
-export type OfferedMinutes = number | null | undefined;
+/** What more minutes can save: every core, every whole chapter with its first answer, or the second answers too. */
+export const isSaved = {
+  cores: ({ lessons }: Cuts): boolean => lessons.length === 0,
+  chapters: (cuts: Cuts): boolean => !hasCuts({ ...cuts, askedOnce: [] }),
+  returns: (cuts: Cuts): boolean => !hasCuts(cuts),
+} as const;
+
+export type MinutesOffer = { readonly minutes: number; readonly saves: keyof typeof isSaved };
+
+/** Null if no minutes would be enough, and undefined if there is nothing to save or to lengthen. */
+export type OfferedMinutes = MinutesOffer | null | undefined;
 
 /** A longer evening can pack its steps worse than a shorter one, so the search also looks this far below its result. */
 const maxGap = 6;
 
 /**
- * The fewest minutes above `minutes` with which nothing is cut; null if even the longest evening cuts. It makes many
- * plans, so only the pages that offer the result call it.
+ * The fewest minutes above `minutes` that save the chapters, or else their cores. Second answers are offered once the
+ * chapters fit. It makes many plans, so only the pages that offer the result call it.
  */
-export function minutesToSave(minutes: number, planWith: (minutes: number) => Plan): number | null {
-  const saves = (more: number): boolean => !hasCuts(planWith(more).leftOut);
-  if (!saves(maxMinutes)) return null;
+export function minutesToSave(minutes: number, cuts: Cuts, planWith: (minutes: number) => Plan): MinutesOffer | null {
+  const atBest = planWith(maxMinutes).leftOut;
+  const saves = (['chapters', 'cores', 'returns'] as const).find((aim) => !isSaved[aim](cuts) && isSaved[aim](atBest));
+  return saves ? { saves, minutes: fewestAbove(minutes, (more) => isSaved[saves](planWith(more).leftOut)) } : null;
+}
+
+function fewestAbove(minutes: number, saves: (minutes: number) => boolean): number {
   let tooFew = minutes;
   let enough: number = maxMinutes;
   while (enough - tooFew > 1) {

@@ -61,20 +61,24 @@ function chapterSteps({ date, minutes, keptMinutes, chapters, dealt, progress }:
   // The rest of a chapter uses the terms of those before it.
   const gap = progress.chapters.findIndex((one) => lacksCore(one) && !lessonsIn(chapters).includes(one.lesson));
   const rests = begun.filter((chapter) => gap < 0 || progress.chapters.indexOf(chapter) < gap).flatMap(restOf);
-  const read = [...chapters, ...within(rests, room - minutesOf(chapters))];
   const isOwed = progress.questions.some(({ id, said }) => !said && begun.some(({ question }) => question === id));
-  if (!isOwed) return read;
-  const answers = missedAnswers({ ...afterSteps(progress, read, date), chapters: begun });
-  return [...read, ...within(answers, room - minutesOf(read))];
+  const answersAfter = (steps: readonly Step[]): readonly Step[] =>
+    isOwed
+      ? within(missedAnswers({ ...afterSteps(progress, steps, date), chapters: begun }), room - minutesOf(steps))
+      : [];
+  // The answers get their minutes first, although they follow the reading.
+  const read = [...chapters, ...within(rests, room - minutesOf([...chapters, ...answersAfter(chapters)]))];
+  return [...read, ...answersAfter(read)];
 }
 
 const besideCards = ({ minutes, keptMinutes, mistakeMinutes }: Occasion): number =>
   minutes - Math.max(keptMinutes, mistakeMinutes);
 
 /** The steps of the course itself. Second answers open them, since reading could give an answer away. */
-function mainSteps(occasion: Occasion): readonly Step[] {
+function mainSteps(occasion: Occasion, beforeReturns: readonly Step[] = []): readonly Step[] {
   const { date, chapters, progress, isLast, isLastMinute } = occasion;
-  const steps = chapterSteps(occasion);
+  const taught = chapterSteps(occasion);
+  const steps = [...taught, ...within(beforeReturns, besideCards(occasion) - minutesOf(taught))];
   // Only the last evening repeats yesterday's answer.
   const due = secondAnswers(
     { ...progress, questions: afterAnswers(progress.questions, steps, date) },
@@ -129,8 +133,10 @@ export function practise(occasion: Occasion, fadedMinutes: number): Filled {
   const { date, minutes, dueMinutes, progress } = occasion;
   const yesterday = addDays(date, -1);
   const extras = extraSteps(progress, new Set(), minutes);
-  const games = ['wizard', 'exercise', 'puzzle'].flatMap((kind) => extras.find((step) => step.kind === kind) ?? []);
-  const main = mainSteps(occasion);
+  const games = ['exercise', 'puzzle'].flatMap((kind) => extras.find((step) => step.kind === kind) ?? []);
+  // The wizard practises the choice of a tool, which every answer needs, so it gets its minutes before second answers.
+  const wizard = extras.filter(({ kind }) => kind === 'wizard');
+  const main = mainSteps(occasion, wizard);
   const first = [...main, ...within(games, besideCards(occasion) - minutesOf(main))];
   const forMore = Math.min(minutes - dueMinutes, Math.round(minutes * maxWithThirdAnswers)) - minutesOf(first);
   const steps = [...first, ...within(otherRehearsals(progress, first, yesterday), forMore)];

@@ -3,15 +3,13 @@
 import { minutesOf, wholeMinutes } from '../minutes.ts';
 import { firstAnswerOf } from '../question-choice.ts';
 import { closingQuiz, type Extra, type Progress, type Step, type UnreadText } from '../types.ts';
-import { readingSteps } from './chapters.ts';
+import { minReading, readingSteps } from './chapters.ts';
 
 /** Time to read the goal, look at the run and try a few moves. */
 const minutesForPuzzle = 4;
 /** Time to read twenty lines and judge them, step through the run, and pick a repair. */
 const minutesForExercise = 5;
 export const minutesForWizard = 3;
-/** Less than this of a lesson is not worth opening it. */
-const minReading = 2;
 
 export const puzzleSteps = ({ puzzles }: Progress): readonly Step[] =>
   puzzles.slice(0, 1).map((puzzle) => ({ kind: 'puzzle', puzzle, minutes: minutesForPuzzle }));

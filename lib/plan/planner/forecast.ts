@@ -4,7 +4,7 @@ import { addDays, daysBetween } from '#lib/day.ts';
 import { afterSteps } from '../adjusted.ts';
 import { middleOf, mockMinutes } from '../dates.ts';
 import { minutesOf, wholeMinutes } from '../minutes.ts';
-import { cardsReadIn, lessonsIn, type PlanSettings, type Progress, type Step } from '../types.ts';
+import { cardsReadIn, defaultMinutes, lessonsIn, type PlanSettings, type Progress, type Step } from '../types.ts';
 import { chooseChapters } from './chapter-choice.ts';
 import { type Filled, type Occasion, practise, rehearse, teach } from './evening.ts';
 import { addNewCards, type Load } from './review-load.ts';
@@ -36,12 +36,18 @@ const minutesFor = (seconds: number): number => (seconds > 0 ? wholeMinutes(seco
 
 /** Cards keep this share of an evening, if that many wait. */
 const shareForCards = 1 / 5;
+/** Beside a fifth, a shorter evening than the default has too little room for an answer and any reading. */
+const shareIfShort = 1 / 7;
 
-const usualForCards = ({ settings }: Outlook): number => wholeMinutes(settings.minutes * shareForCards);
+const usualForCards = ({ settings: { minutes } }: Outlook): number =>
+  wholeMinutes(minutes * (minutes < defaultMinutes ? shareIfShort : shareForCards));
 
 /** A coming evening keeps the whole share, so that more cards than expected break no promise. */
 function keptForCards(outlook: Outlook, at: number): number {
-  return Math.min(usualForCards(outlook), at === 0 ? minutesFor(outlook.load[0]!) : Number.POSITIVE_INFINITY);
+  const { settings, load, mistakeSeconds } = outlook;
+  if (at > 0) return usualForCards(outlook);
+  const forMistakes = Math.min(wholeMinutes(settings.minutes * shareForCards), minutesFor(mistakeSeconds));
+  return Math.max(forMistakes, Math.min(usualForCards(outlook), minutesFor(load[0]!)));
 }
 
 const minutesAt = (outlook: Outlook, at: number): number =>

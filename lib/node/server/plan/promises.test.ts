@@ -1,17 +1,18 @@
-// What a plan promises, followed on a real database: a mistake opens the next sitting, and offered minutes save all.
+// What a plan promises, followed on a real database: a mistake opens the next sitting, and offered minutes suffice.
 // @module-tag slow
 
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { addDays, dayAt } from '#lib/day.ts';
 import { transact } from '#lib/node/store/database.ts';
-import { cardsIn, hasCuts, noCuts } from '#lib/plan/types.ts';
+import { isSaved } from '#lib/plan/planner/cuts.ts';
+import { cardsIn } from '#lib/plan/types.ts';
 import { appendEvent, bringMissedCards } from '../cards/reviews.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { storeLessonRead } from '../lessons/reading.ts';
 import { loadDeck } from './due-cards.ts';
 import { endStep } from './end-step.ts';
-import { storeMinutes, storeSettings } from './plan.ts';
+import { storeEnding, storeMinutes, storeSettings } from './plan.ts';
 import { loadTonight, startTonight, wholePlan } from './tonight.ts';
 
 const zone = 'Europe/Berlin';
@@ -84,7 +85,7 @@ test.each([
   ['before', async () => {}],
   ['during', (user: string) => startTonight(user, now, today)],
   ['after', finishEvening],
-])('the minutes that are offered %s an evening save all, and one fewer does not', async (_, prepare) => {
+])('the minutes that are offered %s an evening save the chapters, and one fewer does not', async (_, prepare) => {
   const user = await newLearner(8, 3);
   await prepare(user);
   const offer = (await loadTonight(user, now, today)).findOffer();
@@ -93,6 +94,16 @@ test.each([
     const tonight = await loadTonight(user, now, today);
     return (await wholePlan(user, tonight.settings, tonight)).leftOut;
   }
-  expect(await cutsWith(offer - 1)).toSatisfy(hasCuts);
-  expect(await cutsWith(offer)).toEqual(noCuts);
+  expect(await cutsWith(offer.minutes - 1)).not.toSatisfy(isSaved.chapters);
+  expect(await cutsWith(offer.minutes)).toMatchObject({ lessons: [], shortened: [], questions: [] });
+});
+
+test.each([
+  [60, 60],
+  [90, 25],
+])('an offer of %i minutes goes on with %i after the interview', async (offered, minutes) => {
+  const user = await newLearner(8, 3);
+  await storeMinutes(user, offered, now);
+  await storeEnding(user, 'well', false, addDays(today.date, 8), now);
+  expect((await loadTonight(user, now, today)).settings).toMatchObject({ interview: null, minutes });
 });

@@ -277,7 +277,7 @@ describe('an evening', () => {
   });
 
   test('that is saved again after its chapter keeps the answer, and begins no other chapter', async () => {
-    const user = await newLearner(addDays(today.date, 12));
+    const user = await newLearner(addDays(today.date, 14));
     await startTonight(user, now, today);
     await endStep(user, { date: today.date, at: 0, outcome: 'done' }, now + 1);
     await replanTonight(user, now + 2, today);
@@ -352,7 +352,7 @@ describe('an evening', () => {
   });
 
   test('leaves the coming evenings free of the steps that it still has', async () => {
-    const user = await newLearner(addDays(today.date, 12));
+    const user = await newLearner(addDays(today.date, 14));
     await startTonight(user, now, today);
     await endStep(user, { date: today.date, at: 0, outcome: 'done' }, now);
     await storeLessonRead(user, 'redis', now);

@@ -37,7 +37,7 @@ export type Tonight = {
   readonly more: ShownEvening | null;
   /** Tomorrow's plan, once all steps of tonight are over; else null. */
   readonly tomorrow: Plan | null;
-  /** Searches for the minutes with which the coming evenings cut nothing. See `OfferedMinutes`. */
+  /** Searches for the minutes that save what the coming evenings cut. See `OfferedMinutes`. */
   readonly findOffer: () => OfferedMinutes;
 };
 
@@ -101,7 +101,7 @@ export async function loadTonight(userId: string, now: number, day: LocalDay): P
 }
 
 const offerOf = ({ settings, plan, planWith }: LoadedPlan): OfferedMinutes =>
-  settings && hasCuts(plan.leftOut) ? minutesToSave(settings.minutes, planWith) : undefined;
+  settings && hasCuts(plan.leftOut) ? minutesToSave(settings.minutes, plan.leftOut, planWith) : undefined;
 
 export type WholePlan = Pick<Plan, 'leftOut'> & Readonly<Record<'finished' | 'coming', readonly Evening[]>>;
 
