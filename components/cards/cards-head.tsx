@@ -16,7 +16,7 @@ const modeClass =
   'flex min-h-11 items-center border-b-2 border-transparent px-2 text-muted no-underline hover:text-ink ' +
   'aria-[current]:border-ink aria-[current]:font-[600] aria-[current]:text-ink sm:px-3';
 
-export function CardsHead({ mode }: { mode: '/review' | '/quiz' }): ReactNode {
+export function CardsHead({ mode, lesson }: { mode: '/review' | '/quiz'; lesson?: string | undefined }): ReactNode {
   return (
     <header className="-mt-2 flex flex-wrap items-center gap-x-3 border-b border-line sm:gap-x-6">
       <h1 className="font-serif text-2xl/11 font-[640] sm:text-[2rem]">Cards</h1>
@@ -25,7 +25,7 @@ export function CardsHead({ mode }: { mode: '/review' | '/quiz' }): ReactNode {
           Review
         </Anchor>
         {/* A full load, so that each press draws new questions. */}
-        <a href={quizAddress()} aria-current={mode === '/quiz' ? 'page' : undefined} className={modeClass}>
+        <a href={quizAddress(lesson)} aria-current={mode === '/quiz' ? 'page' : undefined} className={modeClass}>
           Quiz me
         </a>
       </nav>

@@ -23,14 +23,14 @@ export function StudyHead(props: Props) {
       </>
     );
   }
-  const { words, back, isLesson, total, ahead } = chosen;
+  const { words, back, lesson, total, ahead } = chosen;
   return (
     <>
-      <CardsHead mode="/review" />
+      <CardsHead mode="/review" lesson={lesson} />
       <p className="mt-3 text-muted">
         You chose {words}: {total > cards ? `the first ${cardsOf(cards)}` : cardsOf(cards)}
         {ahead === 0 ? '.' : ahead === cards ? ', ahead of time.' : `, ${ahead} of them ahead of time.`}{' '}
-        {!isLesson && <Link href={back}>Back to your deck</Link>}
+        {!lesson && <Link href={back}>Back to your deck</Link>}
       </p>
     </>
   );

@@ -7,7 +7,7 @@ import { type GradeNumber, graded, newMemory } from '../schedule/schedule.ts';
 import { moreIn, moreOf, moreUpTo, reviewOfMore } from './more.ts';
 import type { DueCard } from './pick-study.ts';
 import { begin, cardOf, start, today } from './session.fixture.ts';
-import { placeWords, type SessionState, startSession } from './session-state.ts';
+import { placeWords, type SessionState, showNext, startSession } from './session-state.ts';
 import { step } from './session-step.ts';
 
 type Entry = DueCard & DeckEntry;
@@ -92,4 +92,26 @@ test('a missed card repeats without changing the promised total', () => {
     return placeWords(state, start);
   });
   expect(places).toEqual(['Card 2 of 2, 1 to repeat', 'Once more, 1 left', '']);
+});
+
+test('a card that repeats before the last one says which card is still to come', () => {
+  const later = start + 120_000;
+  const state = showNext(answered(begin('a', 'b'), 1), later);
+  expect(placeWords(state, later)).toBe('Once more, before card 2 of 2');
+  expect(placeWords(answered(state, 3), later)).toBe('Card 2 of 2');
+});
+
+test('a card that was failed yesterday follows the mistakes, in the share, the offer and the session', () => {
+  const known = Array.from({ length: 40 }, (_, at) => studied(`known${at}`, 3, 9));
+  const failed = { ...studied('failed', 1, 1), card: { ...cardOf('failed'), lesson: 'clocks' } };
+  const deck = [...known, failed, { ...studied('mistake', 3, 1), missedAt: today.start - 1 }];
+  const state = startSession(reviewOf(deck, learner, today).cards, start, today);
+  expect([state.shown, answered(state, 3).shown]).toEqual(['mistake', 'failed']);
+  expect(moreOf(deck, [], learner, today, []).slice(0, 2)).toEqual(['mistake', 'failed']);
+});
+
+test('a new card that was known only when it repeated comes before one that was known at once', () => {
+  const missed = studied('missed', 1, 1);
+  const repeated = { ...missed, memory: graded('missed', missed.memory, 3, missed.memory.due) };
+  expect(startSession([studied('known', 3, 1), repeated], start, today).shown).toBe('missed');
 });

@@ -108,7 +108,7 @@ export function selectedStudy(
     chosen: {
       words: choiceWords(choice, lessonTitle),
       back: listAddress(choice),
-      isLesson: choice.lesson !== undefined && key === studyAddress({ lesson: choice.lesson }),
+      lesson: key === studyAddress({ lesson: choice.lesson }) ? choice.lesson : undefined,
       total,
       ahead: picked.filter((card) => card.ahead && !isWaitingMistake(card, today)).length,
       othersDue: due.cards.filter(({ card }) => !ids.has(card.id)).length,
@@ -120,8 +120,8 @@ export type ChosenStudy = {
   readonly words: string;
   /** The address of the list that they were chosen from. */
   readonly back: string;
-  /** Only a lesson was chosen. Its cards may not be in that list yet. */
-  readonly isLesson: boolean;
+  /** Its slug, if only a lesson was chosen. Its cards may not be in that list yet. */
+  readonly lesson?: string | undefined;
   /** How many cards match. A session has at most fifty of them. */
   readonly total: number;
   /** How many cards of this session are not due yet. */

@@ -107,10 +107,11 @@ export function placeWords(state: SessionState, now: number): string {
   if (state.shown === null) return '';
   const left = cardsLeft(state, now);
   const repeats = left.filter(({ id }) => state.done.some(({ cardId }) => cardId === id));
-  if (repeats.some(({ id }) => id === state.shown)) return `Once more, ${left.length} left`;
+  if (repeats.length === left.length) return `Once more, ${left.length} left`;
   const total = cardsDealt(state).size;
-  const place = `Card ${total - left.length + repeats.length + 1} of ${total}`;
-  return repeats.length > 0 ? `${place}, ${repeats.length} to repeat` : place;
+  const place = `${total - left.length + repeats.length + 1} of ${total}`;
+  if (repeats.some(({ id }) => id === state.shown)) return `Once more, before card ${place}`;
+  return repeats.length > 0 ? `Card ${place}, ${repeats.length} to repeat` : `Card ${place}`;
 }
 
 export function showNext(state: SessionState, now: number): SessionState {

@@ -23,6 +23,13 @@ const isLearning = ({ state }: Memory) => state === 1 || state === 3;
 
 export const isNew = ({ memory }: { readonly memory: Memory | null }): boolean => memory === null || memory.reps === 0;
 
+const isFromEarlierDay = ({ lastReview }: Memory, today: Day): boolean =>
+  lastReview !== null && lastReview < today.start;
+
+/** Its last grade, on an earlier day, left it at the first learning step, as Again does. It follows the mistakes. */
+export const wasFailedEarlier = (memory: Memory | null, today: Day): boolean =>
+  memory !== null && isLearning(memory) && memory.learningSteps === 0 && isFromEarlierDay(memory, today);
+
 /** Whether a card is asked on this day. New and learning cards always are. */
 export function isDue(memory: Memory, today: Day): boolean {
   if (!isReview(memory)) return true;
@@ -41,11 +48,16 @@ export function dueDate(memory: Memory, today: LocalDay): string {
 export function remaining<C extends QueuedCard>(cards: readonly C[], now: number, today: Day): readonly C[] {
   const asked = cards.filter((card) => !card.aside);
   const due = asked.filter((card) => isDue(card.memory, today));
-  const others = due.filter((card) => !card.front);
+  const others = due.filter((card) => !card.front && !wasFailedEarlier(card.memory, today));
   const learning = others.filter((card) => isLearning(card.memory)).sort((one, two) => one.memory.due - two.memory.due);
+  const ripe = learning.filter((card) => card.memory.due <= now);
+  const overnight = ripe.filter((card) => isFromEarlierDay(card.memory, today));
   return [
     ...due.filter((card) => card.front),
-    ...learning.filter((card) => card.memory.due <= now),
+    ...due.filter((card) => !card.front && wasFailedEarlier(card.memory, today)),
+    // The weakest first. By its time, a card that was known only when it repeated would come last.
+    ...overnight.sort((one, two) => one.memory.stability - two.memory.stability),
+    ...ripe.filter((card) => !isFromEarlierDay(card.memory, today)),
     ...others.filter((card) => isReview(card.memory)),
     ...others.filter((card) => card.memory.state === 0),
     ...asked.filter((card) => card.ahead && !isDue(card.memory, today)),

@@ -16,7 +16,7 @@ import {
   type Priorities,
   urgencyOf,
 } from './priority.ts';
-import { isDue, isNew, newCardsPerDay } from './queue.ts';
+import { isDue, isNew, newCardsPerDay, wasFailedEarlier } from './queue.ts';
 import { isUntouched } from './schedule.ts';
 import { onePerNote } from './siblings.ts';
 
@@ -96,7 +96,10 @@ export function shareOf<E extends DeckEntry>(
   const isMistake = (entry: E): boolean => isWaitingMistake(entry, today);
   const isPromised = (entry: E): boolean => isMistake(entry) || isBroughtToday(entry, today);
   const others = deck.filter((entry) => isWaiting(entry, learner, today) && !isMistake(entry));
-  const all = [...waitingMistakes(deck, today), ...highestFirst(others, (entry) => rankOf(entry, learner, today))];
+  const failedFirst = (entries: readonly E[]): readonly E[] =>
+    highestFirst(entries, ({ memory }) => Number(wasFailedEarlier(memory, today)));
+  const byRank = highestFirst(others, (entry) => rankOf(entry, learner, today));
+  const all = [...waitingMistakes(deck, today), ...failedFirst(byRank)];
   const graded = deck.filter((entry) => isGradedToday(entry, today));
   const ofToday = new Set(onePerNote([...all.filter(isPromised), ...all], graded));
   const ranked = all.filter((entry) => ofToday.has(entry));
@@ -111,15 +114,10 @@ export function shareOf<E extends DeckEntry>(
   const seconds: Cost = (entry) => (wasNew(entry) ? secondsNew + secondsKnown : secondsPerCard) + extra(entry);
   const fitting = within(allowed, minutes * 60, seconds, extra);
   const chosen = new Set(fitting.flatMap(({ fixed, open }) => [...fixed, ...open]));
+  const rest = ranked.filter((entry) => !isMistake(entry));
   return {
     share: ranked.filter((entry) => chosen.has(entry)),
-    waiting: [
-      ...ranked.filter(isMistake),
-      ...inTurns(
-        ranked.filter((entry) => !isMistake(entry)),
-        ({ card }) => card.id,
-      ),
-    ],
+    waiting: [...ranked.filter(isMistake), ...failedFirst(inTurns(rest, ({ card }) => card.id))],
     hasPostponed: ranked.length < all.length,
   };
 }

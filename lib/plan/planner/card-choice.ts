@@ -2,7 +2,7 @@
 import { isOwnId } from '#lib/cards/card.ts';
 import { secondsKnown, secondsNew } from '#lib/cards/schedule/effort.ts';
 import { highestFirst, inTurns, urgencyOf } from '#lib/cards/schedule/priority.ts';
-import { isDue, isNew } from '#lib/cards/schedule/queue.ts';
+import { isDue, isNew, wasFailedEarlier } from '#lib/cards/schedule/queue.ts';
 import { retrievability } from '#lib/cards/schedule/schedule.ts';
 import type { Day } from '#lib/day.ts';
 import type { PlanCard } from '../types.ts';
@@ -33,7 +33,7 @@ export function dueCards(cards: readonly PlanCard[], today: Day): readonly PlanC
   const ranked = highestFirst(due, ({ memory, importance = 1 }) => importance * urgencyOf(memory!, today));
   return highestFirst(
     inTurns(ranked, ({ id }) => id),
-    ({ first, memory }) => (first ? 2 : Number(memory!.state !== 2)),
+    ({ first, memory }) => (wasFailedEarlier(memory, today) ? 3 : first ? 2 : Number(memory!.state !== 2)),
   );
 }
 
