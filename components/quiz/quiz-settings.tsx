@@ -20,7 +20,7 @@ type Props = {
 
 const kindWords: Readonly<Record<RoundKind, readonly [name: string, about: string]>> = {
   all: ['Everything', 'all three, mixed'],
-  questions: ['Questions', 'earlier mistakes first'],
+  questions: ['Questions', 'earlier days’ mistakes first'],
   drills: ['Numeric drills', 'new numbers each time'],
   histories: ['Histories', 'judge the log of a run'],
 };

@@ -153,6 +153,10 @@ export const sharedCards: Readonly<Record<string, SameIdea>> = {
 
 /** These span several ideas, or ask what no card asks. After a wrong answer, the question itself becomes the card. */
 export const quizzesWithoutCard: readonly string[] = [
+  // The nearest card teaches the opposite case, and would confirm the wrong answer.
+  'seat-14a-case-servers',
+  'leader-election-case-three',
+
   'redlock-quiz-cluster',
   'redlock-quiz-validity',
   'need-a-lock-quiz-several',

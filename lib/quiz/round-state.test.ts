@@ -72,11 +72,9 @@ test('a new round that drew the same questions starts empty, and one stored with
 
 test.each([
   [[answer(true, 3), answer(true, 3)], 'You were certain twice, and right each time.'],
-  [
-    [answer(false, 3), answer(true, 3), answer(true, 3)],
-    'You were certain 3 times, and wrong once. Start with that one.',
-  ],
-  [[answer(false, 3)], 'You were certain once, and wrong each time. Start with that one.'],
+  [[answer(false, 3), answer(true, 3), answer(true, 3)], 'You were certain 3 times, and wrong once.'],
+  [[answer(false, 3)], 'You were certain once, and that answer was wrong.'],
+  [[answer(true, 3)], 'You were certain once, and that answer was right.'],
   [
     [answer(true, 1), answer(true, 1), answer(false, 1)],
     'You guessed 3 times and were right twice. You know more than you think.',

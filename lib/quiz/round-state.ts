@@ -97,8 +97,9 @@ export function certaintyWords(state: RoundState): string {
   const sure = certain?.came.length ?? 0;
   if (sure > 0) {
     const wrong = sure - right(certain);
+    if (sure === 1) return `You were certain once, and that answer was ${wrong === 0 ? 'right' : 'wrong'}.`;
     if (wrong === 0) return `You were certain ${times(sure)}, and right each time.`;
-    return `You were certain ${times(sure)}, and wrong ${wrong === sure ? 'each time' : times(wrong)}. Start with ${wrong === 1 ? 'that one' : 'those'}.`;
+    return `You were certain ${times(sure)}, and wrong ${wrong === sure ? 'each time' : times(wrong)}.`;
   }
   const guessed = guess?.came.length ?? 0;
   if (guessed > 0 && right(guess) > guessed / 2) {

@@ -78,7 +78,7 @@ function Question({ id, shown, takesFocus, isFilled }: QuestionProps): ReactNode
       {(card.diagram || card.kind !== 'question' || card.depth !== 'mid') && (
         <p className="mt-2 text-sm text-muted">{cardKindWords(card)}</p>
       )}
-      {missedAt !== undefined && <p className="mt-2 text-sm text-muted">You got this wrong before.</p>}
+      {missedAt !== undefined && <p className="mt-2 text-sm text-muted">You missed this idea before.</p>}
     </>
   );
 }

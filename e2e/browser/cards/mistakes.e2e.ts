@@ -77,7 +77,7 @@ async function meetFirst(page: Page, habit: Habit, question: string): Promise<vo
   await returnOn(page, 2, habit === 'plan' ? '/' : '/review');
   if (habit === 'plan') await press(page, /^Start/);
   await expect(card(page)).toContainText(question);
-  await expect(card(page)).toContainText('You got this wrong before.');
+  await expect(card(page)).toContainText('You missed this idea before.');
 }
 
 /** Knows the next cards, and returns their questions. */
@@ -134,7 +134,7 @@ test('a wrong answer in a chapter returns each day, until it is right on a later
 
   await returnOn(page, 4, '/review');
   await expect(card(page)).toBeVisible();
-  await expect(card(page)).not.toContainText('You got this wrong before.');
+  await expect(card(page)).not.toContainText('You missed this idea before.');
 });
 
 test('the mistakes of a round open the next evening, with one card for each idea', async ({ browser }) => {
@@ -153,7 +153,7 @@ test('the mistakes of a round open the next evening, with one card for each idea
   await press(page, /^Start/);
   const ownCard = expect.stringContaining(questionById('in-process-quiz-tool').quiz.question);
   expect((await know(page, 2)).toSorted()).toEqual([ownCard, questionOf('sql-row-locks-suffice')]);
-  await expect(card(page)).not.toContainText('You got this wrong before.');
+  await expect(card(page)).not.toContainText('You missed this idea before.');
 });
 
 test('a wrong drill comes back', async ({ browser }) => {
@@ -279,7 +279,7 @@ test('a wrong answer in the placement test comes back, and so does a topic whose
   await expect(chapter).toBeHidden();
   await meetFirst(page, 'plan', questionOf('options-redis-acquire'));
   await gradeCard(page, 2);
-  await expect(card(page)).not.toContainText('You got this wrong before.');
+  await expect(card(page)).not.toContainText('You missed this idea before.');
   for (let cards = 0; !(await card(page).innerText()).includes(questionOf('seat-14a-race')); cards += 1) {
     expect(cards, 'a card checks the skipped topic').toBeLessThan(12);
     await gradeCard(page, 2);

@@ -92,3 +92,11 @@ test('the tables name only what can be missed, and each thing once', () => {
     expect(listed.filter((id, at) => !ids.includes(id) || listed.indexOf(id) < at)).toEqual([]);
   }
 });
+
+test.each([
+  ['seat-14a-case-servers', /^A mutex/],
+  ['leader-election-case-three', /^It keeps leading/],
+])('%s comes back with its own answer, not with that of the opposite case', (id, answer) => {
+  expect(cardOfMiss({ kind: 'quiz', id })).toBeUndefined();
+  expect(missText({ kind: 'quiz', id }).back).toMatch(answer);
+});
