@@ -5,26 +5,42 @@ import { Anchor } from '#components/ui/anchor.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import type { Card } from '#lib/cards/card.ts';
-import { plainAnswer, plainQuestion } from '#lib/cards/gaps.ts';
+import { plainAnswer, questionAndOptions } from '#lib/cards/gaps.ts';
 
 /** More would push the chapters off a phone's second screen. */
 const maxUnfolded = 3;
 
 type Props = { readonly cards: readonly Card[] };
 
+function Question({ card }: { readonly card: Card }): ReactNode {
+  const [question = '', ...options] = questionAndOptions(card);
+  return (
+    <details>
+      <summary className="cursor-pointer py-2.5">
+        <InlineCode text={question} />
+      </summary>
+      {options.length > 0 && (
+        <ul className="list-disc pb-2.5 pl-5">
+          {options.map((option) => (
+            <li key={option}>
+              <InlineCode text={option} />
+            </li>
+          ))}
+        </ul>
+      )}
+      <p className="pb-2.5 text-muted">
+        <InlineCode text={plainAnswer(card)} />
+      </p>
+    </details>
+  );
+}
+
 function Questions({ cards }: Props): ReactNode {
   return (
     <ul>
       {cards.map((card) => (
         <li key={card.id} className="border-b border-line font-serif wrap-anywhere">
-          <details>
-            <summary className="cursor-pointer py-2.5">
-              <InlineCode text={plainQuestion(card)} />
-            </summary>
-            <p className="pb-2.5 text-muted">
-              <InlineCode text={plainAnswer(card)} />
-            </p>
-          </details>
+          <Question card={card} />
         </li>
       ))}
     </ul>

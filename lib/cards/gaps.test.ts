@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { gapsIn, makeGap, plainAnswer, plainQuestion, withGap } from './gaps.ts';
+import { gapsIn, makeGap, plainAnswer, plainQuestion, questionAndOptions, withGap } from './gaps.ts';
 
 test.each([
   ['A {{c1::lease}} {{c2::expires}}', 1, 'A […] expires', 'lease'],
@@ -46,4 +46,10 @@ test('gaps nested 50,000 deep and long runs of broken syntax are read', () => {
     const question = unit.repeat(50_000);
     expect(plainQuestion({ question, own: { gap: 1 } })).toBe(question);
   }
+});
+
+test('the options that end an own question are told apart from it', () => {
+  const partsOf = (question: string) => questionAndOptions({ question, own: { gap: 0 } });
+  expect(partsOf('Is it safe?\n\n- No\n- Yes, with `NX`')).toEqual(['Is it safe?', 'No', 'Yes, with `NX`']);
+  expect(partsOf('> A pauses.\n\nWho wins?')).toEqual(['A pauses. Who wins?']);
 });

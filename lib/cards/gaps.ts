@@ -120,6 +120,14 @@ export function plainQuestion({ question, own }: Pick<Card, 'question' | 'own'>)
   return own ? oneLine(withGap(question, own.gap, (_, hint) => blankFor(hint))) : question;
 }
 
+/** The question on one line, and then each option of the list that it ends with, if it has one. */
+export function questionAndOptions(card: Pick<Card, 'question' | 'own'>): readonly string[] {
+  const at = card.own?.gap === 0 ? card.question.lastIndexOf('\n\n') : -1;
+  const lines = card.question.slice(at + 2).split('\n');
+  if (at <= 0 || !lines.every((line) => line.startsWith('- '))) return [plainQuestion(card)];
+  return [card.question.slice(0, at), ...lines.map((line) => line.slice(2))].map(oneLine);
+}
+
 /** The answer of any card on one line: what the gap hides, then the back. */
 export function plainAnswer({ question, answer, own }: CardSides): string {
   if (!own) return answer;

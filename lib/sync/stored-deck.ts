@@ -28,7 +28,9 @@ export type StoredDeck = {
 function withMissedCard({ deck, missCards }: StoredDeck, change: Change): Change & { readonly cardId?: string } {
   if (change.kind !== 'miss') return change;
   const guid = guidOfMiss(change.input);
-  const cardId = missCards?.[guid] ?? deck.find(({ card }) => card.siblingKey === guid)?.card.id;
+  const own = deck.find(({ card }) => card.siblingKey === guid)?.card.id;
+  // As on the server, a question keeps the own card that it has.
+  const cardId = own && change.input.kind === 'quiz' ? own : (missCards?.[guid] ?? own);
   return cardId ? { ...change, cardId } : change;
 }
 

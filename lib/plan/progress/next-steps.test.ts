@@ -9,12 +9,20 @@ const row = (id: string, reading: string, answer?: object) => ({
   answer: answer ? { question: named(id), state: 'once', last: { share: 1 }, ...answer } : null,
 });
 const stepsOf = (rows, more = {}) =>
-  nextStepsOf({ due: 0, mistakes: 0, places: [], rows, answers: rows.flatMap(({ answer }) => answer ?? []), ...more });
+  nextStepsOf({
+    due: 0,
+    mistakes: 0,
+    allMistakes: 0,
+    places: [],
+    rows,
+    answers: rows.flatMap(({ answer }) => answer ?? []),
+    ...more,
+  });
 const actions = (rows, more = {}) => stepsOf(rows, more).map(({ action }) => action);
 
 test('cards come first, then an unfinished answer, then the chapter that is begun', () => {
   const rows = [row('a', 'unread'), row('b', 'part'), row('c', 'whole', { unfinished: { href: '/c', at: 1 } })];
-  expect(stepsOf(rows, { due: 5, mistakes: 2 })).toEqual([
+  expect(stepsOf(rows, { due: 5, mistakes: 2, allMistakes: 2 })).toEqual([
     { action: 'Review 5 cards', why: 'Your 2 mistakes come first.', href: '/review' },
     { action: 'Finish your answer', why: 'c.', href: '/c' },
     { action: 'Finish “b”', why: 'Chapter 2 of 3.', href: '/lessons/b' },
@@ -34,4 +42,17 @@ test('a flawed answer comes before a missing one, and that before a weak one', (
 test('an answer is asked for again until it is ready, but not on its own day', () => {
   const after = (answer: object) => actions([row('a', 'whole', answer)]);
   expect([{}, { isToday: true }, { state: 'ready' }].map(after)).toEqual([['Answer “a” again'], [], []]);
+});
+
+test('when some open mistakes wait for tomorrow, both numbers are named', () => {
+  expect(stepsOf([], { due: 9, mistakes: 3, allMistakes: 5 })[0].why).toBe('You begin with 3 of your 5 open mistakes.');
+});
+
+test('with nothing due, a learner who has only drilled is offered the next cards', () => {
+  const rows = (seen: number) => [
+    { ...row('a', 'unread'), cards: 6, seen },
+    { ...row('b', 'unread'), cards: 6, seen: 0 },
+  ];
+  expect(stepsOf(rows(6)).map(({ href }) => href)).toEqual(['/review?lesson=b', '/lessons/a']);
+  expect(actions(rows(0))).toEqual(['Read “a”']);
 });

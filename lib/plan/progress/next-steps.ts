@@ -1,5 +1,6 @@
 // What a learner without a plan can continue: their cards, a chapter and an answer, the most pressing first.
 import { cardsOf } from '#lib/cards/card.ts';
+import { studyAddress } from '#lib/cards/deck/choice-address.ts';
 import type { Answer, ChapterRow } from './readiness.ts';
 
 export type NextStep = { readonly action: string; readonly why: string; readonly href: string };
@@ -9,6 +10,8 @@ export type OpenWork = {
   readonly due: number;
   /** How many of those are open mistakes. */
   readonly mistakes: number;
+  /** All open mistakes, also those that were asked today and wait for tomorrow. */
+  readonly allMistakes: number;
   readonly rows: readonly ChapterRow[];
   readonly answers: readonly Answer[];
   /** The lessons in which the learner has a place, the latest first. */
@@ -22,11 +25,28 @@ export const mockStep: NextStep = {
   href: '/practice/mock',
 };
 
-function cardsStep({ due, mistakes }: OpenWork): NextStep | null {
-  if (due === 0) return null;
+/** For a learner who studies cards and has read nothing. */
+function drillStep(rows: readonly ChapterRow[]): NextStep | null {
+  const onlyDrills = rows.some(({ seen }) => seen > 0) && rows.every(({ reading }) => reading === 'unread');
+  const row = rows.find(({ seen, cards }) => seen < cards);
+  if (!onlyDrills || !row) return null;
+  return {
+    action: `Drill “${row.title}”`,
+    why: `It has ${cardsOf(row.cards - row.seen)} that you have not studied.`,
+    href: studyAddress({ lesson: row.id }),
+  };
+}
+
+function mistakesWords({ mistakes, allMistakes }: OpenWork): string {
+  if (allMistakes > mistakes) return `You begin with ${mistakes} of your ${allMistakes} open mistakes.`;
+  return mistakes === 1 ? 'Your mistake comes first.' : `Your ${mistakes} mistakes come first.`;
+}
+
+function cardsStep(work: OpenWork): NextStep | null {
+  const { due, mistakes, rows } = work;
+  if (due === 0) return drillStep(rows);
   const whyDue = due === 1 ? 'It is due today.' : 'They are due today.';
-  const whyMissed = mistakes === 1 ? 'Your mistake comes first.' : `Your ${mistakes} mistakes come first.`;
-  return { action: `Review ${cardsOf(due)}`, why: mistakes > 0 ? whyMissed : whyDue, href: '/review' };
+  return { action: `Review ${cardsOf(due)}`, why: mistakes > 0 ? mistakesWords(work) : whyDue, href: '/review' };
 }
 
 function chapterStep(row: ChapterRow, rows: readonly ChapterRow[]): NextStep {

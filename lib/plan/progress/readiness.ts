@@ -16,7 +16,7 @@ export type CoreChapter = Named & { readonly cards: readonly string[]; readonly 
 
 export type CardDone = {
   readonly memory: Memory;
-  /** Whether the learner knew it at the last review. */
+  /** Whether the learner knew it at the last review, and it is no open mistake. */
   readonly knew: boolean;
 };
 
@@ -70,7 +70,7 @@ export type ChapterRow = Named & {
   readonly cards: number;
   /** Cards that have a grade. */
   readonly seen: number;
-  /** Cards that were known at their last review. */
+  /** Cards that were known at their last review, without open mistakes. */
   readonly recalled: number;
   /** The share of its cards that the learner will probably know at the given time, from 0 to 1. */
   readonly expected: number;

@@ -21,9 +21,12 @@ import { storeEnding, storeSettings } from '../plan/plan.ts';
 import { runningEvening } from '../plan/tonight.ts';
 import { loadOverview } from '../progress/overview.ts';
 import { closeMistake } from '../quiz/close-mistake.ts';
+import { viewerOrGuest } from '../session/viewer.ts';
 import { ownCardId } from './cards.ts';
 import { loadOpenMistakes } from './mistakes.ts';
+import { loadStudy } from './review/review-data.ts';
 import { appendEvent, bringCards, bringMissedCards } from './reviews.ts';
+import { saveMiss } from './save-miss.ts';
 import { loadStatistics } from './stats/stats.ts';
 import { bringText, storeText } from './texts.ts';
 
@@ -152,4 +155,36 @@ test('home says that a mistake comes first only until it was asked', async () =>
   expect(await reasons()).toContain('Your mistake comes first.');
   await press(1, 0);
   expect(await reasons()).not.toContain('Your mistake comes first.');
+});
+
+test('Progress counts a miss’s own card as the drill does, and as known only once the mistake is closed', async () => {
+  const row = async (day: number) => (await loadOverview(user, [], timeOn(day), dayOf(day))).rows[0];
+  await bringText(user, { ...text, lesson: 'seat-14a' }, randomUUID(), timeOn(0));
+  await press(3, 0, ownCard);
+  const { cards } = await loadStudy(user, { lesson: 'seat-14a' }, dayOf(0));
+  expect(await row(0)).toMatchObject({ cards: cards.length, seen: 1, recalled: 0 });
+  await press(3, 1, ownCard);
+  expect(await row(1)).toMatchObject({ recalled: 1 });
+});
+
+test('a plan asks a card that was failed yesterday before more important ones that were known', async () => {
+  await storeSettings(user, { ...choices, kept: [] }, timeOn(0));
+  for (const { id } of allCards()
+    .filter(({ core }) => core)
+    .slice(0, 5))
+    await press(3, -20, id);
+  await press(1, 0);
+  expect(await first(1)).toBe(card);
+});
+
+test('a question keeps the own card of an earlier release, and a later quiz closes that', async () => {
+  user = (await viewerOrGuest()).id;
+  const missed = { kind: 'quiz', id: 'sql-case-tips' } as const;
+  const wrong = { quizId: missed.id, given: [0], correct: false, sureness: null, at: timeOn(1) };
+  await storeText(user, { ...text, guid: guidOfMiss(missed) }, timeOn(0));
+  await transact(user, (tx) => addQuizAnswer(tx, randomUUID(), wrong));
+  await saveMiss(missed, randomUUID(), timeOn(1));
+  expect(await open(1)).toEqual([ownCardId(guidOfMiss(missed), 0)]);
+  await closeMistake(user, { id: randomUUID(), quizId: missed.id, at: timeOn(2) }, dayOf(2));
+  expect(await open(2)).toEqual([]);
 });

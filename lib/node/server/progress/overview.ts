@@ -50,7 +50,12 @@ export async function loadOverview(
     due,
     inDeck,
     mistakes: open.map(({ card }) => card),
-    steps: nextStepsOf({ ...ready, due, mistakes: cards.filter(({ front }) => front).length }),
+    steps: nextStepsOf({
+      ...ready,
+      due,
+      mistakes: cards.filter(({ front }) => front).length,
+      allMistakes: open.length,
+    }),
     read,
     predictions,
     puzzlesWon: new Set(won.map(({ puzzle }) => puzzle)),

@@ -5,11 +5,14 @@ import type { Card, Depth } from '#lib/cards/card.ts';
 import { defaultDepth, isBeyond } from '#lib/cards/depth.ts';
 import { eventToUndo } from '#lib/cards/schedule/fold.ts';
 import type { LocalDay } from '#lib/day.ts';
+import { isRetiredCard } from '#lib/node/course/cards.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { coreOf, dealtOf } from '#lib/node/course/path.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { questionById as quizById } from '#lib/node/course/quiz/bank.ts';
+import { type CardStates, findStates } from '#lib/node/store/card-states.ts';
 import { findDraftTimes } from '#lib/node/store/drafts.ts';
+import { listWithLesson } from '#lib/node/store/own-cards.ts';
 import { listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
 import { findLogs } from '#lib/node/store/review-log.ts';
 import { interviewMorning } from '#lib/plan/dates.ts';
@@ -24,8 +27,9 @@ import {
 } from '#lib/plan/progress/readiness.ts';
 import { type Evening, passageKey, type Step } from '#lib/plan/types.ts';
 import { placePrefix } from '#lib/sync/draft.ts';
+import { courseDeck } from '../plan/candidates.ts';
 import { passagesTaught } from '../plan/taught.ts';
-import { readCourseStates, readSettings } from '../request/reads.ts';
+import { readCourseStates, readMistakes, readSettings } from '../request/reads.ts';
 import { loadAnswers, withDrafts } from './spoken.ts';
 
 export type ReadinessNow = Readiness & {
@@ -39,17 +43,28 @@ export type ReadinessNow = Readiness & {
   readonly places: readonly string[];
 };
 
-/** A chapter has the course's cards that its drill deals: the core, and others that the learner has taken up. */
-async function loadChapters(userId: string, level: Depth): Promise<readonly CoreChapter[]> {
-  const states = await readCourseStates(userId);
+/** `unlisted` cards belong to a lesson that does not show them: own cards, missed points and retired cards. */
+type LessonCards = { readonly unlisted: readonly Pick<Card, 'id' | 'lesson'>[]; readonly states: CardStates };
+
+async function loadLessonCards(userId: string): Promise<LessonCards> {
+  const own = await listWithLesson(userId);
+  const ids = own.map(({ id }) => id);
+  const course = (await courseDeck(userId, [])).map(({ card }) => card);
+  const unlisted = [...own, ...course.filter(({ id, practice }) => practice || isRetiredCard(id))];
+  return { unlisted, states: new Map([...(await readCourseStates(userId)), ...(await findStates(userId, ids))]) };
+}
+
+/** A chapter has the cards that its drill deals: the core, others that the learner has taken up, and their own. */
+function chaptersOf({ unlisted, states }: LessonCards, level: Depth): readonly CoreChapter[] {
   const isDrilled = ({ id, core, depth }: Card): boolean =>
     states.has(id) ? !states.get(id)?.aside : core === true && !isBeyond(depth, level);
   return chapters.map(({ lesson, question, help }) => {
     const { title, cards } = lessonBySlug(lesson)!;
+    const added = unlisted.filter((card) => card.lesson === lesson && !states.get(card.id)?.aside);
     return {
       id: lesson,
       title,
-      cards: cards.filter(isDrilled).map(({ id }) => id),
+      cards: [...cards.filter(isDrilled), ...added].map(({ id }) => id),
       question:
         question === null
           ? null
@@ -67,8 +82,9 @@ export async function loadReadiness(
 ): Promise<ReadinessNow> {
   const settings = await readSettings(userId);
   const { level = defaultDepth, interview = null } = settings ?? {};
+  const lessonCards = await loadLessonCards(userId);
   const [cards, taught, sent, quizzed, drafts] = await Promise.all([
-    cardsDone(userId),
+    cardsDone(userId, lessonCards.states, day),
     passagesTaught(userId, level),
     loadAnswers(userId, level, day),
     loadQuizzed(userId),
@@ -81,7 +97,7 @@ export async function loadReadiness(
   const answers = withDrafts(sent, drafts);
   const done = { cards, read: chaptersRead(taught, places), answers, quizzed };
   return {
-    ...readiness(await loadChapters(userId, level), done, morning ?? now),
+    ...readiness(chaptersOf(lessonCards, level), done, morning ?? now),
     interview: morning === null ? null : interview,
     answers,
     quizzed,
@@ -120,8 +136,9 @@ function chaptersRead(taught: ReadonlySet<string>, places: readonly string[]): R
   return new Map(mainLessons.map((slug) => [slug, readingOf(slug)]));
 }
 
-async function cardsDone(userId: string): Promise<ReadonlyMap<string, CardDone>> {
-  const states = [...(await readCourseStates(userId))];
+async function cardsDone(userId: string, stored: CardStates, day: LocalDay): Promise<ReadonlyMap<string, CardDone>> {
+  const states = [...stored];
+  const mistakes = await readMistakes(userId, day);
   // A card in review state was known at the last review. For a card that is being learned, only the log can tell.
   const learning = states
     .filter(([, { memory }]) => memory.state === 1 || memory.state === 3)
@@ -136,6 +153,9 @@ async function cardsDone(userId: string): Promise<ReadonlyMap<string, CardDone>>
     }),
   );
   return new Map(
-    states.map(([cardId, { memory }]) => [cardId, { memory, knew: memory.reps > 0 && !failed.has(cardId) }]),
+    states.map(([cardId, { memory }]) => [
+      cardId,
+      { memory, knew: memory.reps > 0 && !failed.has(cardId) && !mistakes.has(cardId) },
+    ]),
   );
 }

@@ -7,17 +7,18 @@ import { transact } from '#lib/node/store/database.ts';
 import { listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
 import { findLogsWithMisses } from '#lib/node/store/review-log.ts';
 import { appendEventIn } from '../cards/reviews.ts';
-import { cardOfQuestion } from './question-card.ts';
+import { cardsOfQuestion } from './question-card.ts';
 
 type RightAnswer = { readonly id: string; readonly quizId: string; readonly at: number };
 
 /** `day` is the learner's day at the time of the answer. Repeating it changes nothing. */
 export async function closeMistake(userId: string, { id, quizId, at }: RightAnswer, day: Day): Promise<void> {
-  const cardId = cardOfQuestion(quizId);
+  const cardIds = cardsOfQuestion(quizId);
   if ((await listQuizAnswers(userId, [quizId])).every(({ correct }) => correct)) return;
   await transact(userId, async (tx) => {
-    const missedAt = missedAtOf((await findLogsWithMisses(tx, [cardId])).get(cardId) ?? [], day);
-    if (missedAt === undefined || missedAt >= day.start) return;
+    const logs = await findLogsWithMisses(tx, cardIds);
+    const cardId = cardIds.find((one) => (missedAtOf(logs.get(one) ?? [], day) ?? day.start) < day.start);
+    if (!cardId) return;
     await appendEventIn(tx, { id, cardId, kind: 'grade', grade: 3, seenVersion: 'any', waited: true }, at);
   });
 }

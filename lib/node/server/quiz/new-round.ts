@@ -9,7 +9,7 @@ import { maxRoundSeed, type RoundAddress } from '#lib/quiz/address.ts';
 import { upTo } from '#lib/quiz/mix.ts';
 import { isDontKnow } from '#lib/quiz/placement.ts';
 import { readCourseStates, readLessons, readMistakes } from '../request/reads.ts';
-import { cardOfQuestion } from './question-card.ts';
+import { cardOfQuestion, cardsOfQuestion } from './question-card.ts';
 
 type Learner = QuizLearner & { readonly read: readonly string[] };
 
@@ -34,7 +34,7 @@ async function loadLearner(userId: string | undefined, now: number, today: Day):
     read: allLessons().flatMap(({ slug }) => (read.has(slug) ? slug : [])),
     studied: allLessons().flatMap(({ slug, cards }) => (read.has(slug) || cards.some(isDrilled) ? slug : [])),
     answers: byQuestion,
-    open: new Set([...byQuestion.keys()].filter((id) => mistakes.has(cardOfQuestion(id)))),
+    open: new Set([...byQuestion.keys()].filter((id) => cardsOfQuestion(id).some((card) => mistakes.has(card)))),
   };
 }
 

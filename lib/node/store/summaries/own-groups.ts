@@ -86,7 +86,7 @@ function groupOf([key, count]: readonly [string, number]): OwnGroup {
     key,
     count,
     of: 'own',
-    lesson,
+    lesson: card.lesson,
     kind: card.kind,
     depth: card.depth,
     tags: card.tags,
