@@ -9,12 +9,14 @@ import { PageHeader } from '#components/ui/page-header.tsx';
 import { Actions, MainLink } from '#components/ui/screen.tsx';
 import { allQuestions, questionById } from '#lib/node/course/practice/questions.ts';
 import { resultsByQuestion } from '#lib/node/server/practice/attempts.ts';
+import { loadReadiness } from '#lib/node/server/progress/readiness.ts';
 import { loadAnswers } from '#lib/node/server/progress/spoken.ts';
 import { readScores } from '#lib/node/server/request/reads.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
 import { mockMinutes } from '#lib/plan/dates.ts';
+import { nextAnswerOf } from '#lib/plan/progress/next-steps.ts';
 import { type Help, helpAfter, nextQuestion } from '#lib/practice/interview/help.ts';
 import { isScored } from '#lib/practice/interview/score.ts';
 
@@ -48,16 +50,31 @@ async function listQuestions(userId: string | undefined): Promise<readonly Liste
   });
 }
 
+type Offer = { readonly id: string; readonly help: Help; readonly start: string; readonly action: string };
+
+/** What home offers comes first. Without that, the help fades with each attempt. */
+async function loadOffer(userId: string | undefined): Promise<Offer> {
+  const now = Date.now();
+  const work = userId && (await loadReadiness(userId, [], now, await learnerDay(now)));
+  const step = work && nextAnswerOf(work);
+  if (work && step) {
+    const { questionId: id, href: start } = step;
+    const help = start.startsWith(anyMock) ? 'mock' : start === helpHref(id, 'template') ? 'template' : 'words';
+    return { id, help, start, action: work.answers.some(({ unfinished }) => unfinished) ? step.action : starts[help] };
+  }
+  const results = userId ? await resultsByQuestion(userId) : {};
+  const ids = allQuestions().map(({ id }) => id);
+  const id = nextQuestion(ids, results);
+  const help = helpAfter(results[id]);
+  // A mock on the question that was just answered would hide nothing.
+  return { id, help, start: help === 'mock' ? anyMock : helpHref(id, help), action: starts[help] };
+}
+
 export default async function PracticePage(): Promise<ReactNode> {
   const who = await viewer();
-  const results = who ? await resultsByQuestion(who.id) : {};
-  const questions = await listQuestions(who?.id);
-  const ids = questions.map(({ id }) => id);
-  const next = questionById(nextQuestion(ids, results))!;
-  const help = helpAfter(results[next.id]);
-  // A mock on the question that was just answered would hide nothing.
+  const [questions, { id, help, start, action }] = await Promise.all([listQuestions(who?.id), loadOffer(who?.id)]);
+  const next = questionById(id)!;
   const isMock = help === 'mock';
-  const start = isMock ? anyMock : helpHref(next.id, help);
   return (
     <article className="page page-wide grid items-start gap-x-16 gap-y-8 lg:grid-cols-[23rem_1fr]">
       <EnterClicksMainButton />
@@ -78,7 +95,7 @@ export default async function PracticePage(): Promise<ReactNode> {
           <Actions>
             <MainLink href={start}>
               <span className="text-center leading-tight">
-                {starts[help]}{' '}
+                {action}{' '}
                 <span className="block text-xs font-normal sm:hidden">
                   {isMock ? `${mockMinutes} minutes` : next.title}
                 </span>

@@ -57,6 +57,21 @@ test('a returning visitor keeps the seat, and sees what to continue, also after 
   await expect(link(page, `Review ${cards - 1} cards`)).toBeVisible();
 });
 
+for (const name of [/^Now answer it/, /^Next/]) {
+  test(`“${name.source.slice(1)}” counts a chapter as read, and home and Practice go on from it`, async ({ page }) => {
+    await page.goto('/lessons/fencing');
+    await hydrated(button(page, 'Mark as read'));
+    await page.getByRole('navigation', { name: 'After this lesson' }).getByRole('link', { name }).click();
+    await expect(page).not.toHaveURL(/lessons.fencing/);
+    await allSent(page);
+    await page.goto('/');
+    await expect(link(page, /^(Read|Finish) “The Redlock debate”/)).toBeVisible();
+    const href = (await link(page, /^Answer “/).getAttribute('href'))!;
+    await page.goto('/practice');
+    await expect(link(page, /^(Start with the template|Answer in your own words)/)).toHaveAttribute('href', href);
+  });
+}
+
 test('work that arrives does not change the page under a newcomer’s hands', async ({ page, context }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('/');

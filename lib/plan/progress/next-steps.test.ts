@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { nextStepsOf } from './next-steps.ts';
+import { nextAnswerOf, nextStepsOf } from './next-steps.ts';
 
 const named = (id: string) => ({ id, title: id });
 const row = (id: string, reading: string, answer?: object) => ({
@@ -14,6 +14,7 @@ const stepsOf = (rows, more = {}) =>
     mistakes: 0,
     allMistakes: 0,
     places: [],
+    read: [],
     rows,
     answers: rows.flatMap(({ answer }) => answer ?? []),
     ...more,
@@ -24,7 +25,7 @@ test('cards come first, then an unfinished answer, then the chapter that is begu
   const rows = [row('a', 'unread'), row('b', 'part'), row('c', 'whole', { unfinished: { href: '/c', at: 1 } })];
   expect(stepsOf(rows, { due: 5, mistakes: 2, allMistakes: 2 })).toEqual([
     { action: 'Review 5 cards', why: 'Your 2 mistakes come first.', href: '/review' },
-    { action: 'Finish your answer', why: 'c.', href: '/c' },
+    { action: 'Finish your answer', why: 'c.', href: '/c', questionId: 'c' },
     { action: 'Finish “b”', why: 'Chapter 2 of 3.', href: '/lessons/b' },
   ]);
 });
@@ -55,4 +56,17 @@ test('with nothing due, a learner who has only drilled is offered the next cards
   ];
   expect(stepsOf(rows(6)).map(({ href }) => href)).toEqual(['/review?lesson=b', '/lessons/a']);
   expect(actions(rows(0))).toEqual(['Read “a”']);
+});
+
+test('reading goes on after the chapter last read, and then with those that were left out', () => {
+  const rows = [row('a', 'unread'), row('b', 'whole'), row('c', 'unread'), row('d', 'whole')];
+  expect(actions(rows, { read: ['d', 'b', 'reference'] })[0]).toBe('Read “c”');
+  expect(actions(rows, { read: ['b', 'd'] })[0]).toBe('Read “a”');
+});
+
+test('Practice gets the answer that home offers', () => {
+  const rows = [row('a', 'unread'), row('b', 'whole')];
+  const begun = { question: named('c'), unfinished: { href: '/c', at: 1 } };
+  for (const answers of [[], [begun]])
+    expect(stepsOf(rows, { answers })).toContainEqual(nextAnswerOf({ rows, answers }));
 });

@@ -5,6 +5,8 @@ import type { Answer, ChapterRow } from './readiness.ts';
 
 export type NextStep = { readonly action: string; readonly why: string; readonly href: string };
 
+export type AnswerStep = NextStep & { readonly questionId: string };
+
 export type OpenWork = {
   /** The cards that a review asks now. */
   readonly due: number;
@@ -16,6 +18,8 @@ export type OpenWork = {
   readonly answers: readonly Answer[];
   /** The lessons in which the learner has a place, the latest first. */
   readonly places: readonly string[];
+  /** The lessons that were read, the latest last. */
+  readonly read: readonly string[];
 };
 
 /** For a learner who has nothing to continue. */
@@ -57,17 +61,19 @@ function chapterStep(row: ChapterRow, rows: readonly ChapterRow[]): NextStep {
   };
 }
 
-function unfinishedStep(answers: readonly Answer[]): NextStep | null {
+function unfinishedStep(answers: readonly Answer[]): AnswerStep | null {
   const begun = answers.flatMap(({ question, unfinished }) => (unfinished ? { ...unfinished, ...question } : []));
   const [latest] = begun.sort((one, two) => two.at - one.at);
-  return latest ? { action: 'Finish your answer', why: `${latest.title}.`, href: latest.href } : null;
+  return latest
+    ? { action: 'Finish your answer', why: `${latest.title}.`, href: latest.href, questionId: latest.id }
+    : null;
 }
 
 /** After an answer in own words today, only a later day can make the question ready. */
 const needsAnswer = (answer: Answer | null): boolean => !answer?.last || !(answer.state === 'ready' || answer.isToday);
 
 /** The weakest question of the chapters that were read. One without an answer has no points. */
-function answerStep(rows: readonly ChapterRow[]): NextStep | null {
+function answerStep(rows: readonly ChapterRow[]): AnswerStep | null {
   const shareOf = ({ answer }: ChapterRow): number => (answer?.last?.correction ? -1 : (answer?.last?.share ?? 0));
   const [row] = rows
     .filter(({ question, reading, answer }) => question && (reading === 'whole' || answer) && needsAnswer(answer))
@@ -79,6 +85,7 @@ function answerStep(rows: readonly ChapterRow[]): NextStep | null {
     action: `Answer “${question.title}”${answer?.last ? ' again' : ''}`,
     why: answer ? whyAgain : 'You have read its chapter.',
     href: answerHrefOf(question, answer),
+    questionId: question.id,
   };
 }
 
@@ -87,15 +94,21 @@ export function answerHrefOf({ id, hasTemplate }: NonNullable<ChapterRow['questi
   return answer?.unfinished?.href ?? `/practice/${id}${hasTemplate && !answer ? '/build' : ''}`;
 }
 
+/** The answer that home offers, so that Practice can name the same one. */
+export function nextAnswerOf({ rows, answers }: Pick<OpenWork, 'rows' | 'answers'>): AnswerStep | null {
+  return unfinishedStep(answers) ?? answerStep(rows);
+}
+
 /** At most one of each kind. Cards come first, since they hold the mistakes; then what is begun, then what is new. */
 export function nextStepsOf(work: OpenWork): readonly NextStep[] {
-  const { rows, answers, places } = work;
+  const { rows, answers, places, read } = work;
   const open = rows.filter(({ reading }) => reading !== 'whole');
   const [begun] = [
     ...places.flatMap((slug) => open.filter(({ id }) => id === slug)),
     ...open.filter(({ reading }) => reading === 'part'),
   ];
-  const chapter = begun ?? open[0];
+  const lastRead = read.map((slug) => rows.findIndex(({ id }) => id === slug)).findLast((at) => at >= 0) ?? 0;
+  const chapter = begun ?? open.find((row) => rows.indexOf(row) >= lastRead) ?? open[0];
   const reading = chapter && chapterStep(chapter, rows);
   const unfinished = unfinishedStep(answers);
   const rest = unfinished ? [unfinished, reading] : [reading, answerStep(rows)];

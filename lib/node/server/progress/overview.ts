@@ -52,6 +52,7 @@ export async function loadOverview(
     mistakes: open.map(({ card }) => card),
     steps: nextStepsOf({
       ...ready,
+      read,
       due,
       mistakes: cards.filter(({ front }) => front).length,
       allMistakes: open.length,
