@@ -19,7 +19,10 @@ const modeClass =
 export function CardsHead({ mode, lesson }: { mode: '/review' | '/quiz'; lesson?: string | undefined }): ReactNode {
   return (
     <header className="-mt-2 flex flex-wrap items-center gap-x-3 border-b border-line sm:gap-x-6">
-      <h1 className="font-serif text-2xl/11 font-[640] sm:text-[2rem]">Cards</h1>
+      {/* Both titles take the same room, so the switch stays in place. */}
+      <h1 className="min-w-[2.8em] font-serif text-2xl/11 font-[640] sm:text-[2rem]">
+        {mode === '/quiz' ? 'Quiz' : 'Cards'}
+      </h1>
       <nav aria-label="Mode" data-leads-away="" className="-mb-px flex self-end text-[0.9375rem]">
         <Anchor href="/review" aria-current={mode === '/review' ? 'page' : undefined} className={modeClass}>
           Review

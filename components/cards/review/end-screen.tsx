@@ -24,6 +24,12 @@ function whatIsNext(othersWait: boolean, sharedOver: number, nextDay: string | n
   return nextDay ? `The next card is due ${nextDay}.` : 'You can take cards before you read their chapter.';
 }
 
+function onwardFrom(chosen: ChosenStudy | null): { readonly href: string; readonly words: string } {
+  if (chosen?.othersDue) return { href: '/review', words: 'Today’s cards' };
+  if (chosen?.lesson) return { href: `/lessons/${chosen.lesson}`, words: 'Read this lesson' };
+  return { href: '/lessons', words: 'Read a lesson' };
+}
+
 const mainClass = `${buttonClass('primary')} ${mainButtonClass}`;
 const quietClass = `${buttonClass('quiet')} min-h-13`;
 
@@ -49,9 +55,7 @@ export function EndScreen({
   const hasDone = graded + aside > 0;
   const othersWait = Boolean(chosen?.othersDue) || next === today;
   const isInEvening = Boolean(useEvening());
-  const other = chosen?.othersDue
-    ? { href: '/review', words: 'Today’s cards' }
-    : { href: '/lessons', words: 'Read a lesson' };
+  const other = onwardFrom(chosen);
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     if (hasDone) heading.current?.focus();

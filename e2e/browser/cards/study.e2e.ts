@@ -226,6 +226,7 @@ test.describe('review', () => {
     await expect(page.getByText(`Card 1 of ${count}`)).toBeVisible();
     expect(await viewerOf(page)).toBeUndefined();
     await gradeCards(page, count, 4);
+    await expect(page.getByRole('link', { name: 'Read this lesson' })).toHaveAttribute('href', '/lessons/sagas');
     await page.getByRole('link', { name: '8 more cards' }).click();
     await expect(page.getByText('Card 1 of 8')).toBeVisible();
     await gradeCards(page, 8, 4);

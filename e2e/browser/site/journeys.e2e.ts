@@ -89,5 +89,6 @@ test('“Skip” makes no plan, and “No date yet” makes one in which no page
 
 test('the first question of a quiz has the focus', async ({ page }) => {
   await page.goto('/quiz');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Quiz');
   await expect(page.locator('[data-question=open]').getByRole('heading', { level: 2 })).toBeFocused();
 });
