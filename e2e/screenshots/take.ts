@@ -1,10 +1,12 @@
-// `npm run screenshots`: takes the README's moving picture and three of a phone, on a new, empty site.
+// `npm run screenshots`: takes the README's moving picture and those of a phone, on a new, empty site.
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { chromium, expect, type Page } from '@playwright/test';
+import { questionById } from '#lib/node/course/quiz/bank.ts';
 import { buildSite, prepareCommand } from '#lib/node/install/prepare.mjs';
 import { passTemplate } from '../browser/practice/template.fixture.ts';
+import { allSent } from '../support/keys.ts';
 import { paceBrowser } from '../support/pace.ts';
 import { findProgram } from '../support/programs.ts';
 import { hydrated } from '../support/scripts.ts';
@@ -24,8 +26,31 @@ async function capture(page: Page, name: string): Promise<void> {
   await page.screenshot({ path: path.join(pictures, `${name}.png`) });
 }
 
+const quizIds = ['seat-14a-case-row', 'redis-case-payout', 'redis-quiz-host-name', 'fencing-case-etcd'];
+
+/** Only the last answer is wrong. */
+async function takeQuiz(page: Page): Promise<void> {
+  await page.goto(`/quiz?seed=1&n=${quizIds.length}&ask=${quizIds.join('.')}`);
+  for (const id of quizIds) {
+    const { text } = questionById(id)!.quiz.options.find(({ correct }) => correct !== (id === quizIds.at(-1)))!;
+    const option = page.getByRole('radio', { name: text.replaceAll('`', '') });
+    await hydrated(option);
+    await option.check();
+    await page.getByRole('button', { name: /^Check/ }).click();
+    await page.getByRole('button', { name: /^(Continue|See the result)/ }).click();
+  }
+  await allSent(page);
+}
+
 async function walk(page: Page): Promise<void> {
   const press = (name: RegExp): Promise<void> => page.getByRole('button', { name }).click();
+  await page.goto('/');
+  await capture(page, 'home');
+  await takeQuiz(page);
+  await capture(page, 'quiz');
+  await page.goto('/progress');
+  await capture(page, 'progress');
+
   await page.goto('/plan');
   await press(/^Plan my evenings/);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^Tonight/);
