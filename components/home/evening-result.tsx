@@ -36,7 +36,7 @@ function Answers({ firstTries, toSay, sayThis }: QuestionResult): ReactNode {
   return (
     <div className="flex flex-col gap-x-16 gap-y-6 sm:flex-row">
       {firstTries.length > 0 && (
-        <Part title={firstTries.length > 1 ? 'Your first tries' : 'Your first try'}>
+        <Part title={firstTries.length > 1 ? 'Your first tries in the chapter' : 'Your first try in the chapter'}>
           {firstTries.map((text) => (
             <p key={text} className="font-serif text-lg text-muted wrap-anywhere">{`“${text}”`}</p>
           ))}
