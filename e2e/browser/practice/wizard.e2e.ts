@@ -94,11 +94,11 @@ test('"Something else" asks what is protected, challenges a cheap duplicate paym
   await expect(page).toHaveURL('/review');
 });
 
-test('advice that fits no practice question links to none', async ({ page }) => {
+test('advice that fits no practice question links only to their list', async ({ page }) => {
   await page.goto('/wizard?guarded=file&harm=nothing');
   await expect(page.getByRole('link', { name: 'Read the lesson' })).toBeVisible();
   await expect(page.getByRole('region', { name: 'Live demo' })).toHaveCount(0);
-  await expect(page.locator('main a[href^="/practice"]')).toHaveCount(0);
+  await expect(page.locator('main a[href^="/practice"]')).toHaveAttribute('href', '/practice');
 });
 
 test('"None of these" says that there is no advice, and leads back or on', async ({ page }) => {

@@ -113,7 +113,7 @@ test('a newcomer walks all four journeys, signs up, and finds everything in a se
   const here = await page.getByText(/^Card 1 of/).textContent();
   await second.goto('/review');
   await expect(second.getByText(here ?? 'nothing')).toBeVisible();
-  expect(here).toMatch(/ [1-9]\d* learning/);
+  expect(await (await second.request.get('/api/export/data.json')).text()).toContain('"kind":"grade"');
 });
 
 test('a newcomer walks all four journeys while the browser translates each page', async ({ page }) => {
