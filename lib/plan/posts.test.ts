@@ -85,7 +85,7 @@ test.each([
   ['lessons', '2 chapters are left out.'],
   ['shortened', '2 chapters are shortened.'],
   ['questions', '2 questions are left out.'],
-  ['askedOnce', 'There is time for every chapter.'],
+  ['askedOnce', 'There is time for every chapter. 2 questions are asked only once.'],
 ])('a plan with a cut among its %s does not say that it fits', (kind, words) => {
   expect(breakInWords({ moved: null, dropped: [] }, { ...noCuts, [kind]: ['a', 'b'] }, {})).toBe(
     `Welcome back. ${words}`,

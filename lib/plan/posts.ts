@@ -90,10 +90,11 @@ export type Break = {
   readonly dropped: readonly string[];
 };
 
+const counted = ({ length }: readonly string[], noun: string): string =>
+  length === 1 ? `One ${noun} is` : `${length} ${noun}s are`;
+
 /** The worst thing that a plan cuts. It says nothing of exercises and puzzles, which only get spare time. */
 export function fitInWords({ lessons, shortened, questions, askedOnce }: Cuts): string {
-  const counted = ({ length }: readonly string[], noun: string): string =>
-    length === 1 ? `One ${noun} is` : `${length} ${noun}s are`;
   if (lessons.length > 0) return `${counted(lessons, 'chapter')} left out.`;
   if (shortened.length > 0) return `${counted(shortened, 'chapter')} shortened.`;
   if (questions.length > 0) return `${counted(questions, 'question')} left out.`;
@@ -108,11 +109,10 @@ export function titlesInWords(ids: readonly string[], names: Names, max: number)
 }
 
 export function breakInWords({ moved, dropped }: Break, cuts: Cuts, names: Names): string {
-  const out =
-    dropped.length > 0 && !hasCuts({ ...cuts, askedOnce: [] })
-      ? `${titlesInWords(dropped, names, 2)} dropped out.`
-      : fitInWords(cuts);
-  return `Welcome back. ${moved ? `“${names[moved] ?? moved}” moved to tonight. ` : ''}${out}`;
+  const isWhole = !hasCuts({ ...cuts, askedOnce: [] });
+  const once = isWhole && hasCuts(cuts) ? ` ${counted(cuts.askedOnce, 'question')} asked only once.` : '';
+  const out = dropped.length > 0 && isWhole ? `${titlesInWords(dropped, names, 2)} dropped out.` : fitInWords(cuts);
+  return `Welcome back. ${moved ? `“${names[moved] ?? moved}” moved to tonight. ` : ''}${out}${once}`;
 }
 
 /** With more evenings than this, each post is a week, since the posts would be too thin to see. */

@@ -58,8 +58,11 @@ export async function finishedEvenings(
 
 const dayMs = 86_400_000;
 
+/** A question that only loses its second answer has not dropped out. */
 const topicsIn = ({ tonight, later }: Plan): readonly string[] =>
-  topicsOf([...tonight, ...later.flatMap(({ steps }) => steps)]);
+  topicsOf(
+    [...tonight, ...later.flatMap(({ steps }) => steps)].filter((step) => step.kind !== 'answer' || !step.isRehearsal),
+  );
 
 /** Null unless evenings were missed since the last one. */
 export async function breakBefore(
