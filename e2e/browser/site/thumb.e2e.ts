@@ -79,7 +79,7 @@ async function gradeCards(page: Page, met: Set<string>): Promise<void> {
   for (let cards = 0; await button(page, /^Show answer/).isVisible(); cards += 1) {
     expect(cards, 'the cards end').toBeLessThan(80);
     await pressThumb(page, /^Show answer$/);
-    await expect(page.getByRole('group', { name: 'Did you know it?' })).toHaveText(/^I missed it 1I knew it 2$/);
+    await expect(page.getByRole('group', { name: 'Did you know it?' })).toHaveText(/^I missed it 1I knew it 2space$/);
     await pressThumb(page, /^I knew it/);
     met.add('review');
   }

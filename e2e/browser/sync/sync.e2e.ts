@@ -23,13 +23,16 @@ test('the home page sends the grades of a closed tab three days later, with the 
     const userId = await startDeck(page);
     await context.setOffline(true);
     await gradeCards(page, 4, 4);
+    // The graded cards are due again by then, so only this one changes the count.
+    await page.keyboard.press('s');
+    await expect(page.getByRole('button', { name: /^Undo setting aside/ })).toBeVisible();
     await page.close();
     await site.moveTo(Date.now() + 3 * dayMs);
     await context.setOffline(false);
     const home = await context.newPage();
     await home.goto('/');
-    await expect(home.getByRole('link', { name: /Cards.*4 due/ })).toBeVisible();
-    await expect(home.getByRole('main')).toContainText('4 cards');
+    await expect(home.getByRole('link', { name: /Cards.*7 due/ })).toBeVisible();
+    await expect(home.getByRole('main')).toContainText('7 cards');
     const grades = await gradesOf(userId, site.file);
     expect(grades.map(({ at }) => Math.abs(at.getTime() - Date.now()) < dayMs / 24)).toEqual(Array(4).fill(true));
   } finally {
