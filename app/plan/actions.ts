@@ -2,6 +2,7 @@
 // Saving the plan's settings and starting an evening. Plain form posts, so that both work before any script runs.
 import { redirect } from 'next/navigation';
 import { z } from 'zod';
+import type { OfferReply } from '#components/plan/offer-form.tsx';
 import type { PlanFault } from '#components/plan/setup-form.tsx';
 import { depths } from '#lib/cards/card.ts';
 import { storeEnding, storeMinutes, storeSettings } from '#lib/node/server/plan/plan.ts';
@@ -65,11 +66,12 @@ const runAccept = action(
 );
 
 /** Gives the evenings that are not begun the minutes that the plan has offered. */
-export async function acceptOffer(_before: string, form: FormData): Promise<string> {
-  if (!(form instanceof FormData)) return notUnderstood.message;
+export async function acceptOffer(_before: OfferReply | null, form: FormData): Promise<OfferReply> {
+  const refusal = { kind: 'not-saved', message: notUnderstood.message } as const;
+  if (!(form instanceof FormData)) return refusal;
   const minutes = Number(form.get('offer'));
-  if ((await runAccept({ minutes })).kind !== 'saved') return notUnderstood.message;
-  return `Your plan now has ${minutes} minutes an evening.`;
+  if ((await runAccept({ minutes })).kind !== 'saved') return refusal;
+  return { kind: 'saved', message: `Your plan now has ${minutes} minutes an evening.` };
 }
 
 const runStart = action(
