@@ -138,7 +138,7 @@ test('a learner on a phone follows a plan of fourteen evenings, misses some, and
   await expect(page.getByText('✓ Done')).toHaveCount(days.length);
   await page.goBack();
   await byTouch(page, page.getByRole('link', { name: 'Progress' }));
-  await expect(page.getByRole('heading', { name: '1 of 10 questions ready, 9 more answered' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: '2 of 10 questions ready, 8 more answered' })).toBeVisible();
   await expect(page.getByRole('row', { name: /^Seat 14A/ })).toContainText('Ready');
   await expect(page.getByRole('region', { name: /questions ready/ })).toContainText(/Ready.*No one has read/);
   await expect(page.getByText(/Find the bug: 0 of 18/)).toBeVisible();
