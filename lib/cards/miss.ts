@@ -1,7 +1,14 @@
 /** Something that a learner got wrong. The page only names it, and the server finds its card. */
 export type Miss =
   /** `seed` names the generated history or the numbers of the drill. */
-  | { readonly kind: 'quiz' | 'drill'; readonly id: string; readonly seed?: number | undefined }
+  | { readonly kind: 'drill'; readonly id: string; readonly seed?: number | undefined }
+  /** Without `isShared`, as released pages send it, the question itself becomes the card. */
+  | {
+      readonly kind: 'quiz';
+      readonly id: string;
+      readonly seed?: number | undefined;
+      readonly isShared?: boolean | undefined;
+    }
   | { readonly kind: 'level' | 'exercise'; readonly id: string }
   /**
    * `of` is the demo or practice question. A mistake is asked by its follow-up, and an attack is named by its threat.

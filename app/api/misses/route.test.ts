@@ -42,10 +42,18 @@ test('a second press makes no second card, and keeps the learner’s edit', { ta
 
 test.each([
   { kind: 'point', of: 'booking', id: 'conditional-update' },
-  { kind: 'quiz', id: 'fencing-quiz-source' },
+  { kind: 'quiz', id: 'fencing-quiz-source', isShared: true },
 ])('a $kind miss that is sent again without an id is stored once', async (miss) => {
   await press(miss);
   const stored = await site.everything();
   expect(await (await press(miss)).json()).toMatchObject({ kind: 'saved' });
   expect(await site.everything()).toEqual(stored);
+});
+
+test('a missed question brings the card of its idea, and in the released form becomes an own card', async () => {
+  const miss = { kind: 'quiz', id: 'fencing-quiz-source' } as const;
+  expect(await (await press({ ...miss, isShared: true })).json()).toMatchObject({ ids: ['fencing-random'] });
+  expect(await site.db.ownCard.count()).toBe(0);
+  await press(miss);
+  expect(await site.db.ownCard.findMany()).toMatchObject([{ lesson: 'fencing', tags: '["missed"]' }]);
 });

@@ -144,8 +144,8 @@ test('every kind of work that is sent twice is stored once', async () => {
       given: 'after-lease',
       sureness: 3,
     }),
-    work('miss', { kind: 'quiz', id: 'fencing-quiz-source' }),
-    work('miss', { kind: 'quiz', id: 'fencing-quiz-source' }),
+    work('miss', { kind: 'quiz', id: 'fencing-quiz-source', isShared: true }),
+    work('miss', { kind: 'quiz', id: 'fencing-quiz-source', isShared: true }),
     work('miss', { kind: 'point', id: 'conditional-update', of: 'booking' }),
   ];
   expect(await send(batch)).toEqual(batch.map(() => 'saved'));

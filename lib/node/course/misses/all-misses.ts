@@ -9,7 +9,7 @@ import { allQuestions } from '../quiz/bank.ts';
 
 export function allMisses(): readonly Miss[] {
   return [
-    ...allQuestions().map(({ id }): Miss => ({ kind: 'quiz', id })),
+    ...allQuestions().map(({ id }): Miss => ({ kind: 'quiz', id, isShared: true })),
     ...drills.map(({ id }): Miss => ({ kind: 'drill', id })),
     ...[...breakPuzzles, ...repairPuzzles].map(({ id }): Miss => ({ kind: 'level', id })),
     ...allExercises.filter(({ review }) => review).map(({ id }): Miss => ({ kind: 'exercise', id })),

@@ -179,7 +179,7 @@ test('a plan asks a card that was failed yesterday before more important ones th
 
 test('a question keeps the own card of an earlier release, and a later quiz closes that', async () => {
   user = (await viewerOrGuest()).id;
-  const missed = { kind: 'quiz', id: 'sql-case-tips' } as const;
+  const missed = { kind: 'quiz', id: 'sql-case-tips', isShared: true } as const;
   const wrong = { quizId: missed.id, given: [0], correct: false, sureness: null, at: timeOn(1) };
   await storeText(user, { ...text, guid: guidOfMiss(missed) }, timeOn(0));
   await transact(user, (tx) => addQuizAnswer(tx, randomUUID(), wrong));

@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { guidOfMiss, type Miss } from '#lib/cards/miss.ts';
 import { cardOfMiss } from '#lib/node/course/misses/course-card.ts';
 import { missText } from '#lib/node/course/misses/miss-text.ts';
+import { questionById } from '#lib/node/course/quiz/bank.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { filterOwnIds } from '#lib/node/store/own-cards.ts';
 import { viewerOrGuest } from '../session/viewer.ts';
@@ -12,14 +13,20 @@ import { bringMissedCards } from './reviews.ts';
 import { bringText } from './texts.ts';
 
 const id = z.string().min(1).max(80);
+const seed = z.int().nonnegative().optional();
 const named = z.discriminatedUnion('kind', [
-  z.strictObject({ kind: z.literal(['quiz', 'drill']), id, seed: z.int().nonnegative().optional() }),
+  z.strictObject({ kind: z.literal('quiz'), id, seed, isShared: z.boolean().optional() }),
+  z.strictObject({ kind: z.literal('drill'), id, seed }),
   z.strictObject({ kind: z.literal(['level', 'exercise']), id }),
   z.strictObject({ kind: z.literal(['prediction', 'point', 'follow-up', 'rule', 'attack']), id, of: id }),
 ]);
 
 type Result = { readonly kind: string; readonly ids?: readonly string[] };
 const unknown: Result = { kind: 'no-such-miss' };
+
+/** A history is too long for a card of its own. */
+const wantsOwnCard = (miss: Miss): boolean =>
+  miss.kind === 'quiz' && !miss.isShared && questionById(miss.id)?.quiz.kind !== 'trace';
 
 /** A question that already has an own card keeps it, so that one mistake is not open twice. */
 async function bringCard(miss: Miss, courseCard: string, id: string, now: number): Promise<Result> {
@@ -35,7 +42,7 @@ export async function saveMiss(sent: unknown, eventId: string, now: number): Pro
   const { data: miss } = named.safeParse(sent);
   if (!miss) return unknown;
   const cardId = cardOfMiss(miss);
-  if (cardId) return bringCard(miss, cardId, eventId, now);
+  if (cardId && !wantsOwnCard(miss)) return bringCard(miss, cardId, eventId, now);
   const text = missText(miss);
   return text ? bringText((await viewerOrGuest()).id, text, eventId, now) : unknown;
 }
