@@ -19,12 +19,7 @@ export const sharedCards: Readonly<Record<string, SameIdea>> = {
   'seat-14a-race': { demos: ['seat-14a-two'], puzzles: ['open-seat'], mistakes: ['check-then-write', 'lower-odds'] },
   'seat-14a-conditional-update': {
     demos: ['seat-14a-conditional'],
-    points: [
-      'booking-conditional-update',
-      'flash-sale-decrement',
-      'hotel-stay-guarded-write',
-      'transfer-guarded-debit',
-    ],
+    points: ['booking-conditional-update', 'flash-sale-decrement', 'hotel-stay-guarded-write'],
   },
   'seat-14a-constraint': { demos: ['seat-14a-unique'], points: ['booking-unique-constraint', 'flash-sale-one-each'] },
   'seat-14a-mutex': { mistakes: ['local-mutex'] },
