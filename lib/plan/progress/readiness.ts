@@ -126,6 +126,6 @@ const dayAndMonth = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'l
 export function recallInWords({ cards, seen, expected }: Readiness, interview: string | null): string {
   if (seen === 0) return `The chapters have ${cards} cards to learn.`;
   const when = interview ? `on ${dayAndMonth.format(Date.parse(interview))}, even without another review` : 'today';
-  const known = `you recall ${Math.round(expected * cards)} of the ${cardsOf(seen)} that you have studied`;
-  return `Expected ${when}: ${known}.${seen < cards ? ` The chapters have ${cards - seen} more.` : ''}`;
+  const known = `you recall ${Math.round(expected * cards)} of the ${cardsOf(seen)} that you have studied from the chapters`;
+  return `Expected ${when}: ${known}.${seen < cards ? ` They have ${cards - seen} more.` : ''}`;
 }
