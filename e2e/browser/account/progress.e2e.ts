@@ -54,7 +54,7 @@ test('a chapter shows its reading, cards, quiz and answer, and only a plan bring
   await expect(main).toContainText('1 of 12 chapters read.');
   await expect(main).not.toContainText(/tonight|evening/i);
   await expect(main).toContainText(`you recall ${cards} of the ${cards} cards that you have studied`);
-  await expect(main).toContainText(`The chapters have ${allCards - cards} more.`);
+  await expect(main).toContainText(`They have ${allCards - cards} more.`);
   const acts = page.getByRole('row', { name: /^Seat 14A/ }).getByRole('link');
   await expect(acts).toContainText(['✓ done', `${cards} of ${cards} known`, 'not yet', 'not yet']);
   expect(await acts.evaluateAll((links) => links.map((link) => link.getAttribute('href')))).toEqual([
