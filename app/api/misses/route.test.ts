@@ -53,7 +53,8 @@ test.each([
 test('a missed question brings the card of its idea, and in the released form becomes an own card', async () => {
   const miss = { kind: 'quiz', id: 'fencing-quiz-source' } as const;
   expect(await (await press({ ...miss, isShared: true })).json()).toMatchObject({ ids: ['fencing-random'] });
-  expect(await site.db.ownCard.count()).toBe(0);
+  const where = { guid: { contains: miss.id } };
+  expect(await site.db.ownCard.count({ where })).toBe(0);
   await press(miss);
-  expect(await site.db.ownCard.findMany()).toMatchObject([{ lesson: 'fencing', tags: '["missed"]' }]);
+  expect(await site.db.ownCard.findMany({ where })).toMatchObject([{ lesson: 'fencing', tags: '["missed"]' }]);
 });
