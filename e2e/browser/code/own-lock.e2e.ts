@@ -139,6 +139,7 @@ test('no other page loads the editor or the interpreter, nor does the service wo
   page.on('request', (one) => asked.push(one.url()));
   await page.goto('/practice');
   await page.getByRole('link', { name: /^Puzzles/ }).click();
+  await page.waitForURL('/practice/puzzles');
   const link = page.getByRole('link', { name: /^Start: / });
   await hydrated(link);
   await link.hover();
