@@ -107,7 +107,7 @@ for (const [name, start, takesLargeFiles] of proxies) {
     await allSent(page);
     await signUp(page, freshEmail());
     const saved = await page.evaluate(async () => (await (await fetch('/api/export/data.json')).json()).tables);
-    expect(saved).toMatchObject({ LessonRead: [{ slug: 'fencing' }], ReviewLog: [{ grade: 4 }] });
+    expect(saved).toMatchObject({ LessonRead: [{ slug: 'fencing' }], ReviewLog: [{ grade: 3 }] });
     expect(await page.context().cookies()).toContainEqual(
       expect.objectContaining({ name: expect.stringMatching(/^__Secure-fencepost-.+session-token$/), secure: true }),
     );
