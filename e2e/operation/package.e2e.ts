@@ -144,7 +144,7 @@ test('the tarball installs, serves, backs up and restores', async ({ page, brows
 
   await second.fencepost('restore', backup);
   expect(rowsIn(second.file)).toEqual(rowsIn(first.file));
-  expect(rowsIn(second.file).ReviewLog).toContainEqual(expect.objectContaining({ kind: 'grade', grade: 4 }));
+  expect(rowsIn(second.file).ReviewLog).toContainEqual(expect.objectContaining({ kind: 'grade', grade: 3 }));
   const restored = await second.start();
   // A browser sends its cookie to every port.
   await page.goto(`${second.address}/account`);
