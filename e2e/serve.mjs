@@ -12,7 +12,7 @@ const options = [
   '--min-semi-space-size=32',
   ...preloads.map((file) => `--import=${pathToFileURL(path.join(root, file))}`),
 ];
-const server = spawn(process.execPath, [...options, path.join(root, 'prisma', 'setup.mjs'), 'start'], {
+const server = spawn(process.execPath, [...options, path.join(root, 'lib/node/install/setup.mjs'), 'start'], {
   cwd: root,
   stdio: 'inherit',
 });

@@ -44,7 +44,7 @@ async function runTests(): Promise<void> {
   if (plan.unit || plan.e2e) await buildDriver();
   await runStep('lessons');
   // The servers' tests mostly wait, so the build runs beside them. If it fails, the end-to-end tests report that.
-  await Promise.all([runStep('conformance'), plan.e2e && runNode(['prisma/setup.mjs', 'build'])]);
+  await Promise.all([runStep('conformance'), plan.e2e && runNode(['lib/node/install/setup.mjs', 'build'])]);
   await runStep('unit');
   await runStep('e2e');
 }

@@ -28,7 +28,10 @@ export function measured({ process: child }: Running, address: string): Server {
 
 export function buildSite(): void {
   showProgress('building the site, if it has changed');
-  execFileSync(process.execPath, ['prisma/setup.mjs', 'build'], { cwd: root, stdio: ['ignore', 'ignore', 'inherit'] });
+  execFileSync(process.execPath, ['lib/node/install/setup.mjs', 'build'], {
+    cwd: root,
+    stdio: ['ignore', 'ignore', 'inherit'],
+  });
 }
 
 /** The production server on a SQLite file of its own, or on the PostgreSQL at `url`. */

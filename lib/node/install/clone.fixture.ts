@@ -105,7 +105,7 @@ export function newClone() {
     fs.mkdirSync(path.dirname(at(file)), { recursive: true });
     fs.writeFileSync(at(file), text);
   }
-  for (const name of ['prisma/setup.mjs', 'lib/node/install']) fs.cpSync(name, at(name), { recursive: true });
+  fs.cpSync('lib/node/install', at('lib/node/install'), { recursive: true });
   for (const file of ['app/page.ts', 'prisma/schema.prisma']) write(file);
   write('package.json', JSON.stringify({ scripts: JSON.parse(fs.readFileSync('package.json', 'utf8')).scripts }));
   write('package-lock.json', JSON.stringify({ packages: locked }));
@@ -135,6 +135,6 @@ export function newClone() {
     write,
     launch,
     node,
-    start: (settings?: object) => node(['prisma/setup.mjs', 'start'], settings),
+    start: (settings?: object) => node(['lib/node/install/setup.mjs', 'start'], settings),
   };
 }

@@ -42,7 +42,7 @@ async function startUntil(step: string, command: string[]) {
 }
 
 const steps = ['install', 'generate', 'bundle', 'driver', 'build'];
-const setup = [process.execPath, 'prisma/setup.mjs', 'start'];
+const setup = [process.execPath, 'lib/node/install/setup.mjs', 'start'];
 
 describe('no child outlives a start, and the next start serves', () => {
   test.each(steps)('after a kill in the step “%s”', async (step) => {

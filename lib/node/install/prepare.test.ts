@@ -27,7 +27,7 @@ test('all steps run the first time and name themselves, and later only those who
 
 test('a failed step shows its program’s output and one line, and runs again the next time', async () => {
   const { start, node } = newClone();
-  await node(['prisma/setup.mjs', 'prepare']);
+  await node(['lib/node/install/setup.mjs', 'prepare']);
   expect(await start({ FAIL: 'build' })).toMatchObject({
     status: 1,
     stderr: 'chatter\nfencepost: The build failed; see above.\n',
@@ -78,7 +78,7 @@ test('Node 20 without a driver gets three lines, and the compiler’s output is 
 /** The steps of the script `prepare`, which npm runs after a developer's install. */
 async function stepsAfterInstall({ node, folder }, settings = {}) {
   const env = { npm_command: 'ci', npm_config_local_prefix: folder, ...settings };
-  return (await node(['prisma/setup.mjs', 'pack'], env)).steps;
+  return (await node(['lib/node/install/setup.mjs', 'pack'], env)).steps;
 }
 
 test('a developer’s own npm ci gets the generated code, and is not repeated', async () => {
@@ -108,7 +108,7 @@ test('an npm install that has kept a half-unpacked package is repaired', async (
 });
 
 test.each([[[]], [['--help']]])('%j is answered with the usage', async (args) => {
-  expect(await newClone().node(['prisma/setup.mjs', ...args])).toMatchObject({
+  expect(await newClone().node(['lib/node/install/setup.mjs', ...args])).toMatchObject({
     status: 1,
     stderr: expect.stringContaining('usage'),
     steps: [],

@@ -35,7 +35,7 @@ export function killTree(pid) {
 }
 
 /** The variable that names npm's script is inherited, so a site that another script leaves running has it too. */
-const ownScripts = /^(['"]?fencepost['"]?|node prisma\/setup\.mjs \w+|node lib\/node\/install\/fencepost\.mjs)$/;
+const ownScripts = /^(['"]?fencepost['"]?|node lib\/node\/install\/(setup\.mjs \w+|fencepost\.mjs))$/;
 
 /** @type {NodeJS.Timeout | undefined} */
 let watch;

@@ -1,15 +1,8 @@
 // What the scripts of package.json install, generate and build first. It runs in a bare clone.
-import { checkNode } from '../lib/node/install/installation.mjs';
-import {
-  buildDriver,
-  buildSite,
-  installPackages,
-  prepareCommand,
-  prepareForNpm,
-  prepareSource,
-} from '../lib/node/install/prepare.mjs';
-import { endWithNpm } from '../lib/node/install/processes.mjs';
-import { stop } from '../lib/node/install/report.mjs';
+import { checkNode } from './installation.mjs';
+import { buildDriver, buildSite, installPackages, prepareCommand, prepareForNpm, prepareSource } from './prepare.mjs';
+import { endWithNpm } from './processes.mjs';
+import { stop } from './report.mjs';
 
 checkNode();
 endWithNpm();
@@ -19,10 +12,10 @@ if (command === 'start' || command === 'dev') {
   await installPackages();
   // Compiling it is the longest step.
   void buildDriver();
-  await import('../lib/node/install/fencepost.mjs');
+  await import('./fencepost.mjs');
 } else if (command === 'pack') await prepareForNpm();
 else if (command === 'install') await prepareSource();
 else if (command === 'prepare' || command === 'build') {
   await prepareCommand();
   await Promise.all([buildDriver(), command === 'build' && buildSite()]);
-} else stop('usage: node prisma/setup.mjs start | dev | install | prepare | build | pack');
+} else stop('usage: node lib/node/install/setup.mjs start | dev | install | prepare | build | pack');
