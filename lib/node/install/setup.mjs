@@ -1,13 +1,20 @@
 // What the scripts of package.json install, generate and build first. It runs in a bare clone.
+
+import { readFlags } from './flags.mjs';
 import { checkNode } from './installation.mjs';
 import { buildDriver, buildSite, installPackages, prepareCommand, prepareForNpm, prepareSource } from './prepare.mjs';
 import { endWithNpm } from './processes.mjs';
-import { stop } from './report.mjs';
+import { stop, warn } from './report.mjs';
 
 checkNode();
 endWithNpm();
-const [command] = process.argv.slice(2);
+const [command, ...flags] = process.argv.slice(2);
 if (command === 'start' || command === 'dev') {
+  const { settings, unknown, problem } = readFlags(flags);
+  const example = `npm ${command === 'dev' ? 'run dev' : 'start'} -- --port 4000 -H 127.0.0.1`;
+  if (unknown.length > 0) warn(`Ignoring ${unknown.join(' ')}. The only flags are --port and -H, as in: ${example}`);
+  if (problem) stop(problem);
+  Object.assign(process.env, settings);
   process.argv.length = 3;
   await installPackages();
   // Compiling it is the longest step.

@@ -20,7 +20,9 @@ async function checkPort({ PORT: port, LISTEN_ADDRESS: listenAddress }: SiteSett
     probe.once('error', (problem) => resolve(codeOf(problem)));
     probe.listen(port, listenAddress, () => probe.close(() => resolve(null)));
   });
-  const retry = withVariable(`PORT=${port === 3001 ? 3002 : 3001}`, again);
+  // If the address came from a flag, a command without it would open the site to the network.
+  const flag = listenAddress && !isInstalled ? ` -- -H ${listenAddress}` : '';
+  const retry = withVariable(`PORT=${port === 3001 ? 3002 : 3001}`, again + flag);
   if (error === 'EADDRINUSE') stop(`Port ${port} is taken. Stop the program that uses it, or choose another: ${retry}`);
   if (error === 'EADDRNOTAVAIL') stop(`LISTEN_ADDRESS must be an address of this machine; it is "${listenAddress}".`);
   if (error) stop(`Port ${port} cannot be used (${error}). Choose another: ${retry}`);
