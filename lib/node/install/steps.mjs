@@ -1,7 +1,9 @@
-// Runs a step that prepares a checkout, unless it is done. The step says when it begins, and a long one when it ends.
+// Runs a step that prepares a checkout, unless it is done. A long step reports how long it has been running.
 import path from 'node:path';
 import { root } from './installation.mjs';
 import { withStepLock } from './step-lock.mjs';
+
+const reportSeconds = 10;
 
 let running = 0;
 
@@ -12,12 +14,17 @@ export const isStepRunning = () => running > 0;
 export async function step(title, isDone, work) {
   if (isDone()) return;
   const start = performance.now();
+  const seconds = () => Math.round((performance.now() - start) / 1000);
   console.log(`${title}…`);
+  let once = ' This happens only once, until you update or edit Fencepost.';
+  const reports = setInterval(() => {
+    console.log(`${title}: ${seconds()} s so far.${once}`);
+    once = '';
+  }, reportSeconds * 1000);
   await withStepLock(path.join(root, `.${title.toLowerCase().replaceAll(' ', '-')}.step`), async () => {
     running += 1;
     if (!isDone()) await work();
     running -= 1;
-  });
-  const seconds = Math.round((performance.now() - start) / 1000);
-  if (seconds >= 10) console.log(`${title}: done in ${seconds} s`);
+  }).finally(() => clearInterval(reports));
+  if (seconds() >= reportSeconds) console.log(`${title}: done in ${seconds()} s`);
 }
