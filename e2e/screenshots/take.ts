@@ -3,15 +3,15 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { chromium, expect, type Page } from '@playwright/test';
-import { questionById } from '#lib/node/course/quiz/bank.ts';
 import { buildSite, prepareCommand } from '#lib/node/install/prepare.mjs';
-import { passTemplate } from '../browser/practice/template.fixture.ts';
-import { allSent } from '../support/keys.ts';
+import { answerQuiz } from '../support/answers/question.ts';
+import { allSent } from '../support/outbox.ts';
 import { paceBrowser } from '../support/pace.ts';
 import { findProgram } from '../support/programs.ts';
 import { hydrated } from '../support/scripts.ts';
 import { finishConversation } from '../support/site/conversation.ts';
 import { root, startSite } from '../support/site/own-site.ts';
+import { passTemplate } from '../support/site/template.ts';
 import { becomeVisitor } from '../support/visitor.ts';
 import { filmLiveDemo } from './film.ts';
 
@@ -32,11 +32,7 @@ const quizIds = ['seat-14a-case-row', 'redis-case-payout', 'redis-quiz-host-name
 async function takeQuiz(page: Page): Promise<void> {
   await page.goto(`/quiz?seed=1&n=${quizIds.length}&ask=${quizIds.join('.')}`);
   for (const id of quizIds) {
-    const { text } = questionById(id)!.quiz.options.find(({ correct }) => correct !== (id === quizIds.at(-1)))!;
-    const option = page.getByRole('radio', { name: text.replaceAll('`', '') });
-    await hydrated(option);
-    await option.check();
-    await page.getByRole('button', { name: /^Check/ }).click();
+    await answerQuiz(page, id, id !== quizIds.at(-1));
     await page.getByRole('button', { name: /^(Continue|See the result)/ }).click();
   }
   await allSent(page);

@@ -4,6 +4,8 @@ import { expect, type Locator, type Page } from '@playwright/test';
 /** How the learner presses things. They find the control as a person would, and touch nothing else. */
 export type InputMethod = (page: Page, target: Locator) => Promise<void>;
 
+export const byClick: InputMethod = (_, target) => target.click();
+
 export const byKeyboard: InputMethod = async (page, target) => {
   await expect(target).toBeVisible();
   // Finding the control again after each press would take longer than the press.

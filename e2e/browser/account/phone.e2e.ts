@@ -7,6 +7,7 @@ import { type Browser, chromium, expect, type Page } from '@playwright/test';
 import jsQR from 'jsqr';
 import sharp from 'sharp';
 import { newFolder } from '../../operation/client.ts';
+import { cardButton } from '../../support/answers/card.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { freePort } from '../../support/free-port.ts';
 import { lessonBar } from '../../support/lesson-page.ts';
@@ -165,6 +166,6 @@ test(
     await expect(phone.getByText('need HTTPS')).toBeHidden();
     await caddy.stop('SIGKILL');
     await phone.goto(`${phone.url()}review`);
-    await expect(button(phone, 'Show answer')).toBeVisible();
+    await expect(cardButton(phone, 'show')).toBeVisible();
   },
 );

@@ -4,8 +4,9 @@ import { expect, type Page } from '@playwright/test';
 import { addDays } from '#lib/day.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { pathLessons } from '#lib/node/course/path.ts';
+import { gradeCard } from '../../support/answers/card.ts';
 import { objections } from '../../support/axe.ts';
-import { allSent, gradeCard } from '../../support/keys.ts';
+import { allSent } from '../../support/outbox.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
 
@@ -18,7 +19,7 @@ async function studyFirstLesson(page: Page) {
   await page.getByRole('button', { name: 'Mark as read' }).click();
   await expect(page.getByText('You have read this lesson.')).toBeVisible();
   await page.goto('/review');
-  for (let done = 0; done < cards; done += 1) await gradeCard(page, 4);
+  for (let done = 0; done < cards; done += 1) await gradeCard(page, 'knew');
   await allSent(page);
 }
 

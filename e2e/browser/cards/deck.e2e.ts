@@ -8,8 +8,9 @@ import { cardsPerPage } from '#lib/cards/deck/listing.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { allLessons, lessonBySlug } from '#lib/node/course/lessons.ts';
 import { PrismaClient } from '#lib/node/store/generated/client.ts';
+import { expectLeft, gradeCard, reveal } from '../../support/answers/card.ts';
 import { objections, objectionsInBothThemes } from '../../support/axe.ts';
-import { allSent, expectLeft, gradeCard, reveal } from '../../support/keys.ts';
+import { allSent } from '../../support/outbox.ts';
 import { alertsAt, hydrated } from '../../support/scripts.ts';
 import { data } from '../../support/settings.ts';
 import { test } from '../../support/test.ts';
@@ -103,7 +104,7 @@ test('the list shows the state of each card, has a filter form, and sets cards a
 }) => {
   await readLesson(page);
   await page.goto('/review');
-  await gradeCard(page, 4);
+  await gradeCard(page, 'knew');
   await allSent(page);
   await page.getByText('Deck', { exact: true }).click();
   await page.getByRole('navigation', { name: 'Deck' }).getByRole('link', { name: 'Your deck' }).click();
@@ -195,14 +196,14 @@ test('cards that are not due can be studied ahead, with a line that says what wa
 }) => {
   await readLesson(page);
   await page.goto('/review');
-  for (let card = 0; card < cards; card += 1) await gradeCard(page, 4);
+  for (let card = 0; card < cards; card += 1) await gradeCard(page, 'knew');
   await expect(page.getByRole('heading', { name: 'Done for now.' })).toBeVisible();
   await allSent(page);
   await page.goto('/review/deck?state=learning');
   await page.getByRole('link', { name: `Study these ${cards} cards` }).click();
   await expect(page).toHaveURL('/review?state=learning');
   await expect(page.getByText(`You chose cards that you are learning: ${cards} cards, ahead of time.`)).toBeVisible();
-  for (let card = 0; card < cards; card += 1) await gradeCard(page, 3);
+  for (let card = 0; card < cards; card += 1) await gradeCard(page, 'knew');
   await expect(page.getByRole('heading', { name: 'Done for now.' })).toBeFocused();
   await expect(page.getByText(`You graded ${cards} cards.`)).toBeVisible();
   await allSent(page);
@@ -217,8 +218,8 @@ test('forgotten cards are a ready choice, and so are those of each lesson', asyn
   await page.goto('/review/deck');
   await expect(page.getByRole('link', { name: /What you forgot/ })).toHaveCount(0);
   await page.goto('/review');
-  await gradeCard(page, 1);
-  await gradeCard(page, 4);
+  await gradeCard(page, 'missed');
+  await gradeCard(page, 'knew');
   await allSent(page);
   await page.goto('/review/deck');
   await page.getByText('Drill one chapter').click();
@@ -299,7 +300,7 @@ test('axe finds nothing on the deck’s pages in either theme, and all of them f
   }
   await readLesson(page);
   await page.goto('/review');
-  await gradeCard(page, 1);
+  await gradeCard(page, 'missed');
   await look('a review with something to undo');
   await allSent(page);
   await page.goto('/review/deck');
@@ -311,6 +312,6 @@ test('axe finds nothing on the deck’s pages in either theme, and all of them f
   await look('nothing found');
   await page.goto('/review?state=forgotten');
   await look('a chosen review');
-  await gradeCard(page, 4);
+  await gradeCard(page, 'knew');
   await look('the end of a chosen review');
 });

@@ -2,6 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { zipSync } from 'fflate';
 import { ankiPackage, png, studied, zstdBlock, zstdFrame } from '#lib/node/anki/read/package.fixture.ts';
+import { cardButton } from '../../support/answers/card.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
@@ -34,7 +35,7 @@ test('a package is previewed, imported once and studied, and only its owner gets
   await page.getByRole('button', { name: 'Import 1 card' }).dblclick();
   await expect(page.getByRole('link', { name: 'Study now' })).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('button', { name: /Show answer/ })).toBeVisible();
+  await expect(cardButton(page, 'show')).toBeVisible();
   const picture = page.getByRole('img', { name: 'Plot' });
   await expect(picture).toHaveJSProperty('naturalWidth', 1);
 

@@ -9,10 +9,12 @@ import { cardOfMiss } from '#lib/node/course/misses/course-card.ts';
 import { questionById as practiceById } from '#lib/node/course/practice/questions.ts';
 import { questionById } from '#lib/node/course/quiz/bank.ts';
 import { blanksIn } from '#lib/practice/template/whole-answer.ts';
-import { shownOrder } from '#lib/quiz/quiz.ts';
+import { cardName, gradeCard, shownCard } from '../../support/answers/card.ts';
+import { pickGroup, pickOption } from '../../support/answers/pick.ts';
+import { answerQuestion, answerQuiz, checkButton } from '../../support/answers/question.ts';
 import { stepsOfStory } from '../../support/first-minute.ts';
 import { freePort } from '../../support/free-port.ts';
-import { allSent, gradeCard } from '../../support/keys.ts';
+import { allSent } from '../../support/outbox.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { finishConversation, pickWay } from '../../support/site/conversation.ts';
 import { type EveningSite, evening, learnerAt, openEveningSite } from '../../support/site/evening-site.ts';
@@ -35,7 +37,6 @@ test.afterEach(() => learner?.context().close());
 // The tests share the server's clock.
 test.describe.configure({ mode: 'default' });
 
-const card = (page: Page): Locator => page.getByRole('region', { name: 'Card', exact: true });
 const questionOf = (cardId: string): string => cardById(cardId).question.replaceAll('`', '');
 
 async function press(within: Page | Locator, name: RegExp | string): Promise<void> {
@@ -76,28 +77,18 @@ async function returnOn(page: Page, day: number, path: string): Promise<void> {
 async function meetFirst(page: Page, habit: Habit, question: string): Promise<void> {
   await returnOn(page, 2, habit === 'plan' ? '/' : '/review');
   if (habit === 'plan') await press(page, /^Start/);
-  await expect(card(page)).toContainText(question);
-  await expect(card(page)).toContainText('You missed this idea before.');
+  await expect(shownCard(page)).toContainText(question);
+  await expect(shownCard(page)).toContainText('You missed this idea before.');
 }
 
 /** Knows the next cards, and returns their questions. */
 async function know(page: Page, count: number): Promise<string[]> {
   const questions = [];
   while (questions.length < count) {
-    questions.push((await card(page).getByRole('heading').first().innerText()).replaceAll('\u00a0', ' '));
-    await gradeCard(page, 2);
+    questions.push((await shownCard(page).getByRole('heading').first().innerText()).replaceAll('\u00a0', ' '));
+    await gradeCard(page, 'knew');
   }
   return questions;
-}
-
-async function answer(page: Page, quizId: string, isRight: boolean, button = 'Check'): Promise<void> {
-  const { quiz } = questionById(quizId);
-  const question = page.locator(`#${quizId}`);
-  await question.scrollIntoViewIfNeeded();
-  await hydrated(question.getByRole('button', { name: button }));
-  for (const [place, option] of shownOrder(quiz).entries())
-    if (quiz.options[option].correct === isRight) await question.locator('input').nth(place).check();
-  await press(question, button);
 }
 
 /** Gives a design, picks a flawed way, and returns the question of its card. */
@@ -116,7 +107,7 @@ test('a wrong answer in a chapter returns each day, until it is right on a later
   const page = await newLearner(browser, 'no plan');
   const question = questionOf('seat-14a-retry-zero');
   await page.goto('/lessons/seat-14a');
-  await answer(page, 'seat-14a-quiz-zero-rows', false);
+  await answerQuiz(page, 'seat-14a-quiz-zero-rows', false);
   await expect(page.getByText(promise)).toBeVisible();
   await allSent(page);
   await page.goto('/review/cards/seat-14a-retry-zero');
@@ -125,7 +116,7 @@ test('a wrong answer in a chapter returns each day, until it is right on a later
   expect(await know(page, 1)).toEqual([question]);
 
   await meetFirst(page, 'no plan', question);
-  await gradeCard(page, 1);
+  await gradeCard(page, 'missed');
 
   await returnOn(page, 3, '/');
   await expect(page.getByText('Your mistake comes first.')).toBeVisible();
@@ -133,8 +124,8 @@ test('a wrong answer in a chapter returns each day, until it is right on a later
   expect(await know(page, 1)).toEqual([question]);
 
   await returnOn(page, 4, '/review');
-  await expect(card(page)).toBeVisible();
-  await expect(card(page)).not.toContainText('You missed this idea before.');
+  await expect(shownCard(page)).toBeVisible();
+  await expect(shownCard(page)).not.toContainText('You missed this idea before.');
 });
 
 test('the mistakes of a round open the next evening, with one card for each idea', async ({ browser }) => {
@@ -143,7 +134,7 @@ test('the mistakes of a round open the next evening, with one card for each idea
   await page.goto(`/quiz?n=3&only=${ids.join('.')}`);
   for (const _ of ids) {
     const asked = page.locator(ids.map((id) => `#${id}`).join());
-    await answer(page, await asked.getAttribute('id'), false);
+    await answerQuiz(page, await asked.getAttribute('id'), false);
     await expect(page.getByText(promise)).toBeVisible();
     await page.keyboard.press('Enter');
     await expect(page.getByText(promise)).toBeHidden();
@@ -153,7 +144,7 @@ test('the mistakes of a round open the next evening, with one card for each idea
   await press(page, /^Start/);
   const ownCard = expect.stringContaining(questionById('in-process-quiz-tool').quiz.question);
   expect((await know(page, 2)).toSorted()).toEqual([ownCard, questionOf('sql-row-locks-suffice')]);
-  await expect(card(page)).not.toContainText('You missed this idea before.');
+  await expect(shownCard(page)).not.toContainText('You missed this idea before.');
 });
 
 test('a wrong drill comes back', async ({ browser }) => {
@@ -161,7 +152,7 @@ test('a wrong drill comes back', async ({ browser }) => {
   await page.goto('/quiz?n=1&only=hot-row');
   await hydrated(page.getByRole('textbox'));
   await page.getByRole('textbox').fill('1');
-  await press(page, 'Check');
+  await checkButton(page).click();
   await expect(page.getByText(promise)).toBeVisible();
   await meetFirst(page, 'no plan', questionOf('options-db-hot-row'));
 });
@@ -170,8 +161,7 @@ test('a wrong prediction comes back', async ({ browser }) => {
   const page = await newLearner(browser, 'plan');
   await page.goto('/lessons/redis');
   const demo = page.locator('[data-demo=crash-holder]');
-  await demo.getByRole('radio', { name: 'B waits forever' }).check();
-  await press(demo, 'Show what happens');
+  await answerQuestion(demo, 'B waits forever', { kind: 'prediction' });
   await expect(demo.getByText(promise)).toBeVisible();
   await meetFirst(page, 'plan', questionOf('redis-free-after-crash'));
 });
@@ -180,8 +170,7 @@ test('a wrong review of code comes back', async ({ browser }) => {
   const page = await newLearner(browser, 'no plan');
   await page.goto(`/practice/code/${walletTransfer.id}`);
   await press(page, /^Nothing is wrong/);
-  await page.getByRole('radio', { name: walletTransfer.review.options[0].text }).check();
-  await press(page, /^Check/);
+  await answerQuestion(page, walletTransfer.review.options[0].text);
   await expect(page.getByText(promise)).toBeVisible();
   await meetFirst(page, 'no plan', questionOf('sql-lock-order'));
 });
@@ -205,7 +194,7 @@ test('“Make it a card” puts a puzzle in today’s cards, where it waits', as
   await page.context().setOffline(false);
   await expect(page.getByText('In today’s cards')).toBeVisible();
   await page.goto('/review');
-  await expect(card(page)).toContainText(questionOf('seat-14a-race'));
+  await expect(shownCard(page)).toContainText(questionOf('seat-14a-race'));
   await meetFirst(page, 'plan', questionOf('seat-14a-race'));
 });
 
@@ -229,7 +218,8 @@ test('a wrong pick comes back from an abandoned template', async ({ browser }) =
   const page = await newLearner(browser, 'plan');
   const [{ says, point }] = blanksIn(booking.answers[0])[0].wrong;
   await page.goto('/practice/booking/build');
-  await press(page, says.replaceAll('`', ''));
+  await hydrated(pickGroup(page));
+  await pickOption(page, says);
   await expect(page.getByText('This breaks:')).toBeVisible();
   await meetFirst(page, 'plan', questionOf(cardOfMiss({ kind: 'point', id: point, of: booking.id })));
 });
@@ -240,7 +230,7 @@ test('a card that was graded in a chapter comes back, whether it was missed or k
   await page.goto('/lessons/seat-14a');
   for (const [grade, question] of Object.entries(graded)) {
     await page.locator('summary', { hasText: question }).click();
-    await press(page, `I ${grade} it`);
+    await press(page, cardName(grade));
     await expect(page.getByText(`You ${grade} it. ${promise}`)).toBeVisible();
   }
   await returnOn(page, 6, '/review');
@@ -255,7 +245,7 @@ test('the home page’s cards come back, whether they were graded or kept', asyn
   for (const name of stepsOfStory) await press(page, name);
   await expect(page.getByText(/they come back in your cards/i)).toBeVisible();
   const questions = await page.locator('[data-card]').allInnerTexts();
-  for (const name of [/^Show answer/, /^I missed it/, /^Keep them/]) await press(page, name);
+  for (const name of [cardName('show'), cardName('missed'), /^Keep them/]) await press(page, name);
   await expect(page.getByRole('button', { name: /^Keep them/ })).toBeHidden();
   await returnOn(page, 2, '/review');
   expect((await know(page, 3)).toSorted()).toEqual(questions.toSorted());
@@ -272,19 +262,21 @@ test('a wrong answer in the placement test comes back, and so does a topic whose
   await page.goto('/quiz/placement');
   await expect(page.getByText('A wrong answer comes back in your cards.')).toBeVisible();
   for (const [at, { quiz }] of placement.entries())
-    await (at < 3 ? answer(page, quiz, at < 2, 'Next') : press(page.locator(`#${quiz}`), 'I don’t know'));
+    await (at < 3
+      ? answerQuiz(page, quiz, at < 2, { kind: 'placement' })
+      : press(page.locator(`#${quiz}`), 'I don’t know'));
   await expect(page.getByText('If you miss one, its topic comes back.')).toBeVisible();
   await page.getByRole('link', { name: 'Go to your plan' }).click();
   await expect(page.getByRole('button', { name: /^Start/ })).toBeVisible();
   await expect(chapter).toBeHidden();
   await meetFirst(page, 'plan', questionOf('options-redis-acquire'));
-  await gradeCard(page, 2);
-  await expect(card(page)).not.toContainText('You missed this idea before.');
-  for (let cards = 0; !(await card(page).innerText()).includes(questionOf('seat-14a-race')); cards += 1) {
+  await gradeCard(page, 'knew');
+  await expect(shownCard(page)).not.toContainText('You missed this idea before.');
+  for (let cards = 0; !(await shownCard(page).innerText()).includes(questionOf('seat-14a-race')); cards += 1) {
     expect(cards, 'a card checks the skipped topic').toBeLessThan(12);
-    await gradeCard(page, 2);
+    await gradeCard(page, 'knew');
   }
-  await gradeCard(page, 1);
+  await gradeCard(page, 'missed');
   await returnOn(page, 3, '/');
   await expect(chapter).toBeVisible();
 });
@@ -295,7 +287,7 @@ test('nothing is promised if the server refuses the miss', async ({ page }) => {
     route.continue({ postData: route.request().postData()?.replace('"id":"sql-case-tips"', '"id":"gone"') }),
   );
   await page.goto('/quiz?n=1&only=sql-case-tips');
-  await answer(page, 'sql-case-tips', false);
+  await answerQuiz(page, 'sql-case-tips', false);
   await expect(page.getByText(/^A card was not saved/)).toBeVisible();
   await expect(page.getByText(promise)).toBeHidden();
   await page.keyboard.press('Enter');

@@ -1,8 +1,10 @@
 // A learner's own cards and notes, and cards made of misses.
 import { expect, type Locator, type Page } from '@playwright/test';
+import { giveGrade, openCardDetails, reveal } from '../../support/answers/card.ts';
+import { answerQuestion, checkButton } from '../../support/answers/question.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
-import { allSent, openCardDetails, reveal } from '../../support/keys.ts';
 import { openFolds } from '../../support/lesson-page.ts';
+import { allSent } from '../../support/outbox.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { finishConversation, pressInStep } from '../../support/site/conversation.ts';
 import { test } from '../../support/test.ts';
@@ -51,7 +53,7 @@ test('a visitor writes a card with gaps, keeps it through a failed save, reviews
   await page.keyboard.type('use 1 s');
   await page.keyboard.press('Escape');
   await expect(page.getByText('Saved', { exact: true })).toBeVisible();
-  await page.keyboard.press('4');
+  await giveGrade(page, 'knew');
   // The other gap waits for tomorrow.
   await expect(region(page, 'Card')).toBeHidden();
   await allSent(page);
@@ -83,8 +85,7 @@ test('a visitor’s note and miss, made offline, are sent by the next page', asy
   await expect(page.getByText('Kept on this device until')).toBeVisible();
   await openFolds(page);
   const quiz = page.getByRole('region', { name: 'Which value makes a reliable fencing token?' });
-  await quiz.getByRole('radio', { name: /clock/ }).check();
-  await quiz.getByRole('button', { name: 'Check' }).click();
+  await answerQuestion(quiz, /clock/);
   await expect(quiz).toContainText('It comes back in your cards');
   await page.close();
   await context.setOffline(false);
@@ -112,9 +113,9 @@ test('misses that the course has no card for become own cards, and a filter paus
   await press(page, 'Attack this design');
   await makeCard();
   await page.goto('/quiz?n=1&only=redlock-validity');
-  await hydrated(button(page, 'Check'));
+  await hydrated(checkButton(page));
   for (const field of await page.locator('main form').first().getByRole('textbox').all()) await field.fill('999');
-  await press(page, 'Check');
+  await checkButton(page).click();
   await expect(page.getByText('It comes back in your cards')).toBeVisible();
   await allSent(page);
   await page.goto('/practice/booking');

@@ -2,7 +2,8 @@
 import { expect } from '@playwright/test';
 import { cardById } from '#lib/node/course/cards.ts';
 import { addressOf, placeNow } from '#lib/node/course/moved.ts';
-import { allSent, gradeCard } from '../../support/keys.ts';
+import { gradeCard } from '../../support/answers/card.ts';
+import { allSent } from '../../support/outbox.ts';
 import { openReviewOf, storedCards } from '../../support/site/seeded-review.fixture.ts';
 import { test } from '../../support/test.ts';
 
@@ -12,7 +13,7 @@ test('a retired card is graded offline, and its page and old anchor lead to its 
   const [before] = await storedCards(userId);
   await expect(page.getByRole('heading', { level: 2 })).toHaveText(question);
   await context.setOffline(true);
-  await gradeCard(page, 4);
+  await gradeCard(page, 'knew');
   await context.setOffline(false);
   await allSent(page);
   expect(await storedCards(userId)).toMatchObject([{ reps: before!.reps + 1 }]);

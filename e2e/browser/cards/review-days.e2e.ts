@@ -4,7 +4,8 @@ import { type Browser, expect, type Page } from '@playwright/test';
 import type { CardEvent } from '#lib/cards/schedule/fold.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
-import { allSent, expectLeft, gradeCard } from '../../support/keys.ts';
+import { expectLeft, gradeCard } from '../../support/answers/card.ts';
+import { allSent } from '../../support/outbox.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { type EveningSite, evening, learnerAt, openEveningSite } from '../../support/site/evening-site.ts';
 import { cardTables, sessionCookie, storeLearner, type Tables } from '../../support/site/stored-learner.ts';
@@ -53,7 +54,7 @@ const headerCounts = (page: Page, count: number): Promise<void> =>
 
 test('a card learned at 21:00 is due from the morning of its day', async ({ browser }) => {
   const page = await learnerWith(browser, kept(1), at(1, 21));
-  await gradeCard(page, 2);
+  await gradeCard(page, 'knew');
   await reviewAt(page, at(1, 23));
   await shows(page, 'The next card is due tomorrow.');
   await reviewAt(page, at(2, 8));
@@ -81,14 +82,14 @@ test('midnight in UTC between two grades changes no interval', async ({ browser 
   const offered = [];
   for (const minute of [30, 55]) {
     const page = await learnerWith(browser, kept(1), evening(1, 23, minute, 'UTC'));
-    await gradeCard(page, 1);
-    await gradeCard(page, 3);
+    await gradeCard(page, 'missed');
+    await gradeCard(page, 'knew');
     await reviewAt(page, evening(1, 23, minute + 11, 'UTC'));
     await page.goto('/review?of=all');
-    await gradeCard(page, 3);
+    await gradeCard(page, 'knew');
     await shows(page, 'The next card is due tomorrow.');
     await reviewAt(page, evening(2, 23, 45, 'UTC'));
-    await gradeCard(page, 3);
+    await gradeCard(page, 'knew');
     offered.push(await page.getByText(/The next card is due/).innerText());
     await page.context().close();
   }

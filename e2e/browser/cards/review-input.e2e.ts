@@ -5,7 +5,8 @@ import { drillById } from '#content/drills.ts';
 import { tonightKey } from '#lib/browser/storage/evening-script.ts';
 import { drillAddress } from '#lib/quiz/address.ts';
 import { sumOf } from '#lib/quiz/drill.ts';
-import { expectLeft } from '../../support/keys.ts';
+import { cardButton, cardGrades, expectLeft } from '../../support/answers/card.ts';
+import { checkButton } from '../../support/answers/question.ts';
 import { stopPace } from '../../support/pace.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { openReviewOf } from '../../support/site/seeded-review.fixture.ts';
@@ -14,7 +15,6 @@ import { test } from '../../support/test.ts';
 import { expectVerdict } from '../../support/verdict.ts';
 
 const button = (page: Page, name: RegExp): Locator => page.getByRole('button', { name });
-const grades = (page: Page): Locator => page.getByRole('group', { name: 'Did you know it?' });
 
 /** Presses `target` once for each wait in ms, always at the same place: this share of its width. */
 type Press = (target: Locator, waits: readonly number[], share?: number) => Promise<void>;
@@ -62,12 +62,12 @@ for (const width of [360, 390, 1200]) {
       await openReviewOf(page, [{ id: 'leases-definition' }, { id: 'leases-crash' }, allLinks, { id: 'leases-third' }]);
       const press = await handOf(page, hasTouch);
       for (const [done, gap] of [0, 130, 450, 300].entries()) {
-        await press(button(page, /^Show answer/), [later, gap], [0.1, 0.6, 0.75, 0.9][done]);
-        await expect(grades(page)).toBeInViewport();
+        await press(cardButton(page, 'show'), [later, gap], [0.1, 0.6, 0.75, 0.9][done]);
+        await expect(cardGrades(page)).toBeInViewport();
         await expectLeft(page, 4 - done);
-        await press(button(page, /^I knew it/), [50, gap], done < 2 ? 0.8 : 0.1);
+        await press(cardButton(page, 'knew'), [50, gap], done < 2 ? 0.8 : 0.1);
         await expectLeft(page, 3 - done);
-        await expect(grades(page)).toBeHidden();
+        await expect(cardGrades(page)).toBeHidden();
       }
       for (const left of [1, 2]) {
         await press(button(page, /^Undo/), [later, 130]);
@@ -127,7 +127,7 @@ test('keys work on other layouts, and the field of a number card has the focus',
     await expectLeft(page, 3);
   }
 
-  await button(page, /^I knew it/).focus();
+  await cardButton(page, 'knew').focus();
   await stopPace(page);
   const enter = { text: '\r', windowsVirtualKeyCode: 13, timestamp: Date.now() / 1_000 };
   for (const _ of [1, 2]) await strike(cdp, 'Enter', 'Enter', enter);
@@ -161,7 +161,7 @@ test('drills and quizzes take French digits, and a double click on “Check” k
   const drill = page.locator('#hot-row');
   await drill.getByLabel('At most').fill(String(sumOf(drillById('hot-row')!, 1).asked[0]!.answer));
   await drill.evaluate((element) => element.scrollIntoView());
-  await (await handOf(page, false))(drill.getByRole('button', { name: 'Check' }), [0, 130]);
+  await (await handOf(page, false))(checkButton(drill), [0, 130]);
   await expectVerdict(drill.getByText('Right.'), 'right');
 });
 

@@ -1,8 +1,18 @@
 // A review continues where the learner left it, and helps with cards that they keep forgetting.
 import { expect, type Locator, type Page } from '@playwright/test';
 import { cardById } from '#lib/node/course/cards.ts';
+import {
+  cardButton,
+  cardWords,
+  expectLeft,
+  giveGrade,
+  gradeCard,
+  openCardDetails,
+  reveal,
+  shownCard,
+} from '../../support/answers/card.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
-import { allSent, expectLeft, gradeCard, openCardDetails, reveal } from '../../support/keys.ts';
+import { allSent } from '../../support/outbox.ts';
 import { collectErrors, holdScripts } from '../../support/scripts.ts';
 import { address } from '../../support/settings.ts';
 import { evening, learnerAt, openEveningSite } from '../../support/site/evening-site.ts';
@@ -11,25 +21,24 @@ import { test } from '../../support/test.ts';
 
 const question = (page: Page): Locator => page.getByRole('heading', { level: 2 });
 const undo = (page: Page): Locator => page.getByRole('button', { name: /^Undo/ });
-const good = (page: Page): Locator => page.getByRole('button', { name: /^I knew it/ });
 
 test('the first card shows before the scripts arrive, and a press made then shows its answer', async ({ page }) => {
   await openReviewOf(page, [{ id: 'leases-failed-renewal' }, { id: 'leases-formula' }]);
   const errors = collectErrors(page);
   const presses = {
-    'leases-failed-renewal': () => page.getByRole('button', { name: /Show answer/ }).click(),
+    'leases-failed-renewal': () => cardButton(page, 'show').click(),
     'leases-formula': () => page.keyboard.press(' '),
   };
   for (const [id, press] of Object.entries(presses)) {
     const wake = await holdScripts(page);
     await page.reload({ waitUntil: 'commit' });
     await expect(question(page)).toHaveText(cardById(id)!.question);
-    await expect(page.getByRole('button', { name: /Show answer/ })).toBeVisible();
+    await expect(cardButton(page, 'show')).toBeVisible();
     await press();
     wake();
-    await expect(good(page)).toBeVisible();
+    await expect(cardButton(page, 'knew')).toBeVisible();
     await expect(question(page)).toHaveText(cardById(id)!.question);
-    await page.keyboard.press('4');
+    await giveGrade(page, 'knew');
     await allSent(page);
   }
   expect(errors).toEqual([]);
@@ -41,7 +50,7 @@ test('undo and the open answer survive the lesson and a reload, and undo is exac
 }) => {
   const userId = await openReviewOf(page, [{ id: 'leases-failed-renewal' }, { id: 'leases-formula' }]);
   const before = await storedCards(userId);
-  await gradeCard(page, 4);
+  await gradeCard(page, 'knew');
   await reveal(page);
   await allSent(page);
   await openCardDetails(page);
@@ -49,10 +58,10 @@ test('undo and the open answer survive the lesson and a reload, and undo is exac
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^Leases/);
   for (const comeBack of [() => page.goBack(), () => page.reload()]) {
     await comeBack();
-    await expect(good(page)).toBeVisible();
+    await expect(cardButton(page, 'knew')).toBeVisible();
     await expect(question(page)).toHaveText(cardById('leases-formula')!.question);
     await expectLeft(page, 1);
-    await expect(undo(page)).toContainText('I knew it');
+    await expect(undo(page)).toContainText(cardWords.knew);
   }
   await page.keyboard.press('s');
   await allSent(page);
@@ -64,11 +73,11 @@ test('undo and the open answer survive the lesson and a reload, and undo is exac
   await otherTab.goto('/review');
   await undo(otherTab).click();
   await expect(question(otherTab)).toHaveText(cardById('leases-formula')!.question);
-  await expect(undo(page)).toContainText('I knew it');
+  await expect(undo(page)).toContainText(cardWords.knew);
   await context.setOffline(true);
   await page.keyboard.press('u');
   await expect(question(page)).toHaveText(cardById('leases-failed-renewal')!.question);
-  await expect(good(page)).toBeVisible();
+  await expect(cardButton(page, 'knew')).toBeVisible();
   await context.setOffline(false);
   await allSent(page);
   expect(await storedCards(userId)).toEqual(before);
@@ -79,7 +88,7 @@ test('knowing a card again and again on one day does not stretch the interval', 
   const intervals = new Set<number | undefined>();
   for (const reps of [21, 22, 23]) {
     await page.goto('/review?of=all');
-    await gradeCard(page, 4);
+    await gradeCard(page, 'knew');
     await allSent(page);
     const [card] = await storedCards(userId);
     expect(card?.reps).toBe(reps);
@@ -97,14 +106,14 @@ test('from its sixth lapse a card offers its paragraph, a run and a simpler card
   const help = page.getByRole('region', { name: 'Another way to learn it' });
   await reveal(page);
   await expect(help).toBeHidden();
-  await page.keyboard.press('1');
+  await giveGrade(page, 'missed');
   await expect(question(page).locator('pre')).toHaveText('SET k v NX');
   await context.setOffline(true);
   await reveal(page);
   await expect(help.getByRole('link')).toHaveText(['Make a simpler card']);
-  await page.keyboard.press('3');
+  await giveGrade(page, 'knew');
   await reveal(page);
-  await expect(page.getByRole('region', { name: 'Card', exact: true })).toContainText(/Forgotten 6 times.*I missed it/);
+  await expect(shownCard(page)).toContainText(/Forgotten 6 times.*I missed it/);
   await expect(help.getByRole('blockquote')).toContainText('delete the key only if it still holds your value');
   const section = help.getByRole('link', { name: 'Read the section' });
   await expect(section).toHaveAttribute('href', '/lessons/redis#release-and-extend');
@@ -121,7 +130,7 @@ test('an end screen left open for days shows the cards that became due, and coun
     const page = await learnerAt(browser, site, Date.now(), { timezoneId: 'UTC' });
     await page.goto('/review');
     await page.getByRole('button', { name: /Start with/ }).click();
-    await gradeCard(page, 3);
+    await gradeCard(page, 'knew');
     await page.keyboard.type('sssssss');
     await expect(question(page)).toHaveText('Done for now.');
     await allSent(page);
@@ -144,7 +153,7 @@ test('the header counts a graded card without asking the server', async ({ page 
   await page.goto('/review');
   await expect(page.getByRole('link', { name: new RegExp(`Cards.*${due} due`) })).toBeVisible();
   await page.route('/api/me', (route) => route.abort());
-  await gradeCard(page, 4);
+  await gradeCard(page, 'knew');
   await expect(page.getByRole('link', { name: new RegExp(`Cards.*${due - 1} due`) })).toBeVisible();
   expect((await (await page.request.get('/api/me')).json()).due).toBe(due - 1);
 });

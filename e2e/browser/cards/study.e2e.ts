@@ -3,11 +3,22 @@
 import { expect, type Page } from '@playwright/test';
 import { recallTable } from '#lib/node/course/cards.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
-import { allSent, expectLeft, gradeCard, openCardDetails, reveal } from '../../support/keys.ts';
+import {
+  cardButton,
+  cardGrades,
+  expectLeft,
+  giveGrade,
+  gradeCard,
+  gradeCards,
+  openCardDetails,
+  reveal,
+} from '../../support/answers/card.ts';
+import { answerQuiz, checkButton, optionIn, questionsSaying } from '../../support/answers/question.ts';
 import { openFolds } from '../../support/lesson-page.ts';
+import { allSent } from '../../support/outbox.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { openReviewOf } from '../../support/site/seeded-review.fixture.ts';
-import { gradeCards, gradesOf, viewerOf } from '../../support/site/stored-work.fixture.ts';
+import { gradesOf, viewerOf } from '../../support/site/stored-work.fixture.ts';
 import { test } from '../../support/test.ts';
 
 async function readLesson(page: Page, slug: string) {
@@ -23,7 +34,7 @@ test('a lesson that was read is marked in the list, and its cards come into the 
   await page.reload();
   await expect(page.getByRole('link', { name: /seat 14A/i })).toContainText('Read');
   await page.goto('/review');
-  await expect(page.getByRole('button', { name: /Show answer/ })).toBeVisible();
+  await expect(cardButton(page, 'show')).toBeVisible();
 });
 
 test('lessons are complete without script', async ({ browser }) => {
@@ -36,21 +47,11 @@ test('lessons are complete without script', async ({ browser }) => {
 
 test('a missed question explains every option and brings its card into today’s review', async ({ page }) => {
   await page.goto('/lessons/fencing');
-  const question = page
-    .locator('section', { has: page.getByRole('radio') })
-    .filter({ hasText: 'Choose one' })
-    .last();
-  const options = question.getByRole('radio');
-  const count = await options.count();
-  let missed = false;
-  for (let at = 0; at < count && !missed; at += 1) {
-    await options.nth(at).check();
-    await question.getByRole('button', { name: 'Check' }).click();
-    missed = await question.getByText('Wrong.', { exact: true }).isVisible();
-    if (!missed) await question.getByRole('button', { name: 'Try again' }).click();
-  }
-  expect(missed).toBe(true);
-  expect(await question.locator('li p').count()).toBe(count);
+  const { id, options } = lessonBySlug('fencing')!.quizzes.find(({ pair }) => pair)!;
+  const question = page.locator(`#${id}`);
+  await answerQuiz(page, id, false);
+  await expect(question.getByText('Wrong.', { exact: true })).toBeVisible();
+  expect(await question.locator('li p').count()).toBe(options.length);
   await expect(question.getByText('It comes back in your cards')).toBeVisible();
   await allSent(page);
   await page.reload();
@@ -89,7 +90,7 @@ test('the answer of a card names its sources and the cards that it is often conf
   await page.goto('/review');
   await page.getByRole('button', { name: /Start with/ }).click();
   const firstCited = recallTable().findIndex(({ cites }) => cites.length > 0);
-  for (let card = 0; card < firstCited; card += 1) await gradeCard(page, 4);
+  for (let card = 0; card < firstCited; card += 1) await gradeCard(page, 'knew');
   await reveal(page);
   await openCardDetails(page);
   await expect(page.getByText(/^Sources?: /)).toBeVisible();
@@ -98,16 +99,16 @@ test('the answer of a card names its sources and the cards that it is often conf
 test('every kind of question can be answered from the keyboard', async ({ page }) => {
   await page.goto('/lessons/redlock-debate');
   await openFolds(page);
-  const order = page.locator('section').filter({ hasText: 'Put in order' }).last();
+  const order = questionsSaying(page, 'Put in order').last();
   await hydrated(order);
   await order
     .getByRole('button', { name: /^Move down/ })
     .first()
     .focus();
   await page.keyboard.press('Enter');
-  await order.getByRole('button', { name: 'Check' }).press('Enter');
+  await checkButton(order).press('Enter');
   await expect(order.getByText(/^(Right|Wrong|Not quite)(: .*)?\.$/)).toBeVisible();
-  const number = page.locator('section').filter({ hasText: 'Type a number' }).last();
+  const number = questionsSaying(page, 'Type a number').last();
   await number.getByRole('textbox').fill('1e3');
   await page.keyboard.press('Enter');
   await expect(number.getByRole('alert')).toContainText('“1e3” is not a plain number.');
@@ -125,8 +126,8 @@ test('every kind of question can be answered from the keyboard', async ({ page }
   await expect(number.getByRole('textbox')).toHaveValue('');
   await expect(number.getByRole('textbox')).toBeFocused();
   expect(sent, 'an answer that stands is not kept a second time').toBe(0);
-  const choice = page.locator('section').filter({ hasText: 'Choose one' }).last();
-  await choice.getByRole('radio').first().focus();
+  const choice = questionsSaying(page, 'Choose one').last();
+  await optionIn(choice, 0).focus();
   await page.keyboard.press('Enter');
   await expect(choice.getByText('Choose an answer first.')).toBeVisible();
   await page.keyboard.press('Space');
@@ -148,7 +149,7 @@ test.describe('a learner in Tokyo', () => {
   test('who was in Samoa before gets the day of Tokyo automatically', async ({ page, context, baseURL }) => {
     await page.goto('/review');
     await page.getByRole('button', { name: /Start with/ }).click();
-    await expect(page.getByRole('button', { name: /Show answer/ })).toBeVisible();
+    await expect(cardButton(page, 'show')).toBeVisible();
     // The open page would send its zone to the server again, and the test could mistake its requests for those of the
     // next page.
     await page.goto('about:blank');
@@ -189,7 +190,7 @@ test.describe('review', () => {
     const asked = lessonBySlug('scale')!.cards.find(({ kind }) => kind === 'number')!;
     await openReviewOf(page, [{ id: asked.id }]);
     const field = page.getByRole('textbox', { name: 'Your number' });
-    const grades = page.getByRole('group', { name: 'Did you know it?' });
+    const grades = cardGrades(page);
     await hydrated(field);
     await field.fill('abc');
     await field.press('Enter');
@@ -205,13 +206,13 @@ test.describe('review', () => {
   test('undo by “u” brings the card back with its answer, and the undone grade does not count', async ({ page }) => {
     await page.goto('/review');
     await page.getByRole('button', { name: /Start with/ }).click();
-    await expect(page.getByRole('button', { name: /Show answer/ })).toBeVisible();
+    await expect(cardButton(page, 'show')).toBeVisible();
     const first = await page.getByRole('heading', { level: 2 }).textContent();
-    await gradeCard(page, 4);
+    await gradeCard(page, 'knew');
     await expect(page.getByRole('heading', { level: 2 })).not.toHaveText(first ?? '');
     await page.keyboard.press('u');
     await expect(page.getByRole('heading', { level: 2 })).toHaveText(first ?? '');
-    await expect(page.getByRole('button', { name: /^I knew it/ })).toBeVisible();
+    await expect(cardButton(page, 'knew')).toBeVisible();
     await allSent(page);
     await page.reload();
     await expectLeft(page, 8);
@@ -225,11 +226,11 @@ test.describe('review', () => {
     await page.getByRole('link', { name: title }).click();
     await expect(page.getByText(`Card 1 of ${count}`)).toBeVisible();
     expect(await viewerOf(page)).toBeUndefined();
-    await gradeCards(page, count, 4);
+    await gradeCards(page, count, 'knew');
     await expect(page.getByRole('link', { name: 'Read this lesson' })).toHaveAttribute('href', '/lessons/sagas');
     await page.getByRole('link', { name: '8 more cards' }).click();
     await expect(page.getByText('Card 1 of 8')).toBeVisible();
-    await gradeCards(page, 8, 4);
+    await gradeCards(page, 8, 'knew');
     await expect(page.getByText('You graded 8 cards.')).toBeVisible();
     await allSent(page);
     expect(await (await page.request.get('/api/me')).json()).toMatchObject({
@@ -250,7 +251,7 @@ test.describe('review', () => {
     await expect(page.getByText('Once more, 1 left')).toBeVisible();
     for (let held = 0; held < 4; held += 1) await page.keyboard.down(' ');
     await page.keyboard.up(' ');
-    await expect(page.getByRole('button', { name: /^I knew it/ })).toBeVisible();
+    await expect(cardButton(page, 'knew')).toBeVisible();
     await allSent(page);
     expect((await gradesOf(userId)).map(({ grade }) => grade)).toEqual([1]);
   });
@@ -278,7 +279,7 @@ test.describe('review', () => {
     await page.getByRole('button', { name: /Start with 8 cards/ }).click();
     for (let left = 8; left > 0; left -= 1) {
       await expectLeft(page, left);
-      await gradeCard(page, 4);
+      await gradeCard(page, 'knew');
     }
     await expect(page.getByText('You graded 8 cards.')).toBeVisible();
   });
@@ -294,7 +295,7 @@ test.describe('review', () => {
     });
     // The browser's clock alone is not enough: the server has to agree that a day has passed.
     await page.clock.fastForward('24:00:00');
-    await expect(page.getByRole('button', { name: /^I knew it/ })).toBeVisible();
+    await expect(cardButton(page, 'knew')).toBeVisible();
     expect(renders).toEqual([]);
     await page.route('**/api/me', async (route) => {
       const response = await route.fetch();
@@ -312,15 +313,15 @@ test.describe('review', () => {
     const one = await context.newPage();
     await one.goto('/review');
     await one.getByRole('button', { name: /Start with/ }).click();
-    await expect(one.getByRole('button', { name: /Show answer/ })).toBeVisible();
+    await expect(cardButton(one, 'show')).toBeVisible();
     const two = await context.newPage();
     await two.goto('/review');
     const question = await two.getByRole('heading', { level: 2 }).textContent();
-    await gradeCard(two, 4);
+    await gradeCard(two, 'knew');
     await expect(two.getByText('Saved', { exact: true })).toBeVisible();
     await expect(one.getByRole('heading', { level: 2 })).toHaveText(question ?? '');
     await reveal(one);
-    await one.keyboard.press('1');
+    await giveGrade(one, 'missed');
     await expect(one.getByRole('main').getByRole('alert')).toContainText('was reviewed in another tab');
     await two.reload();
     await expectLeft(two, 7);
@@ -329,10 +330,10 @@ test.describe('review', () => {
   test('grading works without the network, and everything is saved when it is back', async ({ page, context }) => {
     await page.goto('/review');
     await page.getByRole('button', { name: /Start with/ }).click();
-    await expect(page.getByRole('button', { name: /Show answer/ })).toBeVisible();
+    await expect(cardButton(page, 'show')).toBeVisible();
     await context.setOffline(true);
     for (let card = 0; card < 3; card += 1) {
-      await gradeCard(page, 4);
+      await gradeCard(page, 'knew');
     }
     await expect(page.getByText(/3 not saved yet/)).toBeVisible();
     await context.setOffline(false);

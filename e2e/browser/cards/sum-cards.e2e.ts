@@ -4,7 +4,8 @@
 import { expect, type Page } from '@playwright/test';
 import { facesOf } from '#lib/node/course/card-faces.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
-import { allSent } from '../../support/keys.ts';
+import { cardGrades, giveGrade } from '../../support/answers/card.ts';
+import { allSent } from '../../support/outbox.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
 import { expectVerdict } from '../../support/verdict.ts';
@@ -13,7 +14,6 @@ const card = lessonBySlug('leases')!.cards.find(({ kind }) => kind === 'sum')!;
 const faces = facesOf([card])[card.id]!;
 
 const question = (page: Page) => page.getByRole('heading', { level: 2 });
-const grades = (page: Page) => page.getByRole('group', { name: 'Did you know it?' });
 
 /** Types a number and shows the answer. */
 async function answer(page: Page, number: number) {
@@ -21,7 +21,7 @@ async function answer(page: Page, number: number) {
   await hydrated(field);
   await field.fill(String(number));
   await field.press('Enter');
-  await expect(grades(page)).toBeVisible();
+  await expect(cardGrades(page)).toBeVisible();
 }
 
 async function keepFromLesson(page: Page) {
@@ -46,11 +46,11 @@ test('each review asks with other numbers than the last, a reload keeps them, an
   await expect(page.getByText(`Wrong. Your answer: ${first!.value! + 1} s.`)).toBeVisible();
   await expectVerdict(page.getByText('Wrong.', { exact: true }), 'wrong');
   await expect(page.getByText(first!.answer)).toBeVisible();
-  await page.keyboard.press('1');
+  await giveGrade(page, 'missed');
 
   await expect(question(page)).toHaveText(second!.question);
   await expect(page.getByRole('textbox', { name: 'Your number' })).toBeFocused();
-  await expect(grades(page)).toBeHidden();
+  await expect(cardGrades(page)).toBeHidden();
   await allSent(page);
   await page.reload();
   await expect(question(page)).toHaveText(second!.question);
@@ -58,7 +58,7 @@ test('each review asks with other numbers than the last, a reload keeps them, an
   await answer(page, second!.value!);
   await expect(page.getByText(`Right. Your answer: ${second!.value} s.`)).toBeVisible();
   await expect(page.getByText(second!.answer)).toBeVisible();
-  await page.keyboard.press('1');
+  await giveGrade(page, 'missed');
   await expect(question(page)).toHaveText(third!.question);
   await answer(page, third!.value!);
   await page.keyboard.press('u');
@@ -75,12 +75,12 @@ test('without the network, a sum also comes back with other numbers', async ({ p
   await expect(question(page)).toHaveText(faces[0]!.question);
   await answer(page, faces[0]!.value!);
   await context.setOffline(true);
-  await page.keyboard.press('1');
+  await giveGrade(page, 'missed');
   for (const face of faces.slice(1, 4)) {
     await expect(question(page)).toHaveText(face.question);
     await answer(page, face.value!);
     await expectVerdict(page.getByText('Right.', { exact: true }), 'right');
-    await page.keyboard.press('1');
+    await giveGrade(page, 'missed');
   }
   await context.setOffline(false);
   await expect(page.getByText('Saved', { exact: true })).toBeVisible({ timeout: 30_000 });

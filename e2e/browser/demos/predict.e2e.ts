@@ -3,8 +3,9 @@
 import { expect, type Page } from '@playwright/test';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
+import { answerQuestion, checkButton, chooseOption, optionIn, surenessIn } from '../../support/answers/question.ts';
 import { objections } from '../../support/axe.ts';
-import { allSent } from '../../support/keys.ts';
+import { allSent } from '../../support/outbox.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
 import { expectVerdict } from '../../support/verdict.ts';
@@ -28,11 +29,8 @@ async function openLesson(page: Page) {
   await asked(page).scrollIntoViewIfNeeded();
 }
 
-async function predict(page: Page, answer: RegExp, sureness: string) {
-  await block(page).getByRole('radio', { name: answer }).check();
-  await block(page).getByRole('radio', { name: sureness, exact: true }).check();
-  await block(page).getByRole('button', { name: 'Show what happens' }).click();
-}
+const predict = (page: Page, answer: RegExp, sureness?: string) =>
+  answerQuestion(block(page), answer, { kind: 'prediction', sureness });
 
 test('a demo reveals nothing before the answer, and then says whether the prediction was right', async ({ page }) => {
   await openLesson(page);
@@ -68,9 +66,9 @@ test('the progress page shows a wrong prediction as an open mistake', async ({ p
 
 test('all of it works from the keyboard', async ({ page }) => {
   await openLesson(page);
-  await block(page).getByRole('radio', { name: truth }).focus();
+  await optionIn(block(page), truth).focus();
   await page.keyboard.press(' ');
-  await block(page).getByRole('radio', { name: 'A guess' }).focus();
+  await surenessIn(block(page), 'A guess').focus();
   await page.keyboard.press(' ');
   await page.keyboard.press('Enter');
   await expect(block(page).getByRole('region')).toBeFocused();
@@ -79,13 +77,13 @@ test('all of it works from the keyboard', async ({ page }) => {
 
 test('an unanswered question has a message beside it, and gets the focus', async ({ page }) => {
   await openLesson(page);
-  const go = block(page).getByRole('button', { name: 'Show what happens' });
+  const go = checkButton(block(page), 'prediction');
   await hydrated(go);
   await go.click();
   await expect(asked(page).getByRole('alert')).toBeVisible();
   await expect(asked(page)).toHaveAccessibleDescription(/Choose the outcome/);
-  await expect(asked(page).getByRole('radio').first()).toBeFocused();
-  await block(page).getByRole('radio', { name: truth }).check();
+  await expect(optionIn(asked(page), 0)).toBeFocused();
+  await chooseOption(block(page), truth);
   await expect(asked(page).getByRole('alert')).toHaveCount(0);
   expect(await objections(page, { within: 'form' })).toEqual([]);
 });
@@ -101,8 +99,7 @@ test('a printed lesson has the picture and the explanation in place of the quest
 
 test('a prediction runs without confidence, and then counts in no row of the progress page', async ({ page }) => {
   await openLesson(page);
-  await block(page).getByRole('radio', { name: truth }).check();
-  await block(page).getByRole('button', { name: 'Show what happens' }).click();
+  await predict(page, truth);
   await expectVerdict(page.getByText('Right.', { exact: true }), 'right');
   await allSent(page);
   await page.goto('/progress');
@@ -112,7 +109,7 @@ test('a prediction runs without confidence, and then counts in no row of the pro
 
 test('nothing shows before an outcome is chosen, and a skipped prediction is not saved', async ({ page }) => {
   await openLesson(page);
-  await block(page).getByRole('button', { name: 'Show what happens' }).click();
+  await checkButton(block(page), 'prediction').click();
   await expect(block(page).getByRole('alert')).toBeVisible();
   await expect(picture(page)).toBeHidden();
   await block(page).getByText('Skip the prediction').click();

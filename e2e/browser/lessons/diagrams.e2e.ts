@@ -3,6 +3,7 @@ import { expect } from '@playwright/test';
 import { answerDiagrams } from '#content/diagrams/answers.ts';
 import { lessonDiagrams } from '#content/diagrams/lessons/index.ts';
 import { svgOf } from '#lib/diagram/svg.ts';
+import { cardButton } from '../../support/answers/card.ts';
 import { test } from '../../support/test.ts';
 
 test.use({ viewport: { width: 390, height: 844 } });
@@ -69,9 +70,9 @@ test('a card fills in its diagram with the answer, on its page and in the review
 
   await page.goto('/review');
   await expect(picture).toHaveAccessibleName(blank);
-  await page.getByRole('button', { name: /Show answer/ }).click();
+  await cardButton(page, 'show').click();
   await expect(picture).toHaveAccessibleName(filled);
   const answer = (await page.getByText(/^Debit with/).boundingBox())!;
-  const grade = (await page.getByRole('button', { name: /^I missed it/ }).boundingBox())!;
+  const grade = (await cardButton(page, 'missed').boundingBox())!;
   expect(answer.y + answer.height).toBeLessThan(grade.y);
 });

@@ -3,7 +3,9 @@ import { expect } from '@playwright/test';
 import { drillById } from '#content/drills.ts';
 import { drillAddress } from '#lib/quiz/address.ts';
 import { sumOf } from '#lib/quiz/drill.ts';
-import { allSent } from '../../support/keys.ts';
+import { shownCard } from '../../support/answers/card.ts';
+import { checkButton } from '../../support/answers/question.ts';
+import { allSent } from '../../support/outbox.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
 import { expectVerdict } from '../../support/verdict.ts';
@@ -34,15 +36,15 @@ test('a drill is checked by keyboard, shows its working, becomes a card, and can
   await page.keyboard.press('Enter');
   await expect(drill.getByRole('heading')).not.toHaveText(question);
   await page.getByRole('link', { name: 'Review', exact: true }).click();
-  await expect(page.getByRole('region', { name: 'Card', exact: true })).toContainText(question);
+  await expect(shownCard(page)).toContainText(question);
 });
 
 test('a drill with two numbers waits for both', async ({ page }) => {
   const { asked } = sumOf(drillById('redlock-majority')!, 3);
   await page.goto(drillAddress('redlock-majority', 3));
-  await hydrated(page.getByRole('button', { name: 'Check' }));
+  await hydrated(checkButton(page));
   for (const { label, answer } of asked) {
-    await page.getByRole('button', { name: 'Check' }).press('Enter');
+    await checkButton(page).press('Enter');
     await expect(page.getByRole('textbox', { name: label })).toBeFocused();
     await page.keyboard.type(String(answer));
   }

@@ -4,6 +4,7 @@ import { demoOfChapter } from '#content/live/index.ts';
 import { mainLessons } from '#content/path.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { screensOf } from '#lib/node/course/mdx/screens.ts';
+import { answerQuestion, optionIn, questionsSaying } from '../../support/answers/question.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { lessonBar } from '../../support/lesson-page.ts';
 import { liveDemoOn, misplacedIn } from '../../support/live-demo.ts';
@@ -202,12 +203,11 @@ test('a switch flips once if it is pressed while only the demo’s script is mis
 
 test('an answer is checked if it is given while only the demo’s script is missing', async ({ page }) => {
   const release = await openWithoutDemoScript(page);
-  const question = page.locator('section').filter({ hasText: 'Choose one', visible: true }).last();
-  await question.getByRole('radio').last().check();
-  await question.getByRole('button', { name: 'Check' }).click();
+  const question = questionsSaying(page, 'Choose one').last();
+  await answerQuestion(question, -1);
   await release();
   await expect(question.getByText(/^(Right|Wrong)(: .*)?\.$/)).toBeVisible();
-  await expect(question.getByRole('radio').last()).toBeChecked();
+  await expect(optionIn(question, -1)).toBeChecked();
 });
 
 withNetwork('offline, the search breaks every demo, and the five locks take a press', async ({ page, network }) => {

@@ -3,8 +3,10 @@ import { expect } from '@playwright/test';
 import { placement } from '#content/path.ts';
 import { cardById } from '#lib/node/course/cards.ts';
 import { questionById } from '#lib/node/course/quiz/bank.ts';
-import { shownOrder } from '#lib/quiz/quiz.ts';
-import { allSent } from '../../support/keys.ts';
+import { shownCard } from '../../support/answers/card.ts';
+import { answerQuiz } from '../../support/answers/question.ts';
+import { byKeyboard } from '../../support/input-methods.ts';
+import { allSent } from '../../support/outbox.ts';
 import { test } from '../../support/test.ts';
 
 const ways = ['Certain', 'wrong', 'pass', 'A guess', 'Fairly sure', 'unsaid', 'pass', 'Certain'] as const;
@@ -23,11 +25,8 @@ test('only right answers that are no guess are skipped, and the lessons ask the 
       await question.getByRole('button', { name: 'I don’t know' }).press('Enter');
       continue;
     }
-    const options = shownOrder(quiz).map((index, place) => ({ ...quiz.options[index]!, place }));
-    for (const { place } of options.filter(({ correct }) => correct !== (way === 'wrong')))
-      await question.getByRole('heading').press(`${place + 1}`);
-    if (way !== 'unsaid') await question.getByRole('radio', { name: way === 'wrong' ? 'Certain' : way }).check();
-    await question.getByRole('button', { name: 'Next' }).press('Enter');
+    const sureness = way === 'unsaid' ? undefined : way.replace('wrong', 'Certain');
+    await answerQuiz(page, quiz.id, way !== 'wrong', { kind: 'placement', sureness, press: byKeyboard });
   }
   const result = page.getByRole('heading', { name: 'Your plan skips 4 of 8 topics' });
   await expect(result).toBeFocused();
@@ -40,7 +39,5 @@ test('only right answers that are no guess are skipped, and the lessons ask the 
   expect(await (await page.request.get('/api/me?lesson=redis')).json()).toMatchObject({ due: 1, answers });
   await page.goto('/review');
   const missed = cardById(questionById(placement[ways.indexOf('wrong')]!.quiz)!.quiz.card)!;
-  await expect(page.getByRole('region', { name: 'Card', exact: true })).toContainText(
-    missed.question.replaceAll('`', ''),
-  );
+  await expect(shownCard(page)).toContainText(missed.question.replaceAll('`', ''));
 });

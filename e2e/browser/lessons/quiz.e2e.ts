@@ -7,7 +7,9 @@ import { allLessons } from '#lib/node/course/lessons.ts';
 import { questionById } from '#lib/node/course/quiz/bank.ts';
 import { judge, traceQuestionOf } from '#lib/node/course/quiz/judge.ts';
 import { type Quiz, shownOrder } from '#lib/quiz/quiz.ts';
-import { allSent } from '../../support/keys.ts';
+import { shownCard } from '../../support/answers/card.ts';
+import { answerQuestion, checkButton, optionIn, surenessIn } from '../../support/answers/question.ts';
+import { allSent } from '../../support/outbox.ts';
 import { alertsAt, collectErrors, hydrated as untilLive } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
 import { expectVerdict } from '../../support/verdict.ts';
@@ -54,7 +56,7 @@ async function answerByKeyboard(page: Page) {
   await page.keyboard.press('Space');
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('ArrowRight');
-  await expect(main.getByRole('radio', { name: 'Certain' })).toBeChecked();
+  await expect(surenessIn(main, 'Certain')).toBeChecked();
   await page.keyboard.press('Enter');
   await expect(main.getByRole('button', { name: /Continue|See the result/ })).toBeFocused();
   const verdict = main.getByRole('status').getByText(/^(Right|(Wrong|Not quite), and you were certain)[.:]/);
@@ -127,8 +129,7 @@ test('feedback marks what the reader decided, and half an answer is not right', 
   await hydrated(page);
   const section = page.locator(`#${own.id}`);
   const shown = shownOrder(own).map((at) => own.options[at]!);
-  await section.getByRole('checkbox').nth(shown.findIndex(isRight)).check();
-  await section.getByRole('button', { name: 'Check' }).click();
+  await answerQuestion(section, shown.findIndex(isRight));
   await expect(section.getByText('Not quite: 1 of 2.')).toBeFocused();
   const rows = section.getByRole('listitem');
   await expectVerdict(rows.nth(shown.findIndex(isRight)).getByText('Right, your answer'), 'right');
@@ -172,7 +173,7 @@ test('how sure the learner was counts on the progress page', async ({ page }) =>
 test('Check without an answer says what to do, and an answer without confidence counts in no row', async ({ page }) => {
   await page.goto('/quiz?seed=1&n=1&only=fencing-quiz-enforcer');
   await hydrated(page);
-  const check = page.getByRole('button', { name: 'Check' });
+  const check = checkButton(page);
   await check.press('Enter');
   await expect(page.getByText('Choose an answer first.')).toBeVisible();
   await page.keyboard.press('Space');
@@ -214,7 +215,7 @@ test('the clock can be stopped, and answers still count when time has run out', 
   await expect(page.getByText('Time is up.')).toBeAttached();
   await page.getByRole('button', { name: 'Stop the clock' }).click();
   await expect(page.getByText('Out of time')).toBeHidden();
-  await expect(page.getByRole('button', { name: 'Check' })).toBeVisible();
+  await expect(checkButton(page)).toBeVisible();
 });
 
 const asked = histories.find(({ id }) => id === 'history-pause-no-fence-refused')!;
@@ -226,8 +227,7 @@ test('a history is judged as the engine judges it, and its link opens the run at
   expect(judge(quiz, [seed, known.right])).toBe(true);
   await page.goto(`/quiz/history?q=${asked.id}&seed=${seed}`);
   await hydrated(page);
-  await page.getByRole('radio').nth(known.right).check();
-  await page.getByRole('button', { name: 'Check' }).click();
+  await answerQuestion(page, known.right);
   await expect(page.getByRole('link', { name: 'Another history' })).toBeFocused();
   await expectVerdict(page.getByText('Right.', { exact: true }), 'right');
   await expectVerdict(page.getByText('Right, your answer'), 'right');
@@ -245,11 +245,7 @@ test('after a wrong answer to a history, its card can be reviewed', async ({ pag
   const known = traceQuestionOf(quiz, 5)!;
   await page.goto(`/quiz/history?q=${asked.id}&seed=5`);
   await hydrated(page);
-  await page
-    .getByRole('radio')
-    .nth((known.right + 1) % known.options.length)
-    .check();
-  await page.getByRole('button', { name: 'Check' }).click();
+  await answerQuestion(page, (known.right + 1) % known.options.length);
   const verdict = page.getByText('Wrong.', { exact: true });
   await expect(verdict).toBeInViewport();
   await expectVerdict(verdict, 'wrong');
@@ -259,7 +255,7 @@ test('after a wrong answer to a history, its card can be reviewed', async ({ pag
   await expect(page.getByText('It comes back in your cards')).toBeVisible();
   await allSent(page);
   await page.goto('/review');
-  await expect(page.getByRole('region', { name: 'Card', exact: true })).toContainText(cardById(quiz.card).question);
+  await expect(shownCard(page)).toContainText(cardById(quiz.card).question);
 });
 
 test('“Another history” shows a different one, and its address repeats it', async ({ page }) => {
@@ -291,8 +287,7 @@ test('a lesson asks about a history, makes another on request, and judges the ne
   await expect(link).not.toHaveAttribute('href', before ?? '');
   await expect(section.getByRole('heading')).toBeFocused();
   const seed = Number(/seed=(\d+)/.exec((await link.getAttribute('href')) ?? '')?.[1]);
-  await section.getByRole('radio').nth(traceQuestionOf(own, seed)!.right).check();
-  await section.getByRole('button', { name: 'Check' }).click();
+  await answerQuestion(section, traceQuestionOf(own, seed)!.right);
   await expect(section.getByText('Right.', { exact: true })).toBeFocused();
 });
 
@@ -320,8 +315,8 @@ test('on a phone, Check on a long history says what to do where the learner sees
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto(`/quiz/history?q=${asked.id}&seed=3`);
   await hydrated(page);
-  await page.getByRole('button', { name: 'Check' }).click();
-  await expect(page.getByRole('radio').first()).toBeInViewport();
+  await checkButton(page).click();
+  await expect(optionIn(page, 0)).toBeInViewport();
   await expect(page.getByText('Choose an answer first.')).toBeInViewport();
 });
 

@@ -3,6 +3,8 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { attributes, elements } from '#lib/node/course/mdx/mdx.ts';
 import { screensOf } from '#lib/node/course/mdx/screens.ts';
+import { cardButton, cardName, giveGrade } from '../../support/answers/card.ts';
+import { checkNames, chooseOption } from '../../support/answers/question.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { lessonBar, partEnd, promptToAnswer, scrollToEnd, skimToEnd } from '../../support/lesson-page.ts';
 import { holdScripts, hydrated } from '../../support/scripts.ts';
@@ -55,14 +57,14 @@ test('each screen is short and has one thing to do, and the last one leads to th
     expect(size.scrollWidth, `width of screen ${place}`).toBe(phone.width);
     expect(size.scrollHeight, `height of screen ${place}`).toBeLessThanOrEqual(1.6 * phone.height);
     await scrollToEnd(page);
-    const words = { card: /^Show answer/, question: /^Check/, prediction: /^Show what happens/ };
+    const words = { card: cardName('show'), ...checkNames };
     await expect(mainButton(page)).toHaveText(words[decision as keyof typeof words] ?? /^Continue/);
     await page.keyboard.press('Enter');
     if (decision === 'card') {
       await expect(text(page).locator('.recall-card details > p:focus')).toBeVisible();
       await expect(text(page).locator('.recall-card :is(a, button):visible')).toHaveCount(0);
       await scrollToEnd(page);
-      await page.keyboard.press('2');
+      await giveGrade(page, 'knew');
     } else if (decision && decision !== 'sentence' && decision !== 'demo') {
       await expect(promptToAnswer(page)).toBeInViewport();
       await expect(position(page), 'the main button skips nothing').toHaveText(place);
@@ -105,7 +107,7 @@ test('the button that ends the step is not there while the screens load, nor bef
   await expect(position(page)).toHaveText(`${length} of ${length}`);
   expect(await hadStepEnd(), 'on reaching the last screen').toBe(false);
   await page.reload();
-  await expect(mainButton(page)).toHaveText(/^Check/);
+  await expect(mainButton(page)).toHaveText(checkNames.question);
   expect(await hadStepEnd(), 'on resuming at the last screen').toBe(false);
 });
 
@@ -122,11 +124,11 @@ for (const reducedMotion of ['no-preference', 'reduce'] as const) {
     await page.emulateMedia({ reducedMotion });
     await beginEvening(page, whole);
     await page.goto(`${address}#${quiz.id}`);
-    await expect(mainButton(page)).toHaveText(/^Check/);
+    await expect(mainButton(page)).toHaveText(checkNames.question);
     const place = await position(page).innerText();
     // The question just fits, and its explanations do not.
     await page.setViewportSize({ ...phone, height: Math.ceil(phone.height + (await belowBar())) });
-    await question.getByRole('radio').first().check();
+    await chooseOption(question, 0);
     await page.keyboard.press('Enter');
     await expect(mainButton(page)).toHaveText(/^Scroll down/);
     await (reducedMotion === 'reduce' ? page.keyboard.press('Enter') : mainButton(page).click());
@@ -191,10 +193,10 @@ test('without a sentence, the first chosen way is the first try', async ({ page 
 test('a card is graded once, without waiting for the network', async ({ page, context }) => {
   await beginEvening(page, whole);
   await page.goto(`${address}#${card.id}`);
-  await expect(mainButton(page)).toHaveText(/^Show answer/);
+  await expect(mainButton(page)).toHaveText(cardName('show'));
   await context.setOffline(true);
   await page.keyboard.press('Enter');
-  await lessonBar(page).getByRole('button', { name: 'I missed it' }).click();
+  await cardButton(lessonBar(page), 'missed').click();
   await expect(page.locator(`#${card.id}`)).toBeHidden();
   const grades = sentBy(page, 'grade');
   const saved = page.waitForResponse('**/api/reviews');
@@ -217,8 +219,8 @@ test('an answer makes “Continue” the main button, and a reload resumes witho
   const question = page.locator(`#${quiz.id}`);
   await beginEvening(page, whole);
   await page.goto(`${address}#${quiz.id}`);
-  await expect(mainButton(page)).toHaveText(/^Check/);
-  await question.getByRole('radio').first().check();
+  await expect(mainButton(page)).toHaveText(checkNames.question);
+  await chooseOption(question, 0);
   await page.keyboard.press('Enter');
   await scrollToEnd(page);
   await expect(mainButton(page)).toHaveText(/^Continue/);
@@ -275,7 +277,7 @@ test('a step with none of today’s passages shows the whole lesson, where a car
   await expect(page.locator('#check-yourself')).toBeVisible();
   await hydrated(shown);
   await shown.locator('summary').first().press('Enter');
-  await shown.getByRole('button', { name: 'I knew it' }).click();
+  await cardButton(shown, 'knew').click();
   await expect(shown.getByText('You knew it.')).toBeFocused();
   await expect.poll(() => grades).toMatchObject([{ cardId: card.id, grade: 3 }]);
 });

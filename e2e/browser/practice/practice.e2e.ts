@@ -3,11 +3,13 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { templateOf } from '#lib/node/course/practice/templates.ts';
 import { fillingOf } from '#lib/practice/template/template.ts';
+import { pickGroup, pickOption } from '../../support/answers/pick.ts';
+import { shownText } from '../../support/answers/shown-text.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
-import { allSent } from '../../support/keys.ts';
+import { allSent } from '../../support/outbox.ts';
 import { hydrated } from '../../support/scripts.ts';
+import { fillTemplate, passTemplate, pickFlawed, verdictOn } from '../../support/site/template.ts';
 import { test } from '../../support/test.ts';
-import { fillTemplate, optionOf, passTemplate, verdictOn } from './template.fixture.ts';
 import { expectUnderThumb } from './thumb.fixture.ts';
 
 test.use({ viewport: { width: 390, height: 664 } });
@@ -27,11 +29,11 @@ async function open(page: Page, address: string): Promise<void> {
 test('it opens on the general form, and each flawed pick gets its case and counts', async ({ page }) => {
   await open(page, '/practice/redis-lock/build');
   await expect(region(page, 'The general form')).toBeInViewport({ ratio: 1 });
-  await optionOf(page, 'lock', 'local-mutex').click();
+  await pickFlawed(page, 'redis-lock', 'lock', 'local-mutex');
   await expect(region(page, 'Your last pick')).toContainText(/This breaks.*own process/);
   await fillTemplate(page, 'redis-lock', { until: 'safe-release' });
   await expect(paragraph(page)).not.toContainText('To release');
-  await optionOf(page, 'safe-release', 'exists').click();
+  await pickFlawed(page, 'redis-lock', 'safe-release', 'exists');
   await expect(region(page, 'Your last pick')).toBeInViewport({ ratio: 1 });
   await page.getByText('See it break').click();
   await expect(region(page, 'Your last pick')).toContainText('Redis lock, 30 s, renewed every 10 s, no check');
@@ -73,7 +75,7 @@ test('the answer from memory outlasts a reload, stands beside the built one, and
 test('the keyboard alone fills a template', async ({ page }) => {
   await open(page, '/practice/rate-limit/build');
   for (const { blank, options } of fillingOf(templateOf(questionById('rate-limit'), 'senior'), {}).asked) {
-    const group = page.getByRole('group').filter({ has: optionOf(page, blank.name, blank.right.id) });
+    const group = pickGroup(page).filter({ hasText: shownText(blank.right.says) });
     if (blank.name === 'lock') await group.focus();
     await expect(group).toBeFocused();
     for (let at = 0; at <= options.indexOf(blank.right); at++) await page.keyboard.press('Tab');
@@ -87,7 +89,7 @@ test('a tool from the wizard gets its own form, and praise waits for a pick', as
   await expect(region(page, 'The general form')).toContainText('I’d use no lock');
   await expect(page.getByText(/^Choice 2 of/)).toBeVisible();
   const { blank } = fillingOf(templateOf(questionById('payments')!, 'senior'), { lock: 'none' }).open!;
-  await optionOf(page, blank.name, blank.right.id).click();
+  await pickOption(page, blank.right.says);
   await expect(page.getByText(/^That works. Choice 3 of/)).toBeVisible();
 });
 
@@ -114,7 +116,7 @@ test('the template works without script, and only its owner sees the attempt', a
   const page = await (await browser.newContext({ javaScriptEnabled: false })).newPage();
   await page.goto('/practice/redis-lock/build');
   await fillTemplate(page, 'redis-lock', { until: 'ttl' });
-  await optionOf(page, 'ttl', '3600').click();
+  await pickFlawed(page, 'redis-lock', 'ttl', '3600');
   await expect(region(page, 'Your last pick')).toContainText('blocks its report');
   await fillTemplate(page, 'redis-lock');
   await expect(verdictOn(page)).toContainText('8 of 9');

@@ -1,7 +1,9 @@
 // Home without a plan, on a short phone: what a newcomer and a returning visitor get on the first screen.
 import { expect, type Locator, type Page } from '@playwright/test';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
-import { allSent, gradeCard } from '../../support/keys.ts';
+import { gradeCard } from '../../support/answers/card.ts';
+import { answerQuiz } from '../../support/answers/question.ts';
+import { allSent } from '../../support/outbox.ts';
 import { holdScripts, hydrated } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
 
@@ -51,7 +53,7 @@ test('a returning visitor keeps the seat, and sees what to continue, also after 
   await expect(page.getByText('One seat, 47 tickets')).toBeVisible();
   await expect(page.getByRole('list', { name: 'Or go your own way' }).getByRole('link')).toHaveCount(4);
   await link(page, /^Review/).click();
-  await gradeCard(page, 2);
+  await gradeCard(page, 'knew');
   await allSent(page);
   await page.goBack();
   await expect(link(page, `Review ${cards - 1} cards`)).toBeVisible();
@@ -96,10 +98,7 @@ test('a wrong quiz answer shows on home and Progress, and both lead to its card 
   const { question } = cards.find(({ id }) => id === quiz.card)!;
   await readFirstChapter(page);
   await page.goto(`/quiz?n=1&only=${quiz.id}`);
-  const wrong = page.getByRole('radio', { name: quiz.options.find(({ correct }) => !correct)!.text });
-  await hydrated(wrong);
-  await wrong.check();
-  await button(page, /^Check/).click();
+  await answerQuiz(page, quiz.id, false);
   await expect(page.getByText(/^Wrong\./).first()).toBeVisible();
   await allSent(page);
   await page.goto('/');

@@ -3,6 +3,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { addDays } from '#lib/day.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
+import { cardButton } from '../../support/answers/card.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { holdScripts, hydrated } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
@@ -37,7 +38,7 @@ test('a newcomer gets the cards of a lesson that has no question, also before it
   release();
   await expect(page).toHaveURL('/review?lesson=isolation');
   await expect(page.getByRole('main')).toContainText(lessonBySlug('isolation')!.title);
-  await expect(page.getByRole('button', { name: /^(Show answer|Check)/ })).toBeVisible();
+  await expect(cardButton(page, 'show')).toBeVisible();
 });
 
 test('a short plan names its cuts, and one press saves them, in the form and on the home page', async ({ page }) => {

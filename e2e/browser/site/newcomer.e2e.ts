@@ -2,11 +2,13 @@
 // keyboard, the wizard, practice, an account, and everything again in a second browser.
 
 import { expect, type Page } from '@playwright/test';
+import { cardButton, gradeCard } from '../../support/answers/card.ts';
+import { answerQuestion, questionsSaying } from '../../support/answers/question.ts';
 import { stepsOfStory } from '../../support/first-minute.ts';
-import { allSent, gradeCard } from '../../support/keys.ts';
+import { allSent } from '../../support/outbox.ts';
 import { collectErrors, hydrated } from '../../support/scripts.ts';
+import { passTemplate } from '../../support/site/template.ts';
 import { test } from '../../support/test.ts';
-import { passTemplate } from '../practice/template.fixture.ts';
 import { translateAlways } from './translator.fixture.ts';
 
 async function runFirstMinute(page: Page) {
@@ -27,7 +29,7 @@ async function runFirstMinute(page: Page) {
   await minute.getByRole('button', { name: 'Remember it for the interview' }).click();
   // Each card asks first, and shows its answer only on request.
   await expect(minute.getByText(/A monotonically increasing number/)).toBeHidden();
-  await minute.getByRole('button', { name: 'Show answer' }).last().click();
+  await cardButton(minute, 'show').last().click();
   await expect(minute.getByText(/A monotonically increasing number/)).toBeVisible();
   await minute.getByRole('button', { name: 'Keep them, and plan tonight' }).click();
   await expect(page.getByRole('heading', { level: 1, name: 'When is your interview?' })).toBeVisible();
@@ -36,11 +38,8 @@ async function runFirstMinute(page: Page) {
 async function readAndAnswer(page: Page) {
   await page.goto('/lessons/fencing');
   let answered = 0;
-  for (const question of await page.locator('section', { has: page.getByRole('radio') }).all()) {
-    const check = question.getByRole('button', { name: 'Check' });
-    if (!(await check.isVisible())) continue;
-    await question.getByRole('radio').first().check();
-    await check.click();
+  for (const question of await questionsSaying(page, 'Choose one').all()) {
+    await answerQuestion(question, 0);
     await expect(question.getByText(/^(Right\.|Wrong\.)$/)).toBeVisible();
     answered += 1;
   }
@@ -52,7 +51,7 @@ async function readAndAnswer(page: Page) {
 async function reviewByKeyboard(page: Page) {
   await page.goto('/review');
   for (let card = 1; card <= 3; card += 1) {
-    await gradeCard(page, 3);
+    await gradeCard(page, 'knew');
     await expect(page.getByText(`Card ${card + 1} of`)).toBeVisible();
   }
   await expect(page.getByText('Saved', { exact: true })).toBeVisible();

@@ -2,12 +2,12 @@
 // phone, no error in the console, and no session for someone who only looks.
 import { expect, type Page } from '@playwright/test';
 import { allLessons } from '#lib/node/course/lessons.ts';
+import { reveal } from '../../support/answers/card.ts';
+import { answerQuestion, questionsSaying } from '../../support/answers/question.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
-import { reveal } from '../../support/keys.ts';
 import { collectErrors, hydrated } from '../../support/scripts.ts';
-
+import { passTemplate } from '../../support/site/template.ts';
 import { test } from '../../support/test.ts';
-import { passTemplate } from '../practice/template.fixture.ts';
 
 const lessons = allLessons().map(({ slug }) => `/lessons/${slug}`);
 /** Together they have every part of a lesson. */
@@ -110,12 +110,7 @@ for (const route of lessons) {
 /** Pages that look different once a learner has saved something. */
 async function visitAsLearner(page: Page, look: (what: string) => Promise<void>) {
   await page.goto('/lessons/fencing');
-  const question = page
-    .locator('section', { has: page.getByRole('radio') })
-    .filter({ hasText: 'Choose one', visible: true })
-    .last();
-  await question.getByRole('radio').first().check();
-  await question.getByRole('button', { name: 'Check' }).click();
+  await answerQuestion(questionsSaying(page, 'Choose one').last(), 0);
   await page.getByRole('button', { name: 'Mark as read' }).click();
   await expect(page.getByText('You have read this lesson.')).toBeVisible();
   await look('a lesson that was read and answered');

@@ -2,6 +2,7 @@
 // input, and use it.
 import { expect, type Page } from '@playwright/test';
 import { freshEmail, password, signUp } from '../../support/account-forms.ts';
+import { checkButton, chooseOption, optionIn, optionsIn, questionsSaying } from '../../support/answers/question.ts';
 import { lessonBar, openFolds } from '../../support/lesson-page.ts';
 import { holdScripts, hydrated } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
@@ -29,22 +30,22 @@ test('a search uses the knobs that were turned before the page was hydrated', as
 test('a lesson checks the answers that were chosen and typed before it was hydrated', async ({ page }) => {
   const wake = await holdScripts(page);
   await asleep(page, '/lessons/redis');
-  const asking = (what: string) => page.locator('section').filter({ hasText: what }).last();
+  const asking = (what: string) => questionsSaying(page, what).last();
   const [one, several, number] = ['Choose one', 'Choose all that apply', 'Type a number'].map(asking);
   // The page is still loading, and its sources come after all questions.
   await page.locator('#sources').waitFor();
   await openFolds(page);
-  await one!.getByRole('radio').first().check();
+  await chooseOption(one!, 0);
   await number!.getByRole('textbox').fill('12345');
-  const boxes = several!.getByRole('checkbox');
+  const boxes = optionsIn(several!);
   for (const at of [0, 1]) await boxes.nth(at).check();
   wake();
   for (const question of [one!, several!, number!]) {
-    await hydrated(question.getByRole('button', { name: 'Check' }));
-    await question.getByRole('button', { name: 'Check' }).click();
+    await hydrated(checkButton(question));
+    await checkButton(question).click();
     await expect(question.getByText(/^(Right|Wrong|Not quite)(: .*)?\.$/)).toBeVisible();
   }
-  await expect(one!.getByRole('radio').first()).toBeChecked();
+  await expect(optionIn(one!, 0)).toBeChecked();
   await expect(number!.getByText('Wrong.', { exact: true })).toBeVisible();
   for (const at of [0, 1]) await expect(boxes.nth(at)).toBeChecked();
   expect(

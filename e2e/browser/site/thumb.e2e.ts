@@ -1,5 +1,7 @@
 // On a phone, the button at the bottom right is always the main action, and never a skip.
 import { expect, type Page } from '@playwright/test';
+import { cardButton, cardGrades, cardName } from '../../support/answers/card.ts';
+import { checkNames } from '../../support/answers/question.ts';
 import { stepsOfStory } from '../../support/first-minute.ts';
 import { byTouch } from '../../support/input-methods.ts';
 import { lessonBar, partEnd, promptToAnswer, scrollToEnd } from '../../support/lesson-page.ts';
@@ -62,25 +64,25 @@ async function readLesson(page: Page, met: Set<string>): Promise<void> {
     const counts = await Promise.all(kinds.map(([, selector]) => page.locator(selector).count()));
     const kind = kinds.find((_, at) => counts[at])?.[0] ?? 'text';
     met.add(kind);
-    if (kind === 'question') await answer(page, /^Check$/);
-    else if (kind === 'prediction') await answer(page, /^Show what happens$/);
+    if (kind === 'question') await answer(page, checkNames.question);
+    else if (kind === 'prediction') await answer(page, checkNames.prediction);
     else if (kind === 'try') await chooseWay(page);
-    else await pressThumb(page, kind === 'card' ? /^Show answer$/ : /^Continue$/);
+    else await pressThumb(page, kind === 'card' ? cardName('show') : /^Continue$/);
     if (kind !== 'card') continue;
     await scrollToEnd(page);
-    await pressThumb(page, /^I knew it/);
+    await pressThumb(page, cardName('knew'));
     met.add('grade');
   }
 }
 
-async function gradeCards(page: Page, met: Set<string>): Promise<void> {
-  await hydrated(button(page, /^Show answer/));
+async function gradeByThumb(page: Page, met: Set<string>): Promise<void> {
+  await hydrated(cardButton(page, 'show'));
   await expect(button(page, /^Undo/)).toBeHidden();
-  for (let cards = 0; await button(page, /^Show answer/).isVisible(); cards += 1) {
+  for (let cards = 0; await cardButton(page, 'show').isVisible(); cards += 1) {
     expect(cards, 'the cards end').toBeLessThan(80);
-    await pressThumb(page, /^Show answer$/);
-    await expect(page.getByRole('group', { name: 'Did you know it?' })).toHaveText(/^I missed it 1I knew it 2space$/);
-    await pressThumb(page, /^I knew it/);
+    await pressThumb(page, cardName('show'));
+    await expect(cardGrades(page)).toHaveText(/^I missed it 1I knew it 2space$/);
+    await pressThumb(page, cardName('knew'));
     met.add('review');
   }
 }
@@ -98,7 +100,7 @@ test('the thumb does a whole evening in one place, and skips nothing', async ({ 
   for (let path = new URL(page.url()).pathname; path !== '/'; path = new URL(page.url()).pathname) {
     const before = page.url();
     if (path.startsWith('/lessons/')) await readLesson(page, met);
-    else if (path === '/review') await gradeCards(page, met);
+    else if (path === '/review') await gradeByThumb(page, met);
     else await doStep(page, byTouch, path);
     const last = page.url();
     await pressThumb(page, /^(Next: |Finish the evening)/);
@@ -110,10 +112,10 @@ test('the thumb does a whole evening in one place, and skips nothing', async ({ 
 test('outside an evening the main button is above the tabs, and the end of the page is above it', async ({ page }) => {
   for (const [address, words] of [
     ['/review', /^Start with/],
-    ['/quiz', /^Check$/],
-    ['/quiz?n=5&kind=drills', /^Check$/],
-    ['/quiz/history', /^Check$/],
-    ['/quiz/placement', /^Next$/],
+    ['/quiz', checkNames.question],
+    ['/quiz?n=5&kind=drills', checkNames.question],
+    ['/quiz/history', checkNames.question],
+    ['/quiz/placement', checkNames.placement],
   ] as const) {
     await page.goto(address);
     expect(await atThumb(page, aboveTabs), address).toMatch(words);

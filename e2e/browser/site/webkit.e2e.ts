@@ -2,6 +2,7 @@
 
 import { expect, test } from '@playwright/test';
 import { liveDemos } from '#content/live/index.ts';
+import { cardWords } from '../../support/answers/card.ts';
 import { stepsOfStory } from '../../support/first-minute.ts';
 import { needs } from '../../support/programs.ts';
 import { openWebKit, type WebKit } from './webkit.ts';
@@ -33,7 +34,7 @@ async function answerAndAttack(browser: WebKit): Promise<void> {
 
 async function doStep(browser: WebKit, path: string): Promise<void> {
   if (path === '/review') {
-    const moves = ['Show answer', 'I do not know', 'I knew it'].map(button);
+    const moves = [cardWords.show, cardWords.knew].map(button);
     await pressUntil(browser, moves.join(' | '), "//*[self::h1 or self::h2][. = 'Done for now.']");
   } else if (path.startsWith('/lessons/')) {
     // A question is skipped by a link that comes before the main button.

@@ -4,9 +4,9 @@ import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { pathLessons } from '#lib/node/course/path.ts';
+import { gradeCard } from '../../support/answers/card.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { moment, openMore } from '../../support/demo-page.ts';
-import { gradeCard } from '../../support/keys.ts';
 import { skimToEnd } from '../../support/lesson-page.ts';
 import { readyOffline, test } from '../../support/network.ts';
 import { holdScripts, hydrated } from '../../support/scripts.ts';
@@ -49,7 +49,7 @@ async function showFirstDemo(page: Page): Promise<void> {
 
 async function gradeAll(page: Page): Promise<number> {
   const count = Number((await page.getByText(/^Card 1 of \d+$/).innerText()).split(' ').at(-1));
-  for (let graded = 0; graded < count; graded += 1) await gradeCard(page, 3);
+  for (let graded = 0; graded < count; graded += 1) await gradeCard(page, 'knew');
   return count;
 }
 
@@ -84,7 +84,7 @@ test('after one visit, all that “Ready offline” names works offline, and so 
     await ready.getByRole('link', { name }).click();
   }
   await leaveFor('/wizard', 'Card reviews');
-  await gradeCard(page, 3);
+  await gradeCard(page, 'knew');
   await leaveFor('/practice', 'Cheat sheet');
   await expect(page.getByRole('img', { name: /fencing token/ })).toBeVisible();
   await expect(page.getByText('To see your open mistakes here, you need a connection.')).toBeVisible();

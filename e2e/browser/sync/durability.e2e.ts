@@ -6,7 +6,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { expect, type Page, type Request } from '@playwright/test';
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
 import { PrismaClient } from '#lib/node/store/generated/client.ts';
-import { expectLeft, gradeCard } from '../../support/keys.ts';
+import { expectLeft, gradeCard } from '../../support/answers/card.ts';
 import { root, startSite } from '../../support/site/own-site.ts';
 import { test } from '../../support/test.ts';
 
@@ -57,8 +57,8 @@ test('killing the server at any moment loses no review that the browser was told
     // Crash at different moments of a request: before it is sent, while it is written, after it was answered.
     const moments = [15, 0, 5, 60];
     for (const afterMs of moments) {
-      await gradeCard(page, 4);
-      await gradeCard(page, 4);
+      await gradeCard(page, 'knew');
+      await gradeCard(page, 'knew');
       // This test waits for real time on purpose: it varies the moment of the crash.
       await pause(afterMs);
       await server.stop('SIGKILL');

@@ -1,6 +1,7 @@
 // The media and formulas of a learner's own cards without a network.
 
 import { expect } from '@playwright/test';
+import { cardButton } from '../../support/answers/card.ts';
 import { readyOffline, test } from '../../support/network.ts';
 import { openReviewOf, withDatabase } from '../../support/site/seeded-review.fixture.ts';
 
@@ -26,7 +27,7 @@ test('media and formulas that were never shown are there offline, and a picture 
   await expect(page.locator('.katex .sqrt')).toBeVisible();
   await expect(page.getByText('\\(\\frac{\\)')).toBeVisible();
   expect(await page.evaluate(async () => (await document.fonts.load('1em KaTeX_Main')).length)).toBe(1);
-  await page.getByRole('button', { name: /Show answer/ }).click();
+  await cardButton(page, 'show').click();
   await expect(page.getByRole('img', { name: 'A fence' })).toHaveJSProperty('naturalWidth', 192);
   await page.getByRole('button', { name: 'Enlarge picture: A fence' }).press('Enter');
   await expect(page.getByRole('dialog').getByRole('img')).toHaveCSS('width', '384px');

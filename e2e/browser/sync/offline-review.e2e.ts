@@ -1,9 +1,11 @@
 // The review from the browser's copy of the deck, with the network cut for the service worker too.
 import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { freshEmail, signUp } from '../../support/account-forms.ts';
-import { allSent, expectLeft, gradeCard } from '../../support/keys.ts';
+import { expectLeft, gradeCard, gradeCards } from '../../support/answers/card.ts';
+import { answerQuestion } from '../../support/answers/question.ts';
 import { openFolds } from '../../support/lesson-page.ts';
 import { readyOffline, test } from '../../support/network.ts';
+import { allSent } from '../../support/outbox.ts';
 import { paceContext } from '../../support/pace.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { address } from '../../support/settings.ts';
@@ -11,7 +13,6 @@ import { storedCards, withDatabase } from '../../support/site/seeded-review.fixt
 import {
   browserData,
   deckCopied,
-  gradeCards,
   gradesOf,
   shiftClock,
   startDeck,
@@ -24,16 +25,13 @@ async function studyLesson(page: Page): Promise<void> {
   await page.goto('/lessons/redis');
   const demo = page.locator('[data-demo=crash-holder]');
   await demo.getByRole('group', { name: /What happens to B\?/ }).scrollIntoViewIfNeeded();
-  await demo.getByRole('radio', { name: /B gets it when A’s lease has run out/ }).check();
-  await demo.getByRole('radio', { name: 'Fairly sure', exact: true }).check();
-  await demo.getByRole('button', { name: 'Show what happens' }).click();
+  await answerQuestion(demo, /B gets it when A’s lease has run out/, { kind: 'prediction', sureness: 'Fairly sure' });
   await expect(page.getByText(/^Right\. B waits/)).toBeVisible();
   await page.goto('/lessons/fencing');
   await openFolds(page);
   const quiz = page.locator('#fencing-quiz-enforcer');
   await hydrated(quiz);
-  await quiz.getByRole('radio').first().check();
-  await quiz.getByRole('button', { name: /^Check/ }).click();
+  await answerQuestion(quiz, 0);
   for (const slug of ['fencing', 'redis']) {
     await page.goto(`/lessons/${slug}`);
     await openFolds(page);
@@ -74,9 +72,9 @@ test('after a cold start offline, lessons, a demo and ten cards arrive once when
     await studyLesson(page);
     await page.goto('/');
     await page.getByRole('link', { name: /^Review \d+ cards/ }).click();
-    await gradeCards(page, 5, 4);
+    await gradeCards(page, 5, 'knew');
     await page.reload();
-    await gradeCards(page, 5, 4);
+    await gradeCards(page, 5, 'knew');
     network.restore();
     const other = await app.newPage();
     await other.goto('/progress');
@@ -110,10 +108,10 @@ test('a reload offline continues the review, also weeks later, and signing out l
   // Unlike the browsers of these tests, real ones ask for compression.
   const zipped = await page.request.get(`${address}/api/deck`, { headers: { 'accept-encoding': 'gzip' } });
   expect([zipped.headers()['content-encoding'], (await zipped.json()).viewerId]).toEqual(['gzip', userId]);
-  await gradeCards(page, 2, 4);
+  await gradeCards(page, 2, 'knew');
   await allSent(page);
   network.cut();
-  await gradeCard(page, 4);
+  await gradeCard(page, 'knew');
   await page.reload();
   await expectLeft(page, 5);
   await expect(page.getByText('1 not saved yet')).toBeVisible();
@@ -152,7 +150,7 @@ test('offline, an empty deck offers the course’s cards, round after round', as
   for (const cards of [8, 1]) {
     await page.getByRole('link', { name: '8 more cards' }).click();
     await expect(page.getByText('Card 1 of 8')).toBeVisible();
-    await gradeCards(page, cards, 4);
+    await gradeCards(page, cards, 'knew');
   }
   await expect(page.getByText('9 not saved yet')).toBeVisible();
 });

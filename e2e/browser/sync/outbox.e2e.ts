@@ -1,5 +1,6 @@
 // All that a learner does outlasts its tab while the server is away, and a save that fails says so.
 import { type BrowserContext, expect, type Page } from '@playwright/test';
+import { answerQuestion, optionIn } from '../../support/answers/question.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { currentStep, pressInStep } from '../../support/site/conversation.ts';
 import { withDatabase } from '../../support/site/seeded-review.fixture.ts';
@@ -44,9 +45,8 @@ test('a quiz answer outlasts its tab', async ({ page, context }) => {
   const userId = await startDeck(page);
   await page.goto('/quiz/history?q=history-pause-no-fence-refused&seed=5');
   await stopSaves(context);
-  await hydrated(page.getByRole('radio').first());
-  await page.getByRole('radio').first().check();
-  await press(page, 'Check');
+  await hydrated(optionIn(page, 0));
+  await answerQuestion(page, 0);
   await expect(notice(page, 'Not saved yet, but kept on this device.')).toBeInViewport();
   await comeBack(context);
   await expect.poll(() => withDatabase((db) => db.quizAnswer.count({ where: { userId } }))).toBe(1);

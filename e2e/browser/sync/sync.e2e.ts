@@ -1,12 +1,13 @@
 // Grades that are given without a network, on two devices, or by a wrong clock.
 import { expect } from '@playwright/test';
 import { freshEmail, signIn, signUp } from '../../support/account-forms.ts';
-import { allSent, expectLeft, gradeCard, reveal } from '../../support/keys.ts';
+import { cardButton, expectLeft, giveGrade, gradeCard, gradeCards, reveal } from '../../support/answers/card.ts';
+import { allSent } from '../../support/outbox.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { address } from '../../support/settings.ts';
 import { openEveningSite } from '../../support/site/evening-site.ts';
 import { openReviewOf, storedCards } from '../../support/site/seeded-review.fixture.ts';
-import { gradeCards, gradesOf, startDeck, viewerOf } from '../../support/site/stored-work.fixture.ts';
+import { gradesOf, startDeck, viewerOf } from '../../support/site/stored-work.fixture.ts';
 import { test } from '../../support/test.ts';
 import { becomeVisitor, leavePage } from '../../support/visitor.ts';
 
@@ -22,7 +23,7 @@ test('the home page sends the grades of a closed tab three days later, with the 
     const page = await context.newPage();
     const userId = await startDeck(page);
     await context.setOffline(true);
-    await gradeCards(page, 4, 4);
+    await gradeCards(page, 4, 'knew');
     // The graded cards are due again by then, so only this one changes the count.
     await page.keyboard.press('s');
     await expect(page.getByRole('button', { name: /^Undo setting aside/ })).toBeVisible();
@@ -43,7 +44,7 @@ test('the home page sends the grades of a closed tab three days later, with the 
 
 test('a card whose grade was undone offline is back when the review opens online', async ({ page, context }) => {
   await startDeck(page);
-  await gradeCards(page, 3, 4);
+  await gradeCards(page, 3, 'knew');
   await allSent(page);
   await context.setOffline(true);
   await page.keyboard.press('u');
@@ -63,16 +64,16 @@ test('two devices that studied offline both count, and the next grade is not ref
   const userId = await startDeck(page);
   const phone = await browser.newPage({ storageState: await context.storageState() });
   await phone.goto('/review');
-  await hydrated(phone.getByRole('button', { name: /Show answer/ }));
+  await hydrated(cardButton(phone, 'show'));
   for (const device of [page, phone]) await device.context().setOffline(true);
-  await gradeCards(page, 8, 4);
-  await gradeCards(phone, 8, 1);
+  await gradeCards(page, 8, 'knew');
+  await gradeCards(phone, 8, 'missed');
   for (const device of [page, phone]) {
     await device.context().setOffline(false);
     await allSent(device);
   }
   expect((await storedCards(userId)).map(({ reps }) => reps)).toEqual(Array(8).fill(2));
-  await gradeCard(phone, 3);
+  await gradeCard(phone, 'knew');
   await allSent(phone);
   expect(await gradesOf(userId)).toHaveLength(17);
   await expect(phone.getByText(/not saved/)).toBeHidden();
@@ -88,7 +89,7 @@ test('with a wrong clock no card vanishes, and a grade is stored at the serverâ€
     await page.clock.setSystemTime(Date.now() + offMs);
     await page.reload();
     await reveal(page);
-    await page.keyboard.press('3');
+    await giveGrade(page, 'knew');
     await expectLeft(page, 5 - done);
     await allSent(page);
     const grades = await gradesOf(userId);
@@ -100,8 +101,8 @@ test('with a wrong clock no card vanishes, and a grade is stored at the serverâ€
   await page.clock.setSystemTime(Date.now() - 45_000);
   await startDeck(page);
   await page.clock.fastForward(10_000);
-  await gradeCard(page, 3);
-  await gradeCard(page, 4);
+  await gradeCard(page, 'knew');
+  await gradeCard(page, 'knew');
   await allSent(page);
   await expectLeft(page, 6);
 });
@@ -117,7 +118,7 @@ test('a guestâ€™s unsent grades reach the account, also those of an older releas
   await page.route('**/api/reviews', (route) =>
     route.request().postData()?.includes(guestId) ? route.abort() : route.continue(),
   );
-  await gradeCard(page, 4);
+  await gradeCard(page, 'knew');
   await page.evaluate((id) => {
     const old = [9, 2].map((grade) => ({
       reviewId: crypto.randomUUID(),

@@ -3,10 +3,10 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { allQuestions } from '#lib/node/course/practice/questions.ts';
 import type { Way } from '#lib/practice/rubric.ts';
 import { offeredWays } from '#lib/practice/template/options.ts';
-import type { InputMethod } from '../input-methods.ts';
+import { offeredPicks, pickOption } from '../answers/pick.ts';
+import { shownText } from '../answers/shown-text.ts';
+import { byClick, type InputMethod } from '../input-methods.ts';
 import { hydrated } from '../scripts.ts';
-
-const byClick: InputMethod = (_, target) => target.click();
 
 export const currentStep = (page: Page): Locator => page.locator('[data-stage] [data-current]');
 export const stepTitle = (page: Page): Locator => currentStep(page).getByRole('heading').first();
@@ -22,17 +22,17 @@ async function leaveStepBy(page: Page, button: Locator, press: InputMethod): Pro
 export const pressInStep = (page: Page, name: RegExp, press: InputMethod = byClick): Promise<void> =>
   leaveStepBy(page, currentStep(page).getByRole('button', { name }).first(), press);
 
-const ways = (page: Page): Locator => currentStep(page).locator('fieldset button');
+const ways = (page: Page): Locator => offeredPicks(currentStep(page));
 
-/** A mock's page does not name its question, so the point is known by the ids of its ways. */
+/** A mock's page does not name its question, so the point is known by the words of its ways. */
 export async function pickWay(page: Page, kind: 'right' | 'flawed', press: InputMethod = byClick): Promise<Way> {
   await hydrated(ways(page).first());
-  const ids = await ways(page).evaluateAll((all) => all.map((one) => one.getAttribute('value')));
+  const texts = (await ways(page).allTextContents()).map(shownText);
   const way = allQuestions()
     .flatMap(({ points }) => points.map(offeredWays))
-    .find((offered) => offered.length === ids.length && offered.every(({ id }) => ids.includes(id)))!
+    .find((offered) => offered.length === texts.length && offered.every(({ says }) => texts.includes(shownText(says))))!
     .find(({ flaw }) => !flaw === (kind === 'right'))!;
-  await leaveStepBy(page, ways(page).nth(ids.indexOf(way.id)), press);
+  await pickOption(currentStep(page), way.says, (_, option) => leaveStepBy(page, option, press));
   return way;
 }
 

@@ -3,6 +3,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { pathLessons } from '#lib/node/course/path.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { shownOrder } from '#lib/quiz/quiz.ts';
+import { cardButton, gradeCard } from '../answers/card.ts';
 import { byTouch, type InputMethod } from '../input-methods.ts';
 import { lessonBar, partEnd, scrollToEnd, skimToEnd } from '../lesson-page.ts';
 import { solvePuzzle } from '../puzzle-page.ts';
@@ -13,21 +14,13 @@ import { currentStep, finishConversation } from './conversation.ts';
 export const button = (page: Page, name: RegExp | string): Locator => page.getByRole('button', { name });
 
 async function reviewCards(page: Page, press: InputMethod): Promise<void> {
-  const grades = page.getByRole('group', { name: 'Did you know it?' });
   const done = page.getByRole('heading', { name: 'Done for now.' });
-  const ask = button(page, /^(Show answer|Check|I do not know)/).first();
   for (let cards = 0; cards < 80; cards += 1) {
-    await expect(ask.or(done).or(grades).first()).toBeVisible();
+    await expect(cardButton(page, 'show').or(done)).toBeVisible();
     if (await done.isVisible()) return;
-    if (press === byTouch) {
-      await ask.tap();
-      await grades.getByRole('button', { name: /^I knew it/ }).tap();
-    } else {
-      if (await page.getByRole('textbox').isVisible()) await press(page, ask);
-      else await page.keyboard.press(' ');
-      await expect(grades).toBeVisible();
-      await page.keyboard.press('2');
-    }
+    // A card's keys would go into its field.
+    const takesKeys = press !== byTouch && !(await page.getByRole('textbox').isVisible());
+    await gradeCard(page, 'knew', takesKeys ? undefined : press);
   }
   throw new Error('the cards of one evening do not end');
 }

@@ -4,6 +4,7 @@ import { expect, type Page } from '@playwright/test';
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
 import type { Memory } from '#lib/cards/schedule/schedule.ts';
 import { PrismaClient } from '#lib/node/store/generated/client.ts';
+import { cardButton } from '../answers/card.ts';
 import { hydrated } from '../scripts.ts';
 import { data } from '../settings.ts';
 
@@ -36,7 +37,7 @@ async function addCard(db: PrismaClient, userId: string, { id, lapses = 0, text 
 export async function openReviewOf(page: Page, seeds: readonly Seed[]): Promise<string> {
   await page.goto('/review');
   await page.getByRole('button', { name: /Start with/ }).click();
-  await expect(page.getByRole('button', { name: /Show answer/ })).toBeVisible();
+  await expect(cardButton(page, 'show')).toBeVisible();
   const deck = await (await page.request.get('/review/deck')).text();
   const userId = /name="viewer" value="([^"]+)"/.exec(deck)![1]!;
   await withDatabase(async (db) => {

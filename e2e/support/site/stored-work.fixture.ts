@@ -1,7 +1,7 @@
 // Reads what the server and the browser have stored of a learner's work.
 import { type BrowserContext, expect, type Page } from '@playwright/test';
 import type { ReviewLog } from '#lib/node/store/generated/client.ts';
-import { gradeCard } from '../keys.ts';
+import { cardButton } from '../answers/card.ts';
 import { hydrated } from '../scripts.ts';
 import { withDatabase } from './seeded-review.fixture.ts';
 
@@ -16,12 +16,8 @@ export const gradesOf = (userId: string, file?: string): Promise<readonly Review
 export async function startDeck(page: Page): Promise<string> {
   await page.goto('/review');
   await page.getByRole('button', { name: /Start with 8/ }).click();
-  await hydrated(page.getByRole('button', { name: /Show answer/ }));
+  await hydrated(cardButton(page, 'show'));
   return viewerOf(page);
-}
-
-export async function gradeCards(page: Page, count: number, grade: 1 | 4): Promise<void> {
-  for (let done = 0; done < count; done += 1) await gradeCard(page, grade);
 }
 
 /** The names and contents of localStorage and IndexedDB, and the addresses of stored media. */

@@ -1,0 +1,14 @@
+// How a browser test picks a way, or the words for a template's blank. Only this file knows their roles and names.
+import type { Locator, Page } from '@playwright/test';
+import { byClick, type InputMethod } from '../input-methods.ts';
+import { shownText } from './shown-text.ts';
+
+/** Its name is the sentence that the options complete. */
+export const pickGroup = (within: Page | Locator): Locator => within.getByRole('group', { name: /…$|blank/ });
+
+export const offeredPicks = (within: Page | Locator): Locator => pickGroup(within).getByRole('button');
+
+export function pickOption(within: Page | Locator, says: string, press: InputMethod = byClick): Promise<void> {
+  const option = pickGroup(within).getByRole('button', { name: shownText(says), exact: true });
+  return press(option.page(), option);
+}

@@ -1,0 +1,63 @@
+// How a browser test answers a quiz question or a prediction. Only this file knows the roles and names of its controls.
+import type { Locator, Page } from '@playwright/test';
+import { questionById } from '#lib/node/course/quiz/bank.ts';
+import { byClick, type InputMethod } from '../input-methods.ts';
+import { hydrated } from '../scripts.ts';
+import { shownText } from './shown-text.ts';
+
+type Within = Page | Locator;
+/** An option's words, or its place. */
+type Choice = string | RegExp | number;
+
+/** The button that judges the answer. */
+export const checkNames = { question: /^Check/, prediction: /^Show what happens/, placement: /^Next/ } as const;
+type Kind = keyof typeof checkNames;
+
+export const checkButton = (within: Within, kind: Kind = 'question'): Locator =>
+  within.getByRole('button', { name: checkNames[kind] });
+
+export const optionsIn = (within: Within, name?: string | RegExp): Locator =>
+  within.getByRole('radio', { name }).or(within.getByRole('checkbox', { name }));
+
+export const optionIn = (within: Within, choice: Choice): Locator =>
+  typeof choice === 'number' ? optionsIn(within).nth(choice) : optionsIn(within, choice);
+
+export const surenessIn = (within: Within, name: string): Locator => within.getByRole('radio', { name, exact: true });
+
+/** The questions of a lesson that say this, such as “Choose one”. */
+export const questionsSaying = (page: Page, words: string): Locator =>
+  page.getByRole('region').filter({ hasText: words, has: page.getByRole('status') });
+
+/** Chooses without checking. */
+export const chooseOption = (within: Within, choice: Choice): Promise<void> => optionIn(within, choice).check();
+
+type Manner = { readonly kind?: Kind; readonly sureness?: string; readonly press?: InputMethod };
+
+/** It does not wait for the page's scripts, since an early answer must count too. */
+export async function answerQuestion(
+  within: Within,
+  choices: Choice | readonly Choice[],
+  { kind, sureness, press = byClick }: Manner = {},
+): Promise<void> {
+  for (const choice of [choices].flat()) await chooseOption(within, choice);
+  if (sureness) await surenessIn(within, sureness).check();
+  const check = checkButton(within, kind);
+  await press(check.page(), check);
+}
+
+/** The option has exactly these words, after the digit that chooses it. */
+const nameOf = (text: string): RegExp =>
+  new RegExp(
+    `^(\\d ?)?${shownText(text)
+      .replace(/[^\w ]/g, '.')
+      .replaceAll(' ', '\\s')}$`,
+  );
+
+/** Answers a question of the course with its right options, or with its wrong ones. */
+export async function answerQuiz(page: Page, id: string, isRight: boolean, manner?: Manner): Promise<void> {
+  const { quiz } = questionById(id)!;
+  const question = page.getByRole('region', { name: shownText(quiz.question) });
+  const chosen = quiz.options.filter(({ correct }) => correct === isRight).map(({ text }) => nameOf(text));
+  await hydrated(question);
+  await answerQuestion(question, quiz.kind === 'several' ? chosen : chosen.slice(0, 1), manner);
+}
