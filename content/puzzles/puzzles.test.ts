@@ -5,6 +5,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { compile, moves, natural, propertyById, replay, run } from '#lib/lock/index.ts';
 import { puzzlesOfLesson } from '#lib/node/course/lesson-puzzles.ts';
 import { movesToBreak, parOf, verdictOn } from '#lib/puzzles/judgement.ts';
+import { pars } from './best-results.ts';
 import { allExercises, exerciseById } from './exercises.ts';
 import { breakPuzzles, repairPuzzles } from './index.ts';
 import { allPuzzles, puzzlePlaceOf } from './list.ts';
@@ -48,8 +49,9 @@ describe.each(breakPuzzles)('$id', (puzzle) => {
     if (breaks === 'nobody-stuck') expect(puzzle.story).toContain(`within ${scenario.within} s`);
   });
 
-  test('can be searched to the end', { tags: 'slow' }, () => {
+  test('can be searched to the end, and has the par that best-results.ts states', { tags: 'slow' }, () => {
     expect(verdictOn(puzzle).kind).not.toBe('unknown');
+    expect(pars[puzzle.id]).toBe(parOf(puzzle));
   });
 
   test('can be won at par with the moves that the page offers: each at its earliest or its latest instant', () => {

@@ -7,6 +7,7 @@ import { propertyById } from '#lib/lock/index.ts';
 import { allPicks, arePicks, choicesWith } from '#lib/puzzles/repair.ts';
 import { showRepair } from '#lib/puzzles/repair-design.ts';
 import { bestRepair, costOf, judge } from '#lib/puzzles/repair-judgement.ts';
+import { cheapestRepairs } from './best-results.ts';
 import { breakPuzzles, repairPuzzles } from './index.ts';
 
 vi.setConfig({ testTimeout: 240_000 });
@@ -34,6 +35,7 @@ describe.each(repairPuzzles)('$id', (puzzle) => {
     const best = bestRepair(puzzle);
     if (!best) throw new Error('there is no repair');
     expect(judge(puzzle, best.picks).kind).toBe('holds');
+    expect(cheapestRepairs[puzzle.id], 'in best-results.ts').toEqual(best.cost);
     expect(best.cost.total).toBe(best.cost.messages + best.cost.quietMs + best.cost.deadMs);
     for (const picks of allPicks(puzzle)) {
       const cost = costOf(puzzle, picks);

@@ -3,15 +3,11 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { DemoArticle } from '#components/demo/demo-article.tsx';
-import { scenarioById, scenarios } from '#content/scenarios/index.ts';
+import { scenarioById } from '#content/scenarios/index.ts';
 import type { DemoQuery } from '#lib/demo/demo-url.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 
 type Props = { params: Promise<{ id: string }>; searchParams: Promise<DemoQuery> };
-
-export function generateStaticParams() {
-  return scenarios.map(({ id }) => ({ id }));
-}
 
 export async function generateMetadata({ params }: Props): Promise<Metadata> {
   const scenario = scenarioById((await params).id);

@@ -28,7 +28,7 @@ export function mediaSaver(folder: string): SaveMedia {
     room -= bytes.length;
     if (room < 0) throw new Refusal(`This file has more than ${maxMegabytes.allMedia} MB of media. Export it without.`);
     const stored = mediaName(bytes);
-    writeFileSync(path.join(folder, stored), bytes);
+    writeFileSync(path.join(/* turbopackIgnore: true */ folder, stored), bytes);
     return stored;
   };
 }

@@ -1,13 +1,13 @@
-// One puzzle. The build searches for its par.
+// One puzzle to break.
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { PuzzleFrame } from '#components/puzzles/puzzle-frame.tsx';
 import { PuzzlePlay } from '#components/puzzles/puzzle-play.tsx';
 import { puzzleCards } from '#content/misses/puzzles.ts';
+import { pars } from '#content/puzzles/best-results.ts';
 import { breakPuzzleById, breakPuzzles } from '#content/puzzles/index.ts';
 import { puzzlePlaceOf } from '#content/puzzles/list.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
-import { parOf } from '#lib/puzzles/judgement.ts';
 
 type Props = { params: Promise<{ puzzle: string }> };
 
@@ -32,7 +32,7 @@ export default async function PuzzlePage({ params }: Props) {
       <PuzzlePlay
         key={puzzle.id}
         puzzle={puzzle}
-        par={parOf(puzzle)}
+        par={pars[puzzle.id] ?? null}
         place={place}
         takeaway={puzzleCards[puzzle.id]?.[1].replace(/^No\. /, '') ?? ''}
         lesson={lesson ? { href: `/lessons/${lesson.slug}`, title: lesson.title } : null}

@@ -1,15 +1,15 @@
-// One system to repair. The build searches for the cheapest repair.
+// One system to repair.
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { notFound } from 'next/navigation';
 import { PuzzleFrame } from '#components/puzzles/puzzle-frame.tsx';
 import { RepairPlay } from '#components/puzzles/repair-play.tsx';
 import { moreClass } from '#components/story/story-figure.tsx';
+import { cheapestRepairs } from '#content/puzzles/best-results.ts';
 import { repairPuzzleById, repairPuzzles } from '#content/puzzles/index.ts';
 import { puzzlePlaceOf } from '#content/puzzles/list.ts';
 import { propertyById } from '#lib/lock/index.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
-import { bestRepair } from '#lib/puzzles/repair-judgement.ts';
 
 type Props = { params: Promise<{ puzzle: string }> };
 
@@ -26,14 +26,14 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
 
 export default async function RepairPage({ params }: Props) {
   const puzzle = repairPuzzleById((await params).puzzle);
-  const best = puzzle && bestRepair(puzzle);
+  const best = puzzle && cheapestRepairs[puzzle.id];
   if (!puzzle || !best) notFound();
   const place = puzzlePlaceOf(puzzle.id);
   const lesson = lessonBySlug(puzzle.lesson);
   const goal = puzzle.promises.map((promise) => propertyById(promise)?.title).join(' ');
   return (
     <PuzzleFrame place={place} title={puzzle.title} story={puzzle.story} goal={goal}>
-      <RepairPlay key={puzzle.id} puzzle={puzzle} place={place} best={best.cost}>
+      <RepairPlay key={puzzle.id} puzzle={puzzle} place={place} best={best}>
         {lesson && (
           <Link href={`/lessons/${lesson.slug}`} className={moreClass}>
             Lesson: {lesson.title}

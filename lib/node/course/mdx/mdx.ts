@@ -51,7 +51,11 @@ export async function render(
   body: string,
   ...wraps: readonly ((root: MdxNode) => void)[]
 ): Promise<ComponentType<{ components: MdxComponents }>> {
-  const plugins = [...wraps.map((wrap) => () => wrap), ...remarkPlugins];
+  // A plugin may replace the parser. Ours has stored the tree, and gives each call a copy of its own.
+  function storedTree(this: { parser?: unknown }): void {
+    this.parser = parse;
+  }
+  const plugins = [storedTree, ...wraps.map((wrap) => () => wrap), ...remarkPlugins];
   const { default: Body } = await evaluate(body, { ...runtime, remarkPlugins: plugins, rehypePlugins });
   return Body as ComponentType<{ components: MdxComponents }>;
 }
