@@ -69,7 +69,7 @@ const faces = [inter, sourceSerif, sourceSerifItalic, jetBrainsMono].map((face) 
 export const metadata: Metadata = {
   title: { default: 'Fencepost: distributed locks for the interview', template: '%s · Fencepost' },
   description:
-    'Learn distributed locks for a system-design interview: lessons, recall cards, a decision wizard and answer practice, with every claim runnable.',
+    'Learn distributed locks for a system-design interview: lessons, recall cards, a decision wizard and answer practice, with locks that you can run and break.',
   icons: { icon: { url: '/icon.svg', type: 'image/svg+xml' }, apple: '/icons/apple.png' },
 };
 

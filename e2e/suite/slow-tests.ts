@@ -13,7 +13,7 @@ export function untaggedReportOf(results: readonly TestResult[]): string[] {
   const slow = [...times].filter(([, seconds]) => seconds > maxLightSeconds).sort((one, other) => other[1] - one[1]);
   if (slow.length === 0) return [`No unit test without the tag “slow” took over ${maxLightSeconds} s.`];
   return [
-    `These took over ${maxLightSeconds} s and lack the tag “slow” (see CONTRIBUTING.md):`,
+    `These took over ${maxLightSeconds} s and lack the tag “slow” (see content/manual/extending.md):`,
     ...slow.map(([name, seconds]) => `${seconds.toFixed(1).padStart(5)}  ${name}`),
   ];
 }
