@@ -1,22 +1,20 @@
 // Every test that needs no browser. `server-only` throws outside Next, so it is replaced by an empty module here.
-import { existsSync, readFileSync, realpathSync } from 'node:fs';
+import { existsSync, realpathSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { defineConfig } from 'vitest/config';
-import { namesUnder } from './lib/testing/paths.fixture.ts';
+import { readSelection } from './e2e/suite/selection.ts';
+import { isTest, read, sources } from './lib/testing/sources.fixture.ts';
 
 const root = import.meta.dirname;
 /** These tests need modules of their own, because they replace some, or change what a module keeps. */
 export const isolated = [
-  'app/account/actions.test.ts',
   'app/api/health/route.test.ts',
   'app/api/model/route.test.ts',
-  'app/api/sign-out/route.test.ts',
   'app/practice/mock-actions.test.ts',
   'components/shell/find/load-finder.test.ts',
   'lib/browser/**/*.test.ts',
-  'lib/node/server/account/account.test.ts',
   'lib/node/server/plan/calendar.test.ts',
   'lib/node/store/formats.test.ts',
   'lib/node/server/cards/import/import.test.ts',
@@ -24,7 +22,7 @@ export const isolated = [
   'lib/node/server/account/password.test.ts',
   'lib/node/server/cards/rule-change.test.ts',
   'lib/node/store/sqlite/*.test.ts',
-  'lib/testing/*.test.ts',
+  'lib/testing/recipes.test.ts',
 ];
 
 /**
@@ -45,10 +43,9 @@ const sharing = {
 };
 
 /** The store is tested through the code that uses it. Those tests run again on PostgreSQL. */
-const usingStore = ['lib/node/server', 'lib/node/store', 'app']
-  .flatMap((folder) => namesUnder(path.join(root, folder)).map((file) => `${folder}/${file}`))
-  .filter((file) => file.endsWith('.test.ts') && !file.includes('/sqlite/'))
-  .filter((file) => /openSite\(|export\.fixture/.test(readFileSync(path.join(root, file), 'utf8')));
+const usingStore = sources
+  .filter((file) => /^(lib\/node\/(server|store)|app)\/.*\.test\.ts$/.test(file) && !file.includes('/sqlite/'))
+  .filter((file) => /openSite\(|export\.fixture/.test(read(file)));
 const onlyPostgres = 'lib/node/store/postgres/*.test.ts';
 const postgres = { env: { TEST_DATABASE: 'postgres' }, globalSetup: 'e2e/suite/start-postgres.mjs' };
 const onPostgres = [
@@ -62,6 +59,12 @@ const onPostgres = [
  */
 const temporary = realpathSync.native(process.platform === 'linux' && existsSync('/dev/shm') ? '/dev/shm' : tmpdir());
 
+const { base, named } = readSelection();
+/** Loading these would take time in a quick run, although all their tests are skipped. */
+const unloaded = (base === 'light' ? sources : [])
+  .filter((file) => isTest(file) && !named.some((one) => one.file === file))
+  .filter((file) => /^\/\/ @module-tag slow/m.test(read(file)));
+
 const unit = [
   { name: 'isolated', include: isolated },
   {
@@ -73,6 +76,7 @@ const unit = [
   ...onPostgres,
 ].map((project) => ({
   ...project,
+  exclude: [...('exclude' in project ? project.exclude : []), ...unloaded],
   setupFiles: ['lib/testing/fail-on-console.ts'],
   env: { TMPDIR: temporary, TEMP: temporary, ...('env' in project && project.env) },
 }));

@@ -1,6 +1,6 @@
 // Which cookies and passwords work after each change to an account.
 import { encode } from 'next-auth/jwt';
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import {
   from,
   inBrowser,
@@ -19,8 +19,6 @@ import { viewer } from '#lib/node/server/session/viewer.ts';
 import { askForLink, resetPassword } from '../reset-password/actions.ts';
 import { createAccount } from '../sign-up/actions.ts';
 import { deleteAccount, saveEmail, savePassword } from './actions.ts';
-
-vi.mock('next/headers', () => import('#lib/node/server/request/next-headers.fixture.ts'));
 
 let site: Site;
 beforeAll(async () => {

@@ -66,7 +66,7 @@ describe.each([
   ['Playwright', (env: Environment) => playwright(['--config', folder], env)],
 ])('the end of a run of %s', (_, run) => {
   test('names a missing program once, and a failed and a flaky test with their error and its line', () => {
-    expect(summaryOf(run(without), false).slice(2)).toEqual([
+    expect(summaryOf(run(without)).slice(2)).toEqual([
       'Tests were skipped because:',
       `  chromium is not installed. ${adviceOn('chromium')}`,
       'These failed:',
@@ -91,7 +91,7 @@ test('a file that does not load has failed, and its error is shown', () => {
   writeFileSync(`${folder}/broken.test.ts`, "throw new Error('broken');");
   const results = vitest(['--root', folder, 'broken.test'], {});
   expect(countsOf(results)).toBe('0 passed, 1 failed, 0 skipped');
-  expect(summaryOf(results, false)).toContain('    broken');
+  expect(summaryOf(results)).toContain('    broken');
 });
 
 test('the quick run skips exactly the tagged files and groups, and runs the test of the fencing rule', () => {
@@ -103,9 +103,17 @@ test('the quick run skips exactly the tagged files and groups, and runs the test
   const results = vitest(files, selecting({ base: 'light', named: [] }));
   const titles = (wanted) => results.filter(({ status }) => status === wanted).map(({ title }) => title);
   const tagged = results.filter(({ tags }) => tags.includes('slow'));
-  expect(new Set(tagged.map(({ file }) => file))).toEqual(new Set(files.slice(1)));
+  expect(new Set(tagged.map(({ file }) => file))).toEqual(new Set([files[1]]));
+  expect(
+    results.filter(({ file }) => file === files[2]),
+    'a tagged file is not loaded',
+  ).toEqual([]);
   expect(titles('skipped')).toEqual(tagged.map(({ title }) => title));
   expect(titles('passed').join()).toContain('refuses a token lower than the highest it has seen');
+  expect(summaryOf(results, files)).toEqual([
+    '2 files have further tests, which run with: npm test -- --all',
+    `${titles('passed').length} passed, 0 failed, 0 skipped`,
+  ]);
 });
 
 test('Playwright takes the journeys and the named tests', () => {

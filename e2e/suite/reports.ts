@@ -117,14 +117,23 @@ function causeOf({ errors = [] }: TestResult): string[] {
 
 const listOf = (heading: string, lines: readonly string[]): string[] => (lines.length > 0 ? [heading, ...lines] : []);
 
-export function summaryOf(results: readonly TestResult[], isQuick: boolean): string[] {
+/** It counts files, since a quick run does not even load most of the tests that it leaves out. */
+function leftLineOf(results: readonly TestResult[], testFiles: readonly string[]): string {
+  const loaded = new Set(results.map(({ file }) => file));
+  const partly = new Set(results.filter(isLeftOut).map(({ file }) => file));
+  const { length } = testFiles.filter((file) => partly.has(file) || !loaded.has(file));
+  return `${length} files have further tests, which run with: npm test -- --all`;
+}
+
+/** A quick run gives `testFiles`, which are all that the project has. */
+export function summaryOf(results: readonly TestResult[], testFiles?: readonly string[]): string[] {
   const reasons = results.flatMap((result) => (isLeftOut(result) ? [] : (result.whySkipped?.split('\n') ?? [])));
   const named = (wanted: TestResult['status']): string[] =>
     results
       .filter(({ status }) => status === wanted)
       .flatMap((result) => [`  ${result.file && `${result.file}: `}${result.title}`, ...causeOf(result)]);
   return [
-    ...listOf('The slowest files, in seconds:', slowestFiles(results)),
+    ...listOf('The slowest files, in seconds:', testFiles ? [] : slowestFiles(results)),
     ...listOf(
       'Tests were skipped because:',
       [...new Set(reasons)].filter(Boolean).map((reason) => `  ${reason}`),
@@ -132,7 +141,7 @@ export function summaryOf(results: readonly TestResult[], isQuick: boolean): str
     ...listOf('These failed:', named('failed')),
     ...listOf('These passed only on a retry, and count as failed:', named('flaky')),
     ...(results.some(hasFailed) ? ['To repeat only these: npm test -- --failed'] : []),
-    ...(isQuick ? ['The slow tests, real servers and other browser tests run with: npm test -- --all'] : []),
+    ...(testFiles ? [leftLineOf(results, testFiles)] : []),
     countsOf(results),
   ];
 }

@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
+import { text } from 'node:stream/consumers';
 import { root } from '#lib/node/install/installation.mjs';
 import { read, sources } from '#lib/testing/sources.fixture.ts';
 import { findProgram } from '../support/programs.ts';
@@ -18,15 +19,20 @@ const playwright = 'node_modules/@playwright/test/cli.js';
 /** Before Node 24, the hooks of typescript.mjs run in a thread. Node 22.22.2 fails unless Playwright's do so too. */
 const loader = Number.parseInt(process.versions.node, 10) < 24 ? { PLAYWRIGHT_FORCE_ASYNC_LOADER: '1' } : {};
 
-/** Runs Node, and answers whether it ended well. */
-export async function runNode(args: readonly string[], env: object = {}): Promise<boolean> {
+/** Runs Node, and answers whether it ended well. Warnings always show, and a quiet program's output if it fails. */
+async function runNode(args: readonly string[], env: object = {}, isQuiet = true): Promise<boolean> {
   const child = spawn(process.execPath, args, {
     cwd: root,
-    stdio: ['ignore', 'inherit', 'inherit'],
+    stdio: ['ignore', isQuiet ? 'pipe' : 'inherit', 'inherit'],
     env: { ...process.env, ...env },
   });
-  return (await once(child, 'close'))[0] === 0;
+  const [[code], output] = await Promise.all([once(child, 'close'), child.stdout && text(child.stdout)]);
+  if (code !== 0 && output) console.log(output);
+  return code === 0;
 }
+
+/** If it fails, the end-to-end tests report that. */
+export const build = (): Promise<boolean> => runNode(['lib/node/install/setup.mjs', 'build'], {}, false);
 
 /** A runner can also fail outside of any test, or die without a report. */
 async function runTests(
@@ -39,7 +45,12 @@ async function runTests(
   const TEST_SELECTION = path.join(root, 'test-results', `${name}-selection.json`);
   fs.rmSync(report, { force: true });
   fs.writeFileSync(TEST_SELECTION, JSON.stringify(selection));
-  const isOk = await runNode([...args, ...(shard ? [`--shard=${shard}`] : [])], { ...env, TEST_SELECTION });
+  // A whole step takes many minutes, so it shows its progress.
+  const isOk = await runNode(
+    [...args, ...(shard ? [`--shard=${shard}`] : [])],
+    { ...env, TEST_SELECTION },
+    selection.base !== 'all',
+  );
   const results = fs.existsSync(report) ? parse(fs.readFileSync(report, 'utf8')) : [];
   const isExplained = results.some(hasFailed) || (isOk && results.length > 0);
   return isExplained ? results : [...results, checkResult(name, false)];
@@ -63,7 +74,8 @@ async function browser(run: StepRun): Promise<TestResult[]> {
     named.some((name) => name.file === file) || (base === 'light' && read(file).includes('@journey'));
   const files = base === 'all' ? [] : sources.filter((file) => stepOf(file) === 'e2e' && isNeeded(file));
   // Without an installed browser, Playwright downloads its own, once.
-  const hasBrowser = findProgram('chromium') || (await runNode([playwright, 'install', '--no-shell', 'chromium']));
+  const hasBrowser =
+    findProgram('chromium') || (await runNode([playwright, 'install', '--no-shell', 'chromium'], {}, false));
   const env = { WITHOUT_PIXELS: 'true', WITHOUT_CHROMIUM: hasBrowser || process.env.CI ? '' : 'true' };
   return runTests(run, fromPlaywright, [playwright, 'test', ...files], { ...env, ...loader });
 }

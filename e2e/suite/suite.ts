@@ -10,7 +10,7 @@ import { parseOptions, type StepName, type SuiteOptions, usage } from './options
 import { narrow, planChanged, planFailed, planUsual, stepOf, type TestPlan } from './plan.ts';
 import { countsOf, hasFailed, summaryOf, type TestResult } from './reports.ts';
 import { untaggedReportOf } from './slow-tests.ts';
-import { runNode, steps } from './steps.ts';
+import { build, steps } from './steps.ts';
 
 function planFor(options: SuiteOptions): TestPlan {
   if (options.mode === 'failed') return planFailed(readFailures());
@@ -37,16 +37,16 @@ async function runStep(name: StepName): Promise<void> {
   const results = await steps[name].run({ name, selection, shard });
   total.push(...results);
   writeFailures(updateFailures(readFailures(), name, selection, results, shard !== undefined));
-  console.log(`\n${steps[name].title}, at ${Math.round(process.uptime())} s: ${countsOf(results)}\n`);
+  console.log(`${steps[name].title}, at ${Math.round(process.uptime())} s: ${countsOf(results)}`);
 }
 
 async function runTests(): Promise<void> {
   if (plan.unit || plan.e2e) await buildDriver();
   await runStep('lessons');
-  // The servers' tests mostly wait, so the build runs beside them. If it fails, the end-to-end tests report that.
-  await Promise.all([runStep('conformance'), plan.e2e && runNode(['lib/node/install/setup.mjs', 'build'])]);
-  await runStep('unit');
-  await runStep('e2e');
+  // The servers' tests mostly wait, so the build runs beside them. The journeys wait a lot too.
+  await Promise.all([runStep('conformance'), plan.e2e && build()]);
+  if (mode === 'quick') await Promise.all([runStep('unit'), runStep('e2e')]);
+  else for (const name of ['unit', 'e2e'] as const) await runStep(name);
 }
 
 await Promise.all([runStep('lint'), runStep('types')]);
@@ -55,5 +55,5 @@ else await runTests();
 
 if (total.length === 0) console.log(`No test is selected${mode === 'all' ? '' : ` by --${mode}`}.`);
 if (namesSlow) console.log(untaggedReportOf(total.filter(({ file }) => stepOf(file) === 'unit')).join('\n'));
-console.log(summaryOf(total, mode === 'quick' && Boolean(plan.unit || plan.e2e)).join('\n'));
+console.log(summaryOf(total, mode === 'quick' ? sources.filter(stepOf) : undefined).join('\n'));
 process.exitCode = total.some(hasFailed) ? 1 : 0;

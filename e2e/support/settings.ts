@@ -1,9 +1,12 @@
 // Where the site of the browser tests runs, and how Chromium starts.
 import { existsSync } from 'node:fs';
 import path from 'node:path';
+import { freePort } from './free-port.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
-export const port = Number(process.env.E2E_PORT ?? 3210);
+// Playwright's workers inherit the port that its main process takes here.
+process.env.E2E_PORT ||= String(await freePort());
+export const port = Number(process.env.E2E_PORT);
 export const address = `http://localhost:${port}`;
 // Kept in memory if the system has a folder for that: on a disk, saving a review has to wait for the disk.
 const memory = '/dev/shm';

@@ -23,7 +23,7 @@ describe('the rules of each folder', () => {
       (file) => /\.test\./.test(file) && /^ *vi\.(mock|resetModules)\(/m.test(read(file)),
     );
     expect(replacing.length).toBeGreaterThan(0);
-    expect(replacing.filter((file) => !isolated.some((pattern) => path.matchesGlob(file, pattern)))).toEqual([]);
+    expect(replacing.filter((file) => !isolated.some((pattern) => file.startsWith(pattern.split('*')[0])))).toEqual([]);
   });
 
   test('every file of lib/node/server starts with server-only', () => {

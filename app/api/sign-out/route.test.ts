@@ -19,8 +19,6 @@ import { POST as phone } from '../phone/route.ts';
 import { POST as reviews } from '../reviews/route.ts';
 import { POST as signOut } from './route.ts';
 
-vi.mock('next/headers', () => import('#lib/node/server/request/next-headers.fixture.ts'));
-
 let site: Site;
 beforeAll(async () => {
   site = await openSite();

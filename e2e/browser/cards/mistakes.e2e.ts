@@ -13,7 +13,6 @@ import { cardName, gradeCard, shownCard } from '../../support/answers/card.ts';
 import { pickGroup, pickOption } from '../../support/answers/pick.ts';
 import { answerQuestion, answerQuiz, checkButton } from '../../support/answers/question.ts';
 import { stepsOfStory } from '../../support/first-minute.ts';
-import { freePort } from '../../support/free-port.ts';
 import { allSent } from '../../support/outbox.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { finishConversation, pickWay } from '../../support/site/conversation.ts';
@@ -30,7 +29,7 @@ const booking = practiceById('booking');
 let site: EveningSite;
 let learner: Page | undefined;
 test.beforeAll(async () => {
-  site = await openEveningSite('mistakes', await freePort());
+  site = await openEveningSite('mistakes');
 });
 test.afterAll(() => site.close());
 test.afterEach(() => learner?.context().close());

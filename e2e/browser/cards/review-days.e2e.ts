@@ -21,7 +21,7 @@ const backlog = { ...allRead, ...withLog(227, { id: '', seen: 0, kind: 'grade', 
 
 let site: EveningSite;
 test.beforeAll(async () => {
-  site = await openEveningSite('review-days', Number(process.env.E2E_PORT ?? 3210) + 9);
+  site = await openEveningSite('review-days');
 });
 test.afterAll(() => site.close());
 // The tests share the server's clock.

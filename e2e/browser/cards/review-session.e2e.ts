@@ -14,7 +14,6 @@ import {
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { allSent } from '../../support/outbox.ts';
 import { collectErrors, holdScripts } from '../../support/scripts.ts';
-import { address } from '../../support/settings.ts';
 import { evening, learnerAt, openEveningSite } from '../../support/site/evening-site.ts';
 import { openReviewOf, storedCards } from '../../support/site/seeded-review.fixture.ts';
 import { test } from '../../support/test.ts';
@@ -125,7 +124,7 @@ test('from its sixth lapse a card offers its paragraph, a run and a simpler card
 });
 
 test('an end screen left open for days shows the cards that became due, and counts them', async ({ browser }) => {
-  const site = await openEveningSite('left-open', Number(new URL(address).port) + 8);
+  const site = await openEveningSite('left-open');
   try {
     const page = await learnerAt(browser, site, Date.now(), { timezoneId: 'UTC' });
     await page.goto('/review');

@@ -12,12 +12,11 @@ import { button, doTonight } from '../../support/site/evening-steps.ts';
 import { takeMinutes, watchScreensOf } from '../../support/site/screen-time.ts';
 import { test } from '../../support/test.ts';
 
-const port = Number(process.env.E2E_PORT ?? 3210) + 2;
 const minutes = 25;
 
 let site: EveningSite;
 test.beforeAll(async () => {
-  site = await openEveningSite('evenings', port);
+  site = await openEveningSite('evenings');
 });
 test.afterAll(() => site.close());
 // The tests share the server's clock.
@@ -98,7 +97,7 @@ test('a learner on a phone follows a plan of fourteen evenings, misses some, and
     timezoneId,
     hasTouch: true,
     isMobile: true,
-    baseURL: `http://${insecureHost}:${port}`,
+    baseURL: site.address.replace('localhost', insecureHost),
     viewport: { width: 390, height: 664 },
   });
   await watchScreensOf(page);

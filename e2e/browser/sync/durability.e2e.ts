@@ -7,10 +7,11 @@ import { expect, type Page, type Request } from '@playwright/test';
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
 import { PrismaClient } from '#lib/node/store/generated/client.ts';
 import { expectLeft, gradeCard } from '../../support/answers/card.ts';
+import { freePort } from '../../support/free-port.ts';
 import { root, startSite } from '../../support/site/own-site.ts';
 import { test } from '../../support/test.ts';
 
-const port = Number(process.env.E2E_PORT ?? 3210) + 1;
+const port = await freePort();
 const address = `http://localhost:${port}`;
 const folder = path.join(root, 'test-results', 'durability');
 const file = path.join(folder, 'site.db');

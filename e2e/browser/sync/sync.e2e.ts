@@ -4,7 +4,6 @@ import { freshEmail, signIn, signUp } from '../../support/account-forms.ts';
 import { cardButton, expectLeft, giveGrade, gradeCard, gradeCards, reveal } from '../../support/answers/card.ts';
 import { allSent } from '../../support/outbox.ts';
 import { hydrated } from '../../support/scripts.ts';
-import { address } from '../../support/settings.ts';
 import { openEveningSite } from '../../support/site/evening-site.ts';
 import { openReviewOf, storedCards } from '../../support/site/seeded-review.fixture.ts';
 import { gradesOf, startDeck, viewerOf } from '../../support/site/stored-work.fixture.ts';
@@ -17,7 +16,7 @@ test.use({ timezoneId: 'UTC' });
 test('the home page sends the grades of a closed tab three days later, with the time they were given', async ({
   browser,
 }) => {
-  const site = await openEveningSite('late-grades', Number(new URL(address).port) + 10);
+  const site = await openEveningSite('late-grades');
   const context = await browser.newContext({ baseURL: site.address });
   try {
     const page = await context.newPage();

@@ -23,7 +23,7 @@ async function serverTime(address: string): Promise<number> {
   return response?.ok ? ((await response.json()) as { now: number }).now : 0;
 }
 
-export async function openEveningSite(name: string, port: number): Promise<EveningSite> {
+export async function openEveningSite(name: string): Promise<EveningSite> {
   const folder = path.join(root, 'test-results', name);
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
@@ -32,7 +32,7 @@ export async function openEveningSite(name: string, port: number): Promise<Eveni
   writeFileSync(clock, '0');
   const first = ['moved-clock.mjs', 'fixed-nonce.mjs'].map((name) => `--import=${new URL(name, import.meta.url)}`);
   const launcher = [...node, ...first];
-  const { address, process: server, stop } = await startSite(file, { port, launcher, env: { MOVED_CLOCK: clock } });
+  const { address, process: server, stop } = await startSite(file, { launcher, env: { MOVED_CLOCK: clock } });
   return {
     address,
     file,

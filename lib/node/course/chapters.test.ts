@@ -91,10 +91,11 @@ describe.each(chapters)('$slug', (chapter) => {
       expect(second.map(({ text }) => text)).toEqual(first.map(({ text }) => text));
     });
 
-  test.skipIf(earlier.length === 0)('asks one question about an earlier chapter', () => {
-    const before = earlier.flatMap(({ cards }) => cards.map(({ id }) => id));
-    expect(questions.slice(-3).filter(({ card }) => before.includes(card))).not.toEqual([]);
-  });
+  if (earlier.length > 0)
+    test('asks one question about an earlier chapter', () => {
+      const before = earlier.flatMap(({ cards }) => cards.map(({ id }) => id));
+      expect(questions.slice(-3).filter(({ card }) => before.includes(card))).not.toEqual([]);
+    });
 
   test('cites a source', () => {
     expect(chapter.cites).not.toEqual([]);

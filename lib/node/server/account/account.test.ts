@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import fc from 'fast-check';
 import { default_w } from 'ts-fsrs';
-import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { effectiveEvents, fold, isAside, standardRules } from '#lib/cards/schedule/fold.ts';
 import { type GradeNumber, newMemory } from '#lib/cards/schedule/schedule.ts';
 import { dayAt } from '#lib/day.ts';
@@ -26,19 +26,6 @@ import { emailSchema, passwordSchema } from './credentials.ts';
 import { mergeGuest } from './merge-guest.ts';
 import { accountOfToken, createResetLink } from './reset.ts';
 import { checkPassword } from './sign-in.ts';
-
-// With the real parameters each hash takes a third of a second. password.test.ts tests those.
-vi.mock('node:crypto', async (original) => {
-  const real = await original<typeof import('node:crypto')>();
-  const quick = { N: 16, r: 1, p: 1 };
-  return {
-    ...real,
-    scrypt: (password: string, salt: Buffer, bytes: number, _: object, done: Parameters<typeof real.scrypt>[4]) =>
-      real.scrypt(password, salt, bytes, quick, done),
-  };
-});
-
-vi.mock('next/headers', () => import('../request/next-headers.fixture.ts'));
 
 const day = 86_400_000;
 const now = Date.UTC(2026, 2, 1, 9);

@@ -53,10 +53,11 @@ describe.each(pairs)('the pair $id', (pair) => {
     expect(one.stored.twin).not.toContain(pair.cases[0].design);
   });
 
-  test.runIf(pair.hidesRace)('tells of no trouble until the learner asks', () => {
-    for (const text of [pair.prompt, one.facts.what, two.facts.what])
-      expect(text).not.toMatch(/twice|wrong|same time|overs(ell|old)|duplicate|\brace|\block/);
-  });
+  if (pair.hidesRace)
+    test('tells of no trouble until the learner asks', () => {
+      for (const text of [pair.prompt, one.facts.what, two.facts.what])
+        expect(text).not.toMatch(/twice|wrong|same time|overs(ell|old)|duplicate|\brace|\block/);
+    });
 });
 
 test.each([
