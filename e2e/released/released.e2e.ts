@@ -1,16 +1,18 @@
-// Learners keep their data, the addresses they saved and the commands they scripted. For each release there is a
-// database that it wrote (prisma/formats/COMMIT.sql) and a table of what it answered (COMMIT.txt in this folder). The
-// site starts on the database with every setting of the README, and each answer must still contain the texts of its
-// line, apart from markup, spaces and case:
+// Learners keep their data, the addresses they saved and the commands they scripted. For each format there is a
+// database (prisma/formats/COMMIT.sql) and a table of what the site answered with it (COMMIT.txt in this folder).
+// Addresses that need no data stand once, in addresses.txt. Each answer must still contain the texts of its line, apart
+// from markup, spaces and case:
 //
 //   /ADDRESS | TEXT | TEXT        a page or a download; a redirect is followed
 //   lab ARGUMENTS | TEXT | TEXT   `npm run lab -- ARGUMENTS`
+//   start npm, or fencepost       for a release: this command starts a site on its database; other formats share one
 //   at TIME                       the time at which the site runs
 //   secret KEY                    its session key, if it has one of its own
 //   cookie TOKEN [| NAME]         who opens the next addresses: the browser with this session
 //   sign-in EMAIL | PASSWORD      or the owner of this account
 //   visitor                       or a browser that has never been here
 //   browser [WHO]                 opens a page with the storage in prisma/formats/COMMIT.browser.json, which sends it
+//   send WHO                      posts the waiting work in prisma/formats/COMMIT.waiting.json, as an open tab does
 //   merge [WHO]                   imports prisma/formats/COMMIT.data.json, or COMMIT.WHO.data.json
 //   export [WHO]                  finds exactly the rows of that file in the export
 //   import [WHO]                  does both
@@ -31,16 +33,17 @@ import path from 'node:path';
 import { type APIRequestContext, type Browser, expect, type Page, test } from '@playwright/test';
 import Sqlite from 'better-sqlite3';
 import { lab } from '#lib/node/cli/lab/index.ts';
+import { migrate } from '#lib/node/store/sqlite/apply-migrations.ts';
 import { connectPostgres, type PostgresServer, startPostgres } from '../conformance/servers/postgres.ts';
 import { freePort } from '../support/free-port.ts';
 import { needs } from '../support/programs.ts';
+import { type EveningSite, openEveningSite } from '../support/site/evening-site.ts';
 import { commandFile, type Environment, node, runFencepost } from '../support/site/own-site.ts';
+import { siteSecret } from '../support/site/stored-learner.ts';
 import { type ReleasedModel, requestReading, startReleasedModel } from './model.fixture.ts';
 import { expectTexts, type Line, lettersOf, readTable, releases, settingOf } from './table.ts';
 
 const root = path.resolve(import.meta.dirname, '..', '..');
-/** The cookies in the tables are encrypted with this. */
-const usualSecret = 'a secret for this test alone, and no other';
 
 const sampleOf = (name: string): string => path.join(root, 'prisma', 'formats', name);
 const readSample = (name: string): string => model.withId(readFileSync(sampleOf(name), 'utf8'));
@@ -70,13 +73,14 @@ test.afterEach(async () => {
   await postgres?.stop();
 });
 
-/** Both return the address of a database with the release's rows. */
-async function loadSqlite(release: string): Promise<string> {
+/** Returns the file. */
+function loadSqlite(release: string): string {
   const file = test.info().outputPath('site.db');
   new Sqlite(file).exec(readSample(`${release}.sql`)).close();
-  return `file:${file}`;
+  return file;
 }
 
+/** Returns the database's address. */
 async function loadPostgres(release: string): Promise<string> {
   postgres = await startPostgres();
   const client = await connectPostgres(postgres.port);
@@ -84,13 +88,17 @@ async function loadPostgres(release: string): Promise<string> {
   return `postgres://postgres@127.0.0.1:${postgres.port}/postgres`;
 }
 
-async function startSite(release: string, database: string, time: number, secret: string): Promise<string> {
+const timeOf = (release: string): number => Date.parse(settingOf(readTable(release), 'at')[0] ?? '');
+const commandOf = (release: string): string | undefined => settingOf(readTable(release), 'start')[0];
+
+/** With every setting of the README. Returns its address. */
+async function startSite(release: string, database: string): Promise<string> {
+  const [secret = siteSecret] = settingOf(readTable(release), 'secret');
   const port = await freePort();
   const clock = test.info().outputPath('clock');
-  writeFileSync(clock, String(time - Date.now()));
+  writeFileSync(clock, String(timeOf(release) - Date.now()));
   const address = `http://localhost:${port}`;
-  // `npm start` is a released command too. It is slower, so only the first release uses it.
-  runCommand(release === '41f25f4' ? ['npm', 'start'] : [...node, commandFile], {
+  runCommand(commandOf(release) === 'npm' ? ['npm', 'start'] : [...node, commandFile], {
     NODE_OPTIONS: `--import=${path.join(root, 'e2e/support/site/moved-clock.mjs')}`,
     ...model.env,
     MOVED_CLOCK: clock,
@@ -134,6 +142,12 @@ async function sendWaitingWork(page: Page, release: string, who: string): Promis
   await page.close();
 }
 
+async function postWaitingWork(request: APIRequestContext, release: string, who: string): Promise<void> {
+  const data = JSON.parse(readSample(`${release}.waiting.json`))[who];
+  const { answers } = await (await request.post('/api/reviews', { data })).json();
+  expect(answers).toMatchObject(data.operations.map(() => ({ kind: 'saved' })));
+}
+
 async function importDataFile(request: APIRequestContext, data: string): Promise<void> {
   await expect(await request.post('/api/import?write=true', { data: Buffer.from(data) })).toBeOK();
 }
@@ -161,10 +175,8 @@ async function expectPage(request: APIRequestContext, line: Line): Promise<void>
   expect.soft(alerts.join(''), line.start).toBe('');
 }
 
-async function followTable(browser: Browser, release: string, database: string): Promise<void> {
+async function followTable(browser: Browser, release: string, baseURL: string): Promise<void> {
   const table = readTable(release);
-  const setting = (name: string) => settingOf(table, name)[0];
-  const baseURL = await startSite(release, database, Date.parse(setting('at') ?? ''), setting('secret') ?? usualSecret);
   const context = await browser.newContext({ baseURL });
   const { request } = context;
   for (const line of table) {
@@ -174,6 +186,7 @@ async function followTable(browser: Browser, release: string, database: string):
       await context.addCookies([{ name: line.texts[0] ?? 'next-auth.session-token', value, url: baseURL }]);
     else if (what === 'sign-in') await signIn(request, value, line.texts[0] ?? '');
     else if (what === 'browser') await sendWaitingWork(await context.newPage(), release, value);
+    else if (what === 'send') await postWaitingWork(request, release, value);
     else if (what === 'reading')
       expectTexts(`${await requestReading(request, value, answerId)} ${model.takeUse()}`, line);
     else if (what.startsWith('/')) await expectPage(request, line);
@@ -207,7 +220,40 @@ async function followCommands(table: readonly Line[]): Promise<void> {
   }
 }
 
-for (const release of releases) {
+test('the addresses that need no data still lead to the same things', async ({ request }) => {
+  test.slow();
+  for (const line of readTable('addresses')) await expectPage(request, line);
+});
+
+test('no format opens the course’s pages again', () => {
+  const isOfCourse = ({ start }: Line) => /^\/(lessons|demos|manual|decisions|wizard)\b/.test(start);
+  expect(releases.flatMap(readTable).filter(isOfCourse), 'they belong in addresses.txt').toEqual([]);
+});
+
+// Starting a site takes several times as long as such a table.
+test.describe('between releases', () => {
+  test.describe.configure({ mode: 'default' });
+  let site: EveningSite;
+  test.beforeAll(async () => {
+    model = await startReleasedModel([]);
+    site = await openEveningSite('formats');
+  });
+  test.afterAll(() => Promise.all([site.close(), model.fake.close()]));
+
+  for (const format of releases.filter((one) => !commandOf(one))) {
+    test(`the data of ${format} still shows on its pages`, async ({ browser }) => {
+      const file = loadSqlite(format);
+      await migrate(file);
+      // SQLite's backup replaces all of a database, also one that the site has open.
+      const sample = new Sqlite(file);
+      await sample.backup(site.file).finally(() => sample.close());
+      await site.moveTo(timeOf(format));
+      await followTable(browser, format, site.address);
+    });
+  }
+});
+
+for (const release of releases.filter(commandOf)) {
   test.describe(() => {
     const table = readTable(release);
     test.beforeEach(async () => {
@@ -216,10 +262,12 @@ for (const release of releases) {
     test.afterEach(() => model.fake.close());
 
     const title = `the addresses of ${release} still lead to the same things, with its data`;
-    test(title, async ({ browser }) => followTable(browser, release, await loadSqlite(release)));
+    test(title, async ({ browser }) =>
+      followTable(browser, release, await startSite(release, `file:${loadSqlite(release)}`)),
+    );
     if (existsSync(sampleOf(`${release}.pgdump`))) {
       test(`${title} on PostgreSQL`, needs('postgres'), async ({ browser }) =>
-        followTable(browser, release, await loadPostgres(release)),
+        followTable(browser, release, await startSite(release, await loadPostgres(release))),
       );
     }
 

@@ -16,7 +16,7 @@ export function readTable(release: string): readonly Line[] {
 }
 
 export const releases = readdirSync(import.meta.dirname)
-  .filter((file) => file.endsWith('.txt'))
+  .filter((file) => file.endsWith('.txt') && file !== 'addresses.txt')
   .map((file) => path.basename(file, '.txt'));
 
 /** The words after `name` in the line that starts with it. */

@@ -38,7 +38,7 @@ function rowsIn(file: string): Rows {
 }
 
 test('there is a sample of each format', () => {
-  expect(formats).toEqual(expect.arrayContaining(['7b1ab2b', '41f25f4', '00ed069', '6f13bfa', '2c0a5df']));
+  expect(formats).toEqual(expect.arrayContaining(['7b1ab2b', '41f25f4', '00ed069', '6f13bfa', '2c0a5df', '82e8d2e']));
 });
 
 describe.each(formats)('a database of %s', (format) => {
