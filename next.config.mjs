@@ -1,5 +1,6 @@
 // Next.js settings. Few on purpose: content is evaluated by our own loader, so no MDX plugin has to be named here.
 import { readFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 
 const { version } = JSON.parse(readFileSync(new URL('./package.json', import.meta.url), 'utf8'));
 
@@ -52,6 +53,8 @@ export default {
   agentRules: false,
   experimental: {
     agentUpgrade: false,
+    // Next would leave one core idle while it renders. Each worker reads the whole course, so many gain nothing.
+    cpus: Math.min(availableParallelism(), 4),
     // The site must not write into its own folder, which may belong to another user.
     isrFlushToDisk: false,
     // Loading every page at the start would take seconds.
