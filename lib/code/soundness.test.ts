@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { realLocks } from './real-locks.fixture.ts';
 import { faults, rewrites } from './rewrites.fixture.ts';
 import { sampleLocks } from './sample-locks.fixture.ts';
+import { surveyBudget } from './search/goals.ts';
 import { firstVerdictOf } from './verdicts.fixture.ts';
 
 const seed = 7;
@@ -25,19 +26,21 @@ function rewritten(source, ...kinds) {
 describe.each(locks.filter(({ isRight }) => !isRight))('the bug of $name', ({ source }) => {
   test('is found in another layout, with arrows and bare objects', () => {
     const text = rewritten(source, 'objects', 'arrows', 'formatting');
-    expect(firstVerdictOf(text).headline, text).toMatch(/^\d bug/);
+    expect(firstVerdictOf(text, surveyBudget).headline, text).toMatch(/^\d bug/);
   });
 
   // Names tell how to call a lock, so without them there may be no verdict.
   test('does not pass under other names', () => {
     const text = rewritten(source, 'names');
-    expect(firstVerdictOf(text).headline, text).not.toMatch(/No bug found|SyntaxError|ReferenceError/);
+    expect(firstVerdictOf(text, surveyBudget).headline, text).not.toMatch(/No bug found|SyntaxError|ReferenceError/);
   });
 });
 
 describe.each(locks.filter(({ isRight }) => isRight))('the right lock $name', ({ source }) => {
   test('passes in another layout', () => {
-    expect(firstVerdictOf(rewritten(source, 'objects', 'arrows', 'formatting')).headline).toBe('No bug found');
+    expect(firstVerdictOf(rewritten(source, 'objects', 'arrows', 'formatting'), surveyBudget).headline).toBe(
+      'No bug found',
+    );
   });
 
   const planted = Object.keys(faults).filter((name) => !name.includes('renewal') || source === watchdog);

@@ -2,12 +2,19 @@
 import { attack } from './attack/attack.ts';
 import { filesOf } from './entry/locks.fixture.ts';
 import { nodeInterpreter } from './interpreter.fixture.ts';
+import { surveyBudget } from './search/goals.ts';
 import { verdictOf } from './verdict/verdict.ts';
 
 const interpreter = await nodeInterpreter();
 
-export function firstVerdictOf(files) {
-  const steps = attack(interpreter, filesOf(files));
+/** Three clients and uneven messages take most of the time. soundness.test.ts gives the right locks those too. */
+const twoClients = {
+  ...surveyBudget,
+  stages: surveyBudget.stages.filter(({ size }) => size.clients === 2 && size.network[1] === 1),
+};
+
+export function firstVerdictOf(files, budget = twoClients) {
+  const steps = attack(interpreter, filesOf(files), budget);
   for (;;) {
     const { done, value } = steps.next();
     if (done) return value.kind === 'rejected' ? { kind: 'rejected', headline: value.words } : verdictOf(value);

@@ -4,7 +4,7 @@ import { openLock } from '../entry/open-lock.ts';
 import type { Attack, AttackProgress, Checked, CheckOutcome, Goal } from '../question.ts';
 import { type Interpreter, openSandbox, type Sandbox } from '../sandbox/interpreter.ts';
 import type { SearchAnswer } from '../search/examine.ts';
-import { answersTo, appliesTo, type GoalQuestion, survey } from '../search/goals.ts';
+import { answersTo, appliesTo, type GoalQuestion, type SearchBudget, survey } from '../search/goals.ts';
 import { type CodeProgram, programOf, programWithOwnTtl, realTtl } from '../search/program.ts';
 import { usualStages } from '../search/stages.ts';
 import { checkEachVersion, type VersionCheck } from './each-version.ts';
@@ -16,13 +16,14 @@ type Attacking = Generator<AttackProgress, CheckOutcome>;
 /** An exercise has its verdict within seconds. */
 const exerciseBudget = { stages: usualStages(90_000, 250_000), maxEffort: 330_000 };
 
-export function* attack(interpreter: Interpreter, { goals, ...files }: Attack): Attacking {
+/** `budget` is for the survey of a lock without goals. */
+export function* attack(interpreter: Interpreter, { goals, ...files }: Attack, budget?: SearchBudget): Attacking {
   let sandbox: Sandbox | undefined;
   function* check({ lock, isAside, named }: VersionCheck): Generator<AttackProgress, Checked> {
     sandbox?.close();
     sandbox = lock.sandbox;
     const program = programWithOwnTtl(sandbox, realTtl);
-    const steps = withOutcomes(program, lock.reading, survey(program));
+    const steps = withOutcomes(program, lock.reading, survey(program, budget));
     return (yield* progressOf(steps, isAside ? undefined : named)).outcome;
   }
   try {

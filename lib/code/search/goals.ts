@@ -17,8 +17,10 @@ export type GoalQuestion = CodeQuestion & { readonly trouble: Trouble };
 export type GoalProgress = AttackProgress & Pick<SearchReport<GoalQuestion>, 'round' | 'answers'>;
 export type Answering = Generator<GoalProgress, readonly SearchAnswer<GoalQuestion>[]>;
 
+export type SearchBudget = Pick<SearchPlan, 'stages' | 'maxEffort'>;
+
 const maxStates = 2_000_000;
-const surveyBudget = { stages: usualStages(150_000, 300_000), maxEffort: 750_000 };
+export const surveyBudget: SearchBudget = { stages: usualStages(150_000, 300_000), maxEffort: 750_000 };
 
 export function appliesTo({ hasTokens }: CodeProgram, guarantee: Guarantee): boolean {
   return hasTokens || !(guarantee === 'rising-tokens' || guarantee === 'no-stale-write');
@@ -28,7 +30,7 @@ const implies = (broken: Trouble, other: Trouble): boolean =>
   broken === 'none' || (other === 'failedRenewal' && (broken === 'longWork' || broken === 'loss'));
 
 /** What breaks without a fault is reported once. */
-export function survey(program: CodeProgram): Answering {
+export function survey(program: CodeProgram, budget = surveyBudget): Answering {
   const goals = usualTroubles.flatMap((trouble): readonly Goal[] =>
     guarantees.filter((one) => appliesTo(program, one)).map((guarantee) => ({ trouble, guarantee })),
   );
@@ -36,7 +38,7 @@ export function survey(program: CodeProgram): Answering {
   return answersTo(
     program,
     goals,
-    surveyBudget,
+    budget,
     (one, violated) =>
       one.guarantee !== violated.guarantee || !implies(violated.question.trouble, one.question.trouble),
   );
@@ -46,7 +48,7 @@ export function survey(program: CodeProgram): Answering {
 export function* answersTo(
   program: CodeProgram,
   goals: readonly Goal[],
-  budget: Pick<SearchPlan, 'stages' | 'maxEffort'>,
+  budget: SearchBudget,
   isNeeded: NonNullable<SearchPlan<GoalQuestion>['isNeeded']>,
 ): Answering {
   const groupOf = ({ trouble, guarantee }: Goal): string => `${trouble} ${guarantee === 'nobody-stuck'}`;
