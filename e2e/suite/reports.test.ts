@@ -62,8 +62,8 @@ function selecting(selection: object): Environment {
 const without = { CHROMIUM_PATH: path.join(folder, 'nothing') };
 
 describe.each([
-  ['Vitest', (env: Environment) => vitest(['--root', folder, '--retry=1', 'sample.test'], env)],
-  ['Playwright', (env: Environment) => playwright(['--config', folder], env)],
+  ['Vitest', (env: Environment, only = '.') => vitest(['--root', folder, '--retry=1', '-t', only, 'sample.test'], env)],
+  ['Playwright', (env: Environment, only = '.') => playwright(['--config', folder, '--grep', only], env)],
 ])('the end of a run of %s', (_, run) => {
   test('names a missing program once, and a failed and a flaky test with their error and its line', () => {
     expect(summaryOf(run(without)).slice(2)).toEqual([
@@ -83,7 +83,7 @@ describe.each([
   });
 
   test('counts a missing program as a failure in CI', () => {
-    expect(countsOf(run({ ...without, CI: 'true' }))).toBe('2 passed, 4 failed, 0 skipped');
+    expect(countsOf(run({ ...without, CI: 'true' }, 'needs a browser'))).toMatch(/^0 passed, 1 failed/);
   });
 });
 
@@ -118,7 +118,7 @@ test('the quick run skips exactly the tagged files and groups, and runs the test
 
 test('Playwright takes the journeys and the named tests', () => {
   const named = [{ file: pathFrom(root, `${folder}/sample.spec.ts`), title: 'fails' }];
-  expect(countsOf(playwright(['--config', folder], selecting({ base: 'light', named })))).toBe(
+  expect(countsOf(playwright(['--config', folder, '--retries=0'], selecting({ base: 'light', named })))).toBe(
     '1 passed, 1 failed, 0 skipped',
   );
 });

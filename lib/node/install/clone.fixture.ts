@@ -41,6 +41,8 @@ const command = `import('../lib/node/install/prepare.mjs').then(async ({ buildDr
   await Promise.all([buildDriver(), buildSite()]);
   const files = ${JSON.stringify([...clients, '.next/server/page.js', 'node_modules/driver.node'])};
   if (files.every((file) => require('node:fs').readFileSync(file, 'utf8') === 'whole')) console.log('Serving');
+  const { LISTEN_ADDRESS, PORT } = process.env;
+  if (PORT) console.log(process.argv.slice(2) + ' at ' + LISTEN_ADDRESS + ':' + PORT);
 })`;
 
 const driver = `module.exports = class {

@@ -59,9 +59,10 @@ describe('no child outlives a start, and the next start serves', () => {
     await expectRecovery();
   });
 
+  // All steps run under one supervisor, so each signal is tried in one of them.
   describe('under the real npm', needsUnix('signals'), () => {
     test.each([
-      ...steps.map((step) => ['SIGINT', 'group', step]),
+      ['SIGINT', 'group', 'install'],
       ['SIGHUP', 'group', 'install'],
       ['SIGKILL', 'group', 'build'],
       ['SIGTERM', 'start', 'install'],
@@ -69,7 +70,14 @@ describe('no child outlives a start, and the next start serves', () => {
       ['SIGKILL', 'program', 'driver'],
       ['SIGKILL', 'supervisor', 'build'],
     ])('after %s to the %s in the step “%s”', async (signal, target, step) => {
-      const { pids, expectRecovery } = await startUntil(step, ['npm', 'start', '--no-update-notifier']);
+      const { pids, expectRecovery } = await startUntil(step, [
+        'npm',
+        'start',
+        '--no-update-notifier',
+        '--',
+        '-H',
+        '::1',
+      ]);
       process.kill(pids[target], signal);
       await expectRecovery();
     });

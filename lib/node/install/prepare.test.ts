@@ -35,20 +35,39 @@ test('a failed step shows its program’s output and one line, and runs again th
   expect(await start()).toMatchObject({ ...serves, steps: ['build'] });
 });
 
-test.each([
-  ['node_modules/adapter/package.json', 'install'],
-  ['node_modules/next/dist/bin/next', 'install'],
-  ['node_modules/.fencepost/install', 'install'],
-  ['node_modules/driver.node', 'driver'],
-  ['lib/node/store/generated/client.ts', 'generate'],
-  ['dist/fencepost.js', 'bundle'],
-  ['.next/server/page.js', 'build'],
-])('if %s is gone or empty, the step “%s” runs again despite its stamp', async (file, step) => {
+test('a step runs again despite its stamp if one of its files is gone or empty', async () => {
   const { start, write, at } = newClone();
+  const remove = (file: string) => rmSync(at(file));
   await start();
-  for (const damage of [() => rmSync(at(file)), () => write(file)]) {
-    damage();
-    expect(await start()).toMatchObject({ ...serves, steps: expect.arrayContaining([step]) });
+  // These steps do not set each other off, so one start shows them all.
+  const made = [
+    'node_modules/driver.node',
+    'lib/node/store/generated/client.ts',
+    'dist/fencepost.js',
+    '.next/server/page.js',
+  ];
+  for (const damage of [remove, write]) {
+    for (const file of made) damage(file);
+    expect(await start()).toMatchObject({ ...serves, steps: ['build', 'bundle', 'driver', ...generate] });
+  }
+  for (const [damage, file] of [
+    [remove, 'adapter/package.json'],
+    [write, 'next/dist/bin/next'],
+    [write, '.fencepost/install'],
+  ]) {
+    damage(`node_modules/${file}`);
+    expect(await start(), file).toMatchObject({ ...serves, steps: expect.arrayContaining(['install']) });
+  }
+});
+
+test('start and dev put their flags before the environment, warn of others, and stop at a bad value', async () => {
+  const { node } = newClone();
+  const run = (line: string) => node(['lib/node/install/setup.mjs', ...line.split(' ')], { PORT: '5000' });
+  expect(await run('start -H')).toMatchObject({ status: 1, stderr: expect.stringContaining('-H needs'), steps: [] });
+  for (const command of ['start', 'dev']) {
+    const { stdout, stderr } = await run(`${command} --port 4000 --turbo -H 127.0.0.1`);
+    expect(stdout).toContain(`${command} at 127.0.0.1:4000`);
+    expect(stderr).toMatch(/^fencepost: Ignoring --turbo\. .*\n$/);
   }
 });
 
@@ -95,8 +114,7 @@ test('a developer’s own npm ci gets the generated code, and is not repeated', 
 test.each(['adapter', 'binary', 'prisma'])('an npm ci that has dropped “%s” is repaired', async (DROP) => {
   const clone = newClone();
   await clone.node(['npm-cli.js', 'ci'], { DROP });
-  expect(await stepsAfterInstall(clone)).toContain('install');
-  expect(await clone.start()).toMatchObject({ ...serves, steps: ['build', 'driver'] });
+  expect(await stepsAfterInstall(clone)).toEqual(['bundle', ...generate, 'install']);
 });
 
 test('an npm install that has kept a half-unpacked package is repaired', async () => {

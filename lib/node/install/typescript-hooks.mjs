@@ -11,6 +11,12 @@ import { transformSync } from 'oxc-transform';
 export function resolve(specifier, context, next) {
   if (specifier === 'server-only') return { url: 'data:text/javascript,', shortCircuit: true };
   if (specifier === 'next/headers') return next('#lib/node/server/request/next-headers.fixture.ts', context);
+  // These are compiled to CommonJS, and only a bundler finds their default export.
+  if (specifier.startsWith('next-auth/providers/')) {
+    const file = JSON.stringify(new URL(`../../../node_modules/${specifier}.js`, import.meta.url));
+    const source = `import all from ${file}; export default all.default;`;
+    return { url: `data:text/javascript,${encodeURIComponent(source)}`, shortCircuit: true };
+  }
   // Most imports name a TypeScript file by its relative path. Node would also look for links and for a package.json.
   if (/^\.\.?\/.*\.tsx?$/.test(specifier) && context.parentURL?.startsWith('file:')) {
     const url = new URL(specifier, context.parentURL);

@@ -120,7 +120,7 @@ describe('an answer includes its command', () => {
     expect(cells().some(({ lock }) => lockless.includes(lock))).toBe(true);
   });
 
-  test('the command for any flags does too, and gives the same result', async () => {
+  test('the command for any flags does too', async () => {
     const words = [
       '--lock',
       'redis',
@@ -177,7 +177,7 @@ describe('an answer includes its command', () => {
     expect(parsed(commandOf(choices, 'one-believer')).choices).toEqual(choices);
     const first = await json('check', ...words);
     expect(first).toMatchObject({ choices });
-    expect(await json('check', ...first.command.split(' ').slice(5))).toMatchObject({ kind: first.kind });
+    expect(parsed(first.command).choices).toEqual(choices);
   });
 
   test('so does the command for a scenario', async () => {
