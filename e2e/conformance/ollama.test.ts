@@ -5,7 +5,8 @@ import { questionById } from '#lib/node/course/practice/questions.ts';
 import { complete } from '#lib/node/model/client.ts';
 import { languageModelOf } from '#lib/node/model/model.ts';
 import { loneAnswer, withAnswerId } from '#lib/node/model/read.ts';
-import { trialAnswers } from '#lib/node/model/trial.ts';
+import { newTrial, trialAnswers, trialBar } from '#lib/node/model/trial.ts';
+import { trialFileOf } from '#lib/node/model/trial-file.ts';
 import { parseEnvironment } from '#lib/node/settings/schema.ts';
 import { answerIdOf } from '#lib/practice/interview/own-words.ts';
 import { readingRequest } from '#lib/practice/model/request.ts';
@@ -14,7 +15,7 @@ import { needs } from '../support/programs.ts';
 import { runFencepost } from '../support/site/own-site.ts';
 import { startOllama } from './servers/ollama.ts';
 
-test('SmolLM2-135M on Ollama replies in our schema, and fails the check', {
+test('SmolLM2-135M on Ollama replies in our schema, and misses a flaw in the check', {
   ...needs('ollama'),
   timeout: 600_000,
 }, async () => {
@@ -33,11 +34,15 @@ test('SmolLM2-135M on Ollama replies in our schema, and fails the check', {
   const question = questionById(answer.question);
   const interview = loneAnswer(question, answer.text);
   const request = readingRequest(question, question.prompt, interview);
-  const { text, failure } = await complete(languageModelOf(parseEnvironment(env)), request);
+  const model = languageModelOf(parseEnvironment(env));
+  const { text, failure } = await complete(model, request);
   expect(failure).toBeUndefined();
   expect(z.fromJSONSchema(request.schema).safeParse(JSON.parse(text)).error).toBeUndefined();
   expect(validateReply(question, interview, withAnswerId(text, answerIdOf(interview)))).toHaveProperty('points');
 
+  // Each request is slow, so the check goes on one miss before its end. The fake model's tests run whole checks.
+  const missed = trialBar.flawed - trialBar.minFound;
+  trialFileOf(ollama.folder, model, trialAnswers()).write({ ...newTrial(false), missed });
   const { status, stdout, stderr } = await runFencepost(['check-model'], env);
   expect({ status, stderr }).toEqual({ status: 1, stderr: '' });
   expect(stdout).toMatch(/ {2}flaw missed\n.+\d+ tokens in.+Failed\. The site does not use smollm2\./s);
