@@ -34,7 +34,6 @@ const grade = (...flags: string[]) =>
 for (const [name, reply, status, requests] of [
   ['knows the labels, within a quota of 20', withDailyQuota(20, byLabel), 0, 18],
   ['finds flaws and calls the rest missing', (prompt) => byLabel(prompt).replaceAll('"right"', '"missing"'), 1, 5],
-  ['praises everything', replyFor, 1, 5],
   ['writes prose', () => 'Well done.', 1, 5],
 ])
   test(`check-model stops once it is certain about a model that ${name}`, async () => {
@@ -60,9 +59,14 @@ test('check-model goes on over three days of 20 requests, and keeps the flaw tha
   expect([prompts.length, new Set(prompts).size]).toEqual([58, 58]);
 });
 
-test('a model that has failed needs the whole check', async () => {
+test('a model that praises everything fails after five answers, and then needs the whole check', async () => {
   test.slow();
-  expect((await runFencepost(['check-model'], env)).stdout).toContain('Failed.');
+  fake.reply = replyFor;
+  expect(await runFencepost(['check-model'], env)).toMatchObject({
+    status: 1,
+    stdout: expect.stringContaining('Failed.'),
+  });
+  expect(fake.requests).toHaveLength(5);
   fake.reset();
   fake.reply = byLabel;
   expect(await runFencepost(['check-model'], env)).toMatchObject({ status: 0 });

@@ -3,8 +3,9 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from '@playwright/test';
 import constants from 'next/dist/lib/constants.js';
+import { freePort } from '../support/free-port.ts';
 import { hydrated } from '../support/scripts.ts';
-import { root, startSite } from '../support/site/own-site.ts';
+import { node, root, startProgram } from '../support/site/own-site.ts';
 import { actionNamed, callAction } from '../support/site/server-actions.ts';
 import { newFolder } from './client.ts';
 
@@ -40,8 +41,12 @@ test('the service worker knows every script of the build', async ({ request }) =
   expect(scripts.filter((name) => !worker.includes(name))).toEqual([]);
 });
 
-test('a start prints three lines, each page has its own nonce, and a malformed POST logs no stack trace', async () => {
-  const site = await startSite(path.join(newFolder('site'), 'site.db'), { env: { LISTEN_ADDRESS: '127.0.0.1' } });
+test('a start with flags prints three lines, each page has its own nonce, and a bad POST logs no stack trace', async () => {
+  const port = await freePort();
+  const file = path.join(newFolder('site'), 'site.db');
+  const command = [...node, 'lib/node/install/setup.mjs', 'start', '--port', `${port}`, '-H', '127.0.0.1'];
+  const running = await startProgram(command, { DATABASE_URL: `file:${file}` }, 'Fencepost is at');
+  const site = { ...running, file, address: `http://localhost:${port}` };
   const nonce = async () => / nonce="([^"]{22,})"/.exec(await (await fetch(`${site.address}/practice`)).text())?.[1];
   const nonces = new Set([await nonce(), await nonce()]);
   const form = new FormData();

@@ -16,6 +16,9 @@ export const byKeyboard: InputMethod = async (page, target) => {
   await page.keyboard.press('Enter');
 };
 
+/** The quickest press, for where reaching the control is not the subject. */
+export const byEnter: InputMethod = (_, target) => target.press('Enter');
+
 export const byTouch: InputMethod = async (_, target) => {
   await target.scrollIntoViewIfNeeded();
   await target.tap();

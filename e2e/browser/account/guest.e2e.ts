@@ -31,6 +31,8 @@ async function openNote(page: Page): Promise<void> {
 }
 
 test.describe('beside a second site', () => {
+  // In one worker, so that the site starts once.
+  test.describe.configure({ mode: 'default' });
   let second: OwnSite;
   test.beforeAll(async () => {
     second = await startSite(path.join(newFolder('second'), 'site.db'));

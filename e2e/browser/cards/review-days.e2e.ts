@@ -4,11 +4,12 @@ import { type Browser, expect, type Page } from '@playwright/test';
 import type { CardEvent } from '#lib/cards/schedule/fold.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
-import { expectLeft, gradeCard } from '../../support/answers/card.ts';
+import { expectLeft, gradeCard, gradeCards, reveal } from '../../support/answers/card.ts';
 import { allSent } from '../../support/outbox.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { type EveningSite, evening, learnerAt, openEveningSite } from '../../support/site/evening-site.ts';
 import { cardTables, sessionCookie, storeLearner, type Tables } from '../../support/site/stored-learner.ts';
+import { gradesOf, startDeck } from '../../support/site/stored-work.fixture.ts';
 import { test } from '../../support/test.ts';
 
 const zone = 'America/Los_Angeles';
@@ -128,4 +129,46 @@ test('a backlog comes as one evening’s share, which ends, and no page shows th
   await reviewAt(page, at(2, 20));
   await expectLeft(page, 75);
   await page.context().close();
+});
+
+test('an end screen left open for days shows the cards that became due, and counts them', async ({ browser }) => {
+  await site.moveTo(Date.now());
+  const page = await learnerAt(browser, site, Date.now(), { timezoneId: 'UTC' });
+  await page.goto('/review');
+  await page.getByRole('button', { name: /Start with/ }).click();
+  await gradeCard(page, 'knew');
+  await page.keyboard.type('sssssss');
+  await expect(page.getByRole('heading', { level: 2 })).toHaveText('Done for now.');
+  await allSent(page);
+  const later = evening(3, 20, 0, 'UTC');
+  await site.moveTo(later);
+  await page.clock.fastForward(later - Date.now());
+  await expectLeft(page, 1);
+  await reveal(page);
+  await page.context().close();
+});
+
+test('the home page sends the grades of a closed tab three days later, with the time they were given', async ({
+  browser,
+}) => {
+  const dayMs = 86_400_000;
+  await site.moveTo(Date.now());
+  const context = await browser.newContext({ baseURL: site.address, timezoneId: 'UTC' });
+  const page = await context.newPage();
+  const userId = await startDeck(page);
+  await context.setOffline(true);
+  await gradeCards(page, 4, 'knew');
+  // The graded cards are due again by then, so only this one changes the count.
+  await page.keyboard.press('s');
+  await expect(page.getByRole('button', { name: /^Undo setting aside/ })).toBeVisible();
+  await page.close();
+  await site.moveTo(Date.now() + 3 * dayMs);
+  await context.setOffline(false);
+  const home = await context.newPage();
+  await home.goto('/');
+  await expect(home.getByRole('link', { name: /Cards.*7 due/ })).toBeVisible();
+  await expect(home.getByRole('main')).toContainText('7 cards');
+  const grades = await gradesOf(userId, site.file);
+  expect(grades.map(({ at }) => Math.abs(at.getTime() - Date.now()) < dayMs / 24)).toEqual(Array(4).fill(true));
+  await context.close();
 });

@@ -14,7 +14,6 @@ import {
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { allSent } from '../../support/outbox.ts';
 import { collectErrors, holdScripts } from '../../support/scripts.ts';
-import { evening, learnerAt, openEveningSite } from '../../support/site/evening-site.ts';
 import { openReviewOf, storedCards } from '../../support/site/seeded-review.fixture.ts';
 import { test } from '../../support/test.ts';
 
@@ -121,27 +120,6 @@ test('from its sixth lapse a card offers its paragraph, a run and a simpler card
   await context.setOffline(false);
   await help.getByRole('link', { name: 'Make a simpler card' }).click();
   await expect(page.getByRole('textbox').first()).toHaveValue(/release a Redis lock/);
-});
-
-test('an end screen left open for days shows the cards that became due, and counts them', async ({ browser }) => {
-  const site = await openEveningSite('left-open');
-  try {
-    const page = await learnerAt(browser, site, Date.now(), { timezoneId: 'UTC' });
-    await page.goto('/review');
-    await page.getByRole('button', { name: /Start with/ }).click();
-    await gradeCard(page, 'knew');
-    await page.keyboard.type('sssssss');
-    await expect(question(page)).toHaveText('Done for now.');
-    await allSent(page);
-    const later = evening(3, 20, 0, 'UTC');
-    await site.moveTo(later);
-    await page.clock.fastForward(later - Date.now());
-    await expectLeft(page, 1);
-    await reveal(page);
-    await page.context().close();
-  } finally {
-    await site.close();
-  }
 });
 
 test('the header counts a graded card without asking the server', async ({ page }) => {

@@ -2,6 +2,7 @@
 // a state from its address.
 import { expect, type Page } from '@playwright/test';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
+import { isCrowd } from '#lib/demo/story.ts';
 import { firstTrace } from '#lib/demo/trace-of.ts';
 import { apply, compile, ended, moves, natural, replay, type Scenario, traceHash } from '#lib/lock/index.ts';
 import { caption, moment, momentOf, movesGroup, openMore, ready } from '../../support/demo-page.ts';
@@ -190,8 +191,10 @@ test('the server leaves a long run to the browser', async ({ page }) => {
   expect(errors).toEqual([]);
 });
 
-test('a demo of any lock has a page with its picture', async ({ request }) => {
-  for (const { id } of scenarios) expect(await (await request.get(`/demos/${id}`)).text(), id).toContain('role="img"');
+// lessons/stories.e2e.ts opens the pages of all the others.
+test('a demo with a crowd has a page with its picture', async ({ request }) => {
+  for (const { id } of scenarios.filter(isCrowd))
+    expect(await (await request.get(`/demos/${id}`)).text(), id).toContain('role="img"');
 });
 
 /** A crowd that is searched on a smaller model, and a lock with several servers. */

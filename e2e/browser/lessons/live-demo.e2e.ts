@@ -210,12 +210,13 @@ test('an answer is checked if it is given while only the demo’s script is miss
   await expect(optionIn(question, -1)).toBeChecked();
 });
 
-withNetwork('offline, the search breaks every demo, and the five locks take a press', async ({ page, network }) => {
+// site/webkit.e2e.ts searches every demo, and operation/next.e2e.ts shows that all their scripts are stored.
+withNetwork('offline, the search breaks a demo, and the five locks take a press', async ({ page, network }) => {
   withNetwork.setTimeout(180_000);
   await page.goto('/lessons');
   await readyOffline(page);
   network.cut();
-  for (const { id, slug } of liveDemos) {
+  for (const { id, slug } of [liveDemos[0], liveDemos.at(-1)]) {
     const { heading, button } = await openDemo(page, `${slug}?on=&demo=${id}`);
     await button('Break it for me').click();
     await expect(heading, id).toHaveText(/^(Broken|Redlock broke)/, { timeout: 30_000 });

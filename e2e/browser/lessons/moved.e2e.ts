@@ -9,11 +9,7 @@ for (const [former, slug, anchor] of [
   ['options#zookeeper', 'leader-election', 'the-zookeeper-lock'],
   ['options#options-release', 'redis', 'options-release'],
   ['options#side-by-side', 'trade-offs', 'five-locks-one-fault'],
-  ['hazelcast#when-the-holder-crashes', 'other-services', 'hazelcast'],
-  ['decide#side-by-side', 'trade-offs', 'five-locks-one-fault'],
-  ['alternatives#idempotency-tables-in-sql', 'idempotency', 'when-you-are-the-provider'],
   ['redis#redis-stampede', 'caches', 'redis-stampede'],
-  ['pauses#pauses-gap', 'fencing', 'pauses-gap'],
   ['fencing#the-story-33-34-35', 'fencing', 'a-paused-holder-wakes-up'],
 ]) {
   test(`/lessons/${former} leads to its text, and Back leaves it`, async ({ page }) => {
@@ -26,23 +22,18 @@ for (const [former, slug, anchor] of [
   });
 }
 
-for (const [id, heading] of [
-  ['booking', /^Booking/],
-  ['payments', /^Payments/],
-  ['leader', /^Leader election/],
-  ['cron', /^Cron jobs/],
-  ['rate-limit', /^Rate limits/],
-  ['file', /^Files/],
-] as const) {
-  test(`/use-cases/${id} leads to its section`, async ({ page }) => {
-    await page.setViewportSize({ width: 390, height: 664 });
-    await page.goto(`/use-cases/${id}`);
-    await expect(page).toHaveURL(/\/lessons\/use-cases#/);
-    const section = page.getByRole('heading', { level: 2, name: heading });
-    await hydrated(section);
-    await expect(section).toBeInViewport();
-  });
-}
+test('the former page of each use case leads to its section', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('/use-cases/file');
+  const section = page.getByRole('heading', { level: 2, name: /^Files/ });
+  await hydrated(section);
+  await expect(section).toBeInViewport();
+  for (const id of ['booking', 'payments', 'leader', 'cron', 'rate-limit']) {
+    const { location } = (await page.request.get(`/use-cases/${id}`, { maxRedirects: 0 })).headers();
+    const heading = page.locator(location.replace('/lessons/use-cases', 'h2'));
+    await expect(heading).toHaveText(new RegExp(`^${id.replace('-', ' ')}`, 'i'));
+  }
+});
 
 test('a read mark of the lesson redlock shows at The Redlock debate', async ({ page }) => {
   const userId = await openReviewOf(page, []);

@@ -116,11 +116,11 @@ test('so is every puzzle, at its start and one step before the end of its shorte
   }
 });
 
-for (const { id, name } of questions) {
-  test(`so is every run of the matrix that breaks “${name}”`, async ({ page }) => {
-    test.slow();
-    for (const mark of rowsFor(id).flatMap(({ off, on }) => [...off, ...on])) {
-      if (mark.kind === 'broken') await expectWhole(page, mark.href, '[data-story]', 1);
-    }
-  });
-}
+// lib/demo/story-layout.test.ts lays out every run of the matrix, at every step.
+test('so is a broken run of each lock in the matrix, for each property', async ({ page }) => {
+  test.slow();
+  for (const [at, { off, on }] of questions.flatMap(({ id }) => rowsFor(id)).entries()) {
+    const broken = [...off, ...on].filter(({ kind }) => kind === 'broken');
+    if (broken.length > 0) await expectWhole(page, broken[at % broken.length].href, '[data-story]', 1);
+  }
+});

@@ -4,7 +4,7 @@ import { expect, type Page } from '@playwright/test';
 import { chapters } from '#content/path.ts';
 import { addDays, dateAt } from '#lib/day.ts';
 import { stepsOfStory } from '../../support/first-minute.ts';
-import { byKeyboard, byTouch, type InputMethod } from '../../support/input-methods.ts';
+import { byEnter, byKeyboard, byTouch, type InputMethod } from '../../support/input-methods.ts';
 import { collectErrors, hydrated } from '../../support/scripts.ts';
 import { insecureHost } from '../../support/settings.ts';
 import { type EveningSite, evening, learnerAt, openEveningSite } from '../../support/site/evening-site.ts';
@@ -56,11 +56,11 @@ async function comeBack(page: Page, moment: number): Promise<void> {
 
 const title = (page: Page) => page.getByRole('heading', { level: 1 });
 
-/** Does these steps by touch, and compares their promised minutes with what their screens and the ending show. */
-async function doInTime(page: Page, steps: readonly string[]): Promise<readonly string[]> {
+/** Does these steps, and compares their promised minutes with what their screens and the ending show. */
+async function doInTime(page: Page, steps: readonly string[], press: InputMethod): Promise<readonly string[]> {
   const taken: number[] = [];
   await takeMinutes(page);
-  const paths = await doTonight(page, byTouch, async () => taken.push(await takeMinutes(page)));
+  const paths = await doTonight(page, press, async () => taken.push(await takeMinutes(page)));
   await expect(title(page)).toHaveText('Done for tonight');
   expect(taken).toHaveLength(steps.length);
   const ending = await takeMinutes(page);
@@ -118,7 +118,8 @@ test('a learner on a phone follows a plan of fourteen evenings, misses some, and
     if (day < 12) await expect(page.getByText('There is time for every chapter.')).toBeVisible();
     if (day === 12) await expect(page.getByText('One chapter is shortened.')).toBeVisible();
     if (day === 7) expect(steps.join()).toMatch(/Answer again/);
-    paths.set(day, await doInTime(page, steps));
+    // A tap takes several frames, and the evenings in between have the same controls as these.
+    paths.set(day, await doInTime(page, steps, [1, 13, 14].includes(day) ? byTouch : byEnter));
     await expect(page.getByText(`${paths.size} of 14 evenings done`)).toBeVisible();
     const toSay = page.getByRole('region', { name: 'Say it like this' });
     if (day === 1 || day === 13) {

@@ -14,10 +14,9 @@ import { translateAlways } from './translator.fixture.ts';
 async function runFirstMinute(page: Page) {
   await page.goto('/');
   const minute = page.getByRole('region', { name: 'The first minute' });
-  // Its sentences alone take 14 s to play.
+  // Unless motion is reduced, the first run plays at its normal speed, and its sentences alone take 14 s.
   const ended = { timeout: 35_000 };
   await expect(minute.getByText('One seat, 47 tickets')).toBeVisible();
-  // One run plays at its normal speed; the others jump to their end.
   await minute.getByRole('button', { name: 'Put a lock on it' }).click();
   await expect(minute.locator('[data-said]')).toHaveText(/only one buyer/, ended);
   await expect(minute.getByText('One seat, one ticket')).toBeVisible();
@@ -84,6 +83,7 @@ test('a newcomer walks all four journeys, signs up, and finds everything in a se
   tag: '@journey',
 }, async ({ page, browser }) => {
   test.setTimeout(120_000);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   await runFirstMinute(page);
   await readAndAnswer(page);
   await reviewByKeyboard(page);
@@ -118,7 +118,6 @@ test('a newcomer walks all four journeys, signs up, and finds everything in a se
 test('a newcomer walks all four journeys while the browser translates each page', async ({ page }) => {
   test.setTimeout(120_000);
   const errors = collectErrors(page);
-  await page.emulateMedia({ reducedMotion: 'reduce' });
   await translateAlways(page);
   for (const step of [runFirstMinute, readAndAnswer, reviewByKeyboard, walkWizard, practise]) {
     await step(page);

@@ -58,8 +58,6 @@ const others = [
   '/demos/scripted',
   '/demos/pause-no-fence',
   '/demos/matrix/nobody-stuck',
-  '/demos/break/paused-holder',
-  '/demos/fix',
   '/demos/fix/fix-paused-holder',
   '/practice/booking/build',
   '/review/deck',

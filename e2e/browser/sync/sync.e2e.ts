@@ -4,7 +4,6 @@ import { freshEmail, signIn, signUp } from '../../support/account-forms.ts';
 import { cardButton, expectLeft, giveGrade, gradeCard, gradeCards, reveal } from '../../support/answers/card.ts';
 import { allSent } from '../../support/outbox.ts';
 import { hydrated } from '../../support/scripts.ts';
-import { openEveningSite } from '../../support/site/evening-site.ts';
 import { openReviewOf, storedCards } from '../../support/site/seeded-review.fixture.ts';
 import { gradesOf, startDeck, viewerOf } from '../../support/site/stored-work.fixture.ts';
 import { test } from '../../support/test.ts';
@@ -12,34 +11,6 @@ import { becomeVisitor, leavePage } from '../../support/visitor.ts';
 
 const dayMs = 86_400_000;
 test.use({ timezoneId: 'UTC' });
-
-test('the home page sends the grades of a closed tab three days later, with the time they were given', async ({
-  browser,
-}) => {
-  const site = await openEveningSite('late-grades');
-  const context = await browser.newContext({ baseURL: site.address });
-  try {
-    const page = await context.newPage();
-    const userId = await startDeck(page);
-    await context.setOffline(true);
-    await gradeCards(page, 4, 'knew');
-    // The graded cards are due again by then, so only this one changes the count.
-    await page.keyboard.press('s');
-    await expect(page.getByRole('button', { name: /^Undo setting aside/ })).toBeVisible();
-    await page.close();
-    await site.moveTo(Date.now() + 3 * dayMs);
-    await context.setOffline(false);
-    const home = await context.newPage();
-    await home.goto('/');
-    await expect(home.getByRole('link', { name: /Cards.*7 due/ })).toBeVisible();
-    await expect(home.getByRole('main')).toContainText('7 cards');
-    const grades = await gradesOf(userId, site.file);
-    expect(grades.map(({ at }) => Math.abs(at.getTime() - Date.now()) < dayMs / 24)).toEqual(Array(4).fill(true));
-  } finally {
-    await context.close();
-    await site.close();
-  }
-});
 
 test('a card whose grade was undone offline is back when the review opens online', async ({ page, context }) => {
   await startDeck(page);

@@ -4,7 +4,7 @@ import { pathLessons } from '#lib/node/course/path.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { shownOrder } from '#lib/quiz/quiz.ts';
 import { cardButton, gradeCard } from '../answers/card.ts';
-import { byTouch, type InputMethod } from '../input-methods.ts';
+import { byEnter, byKeyboard, byTouch, type InputMethod } from '../input-methods.ts';
 import { lessonBar, partEnd, scrollToEnd, skimToEnd } from '../lesson-page.ts';
 import { solvePuzzle } from '../puzzle-page.ts';
 import { hydrated } from '../scripts.ts';
@@ -19,7 +19,7 @@ async function reviewCards(page: Page, press: InputMethod): Promise<void> {
     await expect(cardButton(page, 'show').or(done)).toBeVisible();
     if (await done.isVisible()) return;
     // A card's keys would go into its field.
-    const takesKeys = press !== byTouch && !(await page.getByRole('textbox').isVisible());
+    const takesKeys = press === byKeyboard && !(await page.getByRole('textbox').isVisible());
     await gradeCard(page, 'knew', takesKeys ? undefined : press);
   }
   throw new Error('the cards of one evening do not end');
@@ -49,6 +49,7 @@ async function say(page: Page, press: InputMethod, label: string, text: string):
   const field = page.getByRole('textbox', { name: label });
   await hydrated(field);
   if (press === byTouch) await field.tap();
+  if (press === byEnter) await field.focus();
   await expect(field).toBeFocused();
   await page.keyboard.insertText(text);
 }
@@ -63,7 +64,7 @@ async function answerAloud(page: Page, press: InputMethod): Promise<void> {
   await press(page, button(page, /^Done/));
   await expect(currentStep(page)).toBeVisible();
   // The step's address leads back into the conversation.
-  await page.goto(question);
+  if (id === 'booking') await page.goto(question);
   await finishConversation(page, press);
   await expect(page.getByText('New to you')).toBeHidden();
 }

@@ -6,7 +6,11 @@ import { freePort } from '../free-port.ts';
 import { siteSecret } from './stored-learner.ts';
 
 export const root = path.resolve(import.meta.dirname, '../../..');
-export const commandFile = path.join(root, 'lib', 'node', 'install', 'fencepost.mjs');
+/** Playwright's own server has just checked the packages and the bundle, so a test need not. */
+export const commandFile = path.join(
+  root,
+  process.env.TEST_WORKER_INDEX ? 'dist/fencepost.js' : 'lib/node/install/fencepost.mjs',
+);
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
