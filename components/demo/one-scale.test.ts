@@ -1,4 +1,5 @@
 // Every demo speaks in the seconds, tokens and names of its lesson, also after a knob is turned.
+// @module-tag slow
 import { createElement, type ReactElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, test } from 'vitest';
@@ -32,7 +33,7 @@ function engineWordsAfter(setting: DemoSetting, turn: Partial<Choices>): string[
   return engineWordsIn(turned.system.scenario, textsOfRun(turned.system, firstTrace(turned.system)));
 }
 
-describe.each(scenarios)('$id', { tags: 'slow', timeout: 60_000 }, (demo) => {
+describe.each(scenarios)('$id', { timeout: 60_000 }, (demo) => {
   test('opens at its outcome, and its page has none of the engine’s units and names', () => {
     const pages = [pageOf(demo), pageOf(demo, { at: '0' })];
     for (const words of [asToldOnItsPage(demo).point, 'Replay'])
@@ -46,7 +47,7 @@ describe.each(scenarios)('$id', { tags: 'slow', timeout: 60_000 }, (demo) => {
   });
 });
 
-test.each(lockIds)('Ann’s statement and the experiment have none with %s', { tags: 'slow' }, (lock) => {
+test.each(lockIds)('Ann’s statement and the experiment have none with %s', (lock) => {
   const settings = [settingOf(scenarioById('pause-fence-writes')), firstExperiment];
   expect(settings.flatMap((setting) => engineWordsAfter(setting, { lock }))).toEqual([]);
 });

@@ -1,4 +1,5 @@
 // Every break puzzle can be played with its few choices alone, and its hints lead to a win.
+// @module-tag slow
 import { describe, expect, test, vi } from 'vitest';
 import { outcomeOf } from '#lib/demo/text/scene-words.ts';
 import { compile, fingerprint, replay, type System, scriptOf, type Trace } from '#lib/lock/index.ts';
@@ -35,7 +36,7 @@ function pressed({ scenario }: BreakPuzzle, labels: readonly string[]): Trace {
   );
 }
 
-describe.each(breakPuzzles)('$id', { tags: 'slow' }, (puzzle) => {
+describe.each(breakPuzzles)('$id', (puzzle) => {
   const system = compile(puzzle.scenario);
 
   test('offers two to four different choices in plain words, at every turn of an open run', () => {

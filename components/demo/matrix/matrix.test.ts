@@ -1,4 +1,5 @@
 // The matrix shows the engine's answers, and its links open the experiments of their cells.
+// @module-tag slow
 import fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { choicesFromQuery } from '#lib/demo/choices-url.ts';

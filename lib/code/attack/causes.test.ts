@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest';
 import { answersFor } from '../answers.fixture.ts';
 import { around, client, drop, fresh, take } from '../entry/locks.fixture.ts';
@@ -42,14 +43,10 @@ test('an error that becomes a grant is blamed on its handler', () => {
   expect(checked(withLock(body), 'one-believer loss').headline).toMatch(/^1 bug, line 4: . treats an error/);
 });
 
-test.each([['nobody-stuck none'], ['one-believer none']])(
-  'a swallowed NOSCRIPT is told to use EVAL: %s',
-  { tags: 'slow' },
-  (goal) => {
-    const body = around.replace(drop, "await redis.evalsha('ab'.repeat(20), 1, key, token).catch(() => {})");
-    expect(checked(withLock(body), goal).bugs).toMatchObject([{ cause: 'missing-script', line: 3 }]);
-  },
-);
+test.each([['nobody-stuck none'], ['one-believer none']])('a swallowed NOSCRIPT is told to use EVAL: %s', (goal) => {
+  const body = around.replace(drop, "await redis.evalsha('ab'.repeat(20), 1, key, token).catch(() => {})");
+  expect(checked(withLock(body), goal).bugs).toMatchObject([{ cause: 'missing-script', line: 3 }]);
+});
 
 test('a promise that never settles is not told as a lock that stays taken', () => {
   const body = around.replace(take, `await new Promise((done) => {\n${take.slice(6)}.then(done); })`);
@@ -58,7 +55,7 @@ test('a promise that never settles is not told as a lock that stays taken', () =
   expect(bugs[0].effects).toEqual(['A client waits forever, with a failed command.']);
 });
 
-test('the answer names a renewal that is never called, and says who shares an object', { tags: 'slow' }, () => {
+test('the answer names a renewal that is never called, and says who shares an object', () => {
   const lock = (key, method, start = '') => `${client} export class Lock {
     constructor(${key}) { ${key && 'this.key = key;'} }
     async run(${method}fn) { ${key && 'const { key } = this;'} ${start} ${around} }
@@ -77,7 +74,7 @@ test.each([
   ['if (getRedisClient() === null) return fn();', skipped],
   ["if (!isRedisReady()) throw new Error('down');", 'No bug found'],
   ['if (!config.redis.enabled) return fn();', 'No bug found, but a setting can turn the lock off'],
-])('a lock that begins with “%s” gets “%s”', { tags: 'slow' }, (start, headline) => {
+])('a lock that begins with “%s” gets “%s”', (start, headline) => {
   expect(checked(withLock(`${start} ${around}`, app)).headline).toBe(headline);
 });
 

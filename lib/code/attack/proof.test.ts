@@ -1,4 +1,5 @@
 // A cause is named only where the run proves it.
+// @module-tag slow
 import { expect, test } from 'vitest';
 import { nodeInterpreter, outcomeOf } from '../interpreter.fixture.ts';
 import { lock, release, renew, take } from '../locks.fixture.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, test } from 'vitest';
 import { around, behaviourOf, client, drop, fresh, refusalOf, script, take } from './locks.fixture.ts';
 
@@ -5,7 +6,7 @@ const release = `export async function release(key, token) { ${drop}; }`;
 const acquire = (result: string): string =>
   `${client} export async function acquire(key) { ${fresh} const ok = ${take}; ${result} } ${release}`;
 
-describe('a right lock is called rightly', { tags: 'slow' }, () => {
+describe('a right lock is called rightly', () => {
   test.each([
     ['a token or null', 'return ok ? token : null;'],
     ['a token or a throw', "if (!ok) throw new Error('busy'); return token;"],
@@ -110,7 +111,7 @@ describe('a right lock is called rightly', { tags: 'slow' }, () => {
   });
 });
 
-describe('a lease', { tags: 'slow' }, () => {
+describe('a lease', () => {
   const leaseOf = (parameter: string, expiry: string): unknown =>
     behaviourOf(`${client} export const acquire = (key: string, ${parameter}) => redis.set(key, 1, ${expiry}, 'NX');
       export const release = (key: string) => redis.del(key);`).lease;
@@ -191,7 +192,7 @@ describe('the wrapper hides no bug', () => {
   });
 });
 
-test('an object that takes the key serves the process, unless it holds one lock at a time', { tags: 'slow' }, () => {
+test('an object that takes the key serves the process, unless it holds one lock at a time', () => {
   const madeBy = (parameter: string): string =>
     behaviourOf(`${client} export class Lock {
       acquire(key) { this.key = key; return redis.setnx(key, 1); }
@@ -200,7 +201,7 @@ test('an object that takes the key serves the process, unless it holds one lock 
   expect(madeBy('')).toContain('= new Lock();');
 });
 
-test('the work gets a token only if the code calls it a fencing token', { tags: 'slow' }, () => {
+test('the work gets a token only if the code calls it a fencing token', () => {
   const counted = (name: string): string => acquire(`return ok && { token, ${name}: await redis.incr('n') };`);
   expect(['fencingToken', 'attempt'].map((name) => behaviourOf(counted(name)).hasTokens)).toEqual([true, false]);
 });

@@ -1,5 +1,6 @@
 // Tests what every lock must do, for each backend in the registry. A new backend is tested as soon as it is in the
 // registry.
+// @module-tag slow
 import { readdirSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
@@ -80,7 +81,7 @@ describe.each(locks)('$title', (backend) => {
   const options = optionsOf(two, backend);
   const expires = backend.expires(options);
 
-  test('grants one at a time without faults, in every run', { tags: 'slow' }, () => {
+  test('grants one at a time without faults, in every run', () => {
     expect(check(two, 'one-believer').kind).toBe('holds');
     expect(check(two, 'no-lost-update').kind).toBe('holds');
   });
@@ -108,12 +109,12 @@ describe.each(locks)('$title', (backend) => {
       }
     });
 
-  test('is not released by a client that has lost it, in any run with a pause', { tags: 'slow' }, () => {
+  test('is not released by a client that has lost it, in any run with a pause', () => {
     expect(check(bySurprise, 'only-owner-releases').kind).toBe('holds');
   });
 
   if (expires)
-    test('like every lock that ends by itself, has two believers after one pause', { tags: 'slow' }, () => {
+    test('like every lock that ends by itself, has two believers after one pause', () => {
       const long: Scenario = {
         ...two,
         faults: [pausing(['A'], 1, 60)],
@@ -165,7 +166,7 @@ describe.each(locks)('$title', (backend) => {
     );
   });
 
-  test('reads no clock but its own: a run that starts later is otherwise the same', { tags: 'slow' }, () => {
+  test('reads no clock but its own: a run that starts later is otherwise the same', () => {
     fc.assert(
       fc.property(fc.integer(), fc.integer({ min: 1, max: 5000 }), (seed, by) => {
         const system = compile(bySurprise);

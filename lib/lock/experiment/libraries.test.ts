@@ -1,4 +1,5 @@
 // Where the settings are silent, an experiment behaves like the lock's real library and server.
+// @module-tag slow
 import { describe, expect, test } from 'vitest';
 import { backends } from '../backends/registry.ts';
 import { outcomesIn, refusalOf, scenarioFor, sentBy, storyOf, verdictOf } from '../questions.fixture.ts';
@@ -73,7 +74,7 @@ test.each([
   ['--lock kubernetes-lease --patience 10 --fault crash:1 --property nobody-stuck', 'violated'],
   ['--lock dynamodb --patience 60 --fault crash:1 --property nobody-stuck', 'holds'],
   ['--lock dynamodb --patience 0 --property nobody-stuck', 'holds'],
-])('%s: %s', { tags: 'slow' }, (flags, kind) => {
+])('%s: %s', (flags, kind) => {
   expect(kindOf(flags)).toBe(kind);
 });
 

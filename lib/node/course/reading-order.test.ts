@@ -1,4 +1,5 @@
 // Whatever a plan skips, no passage that it deals needs a skipped one: each term was explained, and each listing shown.
+// @module-tag slow
 import { describe, expect, test } from 'vitest';
 import { mainLessons, standaloneChapters } from '#content/path.ts';
 import { keysReadIn, passageKey } from '#lib/plan/types.ts';

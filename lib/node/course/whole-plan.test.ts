@@ -1,4 +1,5 @@
 // Whole plans on the real course, lived evening by evening by a simulated learner.
+// @module-tag slow
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -358,7 +359,6 @@ test.each([
   [4, 60],
 ])(
   '%i evenings of %i minutes offer the fewest minutes for the chapters, and then for the second answers',
-  { tags: 'slow' },
   (days, minutes) => {
     const { progress } = live({ days: 1, minutes, level: 'senior' }).evenings[0];
     const interview = addDays(progress.today.date, days);
@@ -389,23 +389,19 @@ test.each([
   [7, 25, 5],
   [7, 15, 3],
   [4, 25, 3],
-])(
-  '%i evenings of %i minutes ask %i questions, and cut about what the first names',
-  { tags: 'slow' },
-  (days, minutes, count) => {
-    for (const seed of [1, 2, 3]) {
-      const lived = live({ days, minutes, level: 'senior', seed });
-      const asked = namesIn(firstAnswers(stepsOf(lived)));
-      expect(asked.length).toBeGreaterThanOrEqual(count);
-      expect(asked).toEqual(expect.arrayContaining(['booking', 'redis-lock', 'long-job']));
-      const [named, cut] = [0, -1].map((at) => lived.evenings.at(at).plan.leftOut);
-      expect(named.lessons).toEqual(expect.arrayContaining(cut.lessons));
-      expect(
-        cut.shortened.filter((slug) => ![...named.lessons, ...named.shortened].includes(slug)).length,
-      ).toBeLessThanOrEqual(1);
-    }
-  },
-);
+])('%i evenings of %i minutes ask %i questions, and cut about what the first names', (days, minutes, count) => {
+  for (const seed of [1, 2, 3]) {
+    const lived = live({ days, minutes, level: 'senior', seed });
+    const asked = namesIn(firstAnswers(stepsOf(lived)));
+    expect(asked.length).toBeGreaterThanOrEqual(count);
+    expect(asked).toEqual(expect.arrayContaining(['booking', 'redis-lock', 'long-job']));
+    const [named, cut] = [0, -1].map((at) => lived.evenings.at(at).plan.leftOut);
+    expect(named.lessons).toEqual(expect.arrayContaining(cut.lessons));
+    expect(
+      cut.shortened.filter((slug) => ![...named.lessons, ...named.shortened].includes(slug)).length,
+    ).toBeLessThanOrEqual(1);
+  }
+});
 
 test('evenings of 15 minutes stop at the break, and go on with the rest and the answer', () => {
   const { evenings } = live({ days: 24, minutes: 15, level: 'senior' });
@@ -476,7 +472,7 @@ test.each([
   [14, 40],
   [45, 15],
   [14, 60],
-])('%i evenings of %i minutes deal what is asked most before any vendor', { tags: 'slow' }, (days, minutes) => {
+])('%i evenings of %i minutes deal what is asked most before any vendor', (days, minutes) => {
   const vendors = ['kubernetes-lease', 'redis-client', 'zookeeper', 'etcd', 'other-services'];
   const steps = stepsOf(live({ days, minutes, level: 'senior' }));
   const first = steps.findIndex(({ slug }) => vendors.includes(slug));
@@ -485,7 +481,7 @@ test.each([
   expect(steps.find(({ slug }) => slug === 'in-process').passages).not.toContain('check-yourself');
 });
 
-describe.each(depths)('at %s level, whichever answers are weak,', { tags: 'slow' }, (level) => {
+describe.each(depths)('at %s level, whichever answers are weak,', (level) => {
   const livesOf = (days) => [1, 2, 3, 4].map((seed) => stepsOf(live({ days, minutes: 25, level, seed })));
   const unaskedIn = (steps) => allQuestions().filter(({ id }) => !namesIn(firstAnswers(steps)).includes(id));
 
@@ -502,21 +498,17 @@ describe.each(depths)('at %s level, whichever answers are weak,', { tags: 'slow'
   });
 });
 
-test.each(depths)(
-  '45 evenings of 25 minutes deal every lesson of the path, with its cards, at %s level',
-  { tags: 'slow' },
-  (level) => {
-    const lived = live({ days: 45, minutes: 25, level });
-    const steps = stepsOf(lived);
-    expect(namesIn(steps)).toEqual(expect.arrayContaining([...lessonsOfPath()]));
-    const sections = pathExtras().flatMap(({ lesson, passages = [] }) =>
-      passages.map(({ anchor }) => `${lesson}#${anchor}`),
-    );
-    expect(sections.filter((key) => !keysReadIn(steps).includes(key))).toEqual([]);
-    const formerlyInChapters = ['sql-write-skew', 'redis-stampede', 'leader-election-term', 'lock-service-semaphore'];
-    expect(cardsReadIn(lived.evenings[0].progress, steps)).toEqual(expect.arrayContaining(formerlyInChapters));
-  },
-);
+test.each(depths)('45 evenings of 25 minutes deal every lesson of the path, with its cards, at %s level', (level) => {
+  const lived = live({ days: 45, minutes: 25, level });
+  const steps = stepsOf(lived);
+  expect(namesIn(steps)).toEqual(expect.arrayContaining([...lessonsOfPath()]));
+  const sections = pathExtras().flatMap(({ lesson, passages = [] }) =>
+    passages.map(({ anchor }) => `${lesson}#${anchor}`),
+  );
+  expect(sections.filter((key) => !keysReadIn(steps).includes(key))).toEqual([]);
+  const formerlyInChapters = ['sql-write-skew', 'redis-stampede', 'leader-election-term', 'lock-service-semaphore'];
+  expect(cardsReadIn(lived.evenings[0].progress, steps)).toEqual(expect.arrayContaining(formerlyInChapters));
+});
 
 test.each(sittingsOffered)('a sitting of %i minutes on the last of 12 evenings keeps the mock', (minutes) => {
   const { progress } = live({ days: 12, minutes: 25, level: 'senior' }).evenings[11];

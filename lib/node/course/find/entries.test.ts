@@ -1,4 +1,5 @@
 // Searches the real course for texts that people would type.
+// @module-tag slow
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
@@ -103,7 +104,7 @@ test.each([
 
 // Each line has a public thread or page, a question from it, and the lessons that answer it. These are model-labelled.
 // The ranking was tuned on the first 56 lines only.
-describe('questions that strangers typed', { tags: 'slow' }, () => {
+describe('questions that strangers typed', () => {
   const questions = readFileSync(new URL('public-questions.txt', import.meta.url), 'utf8')
     .trim()
     .split('\n')

@@ -1,4 +1,5 @@
 // A learner who says what the chapter taught is credited, and never suspected of a mistake.
+// @module-tag slow
 import { describe, expect, test } from 'vitest';
 import { chapters } from '#content/path.ts';
 import { lessonBySlug } from '../lessons.ts';

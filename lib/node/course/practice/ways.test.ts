@@ -1,4 +1,5 @@
 // The ways and trap of every question, and what the conversation makes of real answers.
+// @module-tag slow
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -51,14 +52,14 @@ describe.each(allQuestions().map((question) => [question.id, question] as const)
 
   const allRight = Object.fromEntries(question.points.map((point) => [point.id, 'right']));
 
-  test.each(['label', 'text'])('repeating each point’s %s is no design', { tags: 'slow' }, (field) => {
+  test.each(['label', 'text'])('repeating each point’s %s is no design', (field) => {
     const goals = question.points
       .filter(({ level }) => level !== 'staff')
       .map((point) => point[field].replace(/\.?$/, '.'));
     expect(canAnswer(question, finish(question, begin([...goals, noDesigns[0]].join(' ')), allRight))).toBe(false);
   });
 
-  test('a reviewed answer earns nothing before its picks, and is enough after them', { tags: 'slow' }, () => {
+  test('a reviewed answer earns nothing before its picks, and is enough after them', () => {
     for (const answer of question.answers) {
       const begun = begin(textOfAnswer(answer));
       expect(verdictOf(question, begun).earned).toEqual([]);
@@ -66,7 +67,7 @@ describe.each(allQuestions().map((question) => [question.id, question] as const)
     }
   });
 
-  test('an answer without a design is never enough, whatever is picked or pasted', { tags: 'slow' }, () => {
+  test('an answer without a design is never enough, whatever is picked or pasted', () => {
     for (const text of [...noDesigns, question.prompt, question.asks]) {
       const begun = begin(text);
       const points = Object.fromEntries(question.points.map((one) => [one.id, { result: 'right', quote: text }]));
@@ -82,7 +83,7 @@ describe.each(allQuestions().map((question) => [question.id, question] as const)
     }
   });
 
-  test('three other right designs meet the bar with only the points that were heard', { tags: 'slow' }, () => {
+  test('three other right designs meet the bar with only the points that were heard', () => {
     const lockless = Object.fromEntries(question.points.flatMap((one) => (one.onlyWith ? [[one.id, 'no-lock']] : [])));
     const passing = answers
       .filter((answer) => answer.id === id && answer.kind === 'other-design')
@@ -96,17 +97,13 @@ describe.each(allQuestions().map((question) => [question.id, question] as const)
 test.each([
   ['other-design', 0, 0],
   ['wrong-detail', 0.65, 1],
-])(
-  'answers of the kind %s have a fault named at a rate from %d to %d',
-  { tags: 'slow', timeout: 60_000 },
-  (kind, min, max) => {
-    const own = answers.filter((answer) => answer.kind === kind);
-    const rate =
-      own.filter(({ id, text }) => faultsIn(questionById(id), turnOf(id, text)).length > 0).length / own.length;
-    expect(rate).toBeGreaterThanOrEqual(min);
-    expect(rate).toBeLessThanOrEqual(max);
-  },
-);
+])('answers of the kind %s have a fault named at a rate from %d to %d', { timeout: 60_000 }, (kind, min, max) => {
+  const own = answers.filter((answer) => answer.kind === kind);
+  const rate =
+    own.filter(({ id, text }) => faultsIn(questionById(id), turnOf(id, text)).length > 0).length / own.length;
+  expect(rate).toBeGreaterThanOrEqual(min);
+  expect(rate).toBeLessThanOrEqual(max);
+});
 
 test('a flawed condition is named with the row that it gets wrong', () => {
   const turn = turnOf('transfer', 'The debit is UPDATE accounts SET balance = balance - amount WHERE balance > 0.');
@@ -115,14 +112,14 @@ test('a flawed condition is named with the row that it gets wrong', () => {
   ]);
 });
 
-test('“I use no lock” does not make a design with a lease ready', { tags: 'slow' }, () => {
+test('“I use no lock” does not make a design with a lease ready', () => {
   const leader = questionById('leader');
   const text = textOfAnswer(leader.answers[0]).replace(/A coordinator that can’t renew.*?\./, '');
   const finished = finish(leader, beginInterview(leader, turnOf('leader', text), 'senior'), { 'step-down': 'no-lock' });
   expect([verdictOf(leader, finished).isMet, canAnswer(leader, finished)]).toEqual([true, false]);
 });
 
-test('a hold that expires does not make a design without a lock the Redis one', { tags: 'slow' }, () => {
+test('a hold that expires does not make a design without a lock the Redis one', () => {
   const booking = questionById('booking');
   const turn = turnOf('booking', 'One conditional update takes the seat if it is free. Hold expires in ten minutes.');
   expect(nearestAnswer(booking.answers, cluesOf(booking, beginInterview(booking, turn, 'senior'))).id).toBe('none');

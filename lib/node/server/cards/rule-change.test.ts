@@ -1,5 +1,6 @@
 // A database from before days were counted by elapsed time. Its stored states stay the fold of their logs, also with
 // later reviews by the new rule, with undos, and when a guest's cards move to an account.
+// @module-tag slow
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { fold, standardRules } from '#lib/cards/schedule/fold.ts';

@@ -1,4 +1,5 @@
 // The start of an interview, on a real database.
+// @module-tag slow
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { interviewSchema } from '#lib/node/data-file/interview.ts';
@@ -13,9 +14,7 @@ beforeAll(async () => {
 });
 afterAll(() => site.close());
 
-test('a rehearsal begins at its picks, is saved once if it is sent twice, and fits a data file', {
-  tags: 'slow',
-}, async () => {
+test('a rehearsal begins at its picks, is saved once if it is sent twice, and fits a data file', async () => {
   const user = await site.newUser();
   const answer = { questionId: 'cron', text: 'A lock.', seconds: 1, hearing: nothingHeard, isRehearsal: true };
   for (const id of [randomUUID(), randomUUID()]) await startInterview(user, { ...answer, id }, Date.now());

@@ -1,4 +1,5 @@
 // The cases of the mock interview agree with the wizard, the rubrics and the puzzles.
+// @module-tag slow
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { pairs } from '#content/mock.ts';
@@ -64,7 +65,7 @@ test.each([
   ['asked', 'What if two customers pick the same seat?', 'A page lists the seats, and we save the booking.'],
   ['designed', 'What do you sell?', answerTo('booking')],
   ['missed', 'What do you sell?', 'An API lists the seats. The customer pays, and we save the booking in PostgreSQL.'],
-])('a hidden race is %s after “%s”', { tags: 'slow' }, async (race, question, text) => {
+])('a hidden race is %s after “%s”', async (race, question, text) => {
   const hidden = allCases.find(({ questionId, hidesRace }) => questionId === 'booking' && hidesRace);
   const design = { id: '', text, hearing: hearAnswer('booking', text) };
   expect(mockOf(hidden, await replayAsking(hidden, [{ text: question }]), design).race).toBe(race);

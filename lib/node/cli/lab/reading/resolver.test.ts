@@ -1,3 +1,4 @@
+// @module-tag slow
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -41,7 +42,7 @@ test.each([
   ['lock.mjs', "import './a.js';", 'a.js a.ts', {}],
   ['lock.js', "require('./a');", 'a.js a.ts', {}],
   ['lock.js', "require('./a');", 'a.cjs a.ts a/index.js', {}],
-])('%s with %s among %s gets the file that Node runs', { tags: 'slow' }, (main, source, targets, manifest) => {
+])('%s with %s among %s gets the file that Node runs', (main, source, targets, manifest) => {
   const { file, doubt, node } = project(main, source, targets, manifest);
   expect([file, doubt]).toEqual([node(main), undefined]);
 });
@@ -57,15 +58,11 @@ test.each([
   ['lock.cts', "import('#a');", 'a.cts a.mts', mapped(requireFirst)],
   ['lock.mts', "import a = require('#a');", 'a.cts a.mts', mapped(importFirst)],
   ['lock.ts', "import 'own';", 'a.js a.ts', { name: 'own', exports: './a.js' }],
-])(
-  '%s with %s among %s gets the file that TypeScript compiles',
-  { tags: 'slow' },
-  (main, source, targets, manifest) => {
-    const { file, node } = project(main, source, targets, manifest, { module: 'nodenext', noLib: true });
-    const listed = node(path.resolve('node_modules/typescript/bin/tsc'), '--listFilesOnly');
-    expect(listed.split(/\r?\n/).map((line) => line.replace(/.*resolver c#-\w+./, ''))).toEqual([file, main]);
-  },
-);
+])('%s with %s among %s gets the file that TypeScript compiles', (main, source, targets, manifest) => {
+  const { file, node } = project(main, source, targets, manifest, { module: 'nodenext', noLib: true });
+  const listed = node(path.resolve('node_modules/typescript/bin/tsc'), '--listFilesOnly');
+  expect(listed.split(/\r?\n/).map((line) => line.replace(/.*resolver c#-\w+./, ''))).toEqual([file, main]);
+});
 
 test.each([
   ['a.ts, but may mean a.js', "import './a.js';", 'a.js a.ts', {}, {}],
