@@ -1,5 +1,4 @@
 // What a learner sees of their attempts on the cheat sheet.
-// @module-tag slow
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';

@@ -1,6 +1,5 @@
 // Checks the claims of every scenario: a search finds what it expects, and its script still shows it. The number of
 // reachable worlds is pinned, because any change in the engine's meaning changes that number first.
-// @module-tag slow
 import { describe, expect, test, vi } from 'vitest';
 import {
   type Choices,
@@ -56,7 +55,7 @@ test('the registry and the folder are equal', () => {
   expect(scenarios.map(({ id }) => id).sort()).toEqual(files.sort());
 });
 
-test.each(claims)('%s: %s is %s', (id, property, is) => {
+test.each(claims)('%s: %s is %s', { tags: 'slow' }, (id, property, is) => {
   const verdict = checkClaim(id, property);
   expect(verdict.kind).toBe(is);
   const searched = searchedScenario(id);
@@ -70,9 +69,13 @@ test.each(claims)('%s: %s is %s', (id, property, is) => {
 });
 
 // Their scripts end where two clients believe; the lessons describe the consequences.
-test.each(['etcd-expired-waiter', 'zookeeper-cut-off', 'redlock-restart'])('%s can lose an addition', (id) => {
-  expect(checkClaim(id, 'no-lost-update').kind).toBe('violated');
-});
+test.each(['etcd-expired-waiter', 'zookeeper-cut-off', 'redlock-restart'])(
+  '%s can lose an addition',
+  { tags: 'slow' },
+  (id) => {
+    expect(checkClaim(id, 'no-lost-update').kind).toBe('violated');
+  },
+);
 
 test('a claim about an unknown scenario lists the existing ones', () => {
   expect(() => checkClaim('pause-with-luck', 'one-believer')).toThrow(
@@ -117,7 +120,7 @@ test.each(searchable)('the script of $id replays and breaks just what it should'
   expect([...trace.broken].sort()).toEqual(broken.sort());
 });
 
-test.each(searchable)('$id reaches $states worlds, as it always has', (scenario) => {
+test.each(searchable)('$id reaches $states worlds, as it always has', { tags: 'slow' }, (scenario) => {
   expect(countStates(scenario)).toBe(scenario.states);
 });
 

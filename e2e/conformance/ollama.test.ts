@@ -40,7 +40,7 @@ test('SmolLM2-135M on Ollama replies in our schema, and misses a flaw in the che
   expect(z.fromJSONSchema(request.schema).safeParse(JSON.parse(text)).error).toBeUndefined();
   expect(validateReply(question, interview, withAnswerId(text, answerIdOf(interview)))).toHaveProperty('points');
 
-  // Each request is slow, so the check goes on one miss before its end. The fake model's tests run whole checks.
+  // Each request is slow, so the check resumes with all allowed misses used. The fake model's tests run whole checks.
   const missed = trialBar.flawed - trialBar.minFound;
   trialFileOf(ollama.folder, model, trialAnswers()).write({ ...newTrial(false), missed });
   const { status, stdout, stderr } = await runFencepost(['check-model'], env);

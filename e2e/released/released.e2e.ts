@@ -5,7 +5,7 @@
 //
 //   /ADDRESS | TEXT | TEXT        a page or a download; a redirect is followed
 //   lab ARGUMENTS | TEXT | TEXT   `npm run lab -- ARGUMENTS`
-//   start npm, or fencepost       for a release: this command starts a site on its database; other formats share one
+//   start COMMAND                 `npm` or `fencepost` starts a site on this database; tables without it share a site
 //   at TIME                       the time at which the site runs
 //   secret KEY                    its session key, if it has one of its own
 //   cookie TOKEN [| NAME]         who opens the next addresses: the browser with this session
@@ -242,6 +242,8 @@ test.describe('between releases', () => {
 
   for (const format of releases.filter((one) => !commandOf(one))) {
     test(`the data of ${format} still shows on its pages`, async ({ browser }) => {
+      const needsOwnSite = readTable(format).some(({ start }) => /^(lab|fencepost|scripts|secret|model) /.test(start));
+      expect(needsOwnSite || existsSync(sampleOf(`${format}.pgdump`)), 'add the line “start fencepost”').toBe(false);
       const file = loadSqlite(format);
       await migrate(file);
       // SQLite's backup replaces all of a database, also one that the site has open.

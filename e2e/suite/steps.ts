@@ -19,7 +19,7 @@ const playwright = 'node_modules/@playwright/test/cli.js';
 /** Before Node 24, the hooks of typescript.mjs run in a thread. Node 22.22.2 fails unless Playwright's do so too. */
 const loader = Number.parseInt(process.versions.node, 10) < 24 ? { PLAYWRIGHT_FORCE_ASYNC_LOADER: '1' } : {};
 
-/** Runs Node, and answers whether it ended well. Warnings always show, and a quiet program's output if it fails. */
+/** Runs Node, and answers whether it ended well. If `isQuiet`, its standard output shows only after a failure. */
 async function runNode(args: readonly string[], env: object = {}, isQuiet = true): Promise<boolean> {
   const child = spawn(process.execPath, args, {
     cwd: root,
@@ -81,7 +81,7 @@ async function browser(run: StepRun): Promise<TestResult[]> {
 }
 
 async function lint(): Promise<TestResult[]> {
-  const args = ['node_modules/@biomejs/biome/bin/biome', 'ci', '--colors=off', '--error-on-warnings'];
+  const args = ['node_modules/@biomejs/biome/bin/biome', 'check', '--colors=off', '--error-on-warnings'];
   return [checkResult('lint (`npm run format` mends most of it)', await runNode(args))];
 }
 

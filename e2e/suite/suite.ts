@@ -45,7 +45,7 @@ async function runTests(): Promise<void> {
   await runStep('lessons');
   // The servers' tests mostly wait, so the build runs beside them. The journeys wait a lot too.
   await Promise.all([runStep('conformance'), plan.e2e && build()]);
-  if (mode === 'quick') await Promise.all([runStep('unit'), runStep('e2e')]);
+  if (mode === 'quick' && !namesSlow) await Promise.all([runStep('unit'), runStep('e2e')]);
   else for (const name of ['unit', 'e2e'] as const) await runStep(name);
 }
 
@@ -53,7 +53,8 @@ await Promise.all([runStep('lint'), runStep('types')]);
 if (total.some(hasFailed)) console.log('The tests run only once lint and types pass.');
 else await runTests();
 
+const hasRunQuick = mode === 'quick' && plan.unit && plan.e2e && total.some(({ file }) => file);
 if (total.length === 0) console.log(`No test is selected${mode === 'all' ? '' : ` by --${mode}`}.`);
 if (namesSlow) console.log(untaggedReportOf(total.filter(({ file }) => stepOf(file) === 'unit')).join('\n'));
-console.log(summaryOf(total, mode === 'quick' ? sources.filter(stepOf) : undefined).join('\n'));
+console.log(summaryOf(total, hasRunQuick ? sources.filter(stepOf) : undefined).join('\n'));
 process.exitCode = total.some(hasFailed) ? 1 : 0;

@@ -191,7 +191,7 @@ test('the server leaves a long run to the browser', async ({ page }) => {
   expect(errors).toEqual([]);
 });
 
-// lessons/stories.e2e.ts opens the pages of all the others.
+// lessons/stories.e2e.ts measures the others' pictures, and components/demo/one-scale.test.ts renders their pages.
 test('a demo with a crowd has a page with its picture', async ({ request }) => {
   for (const { id } of scenarios.filter(isCrowd))
     expect(await (await request.get(`/demos/${id}`)).text(), id).toContain('role="img"');

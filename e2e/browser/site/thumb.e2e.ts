@@ -1,6 +1,6 @@
 // On a phone, the button at the bottom right is always the main action, and never a skip.
 import { expect, type Page } from '@playwright/test';
-import { cardButton, cardGrades, cardName } from '../../support/answers/card.ts';
+import { cardButton, cardGrades, cardName, cardWords } from '../../support/answers/card.ts';
 import { checkNames } from '../../support/answers/question.ts';
 import { stepsOfStory } from '../../support/first-minute.ts';
 import { byTouch } from '../../support/input-methods.ts';
@@ -81,7 +81,7 @@ async function gradeByThumb(page: Page, met: Set<string>): Promise<void> {
   for (let cards = 0; await cardButton(page, 'show').isVisible(); cards += 1) {
     expect(cards, 'the cards end').toBeLessThan(80);
     await pressThumb(page, cardName('show'));
-    await expect(cardGrades(page)).toHaveText(/^I missed it 1I knew it 2space$/);
+    await expect(cardGrades(page)).toHaveText(`${cardWords.missed} 1${cardWords.knew} 2space`);
     await pressThumb(page, cardName('knew'));
     met.add('review');
   }

@@ -3,7 +3,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { pathLessons } from '#lib/node/course/path.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { shownOrder } from '#lib/quiz/quiz.ts';
-import { cardButton, gradeCard } from '../answers/card.ts';
+import { cardButton, cardGrades, giveGrade, gradeCard } from '../answers/card.ts';
 import { byEnter, byKeyboard, byTouch, type InputMethod } from '../input-methods.ts';
 import { lessonBar, partEnd, scrollToEnd, skimToEnd } from '../lesson-page.ts';
 import { solvePuzzle } from '../puzzle-page.ts';
@@ -33,8 +33,9 @@ async function readLesson(page: Page, press: InputMethod): Promise<void> {
     await scrollToEnd(page);
     if (await partEnd(page).isVisible()) return;
     expect(presses, 'the lesson ends').toBeLessThan(80);
-    // A wrong answer would add cards to the plan. After a card's answer, the last button is “I knew it”.
-    await press(page, (await skip.isVisible()) ? skip : main);
+    // A wrong answer would add cards to the plan.
+    if (await cardGrades(page).isVisible()) await giveGrade(page, 'knew', press);
+    else await press(page, (await skip.isVisible()) ? skip : main);
   }
 }
 

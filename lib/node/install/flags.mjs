@@ -1,13 +1,16 @@
 // The flags of `npm start` and `npm run dev`. They have Next's names, and stand for two of our settings.
 import { isIP } from 'node:net';
-import { parseArgs } from 'node:util';
+// Not by name, or an old Node would fail before we can say that it is too old.
+import util from 'node:util';
 
 /** @typedef {{ settings: Record<string, string>, unknown: string[], problem?: string }} StartFlags */
 
 /** @type {(args: string[]) => StartFlags} */
 export function readFlags(args) {
-  const { values, tokens } = parseArgs({
-    args: args.filter((word) => word !== '--'),
+  // The parser would split a word such as -open into letters, and take its p for the port.
+  const unknownShort = args.filter((word) => /^-[^-pH]/.test(word));
+  const { values, tokens } = util.parseArgs({
+    args: args.filter((word) => word !== '--' && !unknownShort.includes(word)),
     options: { port: { type: 'string', short: 'p' }, hostname: { type: 'string', short: 'H' } },
     // Earlier releases started with any flags, so an unknown one must not stop the site.
     strict: false,
@@ -17,6 +20,7 @@ export function readFlags(args) {
     if (token.kind === 'positional') return token.value;
     return token.kind === 'option' && !['port', 'hostname'].includes(token.name) ? token.rawName : [];
   });
+  unknown.push(...unknownShort);
   /** @type {Record<string, string>} */
   const settings = {};
   if (values.port !== undefined) {

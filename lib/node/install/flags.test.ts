@@ -14,7 +14,10 @@ test.each([
 });
 
 test('unknown flags and words are named, and hide no known flag', () => {
-  expect(flagsIn('--turbo -H ::1 4000')).toEqual({ settings: { LISTEN_ADDRESS: '::1' }, unknown: ['--turbo', '4000'] });
+  expect(flagsIn('--turbo -no-open -H ::1 4000')).toEqual({
+    settings: { LISTEN_ADDRESS: '::1' },
+    unknown: ['--turbo', '4000', '-no-open'],
+  });
 });
 
 test.each(['--port', '--port=', '--port 0', '--port 65536', '--port -H 127.0.0.1', '-H', '-H ', '-H laptop'])(

@@ -50,6 +50,7 @@ test('a step runs again despite its stamp if one of its files is gone or empty',
     for (const file of made) damage(file);
     expect(await start()).toMatchObject({ ...serves, steps: ['build', 'bundle', 'driver', ...generate] });
   }
+  // One check of sizes covers all packages, so each of these gets one kind of damage.
   for (const [damage, file] of [
     [remove, 'adapter/package.json'],
     [write, 'next/dist/bin/next'],

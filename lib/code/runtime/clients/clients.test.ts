@@ -1,5 +1,4 @@
 // What e2e/conformance/clients cannot compare with a real package: timeouts, refusals, and versions that are not there.
-// @module-tag slow
 import { describe, expect, test } from 'vitest';
 import { TIMED_OUT } from '#lib/lock/index.ts';
 import { lock, release } from '../../locks.fixture.ts';
@@ -114,7 +113,7 @@ describe('a waiter that subscribes', () => {
       after: `${release} await redis.publish('free', key);`,
     });
 
-  test('is checked if it also polls', () => {
+  test('is checked if it also polls', { tags: 'slow' }, () => {
     const claims = 'nobody-stuck+crash one-believer+none';
     expect(verdictsOf(programOf(waitingFor('setTimeout(wake, ttl / 3);')), claims)).toBe(claims);
   });

@@ -1,9 +1,8 @@
-// @module-tag slow
 import { describe, expect, test } from 'vitest';
 import { inNode, inSandbox } from './run.fixture.ts';
 import { snippets } from './snippets.fixture.ts';
 
-test.each(Object.entries(snippets))('as in Node: %s', async (_, body) => {
+test.each(Object.entries(snippets))('as in Node: %s', { tags: 'slow' }, async (_, body) => {
   const real = await inNode(body);
   expect(real.length).toBeGreaterThan(3);
   expect(inSandbox(body)).toEqual([real]);

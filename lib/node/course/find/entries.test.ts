@@ -1,5 +1,4 @@
 // Searches the real course for texts that people would type.
-// @module-tag slow
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
@@ -104,7 +103,7 @@ test.each([
 
 // Each line has a public thread or page, a question from it, and the lessons that answer it. These are model-labelled.
 // The ranking was tuned on the first 56 lines only.
-describe('questions that strangers typed', () => {
+describe('questions that strangers typed', { tags: 'slow' }, () => {
   const questions = readFileSync(new URL('public-questions.txt', import.meta.url), 'utf8')
     .trim()
     .split('\n')

@@ -1,5 +1,4 @@
 // Importing into a real database: what is stored, and what is never overwritten.
-// @module-tag slow
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { fileTooLarge, type ImportChoices, type ImportResult, maxMegabytes, megabyte } from '#lib/cards/import.ts';
@@ -63,7 +62,7 @@ async function expectNoChange(file: Buffer): Promise<void> {
   expect(await site.everything()).toEqual(before);
 }
 
-test('a preview writes nothing and says what the import then does, once', async () => {
+test('a preview writes nothing and says what the import then does, once', { tags: 'slow' }, async () => {
   const file = fileWith({ ...studied([1, 5]), queue: -1 });
   const before = await site.everything();
   const preview = await importFile(userId, file, { write: false });
@@ -74,7 +73,7 @@ test('a preview writes nothing and says what the import then does, once', async 
   await expectNoChange(file);
 });
 
-test('reviews from both sides count, whichever came last', async () => {
+test('reviews from both sides count, whichever came last', { tags: 'slow' }, async () => {
   await importFile(userId, fileWith(studied([1, 5])));
   await forget(20);
   for (const older of [studied([1, 5]), studied([1]), {}]) await expectNoChange(fileWith(older));
@@ -191,7 +190,9 @@ test('a file that an earlier release imported makes no duplicates, and its garbl
   expect(await answersAndTags()).toEqual(['ends imported', 'time imported']);
 });
 
-test('others get the database between batches, and a stopped import goes on in order up to the limit', async () => {
+test('others get the database between batches, and a stopped import goes on in order up to the limit', {
+  tags: 'slow',
+}, async () => {
   const fronts = Array.from({ length: 310 }, (_, at) => `q${at}`);
   const file = ankiPackage(fronts.map((front) => ({ fields: [front, 'a'] })));
   const stop = new AbortController();
