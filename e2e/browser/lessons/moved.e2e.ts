@@ -9,6 +9,8 @@ for (const [former, slug, anchor] of [
   ['options#zookeeper', 'leader-election', 'the-zookeeper-lock'],
   ['options#options-release', 'redis', 'options-release'],
   ['options#side-by-side', 'trade-offs', 'five-locks-one-fault'],
+  // Two removed lessons had this anchor.
+  ['hazelcast#when-the-holder-crashes', 'other-services', 'hazelcast'],
   ['redis#redis-stampede', 'caches', 'redis-stampede'],
   ['fencing#the-story-33-34-35', 'fencing', 'a-paused-holder-wakes-up'],
 ]) {
