@@ -12,7 +12,7 @@ export function resolve(specifier, context, next) {
   if (specifier === 'server-only') return { url: 'data:text/javascript,', shortCircuit: true };
   if (specifier === 'next/headers') return next('#lib/node/server/request/next-headers.fixture.ts', context);
   // These are compiled to CommonJS, and only a bundler finds their default export.
-  if (specifier.startsWith('next-auth/providers/')) {
+  if (specifier.startsWith('next-auth/providers/') && [...context.conditions].includes('import')) {
     const file = JSON.stringify(new URL(`../../../node_modules/${specifier}.js`, import.meta.url));
     const source = `import all from ${file}; export default all.default;`;
     return { url: `data:text/javascript,${encodeURIComponent(source)}`, shortCircuit: true };
