@@ -59,10 +59,12 @@ export default {
     isrFlushToDisk: false,
     // Loading every page at the start would take seconds.
     preloadEntriesOnStart: false,
-    // Neither is read often enough to be worth its time in the first build.
+    // None of these is read often enough to be worth its time in the first build.
     turbopackFileSystemCacheForBuild: false,
     turbopackSourceMaps: false,
+    turbopackInputSourceMaps: false,
   },
+  enablePrerenderSourceMaps: false,
   reactStrictMode: true,
   // Types are checked by npm test; checking them again would only make the first npm start slower.
   typescript: { ignoreBuildErrors: true },

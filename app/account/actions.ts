@@ -1,11 +1,12 @@
 'use server';
 // Changes and deletes the viewer's account. Each asks for the password again, so a stolen cookie is not enough.
 import { redirect } from 'next/navigation';
-import { z } from 'zod';
+import * as z from 'zod';
 import { changeEmail, changePassword } from '#lib/node/server/account/changes.ts';
-import { emailSchema, givenPasswordSchema, isGuessable, passwordSchema } from '#lib/node/server/account/credentials.ts';
+import { emailSchema, givenPasswordSchema, passwordSchema } from '#lib/node/server/account/credentials.ts';
 import { eraseUser } from '#lib/node/server/account/deletion.ts';
 import { type FormErrors, formAction, messages } from '#lib/node/server/account/form.ts';
+import { isGuessable } from '#lib/node/server/account/guessable.ts';
 import { forgetBrowser } from '#lib/node/server/account/known-browser.ts';
 import { checkPassword } from '#lib/node/server/account/sign-in.ts';
 import { maySignUp } from '#lib/node/server/session/limits.ts';

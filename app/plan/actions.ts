@@ -1,7 +1,7 @@
 'use server';
 // Saving the plan's settings and starting an evening. Plain form posts, so that both work before any script runs.
 import { redirect } from 'next/navigation';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { OfferReply } from '#components/plan/offer-form.tsx';
 import type { PlanFault } from '#components/plan/setup-form.tsx';
 import { depths } from '#lib/cards/card.ts';

@@ -1,7 +1,7 @@
 'use server';
 // Saves the first answer, from script or from a plain form.
 import { redirect } from 'next/navigation';
-import { z } from 'zod';
+import * as z from 'zod';
 import { findOpenAnswer } from '#lib/node/server/plan/evenings.ts';
 import { readAnswer } from '#lib/node/server/practice/grading.ts';
 import { questionIdSchema, textSchema } from '#lib/node/server/practice/inputs.ts';

@@ -1,6 +1,6 @@
 'use server';
 // The interviewer's replies at the start of a mock, and the design that turns it into an attempt.
-import { z } from 'zod';
+import * as z from 'zod';
 import { hearInquiry } from '#lib/node/course/practice/clarifying.ts';
 import { readAnswer } from '#lib/node/server/practice/grading.ts';
 import { textSchema } from '#lib/node/server/practice/inputs.ts';

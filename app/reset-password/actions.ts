@@ -1,10 +1,11 @@
 'use server';
 // Asks for a link by mail, and takes the new password of a user who has one.
 import { redirect } from 'next/navigation';
-import { z } from 'zod';
+import * as z from 'zod';
 import { changePassword } from '#lib/node/server/account/changes.ts';
-import { emailSchema, isGuessable, passwordSchema } from '#lib/node/server/account/credentials.ts';
+import { emailSchema, passwordSchema } from '#lib/node/server/account/credentials.ts';
 import { formAction, messages } from '#lib/node/server/account/form.ts';
+import { isGuessable } from '#lib/node/server/account/guessable.ts';
 import { rememberBrowser } from '#lib/node/server/account/known-browser.ts';
 import { accountOfToken, mailResetLink, sendsMail } from '#lib/node/server/account/reset.ts';
 import { mayAskForMail } from '#lib/node/server/session/limits.ts';

@@ -2,8 +2,9 @@
 // Adds an account to the current guest, so nothing is lost.
 import { redirect } from 'next/navigation';
 import { isSignUpOpen, signUp } from '#lib/node/server/account/account.ts';
-import { emailSchema, isGuessable, passwordSchema } from '#lib/node/server/account/credentials.ts';
+import { emailSchema, passwordSchema } from '#lib/node/server/account/credentials.ts';
 import { formAction, messages } from '#lib/node/server/account/form.ts';
+import { isGuessable } from '#lib/node/server/account/guessable.ts';
 import { rememberBrowser } from '#lib/node/server/account/known-browser.ts';
 import { maySignUp } from '#lib/node/server/session/limits.ts';
 import { startSession } from '#lib/node/server/session/session.ts';

@@ -1,6 +1,6 @@
 // A small model keeps to our schema and still cannot judge, which is why `check-model` exists.
 import { expect, onTestFinished, test } from 'vitest';
-import { z } from 'zod';
+import * as z from 'zod';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { complete } from '#lib/node/model/client.ts';
 import { languageModelOf } from '#lib/node/model/model.ts';

@@ -81,7 +81,7 @@ async function browser(run: StepRun): Promise<TestResult[]> {
 }
 
 async function lint(): Promise<TestResult[]> {
-  const args = ['node_modules/@biomejs/biome/bin/biome', 'check', '--colors=off', '--error-on-warnings'];
+  const args = ['node_modules/@biomejs/biome/bin/biome', 'ci', '--colors=off', '--error-on-warnings'];
   return [checkResult('lint (`npm run format` mends most of it)', await runNode(args))];
 }
 

@@ -1,5 +1,5 @@
 // A step of an evening as any release has stored it. Apart from types.ts, so that pages do not load zod.
-import { z } from 'zod';
+import * as z from 'zod';
 import { maxFirstTry } from './shown.ts';
 import { weaknesses } from './types.ts';
 

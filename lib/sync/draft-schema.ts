@@ -1,5 +1,5 @@
 // The fields of a draft in a request or a data file.
-import { z } from 'zod';
+import * as z from 'zod';
 
 const maxDepth = 12;
 

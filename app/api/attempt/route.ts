@@ -1,6 +1,6 @@
 // Lets an open page catch up: with `id` it gives that attempt's interview, and without it the address of the latest
 // answer to the question. Never makes a guest.
-import { z } from 'zod';
+import * as z from 'zod';
 import { questionIdSchema } from '#lib/node/server/practice/inputs.ts';
 import { latestAnswerHrefOf, openInterview } from '#lib/node/server/practice/open-attempt.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';

@@ -1,6 +1,6 @@
 // A guest has no password, so their browser stores a proof beside the cookie. This gives a guest that proof, and opens
 // their session again for it. The proof ends when the guest signs up, or its device signs out.
-import { z } from 'zod';
+import * as z from 'zod';
 import { countDevice, joinSession, signOutDevice } from '#lib/node/server/account/devices.ts';
 import { mergeGuest } from '#lib/node/server/account/merge-guest.ts';
 import { postedJson } from '#lib/node/server/request/posted-json.ts';

@@ -1,5 +1,5 @@
 // Takes a file of cards or a data file as the body. With `?write=true` it is imported, else only previewed.
-import { z } from 'zod';
+import * as z from 'zod';
 import {
   columnRoles,
   encodings,

@@ -1,6 +1,6 @@
 // GET /api/me: what static pages need to know about the viewer, and the server's time.
 
-import { z } from 'zod';
+import * as z from 'zod';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { jsonRoute } from '#lib/node/server/http/json-route.ts';
 import { changedLessons } from '#lib/node/server/lessons/reading.ts';

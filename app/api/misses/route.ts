@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { z } from 'zod';
+import * as z from 'zod';
 import { saveMiss } from '#lib/node/server/cards/save-miss.ts';
 import { postedJson } from '#lib/node/server/request/posted-json.ts';
 

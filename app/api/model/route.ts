@@ -1,6 +1,6 @@
 // Asks the site's language model. It is no server action, because Next runs those in turn, and a save would wait.
 
-import { z } from 'zod';
+import * as z from 'zod';
 import { jsonRoute } from '#lib/node/server/http/json-route.ts';
 import { requestReading, requestTopics } from '#lib/node/server/model/requests.ts';
 import { questionIdSchema, textSchema } from '#lib/node/server/practice/inputs.ts';

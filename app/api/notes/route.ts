@@ -1,5 +1,5 @@
 // Reads one note. Tabs of older releases also save theirs here.
-import { z } from 'zod';
+import * as z from 'zod';
 import { findNote, noteSchema, saveNote } from '#lib/node/server/cards/notes.ts';
 import { postedJson } from '#lib/node/server/request/posted-json.ts';
 import { refuseOthers, wrongUserResponse } from '#lib/node/server/session/action.ts';

@@ -1,6 +1,6 @@
 // POST /api/phone: one device gets a code, and another previews and redeems it. The code is in the body, so no log of
 // addresses has it.
-import { z } from 'zod';
+import * as z from 'zod';
 import { makePhoneCode, previewPhoneCode, redeemPhoneCode } from '#lib/node/server/account/phone-code.ts';
 import { jsonRoute } from '#lib/node/server/http/json-route.ts';
 import { postedJson } from '#lib/node/server/request/posted-json.ts';

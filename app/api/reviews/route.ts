@@ -1,5 +1,5 @@
 // POST /api/reviews: what the outbox of a browser sends.
-import { z } from 'zod';
+import * as z from 'zod';
 import { givingWay } from '#lib/node/give-way.ts';
 import { finishMovesTo } from '#lib/node/server/account/merge-guest.ts';
 import { jsonRoute } from '#lib/node/server/http/json-route.ts';

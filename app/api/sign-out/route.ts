@@ -1,5 +1,5 @@
 // POST /api/sign-out: this device leaves. /api/auth/signout ends the sessions of all devices.
-import { z } from 'zod';
+import * as z from 'zod';
 import { signOutDevice } from '#lib/node/server/account/devices.ts';
 import { postedJson } from '#lib/node/server/request/posted-json.ts';
 import { dropSession, session } from '#lib/node/server/session/session.ts';

@@ -3,7 +3,7 @@ import Link from 'next/link';
 import { notFound } from 'next/navigation';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { allDecisions } from '#lib/node/course/decisions.ts';
-import { render } from '#lib/node/course/mdx/mdx.ts';
+import { render } from '#lib/node/course/mdx/render.ts';
 
 type Props = { params: Promise<{ slug: string }> };
 

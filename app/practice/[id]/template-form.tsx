@@ -2,7 +2,7 @@
 
 import { randomUUID } from 'node:crypto';
 import type { ReactNode } from 'react';
-import { z } from 'zod';
+import * as z from 'zod';
 import { HelpLinks } from '#components/practice/help-links.tsx';
 import { Editor, type TemplateState } from '#components/practice/template/editor.tsx';
 import { defaultDepth } from '#lib/cards/depth.ts';

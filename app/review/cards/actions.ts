@@ -1,6 +1,6 @@
 'use server';
 // Saves and deletes a learner's own cards.
-import { z } from 'zod';
+import * as z from 'zod';
 import { problemWith } from '#lib/cards/own-card.ts';
 import { isKnownLesson } from '#lib/node/course/moved.ts';
 import { deleteOwnCards } from '#lib/node/server/cards/card-deletion.ts';

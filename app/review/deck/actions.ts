@@ -1,7 +1,7 @@
 'use server';
 // The buttons in the list of the deck. One that sets a card aside or takes it back sends the version that its page saw,
 // and the event's id is derived from it. So sending a click twice gives one event, and an outdated page is refused.
-import { z } from 'zod';
+import * as z from 'zod';
 import type { AsideResult } from '#components/cards/deck/aside-form.tsx';
 import { cardsOf, isOwnId } from '#lib/cards/card.ts';
 import { shortQuestion } from '#lib/cards/deck/listing.ts';

@@ -1,5 +1,5 @@
 'use server';
-import { z } from 'zod';
+import * as z from 'zod';
 import { fitParameters, resetParameters } from '#lib/node/server/cards/stats/fit.ts';
 import { action } from '#lib/node/server/session/action.ts';
 

@@ -11,7 +11,8 @@ import { compile } from '#lib/lock/index.ts';
 import { replayIn } from '#lib/node/course/lesson-replay.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { markClaims, markedClaims } from '#lib/node/course/mdx/mark-claims.ts';
-import { attributes, render } from '#lib/node/course/mdx/mdx.ts';
+import { attributes } from '#lib/node/course/mdx/mdx.ts';
+import { render } from '#lib/node/course/mdx/render.ts';
 import { layoutFaults } from '#lib/story/story.fixture.ts';
 import { registry } from './registry.tsx';
 

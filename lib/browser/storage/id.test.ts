@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { z } from 'zod';
+import * as z from 'zod';
 import { newId } from './id.ts';
 
 test('ids are UUIDs that the server accepts, and all differ', () => {

@@ -2,7 +2,7 @@
 // times of a card to the millisecond. Anki keeps both without showing them. What the learner changes there counts
 // instead.
 import { createHash } from 'node:crypto';
-import { z } from 'zod';
+import * as z from 'zod';
 
 /** The guid of a course card's note is this and the card's id. */
 export const courseGuidPrefix = 'fencepost:';

@@ -1,7 +1,7 @@
 // Decisions are pages of the site: each must load, render and say what was decided and what follows.
 import { expect, test } from 'vitest';
 import { allDecisions } from './decisions.ts';
-import { render } from './mdx/mdx.ts';
+import { render } from './mdx/render.ts';
 
 test.each(allDecisions().map((decision) => [decision.slug, decision] as const))(
   '%s gives its context, the decision and the consequences',

@@ -2,7 +2,7 @@
 // what it teaches.
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { z } from 'zod';
+import * as z from 'zod';
 import { splitFrontMatter } from './mdx/mdx.ts';
 
 const frontMatter = z.strictObject({ title: z.string().min(1), date: z.iso.date() });

@@ -7,8 +7,9 @@ import { sourceByKey } from '#content/sources.ts';
 import { shownOrder } from '#lib/quiz/quiz.ts';
 import { coreFaults } from './core.fixture.ts';
 import { cards, lessons, quizzes } from './course.fixture.ts';
-import { attributes, elements, headingsOf, lineOf, plainText, render } from './mdx/mdx.ts';
+import { attributes, elements, headingsOf, lineOf, plainText } from './mdx/mdx.ts';
 import { minutesAt, wordsIn } from './mdx/minutes.ts';
+import { render } from './mdx/render.ts';
 import { allRetired } from './retired.ts';
 
 const repeated = (list: readonly string[]) => list.filter((item, index) => list.indexOf(item) !== index);

@@ -3,7 +3,7 @@
 
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
-import type { z } from 'zod';
+import type * as z from 'zod';
 import { playingSeconds } from '#content/playing-times.ts';
 import { retiredPredictions } from '#content/retired-predictions.ts';
 import { scenarioById } from '#content/scenarios/index.ts';

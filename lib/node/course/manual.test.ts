@@ -2,7 +2,7 @@ import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import { learnersPage, topicPages } from './manual.ts';
-import { render } from './mdx/mdx.ts';
+import { render } from './mdx/render.ts';
 
 test('the learners’ page is short, and leads to every other page', () => {
   const { body } = learnersPage();

@@ -1,7 +1,7 @@
 // Reads content/moved.yaml: where the text of a released lesson, heading, card or question is now.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { z } from 'zod';
+import * as z from 'zod';
 import { allLessons, lessonBySlug, parseOrThrow, perCourse } from './lessons.ts';
 import { parseYamlOnce } from './mdx/parse-once.ts';
 import { allRetired } from './retired.ts';

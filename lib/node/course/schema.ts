@@ -1,7 +1,7 @@
 // What a lesson file may contain. A misspelt field, a card that is too long or an option without an explanation stops
 // the build, with the file and line.
 
-import { z } from 'zod';
+import * as z from 'zod';
 import { lessonDiagrams } from '#content/diagrams/lessons/index.ts';
 import { sqlExerciseById } from '#content/exercises/sql/index.ts';
 import { type Card, cardKinds, depths } from '#lib/cards/card.ts';

@@ -1,5 +1,5 @@
 // An interview in a data file. Its screens trust what is stored, so this checks all that they rely on.
-import { z } from 'zod';
+import * as z from 'zod';
 import { designSchema } from '#lib/practice/attack/design-schema.ts';
 import { checkResults, maxFollowUps, sources } from '#lib/practice/interview/former-format.ts';
 import {

@@ -2,7 +2,7 @@
 // tables User and OAuthAccount, is not read.
 
 import { randomUUID } from 'node:crypto';
-import { z } from 'zod';
+import * as z from 'zod';
 import { type Losses, leaveOut, leaveOutText, maxMegabytes, maxReviews, megabyte } from '#lib/cards/import.ts';
 import { nameOf } from '#lib/cards/own-card.ts';
 import type { CardEvent } from '#lib/cards/schedule/fold.ts';

@@ -4,7 +4,7 @@
 
 import { randomUUID } from 'node:crypto';
 import { generatorParameters, State } from 'ts-fsrs';
-import { z } from 'zod';
+import * as z from 'zod';
 import { depths } from '#lib/cards/card.ts';
 import { maxJoinedNote } from '#lib/cards/note.ts';
 import { cardGaps, maxGapsOf, maxSide, maxTag, maxTags } from '#lib/cards/own-card.ts';

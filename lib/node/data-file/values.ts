@@ -1,5 +1,5 @@
 // The plain values of a data file, limited to what both databases can store.
-import { z } from 'zod';
+import * as z from 'zod';
 import { storable } from '#lib/node/storable.ts';
 
 export const text = (max: number): z.ZodString => z.string().max(max).overwrite(storable);

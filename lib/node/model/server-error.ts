@@ -1,6 +1,6 @@
 // Reads a server's error: what went wrong, its own words for that, and when to ask again.
 import { APICallError } from 'ai';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { ModelFailure } from '#lib/practice/model/service.ts';
 
 export type ServerError = {

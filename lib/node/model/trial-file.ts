@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { z } from 'zod';
+import * as z from 'zod';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { readingRequest } from '#lib/practice/model/request.ts';
 import type { LanguageModel } from './model.ts';

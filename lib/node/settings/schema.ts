@@ -1,6 +1,6 @@
 // Every setting, with its default, the check of its value and its line for `--help`. An empty value counts as not set.
 import { isIP } from 'node:net';
-import { z } from 'zod';
+import * as z from 'zod';
 
 export const minSecretLength = 16;
 

@@ -1,6 +1,6 @@
 // The table Evening: the steps of each evening that a learner has begun, and its first tries.
 
-import type { z } from 'zod';
+import type * as z from 'zod';
 import { chapterNow } from '#content/path.ts';
 import { stepSchema } from '#lib/plan/step-schema.ts';
 import type { Step } from '#lib/plan/types.ts';

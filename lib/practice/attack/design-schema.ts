@@ -1,5 +1,5 @@
 // Apart from design.ts, so that pages do not load zod.
-import { z } from 'zod';
+import * as z from 'zod';
 import { checks, type Design, locks, maxLeaseSeconds, maxServers, minLeaseSeconds } from './design.ts';
 
 const seconds = z.number().min(minLeaseSeconds).max(maxLeaseSeconds);

@@ -1,6 +1,6 @@
 // Has a language model pick the facts that answer a clarifying question. It returns only their topics, so it cannot
 // invent one.
-import { z } from 'zod';
+import * as z from 'zod';
 import { type MockTopic, topics } from '../interview/mock.ts';
 import { findJson } from './find-json.ts';
 import { type ModelRequest, strictObject } from './request.ts';

@@ -1,5 +1,5 @@
 // Turns a reply, from the site's language model or from a chat, into a reading. What cannot be verified is unsure.
-import { z } from 'zod';
+import * as z from 'zod';
 import { type Interview, type ModelReading, type ReadPoint, readResults, type Turn } from '../interview/interview.ts';
 import { answerIdOf, turnsToRead } from '../interview/own-words.ts';
 import { findQuote } from '../interview/sentences.ts';

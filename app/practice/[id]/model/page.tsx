@@ -12,8 +12,9 @@ import { Fold } from '#components/ui/fold.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { answerFigure } from '#lib/node/course/diagrams/drawings.ts';
+import { render } from '#lib/node/course/mdx/render.ts';
 import { pointCard } from '#lib/node/course/practice/point-cards.ts';
-import { allQuestions, questionById, weakAnswer } from '#lib/node/course/practice/questions.ts';
+import { allQuestions, questionById } from '#lib/node/course/practice/questions.ts';
 import { sentenceOfWay } from '#lib/practice/rubric.ts';
 import { offeredWays } from '#lib/practice/template/options.ts';
 import { blanksIn } from '#lib/practice/template/whole-answer.ts';
@@ -34,7 +35,7 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
 export default async function ModelPage({ params }: Props) {
   const question = questionById((await params).id);
   if (!question) notFound();
-  const Body = await weakAnswer(question);
+  const Body = await render(question.body);
   const [first, ...others] = question.answers;
   const toComplete = question.points.map((point) => pointCard(question.id, point)).find(({ diagram }) => diagram);
   return (

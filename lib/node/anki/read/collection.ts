@@ -9,11 +9,11 @@ import {
   type FileReading,
   type FileSchedule,
   guidFor,
-  noteOrSkip,
   numberedGuid,
   positionOf,
   textCounter,
 } from './file-note.ts';
+import { noteOrSkip } from './note-or-skip.ts';
 import { textOf } from './note-text.ts';
 import {
   cardColumns,

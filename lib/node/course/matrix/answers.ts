@@ -27,13 +27,18 @@ function withStuckCells(row: MatrixLine): MatrixLine {
   return { ...row, off: marksOf('off'), on: marksOf('on') };
 }
 
-/** One row. Exported for the tests. */
+const knownRows = new Map<string, MatrixLine>();
+
+/** One row. It is kept, since each of its links replays a run. Exported for the tests. */
 export function rowFor(name: string, property: PropertyId): MatrixLine {
+  const key = `${name} ${property}`;
   const marks = (fenced: boolean) =>
     cells()
       .filter((cell) => cell.row === name && cell.property === property && cell.fenced === fenced)
       .map((cell) => markOf(knownAnswer(cell)));
-  return { lock: name, title: titleOf(name), off: marks(false), on: oneReason(marks(true)) };
+  const row = knownRows.get(key) ?? { lock: name, title: titleOf(name), off: marks(false), on: oneReason(marks(true)) };
+  knownRows.set(key, row);
+  return row;
 }
 
 export function titleOf(name: string): string {

@@ -2,7 +2,7 @@
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
-import { render } from './mdx.ts';
+import { render } from './render.ts';
 
 const htmlOf = async (body: string) => renderToStaticMarkup(createElement(await render(body), { components: {} }));
 const block = (language: string, code: string) => `\`\`\`${language}\n${code}\n\`\`\``;

@@ -67,8 +67,10 @@ const theme: ThemeRegistration = {
 /** Imported late, since most programs that read the course show no code. */
 async function startHighlighter(): Promise<HighlighterCore> {
   const { createHighlighterCore } = await import('@shikijs/core');
-  const { createJavaScriptRegexEngine } = await import('@shikijs/engine-javascript');
-  return createHighlighterCore({ themes: [theme], langs: [], engine: createJavaScriptRegexEngine() });
+  const { createOnigurumaEngine } = await import('@shikijs/engine-oniguruma');
+  // Shiki's other engine takes seconds to translate the grammars into JavaScript.
+  const engine = createOnigurumaEngine(import('@shikijs/engine-oniguruma/wasm-inlined'));
+  return createHighlighterCore({ themes: [theme], langs: [], engine });
 }
 
 let started: Promise<HighlighterCore> | undefined;

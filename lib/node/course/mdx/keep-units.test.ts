@@ -2,7 +2,7 @@ import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, test } from 'vitest';
 import { withUnits } from '#lib/units.ts';
-import { render } from './mdx.ts';
+import { render } from './render.ts';
 
 describe('a number and its unit stay on one line', () => {
   test('with a space that does not break, and only there', () => {

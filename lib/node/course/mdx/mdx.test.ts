@@ -1,7 +1,8 @@
 // The syntax tree of a lesson and the component made from it. Both use the same plugins.
 import { createElement } from 'react';
 import { describe, expect, test } from 'vitest';
-import { attributes, elements, parse, plainText, render, splitFrontMatter } from './mdx.ts';
+import { attributes, elements, parse, plainText, splitFrontMatter } from './mdx.ts';
+import { render } from './render.ts';
 
 const Aside = ({ children }: { children?: string }) => createElement('aside', null, children);
 

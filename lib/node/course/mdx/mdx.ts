@@ -1,13 +1,7 @@
-// Parses and renders MDX. `parse` gives the syntax tree, from which cards, quizzes and claims are read. `render` gives
-// the component. Both use the same plugins, so the tests check what the site shows.
-import { createProcessor, evaluate } from '@mdx-js/mdx';
+// Parses MDX into the syntax tree from which cards, quizzes and claims are read.
+import { createProcessor } from '@mdx-js/mdx';
 import GithubSlugger from 'github-slugger';
-import type { ComponentType } from 'react';
-import * as runtime from 'react/jsx-runtime';
-import rehypeSlug from 'rehype-slug';
 import remarkGfm from 'remark-gfm';
-import { highlight } from './highlight.ts';
-import { keepUnits } from './keep-units.ts';
 import { parseOnce, parseYamlOnce } from './parse-once.ts';
 import { placeCites } from './place-cites.ts';
 
@@ -26,10 +20,7 @@ export type MdxNode = {
   readonly position?: { readonly start: { readonly line: number } };
 };
 
-type MdxComponents = Readonly<Record<string, ComponentType<never>>>;
-
-const remarkPlugins = [remarkGfm, placeCites];
-const rehypePlugins = [rehypeSlug, keepUnits, highlight];
+export const remarkPlugins = [remarkGfm, placeCites];
 
 /** Splits a file into front matter (as plain data) and body. The body keeps its line numbers for messages. */
 export function splitFrontMatter(text: string): { readonly data: unknown; readonly body: string } {
@@ -42,22 +33,6 @@ export function splitFrontMatter(text: string): { readonly data: unknown; readon
 
 export function parse(body: string): MdxNode {
   return parseOnce(body, (text) => createProcessor({ remarkPlugins }).parse(text) as unknown as MdxNode);
-}
-
-/**
- * Evaluates a body written by the course's authors (never by a user: MDX can run code). `wraps` change its tree first.
- */
-export async function render(
-  body: string,
-  ...wraps: readonly ((root: MdxNode) => void)[]
-): Promise<ComponentType<{ components: MdxComponents }>> {
-  // A plugin may replace the parser. Ours has stored the tree, and gives each call a copy of its own.
-  function storedTree(this: { parser?: unknown }): void {
-    this.parser = parse;
-  }
-  const plugins = [storedTree, ...wraps.map((wrap) => () => wrap), ...remarkPlugins];
-  const { default: Body } = await evaluate(body, { ...runtime, remarkPlugins: plugins, rehypePlugins });
-  return Body as ComponentType<{ components: MdxComponents }>;
 }
 
 /** All elements of these names, in the order of the text. */

@@ -2,7 +2,7 @@
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
-import { render } from './mdx.ts';
+import { render } from './render.ts';
 
 const Cite = ({ of }: { of: string }) => createElement('sup', null, of);
 const CiteNotes = ({ of }: { of: string }) => createElement('i', null, of);

@@ -4,7 +4,8 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import { lessons } from '../course.fixture.ts';
 import { shownAt } from './folds.ts';
-import { parse, render } from './mdx.ts';
+import { parse } from './mdx.ts';
+import { render } from './render.ts';
 import { screensOf } from './screens.ts';
 import { wrapScreens } from './wrap-screens.ts';
 

@@ -1,7 +1,7 @@
 // Reads content/ideas.yaml: what answers can say, where each idea is taught, and which cards drill it.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { z } from 'zod';
+import * as z from 'zod';
 import { perProcess } from '#lib/node/per-process.ts';
 import type { Idea } from '#lib/practice/claim.ts';
 import { parseYamlOnce } from '../mdx/parse-once.ts';

@@ -4,7 +4,8 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { sourceByKey } from '#content/sources.ts';
 import { textOfAnswer } from '#lib/practice/template/whole-answer.ts';
-import { elements, parse, plainText, render, splitFrontMatter } from '../mdx/mdx.ts';
+import { elements, parse, plainText, splitFrontMatter } from '../mdx/mdx.ts';
+import { render } from '../mdx/render.ts';
 import { allQuestions, questionById, readQuestion } from './questions.ts';
 import { readWholeAnswers, wholeAnswersSchema } from './whole-answers.ts';
 

@@ -1,11 +1,11 @@
 // Reads content/questions/*.mdx: the interviewer's question, its whole answers, and a weak answer.
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { z } from 'zod';
+import * as z from 'zod';
 import { perProcess } from '#lib/node/per-process.ts';
 import type { Rubric } from '#lib/practice/rubric.ts';
 import type { WholeAnswer } from '#lib/practice/template/whole-answer.ts';
-import { render, splitFrontMatter } from '../mdx/mdx.ts';
+import { splitFrontMatter } from '../mdx/mdx.ts';
 import { slug } from '../mdx/slug.ts';
 import { rubricOf } from './rubrics.ts';
 import { readWholeAnswers, wholeAnswersSchema } from './whole-answers.ts';
@@ -77,15 +77,4 @@ export function allQuestions(): readonly CourseQuestion[] {
 
 export function questionById(id: string): CourseQuestion | undefined {
   return allQuestions().find((question) => question.id === id);
-}
-
-const compiled = new Map<string, ReturnType<typeof render>>();
-
-/** The weak answer as a component: compiled once for each question, but in development each time. */
-export function weakAnswer({ id, body }: CourseQuestion): ReturnType<typeof render> {
-  const before = compiled.get(id);
-  if (before && process.env.NODE_ENV !== 'development') return before;
-  const fresh = render(body);
-  compiled.set(id, fresh);
-  return fresh;
 }

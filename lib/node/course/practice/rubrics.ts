@@ -1,7 +1,7 @@
 // Reads content/rubrics/*.yaml: the points and mistakes of each practice question.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { z } from 'zod';
+import * as z from 'zod';
 import { perProcess } from '#lib/node/per-process.ts';
 import { checks, locks } from '#lib/practice/attack/design.ts';
 import type { Idea } from '#lib/practice/claim.ts';

@@ -1,6 +1,6 @@
 // Reads the whole answers in a question's front matter. Each line of a text is a sentence, and `[words](name=id)` cuts
 // a blank out of it. Further pairs in the brackets name other points that these words meet, each with its way.
-import { z } from 'zod';
+import * as z from 'zod';
 import { checks, type Design, emptyDesign, locks } from '#lib/practice/attack/design.ts';
 import type { Rubric } from '#lib/practice/rubric.ts';
 import { type Blank, type BlankOption, blanksIn, type WholeAnswer } from '#lib/practice/template/whole-answer.ts';

@@ -1,7 +1,7 @@
 // The wrapper of the forms about an account. They are plain form posts, so they work before any script runs, and they
 // never make a guest.
 import 'server-only';
-import { z } from 'zod';
+import * as z from 'zod';
 import { noteBegun } from '../request/this-request.ts';
 import { type Viewer, viewer } from '../session/viewer.ts';
 

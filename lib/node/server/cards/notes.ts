@@ -1,6 +1,6 @@
 // Saves a learner's notes on cards and lessons.
 import 'server-only';
-import { z } from 'zod';
+import * as z from 'zod';
 import {
   aboutCard,
   aboutLesson,

@@ -1,6 +1,6 @@
 // Opens a mistake on the card of a miss: the course's card for its idea, or else one that is written for it.
 import 'server-only';
-import { z } from 'zod';
+import * as z from 'zod';
 import { guidOfMiss, type Miss } from '#lib/cards/miss.ts';
 import { cardOfMiss } from '#lib/node/course/misses/course-card.ts';
 import { missText } from '#lib/node/course/misses/miss-text.ts';

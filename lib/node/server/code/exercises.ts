@@ -1,7 +1,7 @@
 // Saves reviews, passes and drafts of the exercises in code. The server judges a review itself. It never runs the
 // code, so it takes the page's word for a pass.
 import 'server-only';
-import { z } from 'zod';
+import * as z from 'zod';
 import { exercises } from '#content/exercises/index.ts';
 import { exerciseById } from '#content/puzzles/exercises.ts';
 import { maxSourceLength } from '#lib/code/question.ts';

@@ -1,6 +1,6 @@
 // Whether the site has a language model, and whether a learner lets it read their words.
 import 'server-only';
-import { z } from 'zod';
+import * as z from 'zod';
 import { type LanguageModel, languageModelOf } from '#lib/node/model/model.ts';
 import { currentModelSettings } from '#lib/node/settings/model-settings.ts';
 import { transact } from '#lib/node/store/database.ts';

@@ -1,6 +1,6 @@
 // What a learner said to a chapter's question before reading it. It is stored with the evening, whatever its steps are.
 import 'server-only';
-import { z } from 'zod';
+import * as z from 'zod';
 import { chapterNow } from '#content/path.ts';
 import { isDate } from '#lib/day.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';

@@ -1,6 +1,6 @@
 // Checks the moves of an interview, and saves the ticks of a rubric.
 import 'server-only';
-import { z } from 'zod';
+import * as z from 'zod';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { designSchema } from '#lib/practice/attack/design-schema.ts';
 import { checkResults, sources } from '#lib/practice/interview/former-format.ts';

@@ -1,6 +1,6 @@
 // Checks and saves a filled template. The server judges its choices again.
 import 'server-only';
-import { z } from 'zod';
+import * as z from 'zod';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { templateOf } from '#lib/node/course/practice/templates.ts';
 import { levels, maxAnswer } from '#lib/practice/rubric.ts';

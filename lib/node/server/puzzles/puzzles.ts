@@ -1,7 +1,7 @@
 // Saves the puzzles that a learner wins. The server does not trust the page: it replays a break, and runs its own
 // search for a claim or a repair.
 import 'server-only';
-import { z } from 'zod';
+import * as z from 'zod';
 import { breakPuzzleById, repairPuzzleById } from '#content/puzzles/index.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { saveWin } from '#lib/node/store/puzzle-results.ts';

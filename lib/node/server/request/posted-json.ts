@@ -1,7 +1,7 @@
 // Reads the JSON body of a POST. Route handlers lack the two guards that Next gives to server actions: the origin and
 // the size.
 import 'server-only';
-import type { z } from 'zod';
+import type * as z from 'zod';
 
 /** A browser names the origin of every POST. Other clients have no learner's cookie to misuse. */
 export function isFromThisSite({ headers }: Request): boolean {

@@ -1,7 +1,7 @@
 // The wrapper of every server action. An action is a public address to which anyone can post anything. So it parses the
 // input before it looks up the viewer or writes, and answers bad input with a value.
 import 'server-only';
-import type { z } from 'zod';
+import type * as z from 'zod';
 import { findSurvivor } from '#lib/node/store/whole-user/departures.ts';
 import { visitorId } from '#lib/sync/operation.ts';
 import { noteBegun } from '../request/this-request.ts';

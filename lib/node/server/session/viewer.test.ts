@@ -3,7 +3,7 @@
 import { randomUUID } from 'node:crypto';
 import { decode, encode } from 'next-auth/jwt';
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { z } from 'zod';
+import * as z from 'zod';
 import { openSite, type Site, sessionCookie } from '../fresh-site.fixture.ts';
 import { withRequest } from '../request/this-request.ts';
 import { action } from './action.ts';

@@ -1,6 +1,6 @@
 // Saves drafts, within their limits. A draft is never deleted to make room for another.
 import 'server-only';
-import { z } from 'zod';
+import * as z from 'zod';
 import { type Transaction, transact } from '#lib/node/store/database.ts';
 import { deleteOldestTombstones, findDrafts, findDraftUsage, saveDrafts } from '#lib/node/store/drafts.ts';
 import { draftIdOf, maxDraftLength, maxDrafts, type NamedDraft, supersedes } from '#lib/sync/draft.ts';

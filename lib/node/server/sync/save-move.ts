@@ -1,6 +1,6 @@
 // Saves a move. Typed words that find no place in their attempt become a draft, unless their field is still open.
 import 'server-only';
-import type { z } from 'zod';
+import type * as z from 'zod';
 import { transact } from '#lib/node/store/database.ts';
 import { withFormerFields } from '#lib/practice/interview/stored-format.ts';
 import type { Receipt } from '#lib/sync/operation.ts';

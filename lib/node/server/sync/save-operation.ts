@@ -1,7 +1,7 @@
 // Checks and saves one operation of lib/sync/operation.ts. Unknown fields are ignored, since another release may have
 // stored it.
 import 'server-only';
-import { z } from 'zod';
+import * as z from 'zod';
 import { cardById } from '#lib/node/course/cards.ts';
 import { appendEvent } from '../cards/reviews.ts';
 import { type Viewer, viewerOrGuest } from '../session/viewer.ts';

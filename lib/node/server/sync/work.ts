@@ -1,6 +1,6 @@
 // Checks and saves each kind of work that a learner does outside a review.
 import 'server-only';
-import { z } from 'zod';
+import * as z from 'zod';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { isDate } from '#lib/day.ts';
 import { cardById } from '#lib/node/course/cards.ts';

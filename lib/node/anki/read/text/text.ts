@@ -12,15 +12,8 @@ import { maxOwnCards } from '#lib/cards/own-card.ts';
 import { uncounted } from '#lib/node/reading/cpu-budget.ts';
 import { decoded, encodingOf } from '#lib/node/reading/encoding.ts';
 import { notCards, Refusal, tooManyCards } from '#lib/node/reading/refusal.ts';
-import {
-  type FileNote,
-  type FileReading,
-  guidFor,
-  longAgo,
-  noteOrSkip,
-  numberedGuid,
-  textCounter,
-} from '../file-note.ts';
+import { type FileNote, type FileReading, guidFor, longAgo, numberedGuid, textCounter } from '../file-note.ts';
+import { noteOrSkip } from '../note-or-skip.ts';
 import { importedTags } from '../tags.ts';
 import { cardOf, hasGap } from './cell.ts';
 import { columnNamed, optionLetters } from './column-names.ts';

@@ -4,7 +4,7 @@ import { execFile } from 'node:child_process';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { generatorParameters } from 'ts-fsrs';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { Weights } from '#lib/cards/schedule/schedule.ts';
 import {
   type Comparison,
