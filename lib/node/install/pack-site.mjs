@@ -7,6 +7,9 @@ import { filesIn, packedSite, root } from './installation.mjs';
 /** Files that never run, and nested packages, which are copied only if they are needed. Licences stay. */
 const notPacked = /\.(map|d\.[cm]?ts|test\.js)$|\/(?!licen[cs]e)[^/]*\.mdx?$|\/node_modules$/i;
 
+/** Next and React also come in forms for development, for experiments and for bundlers. */
+const otherForms = /\.(development|runtime\.dev)\.js$|\/next\/dist\/(esm\/|compiled\/.*-experimental\b)/;
+
 /** @type {(name: string, from: string) => string} Where Node finds that package from that folder. */
 function findPackage(name, from) {
   const folder = path.posix.join(from, 'node_modules', name);
@@ -25,7 +28,9 @@ function withDependencies(names) {
 
 /** @type {(builtFiles: readonly string[]) => void} */
 export function packSite(builtFiles) {
-  const packages = withDependencies(['next', 'react', 'react-dom']).flatMap((folder) => filesIn(folder, notPacked));
+  const packages = withDependencies(['next', 'react', 'react-dom'])
+    .flatMap((folder) => filesIn(folder, notPacked))
+    .filter((file) => !otherForms.test(file));
   fs.rmSync(packedSite, { recursive: true, force: true });
   for (const file of ['next.config.mjs', 'package.json', ...builtFiles, ...packages]) {
     fs.mkdirSync(path.dirname(path.join(packedSite, file)), { recursive: true });
