@@ -12,7 +12,7 @@ import { connectPostgres, type PostgresServer, startPostgres } from '../conforma
 import type { Server } from '../conformance/servers/process.ts';
 import { freePort } from '../support/free-port.ts';
 import { lacks, needs, programPath } from '../support/programs.ts';
-import { commandFile, type OwnSite, root, startProgram, startSite } from '../support/site/own-site.ts';
+import { commandFile, node, type OwnSite, root, startProgram, startSite } from '../support/site/own-site.ts';
 import { siteSecret } from '../support/site/stored-learner.ts';
 import { cookiesOf, grade, newFolder, rowsIn } from './client.ts';
 
@@ -205,7 +205,7 @@ test('a site of 41f25f4 moves to PostgreSQL and back with every row, and its use
   async function expectSignedIn(url: string): Promise<void> {
     // The cookie ends half a year after it was made.
     writeFileSync(`${folder}/clock`, String(Date.parse(/^at (\S+)/m.exec(table)![1]!) - Date.now()));
-    const launcher = [process.execPath, '--import', './e2e/support/site/moved-clock.mjs'];
+    const launcher = [...node, '--import', './e2e/support/site/moved-clock.mjs'];
     const env = { DATABASE_URL: url, NEXTAUTH_SECRET: '', MOVED_CLOCK: `${folder}/clock` };
     const site = await startSite('', { launcher, env });
     const page = await fetch(`${site.address}/review/deck?of=own`, { headers: { cookie } });

@@ -31,19 +31,7 @@ const refuseKey = () => Response.json({ error: { message: `Unknown: ${fakeKey}` 
 const grade = (...flags: string[]) =>
   runFencepost(['grade', 'booking', ...flags], env, 'One update takes the seat only if it is still free.');
 
-for (const [name, reply, status, requests] of [
-  ['knows the labels, within a quota of 20', withDailyQuota(20, byLabel), 0, 18],
-  ['finds flaws and calls the rest missing', (prompt) => byLabel(prompt).replaceAll('"right"', '"missing"'), 1, 5],
-  ['writes prose', () => 'Well done.', 1, 5],
-])
-  test(`check-model stops once it is certain about a model that ${name}`, async () => {
-    fake.reply = reply;
-    const result = await runFencepost(['check-model'], env);
-    expect(result).toMatchObject({ status, stderr: '' });
-    expect(result.stdout).toMatch(/ 1\/64 booking.+takes \d+\.\d seconds, 1500 tokens in and 300 out/s);
-    expect(fake.requests).toHaveLength(requests);
-  });
-
+// lib/node/model/trial.test.ts has the rules of the check, and browser/practice/model.e2e.ts has an early pass.
 test('check-model goes on over three days of 20 requests, and keeps the flaw that was missed', async () => {
   test.slow();
   const prompts: string[] = [];
@@ -55,7 +43,8 @@ test('check-model goes on over three days of 20 requests, and keeps the flaw tha
   expect(days.map(({ status }) => status)).toEqual([1, 1, 0]);
   expect(days[0].stdout).toContain('Run this command again to go on after answer 20.');
   expect(days[0].stderr).toMatch(/daily quota.+You exceeded your current quota.+tomorrow/);
-  expect(days[2].stdout).toContain('Flaws found: 28 of 29.');
+  expect(days[0].stdout).toContain(' 1/64 booking');
+  expect(days[2].stdout).toMatch(/takes \d+\.\d seconds, 1500 tokens in and 300 out.+Flaws found: 28 of 29\./s);
   expect([prompts.length, new Set(prompts).size]).toEqual([58, 58]);
 });
 

@@ -72,8 +72,12 @@ for (const path of [
   });
 }
 
-test('an address that is odd but well-formed is a 404', async ({ request }) => {
+test('an unknown name, or an address that is odd but well-formed, is a 404', async ({ request }) => {
   for (const address of [
+    '/demos/no-such-demo',
+    '/demos/matrix/constructor',
+    '/demos/break/no-such-puzzle',
+    '/demos/fix/__proto__',
     '/demos/%25ZZ',
     '/lessons/%25',
     '/practice/%25E0/build',

@@ -83,7 +83,8 @@ describe.each([
   });
 
   test('counts a missing program as a failure in CI', () => {
-    expect(countsOf(run({ ...without, CI: 'true' }, 'needs a browser'))).toMatch(/^0 passed, 1 failed/);
+    const results = run({ ...without, CI: 'true' }, 'needs a browser');
+    expect(countsOf(results.filter(({ title }) => title === 'needs a browser'))).toBe('0 passed, 1 failed, 0 skipped');
   });
 });
 

@@ -30,6 +30,6 @@ export const flags = [
   // Fewer processes pass fewer messages.
   ...onlyOnLinux('--in-process-gpu', '--enable-features=NetworkServiceInProcess2'),
   // Scripts stay compiled from page to page. A page lives for seconds, so only a search is worth optimising.
-  '--js-flags=--no-flush-bytecode --min-semi-space-size=32 --invocation-count-for-maglev=10000 --invocation-count-for-turbofan=30000',
+  '--js-flags=--no-flush-bytecode --no-sparkplug --initial-old-space-size=512 --min-semi-space-size=32 --invocation-count-for-maglev=10000 --invocation-count-for-turbofan=30000',
   `--host-resolver-rules=MAP ${insecureHost} 127.0.0.1`,
 ];

@@ -81,7 +81,15 @@ test.each(repairPuzzles.map((puzzle) => [puzzle.id, puzzle] as const))('the brea
 
 describe.each(questions.map(({ id }) => id))('the matrix for %s', (property) => {
   test.each(rowsFor(property).map((row) => [row.lock, row] as const))('the runs of %s fit', (_, { off, on }) => {
-    const addresses = [...off, ...on].flatMap((mark) => (mark.kind === 'senseless' ? [] : mark.href));
+    // A cell that holds opens the run without a fault, so one stands for its line. A stuck one is broken elsewhere.
+    const addresses = [off, on]
+      .flatMap((line) =>
+        line.filter(
+          (mark) =>
+            mark.kind === 'broken' || mark.kind === 'unknown' || mark === line.findLast(({ kind }) => kind === 'holds'),
+        ),
+      )
+      .map(({ href }) => href);
     expect(addresses.flatMap(faultsAt)).toEqual([]);
   });
 });

@@ -68,12 +68,15 @@ beforeAll(() => {
   ]) {
     cpSync(path.join(root, name), path.join(copy, name), { recursive: true });
   }
-  // Links each package separately, so that a command of the copy that installs packages does not change those of the
-  // project.
+  // Otherwise the copy parses every lesson again.
+  if (existsSync(path.join(root, 'dist/trees')))
+    cpSync(path.join(root, 'dist/trees'), path.join(copy, 'dist/trees'), { recursive: true });
   // The unit tests start PostgreSQL with these.
   for (const name of ['e2e/suite', 'e2e/support', 'e2e/conformance/servers']) {
     cpSync(path.join(root, name), path.join(copy, name), { recursive: true });
   }
+  // Links each package separately, so that a command of the copy that installs packages does not change those of the
+  // project.
   mkdirSync(path.join(copy, 'node_modules'));
   for (const name of readdirSync(path.join(root, 'node_modules'))) {
     symlinkSync(path.join(root, 'node_modules', name), path.join(copy, 'node_modules', name));

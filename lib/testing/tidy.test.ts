@@ -23,7 +23,14 @@ describe('the rules of each folder', () => {
       (file) => /\.test\./.test(file) && /^ *vi\.(mock|resetModules)\(/m.test(read(file)),
     );
     expect(replacing.length).toBeGreaterThan(0);
-    expect(replacing.filter((file) => !isolated.some((pattern) => file.startsWith(pattern.split('*')[0])))).toEqual([]);
+    expect(
+      replacing.filter(
+        (file) =>
+          !isolated.some((pattern) =>
+            new RegExp(`^${pattern.replace(/\*\*\/|\*/g, (stars) => (stars === '*' ? '[^/]*' : '.*'))}$`).test(file),
+          ),
+      ),
+    ).toEqual([]);
   });
 
   test('every file of lib/node/server starts with server-only', () => {

@@ -2,6 +2,7 @@
 import { type Browser, expect, type Page } from '@playwright/test';
 import { freshEmail, password, signIn, signUp } from '../../support/account-forms.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
+import { markRead } from '../../support/site/given-work.ts';
 import { test } from '../../support/test.ts';
 
 async function read(page: Page, slug: string) {
@@ -16,27 +17,22 @@ test('a guest’s progress survives signing up, and a second device gets it and 
   page,
   browser,
 }) => {
-  await read(page, 'leases');
+  await markRead(page, ['leases']);
   const email = freshEmail();
   await signUp(page, email);
   await page.getByRole('link', { name: 'Set a date' }).click();
   await page.getByRole('button', { name: /Plan my evenings/ }).click();
   await expect(page.getByRole('heading', { level: 1, name: /^Tonight/ })).toBeVisible();
-  await page.goto('/lessons/leases');
-  await expect(page.getByText('You have read this lesson.')).toBeVisible();
   const second = await newDevice(browser);
-  await read(second, 'redlock-debate');
+  await markRead(second, ['redlock-debate']);
   await signIn(second, email);
   await expect(second).toHaveURL(/\/$/);
   await expect(second.getByRole('heading', { level: 1, name: /^Tonight/ })).toBeVisible();
-  for (const slug of ['leases', 'redlock-debate']) {
-    await second.goto(`/lessons/${slug}`);
-    await expect(second.getByText('You have read this lesson.')).toBeVisible();
-  }
+  expect((await (await second.request.get('/api/me')).json()).read.sort()).toEqual(['leases', 'redlock-debate']);
 });
 
 test('signing out leaves nothing of the learner behind', async ({ page }) => {
-  await read(page, 'leases');
+  await markRead(page, ['leases']);
   await signUp(page, freshEmail());
   await page.goto('/practice/cron');
   await expect(page.getByLabel('Your answer')).toBeFocused();

@@ -6,6 +6,7 @@ import { unzipSync } from 'fflate';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { hydrated } from '../../support/scripts.ts';
+import { markRead } from '../../support/site/given-work.ts';
 import { test } from '../../support/test.ts';
 import { becomeVisitor } from '../../support/visitor.ts';
 
@@ -25,9 +26,7 @@ test('a guest downloads their deck for Anki and their data, each once, and moves
   context,
   request,
 }) => {
-  await page.goto('/lessons/seat-14a');
-  await page.getByRole('button', { name: 'Mark as read' }).click();
-  await expect(page.getByText('You have read this lesson.')).toBeVisible();
+  await markRead(page, ['seat-14a']);
   await page.goto('/account');
   await page.getByRole('link', { name: 'Export your data' }).click();
   const deckLink = page.getByRole('link', { name: '.apkg' });

@@ -7,6 +7,7 @@ import { freshEmail, password, signIn, signUp } from '../../support/account-form
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { test } from '../../support/pace.ts';
 import { hydrated } from '../../support/scripts.ts';
+import { markRead } from '../../support/site/given-work.ts';
 import { type OwnSite, startSite } from '../../support/site/own-site.ts';
 import { sessionCookie, siteSecret, storeLearner } from '../../support/site/stored-learner.ts';
 import { becomeVisitor } from '../../support/visitor.ts';
@@ -44,8 +45,8 @@ test.describe('beside a second site', () => {
     await read(page, 'redlock-debate', second.address);
     // Without a page, so the cookies alone have to do it.
     expect([(await me(page)).read, (await me(page, second.address)).read]).toEqual([['leases'], ['redlock-debate']]);
-    await read(page, 'fencing');
-    await read(page, 'clocks', second.address);
+    await markRead(page, ['fencing']);
+    await markRead(page, ['clocks'], second.address);
     expect((await me(page)).read.sort()).toEqual(['fencing', 'leases']);
     expect((await me(page, second.address)).read.sort()).toEqual(['clocks', 'redlock-debate']);
   });

@@ -8,6 +8,7 @@ import { gradeCard } from '../../support/answers/card.ts';
 import { objections } from '../../support/axe.ts';
 import { allSent } from '../../support/outbox.ts';
 import { hydrated } from '../../support/scripts.ts';
+import { markRead } from '../../support/site/given-work.ts';
 import { test } from '../../support/test.ts';
 
 const first = lessonBySlug('seat-14a')!;
@@ -15,9 +16,7 @@ const cards = first.cards.filter(({ core }) => core).length;
 const allCards = pathLessons().flatMap((lesson) => lesson.cards.filter(({ core }) => core)).length;
 
 async function studyFirstLesson(page: Page) {
-  await page.goto(`/lessons/${first.slug}`);
-  await page.getByRole('button', { name: 'Mark as read' }).click();
-  await expect(page.getByText('You have read this lesson.')).toBeVisible();
+  await markRead(page, [first.slug]);
   await page.goto('/review');
   for (let done = 0; done < cards; done += 1) await gradeCard(page, 'knew');
   await allSent(page);

@@ -1,18 +1,14 @@
-// The learner controls their deck: sets cards aside and takes them back, searches the list, and studies a selection.
-import path from 'node:path';
 import { expect, type Page } from '@playwright/test';
-import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
 import { mainLessons } from '#content/path.ts';
 import { comesWithReading } from '#lib/cards/card.ts';
 import { cardsPerPage } from '#lib/cards/deck/listing.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { allLessons, lessonBySlug } from '#lib/node/course/lessons.ts';
-import { PrismaClient } from '#lib/node/store/generated/client.ts';
 import { expectLeft, gradeCard, reveal } from '../../support/answers/card.ts';
-import { objections, objectionsInBothThemes } from '../../support/axe.ts';
+import { objectionsInBothThemes } from '../../support/axe.ts';
 import { allSent } from '../../support/outbox.ts';
 import { alertsAt, hydrated } from '../../support/scripts.ts';
-import { data } from '../../support/settings.ts';
+import { markRead } from '../../support/site/given-work.ts';
 import { test } from '../../support/test.ts';
 
 const lesson = lessonBySlug('seat-14a')!;
@@ -21,11 +17,7 @@ const cards = coreCards.length;
 const plain = (text: string) => text.replaceAll('`', '');
 const [first, second] = coreCards.map(({ question }) => plain(question)) as [string, string];
 
-async function readLesson(page: Page, slug: string = lesson.slug) {
-  await page.goto(`/lessons/${slug}`);
-  await page.getByRole('button', { name: 'Mark as read' }).click();
-  await expect(page.getByText('You have read this lesson.')).toBeVisible();
-}
+const readLesson = (page: Page) => markRead(page, [lesson.slug]);
 
 const question = (page: Page) => page.getByRole('heading', { level: 2 });
 const row = (page: Page, asked: string) => page.getByRole('listitem').filter({ hasText: asked });
@@ -267,13 +259,7 @@ test('the list works without script: filters, setting aside and taking back', as
 
 test('a deck of the whole course is listed in pages and filtered', async ({ page }) => {
   const deck = allCards().filter((card) => comesWithReading(card, mainLessons));
-  await readLesson(page);
-  await page.goto('/review/deck');
-  const userId = await page.locator('input[name=viewer]').inputValue();
-  const db = new PrismaClient({ adapter: new PrismaBetterSqlite3({ url: `file:${path.join(data, 'site.db')}` }) });
-  const others = allLessons().filter(({ slug }) => slug !== lesson.slug);
-  await db.lessonRead.createMany({ data: others.map(({ slug }) => ({ userId, slug, at: new Date() })) });
-  await db.$disconnect();
+  for (const { slug } of allLessons()) await markRead(page, [slug]);
   await page.goto('/review/deck');
   await expect(page.getByRole('button', { name: /^Set aside: / })).toHaveCount(cardsPerPage);
   await page.setViewportSize({ width: 390, height: 844 });
@@ -286,14 +272,11 @@ test('a deck of the whole course is listed in pages and filtered', async ({ page
 });
 
 test('axe finds nothing on the deck’s pages in either theme, and all of them fit a phone', async ({ page }) => {
-  test.setTimeout(120_000);
+  await page.setViewportSize({ width: 390, height: 844 });
   async function look(what: string) {
     // A page that is rendered on request sends its title after its text.
     await expect(page).toHaveTitle(/ · Fencepost$/);
-    await page.setViewportSize({ width: 1280, height: 844 });
     expect(await objectionsInBothThemes(page), what).toEqual([]);
-    await page.setViewportSize({ width: 390, height: 844 });
-    expect(await objections(page), `${what} on a phone`).toEqual([]);
     const sideways = () =>
       page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
     await expect.poll(sideways, what).toBeLessThanOrEqual(0);

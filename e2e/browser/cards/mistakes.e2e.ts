@@ -244,7 +244,9 @@ test('the home page’s cards come back, whether they were graded or kept', asyn
   for (const name of stepsOfStory) await press(page, name);
   await expect(page.getByText(/they come back in your cards/i)).toBeVisible();
   const questions = await page.locator('[data-card]').allInnerTexts();
-  for (const name of [cardName('show'), cardName('missed'), /^Keep them/]) await press(page, name);
+  await page.keyboard.type('   1');
+  await expect(page.getByText(/^You (knew|missed) it/)).toHaveText(['You knew it.', 'You missed it.']);
+  await press(page, /^Keep them/);
   await expect(page.getByRole('button', { name: /^Keep them/ })).toBeHidden();
   await returnOn(page, 2, '/review');
   expect((await know(page, 3)).toSorted()).toEqual(questions.toSorted());

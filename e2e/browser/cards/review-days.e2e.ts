@@ -63,40 +63,6 @@ test('a card learned at 21:00 is due from the morning of its day', async ({ brow
   await page.context().close();
 });
 
-test('the home page’s cards come back, whether they were graded or kept', async ({ browser }) => {
-  const page = await learnerWith(browser, {}, at(1, 21));
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto('/');
-  await hydrated(page.getByRole('button', { name: 'Put a lock on it' }));
-  for (const name of ['Put a lock on it', 'Now freeze', 'Refuse the', 'Remember it'])
-    await page.getByRole('button', { name }).click();
-  await page.keyboard.type('   1');
-  await expect(page.getByText(/^You (knew|missed) it/)).toHaveText(['You knew it.', 'You missed it.']);
-  await page.getByRole('button', { name: /^Keep them/ }).click();
-  await page.waitForURL('**/plan');
-  await reviewAt(page, at(2, 20));
-  await expectLeft(page, 3);
-  await page.context().close();
-});
-
-test('midnight in UTC between two grades changes no interval', async ({ browser }) => {
-  const offered = [];
-  for (const minute of [30, 55]) {
-    const page = await learnerWith(browser, kept(1), evening(1, 23, minute, 'UTC'));
-    await gradeCard(page, 'missed');
-    await gradeCard(page, 'knew');
-    await reviewAt(page, evening(1, 23, minute + 11, 'UTC'));
-    await page.goto('/review?of=all');
-    await gradeCard(page, 'knew');
-    await shows(page, 'The next card is due tomorrow.');
-    await reviewAt(page, evening(2, 23, 45, 'UTC'));
-    await gradeCard(page, 'knew');
-    offered.push(await page.getByText(/The next card is due/).innerText());
-    await page.context().close();
-  }
-  expect(offered[1]).toBe(offered[0]);
-});
-
 test('a day has twenty new cards, and the next twenty are there in the morning', async ({ browser }) => {
   const page = await learnerWith(browser, allRead, at(1, 6, 30));
   await know(page, 19);

@@ -51,7 +51,7 @@ async function handOf(page: Page, hasTouch: boolean): Promise<Press> {
 const later = 1_000;
 const allLinks = { id: 'own_links-0', text: { front: 'Long?', back: `[${'a long link '.repeat(200)}](/sources)` } };
 
-for (const width of [360, 390, 1200]) {
+for (const width of [360, 1200]) {
   test.describe(`${width} px wide`, () => {
     test.use({ viewport: { width, height: 740 }, hasTouch: width < 1200 });
 

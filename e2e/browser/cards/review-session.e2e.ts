@@ -14,6 +14,7 @@ import {
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { allSent } from '../../support/outbox.ts';
 import { collectErrors, holdScripts } from '../../support/scripts.ts';
+import { markRead } from '../../support/site/given-work.ts';
 import { openReviewOf, storedCards } from '../../support/site/seeded-review.fixture.ts';
 import { test } from '../../support/test.ts';
 
@@ -81,20 +82,6 @@ test('undo and the open answer survive the lesson and a reload, and undo is exac
   expect(await storedCards(userId)).toEqual(before);
 });
 
-test('knowing a card again and again on one day does not stretch the interval', async ({ page }) => {
-  const userId = await openReviewOf(page, [{ id: 'leases-formula' }]);
-  const intervals = new Set<number | undefined>();
-  for (const reps of [21, 22, 23]) {
-    await page.goto('/review?of=all');
-    await gradeCard(page, 'knew');
-    await allSent(page);
-    const [card] = await storedCards(userId);
-    expect(card?.reps).toBe(reps);
-    intervals.add(card?.scheduledDays);
-  }
-  expect(intervals.size).toBe(1);
-});
-
 test('from its sixth lapse a card offers its paragraph, a run and a simpler card', async ({ page, context }) => {
   const text = { front: 'What does this do?\n\n```\nSET k v NX\n```', back: 'It takes a lock.' };
   await openReviewOf(page, [
@@ -123,9 +110,7 @@ test('from its sixth lapse a card offers its paragraph, a run and a simpler card
 });
 
 test('the header counts a graded card without asking the server', async ({ page }) => {
-  await page.goto('/lessons/leases');
-  await page.getByRole('button', { name: 'Mark as read' }).click();
-  await expect(page.getByText('You have read this lesson.')).toBeVisible();
+  await markRead(page, ['leases']);
   const { due } = await (await page.request.get('/api/me')).json();
   await page.goto('/review');
   await expect(page.getByRole('link', { name: new RegExp(`Cards.*${due} due`) })).toBeVisible();

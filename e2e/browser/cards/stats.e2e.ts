@@ -10,6 +10,7 @@ import { objectionsInBothThemes } from '../../support/axe.ts';
 import { allSent } from '../../support/outbox.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { data } from '../../support/settings.ts';
+import { markRead } from '../../support/site/given-work.ts';
 import { test } from '../../support/test.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, timezoneId: 'UTC' });
@@ -31,9 +32,7 @@ test('a learner reads their statistics on a phone, fits parameters, reviews with
     await page.getByRole('button', { name }).press('Enter');
   }
 
-  await page.goto('/lessons/seat-14a');
-  await press('Mark as read');
-  await expect(page.getByText('You have read this lesson.')).toBeVisible();
+  await markRead(page, ['seat-14a']);
   await page.goto('/progress');
   await page.getByRole('main').getByRole('link', { name: 'Card statistics' }).click();
   await expect(page.getByText('Study your first cards.')).toBeVisible();

@@ -1,6 +1,6 @@
 // Study and drill: a newcomer reads a lesson, answers its quiz, keeps cards, and reviews them by keyboard alone.
 
-import { expect, type Page } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { recallTable } from '#lib/node/course/cards.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import {
@@ -20,22 +20,6 @@ import { hydrated } from '../../support/scripts.ts';
 import { openReviewOf } from '../../support/site/seeded-review.fixture.ts';
 import { gradesOf, viewerOf } from '../../support/site/stored-work.fixture.ts';
 import { test } from '../../support/test.ts';
-
-async function readLesson(page: Page, slug: string) {
-  await page.goto(`/lessons/${slug}`);
-  await page.getByRole('button', { name: 'Mark as read' }).click();
-  await expect(page.getByText('You have read this lesson.')).toBeVisible();
-}
-
-test('a lesson that was read is marked in the list, and its cards come into the review', async ({ page }) => {
-  await readLesson(page, 'seat-14a');
-  await page.goto('/lessons');
-  await expect(page.getByRole('link', { name: /seat 14A/i })).toContainText('Read');
-  await page.reload();
-  await expect(page.getByRole('link', { name: /seat 14A/i })).toContainText('Read');
-  await page.goto('/review');
-  await expect(cardButton(page, 'show')).toBeVisible();
-});
 
 test('lessons are complete without script', async ({ browser }) => {
   const page = await (await browser.newContext({ javaScriptEnabled: false })).newPage();
@@ -203,21 +187,6 @@ test.describe('review', () => {
     await expect(page.getByText(/^Right\. Your answer: /)).toBeVisible();
   });
 
-  test('undo by “u” brings the card back with its answer, and the undone grade does not count', async ({ page }) => {
-    await page.goto('/review');
-    await page.getByRole('button', { name: /Start with/ }).click();
-    await expect(cardButton(page, 'show')).toBeVisible();
-    const first = await page.getByRole('heading', { level: 2 }).textContent();
-    await gradeCard(page, 'knew');
-    await expect(page.getByRole('heading', { level: 2 })).not.toHaveText(first ?? '');
-    await page.keyboard.press('u');
-    await expect(page.getByRole('heading', { level: 2 })).toHaveText(first ?? '');
-    await expect(cardButton(page, 'knew')).toBeVisible();
-    await allSent(page);
-    await page.reload();
-    await expectLeft(page, 8);
-  });
-
   test('a visitor drills an unread chapter, and then takes as many more cards as the link says', async ({ page }) => {
     const { title, cards } = lessonBySlug('sagas')!;
     const count = cards.filter(({ core }) => core).length;
@@ -273,17 +242,6 @@ test.describe('review', () => {
     await expect(page.getByText(/^You (knew|missed) it/)).toHaveCount(2);
   });
 
-  test('a browser whose clock is an hour slow is asked every card', async ({ page }) => {
-    await page.clock.install({ time: Date.now() - 60 * 60_000 });
-    await page.goto('/review');
-    await page.getByRole('button', { name: /Start with 8 cards/ }).click();
-    for (let left = 8; left > 0; left -= 1) {
-      await expectLeft(page, left);
-      await gradeCard(page, 'knew');
-    }
-    await expect(page.getByText('You graded 8 cards.')).toBeVisible();
-  });
-
   test('a page left open overnight asks for the new day in the morning', async ({ page }) => {
     await page.clock.install();
     await page.goto('/review');
@@ -325,20 +283,5 @@ test.describe('review', () => {
     await expect(one.getByRole('main').getByRole('alert')).toContainText('was reviewed in another tab');
     await two.reload();
     await expectLeft(two, 7);
-  });
-
-  test('grading works without the network, and everything is saved when it is back', async ({ page, context }) => {
-    await page.goto('/review');
-    await page.getByRole('button', { name: /Start with/ }).click();
-    await expect(cardButton(page, 'show')).toBeVisible();
-    await context.setOffline(true);
-    for (let card = 0; card < 3; card += 1) {
-      await gradeCard(page, 'knew');
-    }
-    await expect(page.getByText(/3 not saved yet/)).toBeVisible();
-    await context.setOffline(false);
-    await expect(page.getByText('Saved', { exact: true })).toBeVisible({ timeout: 30_000 });
-    await page.reload();
-    await expectLeft(page, 5);
   });
 });

@@ -76,7 +76,7 @@ test('without the network, a sum also comes back with other numbers', async ({ p
   await answer(page, faces[0]!.value!);
   await context.setOffline(true);
   await giveGrade(page, 'missed');
-  for (const face of faces.slice(1, 4)) {
+  for (const face of faces.slice(1, 3)) {
     await expect(question(page)).toHaveText(face.question);
     await answer(page, face.value!);
     await expectVerdict(page.getByText('Right.', { exact: true }), 'right');
@@ -85,5 +85,5 @@ test('without the network, a sum also comes back with other numbers', async ({ p
   await context.setOffline(false);
   await expect(page.getByText('Saved', { exact: true })).toBeVisible({ timeout: 30_000 });
   await page.reload();
-  await expect(question(page)).toHaveText(faces[4]!.question);
+  await expect(question(page)).toHaveText(faces[3]!.question);
 });

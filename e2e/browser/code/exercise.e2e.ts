@@ -2,6 +2,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { exercises } from '#content/exercises/index.ts';
 import { allPuzzles, puzzlePlaceOf } from '#content/puzzles/list.ts';
+import { answerQuestion, checkButton } from '../../support/answers/question.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { byKeyboard } from '../../support/input-methods.ts';
 import { collectErrors, holdScripts, hydrated } from '../../support/scripts.ts';
@@ -76,7 +77,7 @@ test.describe('on a phone', () => {
     await look(page);
     await button(page, 'This one is wrong').tap();
     await option(page, prediction(false)).tap();
-    await button(page, 'Check').tap();
+    await checkButton(page).tap();
     await expect(page.locator('[data-feedback]')).toContainText(/Wrong statement.*back in your cards/);
     await expect(page.locator('[data-mark=tick]')).toHaveCount(0);
     await expect(page.locator(`[data-quoted="${wrongLine}"]`)).toBeInViewport();
@@ -120,8 +121,7 @@ test.describe('on a phone', () => {
 test('a program that is right passes only by a right review', async ({ page }) => {
   async function review(isRight: boolean, words: RegExp): Promise<void> {
     await button(page, 'Nothing is wrong').click();
-    await option(page, prediction(isRight, sound)).check();
-    await button(page, 'Check').click();
+    await answerQuestion(page, prediction(isRight, sound));
     await expect(page.locator('[data-feedback]')).toContainText(words);
     await expect(page.locator('[data-feedback] [data-mark=tick]')).toHaveCount(Number(isRight));
     await button(page, 'See the attack').click();
@@ -145,8 +145,7 @@ test('Back and a reload return to the screen that was left', async ({ page }) =>
   await page.goto(`/practice/code/${first.id}`);
   await line(page, wrongLine).check();
   await button(page, /^(Pick a statement|This one)/).click();
-  await option(page, prediction(true)).check();
-  await button(page, 'Check').click();
+  await answerQuestion(page, prediction(true));
   await page.getByRole('link', { name: 'Read the lesson' }).click();
   await page.waitForURL(/lessons/);
   await page.goBack();
@@ -174,8 +173,7 @@ test('on a slow network, a line can be picked before any script, and code typed 
   await button(page, 'Pick a statement').click();
   releaseScripts();
   await expect(page.getByText(`You picked line ${wrongLine}.`)).toBeVisible();
-  await option(page, prediction(true)).check();
-  await button(page, 'Check').click();
+  await answerQuestion(page, prediction(true));
   await button(page, 'See the attack').click();
   await button(page, 'Edit the code').click();
 

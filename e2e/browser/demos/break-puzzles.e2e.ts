@@ -71,8 +71,7 @@ test.describe('on a phone', () => {
     expect.soft(overflow, where).toEqual([0, 0]);
   }
 
-  test('every puzzle fits the screen at every turn, with a hint, and at its end', async ({ page }) => {
-    // About 300 turns.
+  test('every puzzle fits the screen at every turn of its solution, with a hint, and at its end', async ({ page }) => {
     test.setTimeout(300_000);
     for (const puzzle of breakPuzzles) {
       await open(page, puzzle.id);
@@ -81,19 +80,17 @@ test.describe('on a phone', () => {
       await button(page, 'Next hint').tap();
       const system = compile(puzzle.scenario);
       // The first button never wins, so without labels the run ends with nothing broken.
-      for (const win of new Set([null, winningLabels(puzzle)])) {
-        let offered = choicesAfter(system, replay(system, []));
-        for (let turn = 0; offered.length > 0; turn += 1) {
-          await expect(choices(page).getByRole('button')).toHaveText(offered.map(({ label }) => label));
-          await expectOneScreen(page, `${puzzle.id} at turn ${turn}`);
-          const { label, trace } = offered.find((one) => one.label === win?.[turn]) ?? offered[0]!;
-          await choose(page, label);
-          offered = choicesAfter(system, trace);
-        }
-        await expect(report(page)).toContainText(win ? 'Solved' : 'Nothing broke');
-        await expectOneScreen(page, `${puzzle.id} at its end`);
-        await choose(page, 'Start over');
+      const win = winningLabels(puzzle);
+      let offered = choicesAfter(system, replay(system, []));
+      for (let turn = 0; offered.length > 0; turn += 1) {
+        await expect(choices(page).getByRole('button')).toHaveText(offered.map(({ label }) => label));
+        await expectOneScreen(page, `${puzzle.id} at turn ${turn}`);
+        const { label, trace } = offered.find((one) => one.label === win?.[turn]) ?? offered[0]!;
+        await choose(page, label);
+        offered = choicesAfter(system, trace);
       }
+      await expect(report(page)).toContainText(win ? 'Solved' : 'Nothing broke');
+      await expectOneScreen(page, `${puzzle.id} at its end`);
     }
   });
 

@@ -45,21 +45,6 @@ test('at the outcome, Replay plays the whole run again, up to the sentence of th
   await expect(caption(page)).toContainText(scenarioById('seat-14a-paused').point, { timeout: 30_000 });
 });
 
-test('another move replaces the rest of the run', async ({ page }) => {
-  await page.goto('/demos/pause-no-fence');
-  await openMore(page);
-  await moment(page).focus();
-  await page.keyboard.press('Home');
-  for (let step = 0; step < 6; step += 1) await page.keyboard.press('ArrowRight');
-  const moves = movesGroup(page);
-  const before = Number(await moment(page).getAttribute('max'));
-  await moves.getByRole('button').last().click();
-  expect(await momentOf(page)).toBe(7);
-  expect(Number(await moment(page).getAttribute('max'))).not.toBe(before);
-  await page.getByRole('button', { name: 'Undo' }).click();
-  expect(Number(await moment(page).getAttribute('max'))).toBe(before);
-});
-
 test('the search finds the counterexample in a worker, and shows it', async ({ page }) => {
   await page.goto('/demos/pause-no-fence');
   await openMore(page);
@@ -69,14 +54,6 @@ test('the search finds the counterexample in a worker, and shows it', async ({ p
   await expect(page.getByText(/This run: broken/).first()).toBeVisible({ timeout: 30_000 });
   // The run plays where the reader can see it.
   await expect(page.locator('[data-story]')).toBeInViewport({ ratio: 0.9 });
-});
-
-test('a search that finds nothing names its bounds', async ({ page }) => {
-  await page.goto('/demos/pause-fence-writes');
-  await openMore(page);
-  await page.getByRole('radio', { name: /newer holder/ }).check();
-  await page.getByRole('button', { name: 'Search for a counterexample' }).click();
-  await expect(page.getByText(/No failure found .*states/).first()).toBeVisible({ timeout: 45_000 });
 });
 
 test('“holds” names a fault without room, and what the model leaves out', async ({ page }) => {
@@ -115,11 +92,14 @@ test('47 requests sell 47 tickets without a lock and one with it', async ({ page
   }
 });
 
-test('the table describes the same run as the picture', async ({ page }) => {
-  await page.goto('/demos/pause-fence-writes');
+test('a run in which the fix works says so, and its table describes the same run', async ({ page }) => {
+  await page.goto('/demos/seat-14a-fenced');
   await openMore(page);
   await expect(page.getByRole('table').getByRole('row').nth(3)).toBeVisible();
   await expect(page.getByRole('table')).toContainText(/refused/);
+  await page.keyboard.press('End');
+  await expect(page.locator('[data-ending=held]')).toBeVisible();
+  await expect(page.getByText(/^It works. One ticket is sold/)).toBeVisible();
 });
 
 test('a hostile address gives a clear message and the demo in its usual state', async ({ page }) => {
@@ -130,14 +110,9 @@ test('a hostile address gives a clear message and the demo in its usual state', 
     `?script=${'z'.repeat(5000)}`,
     '?s=<script>alert(1)</script>',
   ]) {
-    const response = await page.goto(`/demos/pause-no-fence${query}`);
-    expect(response?.status(), query).toBeLessThan(500);
-    await expect(page.getByRole('button', { name: 'Replay', exact: true })).toBeVisible();
+    const response = await page.request.get(`/demos/pause-no-fence${query}`);
+    expect([response.status(), await response.text()], query).toEqual([200, expect.stringContaining('>Replay<')]);
   }
-});
-
-test('an unknown demo is a 404', async ({ page }) => {
-  expect((await page.goto('/demos/no-such-demo'))?.status()).toBe(404);
 });
 
 test('the page opens with the run that Node computes: the script, then natural moves', async ({ page }) => {
@@ -199,9 +174,8 @@ test('a demo with a crowd has a page with its picture', async ({ request }) => {
 
 /** A crowd that is searched on a smaller model, and a lock with several servers. */
 const searched = ['seat-14a-locked', 'redlock-clock-jump'].map(scenarioById);
-const ofEachLock = scenarios.filter(({ backend }, at) => at === scenarios.findIndex((one) => one.backend === backend));
 
-for (const { id, searchOn = id } of new Set([...searched, ...ofEachLock])) {
+for (const { id, searchOn = id } of searched) {
   test(`${id} fits a phone, and is searched from the run that Node computes`, async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 844 });
     const errors = collectErrors(page);
@@ -262,20 +236,17 @@ test('a whole demo by keyboard: to the break, back, another move, undone, run', 
   await page.getByRole('button', { name: 'Reset' }).press('Enter');
   expect(await momentOf(page)).toBe(0);
   const group = movesGroup(page);
-  await group.getByRole('button').first().press('Enter');
+  await moment(page).fill('6');
+  const length = await moment(page).getAttribute('max');
+  await group.getByRole('button').last().press('Enter');
   await expect(group).toBeFocused();
+  await expect(moment(page)).toHaveValue('7');
+  await expect(moment(page)).not.toHaveAttribute('max', length);
   await page.getByRole('button', { name: 'Undo' }).press('Enter');
+  await expect(moment(page)).toHaveAttribute('max', length);
   await page.getByRole('button', { name: 'Redo' }).press('Enter');
   await page.getByRole('button', { name: 'Run', exact: true }).press('Enter');
   await expect(page.getByText('The run is over.', { exact: false })).toBeVisible();
-});
-
-test('a run in which the fix works says so', async ({ page }) => {
-  await page.goto('/demos/seat-14a-fenced');
-  await openMore(page);
-  await page.keyboard.press('End');
-  await expect(page.locator('[data-ending=held]')).toBeVisible();
-  await expect(page.getByText(/^It works. One ticket is sold/)).toBeVisible();
 });
 
 test('a search whose worker does not load says so, and runs at the next press', async ({ page }) => {

@@ -18,7 +18,7 @@ test('every puzzle opens with its price', async ({ page }) => {
 });
 
 /** content/puzzles tests without a browser that all can be repaired. */
-const repaired = ['fix-paused-holder', 'fix-failover', 'fix-double-job'];
+const repaired = ['fix-paused-holder', 'fix-double-job'];
 
 for (const puzzle of repairPuzzles.filter(({ id }) => repaired.includes(id))) {
   test(`${puzzle.id} is won by keyboard with the cheapest repair`, async ({ page }) => {

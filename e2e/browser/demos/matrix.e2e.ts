@@ -20,11 +20,14 @@ test('a broken cell opens the run that breaks it', async ({ page }) => {
     page.getByText(/Broken\. One fault is enough\. The shortest failing run has \d+ moves and is shown below/),
   ).toBeVisible();
   await expect(page.getByText(/^What goes wrong in this run: pause [AB] for 60 s\.$/)).toBeVisible();
-  await page.getByRole('link', { name: 'Back to this row of the matrix' }).press('Enter');
-  await expect(page).toHaveURL('/demos/matrix#redis');
+  await page.setViewportSize({ width: 390, height: 844 });
+  expect(await objectionsInBothThemes(page)).toEqual([]);
+  await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
 });
 
-test('a cell that holds opens with its proof and its name, and links back to its row', async ({ page }) => {
+test('a cell that holds opens with its proof and its name, loses the proof while a knob is turned, and links back', async ({
+  page,
+}) => {
   await page.goto('/demos/matrix');
   const cell = page.getByRole('link', { name: /^holds.*Redis, one server, client pause, with fencing/ });
   await expect(cell).toHaveText('✓');
@@ -35,6 +38,17 @@ test('a cell that holds opens with its proof and its name, and links back to its
   await openMore(page);
   await expect(page.getByRole('region', { name: 'Search for a failure' })).toContainText(/\d states/);
   await expect(page.getByText(/^No fault has happened yet\. Allowed: pause \(60 s\) once/)).toBeVisible();
+
+  const fence = page.getByLabel('The store checks');
+  await hydrated(fence);
+  await fence.selectOption('none');
+  await expect(page.getByText('so the search result no longer applies')).toBeVisible();
+  await expect(page.getByText(/Holds\. No failure found/)).toHaveCount(0);
+  await expect(page.getByRole('region', { name: 'Search for a failure' }).getByText(/^Search: /)).toHaveCount(0);
+  await page.getByRole('button', { name: 'Undo' }).press('Enter');
+  await expect(fence).toHaveValue('reads-and-writes');
+  await expect(page.getByText(/Holds\. No failure found/)).toBeVisible();
+
   await page.getByRole('link', { name: 'Back to this row of the matrix' }).press('Enter');
   await expect(page).toHaveURL('/demos/matrix#redis');
   await expect(page.locator('tbody#redis')).toBeInViewport();
@@ -48,37 +62,6 @@ test('without script, an opened cell shows what the engine found, whatever the a
   await page.goto(`${address}&verdict=violated&states=1`);
   await expect(page.getByText(/Holds\. No failure found with up to one fault \(\d+ states/)).toBeVisible();
   await page.context().close();
-});
-
-test('an opened cell and the list of scripted runs are for everybody, in both themes', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto('/demos/matrix');
-  const cell = page.getByRole('link', { name: /^broken.*Redis, one server, client pause, without fencing/ });
-  const address = (await cell.getAttribute('href')) ?? '';
-  for (const place of [address, '/demos/scripted?breaks=nothing']) {
-    await page.goto(place);
-    await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
-    expect(await objectionsInBothThemes(page)).toEqual([]);
-    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
-  }
-});
-
-test('turning a knob removes the proof, and undo brings both back', async ({ page }) => {
-  await page.goto('/demos/matrix');
-  await page.getByRole('link', { name: /^holds.*Redis, one server, client pause, with fencing/ }).press('Enter');
-  await openMore(page);
-  await expect(page.getByRole('status').filter({ hasText: 'Holds. No failure found' })).toBeVisible();
-  const fence = page.getByLabel('The store checks');
-  await hydrated(fence);
-  await fence.selectOption('none');
-  await expect(page.getByText('so the search result no longer applies')).toBeVisible();
-  await expect(page.getByText(/Holds\. No failure found/)).toHaveCount(0);
-  await expect(page.getByRole('region', { name: 'Search for a failure' }).getByText(/^Search: /)).toHaveCount(0);
-  await page.getByRole('button', { name: 'Undo' }).press('Enter');
-  await expect(fence).toHaveValue('reads-and-writes');
-  await expect(page.getByText(/Holds\. No failure found/)).toBeVisible();
-  await page.getByRole('button', { name: 'Redo' }).press('Enter');
-  await expect(fence).toHaveValue('none');
 });
 
 test('fencing and order are chosen by keyboard, are in the address, and stay for the next property', async ({
@@ -148,9 +131,4 @@ test('a solution without a lock has one sentence where the question is about loc
   await page.goto('/demos/matrix/one-believer#queue');
   await expect(page.getByText('This approach takes no lock, so the question does not apply.')).toHaveCount(1);
   await expect(page.locator('#queue')).toBeInViewport();
-});
-
-test('an unknown property gives “not found”', async ({ page }) => {
-  const response = await page.goto('/demos/matrix/constructor');
-  expect(response?.status()).toBe(404);
 });

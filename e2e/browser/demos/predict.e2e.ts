@@ -32,11 +32,21 @@ async function openLesson(page: Page) {
 const predict = (page: Page, answer: RegExp, sureness?: string) =>
   answerQuestion(block(page), answer, { kind: 'prediction', sureness });
 
-test('a demo reveals nothing before the answer, and then says whether the prediction was right', async ({ page }) => {
+test('a demo reveals nothing before the answer, takes it by keyboard, and says whether it was right', async ({
+  page,
+}) => {
   await openLesson(page);
   expect(await block(page).innerText()).not.toContain('A works for');
   for (const part of [picture(page), explanation(page), page.getByText(outcome)]) await expect(part).toBeHidden();
-  await predict(page, truth, 'Fairly sure');
+
+  await optionIn(block(page), truth).focus();
+  await page.keyboard.press(' ');
+  await surenessIn(block(page), 'Fairly sure').focus();
+  await page.keyboard.press(' ');
+  await page.keyboard.press('Enter');
+  await expect(block(page).getByRole('region')).toBeFocused();
+  await expect(block(page).getByRole('status').first()).toContainText('Right.');
+
   await expect(page.getByText(/^Right\. B waits for A’s lease to run out/)).toBeVisible();
   await expectVerdict(page.getByText('Right.', { exact: true }), 'right');
   await expect(picture(page)).toBeInViewport({ ratio: 1 });
@@ -62,20 +72,12 @@ test('the progress page shows a wrong prediction as an open mistake', async ({ p
   await page.goto('/progress');
   await expect(page.getByRole('row', { name: /^Certain 0 of 1 right/ })).toBeVisible();
   await expect(page.getByRole('region', { name: '1 open mistake' })).toBeVisible();
+  expect(await objections(page)).toEqual([]);
 });
 
-test('all of it works from the keyboard', async ({ page }) => {
-  await openLesson(page);
-  await optionIn(block(page), truth).focus();
-  await page.keyboard.press(' ');
-  await surenessIn(block(page), 'A guess').focus();
-  await page.keyboard.press(' ');
-  await page.keyboard.press('Enter');
-  await expect(block(page).getByRole('region')).toBeFocused();
-  await expect(block(page).getByRole('status').first()).toContainText('Right.');
-});
-
-test('an unanswered question has a message beside it, and gets the focus', async ({ page }) => {
+test('an unanswered question shows only a message and gets the focus, and a skipped one is not saved', async ({
+  page,
+}) => {
   await openLesson(page);
   const go = checkButton(block(page), 'prediction');
   await hydrated(go);
@@ -86,6 +88,12 @@ test('an unanswered question has a message beside it, and gets the focus', async
   await chooseOption(block(page), truth);
   await expect(asked(page).getByRole('alert')).toHaveCount(0);
   expect(await objections(page, { within: 'form' })).toEqual([]);
+  await expect(picture(page)).toBeHidden();
+  await block(page).getByText('Skip the prediction').click();
+  await expect(picture(page)).toBeVisible();
+  await expect(asked(page)).toHaveCount(0);
+  await allSent(page);
+  expect(await (await page.request.get('/api/me')).json()).toMatchObject({ who: null });
 });
 
 test('a printed lesson has the picture and the explanation in place of the question', async ({ page }) => {
@@ -105,27 +113,4 @@ test('a prediction runs without confidence, and then counts in no row of the pro
   await page.goto('/progress');
   await expect(page.getByText('Predictions: 1 of 1 right.')).toBeVisible();
   await expect(page.getByRole('row', { name: /^(A guess|Fairly sure|Certain)/ })).toHaveCount(0);
-});
-
-test('nothing shows before an outcome is chosen, and a skipped prediction is not saved', async ({ page }) => {
-  await openLesson(page);
-  await checkButton(block(page), 'prediction').click();
-  await expect(block(page).getByRole('alert')).toBeVisible();
-  await expect(picture(page)).toBeHidden();
-  await block(page).getByText('Skip the prediction').click();
-  await expect(picture(page)).toBeVisible();
-  await expect(asked(page)).toHaveCount(0);
-  await page.goto('/progress');
-  await expect(page.getByRole('heading', { level: 1, name: 'Progress' })).toBeVisible();
-  await expect(page.getByRole('row', { name: /^Certain/ })).toHaveCount(0);
-});
-
-test('axe finds nothing, neither in the question nor on the progress page', async ({ page }) => {
-  await openLesson(page);
-  expect(await objections(page, { within: 'form' })).toEqual([]);
-  await predict(page, untruth, 'Certain');
-  await expect(page.getByText('It comes back in your cards.')).toBeVisible();
-  await allSent(page);
-  await page.goto('/progress');
-  expect(await objections(page)).toEqual([]);
 });

@@ -2,14 +2,11 @@
 import { expect } from '@playwright/test';
 import { allPuzzles } from '#content/puzzles/list.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
-import { listening } from '../../support/puzzle-page.ts';
-import { collectErrors } from '../../support/scripts.ts';
+import { collectErrors, hydrated } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
 
 const hostile = [
-  ['/demos/break/paused-holder', '?moves=999n'],
   ['/demos/break/paused-holder', '?moves=1n&sum=<script>alert(1)</script>&at=1'],
-  ['/demos/break/paused-holder', '?at=1&at=2'],
   ['/demos/fix/fix-paused-holder', '?lease=1-ms'],
   ['/demos/fix/fix-paused-holder', `?lease=15-ms&moves=${'9n.'.repeat(500)}`],
 ] as const;
@@ -27,39 +24,22 @@ for (const [path, query] of hostile) {
 }
 
 test('the three released lists lead to the one list', async ({ page }) => {
-  for (const path of ['/demos/break', '/demos/fix', '/practice/code']) {
-    await page.goto(path);
-    await expect(page).toHaveURL(/\/practice\/puzzles$/);
-  }
+  for (const path of ['/demos/break', '/demos/fix', '/practice/code'])
+    expect((await page.request.get(path)).url()).toMatch(/\/practice\/puzzles$/);
+  await page.goto('/practice/puzzles');
   await expect(page.getByRole('main').getByRole('listitem')).toHaveCount(allPuzzles.length);
   await expect(page.getByRole('link', { name: 'Check your own lock' })).toBeVisible();
 });
 
-test('a puzzle that does not exist is a 404', async ({ page }) => {
-  expect((await page.goto('/demos/break/no-such-puzzle'))?.status()).toBe(404);
-  expect((await page.goto('/demos/fix/__proto__'))?.status()).toBe(404);
-});
-
-test('nothing that axe objects to in either theme, and nothing wider than a phone', async ({ page }) => {
+test('no error, nothing that axe objects to in either theme, and nothing wider than a phone', async ({ page }) => {
+  const errors = collectErrors(page);
   await page.setViewportSize({ width: 390, height: 844 });
-  for (const address of ['/practice/puzzles', '/demos/break/clock-jump', '/demos/fix/fix-dead-holder']) {
+  for (const address of ['/demos/break/clock-jump', '/demos/fix/fix-dead-holder']) {
     await page.goto(address);
-    await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
+    await hydrated(page.getByRole('heading', { level: 1 }));
     expect(await objectionsInBothThemes(page), address).toEqual([]);
     const over = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
     expect(over, address).toBeLessThanOrEqual(0);
   }
-});
-
-test('a puzzle opened by a link and a reloaded one both hydrate without an error', async ({ page }) => {
-  const errors = collectErrors(page);
-  await page.goto('/practice/puzzles');
-  await page.getByRole('link', { name: /The clock jump/ }).click();
-  await listening(page);
-  await page.reload();
-  await listening(page);
-  await page.goto('/demos/fix/fix-failover');
-  await page.getByRole('radio', { name: 'etcd' }).check();
-  await expect(page.getByText('Cheapest repair')).toBeVisible();
   expect(errors).toEqual([]);
 });

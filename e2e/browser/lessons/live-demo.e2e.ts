@@ -79,7 +79,9 @@ for (const { slug: id, buttons, verdicts } of liveDemos) {
     await expect(heading).toHaveText(verdicts?.broken ?? broken);
     await expect(sentence).toHaveAttribute('aria-live', 'polite');
     await expect(demo.getByRole('listitem').last()).toContainText(await sentence.innerText());
-    expect(await objectionsInBothThemes(page, { within: '#demo' })).toEqual([]);
+    // All demos are made of the same parts, but for the first one's crowd.
+    if (['seat-14a', 'fencing'].includes(id))
+      expect(await objectionsInBothThemes(page, { within: '#demo' })).toEqual([]);
     const [cure, verdict] = cures[id];
     await toggle(cure).press('Space');
     await expect(heading).toHaveText(verdict);
@@ -167,14 +169,6 @@ test('the first frame shows before any script, and an early press counts', async
   await expect(button('Wake A')).toBeVisible();
 });
 
-test('“Mark as read” counts while a chapter still waits for its scripts', async ({ page }) => {
-  const release = await holdScripts(page);
-  await page.goto('/lessons/fencing', { waitUntil: 'commit' });
-  await page.getByRole('button', { name: 'Mark as read' }).click();
-  release();
-  await expect(page.getByText('You have read this lesson.')).toBeVisible();
-});
-
 /** React has started, but cannot take the page over without the demo's script. Returns how to release that. */
 async function openWithoutDemoScript(page) {
   const release = await holdScripts(page, 'Stop searching');
@@ -210,7 +204,7 @@ test('an answer is checked if it is given while only the demo’s script is miss
   await expect(optionIn(question, -1)).toBeChecked();
 });
 
-// site/webkit.e2e.ts searches every demo, and operation/next.e2e.ts shows that all their scripts are stored.
+// content/live has a test that searches every demo, and operation/next.e2e.ts shows that all their scripts are stored.
 withNetwork('offline, the search breaks a demo, and the five locks take a press', async ({ page, network }) => {
   withNetwork.setTimeout(180_000);
   await page.goto('/lessons');

@@ -15,12 +15,12 @@ for (const [former, slug, anchor] of [
   ['fencing#the-story-33-34-35', 'fencing', 'a-paused-holder-wakes-up'],
 ]) {
   test(`/lessons/${former} leads to its text, and Back leaves it`, async ({ page }) => {
-    await page.goto('/sources');
+    await page.goto('/icon.svg');
     await page.goto(`/lessons/${former}`, { waitUntil: 'commit' });
     await expect(page).toHaveURL(`/lessons/${slug}#${anchor}`);
     await expect(page.locator(`#${anchor}`)).toBeInViewport();
     await page.goBack();
-    await expect(page).toHaveURL('/sources');
+    await expect(page).toHaveURL('/icon.svg');
   });
 }
 

@@ -4,7 +4,7 @@ import { placement } from '#content/path.ts';
 import { cardById } from '#lib/node/course/cards.ts';
 import { questionById } from '#lib/node/course/quiz/bank.ts';
 import { shownCard } from '../../support/answers/card.ts';
-import { answerQuiz } from '../../support/answers/question.ts';
+import { answerQuiz, digitsOf } from '../../support/answers/question.ts';
 import { byKeyboard } from '../../support/input-methods.ts';
 import { allSent } from '../../support/outbox.ts';
 import { test } from '../../support/test.ts';
@@ -25,7 +25,12 @@ test('only right answers that are no guess are skipped, and the lessons ask the 
       await question.getByRole('button', { name: 'I don’t know' }).press('Enter');
       continue;
     }
-    const sureness = way === 'unsaid' ? undefined : way.replace('wrong', 'Certain');
+    if (way === 'unsaid') {
+      await expect(question.getByRole('heading')).toBeFocused();
+      await page.keyboard.type(`${digitsOf(quiz.id, true)}\n`);
+      continue;
+    }
+    const sureness = way.replace('wrong', 'Certain');
     await answerQuiz(page, quiz.id, way !== 'wrong', { kind: 'placement', sureness, press: byKeyboard });
   }
   const result = page.getByRole('heading', { name: 'Your plan skips 4 of 8 topics' });

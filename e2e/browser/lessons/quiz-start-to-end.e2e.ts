@@ -1,24 +1,14 @@
 // A quiz from the one press that starts it, through digits and Enter, to its result and the retry.
 import { expect, type Locator, type Page } from '@playwright/test';
 import { mainLessons } from '#content/path.ts';
-import { questionById } from '#lib/node/course/quiz/bank.ts';
 import { quizAddress } from '#lib/quiz/address.ts';
-import { shownOrder } from '#lib/quiz/quiz.ts';
+import { digitsOf } from '../../support/answers/question.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { beginEveningWith } from '../../support/site/shown-evening.ts';
 import { test } from '../../support/test.ts';
 
 const link = (page: Page, name: string): Locator => page.getByRole('main').getByRole('link', { name }).first();
-
-function digitsOf(id: string, isRight: boolean): string {
-  const { quiz } = questionById(id)!;
-  if (quiz.kind === 'number') return `${quiz.answer}`;
-  const shown = shownOrder(quiz);
-  return quiz.options
-    .flatMap(({ correct }, at) => (quiz.kind === 'order' || correct === isRight ? shown.indexOf(at) + 1 : []))
-    .join('');
-}
 
 async function answer(page: Page, id: string, isRight: boolean): Promise<void> {
   const question = page.locator(`#${id}`);
@@ -32,7 +22,9 @@ test('“Quiz me” shows a first question at once, and a fresh round the second
   for (const address of ['/', '/review', '/lessons', '/lessons/sagas']) {
     await page.goto(address);
     const rounds = new Set<string>();
-    for (let press = 0; press < 2; press += 1) {
+    // The first three have the same link.
+    const presses = address.startsWith('/lessons') ? 2 : 1;
+    for (let press = 0; press < presses; press += 1) {
       await hydrated(link(page, 'Quiz me'));
       await link(page, 'Quiz me').click();
       await expect(page.getByText(/^Question 1 of/)).toBeVisible();
@@ -41,7 +33,7 @@ test('“Quiz me” shows a first question at once, and a fresh round the second
       await page.goBack();
       await expect(page.getByText(/^Question 1 of/)).toBeHidden();
     }
-    expect(rounds.size, address).toBe(2);
+    expect(rounds.size, address).toBe(presses);
   }
   for (const slug of mainLessons)
     expect(await (await page.request.get(`/lessons/${slug}`)).text()).toContain(`href="${quizAddress(slug)}"`);

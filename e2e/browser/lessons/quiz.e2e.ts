@@ -11,6 +11,7 @@ import { shownCard } from '../../support/answers/card.ts';
 import { answerQuestion, checkButton, optionIn, surenessIn } from '../../support/answers/question.ts';
 import { allSent } from '../../support/outbox.ts';
 import { alertsAt, collectErrors, hydrated as untilLive } from '../../support/scripts.ts';
+import { markRead } from '../../support/site/given-work.ts';
 import { test } from '../../support/test.ts';
 import { expectVerdict } from '../../support/verdict.ts';
 import { translateAlways } from '../site/translator.fixture.ts';
@@ -138,7 +139,7 @@ test('feedback marks what the reader decided, and half an answer is not right', 
   await expect(rows.locator('[data-mark]')).toHaveCount(1);
 });
 
-test('a reload keeps the round and its progress, and another reader gets the same questions', async ({
+test('a reload keeps the round, Progress counts its confidence, and another reader gets the same questions', async ({
   page,
   browser,
 }) => {
@@ -156,15 +157,7 @@ test('a reload keeps the round and its progress, and another reader gets the sam
   const other = await (await browser.newContext()).newPage();
   await other.goto(new URL(address, page.url()).href);
   await expect(question(other)).toHaveText(first ?? '');
-});
-
-test('how sure the learner was counts on the progress page', async ({ page }) => {
-  await page.goto('/quiz?seed=4821&n=5&depth=mid&of=seat-14a.bathroom-key.fencing');
-  await hydrated(page);
-  await question(page).focus();
-  const kept = page.waitForResponse((response) => response.request().method() === 'POST');
-  await answerByKeyboard(page);
-  await kept;
+  await allSent(page);
   await page.goto('/progress');
   await expect(page.getByRole('row', { name: /^Certain [01] of 1 right/ })).toBeVisible();
   await expect(page.getByRole('row', { name: 'A guess none yet' })).toBeVisible();
@@ -188,10 +181,7 @@ test('Check without an answer says what to do, and an answer without confidence 
 });
 
 test('a round has questions from the lessons that were read, no deeper than chosen', async ({ page }) => {
-  await page.goto('/lessons/fencing');
-  await page.getByRole('button', { name: 'Mark as read' }).click();
-  await expect(page.getByText('You have read this lesson.')).toBeVisible();
-  await allSent(page);
+  await markRead(page, ['fencing']);
   await page.goto('/quiz');
   await page.getByText('Quiz settings').click();
   await page.getByRole('radio', { name: 'Mid', exact: true }).check();
@@ -318,20 +308,4 @@ test('on a phone, Check on a long history says what to do where the learner sees
   await checkButton(page).click();
   await expect(optionIn(page, 0)).toBeInViewport();
   await expect(page.getByText('Choose an answer first.')).toBeInViewport();
-});
-
-test('at phone width a round and a history never scroll sideways', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  const lessons = allLessons().map(({ slug }) => slug);
-  for (const address of [
-    '/quiz',
-    `/quiz?seed=3&n=10&depth=staff&of=${lessons.slice(0, 5).join('.')}`,
-    ...histories.slice(0, 8).map(({ id }) => `/quiz/history?q=${id}&seed=2`),
-  ]) {
-    await page.goto(address);
-    const sideways = await page.evaluate(
-      () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
-    );
-    expect(sideways, address).toBeLessThanOrEqual(0);
-  }
 });

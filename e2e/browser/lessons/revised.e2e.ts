@@ -1,12 +1,9 @@
-// A corrected lesson tells its earlier readers what has changed since, and no other readers. After they read it again,
-// the note is gone.
-import path from 'node:path';
 import { expect, type Locator, type Page } from '@playwright/test';
-import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
-import { PrismaClient } from '#lib/node/store/generated/client.ts';
 import { objections } from '../../support/axe.ts';
-import { data } from '../../support/settings.ts';
+import { markRead } from '../../support/site/given-work.ts';
+import { withDatabase } from '../../support/site/seeded-review.fixture.ts';
+import { viewerOf } from '../../support/site/stored-work.fixture.ts';
 import { test } from '../../support/test.ts';
 
 // A lesson that was corrected at different times.
@@ -16,21 +13,13 @@ const address = `/lessons/${lesson.slug}`;
 const latest = lesson.revised.filter(({ at }) => at === newer.at);
 const words = 'Changed since you read it';
 
-/** Reads the lesson with a new account, and moves that reading into the past. */
+/** Reads the lesson as a new guest, and moves that reading into the past. */
 async function haveRead(page: Page, at: number): Promise<void> {
-  const email = `reader-${Date.now()}-${process.pid}-${test.info().workerIndex}@example.com`;
-  await page.goto('/sign-up');
-  await page.getByLabel('E-mail').fill(email);
-  await page.getByLabel('Password').fill('correct horse battery');
-  await page.getByRole('button', { name: 'Create the account' }).click();
-  await expect(page.getByText('Your account is ready.')).toBeVisible();
-  await page.goto(address);
-  await page.getByRole('button', { name: 'Mark as read' }).click();
-  await expect(page.getByText('You have read this lesson.')).toBeVisible();
-  const db = new PrismaClient({ adapter: new PrismaBetterSqlite3({ url: `file:${path.join(data, 'site.db')}` }) });
-  const where = { slug: lesson.slug, user: { email } };
-  expect(await db.lessonRead.updateMany({ where, data: { at: new Date(at) } })).toEqual({ count: 1 });
-  await db.$disconnect();
+  await markRead(page, [lesson.slug]);
+  const where = { userId: await viewerOf(page) };
+  expect(await withDatabase((db) => db.lessonRead.updateMany({ where, data: { at: new Date(at) } }))).toEqual({
+    count: 1,
+  });
 }
 
 /** Opens an address, and waits until the page has loaded the reader's data. */

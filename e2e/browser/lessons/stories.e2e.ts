@@ -1,16 +1,15 @@
 // Lays out the pictures of lessons, demos, puzzles and stored runs on a phone, and measures what the browser has drawn.
 
 import { expect, type Page } from '@playwright/test';
+import { histories } from '#content/histories.ts';
 import { breakPuzzles } from '#content/puzzles/index.ts';
 import { scenarios } from '#content/scenarios/index.ts';
-import { toQuery } from '#lib/demo/demo-url.ts';
 import { questions } from '#lib/demo/matrix-cell.ts';
 import { isCrowd } from '#lib/demo/story.ts';
 import { firstTrace, keyMomentCursor } from '#lib/demo/trace-of.ts';
-import { compile, replay } from '#lib/lock/index.ts';
+import { compile } from '#lib/lock/index.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { rowsFor } from '#lib/node/course/matrix/answers.ts';
-import { verdictOn } from '#lib/puzzles/judgement.ts';
 import { test } from '../../support/test.ts';
 
 const phone = { width: 390, height: 844 };
@@ -104,16 +103,13 @@ test('so is the picture on the page of every demo', async ({ page }) => {
   }
 });
 
-test('so is every puzzle, at its start and one step before the end of its shortest break', async ({ page }) => {
-  test.slow();
-  for (const puzzle of breakPuzzles) {
-    const system = compile(puzzle.scenario);
-    const verdict = verdictOn(puzzle);
-    const script = verdict.kind === 'violated' ? verdict.script.slice(0, -1) : [];
-    for (const query of ['', toQuery(system, replay(system, script), script.length)]) {
-      await expectWhole(page, `/demos/break/${puzzle.id}${query}`, '[data-story]', 1);
-    }
-  }
+test('so is the picture with which each puzzle opens', async ({ page }) => {
+  for (const { id } of breakPuzzles) await expectWhole(page, `/demos/break/${id}`, '[data-story]', 1);
+});
+
+test('no history scrolls sideways', async ({ page }) => {
+  for (const { id } of histories.slice(0, 8))
+    await expectWhole(page, `/quiz/history?q=${id}&seed=2`, '[data-story]', 0);
 });
 
 // lib/demo/story-layout.test.ts lays out every run of the matrix, at every step.

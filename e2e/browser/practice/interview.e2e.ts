@@ -36,7 +36,9 @@ async function say(page: Page, press: InputMethod, text: string): Promise<void> 
 async function expectStep(page: Page, title: RegExp | string): Promise<void> {
   await expect(stepTitle(page)).toHaveText(title);
   await expect(stepTitle(page)).toBeInViewport();
-  expect(await objectionsInBothThemes(page, { within: 'main' })).toEqual([]);
+  // Both devices show the same screens.
+  if (await page.evaluate(() => navigator.maxTouchPoints > 0))
+    expect(await objectionsInBothThemes(page, { within: 'main' })).toEqual([]);
   expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
 }
 

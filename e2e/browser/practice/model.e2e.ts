@@ -29,6 +29,7 @@ test.beforeAll(async () => {
   expect(await (await fetch(`${site.address}/practice/mock`)).text()).not.toContain('fake-70b');
   fake.reply = byLabel;
   expect(await fencepost('check-model')).toMatchObject({ status: 0 });
+  expect(fake.requests).toHaveLength(18);
   // The pass outlasts a later check that is interrupted.
   fake.reply = () => quotaError('Day');
   expect(await fencepost('check-model')).toMatchObject({ status: 1 });

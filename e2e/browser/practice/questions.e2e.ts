@@ -71,7 +71,14 @@ test('a question has one button, which follows its state', async ({ page }) => {
   await expect(page).toHaveURL(`/practice/${id}`);
 });
 
-for (const { id, title, asks } of allQuestions()) {
+test('every question has a page for the template, for own words and for a mock', async ({ request }) => {
+  for (const { id } of allQuestions())
+    for (const address of [`${id}/build`, id, `mock?question=${id}`])
+      expect(await (await request.get(`/practice/${address}`)).text(), address).toMatch(/<main.*<h1.*<form/s);
+});
+
+// lib/node/server/practice/mock-cases.test.ts checks the case of every question.
+for (const { id, title, asks } of [allQuestions()[0], allQuestions().at(-1)]) {
   test(`${id} opens in the template, in own words and as a mock with its own facts`, async ({ page }) => {
     const open = (help: string): Promise<void> => link(page, help).press('Enter');
     await page.goto('/practice');
@@ -105,5 +112,5 @@ test('the first evening’s answer has sentence starters, and no link that leads
   await page.getByRole('button', { name: /^Next:/ }).press('Enter');
   await page.waitForURL('**/practice/booking');
   await expect(starters).toHaveCount(3);
-  await expect(link(page, 'Mock')).toHaveCount(0);
+  await expect(link(page, /Mock|Own words/)).toHaveCount(0);
 });

@@ -174,9 +174,7 @@ test('the keyboard alone leads to a result, to the answer that changes it, and o
   await expect(page).toHaveURL(/practice.booking/);
 });
 
-test('an outcome gives one recommendation, an alternative, reasons, the answer that would change it, and ways on', async ({
-  page,
-}) => {
+test('an outcome gives reasons and ways on, and back and change keep the other answers', async ({ page }) => {
   await page.goto('/wizard');
   await walk(page);
   const main = page.getByRole('main');
@@ -186,16 +184,6 @@ test('an outcome gives one recommendation, an alternative, reasons, the answer t
   for (const place of ['lessons/', 'demos/live/five-locks']) {
     await expect(main.locator(`a[href^="/${place}"]`).first()).toBeVisible();
   }
-  const outcome = await page.getByRole('heading', { level: 1 }).textContent();
-  await drawing(page)
-    .getByRole('link', { name: /^Instead/ })
-    .click();
-  await expect(page.getByRole('heading', { level: 1 })).not.toHaveText(outcome ?? '');
-});
-
-test('back and change keep the other answers', async ({ page }) => {
-  await page.goto('/wizard');
-  await walk(page);
   const given = new URL(page.url()).searchParams;
   await page.goBack();
   await expect(answers(page)).toBeVisible();
@@ -216,19 +204,10 @@ test('the wizard works without script, and its address can be shared', async ({ 
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(outcome ?? '');
 });
 
-test('number keys choose the answers of the wizard', async ({ page }) => {
-  await page.goto('/wizard');
-  const question = await page.getByRole('heading', { level: 1 }).textContent();
-  await hydrated(page.getByRole('heading', { level: 1 }));
-  await page.keyboard.press('4');
-  await expect(page.getByRole('heading', { level: 1 })).not.toHaveText(question ?? '');
-});
-
 test('a malformed address still shows a question', async ({ page }) => {
   for (const query of ['?refuses=perhaps', '?ask=%00&__proto__=1', '?nonsense=1', `?refuses=${'x'.repeat(2000)}`]) {
-    const response = await page.goto(`/wizard${query}`);
-    expect(response?.status()).toBe(200);
-    await expect(answers(page)).toBeVisible();
+    const response = await page.request.get(`/wizard${query}`);
+    expect([response.status(), await response.text()]).toEqual([200, expect.stringContaining('aria-label="Answers"')]);
   }
 });
 

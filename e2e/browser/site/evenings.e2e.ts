@@ -1,14 +1,18 @@
-// Evenings until the interview, with a moved clock: a whole plan by touch on a phone in Los Angeles, over plain HTTP,
-// and a first visit by keyboard alone in Berlin.
+// Evenings until the interview, with a moved clock: a plan by touch on a phone in Los Angeles, over plain HTTP, and a
+// first visit by keyboard alone in Berlin.
 import { expect, type Page } from '@playwright/test';
 import { chapters } from '#content/path.ts';
 import { addDays, dateAt } from '#lib/day.ts';
+import { storeLessonRead } from '#lib/node/server/lessons/reading.ts';
+import { storeAnswer } from '#lib/node/server/practice/answers.fixture.ts';
+import { closeDatabase, setDatabase } from '#lib/node/store/database.ts';
+import { openSqlite } from '#lib/node/store/sqlite/open.ts';
 import { stepsOfStory } from '../../support/first-minute.ts';
 import { byEnter, byKeyboard, byTouch, type InputMethod } from '../../support/input-methods.ts';
 import { collectErrors, hydrated } from '../../support/scripts.ts';
 import { insecureHost } from '../../support/settings.ts';
 import { type EveningSite, evening, learnerAt, openEveningSite } from '../../support/site/evening-site.ts';
-import { button, doTonight } from '../../support/site/evening-steps.ts';
+import { button, doStep, doTonight } from '../../support/site/evening-steps.ts';
 import { takeMinutes, watchScreensOf } from '../../support/site/screen-time.ts';
 import { test } from '../../support/test.ts';
 
@@ -72,6 +76,20 @@ async function doInTime(page: Page, steps: readonly string[], press: InputMethod
   return paths;
 }
 
+/** Stores a chapter and its answer for each day from the second on. Trade-offs is left for the browser. */
+async function studyMeanwhile(page: Page, timeOn: (day: number) => number): Promise<void> {
+  const { viewerId } = await page.evaluate(async () => (await fetch('/api/me')).json());
+  setDatabase(() => openSqlite(site.file));
+  for (const [at, { lesson, question }] of chapters
+    .slice(1)
+    .filter(({ lesson }) => lesson !== 'trade-offs')
+    .entries()) {
+    await storeLessonRead(viewerId, lesson, timeOn(at + 2));
+    if (question) await storeAnswer(viewerId, question, timeOn(at + 2) + 60_000);
+  }
+  await closeDatabase();
+}
+
 test('a newcomer plans and does the first evening with the keyboard alone', async ({ browser }) => {
   // Hundreds of presses, which may each be recorded in a trace.
   test.slow();
@@ -88,8 +106,10 @@ test('a newcomer plans and does the first evening with the keyboard alone', asyn
   await page.context().close();
 });
 
-test('a learner on a phone follows a plan of fourteen evenings, misses some, and ends it', async ({ browser }) => {
-  test.setTimeout(510_000);
+test('a learner on a phone does the first and the last two of fourteen evenings, and ends the plan', async ({
+  browser,
+}) => {
+  test.setTimeout(300_000);
   const timezoneId = 'America/Los_Angeles';
   const at = (day: number, hour: number, minute = 0) => evening(day, hour, minute, timezoneId);
   await site.moveTo(at(1, 21));
@@ -107,38 +127,47 @@ test('a learner on a phone follows a plan of fourteen evenings, misses some, and
   await page.getByLabel('Date', { exact: true }).fill(addDays(dateAt(at(1, 21), timezoneId), 14));
   await byTouch(page, button(page, /^Plan my evenings/));
 
-  const paths = new Map<number, readonly string[]>();
-  const days = [1, 2, 3, 4, 5, 7, 8, 9, 10, 12, 13, 14];
-  for (const day of days) {
-    // Each evening begins earlier than the one before, and yesterday's cards are due all the same.
-    if (day > 1) await comeBack(page, at(day, 20, 60 - 4 * day));
-    const steps = await readTonight(page, 15 - day);
-    const isBack = day > 1 && !days.includes(day - 1);
-    if (isBack) await expect(page.getByText('Welcome back.')).toBeVisible();
-    if (day < 12) await expect(page.getByText('There is time for every chapter.')).toBeVisible();
-    if (day === 12) await expect(page.getByText('One chapter is shortened.')).toBeVisible();
-    if (day === 7) expect(steps.join()).toMatch(/Answer again/);
-    // A tap takes several frames, and the evenings in between have the same controls as these.
-    paths.set(day, await doInTime(page, steps, [1, 13, 14].includes(day) ? byTouch : byEnter));
-    await expect(page.getByText(`${paths.size} of 14 evenings done`)).toBeVisible();
-    const toSay = page.getByRole('region', { name: 'Say it like this' });
-    if (day === 1 || day === 13) {
-      await expect(toSay).toContainText('Your own words');
-      await expect(toSay.getByText('Learn the underlined')).toHaveCount(day === 1 ? 0 : 1);
-    }
-    if (day === 1) await expect(page.getByRole('region', { name: 'Tomorrow’s question' })).toContainText('move money');
-  }
-  const daysWith = (path: string) => [...paths].flatMap(([day, all]) => (all.includes(path) ? day : []));
-  expect(daysWith('/practice/mock')).toEqual([14]);
-  expect(chapters.map(({ lesson }) => daysWith(`/lessons/${lesson}`))).toEqual(days.map((day) => [day]));
-  for (const [at, { question }] of chapters.entries())
-    if (question) expect(daysWith(`/practice/${question}`)[0], question).toBe(days[at]);
-  expect(daysWith('/practice/booking')).toEqual([1, 7]);
+  // whole-plan.test.ts lives every evening of many plans, and minutes.e2e.ts measures every chapter.
+  const toSay = page.getByRole('region', { name: 'Say it like this' });
+  await expect(page.getByText('There is time for every chapter.')).toBeVisible();
+  expect(await doInTime(page, await readTonight(page, 14), byTouch)).toEqual([
+    '/review',
+    '/lessons/seat-14a',
+    '/practice/booking',
+  ]);
+  await expect(page.getByText('1 of 14 evenings done')).toBeVisible();
+  await expect(toSay).toContainText('Your own words');
+  await expect(toSay.getByText('Learn the underlined')).toBeHidden();
+  await expect(page.getByRole('region', { name: 'Tomorrow’s question' })).toContainText('move money');
+
+  await comeBack(page, at(7, 19));
+  await page.goto('/practice/booking');
+  await doStep(page, byEnter, '/practice/booking');
+  expect(await takeMinutes(page), 'a second answer is promised in five minutes').toBeLessThan(5 + 1);
+
+  await studyMeanwhile(page, (day) => at(day, 20));
+  await comeBack(page, at(13, 20));
+  await expect(page.getByText('Welcome back.')).toBeVisible();
+  expect(await doInTime(page, await readTonight(page, 2), byTouch)).toEqual([
+    '/review',
+    '/lessons/trade-offs',
+    '/practice/lock-service',
+  ]);
+  await expect(toSay.getByText('Learn the underlined')).toBeVisible();
+
+  // It begins earlier than the one before, and yesterday's cards are due all the same.
+  await comeBack(page, at(14, 19));
+  expect(await doInTime(page, await readTonight(page, 1), byTouch)).toEqual([
+    '/review',
+    '/practice/lock-service',
+    '/practice/mock',
+  ]);
+  await expect(page.getByText('3 of 14 evenings done')).toBeVisible();
   await byTouch(page, page.getByRole('link', { name: 'The whole plan' }));
-  await expect(page.getByText('✓ Done')).toHaveCount(days.length);
+  await expect(page.getByText('✓ Done')).toHaveCount(3);
   await page.goBack();
   await byTouch(page, page.getByRole('link', { name: 'Progress' }));
-  await expect(page.getByRole('heading', { name: '2 of 10 questions ready, 8 more answered' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: '1 of 10 questions ready, 9 more answered' })).toBeVisible();
   await expect(page.getByRole('row', { name: /^Seat 14A/ })).toContainText('Ready');
   await expect(page.getByRole('region', { name: /questions ready/ })).toContainText(/Ready.*No one has read/);
   await expect(page.getByText(/Find the bug: 0 of 18/)).toBeVisible();

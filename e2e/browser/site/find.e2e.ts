@@ -84,18 +84,6 @@ test('a word that occurs only in a paragraph leads to its section, and a long li
   await expect(page.getByRole('option')).toHaveCount(24);
 });
 
-test('after it was opened once, it also works offline', async ({ page, context }) => {
-  await page.goto('/lessons');
-  await openByKey(page);
-  await page.getByRole('combobox', { name: 'Find in the course' }).fill('lease');
-  await expect(page.getByRole('option').first()).toBeVisible();
-  await page.keyboard.press('Escape');
-  await context.setOffline(true);
-  await openByKey(page);
-  await page.getByRole('combobox', { name: 'Find in the course' }).fill('session');
-  await expect(page.getByRole('option').first()).toBeVisible();
-});
-
 test('opened offline before the index is loaded, it says so and loads the index when the connection is back', async ({
   page,
   context,

@@ -5,6 +5,7 @@ import { gradeCard } from '../../support/answers/card.ts';
 import { answerQuiz } from '../../support/answers/question.ts';
 import { allSent } from '../../support/outbox.ts';
 import { holdScripts, hydrated } from '../../support/scripts.ts';
+import { markRead } from '../../support/site/given-work.ts';
 import { test } from '../../support/test.ts';
 
 test.use({ viewport: { width: 390, height: 664 } });
@@ -37,7 +38,7 @@ test('a newcomer can plan, lock the seat, or get a quiz question with one press'
     button(page, 'Put a lock on it'),
   ]);
   await link(page, 'Quiz me').click();
-  await expect(page.locator('[data-question=open]')).toBeVisible();
+  await expect(page.locator('[data-question=open]').getByRole('heading', { level: 2 })).toBeFocused();
 });
 
 test('a returning visitor keeps the seat, and sees what to continue, also after Back', async ({ page }) => {
@@ -96,7 +97,7 @@ test('a wrong quiz answer shows on home and Progress, and both lead to its card 
   const { quizzes, cards } = lessonBySlug('fencing')!;
   const quiz = quizzes.find(({ id }) => id === 'fencing-quiz-enforcer')!;
   const { question } = cards.find(({ id }) => id === quiz.card)!;
-  await readFirstChapter(page);
+  await markRead(page, ['seat-14a']);
   await page.goto(`/quiz?n=1&only=${quiz.id}`);
   await answerQuiz(page, quiz.id, false);
   await expect(page.getByText(/^Wrong\./).first()).toBeVisible();

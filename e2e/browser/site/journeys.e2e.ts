@@ -87,9 +87,3 @@ test('“Skip” makes no plan, and “No date yet” makes one in which no page
   await expect(page.getByLabel('Date', { exact: true })).toHaveValue('');
   await expect(page.getByRole('radio', { name: '40' })).toBeChecked();
 });
-
-test('the first question of a quiz has the focus', async ({ page }) => {
-  await page.goto('/quiz');
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Quiz');
-  await expect(page.locator('[data-question=open]').getByRole('heading', { level: 2 })).toBeFocused();
-});

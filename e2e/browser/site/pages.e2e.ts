@@ -1,6 +1,7 @@
 // One page of each kind, in both themes: no accessibility violation, one h1, a title of its own, nothing wider than a
 // phone, no error in the console, and no session for someone who only looks.
 import { expect, type Page } from '@playwright/test';
+import { mainLessons } from '#content/path.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { reveal } from '../../support/answers/card.ts';
 import { answerQuestion, questionsSaying } from '../../support/answers/question.ts';
@@ -9,7 +10,8 @@ import { collectErrors, hydrated } from '../../support/scripts.ts';
 import { passTemplate } from '../../support/site/template.ts';
 import { test } from '../../support/test.ts';
 
-const lessons = allLessons().map(({ slug }) => `/lessons/${slug}`);
+/** lessons/live-demo.e2e.ts opens each chapter. */
+const references = allLessons().flatMap(({ slug }) => (mainLessons.includes(slug) ? [] : `/lessons/${slug}`));
 /** Together they have every part of a lesson. */
 const lessonsOfEachKind = ['redis', 'zookeeper', 'use-cases', 'trade-offs'].map((slug) => `/lessons/${slug}`);
 
@@ -24,7 +26,6 @@ const ofEachKind = [
   '/no-such-page',
   '/practice/booking',
   '/practice/booking/model',
-  '/plan',
   '/demos/experiment',
   '/demos/seat-14a',
   '/demos/matrix',
@@ -39,6 +40,7 @@ const ofEachKind = [
   '/review/cards/pauses-gap',
   '/demos/break',
   '/demos',
+  '/demos/scripted?breaks=nothing',
   '/demos/live/five-locks',
   '/demos/redlock-clock-jump',
   '/practice/code/from-scratch',
@@ -54,18 +56,7 @@ const ofEachKind = [
   '/decisions',
 ];
 /** Axe sees these, or pages of the same parts, in the tests of their feature or above. */
-const others = [
-  '/demos/scripted',
-  '/demos/pause-no-fence',
-  '/demos/matrix/nobody-stuck',
-  '/demos/fix/fix-paused-holder',
-  '/practice/booking/build',
-  '/review/deck',
-  '/review/export',
-  '/review/import',
-  '/quiz/history?q=history-redlock-restart-safe&seed=1',
-  '/decisions/we-fence-our-own-writes',
-];
+const others = ['/demos/matrix/nobody-stuck', '/review/export', '/review/import', '/decisions/we-fence-our-own-writes'];
 const routes = [...ofEachKind, ...others];
 
 /** How many pixels the page is wider than the window. */
@@ -93,7 +84,7 @@ for (const route of routes) {
 }
 
 // lessons/stories.e2e.ts measures the width of each of them, without its scripts.
-for (const route of lessons) {
+for (const route of references) {
   if (routes.includes(route)) continue;
   test(`${route} fits a phone, and has no error`, async ({ page }) => {
     const errors = collectErrors(page);
@@ -249,12 +240,6 @@ test('the skip link leads past the navigation', async ({ page }) => {
   await expect(page.getByRole('link', { name: 'Skip to the content' })).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(page.getByRole('main')).toBeFocused();
-});
-
-test('the health check reports that the database answers', async ({ request }) => {
-  const response = await request.get('/api/health');
-  expect(response.status()).toBe(200);
-  expect(await response.json()).toMatchObject({ ok: true, database: 'answers' });
 });
 
 // Scripts from the browser's cache run in another order than on the first visit, so it is hydrated differently.

@@ -30,7 +30,6 @@ test('the first screen of a phone says what this is, and each place is one press
     ['Wizard', 'Which lock should I use?'],
     ['Practice', 'Template'],
   ] as const) {
-    await page.goto('/');
     await tabs(page).getByRole('link', { name }).click();
     await expect(tabs(page).locator('[aria-current=page]')).toHaveText(name);
     await expect(page.getByRole('main').getByText(text).first()).toBeInViewport();
@@ -89,8 +88,7 @@ test('no list is longer than five phone screens, also with a plan of three month
     .fill(new Date(Date.now() + 90 * 86_400_000).toISOString().slice(0, 10));
   await page.getByRole('button', { name: /^Plan my evenings/ }).click();
   await expect(page.getByText(/days to your interview/)).toBeVisible();
-  const lists = `/ /plan /plan/evenings /progress /lessons /demos /demos/scripted /demos/matrix
-    /demos/matrix/nobody-stuck /sources /quiz /review/deck /review/stats /practice /practice/puzzles /manual /decisions`;
+  const lists = `/ /plan /plan/evenings /progress /lessons /demos /demos/scripted /sources /quiz /review/deck /review/stats /practice/puzzles /manual /decisions`;
   for (const route of lists.split(/\s+/)) {
     await page.goto(route);
     expect.soft(await heightOf(page), route).toBeLessThanOrEqual(5 * phone.height);

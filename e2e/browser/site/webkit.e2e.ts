@@ -84,12 +84,13 @@ test('in WebKit, a newcomer does the first evening, with its answer and attack',
   }
 });
 
-test('in WebKit, each live demo plays, takes a press, and is broken', options, async ({ baseURL }) => {
+test('in WebKit, a live demo of each kind plays, takes a press, and is broken', options, async ({ baseURL }) => {
   test.setTimeout(420_000);
   const browser = await openWebKit(test.info().outputDir);
   const endKey = '\uE010';
+  const ofEachKind = new Map(liveDemos.map((demo) => [demo.rows ? 'rows' : demo.buttons[0].kind, demo])).values();
   try {
-    for (const { id, buttons, rows } of liveDemos) {
+    for (const { id, buttons, rows } of ofEachKind) {
       await browser.open(`${baseURL}/demos/live/${id}#demo`);
       await browser.waitFor("//input[@aria-label = 'Time'][@aria-valuetext != '0 seconds']");
       // A comparison has no search. A press after its end comes at the usual moment, where it does harm.

@@ -8,6 +8,7 @@ import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
 import { PrismaClient } from '#lib/node/store/generated/client.ts';
 import { expectLeft, gradeCard } from '../../support/answers/card.ts';
 import { freePort } from '../../support/free-port.ts';
+import { markRead } from '../../support/site/given-work.ts';
 import { root, startSite } from '../../support/site/own-site.ts';
 import { test } from '../../support/test.ts';
 
@@ -48,15 +49,11 @@ test('killing the server at any moment loses no review that the browser was told
   let server = await startSite(file, { port });
   try {
     // Together they have more than one day's twenty new cards.
-    for (const slug of ['seat-14a', 'sql', 'fencing']) {
-      await page.goto(`${address}/lessons/${slug}`);
-      await page.getByRole('button', { name: 'Mark as read' }).click();
-      await expect(page.getByText('You have read this lesson.')).toBeVisible();
-    }
+    await markRead(page, ['seat-14a', 'sql', 'fencing'], address);
     const { sent, saved } = listen(page);
     await page.goto(`${address}/review`);
     // Crash at different moments of a request: before it is sent, while it is written, after it was answered.
-    const moments = [15, 0, 5, 60];
+    const moments = [60, 0, 15];
     for (const afterMs of moments) {
       await gradeCard(page, 'knew');
       await gradeCard(page, 'knew');

@@ -1,4 +1,4 @@
-// How a browser test answers a card. Only this file knows the roles and names of a card's controls.
+// How a browser test answers a card, by role and name.
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { InputMethod } from '../input-methods.ts';
 import { hydrated } from '../scripts.ts';

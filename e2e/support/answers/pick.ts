@@ -1,4 +1,4 @@
-// How a browser test picks a way, or the words for a template's blank. Only this file knows their roles and names.
+// How a browser test picks a way, or the words for a template's blank, by role and name.
 import type { Locator, Page } from '@playwright/test';
 import { byClick, type InputMethod } from '../input-methods.ts';
 import { shownText } from './shown-text.ts';

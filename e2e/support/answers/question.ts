@@ -1,6 +1,7 @@
-// How a browser test answers a quiz question or a prediction. Only this file knows the roles and names of its controls.
+// How a browser test answers a quiz question or a prediction, by role and name.
 import type { Locator, Page } from '@playwright/test';
 import { questionById } from '#lib/node/course/quiz/bank.ts';
+import { shownOrder } from '#lib/quiz/quiz.ts';
 import { byClick, type InputMethod } from '../input-methods.ts';
 import { hydrated } from '../scripts.ts';
 import { shownText } from './shown-text.ts';
@@ -60,4 +61,14 @@ export async function answerQuiz(page: Page, id: string, isRight: boolean, manne
   const chosen = quiz.options.filter(({ correct }) => correct === isRight).map(({ text }) => nameOf(text));
   await hydrated(question);
   await answerQuestion(question, quiz.kind === 'several' ? chosen : chosen.slice(0, 1), manner);
+}
+
+/** The keys that choose its right options, or its wrong ones. */
+export function digitsOf(id: string, isRight: boolean): string {
+  const { quiz } = questionById(id)!;
+  if (quiz.kind === 'number') return `${quiz.answer}`;
+  const shown = shownOrder(quiz);
+  return quiz.options
+    .flatMap(({ correct }, at) => (quiz.kind === 'order' || correct === isRight ? shown.indexOf(at) + 1 : []))
+    .join('');
 }

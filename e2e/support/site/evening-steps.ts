@@ -39,7 +39,7 @@ async function readLesson(page: Page, press: InputMethod): Promise<void> {
   }
 }
 
-function rightChoices(): Readonly<Record<string, number>> {
+export function rightChoices(): Readonly<Record<string, number>> {
   const quizzes = pathLessons().flatMap((lesson) => lesson.quizzes.filter(({ kind }) => kind === 'single'));
   return Object.fromEntries(
     quizzes.map((quiz) => [quiz.id, shownOrder(quiz).findIndex((at) => quiz.options[at]!.correct)]),
@@ -61,7 +61,6 @@ async function answerAloud(page: Page, press: InputMethod): Promise<void> {
   const id = question.split('/').at(-1)!;
   const points = rubricOf(id).points.slice(0, id === 'lock-service' ? 1 : undefined);
   await say(page, press, 'Your answer', points.map(({ reply }) => reply).join(' '));
-  await expect(page.getByRole('link', { name: 'Own words' })).toHaveCount(0);
   await press(page, button(page, /^Done/));
   await expect(currentStep(page)).toBeVisible();
   // The step's address leads back into the conversation.

@@ -81,7 +81,7 @@ type CommandResult = { readonly status: number | null; readonly stdout: string; 
 export function runFencepost(args: readonly string[], env: Environment, input = ''): Promise<CommandResult> {
   return new Promise((resolve) => {
     const options = { cwd: root, env: { ...process.env, ...env } };
-    const child = execFile(process.execPath, [commandFile, ...args], options, (_, stdout, stderr) =>
+    const child = execFile(process.execPath, [...node.slice(1), commandFile, ...args], options, (_, stdout, stderr) =>
       resolve({ status: child.exitCode, stdout, stderr }),
     );
     child.stdin?.end(input);

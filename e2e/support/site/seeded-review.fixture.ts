@@ -1,12 +1,12 @@
 // Gives a new learner exactly the cards that a test needs, and reads what the server has stored of them.
 import path from 'node:path';
-import { expect, type Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
 import type { Memory } from '#lib/cards/schedule/schedule.ts';
 import { PrismaClient } from '#lib/node/store/generated/client.ts';
-import { cardButton } from '../answers/card.ts';
 import { hydrated } from '../scripts.ts';
 import { data } from '../settings.ts';
+import { markRead } from './given-work.ts';
 
 const dayMs = 86_400_000;
 
@@ -35,17 +35,13 @@ async function addCard(db: PrismaClient, userId: string, { id, lapses = 0, text 
 
 /** Opens a review in which these cards are due: core cards first, otherwise in this order. Returns the learner's id. */
 export async function openReviewOf(page: Page, seeds: readonly Seed[]): Promise<string> {
-  await page.goto('/review');
-  await page.getByRole('button', { name: /Start with/ }).click();
-  await expect(cardButton(page, 'show')).toBeVisible();
-  const deck = await (await page.request.get('/review/deck')).text();
-  const userId = /name="viewer" value="([^"]+)"/.exec(deck)![1]!;
+  await markRead(page, ['leases']);
+  const { viewerId: userId } = await (await page.request.get('/api/me')).json();
   await withDatabase(async (db) => {
-    await db.reviewLog.deleteMany({ where: { userId } });
-    await db.cardState.deleteMany({ where: { userId } });
+    await db.lessonRead.deleteMany({ where: { userId } });
     for (const [at, seed] of seeds.entries()) await addCard(db, userId, seed, Date.now() - dayMs + at * 1_000);
   });
-  await page.reload();
+  await page.goto('/review');
   await hydrated(page.getByRole('heading', { level: 1 }));
   return userId;
 }
