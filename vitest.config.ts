@@ -32,8 +32,10 @@ export const isolated = [
 const sharing = {
   exclude: isolated,
   isolate: false,
-  // The engine makes many short-lived objects.
   execArgv: [
+    // Each file brings other code, and optimising it with its callees costs more than it gains.
+    '--no-turbo-inlining',
+    // The engine makes many short-lived objects.
     '--min-semi-space-size=64',
     '--max-semi-space-size=64',
     '--import',
@@ -66,7 +68,7 @@ const unloaded = (base === 'light' ? sources : [])
   .filter((file) => /^\/\/ @module-tag slow/m.test(read(file)));
 
 const unit = [
-  { name: 'isolated', include: isolated },
+  { name: 'isolated', include: isolated, execArgv: ['--no-opt', '--min-semi-space-size=32'] },
   {
     ...sharing,
     name: 'shared',

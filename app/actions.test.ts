@@ -82,7 +82,9 @@ function form(entries: readonly (readonly [string, string | Blob])[]): FormData 
 }
 
 describe.each(actions)('%s', (_, run) => {
-  test('answers junk with a failure and writes nothing, in whichever argument the junk is', async () => {
+  test('answers junk with a failure and writes nothing, in whichever argument the junk is', {
+    tags: 'slow',
+  }, async () => {
     const before = await site.everything();
     for (const one of junk) {
       for (const inputs of [[one], [one, one], [null, one], [one, new FormData()]]) expectFailure(await run(...inputs));
@@ -92,7 +94,7 @@ describe.each(actions)('%s', (_, run) => {
     expect(site.cookies.size).toBe(0);
   });
 
-  test('answers any value with a failure and writes nothing', async () => {
+  test('answers any value with a failure and writes nothing', { tags: 'slow' }, async () => {
     const before = await site.everything();
     await fc.assert(
       fc.asyncProperty(fc.array(fc.anything({ withDate: true, withMap: true }), { maxLength: 3 }), async (inputs) => {
@@ -103,7 +105,7 @@ describe.each(actions)('%s', (_, run) => {
     expect(await site.everything()).toEqual(before);
   });
 
-  test('answers a form of odd fields with a failure and writes nothing', async () => {
+  test('answers a form of odd fields with a failure and writes nothing', { tags: 'slow' }, async () => {
     const names = ['id', 'questionId', 'email', 'password', 'ticked', 'lock', 'ttl', '$ACTION_ID', '__proto__'];
     const field = fc.tuple(
       fc.constantFrom(...names),

@@ -10,6 +10,7 @@ deleteData();
 const preloads = ['e2e/support/site/fixed-nonce.mjs', 'lib/testing/quick-hashes.mjs'];
 const options = [
   '--min-semi-space-size=32',
+  '--no-turbo-inlining',
   ...preloads.map((file) => `--import=${pathToFileURL(path.join(root, file))}`),
 ];
 const server = spawn(process.execPath, [...options, path.join(root, 'lib/node/install/setup.mjs'), 'start'], {

@@ -115,7 +115,9 @@ test('a returning question asks one “what if” that is new', async () => {
   expect((await stored(first)).whatIfs).not.toContainEqual(whatIfs[0]);
 });
 
-test('a chain of waiting moves through both former formats is saved, and the learner goes on with picks', async () => {
+test('a chain of waiting moves through both former formats is saved, and the learner goes on with picks', {
+  tags: 'slow',
+}, async () => {
   const id = await answer();
   const former = {
     version: 0,

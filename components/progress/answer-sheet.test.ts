@@ -69,7 +69,7 @@ test.each([
   }
 });
 
-test('a learner who gives one of the answers, and picks its ways, gets that answer', () => {
+test('a learner who gives one of the answers, and picks its ways, gets that answer', { tags: 'slow' }, () => {
   for (const question of allQuestions())
     for (const answer of question.answers) {
       const picks = question.points.map(({ id, onlyWith }) => ({
@@ -81,7 +81,7 @@ test('a learner who gives one of the answers, and picks its ways, gets that answ
     }
 });
 
-test('every miss is in view in every answer, also where it has no blank', () => {
+test('every miss is in view in every answer, also where it has no blank', { tags: 'slow' }, () => {
   for (const question of allQuestions())
     for (const answer of question.answers)
       for (const { id } of question.points) {

@@ -56,7 +56,7 @@ const cures = [
   ['long-ttl', 'heartbeat', 'slow work', '', 'slow@5'],
 ];
 
-test.each(cures)('in %s, the switch %s cures %s', (demo, id, _, on, presses) => {
+test.each(cures)('in %s, the switch %s cures %s', { tags: 'slow' }, (demo, id, _, on, presses) => {
   expect(headingAfter(demo, on, presses, id)).toMatch(/^(Cured|That helped)/);
 });
 

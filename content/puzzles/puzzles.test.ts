@@ -54,7 +54,9 @@ describe.each(breakPuzzles)('$id', (puzzle) => {
     expect(pars[puzzle.id]).toBe(parOf(puzzle));
   });
 
-  test('can be won at par with the moves that the page offers: each at its earliest or its latest instant', () => {
+  test('can be won at par with the moves that the page offers: each at its earliest or its latest instant', {
+    tags: 'slow',
+  }, () => {
     const verdict = verdictOn(puzzle);
     if (verdict.kind !== 'violated') {
       expect(parOf(puzzle)).toBeNull();

@@ -47,13 +47,13 @@ describe.each(repairPuzzles)('$id', (puzzle) => {
     if (puzzle.promises.includes('nobody-stuck')) expect(puzzle.story).toContain(`within ${puzzle.base.within} s`);
   });
 
-  test('has some knobs that do not help, so turning any knob is not enough', () => {
+  test('has some knobs that do not help, so turning any knob is not enough', { tags: 'slow' }, () => {
     const helps = allPicks(puzzle).filter((picks) => costOf(puzzle, picks) !== null);
     expect(helps.length).toBeGreaterThan(4);
     expect(allPicks(puzzle).length).toBeLessThanOrEqual(64);
   });
 
-  test('draws and says every setting that the engine searches, and links to its run', () => {
+  test('draws and says every setting that the engine searches, and links to its run', { tags: 'slow' }, () => {
     const open = allPicks(puzzle).filter((picks) => showRepair(puzzle, picks).obstacle === null);
     const shown = open.map((picks) => ({ ...showRepair(puzzle, picks), choices: choicesWith(puzzle, picks) }));
     // Without a lock there is no lease to show.

@@ -210,7 +210,7 @@ describe('the scripts show what the lessons describe', () => {
     expect(trace.broken).toEqual(['no-stale-write', 'no-lost-update']);
   });
 
-  test('a lock-delay prevents the harm of a shorter pause', () => {
+  test('a lock-delay prevents the harm of a shorter pause', { tags: 'slow' }, () => {
     const verdict = (lasts: number) => {
       const faults = [{ kind: 'pause' as const, atMost: 1, target: 'A', lasts }];
       return verdictOf({ ...lockDelay, faults }, 'no-lost-update');

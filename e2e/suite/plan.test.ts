@@ -98,14 +98,14 @@ describe('--failed', () => {
 describe('--changed', () => {
   const planFor = (...changed) => narrow(planChanged(changed), [], sources);
 
-  test('takes the tests that import a file, also through others, and the journeys', () => {
+  test('takes the tests that import a file, also through others, and the journeys', { tags: 'slow' }, () => {
     const { unit, e2e } = planFor('lib/lock/model/resource.ts');
     expect(unit.named).toEqual(expect.arrayContaining([{ file: fencing }, { file: 'content/failures.test.ts' }]));
     expect(unit.named).not.toContainEqual({ file: 'lib/node/install/step-lock.test.ts' });
     expect([unit.base, e2e.base]).toEqual(['none', 'light']);
   });
 
-  test('needs no browser for a unit test, and takes all light tests for a data file', () => {
+  test('needs no browser for a unit test, and takes all light tests for a data file', { tags: 'slow' }, () => {
     expect(planFor()).toEqual({});
     expect(Object.keys(planFor(fencing))).toEqual(['lint', 'types', 'unit']);
     expect(planFor('content/ideas.yaml').unit.base).toBe('light');

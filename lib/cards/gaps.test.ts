@@ -19,7 +19,9 @@ test.each([
 const madeOf = (...units: string[]): fc.Arbitrary<string> =>
   fc.string({ unit: fc.constantFrom(...units), size: 'medium' });
 
-test('in any text, exactly the listed gaps hide something, and every card fills to the same text', () => {
+test('in any text, exactly the listed gaps hide something, and every card fills to the same text', {
+  tags: 'slow',
+}, () => {
   fc.assert(
     fc.property(madeOf('{{c1::', '{{c2::', '{{c2,3::', '{{c', '}}', '}', '{', '::', ':', 'a', '\n'), (text) => {
       expect([1, 2, 3].filter((gap) => withGap(text, gap, () => '?').includes('?'))).toEqual(gapsIn(text));
@@ -40,7 +42,7 @@ test('a gap made of any selection hides just that, even code with colons and bra
   expect(makeGap('{{c4::a}} b c', 9, 12).text).toBe('{{c4::a}} {{c5::b}} c');
 });
 
-test('gaps nested 50,000 deep and long runs of broken syntax are read', () => {
+test('gaps nested 50,000 deep and long runs of broken syntax are read', { tags: 'slow' }, () => {
   expect(withGap(`${'{{c1::'.repeat(50_000)}x${'}}'.repeat(50_000)}`, 1, (text) => `<${text}>`)).toBe('<x>');
   for (const unit of ['{{c1::', '{{c1,', '![', '[a](/']) {
     const question = unit.repeat(50_000);

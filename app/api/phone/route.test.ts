@@ -106,6 +106,7 @@ test.each([
   [25, undefined, true, 25],
 ])(
   'work is merged, and plans of %s and %s minutes with keepsPlan %s leave %s',
+  { tags: 'slow' },
   async (laptop, phone, keepsPlan, left) => {
     const id = await newGuest('fencing', laptop);
     const code = await scan();
@@ -163,7 +164,7 @@ test.each([
   ['signs out', (userId: string) => endSessions({ userId, version: 0 })],
   ['signs up', (id: string) => signUp(id, `${id}@example.org`, 'correct horse battery')],
   ['deletes their data', eraseUser],
-])('a guest who %s ends the phone’s session and an open code', async (how, end) => {
+])('a guest who %s ends the phone’s session and an open code', { tags: 'slow' }, async (how, end) => {
   const id = await newGuest('fencing');
   await redeem(await scan());
   const open = await makePhoneCode(Date.now() + 1);

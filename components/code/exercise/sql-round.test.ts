@@ -33,7 +33,7 @@ describe.each(sqlExercises)('$id', async ({ id, repairs }) => {
     return shortfallOf(round, attemptOf(round, answer(round, round.replay, learner)), true);
   }
 
-  test('in every order, right predictions pass, and differ in their place and in their words', () => {
+  test('in every order, right predictions pass, and differ in their place and in their words', { tags: 'slow' }, () => {
     for (const way of ways) {
       const asked: SqlQuestion[] = [];
       expect(shortfall(way, (question) => asked.push(question) && question.right)).toBeNull();
@@ -80,18 +80,22 @@ test.each([
   ['meeting-room', 3, /who = /],
   ['loyalty-points', 3, /points = 1[23]0/],
   ['loyalty-points', 4, /points = 1[23]0/],
-])('on %s with repair %i, the later reader of each breaking order waits, then reads %s', async (id, tried, value) => {
-  const exercise = await load(id);
-  const { record } = exercise;
-  for (const { order } of ordersOf(record, 0).filter(({ holds }) => !holds)) {
-    const later = playOrder(record, 0, order).steps.findLast(({ sent }) => sent.sql.includes('FROM'))!.sent.session;
-    const { steps } = playOrder(record, tried, roundOf(exercise, tried, turnsOf(order.join(''))).replay);
-    const results = steps
-      .flatMap(({ sent, woken }) => [sent, woken])
-      .flatMap((one) => (one?.session === later ? one.result : []));
-    expect(results.join().split('waits for')[1], order.join('')).toMatch(value);
-  }
-});
+])(
+  'on %s with repair %i, the later reader of each breaking order waits, then reads %s',
+  { tags: 'slow' },
+  async (id, tried, value) => {
+    const exercise = await load(id);
+    const { record } = exercise;
+    for (const { order } of ordersOf(record, 0).filter(({ holds }) => !holds)) {
+      const later = playOrder(record, 0, order).steps.findLast(({ sent }) => sent.sql.includes('FROM'))!.sent.session;
+      const { steps } = playOrder(record, tried, roundOf(exercise, tried, turnsOf(order.join(''))).replay);
+      const results = steps
+        .flatMap(({ sent, woken }) => [sent, woken])
+        .flatMap((one) => (one?.session === later ? one.result : []));
+      expect(results.join().split('waits for')[1], order.join('')).toMatch(value);
+    }
+  },
+);
 
 test.each([
   ['ABAAAABBBB', 'This is your order, replayed.'],

@@ -27,6 +27,7 @@ test('a run of 47 requests has one line, without a lock and with one', () => {
 
 test.each(scenarios.map((scenario) => [scenario.id, scenario] as const))(
   '%s is said to be broken exactly if it is',
+  { tags: 'slow' },
   (_, scenario) => {
     const { trace, broken, headline } = of(scenario);
     expect(broken).toBe(trace.violations.length > 0);

@@ -191,7 +191,7 @@ describe('every state of every demo is an address', () => {
     ['mutex-thread?lock=sql&ttl=45', '094iweh0'],
     ['cron-two-clocks?faults=pause:1,clockRate:2&renew=9', '0x8kg4p1'],
     ['spanner-aborts?lock=zookeeper&clients=3', '1mvu7790'],
-  ] as const)('an address of an earlier release opens the same run: %s', (address, sum) => {
+  ] as const)('an address of an earlier release opens the same run: %s', { tags: 'slow' }, (address, sum) => {
     const [id = '', query = ''] = address.split('?');
     const read = settingFromQuery(plain(scenarioById(id) as Scenario), queryOf([query]));
     if (read.kind === 'bad') throw new Error(read.why);

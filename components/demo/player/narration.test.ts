@@ -22,6 +22,7 @@ function rows(id: string) {
 
 test.each(scenarios.map((scenario) => [scenario.id, scenario] as const))(
   'each step of %s is described in words',
+  { tags: 'slow' },
   (_id, scenario) => {
     const trace = firstTrace(compile(scenario));
     const said = rowsOf(trace, compile(scenario));

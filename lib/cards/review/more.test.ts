@@ -51,7 +51,9 @@ test('the offer has one card of a note, and none of a note that was dealt', () =
   expect(moreOf(deck, [], learner, today, deck.slice(0, 1))).toEqual(['b1']);
 });
 
-test('with any plan or none, each offer is dealt as promised and only once, until every card was asked', () => {
+test('with any plan or none, each offer is dealt as promised and only once, until every card was asked', {
+  tags: 'slow',
+}, () => {
   const history = fc.tuple(fc.constantFrom<GradeNumber>(1, 2, 3, 4), fc.constantFrom(0, 1, 30));
   const plan = { date: today.date, cards: [], since: today.start };
   const plans = fc.constantFrom<Learner['planned']>(null, plan, { ...plan, isStopped: true });

@@ -66,7 +66,7 @@ describe('a run points at the code', { tags: 'slow' }, () => {
   });
 });
 
-test('the first goal that is violated is the answer, also if a later one breaks sooner', () => {
+test('the first goal that is violated is the answer, also if a later one breaks sooner', { tags: 'slow' }, () => {
   const { findings } = attacked(getThenDelete, 'one-believer none', 'only-owner-releases pause', 'one-believer pause');
   expect(findings.map(({ kind }) => kind)).toEqual(['holds', 'violated']);
 });
@@ -116,12 +116,12 @@ test.each([
     'a release that shortens the lease',
     lock({ after: 'if ((await redis.get(key)) === id) await redis.pexpire(key, 1);' }),
   ],
-])('%s can change another client’s expiry', (_, source) => {
+])('%s can change another client’s expiry', { tags: 'slow' }, (_, source) => {
   const { words, story } = runOf(source, 'only-owner-renews pause');
   expect([words, layoutFaults(story)]).toEqual(['A has changed the expiry of the lock that B holds.', []]);
 });
 
-test('a waiter may give an expiry to a lock that has none', () => {
+test('a waiter may give an expiry to a lock that has none', { tags: 'slow' }, () => {
   const before = `if (!(await redis.setnx(key, id))) return redis.pexpire(key, ttl, 'NX').then(() => false);
   await redis.pexpire(key, ttl);`;
   expect(attacked(lock({ before }), 'only-owner-renews none').findings).toMatchObject([{ kind: 'holds' }]);
@@ -139,7 +139,7 @@ test('a goal about tokens is not met by having none', () => {
   expect(attacked(lock(), 'rising-tokens none')).toMatchObject({ kind: 'rejected', line: 5 });
 });
 
-test('an attack reports its progress, and can be left', () => {
+test('an attack reports its progress, and can be left', { tags: 'slow' }, () => {
   const steps = attack(interpreter, { source: lock() });
   const first = steps.next().value;
   const second = steps.next().value;

@@ -58,7 +58,7 @@ describe('one sentence says what is unsupported', () => {
     'local t = {} t[1] = t return t',
     'local t = {} for i = 1, 40 do t = {t, t} end return t',
     'local t = {} for i = 1, 40 do t = {t, t} end return cjson.encode(t)',
-  ])('for a script that passes its limits: %s', (script) => {
+  ])('for a script that passes its limits: %s', { tags: 'slow' }, (script) => {
     expect(run(script)).toEqual({ unsupported: expect.stringMatching(/^The Lua script .*\.$/) });
     expect(run("return 1 .. 'a'")).toBe('1a');
   });
@@ -85,7 +85,7 @@ test('a script cannot leave anything for the next one', () => {
   }
 });
 
-test('the bundle for a worker runs without Node and without code from strings', async () => {
+test('the bundle for a worker runs without Node and without code from strings', { tags: 'slow' }, async () => {
   const contents = `import { runScript } from './run-script.ts';
     self.reply = runScript("return redis.call('get', KEYS[1]) .. 10 / 2", ['k'], [], (words) => words.join());`;
   const stdin = { contents, resolveDir: import.meta.dirname };

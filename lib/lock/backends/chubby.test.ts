@@ -180,7 +180,9 @@ describe('clocks', () => {
     faults: [{ kind: 'clockRate', targets: ['chubby'], rates: [rate], atMost: 1 }],
   });
 
-  test('F6: a master with a fast clock ends a lease too early, unless the client allows for it', () => {
+  test('F6: a master with a fast clock ends a lease too early, unless the client allows for it', {
+    tags: 'slow',
+  }, () => {
     expect(check(ticking([5, 4], 0), 'one-believer')).toMatchObject({ kind: 'violated', faults: 1 });
     expect(check(ticking([5, 4], 6), 'one-believer')).toMatchObject({ kind: 'holds', faults: 1 });
     expect(check(ticking([2, 1], 6), 'one-believer')).toMatchObject({ kind: 'violated', faults: 1 });

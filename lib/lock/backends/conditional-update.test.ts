@@ -79,7 +79,7 @@ describe('no update is lost', () => {
     ['by a connection that breaks (F10)', [strikes('disconnect', 'A')]],
     ['by a client that crashes and starts again (F1)', [strikes('crash', 'A'), strikes('restart', 'A')]],
     ['by a database that crashes, since what it confirmed is on disk (F12)', crashes],
-  ])('%s', (_title, faults) => {
+  ])('%s', { tags: 'slow' }, (_title, faults) => {
     for (const program of [once, retrying]) {
       const scenario = with_(both(program), { timeout: 90 }, ...faults);
       expect(check(scenario, 'no-lost-update').kind).toBe('holds');

@@ -106,7 +106,9 @@ describe('a waiter', () => {
     faults: [{ kind: 'clockRate', targets: [node], rates: [rate], atMost: 1 }],
   });
 
-  test('F6: takes over too early if its clock runs much too fast; it does not matter what time the clocks show', () => {
+  test('F6: takes over too early if its clock runs much too fast; it does not matter what time the clocks show', {
+    tags: 'slow',
+  }, () => {
     expect(check(ticking('B', [3, 1]), 'one-believer')).toMatchObject({ kind: 'violated', faults: 1 });
     expect(check(ticking('B', [5, 4]), 'one-believer')).toMatchObject({ kind: 'holds', faults: 1 });
     const jumps: FaultRule = { kind: 'clockJump', targets: ['A', 'B', 'dynamodb'], by: [-500, 500], atMost: 2 };

@@ -299,16 +299,20 @@ describe('F10: a holder that is cut off from etcd but not from the resource', { 
   });
 });
 
-test.each([12, 60])('a waiter that is cut off for %i ms while its turn comes is not stuck', (lasts) => {
-  const waiter: Scenario = {
-    ...even,
-    clients: { A: adds(5, 10), B: adds(5, 10) },
-    options: { timeout: 8, onTimeout: 'ask-again' },
-    faults: [{ kind: 'partition', targets: ['B'], from: [ETCD], atMost: 1, lasts: [lasts] }],
-    within: 90,
-  };
-  expect(check(waiter, 'nobody-stuck')).toMatchObject({ kind: 'holds', faults: 1 });
-});
+test.each([12, 60])(
+  'a waiter that is cut off for %i ms while its turn comes is not stuck',
+  { tags: 'slow' },
+  (lasts) => {
+    const waiter: Scenario = {
+      ...even,
+      clients: { A: adds(5, 10), B: adds(5, 10) },
+      options: { timeout: 8, onTimeout: 'ask-again' },
+      faults: [{ kind: 'partition', targets: ['B'], from: [ETCD], atMost: 1, lasts: [lasts] }],
+      within: 90,
+    };
+    expect(check(waiter, 'nobody-stuck')).toMatchObject({ kind: 'holds', faults: 1 });
+  },
+);
 
 describe('F11: renewal', () => {
   test('F11a: by a healthy library keeps the lock although the worker hangs', () => {

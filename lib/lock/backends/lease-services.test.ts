@@ -1,6 +1,7 @@
 // What the course says about every lock that a replicated service leases out, tested by searching each of them. They
 // are safe without delays, even through a change of leader. One pause longer than the lease breaks them, unless the
 // resource checks tokens.
+// @module-tag slow
 import fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { pausing, programOf, quiet } from '../examples.fixture.ts';
@@ -107,7 +108,7 @@ describe.each(cases)('$backend.title $knobs', ({ backend, options }) => {
     expect(check({ ...crashed, within: 140 }, 'nobody-stuck')).toMatchObject({ kind: 'holds' });
   });
 
-  test('names one holder, and fencing works, through any random faults', { tags: 'slow' }, () => {
+  test('names one holder, and fencing works, through any random faults', () => {
     const stormy: Scenario = {
       ...two,
       // A restart must keep its data here; another test covers the loss (F12).

@@ -85,7 +85,9 @@ describe('commands', () => {
 describe('a silent consumer is replaced', () => {
   const slow = pausing(['consumer1'], 1, 60);
 
-  test('and when it wakes up it writes its outdated number: without a fence an update is lost (F2)', () => {
+  test('and when it wakes up it writes its outdated number: without a fence an update is lost (F2)', {
+    tags: 'slow',
+  }, () => {
     expect(check(two([slow], { token: 'none' }), 'no-lost-update')).toMatchObject({ kind: 'violated', faults: 1 });
     expect(verdict(two([slow]), 'no-lost-update')).toBe('holds');
   });
@@ -114,7 +116,7 @@ describe('a silent consumer is replaced', () => {
     expect(verdict(dying, 'no-lost-update')).toBe('holds');
   });
 
-  test('only when the other one is there, or comes back', () => {
+  test('only when the other one is there, or comes back', { tags: 'slow' }, () => {
     const both: readonly FaultRule[] = [
       { kind: 'crash', targets: ['consumer1', 'consumer2'], atMost: 2 },
       restarting('consumer1'),

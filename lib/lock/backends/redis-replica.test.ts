@@ -314,13 +314,13 @@ describe('a primary that restarts before the replica is promoted', () => {
     back,
   );
 
-  test('comes back empty, and its replica copies the empty data', () => {
+  test('comes back empty, and its replica copies the empty data', { tags: 'slow' }, () => {
     const trace = following(restarting, 3, 'crash redis1', 'restart redis1');
     expect(names(trace, 'redis1', 'redis2')).toEqual(expect.arrayContaining(['PSYNC', 'NOMASTERLINK', 'FULLRESYNC']));
     expect(check(restarting, 'one-believer')).toMatchObject({ kind: 'violated', faults: 2 });
   });
 
-  test('has forgotten nothing if each write was on disk before the answer', () => {
+  test('has forgotten nothing if each write was on disk before the answer', { tags: 'slow' }, () => {
     expect(check(having({ durable: true }, restarting), 'one-believer').kind).toBe('holds');
   });
 });

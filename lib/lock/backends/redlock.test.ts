@@ -222,7 +222,7 @@ describe('a release', () => {
     expect(told.at(-1)).toMatchObject({ op: 'release', result: { ok: false, why: 'lost' } });
   });
 
-  test('of a failed attempt does not disturb the next one, however late its messages arrive', () => {
+  test('of a failed attempt does not disturb the next one, however late its messages arrive', { tags: 'slow' }, () => {
     const late = under({ kind: 'delay', targets: ['A'], from: servers, atMost: 1, lasts: [60] });
     expect(check({ ...late, clients: { A: holding(3, 20), B: holding(3, 20) } }, 'one-believer').kind).toBe('holds');
   });

@@ -17,13 +17,13 @@ describe.each([
   const twice = `--lock ${lock} --clients 1 --rounds 2`;
   const opened = (sent: readonly string[]) => sent.filter((name) => opening.test(name)).length;
 
-  test('one lost message leaves a lock behind in a session that lives on', () => {
+  test('one lost message leaves a lock behind in a session that lives on', { tags: 'slow' }, () => {
     expect(verdictOf(`${impatient} --fault loss:1`)).toMatch(
       /^violated: .* keeps it for [AB], which no longer wants it/,
     );
   });
 
-  test('nothing is left behind if the client cleans up', () => {
+  test('nothing is left behind if the client cleans up', { tags: 'slow' }, () => {
     expect(verdictOf(`${impatient} --fault loss:1 ${CLEANS_UP}`)).toBe('holds');
   });
 
@@ -62,7 +62,7 @@ test('a ZooKeeper client does not take the end of its old session for the end of
   expect(verdictOf(`${flags} --option reconnect=check-owner --fault loss:2`)).toBe('holds');
 });
 
-test('a Consul client can clean up after its session has ended', () => {
+test('a Consul client can clean up after its session has ended', { tags: 'slow' }, () => {
   const flags = `--lock consul --renew third --patience 5 --property nobody-stuck ${CLEANS_UP}`;
   expect(verdictOf(`${flags} --fault partition:1 --timing corners`)).toBe('holds');
 });
@@ -75,7 +75,7 @@ test('a Hazelcast client does not leave while the group may still grant its lock
 describe('a ZooKeeper client that opens a new session after a lost answer', () => {
   const flags = '--lock zookeeper --fault loss:1@A --renew third --hold 50';
 
-  test('loses the lock unnoticed if it adopts the node of its old session', () => {
+  test('loses the lock unnoticed if it adopts the node of its old session', { tags: 'slow' }, () => {
     const story = [
       'lose zookeeper→A: /lock/A1-0000000000 czxid 1',
       'deliver A→zookeeper: connect A1:2 30',
@@ -87,7 +87,7 @@ describe('a ZooKeeper client that opens a new session after a lost answer', () =
     expect(labels.filter((label) => story.includes(label))).toEqual(story);
   });
 
-  test('is safe if it checks the owner of the node', () => {
+  test('is safe if it checks the owner of the node', { tags: 'slow' }, () => {
     expect(verdictOf(`${flags} --option reconnect=check-owner`)).toBe('holds');
   });
 });

@@ -223,7 +223,9 @@ describe('a lease row for something outside', () => {
     }
   });
 
-  test('is as unsafe as any lease after one pause, and its fence column helps like any token (F2)', () => {
+  test('is as unsafe as any lease after one pause, and its fence column helps like any token (F2)', {
+    tags: 'slow',
+  }, () => {
     expect(check(paused, 'no-lost-update')).toMatchObject({ kind: 'violated', faults: 1 });
     expect(verdict({ ...paused, resource: 'reads-and-writes' }, 'no-lost-update')).toBe('holds');
     expect(verdict(paused, 'rising-tokens')).toBe('holds');

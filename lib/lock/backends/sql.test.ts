@@ -312,7 +312,7 @@ describe('a token', () => {
 describe.each(['for-update', 'advisory-transaction', 'advisory-session'] as const)(
   'a lock of the kind %s',
   (rowLock) => {
-    test('keeps one client out while the other is in, and loses no update in its database', () => {
+    test('keeps one client out while the other is in, and loses no update in its database', { tags: 'slow' }, () => {
       for (const scenario of [with_({ rowLock }), with_({ rowLock, idleTimeout: 20 }, [longPause])]) {
         expect(check(scenario, 'one-holder').kind).toBe('holds');
         expect(check(scenario, 'no-lost-update').kind).toBe('holds');

@@ -265,7 +265,7 @@ test('an answer after the library has disconnected is ignored: the client asks a
 describe('F2: a pause that is longer than the session', () => {
   const paused: Scenario = { ...even, faults: [pausing(['A'], 1, 60)] };
 
-  test('makes two believers and loses an update, with pings or without', () => {
+  test('makes two believers and loses an update, with pings or without', { tags: 'slow' }, () => {
     for (const renew of [undefined, 10]) {
       const scenario: Scenario = { ...paused, clients: { A: adds(5, renew), B: adds(5, renew) } };
       expect(check(scenario, 'one-believer')).toMatchObject({ kind: 'violated', faults: 1 });
@@ -307,7 +307,9 @@ describe('F7: a lost answer', () => {
     expect(endings(trace)).toEqual({ A: 'done', B: 'done' });
   });
 
-  test('does harm if the client creates a second node: it waits behind its first one, forever if it pings', () => {
+  test('does harm if the client creates a second node: it waits behind its first one, forever if it pings', {
+    tags: 'slow',
+  }, () => {
     const naive: Scenario = { ...lossy, options: { timeout: 6, onTimeout: 'ask-again' } };
     const trace = struckRun(naive, lost, 200);
     expect(chronicle(trace).beliefs).toEqual([]);

@@ -36,7 +36,7 @@ test.each([
   `--lock redis ${IMPATIENT} --fault pause:1=10`,
   '--lock redis --renew third --patience 40 --property nobody-stuck --fault delay:1',
   `--lock redis-replica ${IMPATIENT} --fault delay:1=10 --option waitFor=1`,
-])('%s gets stuck, unless the grant is released or waited for', (question) => {
+])('%s gets stuck, unless the grant is released or waited for', { tags: 'slow' }, (question) => {
   const flags = `${question} --timing corners`;
   expect(verdictOf(flags)).toMatch(WATCHDOG);
   expect(verdictOf(`${flags} --option lateGrant=release`)).toBe('holds');

@@ -26,6 +26,7 @@ describe('an eviction', () => {
 describe('breaking a lock by hand', () => {
   test.each(['redis', 'zookeeper', 'etcd', 'hazelcast', 'sql', 'dynamodb', 'kubernetes-lease'])(
     'gives %s two believers if the holder is alive',
+    { tags: 'slow' },
     (lock) => {
       expect(verdictOf(`--lock ${lock} --fault break:1`)).toMatch(/^violated: .*: the lock was broken by hand/);
     },

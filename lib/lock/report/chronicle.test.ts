@@ -95,7 +95,7 @@ test('a pause, an expired lease and a refusal appear as they happened', () => {
   expect(told.accesses.at(-1)).toMatchObject({ who: 'A', what: 'write', fence: 1, seen: 2, accepted: false });
 });
 
-test('in any run, every message is either on its way, delivered or lost', () => {
+test('in any run, every message is either on its way, delivered or lost', { tags: 'slow' }, () => {
   fc.assert(
     fc.property(fc.integer(), fc.nat(120), (seed, length) => {
       const trace = run(compile(stormy), seeded(seed, 0.15), length);

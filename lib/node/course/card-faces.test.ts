@@ -79,7 +79,7 @@ describe('a card whose numbers change, with any numbers', () => {
     expect([...rules].sort()).toEqual(Object.keys(taught).sort());
   });
 
-  test('keeps to the limits of a card, and asks for a number that can be calculated mentally', () => {
+  test('keeps to the limits of a card, and asks for a number that can be calculated mentally', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(anyFace, ([rule, seed]) => {
         const { question, answer, value, unit } = faceOf(rule, seed)!;

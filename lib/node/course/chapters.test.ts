@@ -39,7 +39,7 @@ describe.each(chapters)('$slug', (chapter) => {
     expect(minutesAt(dealt, 'staff')).toBeOneOf([10, 11, 12]);
   });
 
-  test('counts the time that its live demo plays, to within five seconds', () => {
+  test('counts the time that its live demo plays, to within five seconds', { tags: 'slow' }, () => {
     const demo = demoOfChapter(chapter.slug);
     const ways = elements(chapter.tree, 'Way').map(attributes);
     const opening = play(demo, { on: demo.opensWith ?? [], presses: [] });
@@ -143,7 +143,9 @@ describe.each(chapters.filter(({ slug }, at) => path[at].question && !demoOfChap
       expect(runs.map(({ outcome }) => outcome)).toEqual(ways.map((way) => (way === right[0] ? 'unharmed' : 'harmed')));
     });
 
-    test('has a right way that meets a wrong way’s fault, survives those of both, and breaks without its protection', () => {
+    test('has a right way that meets a wrong way’s fault, survives those of both, and breaks without its protection', {
+      tags: 'slow',
+    }, () => {
       const faults = ways.filter((way) => way !== right[0]).map(({ presses }) => presses);
       expect(faults).toContainEqual(right[0].presses);
       for (const presses of faults) expect(play(demo, { on: right[0].on, presses }).outcome).toBe('unharmed');

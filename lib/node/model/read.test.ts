@@ -93,7 +93,7 @@ test.each([
   ['the server redirects', () => Response.redirect(`${fake.model.baseUrl}/other`, 307), 'bad-request', 1],
   ['the reply is huge', () => 'x'.repeat(2_000_000), 'server-error', 1],
   ['the connection drops', () => null, 'unreachable', 3],
-])('%s', async (_, reply, failure, requests) => {
+])('%s', { tags: 'slow' }, async (_, reply, failure, requests) => {
   fake.reply = reply;
   expect(await read()).toMatchObject({ failure });
   expect(fake.requests).toHaveLength(requests);
@@ -128,7 +128,7 @@ test.each([
     (body) => body.temperature || body.max_tokens,
     error(400, "'temperature' does not support 0.2"),
   ],
-])('%s, which costs one more request in all', async (_, isRefused, refuse) => {
+])('%s, which costs one more request in all', { tags: 'slow' }, async (_, isRefused, refuse) => {
   fake.reply = (prompt, body) => (isRefused(body) ? refuse() : replyFor(prompt));
   for (const outcome of [await read(), await read()]) expect(outcome).toHaveProperty('reading');
   expect(fake.requests).toHaveLength(3);

@@ -57,7 +57,7 @@ test('a quote that is never closed does not swallow the next setting', () => {
   expect(valuesIn(Buffer.from('A="open\nB="closed"\n'))).toEqual({ A: '"open', B: 'closed' });
 });
 
-test('any bytes give entries in the order of their lines', () => {
+test('any bytes give entries in the order of their lines', { tags: 'slow' }, () => {
   const text = fc
     .string({ unit: fc.constantFrom(...'A="\'`# \n\r\0\\é\u2028', 'export ') })
     .map((one) => Buffer.from(one));

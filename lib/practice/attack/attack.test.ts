@@ -64,7 +64,7 @@ test.each(locks.filter(isLeased))('a fenced %s breaks if it is renewed only when
   expect(happened).toBe('B got the lock while A was healthy and still working.');
 });
 
-test('the engine runs with the stated quorum, renewal and length of the work', () => {
+test('the engine runs with the stated quorum, renewal and length of the work', { tags: 'slow' }, () => {
   const service = (needs) => ({ lock: 'raft-log', check: 'token', quorum: { needs, of: 4 } }) as const;
   expect(broken('lock-service', service(2)).run.choices.options).toMatchObject({ replicas: 3, waitFor: 1 });
   expect(attacked('lock-service', service(3)).kind).toBe('holds');
@@ -93,7 +93,7 @@ test.each<[string, Partial<Design>, string]>([
   ['transfer', { lock: 'sql' }, 'B waited for A, and then saw A’s debit.'],
   ['rate-limit', { check: 'atomic' }, 'A’s late write added to B’s, so both count.'],
   ['cache-stampede', { lock: 'redis' }, 'A’s lock expired after 30 seconds, and B rebuilds in its place.'],
-])('the win of %s with %j is replayed: %s', (question, design, happened) => {
+])('the win of %s with %j is replayed: %s', { tags: 'slow' }, (question, design, happened) => {
   expect(attacked(question, design)).toMatchObject({ kind: 'holds', safeRun: { happened } });
 });
 
@@ -129,6 +129,7 @@ describe('a lock is attacked as its real library behaves', () => {
 
   test.each(['zookeeper', 'etcd', 'consul', 'dynamodb'] as const)(
     'long work alone does not cost %s its lock',
+    { tags: 'slow' },
     (lock) => {
       expect(attacked('file', { lock, leaseSeconds: 30 })).toMatchObject({ threat: 'pause' });
     },
@@ -157,7 +158,7 @@ describe('a design that holds is attacked again without its lock', () => {
     ['file', { lock: 'redis', check: 'conditional' }, 'it saves minutes of work'],
     ['transfer', { lock: 'sql' }, 'needs its lock: in a run without it, one debit vanished'],
     ['redis-lock', { lock: 'redis', check: 'owner' }, 'makes a second render rare'],
-  ])('%s with %j: %s', (question, design, words) => {
+  ])('%s with %j: %s', { tags: 'slow' }, (question, design, words) => {
     expect(attacked(question, design)).toMatchObject({ kind: 'holds', withoutLock: expect.stringContaining(words) });
   });
 
@@ -178,13 +179,17 @@ test.each<Partial<Design>>([{ lock: 'background-writer' }, { lock: 'single-fligh
   },
 );
 
-test.each(['booking', 'leader', 'file'])('in %s, a token holds only if it is stored before reading', (question) => {
-  const lease = { lock: 'etcd', leaseSeconds: 30, renews: true, renewSeconds: 10 } as const;
-  const told = ({ story }) => story.captions.map(({ words }) => words).join(' ');
-  const lost = broken(question, { ...lease, check: 'write-token' });
-  expect(lost.happened).toContain('B had only read, so A’s old token still passed');
-  expect(told(lost)).toMatch(/B reads\. A \w+, token 2\. B \w+, token 3\.$/);
-  const won = attacked(question, { ...lease, check: 'token' });
-  expect(won.ran).toBe('etcd lock, 30 s, renewed every 10 s, fencing token, stored before reading.');
-  expect(told(won.safeRun)).toMatch(/B reads, token 3\. A \w+, token 2, but is refused/);
-});
+test.each(['booking', 'leader', 'file'])(
+  'in %s, a token holds only if it is stored before reading',
+  { tags: 'slow' },
+  (question) => {
+    const lease = { lock: 'etcd', leaseSeconds: 30, renews: true, renewSeconds: 10 } as const;
+    const told = ({ story }) => story.captions.map(({ words }) => words).join(' ');
+    const lost = broken(question, { ...lease, check: 'write-token' });
+    expect(lost.happened).toContain('B had only read, so A’s old token still passed');
+    expect(told(lost)).toMatch(/B reads\. A \w+, token 2\. B \w+, token 3\.$/);
+    const won = attacked(question, { ...lease, check: 'token' });
+    expect(won.ran).toBe('etcd lock, 30 s, renewed every 10 s, fencing token, stored before reading.');
+    expect(told(won.safeRun)).toMatch(/B reads, token 3\. A \w+, token 2, but is refused/);
+  },
+);

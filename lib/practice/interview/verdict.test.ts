@@ -137,7 +137,7 @@ test('the latest pick names the design, before what was heard', () => {
   ]);
 });
 
-test('an attempt stops growing where its import would be refused', () => {
+test('an attempt stops growing where its import would be refused', { tags: 'slow' }, () => {
   const dismiss = { kind: 'dismiss', finding: { of: 'flaw', gap: last, quote: '' } };
   const full = play(
     passed,

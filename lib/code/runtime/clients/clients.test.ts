@@ -34,7 +34,7 @@ describe('ctx.redis answers as ioredis does', () => {
     ['redis.call("pexpire", key, ttl);', 'PEXPIRE lock 30'],
     ['redis.defineCommand("unlock", { numberOfKeys: 1, lua: "" }); redis.unlock(key, id);', 'EVAL  1 lock A'],
     ['redis.evalsha(await redis.script("LOAD", "return 1"), 1, key);', 'EVAL return 1 1 lock'],
-  ])('%s', async (body, command) => {
+  ])('%s', { tags: 'slow' }, async (body, command) => {
     expect((await run(body)).sent.at(-1)).toBe(command);
   });
 });
@@ -49,7 +49,7 @@ describe('a command that times out fails with a plain error', () => {
     [`${nodeRedis} return client.multi().get("k").exec()`, { thrown: error }],
     [`${upstash} return client.get("k")`, { thrown: error }],
     [`${upstash} return client.pipeline().get("k").exec({ keepErrors: true })`, { thrown: error }],
-  ])('%s', async (body, result) => {
+  ])('%s', { tags: 'slow' }, async (body, result) => {
     expect((await runSnippet(body, () => ({ error: TIMED_OUT }))).result).toEqual(result);
   });
 });
@@ -57,7 +57,7 @@ describe('a command that times out fails with a plain error', () => {
 test.each([
   ['await redis.watch(key); await redis.duplicate().multi().del(key).exec();', /sends EXEC while another/],
   ['for (const port of [1, 2]) await new (require("ioredis"))({ port }).get(key);', /several Redis servers/],
-])('the check ends if one connection cannot stand for two: %s', async (body, words) => {
+])('the check ends if one connection cannot stand for two: %s', { tags: 'slow' }, async (body, words) => {
   await expect(run(body)).rejects.toThrow(words);
 });
 
@@ -68,7 +68,7 @@ test('node-redis 4 runs its scripts and isolated connections', async () => {
   expect((await run(body, 4)).result).toBe('A');
 });
 
-test('node-redis 3 answers through callbacks, also when they are turned into promises', async () => {
+test('node-redis 3 answers through callbacks, also when they are turned into promises', { tags: 'slow' }, async () => {
   const { result } = await run(
     `const library = require('redis');
     require('bluebird').promisifyAll(library.RedisClient.prototype);
@@ -118,9 +118,15 @@ describe('a waiter that subscribes', () => {
     expect(verdictsOf(programOf(waitingFor('setTimeout(wake, ttl / 3);')), claims)).toBe(claims);
   });
 
-  test.each(['', 'setTimeout(wake, ttl * 100);'])('gets no verdict if it relies on the message: %s', (wake) => {
-    expect(() => verdictsOf(programOf(waitingFor(wake)), 'nobody-stuck+none')).toThrow(/waits for a published message/);
-  });
+  test.each(['', 'setTimeout(wake, ttl * 100);'])(
+    'gets no verdict if it relies on the message: %s',
+    { tags: 'slow' },
+    (wake) => {
+      expect(() => verdictsOf(programOf(waitingFor(wake)), 'nobody-stuck+none')).toThrow(
+        /waits for a published message/,
+      );
+    },
+  );
 
   test('gets none if it blocks on a list', () => {
     const source = waitingFor("redis.duplicate().blpop('free', 0).then(wake);");

@@ -46,7 +46,7 @@ test.each([
   ['require("os").constants.signals;', '“os.constants” is not supported'],
   ['crypto.subtle.digest();', '“crypto.subtle” is not supported'],
   ['require("crypto").createHash("sha3-256").digest();', 'The hash “sha3-256” is not supported'],
-])('%s names what is missing', (body, words) => {
+])('%s names what is missing', { tags: 'slow' }, (body, words) => {
   expect(() => inSandbox(body)).toThrow(words);
 });
 
@@ -59,7 +59,7 @@ test.each([
   'setTimeout(async () => { throw new TypeError("lost"); }, 1);',
   'process.nextTick(() => { throw new Error("lost"); });',
   'AbortSignal.timeout(1).onabort = () => { throw new Error("lost"); };',
-])('an error that nothing can catch ends the check: %s', (body) => {
+])('an error that nothing can catch ends the check: %s', { tags: 'slow' }, (body) => {
   expect(() => inSandbox(`${body} await ctx.sleep(5);`)).toThrow('lost');
 });
 
@@ -72,7 +72,7 @@ describe('no run leaves anything for another', () => {
     expect(inSandbox(body, 'ABA')).toEqual([...'ABA'].map((id) => [...fresh, id, id, 0]));
   });
 
-  test('all that two runs can both reach is frozen', () => {
+  test('all that two runs can both reach is frozen', { tags: 'slow' }, () => {
     const modules =
       'assert bluebird buffer crypto cuid debug delay events lodash ms nanoid os path perf_hooks timers ulid url util uuid';
     const body = `const visited = new Set(); const own = new Set([globalThis, process, process.env, process.argv, console]);

@@ -25,7 +25,7 @@ test.each([
   ['Who?<p hidden>We</p>', '', ['Who?', 'We']],
   ['Who?<dialog>We</dialog>', '', ['Who?', 'We']],
   ['Who?<p popover>We</p><noscript>We</noscript>', 'We', ['Who?', 'We']],
-])('%j with the back %j keeps its answer off the front', (front, back, sides) => {
+])('%j with the back %j keeps its answer off the front', { tags: 'slow' }, (front, back, sides) => {
   expect(sidesIn(sheet(front, back))).toEqual([sides]);
   expect(sidesIn(ankiPackage([{ fields: [front, back] }]))).toEqual([sides]);
 });

@@ -93,7 +93,7 @@ test.each([
     'file',
     'No lock. Write manifest-000042.json with put-if-absent. If the number is taken, redo my change and try 43.',
   ],
-])('%s: another right design holds: “%s”', (question, text) => {
+])('%s: another right design holds: “%s”', { tags: 'slow' }, (question, text) => {
   expect(verdictOn(question, text)).toBe('holds');
 });
 
@@ -120,7 +120,7 @@ test.each([
   expect(verdictOn(question, text)).toBe(threat);
 });
 
-test('a counter in the store gives the tokens that Redis loses at a failover', () => {
+test('a counter in the store gives the tokens that Redis loses at a failover', { tags: 'slow' }, () => {
   const first = 'I take a Redis lease, and the leader sends an epoch with each write. The store refuses a lower epoch.';
   const counter =
     'The new leader increments the epoch in the metadata store itself, in a transaction, so two leaders can never get the same one.';

@@ -53,7 +53,7 @@ describe.each(questions)('$id', (question) => {
     fc.assert(property, { seed: 75, numRuns: 50 });
   });
 
-  test('a lock or a right way without an answer is not called wrong', () => {
+  test('a lock or a right way without an answer is not called wrong', { tags: 'slow' }, () => {
     const sound = question.points.flatMap((point) =>
       point.ways.flatMap((way) => (way.flaw ? [] : `${point.id}=${way.id}`)),
     );
@@ -61,7 +61,7 @@ describe.each(questions)('$id', (question) => {
       for (const way of sound) expect(firstMissesIn(opened(id, `lock=${lock}&${way}`))).toEqual([]);
   });
 
-  test('a perfect recall stands beside its sentences, also backwards', () => {
+  test('a perfect recall stands beside its sentences, also backwards', { tags: 'slow' }, () => {
     for (const { paragraphs } of answers) {
       const sentences = paragraphs.flat().map(textOfSentence);
       for (const order of [sentences, sentences.toReversed()])
@@ -144,7 +144,7 @@ test('wrong numbers fail also where their point is above the level', () => {
   expect(firstMissesIn(opened('redis-lock', 'lock=redis&ttl=3600', 'mid'))).toMatchObject([{ point: 'renewal' }]);
 });
 
-test('any address opens, and the choices that count give the same template again', () => {
+test('any address opens, and the choices that count give the same template again', { tags: 'slow' }, () => {
   const template = templateOf(questionById('redis-lock'), 'senior');
   const name = fc.constantFrom('lock', 'because', 'ttl', 'safe-release', '__proto__', 'constructor');
   const pick = fc.oneof(

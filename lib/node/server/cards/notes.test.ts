@@ -38,7 +38,9 @@ test.each([
   expect(await findNotes(user)).toEqual(stored);
 });
 
-test('the notes on several removed lessons all show, and survive an edit and a late one', async () => {
+test('the notes on several removed lessons all show, and survive an edit and a late one', {
+  tags: 'slow',
+}, async () => {
   const slugs = [...new Set(removedLessons().map(slugNow))].filter((slug) => formerSlugs(slug).length > 1);
   expect(slugs).not.toEqual([]);
   for (const slug of slugs) {

@@ -1,4 +1,5 @@
 // A guest's move keeps every text of both learners. An import keeps it too, or names it in the preview and the result.
+// @module-tag slow
 import Sqlite from 'better-sqlite3';
 import fc from 'fast-check';
 import { unzipSync } from 'fflate';
@@ -102,9 +103,7 @@ describe('a guest’s move', () => {
 });
 
 describe('a deck that comes back from Anki', () => {
-  test('has no edits if it was only saved again, even with an earlier wording of the course', {
-    tags: 'slow',
-  }, async () => {
+  test('has no edits if it was only saved again, even with an earlier wording of the course', async () => {
     const userId = await studiedLearner(site);
     await write(userId, '"a" & _b_ [sound:c] \\(x < 1\\)', 0, '- {{c1::"A"}} `<lease>`');
     const diagram = { question: { text: 'A -> "B"' }, answer: { text: 'B & A' } } as never;
@@ -170,7 +169,7 @@ test('an import names the tags that it replaces, and a second answer to one card
   });
 });
 
-describe('whatever two places have written', { tags: 'slow' }, () => {
+describe('whatever two places have written', () => {
   const words = fc.constantFrom('safe', 'unsafe', 'not unsafe', 'TTL');
   const long = fc.constantFrom('a', 'b').map((letter) => letter.repeat(maxJoinedNote - 5));
   const lines = fc.array(words, { minLength: 1, maxLength: 2 }).map((some) => some.join('\n'));

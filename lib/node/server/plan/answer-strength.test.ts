@@ -46,6 +46,7 @@ const weaknessOn = async (user: string, day: number) =>
 
 test.each<Partial<PlanSettings>>([{}, { interview: null }, { interview: addDays(first.date, 90), minutes: 15 }])(
   'a chapter’s question returns after two days: %o',
+  { tags: 'slow' },
   async (settings) => {
     const user = await newLearner(settings);
     await answer(user, 0, [0]);

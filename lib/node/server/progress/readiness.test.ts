@@ -84,7 +84,9 @@ describe('loadReadiness', () => {
     expect(await links(user)).toEqual(['/review', '/lessons/sql', '/practice/booking/build']);
   });
 
-  test('a chapter has as many cards as its drill, also with an extra card and one set aside', async () => {
+  test('a chapter has as many cards as its drill, also with an extra card and one set aside', {
+    tags: 'slow',
+  }, async () => {
     const user = await site.newUser();
     await grade(user, lessonBySlug('fencing').cards.find(({ core }) => !core).id, 3);
     await appendEvent(user, { id: randomUUID(), cardId: cards[0].id, seenVersion: 'any', kind: 'aside' }, now);

@@ -48,7 +48,7 @@ test.each([
   ['flaw-found', true, { ...unread, readBy: 'Your words were read by big-70b.', flaws: ['Two buyers get the seat.'] }],
   ['said-no', true, unread],
   ['oldest', true, short],
-])('after “%s”, the first point is marked: %s', async (history, isMarked, own) => {
+])('after “%s”, the first point is marked: %s', { tags: 'slow' }, async (history, isMarked, own) => {
   const sheet = await loadSheetAnswers(await learnerAfter(site, history), 'UTC');
   const { name } = blanksIn(sheet[0].answer).find(({ points }) => points.includes(all[0]));
   expect(sheet).toMatchObject([{ marked: isMarked ? [name] : [], own }]);

@@ -79,11 +79,15 @@ test.each([
   ['other', 'another-way', null],
   ['other-unsure', 'unconfirmed', null],
   ['said-yes', 'former', null],
-])('after “%s”, Progress explains “%s”, and the plan sees the weakness %s', async (event, shortfall, weakness) => {
-  const user = await learnerAfter(site, `good | ${event}`);
-  expect(await loadAnswers(user, 'senior', today)).toMatchObject([{ last: { note: shortfallNotes[shortfall] } }]);
-  expect((await answersInPlan(user)).map(weaknessOf)).toEqual([weakness]);
-});
+])(
+  'after “%s”, Progress explains “%s”, and the plan sees the weakness %s',
+  { tags: 'slow' },
+  async (event, shortfall, weakness) => {
+    const user = await learnerAfter(site, `good | ${event}`);
+    expect(await loadAnswers(user, 'senior', today)).toMatchObject([{ last: { note: shortfallNotes[shortfall] } }]);
+    expect((await answersInPlan(user)).map(weaknessOf)).toEqual([weakness]);
+  },
+);
 
 test('“Another way” leads to a second opinion on that answer, and the plan does not keep asking', async () => {
   const user = await learnerAfter(site, 'read other | other');

@@ -1,4 +1,5 @@
 // The database finds the same cards as the rules do in a whole deck, which is how the browser finds them offline.
+// @module-tag slow
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type CardChoice, type DeckCard, matching, states, traitsOf } from '#lib/cards/deck/choice.ts';
