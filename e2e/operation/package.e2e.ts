@@ -121,6 +121,8 @@ test('the tarball installs, serves, backs up and restores', async ({ page, brows
     'progress',
     'review/stats',
     'manual/running',
+    'decisions/we-fence-our-own-writes',
+    'practice/booking/model',
   ];
   for (const address of [...pages, 'sw.js', 'icons/192.png', 'find.json', 'api/deck', 'api/export/deck.apkg']) {
     await expect(await page.request.get(`${first.address}/${address}`), address).toBeOK();

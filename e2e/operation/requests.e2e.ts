@@ -1,6 +1,8 @@
 // What the site answers to odd addresses and requests, and the headers that it sends.
 import http from 'node:http';
 import { expect, test } from '@playwright/test';
+import { allDecisions } from '#lib/node/course/decisions.ts';
+import { allQuestions } from '#lib/node/course/practice/questions.ts';
 import { freshEmail, password, signUp } from '../support/account-forms.ts';
 import { objectionsInBothThemes } from '../support/axe.ts';
 import { collectErrors, hydrated } from '../support/scripts.ts';
@@ -74,6 +76,8 @@ for (const path of [
 
 test('an unknown name, or an address that is odd but well-formed, is a 404', async ({ request }) => {
   for (const address of [
+    '/decisions/no-such-note',
+    '/practice/no-such-question/model',
     '/demos/no-such-demo',
     '/demos/matrix/constructor',
     '/demos/break/no-such-puzzle',
@@ -87,6 +91,14 @@ test('an unknown name, or an address that is odd but well-formed, is a 404', asy
   ]) {
     expect((await request.get(address)).status(), address).toBe(404);
   }
+});
+
+test('every design note and model answer renders, which the build does not try', async ({ request }) => {
+  const addresses = [
+    ...allDecisions().map(({ slug }) => `/decisions/${slug}`),
+    ...allQuestions().map(({ id }) => `/practice/${id}/model`),
+  ];
+  for (const address of addresses) expect((await request.get(address)).status(), address).toBe(200);
 });
 
 for (const address of [

@@ -81,8 +81,14 @@ async function browser(run: StepRun): Promise<TestResult[]> {
 }
 
 async function lint(): Promise<TestResult[]> {
-  const args = ['node_modules/@biomejs/biome/bin/biome', 'ci', '--colors=off', '--error-on-warnings'];
-  return [checkResult('lint (`npm run format` mends most of it)', await runNode(args))];
+  const args = [
+    'node_modules/@biomejs/biome/bin/biome',
+    'ci',
+    '--colors=off',
+    '--reporter=summary',
+    '--error-on-warnings',
+  ];
+  return [checkResult('lint (`npm run format` mends most of it, and shows the rest)', await runNode(args))];
 }
 
 async function types(): Promise<TestResult[]> {

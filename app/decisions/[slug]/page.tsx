@@ -7,12 +7,6 @@ import { render } from '#lib/node/course/mdx/render.ts';
 
 type Props = { params: Promise<{ slug: string }> };
 
-export const dynamicParams = false;
-
-export function generateStaticParams() {
-  return allDecisions().map(({ slug }) => ({ slug }));
-}
-
 const decisionAt = async ({ params }: Props) => {
   const { slug } = await params;
   return allDecisions().find((decision) => decision.slug === slug);

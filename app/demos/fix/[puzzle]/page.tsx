@@ -6,18 +6,12 @@ import { PuzzleFrame } from '#components/puzzles/puzzle-frame.tsx';
 import { RepairPlay } from '#components/puzzles/repair-play.tsx';
 import { moreClass } from '#components/story/story-figure.tsx';
 import { cheapestRepairs } from '#content/puzzles/best-results.ts';
-import { repairPuzzleById, repairPuzzles } from '#content/puzzles/index.ts';
+import { repairPuzzleById } from '#content/puzzles/index.ts';
 import { puzzlePlaceOf } from '#content/puzzles/list.ts';
 import { propertyById } from '#lib/lock/index.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 
 type Props = { params: Promise<{ puzzle: string }> };
-
-export const dynamicParams = false;
-
-export function generateStaticParams() {
-  return repairPuzzles.map(({ id }) => ({ puzzle: id }));
-}
 
 export async function generateMetadata({ params }: Props): Promise<Metadata> {
   const puzzle = repairPuzzleById((await params).puzzle);

@@ -14,18 +14,12 @@ import { PageHeader } from '#components/ui/page-header.tsx';
 import { answerFigure } from '#lib/node/course/diagrams/drawings.ts';
 import { render } from '#lib/node/course/mdx/render.ts';
 import { pointCard } from '#lib/node/course/practice/point-cards.ts';
-import { allQuestions, questionById } from '#lib/node/course/practice/questions.ts';
+import { questionById } from '#lib/node/course/practice/questions.ts';
 import { sentenceOfWay } from '#lib/practice/rubric.ts';
 import { offeredWays } from '#lib/practice/template/options.ts';
 import { blanksIn } from '#lib/practice/template/whole-answer.ts';
 
 type Props = { params: Promise<{ id: string }> };
-
-export const dynamicParams = false;
-
-export function generateStaticParams() {
-  return allQuestions().map(({ id }) => ({ id }));
-}
 
 export async function generateMetadata({ params }: Props): Promise<Metadata> {
   const question = questionById((await params).id);
