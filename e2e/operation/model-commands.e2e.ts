@@ -62,6 +62,16 @@ test('a model that praises everything fails after five answers, and then needs t
   expect(fake.requests).toHaveLength(57);
 });
 
+test('a model that writes prose fails after five answers', async () => {
+  fake.reply = () => 'Well done.';
+  expect(await runFencepost(['check-model'], env)).toMatchObject({
+    status: 1,
+    stderr: '',
+    stdout: expect.stringContaining('Counts as: '),
+  });
+  expect(fake.requests).toHaveLength(5);
+});
+
 test('a reply that thinking has used up gets advice and no mark', async () => {
   fake.reply = () => completion('', { finish: 'length', message: { reasoning: 'Hmm' } });
   const { stdout, stderr } = await runFencepost(['check-model'], env);

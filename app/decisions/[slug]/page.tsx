@@ -3,7 +3,7 @@ import Link from 'next/link';
 import { notFound } from 'next/navigation';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { allDecisions } from '#lib/node/course/decisions.ts';
-import { render } from '#lib/node/course/mdx/render.ts';
+import { renderOnce } from '#lib/node/course/mdx/render.ts';
 
 type Props = { params: Promise<{ slug: string }> };
 
@@ -19,7 +19,7 @@ export async function generateMetadata(props: Props): Promise<Metadata> {
 export default async function DecisionPage(props: Props) {
   const decision = await decisionAt(props);
   if (!decision) notFound();
-  const Body = await render(decision.body);
+  const Body = await renderOnce(decision.body);
   return (
     <article className="page">
       <PageHeader

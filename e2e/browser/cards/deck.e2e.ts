@@ -1,3 +1,4 @@
+// The learner controls their deck: sets cards aside and takes them back, searches the list, and studies a selection.
 import { expect, type Page } from '@playwright/test';
 import { mainLessons } from '#content/path.ts';
 import { comesWithReading } from '#lib/cards/card.ts';

@@ -102,7 +102,7 @@ test('a run in which the fix works says so, and its table describes the same run
   await expect(page.getByText(/^It works. One ticket is sold/)).toBeVisible();
 });
 
-test('a hostile address gives a clear message and the demo in its usual state', async ({ page }) => {
+test('a hostile address gives the demo in its usual state', async ({ page }) => {
   for (const query of [
     '?at=999999',
     '?script=%00%FF',
@@ -110,8 +110,9 @@ test('a hostile address gives a clear message and the demo in its usual state', 
     `?script=${'z'.repeat(5000)}`,
     '?s=<script>alert(1)</script>',
   ]) {
-    const response = await page.request.get(`/demos/pause-no-fence${query}`);
-    expect([response.status(), await response.text()], query).toEqual([200, expect.stringContaining('>Replay<')]);
+    expect((await page.goto(`/demos/pause-no-fence${query}`)).status(), query).toBe(200);
+    await ready(page);
+    await expect(page.getByRole('button', { name: 'Replay', exact: true })).toBeVisible();
   }
 });
 

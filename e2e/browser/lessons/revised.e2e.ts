@@ -1,3 +1,5 @@
+// A corrected lesson tells its earlier readers what has changed since, and no other readers. After they read it again,
+// the note is gone.
 import { expect, type Locator, type Page } from '@playwright/test';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { objections } from '../../support/axe.ts';

@@ -112,7 +112,7 @@ test('no history scrolls sideways', async ({ page }) => {
     await expectWhole(page, `/quiz/history?q=${id}&seed=2`, '[data-story]', 0);
 });
 
-// lib/demo/story-layout.test.ts lays out every run of the matrix, at every step.
+// lib/demo/story-layout.test.ts lays out every broken run of the matrix and of the puzzles, at every step.
 test('so is a broken run of each lock in the matrix, for each property', async ({ page }) => {
   test.slow();
   for (const [at, { off, on }] of questions.flatMap(({ id }) => rowsFor(id)).entries()) {

@@ -12,7 +12,7 @@ import { byEnter, byKeyboard, byTouch, type InputMethod } from '../../support/in
 import { collectErrors, hydrated } from '../../support/scripts.ts';
 import { insecureHost } from '../../support/settings.ts';
 import { type EveningSite, evening, learnerAt, openEveningSite } from '../../support/site/evening-site.ts';
-import { button, doStep, doTonight } from '../../support/site/evening-steps.ts';
+import { button, doTonight } from '../../support/site/evening-steps.ts';
 import { takeMinutes, watchScreensOf } from '../../support/site/screen-time.ts';
 import { test } from '../../support/test.ts';
 
@@ -76,16 +76,14 @@ async function doInTime(page: Page, steps: readonly string[], press: InputMethod
   return paths;
 }
 
-/** Stores a chapter and its answer for each day from the second on. Trade-offs is left for the browser. */
-async function studyMeanwhile(page: Page, timeOn: (day: number) => number): Promise<void> {
+/** Stores a reading and an answer for each of these chapters, one a day. */
+async function study(page: Page, studied: typeof chapters, from: number): Promise<void> {
   const { viewerId } = await page.evaluate(async () => (await fetch('/api/me')).json());
   setDatabase(() => openSqlite(site.file));
-  for (const [at, { lesson, question }] of chapters
-    .slice(1)
-    .filter(({ lesson }) => lesson !== 'trade-offs')
-    .entries()) {
-    await storeLessonRead(viewerId, lesson, timeOn(at + 2));
-    if (question) await storeAnswer(viewerId, question, timeOn(at + 2) + 60_000);
+  for (const [day, { lesson, question }] of studied.entries()) {
+    const time = from + day * 86_400_000;
+    await storeLessonRead(viewerId, lesson, time);
+    if (question) await storeAnswer(viewerId, question, time + 60_000);
   }
   await closeDatabase();
 }
@@ -106,9 +104,7 @@ test('a newcomer plans and does the first evening with the keyboard alone', asyn
   await page.context().close();
 });
 
-test('a learner on a phone does the first and the last two of fourteen evenings, and ends the plan', async ({
-  browser,
-}) => {
+test('a learner on a phone does four of fourteen evenings, and ends the plan', async ({ browser }) => {
   test.setTimeout(300_000);
   const timezoneId = 'America/Los_Angeles';
   const at = (day: number, hour: number, minute = 0) => evening(day, hour, minute, timezoneId);
@@ -140,12 +136,17 @@ test('a learner on a phone does the first and the last two of fourteen evenings,
   await expect(toSay.getByText('Learn the underlined')).toBeHidden();
   await expect(page.getByRole('region', { name: 'Tomorrow’s question' })).toContainText('move money');
 
-  await comeBack(page, at(7, 19));
-  await page.goto('/practice/booking');
-  await doStep(page, byEnter, '/practice/booking');
-  expect(await takeMinutes(page), 'a second answer is promised in five minutes').toBeLessThan(5 + 1);
+  await study(page, chapters.slice(1, 5), at(2, 20));
+  await comeBack(page, at(7, 20));
+  const steps = await readTonight(page, 8);
+  expect(steps.join()).toContain('Answer again');
+  expect(await doInTime(page, steps, byEnter)).toEqual(['/review', '/practice/booking', '/lessons/redlock-debate']);
 
-  await studyMeanwhile(page, (day) => at(day, 20));
+  await study(
+    page,
+    chapters.slice(6).filter(({ lesson }) => lesson !== 'trade-offs'),
+    at(8, 20),
+  );
   await comeBack(page, at(13, 20));
   await expect(page.getByText('Welcome back.')).toBeVisible();
   expect(await doInTime(page, await readTonight(page, 2), byTouch)).toEqual([
@@ -162,9 +163,9 @@ test('a learner on a phone does the first and the last two of fourteen evenings,
     '/practice/lock-service',
     '/practice/mock',
   ]);
-  await expect(page.getByText('3 of 14 evenings done')).toBeVisible();
+  await expect(page.getByText('4 of 14 evenings done')).toBeVisible();
   await byTouch(page, page.getByRole('link', { name: 'The whole plan' }));
-  await expect(page.getByText('✓ Done')).toHaveCount(3);
+  await expect(page.getByText('✓ Done')).toHaveCount(4);
   await page.goBack();
   await byTouch(page, page.getByRole('link', { name: 'Progress' }));
   await expect(page.getByRole('heading', { name: '1 of 10 questions ready, 9 more answered' })).toBeVisible();

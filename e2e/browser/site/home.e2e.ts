@@ -38,6 +38,7 @@ test('a newcomer can plan, lock the seat, or get a quiz question with one press'
     button(page, 'Put a lock on it'),
   ]);
   await link(page, 'Quiz me').click();
+  await expect(title(page)).toHaveText('Quiz');
   await expect(page.locator('[data-question=open]').getByRole('heading', { level: 2 })).toBeFocused();
 });
 

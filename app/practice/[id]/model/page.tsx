@@ -12,7 +12,7 @@ import { Fold } from '#components/ui/fold.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { answerFigure } from '#lib/node/course/diagrams/drawings.ts';
-import { render } from '#lib/node/course/mdx/render.ts';
+import { renderOnce } from '#lib/node/course/mdx/render.ts';
 import { pointCard } from '#lib/node/course/practice/point-cards.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { sentenceOfWay } from '#lib/practice/rubric.ts';
@@ -29,7 +29,7 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
 export default async function ModelPage({ params }: Props) {
   const question = questionById((await params).id);
   if (!question) notFound();
-  const Body = await render(question.body);
+  const Body = await renderOnce(question.body);
   const [first, ...others] = question.answers;
   const toComplete = question.points.map((point) => pointCard(question.id, point)).find(({ diagram }) => diagram);
   return (
