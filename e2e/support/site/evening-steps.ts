@@ -63,8 +63,8 @@ async function answerAloud(page: Page, press: InputMethod): Promise<void> {
   await say(page, press, 'Your answer', points.map(({ reply }) => reply).join(' '));
   await press(page, button(page, /^Done/));
   await expect(currentStep(page)).toBeVisible();
-  // In an evening, the step's address leads back into the conversation.
-  if (id === 'booking' && (await page.getByRole('region', { name: 'Tonight' }).isVisible())) await page.goto(question);
+  // The step's address leads back into the conversation.
+  if (id === 'booking') await page.goto(question);
   await finishConversation(page, press);
   await expect(page.getByText('New to you')).toBeHidden();
 }
