@@ -5,7 +5,7 @@ import { SignInForm } from '#components/account/sign-in-form.tsx';
 import { SignOutButton } from '#components/account/sign-out-button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { isSignUpOpen } from '#lib/node/server/account/account.ts';
-import { outsideProviders } from '#lib/node/server/account/auth.ts';
+import { outsideProviders } from '#lib/node/server/account/oauth-options.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { findSettings } from '#lib/node/store/plans.ts';
 import type { Query } from '#lib/query.ts';

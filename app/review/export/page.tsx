@@ -5,7 +5,7 @@ import { DeckTools } from '#components/cards/deck/deck-links.tsx';
 import { DownloadLink } from '#components/cards/import/download-link.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { cardsOf } from '#lib/cards/card.ts';
-import { countExportedCards } from '#lib/node/server/export/deck.ts';
+import { countExportedCards } from '#lib/node/server/export/count.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 
 export const metadata: Metadata = { title: 'Export', description: 'Your deck for Anki, and all your data as JSON.' };

@@ -20,10 +20,11 @@ import { storeAnswer } from '../quiz/save-answer.ts';
 import { takeGuess } from '../session/limits.ts';
 import { findViewer } from '../session/viewer.ts';
 import { userOfOAuth as sessionOfOAuth, signUp } from './account.ts';
-import { authOptions, outsideProviders } from './auth.ts';
+import { authOptions } from './auth.ts';
 import { changeEmail, changePassword } from './changes.ts';
 import { emailSchema, passwordSchema } from './credentials.ts';
 import { mergeGuest } from './merge-guest.ts';
+import { outsideProviders } from './oauth-options.ts';
 import { accountOfToken, createResetLink } from './reset.ts';
 import { checkPassword } from './sign-in.ts';
 

@@ -26,17 +26,6 @@ import { mergeGuest } from './merge-guest.ts';
 import { githubOptions, googleOptions } from './oauth-options.ts';
 import { checkPassword } from './sign-in.ts';
 
-type OutsideProvider = { readonly id: 'github' | 'google'; readonly name: string };
-
-/** The providers that the sign-in page offers besides e-mail and password. */
-export function outsideProviders(): readonly OutsideProvider[] {
-  const { GITHUB_ID, GITHUB_SECRET, GOOGLE_ID, GOOGLE_SECRET } = env();
-  return [
-    ...(GITHUB_ID && GITHUB_SECRET ? [{ id: 'github', name: 'GitHub' } as const] : []),
-    ...(GOOGLE_ID && GOOGLE_SECRET ? [{ id: 'google', name: 'Google' } as const] : []),
-  ];
-}
-
 /** Where a `callbackUrl` may lead: to its path if that is on this site, and else to the home page. */
 export function pathOnSite(url: string): string {
   const { origin } = new URL(env().NEXTAUTH_URL);

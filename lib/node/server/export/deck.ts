@@ -11,7 +11,7 @@ import { givingWay } from '#lib/node/give-way.ts';
 import { makeMutex } from '#lib/node/mutex.ts';
 import { findStates, unstarted } from '#lib/node/store/card-states.ts';
 import { eachMediaFile } from '#lib/node/store/media.ts';
-import { cardOfRow, countOwnCards } from '#lib/node/store/own-cards.ts';
+import { cardOfRow } from '#lib/node/store/own-cards.ts';
 import { findRules } from '#lib/node/store/site/rule-changes.ts';
 import { eachSlice, type UserRow } from '#lib/node/store/whole-user/rows.ts';
 import { eachLog } from '../cards/card-log.ts';
@@ -66,9 +66,6 @@ async function exportedCards(userId: string): Promise<readonly ExportedCard[]> {
     return { ...entry, note: note?.text, changedAt: Math.max(entry.changedAt, note?.changedAt.getTime() ?? 0) };
   });
 }
-
-export const countExportedCards = async (userId: string): Promise<number> =>
-  (await countOwnCards(userId)) + (await courseDeck(userId, [])).length;
 
 /** The largest deck takes hundreds of megabytes to build, so only one is built at a time. */
 const inTurn = makeMutex();
