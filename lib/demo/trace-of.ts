@@ -32,6 +32,8 @@ export function firstTrace(system: System): Trace {
 }
 
 export function isFirstRun(system: System, { steps }: Trace): boolean {
+  // Without a script, the first run has no faults. Knowing that saves a run for most links of the matrix.
+  if (!system.scenario.script?.length && steps.some(({ move }) => move.kind === 'fault')) return false;
   const first = firstTrace(system).steps;
   return (
     steps.length === first.length &&

@@ -27,13 +27,14 @@ function withStuckCells(row: MatrixLine): MatrixLine {
   return { ...row, off: marksOf('off'), on: marksOf('on') };
 }
 
+const allCells = cells();
 const knownRows = new Map<string, MatrixLine>();
 
 /** One row. It is kept, since each of its links replays a run. Exported for the tests. */
 export function rowFor(name: string, property: PropertyId): MatrixLine {
   const key = `${name} ${property}`;
   const marks = (fenced: boolean) =>
-    cells()
+    allCells
       .filter((cell) => cell.row === name && cell.property === property && cell.fenced === fenced)
       .map((cell) => markOf(knownAnswer(cell)));
   const row = knownRows.get(key) ?? { lock: name, title: titleOf(name), off: marks(false), on: oneReason(marks(true)) };
