@@ -118,6 +118,7 @@ test('the tarball installs, serves, backs up and restores', async ({ page, brows
     'wizard',
     'quiz',
     'demos/seat-14a',
+    'demos/break/paused-holder',
     'progress',
     'review/stats',
     'manual/running',

@@ -5,17 +5,11 @@ import { PuzzleFrame } from '#components/puzzles/puzzle-frame.tsx';
 import { PuzzlePlay } from '#components/puzzles/puzzle-play.tsx';
 import { puzzleCards } from '#content/misses/puzzles.ts';
 import { pars } from '#content/puzzles/best-results.ts';
-import { breakPuzzleById, breakPuzzles } from '#content/puzzles/index.ts';
+import { breakPuzzleById } from '#content/puzzles/index.ts';
 import { puzzlePlaceOf } from '#content/puzzles/list.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 
 type Props = { params: Promise<{ puzzle: string }> };
-
-export const dynamicParams = false;
-
-export function generateStaticParams() {
-  return breakPuzzles.map(({ id }) => ({ puzzle: id }));
-}
 
 export async function generateMetadata({ params }: Props): Promise<Metadata> {
   const puzzle = breakPuzzleById((await params).puzzle);
