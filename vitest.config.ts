@@ -8,6 +8,8 @@ import { readSelection } from './e2e/suite/selection.ts';
 import { isTest, read, sources } from './lib/testing/sources.fixture.ts';
 
 const root = import.meta.dirname;
+const { base, named } = readSelection();
+
 /** These tests need modules of their own, because they replace some, or change what a module keeps. */
 export const isolated = [
   'app/api/health/route.test.ts',
@@ -33,8 +35,8 @@ const sharing = {
   exclude: isolated,
   isolate: false,
   execArgv: [
-    // Each file brings other code, and optimising it with its callees costs more than it gains.
-    '--no-turbo-inlining',
+    // Optimising a function with its callees pays off only in the long searches.
+    ...(base === 'light' ? ['--no-turbo-inlining'] : []),
     // The engine makes many short-lived objects.
     '--min-semi-space-size=64',
     '--max-semi-space-size=64',
@@ -61,7 +63,6 @@ const onPostgres = [
  */
 const temporary = realpathSync.native(process.platform === 'linux' && existsSync('/dev/shm') ? '/dev/shm' : tmpdir());
 
-const { base, named } = readSelection();
 /** Loading these would take time in a quick run, although all their tests are skipped. */
 const unloaded = (base === 'light' ? sources : [])
   .filter((file) => isTest(file) && !named.some((one) => one.file === file))

@@ -75,7 +75,9 @@ describe.each(breakPuzzles)('$id', (puzzle) => {
     expect(verdict.faults).toBe(scenario.faults.reduce((sum, { atMost }) => sum + atMost, 0));
   });
 
-  test('cannot be won with an empty script, with half of the solution, or with impossible moves', () => {
+  test('cannot be won with an empty script, with half of the solution, or with impossible moves', {
+    tags: puzzle.id === 'paused-holder' ? [] : 'slow',
+  }, () => {
     const verdict = verdictOn(puzzle);
     const script = verdict.kind === 'violated' ? verdict.script : [];
     expect(movesToBreak(puzzle, [])).toBeNull();

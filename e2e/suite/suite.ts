@@ -43,10 +43,15 @@ async function runStep(name: StepName): Promise<void> {
 async function runTests(): Promise<void> {
   if (plan.unit || plan.e2e) await buildDriver();
   await runStep('lessons');
-  // The servers' tests mostly wait, so the build runs beside them. The journeys wait a lot too.
-  await Promise.all([runStep('conformance'), plan.e2e && build()]);
-  if (mode === 'quick' && !namesSlow) await Promise.all([runStep('unit'), runStep('e2e')]);
-  else for (const name of ['unit', 'e2e'] as const) await runStep(name);
+  // The servers' tests mostly wait, so the build runs beside them.
+  const first = Promise.all([runStep('conformance'), plan.e2e && build()]);
+  // The journeys wait a lot too. So the light tests run meanwhile, unless they would slow down real servers.
+  if (mode === 'quick' && !namesSlow && plan.conformance?.base !== 'all') {
+    await Promise.all([runStep('unit'), first.then(() => runStep('e2e'))]);
+  } else {
+    await first;
+    for (const name of ['unit', 'e2e'] as const) await runStep(name);
+  }
 }
 
 await Promise.all([runStep('lint'), runStep('types')]);

@@ -100,7 +100,7 @@ describe('with the data in the transaction that locks', () => {
     }
   });
 
-  test('but two clients believe in the lock after one pause, if there is an idle timeout', () => {
+  test('but two clients believe in the lock after one pause, if there is an idle timeout', { tags: 'slow' }, () => {
     expect(check(with_({}, [longPause]), 'one-believer').kind).toBe('holds');
     expect(check(with_({ idleTimeout: 20 }, [longPause]), 'one-believer')).toMatchObject({
       kind: 'violated',
@@ -408,7 +408,7 @@ describe('the end of a holder', () => {
     expect(check(within(30, with_({}, again, outside)), 'nobody-stuck').kind).toBe('holds');
   });
 
-  test('whose host loses power blocks the others forever, or until an idle timeout (F10)', () => {
+  test('whose host loses power blocks the others forever, or until an idle timeout (F10)', { tags: 'slow' }, () => {
     const blocks = within(80, with_({ crashOf: 'host' }, [strikes('crash', 'A')]));
     expect(check(blocks, 'nobody-stuck')).toMatchObject({ kind: 'violated', faults: 1 });
     expect(check(with_({ idleTimeout: 20 }, blocks.faults, blocks), 'nobody-stuck').kind).toBe('holds');

@@ -98,6 +98,9 @@ const locked = {
   'node_modules/foreign-binary': { optional: true, os: ['aix'] },
 };
 
+/** Leads to the machine's own Node, which starts twice as fast as the one that .ci/run installs. */
+const PATH = process.env.PATH_FOR_PACKAGE ?? process.env.PATH;
+
 /** It plays Node 20, which has the most steps. */
 export function newClone() {
   const folder = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost clone-')));
@@ -123,14 +126,14 @@ export function newClone() {
 
   function launch([program = '', ...args]: string[], settings: object = {}) {
     write('steps');
-    const env = { PATH: process.env.PATH, NODE_OPTIONS: '--require=./preload.js', ...settings };
+    const env = { PATH, NODE_OPTIONS: '--require=./preload.js', ...settings };
     const child = spawn(program, args, { cwd: folder, env, detached: process.platform !== 'win32' });
     const printed = { stdout: '', stderr: '' };
     for (const name of ['stdout', 'stderr'] as const) child[name].on('data', (chunk) => (printed[name] += chunk));
     const steps = () => fs.readFileSync(at('steps'), 'utf8').split('\n').filter(Boolean).sort();
     return { child, ended: once(child, 'close').then(([status]) => ({ status, ...printed, steps: steps() })) };
   }
-  const node = (args: string[], settings?: object) => launch([process.execPath, ...args], settings).ended;
+  const node = (args: string[], settings?: object) => launch(['node', ...args], settings).ended;
   return {
     folder,
     at,
