@@ -1,12 +1,13 @@
 // Sends one request to an OpenAI-compatible server, once. Every failure is a value.
-import { createOpenAICompatible } from '@ai-sdk/openai-compatible';
-import { generateText } from 'ai';
+import { largeLibraries } from '#lib/node/large-libraries.ts';
 import type { ModelRequest } from '#lib/practice/model/request.ts';
 import type { LanguageModel } from './model.ts';
 import type { RequestOptions } from './options.ts';
 import { type ServerError, serverErrorOf } from './server-error.ts';
 
-export type ServerReply = Awaited<ReturnType<typeof generateText>>;
+const [ai, { createOpenAICompatible }] = await Promise.all([largeLibraries().ai(), largeLibraries().openAi()]);
+
+export type ServerReply = Awaited<ReturnType<typeof ai.generateText>>;
 
 /** A model's thinking can be much longer than its reply. */
 const maxBodyBytes = 1_000_000;
@@ -42,10 +43,11 @@ export async function send(
   });
   try {
     // The library's own retries do not see a wait that the body states.
-    const reply = await generateText({ model: server(name), prompt, abortSignal, maxRetries: 0, ...options });
+    const reply = await ai.generateText({ model: server(name), prompt, abortSignal, maxRetries: 0, ...options });
     // OpenRouter's provider has failed in the middle of its reply.
     return reply.rawFinishReason === 'error' ? { failure: 'server-error', isTemporary: true } : reply;
   } catch (error) {
-    return abortSignal.aborted ? { failure: 'timeout' } : serverErrorOf(error);
+    if (abortSignal.aborted) return { failure: 'timeout' };
+    return ai.APICallError.isInstance(error) ? serverErrorOf(error) : { failure: 'server-error' };
   }
 }

@@ -1,5 +1,5 @@
 // Reads a server's error: what went wrong, its own words for that, and when to ask again.
-import { APICallError } from 'ai';
+import type { APICallError } from 'ai';
 import * as z from 'zod';
 import type { ModelFailure } from '#lib/practice/model/service.ts';
 
@@ -64,8 +64,7 @@ function waitMsOf({ responseBody = '', responseHeaders = {} }: APICallError): nu
   ].find((ms) => ms > 0);
 }
 
-export function serverErrorOf(error: unknown): ServerError {
-  if (!APICallError.isInstance(error)) return { failure: 'server-error' };
+export function serverErrorOf(error: APICallError): ServerError {
   const { statusCode, responseBody = '' } = error;
   if (statusCode === undefined) return { failure: 'unreachable', isTemporary: true };
   const details = detailsIn(responseBody);

@@ -33,13 +33,15 @@ function requestsHashOf(answers: readonly TrialAnswer[]): string {
 }
 
 export function trialFileOf(folder: string, model: LanguageModel, answers: readonly TrialAnswer[]): TrialFile {
-  const name = path.join(folder, `model-check-${model.id}.json`);
+  const name = path.join(/* turbopackIgnore: true */ folder, `model-check-${model.id}.json`);
   const ownHash = requestsHashOf(answers);
   return {
     name,
     read() {
       try {
-        const { requestsHash, ...trial } = fileSchema.parse(JSON.parse(fs.readFileSync(name, 'utf8')));
+        const { requestsHash, ...trial } = fileSchema.parse(
+          JSON.parse(fs.readFileSync(/* turbopackIgnore: true */ name, 'utf8')),
+        );
         return requestsHash === ownHash ? trial : newTrial(trial.hasFailedBefore);
       } catch {
         // A file that cannot be read may have held a failure.

@@ -4,6 +4,7 @@ import http from 'node:http';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { siteFolder } from '#lib/node/install/installation.mjs';
+import { shareLargeLibraries } from '#lib/node/large-libraries.ts';
 import { front } from '#lib/node/server/http/front.ts';
 import { startMaintenance } from '#lib/node/server/http/maintenance.ts';
 import { warmUp } from '#lib/node/server/http/warm-up.ts';
@@ -46,6 +47,7 @@ function closeOnSignal(server: http.Server): void {
 export async function serve(settings: SiteSettings, dev: boolean): Promise<void> {
   setDatabase(storageOf(settings).open);
   setModelSources(settings.readFrom);
+  shareLargeLibraries();
   const server = http.createServer({ keepAliveTimeout });
   closeOnSignal(server);
   // Now, so that no request waits for it. If it fails, the next request tries again and reports why.

@@ -1,5 +1,6 @@
 // Colours code blocks while a page is built, so that the browser needs no highlighter.
 import type { HighlighterCore, LanguageInput, LanguageRegistration, ThemeRegistration } from '@shikijs/core';
+import { largeLibraries } from '#lib/node/large-libraries.ts';
 
 type Node = {
   readonly type: string;
@@ -66,10 +67,10 @@ const theme: ThemeRegistration = {
 
 /** Imported late, since most programs that read the course show no code. */
 async function startHighlighter(): Promise<HighlighterCore> {
-  const { createHighlighterCore } = await import('@shikijs/core');
-  const { createOnigurumaEngine } = await import('@shikijs/engine-oniguruma');
+  const { createHighlighterCore } = await largeLibraries().shiki();
+  const { createOnigurumaEngine } = await largeLibraries().oniguruma();
   // Shiki's other engine takes seconds to translate the grammars into JavaScript.
-  const engine = createOnigurumaEngine(import('@shikijs/engine-oniguruma/wasm-inlined'));
+  const engine = createOnigurumaEngine(largeLibraries().onigurumaWasm());
   return createHighlighterCore({ themes: [theme], langs: [], engine });
 }
 

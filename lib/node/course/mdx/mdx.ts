@@ -1,9 +1,11 @@
 // Parses MDX into the syntax tree from which cards, quizzes and claims are read.
-import { createProcessor } from '@mdx-js/mdx';
 import GithubSlugger from 'github-slugger';
-import remarkGfm from 'remark-gfm';
+import { largeLibraries } from '#lib/node/large-libraries.ts';
 import { parseOnce, parseYamlOnce } from './parse-once.ts';
 import { placeCites } from './place-cites.ts';
+
+const { createProcessor } = await largeLibraries().mdx();
+const { default: remarkGfm } = await largeLibraries().remarkGfm();
 
 /** A node of the syntax tree, with the fields that we use. */
 export type MdxNode = {

@@ -3,7 +3,9 @@
 import { createHash, randomUUID } from 'node:crypto';
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { parse as parseYaml } from 'yaml';
+import { largeLibraries } from '#lib/node/large-libraries.ts';
+
+const yaml = await largeLibraries().yaml();
 
 // Installing packages empties this folder, so a tree never outlives the parser that made it.
 const projectFolder = path.join(/* turbopackIgnore: true */ process.cwd(), 'dist', 'trees');
@@ -29,7 +31,8 @@ function write(file: string, tree: unknown): void {
 /** The tree that `parse` makes of this text. Development does not keep it, since old versions would fill the disk. */
 export function parseOnce<Tree>(text: string, parse: (text: string) => Tree, folder: string = projectFolder): Tree {
   if (process.env.NODE_ENV === 'development') return parse(text);
-  const file = path.join(folder, `${createHash('sha256').update(text).digest('hex')}.json`);
+  const hash = createHash('sha256').update(text).digest('hex');
+  const file = path.join(/* turbopackIgnore: true */ folder, `${hash}.json`);
   const known = read(file);
   if (known) return known as Tree;
   const tree = parse(text);
@@ -38,4 +41,4 @@ export function parseOnce<Tree>(text: string, parse: (text: string) => Tree, fol
 }
 
 /** The data of a YAML text of the course. The prefix keeps it apart from the tree of the same text as MDX. */
-export const parseYamlOnce = (text: string): unknown => parseOnce(`yaml\0${text}`, () => parseYaml(text));
+export const parseYamlOnce = (text: string): unknown => parseOnce(`yaml\0${text}`, () => yaml.parse(text));

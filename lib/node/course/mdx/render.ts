@@ -1,8 +1,9 @@
 // Turns MDX into a component. It starts from the tree of `parse`, so the tests check what the site shows.
-import { type CompileOptions, evaluate } from '@mdx-js/mdx';
+import type { CompileOptions } from '@mdx-js/mdx';
 import type { ComponentType } from 'react';
 import * as runtime from 'react/jsx-runtime';
 import rehypeSlug from 'rehype-slug';
+import { largeLibraries } from '#lib/node/large-libraries.ts';
 import { highlight } from './highlight.ts';
 import { keepUnits } from './keep-units.ts';
 import { type MdxNode, parse, remarkPlugins } from './mdx.ts';
@@ -13,6 +14,7 @@ type MdxBody = ComponentType<{ components: MdxComponents }>;
 const rehypePlugins = [rehypeSlug, keepUnits, highlight];
 
 async function componentOf(body: string, first: NonNullable<CompileOptions['remarkPlugins']>): Promise<MdxBody> {
+  const { evaluate } = await largeLibraries().mdx();
   const { default: Body } = await evaluate(body, {
     ...runtime,
     remarkPlugins: [...first, ...remarkPlugins],

@@ -1,5 +1,6 @@
 // Sends a mail through the operator's server.
 import 'server-only';
+import { largeLibraries } from '#lib/node/large-libraries.ts';
 import { isLoopback } from '#lib/node/settings/loopback.ts';
 
 type Mail = { readonly from?: string; readonly to: string; readonly subject: string; readonly text: string };
@@ -11,6 +12,6 @@ export function needsTls(smtpUrl: string): boolean {
 }
 
 export async function sendMail(smtpUrl: string, mail: Mail, requireTLS: boolean = needsTls(smtpUrl)): Promise<void> {
-  const { createTransport } = await import('nodemailer');
+  const { createTransport } = await largeLibraries().nodemailer();
   await createTransport({ url: smtpUrl, requireTLS }).sendMail(mail);
 }
