@@ -72,7 +72,8 @@ for (const route of routes) {
   }) => {
     const errors = collectErrors(page);
     await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
-    await page.goto(route);
+    // A test's script counts as a press, after which /phone makes a guest. So that page must decide before any runs.
+    await Promise.all([route === '/phone' && page.waitForResponse('**/api/phone'), page.goto(route)]);
     await expect(page.getByRole('heading', { level: 1 })).toHaveCount(1);
     if (needsAxe) expect(await objectionsInBothThemes(page)).toEqual([]);
     else await hydrated(page.getByRole('heading', { level: 1 }));
