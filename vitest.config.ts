@@ -17,7 +17,6 @@ export const isolated = [
   'app/practice/mock-actions.test.ts',
   'components/shell/find/load-finder.test.ts',
   'lib/browser/**/*.test.ts',
-  'lib/node/server/plan/calendar.test.ts',
   'lib/node/store/formats.test.ts',
   'lib/node/server/cards/import/import.test.ts',
   'lib/node/server/merge/both-texts.test.ts',

@@ -1,6 +1,6 @@
 // Reads the calendar file back as a phone would: joins folded lines, then removes the escapes.
 import fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { addDays, dayAt } from '#lib/day.ts';
 import { type CalendarInput, calendarFile, isTimeOfDay, startsAt } from './calendar.ts';
 
@@ -82,6 +82,10 @@ describe('the calendar file', () => {
       .tuple(fc.integer({ min: 4, max: 23 }), fc.integer({ min: 0, max: 59 }))
       .map((parts) => parts.map((part) => String(part).padStart(2, '0')).join(':'));
     const zone = process.env.TZ;
+    onTestFinished(() => {
+      if (zone === undefined) delete process.env.TZ;
+      else process.env.TZ = zone;
+    });
     fc.assert(
       fc.property(evening, time, fc.constantFrom('UTC', 'Europe/Berlin', 'America/New_York'), (one, at, TZ) => {
         process.env.TZ = TZ;
@@ -97,8 +101,6 @@ describe('the calendar file', () => {
       }),
       { seed: 8, numRuns: 300 },
     );
-    if (zone === undefined) delete process.env.TZ;
-    else process.env.TZ = zone;
   });
 });
 
