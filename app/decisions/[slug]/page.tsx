@@ -1,23 +1,22 @@
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { notFound } from 'next/navigation';
+import { cache } from 'react';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { allDecisions } from '#lib/node/course/decisions.ts';
+import { allDecisions, type Decision } from '#lib/node/course/decisions.ts';
 import { renderOnce } from '#lib/node/course/mdx/render.ts';
 
 type Props = { params: Promise<{ slug: string }> };
 
-const decisionAt = async ({ params }: Props) => {
-  const { slug } = await params;
-  return allDecisions().find((decision) => decision.slug === slug);
-};
+/** The title and the page share one reading of the files. */
+const decisionAt = cache((slug: string): Decision | undefined => allDecisions().find((one) => one.slug === slug));
 
-export async function generateMetadata(props: Props): Promise<Metadata> {
-  return { title: (await decisionAt(props))?.title };
+export async function generateMetadata({ params }: Props): Promise<Metadata> {
+  return { title: decisionAt((await params).slug)?.title };
 }
 
-export default async function DecisionPage(props: Props) {
-  const decision = await decisionAt(props);
+export default async function DecisionPage({ params }: Props) {
+  const decision = decisionAt((await params).slug);
   if (!decision) notFound();
   const Body = await renderOnce(decision.body);
   return (
