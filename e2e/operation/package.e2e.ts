@@ -14,16 +14,15 @@ import { freshEmail, password, signIn, signUp } from '../support/account-forms.t
 import { gradeCard } from '../support/answers/card.ts';
 import { freePort } from '../support/free-port.ts';
 import { allSent } from '../support/outbox.ts';
+import { machinePath } from '../support/programs.ts';
 import { collectErrors } from '../support/scripts.ts';
 import { type Environment, type Running, root, startProgram } from '../support/site/own-site.ts';
 import { rowsIn } from './client.ts';
 import { expectSmallInstall } from './installed-size.ts';
 
 const run = promisify(execFile);
-/** It may lead to an older Node than the one that packs: see .ci/run. */
-const PATH = process.env.PATH_FOR_PACKAGE ?? process.env.PATH;
 const runAsUser = (command: string, args: string[], cwd: string) =>
-  run(command, args, { cwd, env: { ...process.env, PATH, ...quickCompile } });
+  run(command, args, { cwd, env: { ...process.env, PATH: machinePath, ...quickCompile } });
 
 let base: string;
 const started: Running[] = [];
@@ -38,7 +37,12 @@ async function newUser(name: string) {
   const port = await freePort();
   const command = path.join(base, 'bin', 'fencepost');
   mkdirSync(home);
-  const env: Environment = { PATH, HOME: home, XDG_DATA_HOME: path.join(home, 'share'), PORT: String(port) };
+  const env: Environment = {
+    PATH: machinePath,
+    HOME: home,
+    XDG_DATA_HOME: path.join(home, 'share'),
+    PORT: String(port),
+  };
   const data = process.platform === 'darwin' ? 'Library/Application Support/fencepost' : 'share/fencepost';
   return {
     address: `http://localhost:${port}`,
@@ -84,7 +88,7 @@ test('the tarball installs, serves, backs up and restores', async ({ page, brows
     });
     // Without a network, that compiles for a minute. On the same Node, the checkout has the same binary.
     const binary = path.join(oldDriver, 'build/Release/better_sqlite3.node');
-    if (PATH === process.env.PATH) cpSync(path.join(root, 'node_modules', binary), path.join(modules, binary));
+    if (machinePath === process.env.PATH) cpSync(path.join(root, 'node_modules', binary), path.join(modules, binary));
     else await runAsUser('npm', ['rebuild', oldDriver, '--ignore-scripts=false'], installed);
   }
   // Code that names the driver itself would work on Node 20, and fail on later versions.

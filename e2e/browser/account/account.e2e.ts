@@ -2,7 +2,7 @@
 import { type Browser, expect, type Page } from '@playwright/test';
 import { freshEmail, password, signIn, signUp } from '../../support/account-forms.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
-import { markRead } from '../../support/site/given-work.ts';
+import { markRead, viewerOf } from '../../support/site/given-work.ts';
 import { test } from '../../support/test.ts';
 
 async function read(page: Page, slug: string) {
@@ -128,7 +128,7 @@ test('deleting an account leaves nothing in the browser, and frees its e-mail', 
   await expect(page.getByLabel('Your answer')).toBeFocused();
   await page.getByLabel('Your answer').fill('my draft');
   await signUp(page, email);
-  const { viewerId } = await (await page.request.get('/api/me')).json();
+  const viewerId = await viewerOf(page);
   await page.getByRole('link', { name: 'Delete account' }).click();
   await page.getByLabel('Current password').fill(password);
   await page.getByRole('button', { name: 'Delete everything' }).click();

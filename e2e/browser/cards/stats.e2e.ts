@@ -10,7 +10,7 @@ import { objectionsInBothThemes } from '../../support/axe.ts';
 import { allSent } from '../../support/outbox.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { data } from '../../support/settings.ts';
-import { markRead } from '../../support/site/given-work.ts';
+import { markRead, viewerOf } from '../../support/site/given-work.ts';
 import { test } from '../../support/test.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, timezoneId: 'UTC' });
@@ -36,7 +36,7 @@ test('a learner reads their statistics on a phone, fits parameters, reviews with
   await page.goto('/progress');
   await page.getByRole('main').getByRole('link', { name: 'Card statistics' }).click();
   await expect(page.getByText('Study your first cards.')).toBeVisible();
-  const { viewerId } = await (await page.request.get('/api/me')).json();
+  const viewerId = await viewerOf(page);
   await studyUntilTenDaysAgo(viewerId);
 
   await page.reload();

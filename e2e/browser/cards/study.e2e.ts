@@ -17,8 +17,9 @@ import { answerQuiz, checkButton, optionIn, questionsSaying } from '../../suppor
 import { openFolds } from '../../support/lesson-page.ts';
 import { allSent } from '../../support/outbox.ts';
 import { hydrated } from '../../support/scripts.ts';
+import { viewerOf } from '../../support/site/given-work.ts';
 import { openReviewOf } from '../../support/site/seeded-review.fixture.ts';
-import { gradesOf, viewerOf } from '../../support/site/stored-work.fixture.ts';
+import { gradesOf } from '../../support/site/stored-work.fixture.ts';
 import { test } from '../../support/test.ts';
 
 test('lessons are complete without script', async ({ browser }) => {

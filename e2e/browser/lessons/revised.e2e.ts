@@ -3,9 +3,8 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { objections } from '../../support/axe.ts';
-import { markRead } from '../../support/site/given-work.ts';
+import { markRead, viewerOf } from '../../support/site/given-work.ts';
 import { withDatabase } from '../../support/site/seeded-review.fixture.ts';
-import { viewerOf } from '../../support/site/stored-work.fixture.ts';
 import { test } from '../../support/test.ts';
 
 // A lesson that was corrected at different times.

@@ -10,7 +10,8 @@ import { moment, openMore } from '../../support/demo-page.ts';
 import { skimToEnd } from '../../support/lesson-page.ts';
 import { readyOffline, test } from '../../support/network.ts';
 import { holdScripts, hydrated } from '../../support/scripts.ts';
-import { deckCopied, gradesOf, startDeck, viewerOf } from '../../support/site/stored-work.fixture.ts';
+import { viewerOf } from '../../support/site/given-work.ts';
+import { deckCopied, gradesOf, startDeck } from '../../support/site/stored-work.fixture.ts';
 
 const title = (page: Page): Locator => page.getByRole('heading', { level: 1 });
 const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name }).first();

@@ -9,15 +9,9 @@ import { allSent } from '../../support/outbox.ts';
 import { paceContext } from '../../support/pace.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { address } from '../../support/settings.ts';
+import { viewerOf } from '../../support/site/given-work.ts';
 import { storedCards, withDatabase } from '../../support/site/seeded-review.fixture.ts';
-import {
-  browserData,
-  deckCopied,
-  gradesOf,
-  shiftClock,
-  startDeck,
-  viewerOf,
-} from '../../support/site/stored-work.fixture.ts';
+import { browserData, deckCopied, gradesOf, shiftClock, startDeck } from '../../support/site/stored-work.fixture.ts';
 
 const dayMs = 86_400_000;
 

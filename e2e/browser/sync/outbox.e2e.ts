@@ -3,8 +3,9 @@ import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { answerQuestion, optionIn } from '../../support/answers/question.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { currentStep, pressInStep } from '../../support/site/conversation.ts';
+import { viewerOf } from '../../support/site/given-work.ts';
 import { withDatabase } from '../../support/site/seeded-review.fixture.ts';
-import { startDeck, viewerOf } from '../../support/site/stored-work.fixture.ts';
+import { startDeck } from '../../support/site/stored-work.fixture.ts';
 import { test } from '../../support/test.ts';
 
 const button = (page: Page, name: RegExp | string) => page.getByRole('button', { name }).first();

@@ -4,8 +4,9 @@ import { freshEmail, signIn, signUp } from '../../support/account-forms.ts';
 import { cardButton, expectLeft, giveGrade, gradeCard, gradeCards, reveal } from '../../support/answers/card.ts';
 import { allSent } from '../../support/outbox.ts';
 import { hydrated } from '../../support/scripts.ts';
+import { viewerOf } from '../../support/site/given-work.ts';
 import { openReviewOf, storedCards } from '../../support/site/seeded-review.fixture.ts';
-import { gradesOf, startDeck, viewerOf } from '../../support/site/stored-work.fixture.ts';
+import { gradesOf, startDeck } from '../../support/site/stored-work.fixture.ts';
 import { test } from '../../support/test.ts';
 import { becomeVisitor, leavePage } from '../../support/visitor.ts';
 

@@ -7,3 +7,6 @@ export async function markRead(page: Page, slugs: readonly string[], site = ''):
   const response = await page.request.post(`${site}/api/reviews`, { data: { viewerId: 'visitor', operations } });
   expect(await response.json()).toMatchObject({ answers: slugs.map(() => ({ kind: 'saved' })) });
 }
+
+export const viewerOf = async (page: Page): Promise<string> =>
+  (await (await page.request.get('/api/me')).json()).viewerId;

@@ -6,7 +6,7 @@ import type { Memory } from '#lib/cards/schedule/schedule.ts';
 import { PrismaClient } from '#lib/node/store/generated/client.ts';
 import { hydrated } from '../scripts.ts';
 import { data } from '../settings.ts';
-import { markRead } from './given-work.ts';
+import { markRead, viewerOf } from './given-work.ts';
 
 const dayMs = 86_400_000;
 
@@ -36,7 +36,7 @@ async function addCard(db: PrismaClient, userId: string, { id, lapses = 0, text 
 /** Opens a review in which these cards are due: core cards first, otherwise in this order. Returns the learner's id. */
 export async function openReviewOf(page: Page, seeds: readonly Seed[]): Promise<string> {
   await markRead(page, ['leases']);
-  const { viewerId: userId } = await (await page.request.get('/api/me')).json();
+  const userId = await viewerOf(page);
   await withDatabase(async (db) => {
     await db.lessonRead.deleteMany({ where: { userId } });
     for (const [at, seed] of seeds.entries()) await addCard(db, userId, seed, Date.now() - dayMs + at * 1_000);

@@ -3,10 +3,8 @@ import { type BrowserContext, expect, type Page } from '@playwright/test';
 import type { ReviewLog } from '#lib/node/store/generated/client.ts';
 import { cardButton } from '../answers/card.ts';
 import { hydrated } from '../scripts.ts';
+import { viewerOf } from './given-work.ts';
 import { withDatabase } from './seeded-review.fixture.ts';
-
-export const viewerOf = async (page: Page): Promise<string> =>
-  (await (await page.request.get('/api/me')).json()).viewerId;
 
 /** Oldest first. */
 export const gradesOf = (userId: string, file?: string): Promise<readonly ReviewLog[]> =>

@@ -5,6 +5,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { onTestFinished } from 'vitest';
+import { machinePath } from '../../../e2e/support/programs.ts';
 
 /**
  * Each stub notes its name, and writes its files in two halves. Between them, the one named in HANG starts a child.
@@ -98,9 +99,6 @@ const locked = {
   'node_modules/foreign-binary': { optional: true, os: ['aix'] },
 };
 
-/** Leads to the machine's own Node, which starts twice as fast as the one that .ci/run installs. */
-const PATH = process.env.PATH_FOR_PACKAGE ?? process.env.PATH;
-
 /** It plays Node 20, which has the most steps. */
 export function newClone() {
   const folder = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost clone-')));
@@ -126,7 +124,7 @@ export function newClone() {
 
   function launch([program = '', ...args]: string[], settings: object = {}) {
     write('steps');
-    const env = { PATH, NODE_OPTIONS: '--require=./preload.js', ...settings };
+    const env = { PATH: machinePath, NODE_OPTIONS: '--require=./preload.js', ...settings };
     const child = spawn(program, args, { cwd: folder, env, detached: process.platform !== 'win32' });
     const printed = { stdout: '', stderr: '' };
     for (const name of ['stdout', 'stderr'] as const) child[name].on('data', (chunk) => (printed[name] += chunk));
