@@ -3,8 +3,9 @@
 // the interview date.
 import { useRouter } from 'next/navigation';
 import { type ReactNode, useRef, useState } from 'react';
-import { grading, useCardKeys } from '#components/cards/card-keys.ts';
+import { grading } from '#components/cards/card-keys.ts';
 import { TwoGrades } from '#components/cards/two-grades.tsx';
+import { useKeys } from '#components/question/keys.ts';
 import { useSave } from '#components/sync/use-save.ts';
 import { Button } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
@@ -37,7 +38,7 @@ export function StarterCards({ cards, again }: { cards: readonly Card[]; again: 
     setUngraded(ungradedNow);
     holdFocus(id);
   }
-  useCardKeys((key) => {
+  useKeys((key) => {
     if (!current) return undefined;
     if (opened.includes(current)) return grading(key, (given) => grade(current, given));
     return key === ' ' ? () => show(current) : undefined;

@@ -6,7 +6,7 @@ export type ButtonVariant = 'primary' | 'quiet' | 'plain';
 type ButtonSize = 'small';
 
 const base =
-  'inline-flex items-center justify-center gap-2 rounded-[3px] font-medium no-underline transition-colors duration-100 ' +
+  'inline-flex items-center justify-center gap-2 rounded-md font-medium no-underline transition-colors duration-100 ' +
   'disabled:cursor-not-allowed disabled:opacity-50 aria-disabled:opacity-50';
 
 const variantClasses: Record<ButtonVariant, string> = {

@@ -35,7 +35,8 @@ function dropSecondClick({ timeStamp, clientX, clientY }: MouseEvent): void {
   window.addEventListener('mousedown', down, options);
 }
 
-function dropSecondKey({ timeStamp, key }: KeyboardEvent): void {
+/** Call it when a key has done its work. */
+export function dropSecondKey({ timeStamp, key }: KeyboardEvent): void {
   const isSecond = (event: KeyboardEvent): boolean =>
     event.key === key && (event.repeat || event.timeStamp - timeStamp < doublePressMs);
   window.addEventListener('keydown', (event) => dropIf(isSecond(event), event), startWatch());
@@ -48,9 +49,10 @@ const isIn = (target: EventTarget, selector: string): boolean =>
 export const pressOnce: Pick<DOMAttributes<HTMLElement>, 'onClickCapture' | 'onKeyDownCapture'> = {
   onClickCapture({ target, nativeEvent }) {
     // A click made by a key has no place, and its `detail` is 0.
-    if (nativeEvent.detail > 0 && isIn(target, 'button, summary')) dropSecondClick(nativeEvent);
+    if (nativeEvent.detail > 0 && isIn(target, 'button, summary, [data-option]')) dropSecondClick(nativeEvent);
   },
   onKeyDownCapture({ target, nativeEvent }) {
-    if (['Enter', ' '].includes(keyOf(nativeEvent)) && isIn(target, 'button')) dropSecondKey(nativeEvent);
+    if (['Enter', ' '].includes(keyOf(nativeEvent)) && isIn(target, 'button, [data-option]'))
+      dropSecondKey(nativeEvent);
   },
 };

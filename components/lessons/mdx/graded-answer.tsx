@@ -1,8 +1,9 @@
 'use client';
 // The fold of a core card, which is graded where it stands: under its answer, or in an evening in the thumb's bar.
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { grading, useCardKeys } from '#components/cards/card-keys.ts';
+import { grading } from '#components/cards/card-keys.ts';
 import { TwoGrades } from '#components/cards/two-grades.tsx';
+import { useKeys } from '#components/question/keys.ts';
 import { useTask } from '#components/ui/lesson-screen.ts';
 import { gradeInLesson, lessonGradeOf } from '#lib/browser/lesson-grades.ts';
 import { refreshMe } from '#lib/browser/me.ts';
@@ -39,7 +40,7 @@ export function GradedAnswer({ cardId, children, more }: Props): ReactNode {
   }
 
   const screen = useTask(given ? null : isOpen ? { grade } : { words: 'Show answer', press: show });
-  useCardKeys((key) => {
+  useKeys((key) => {
     // A whole page has several cards, so the keys go to the one with the focus.
     if (given || !(screen || fold.current?.contains(document.activeElement))) return undefined;
     if (!isOpen) return key === ' ' ? show : undefined;

@@ -3,9 +3,10 @@
 // button leaves a screen only when its end is in view.
 import './lesson-screens.css';
 import { type ReactNode, useEffect, useLayoutEffect, useState } from 'react';
-import { grading, useCardKeys } from '#components/cards/card-keys.ts';
+import { grading } from '#components/cards/card-keys.ts';
 import { TwoGrades } from '#components/cards/two-grades.tsx';
 import { StepEnd } from '#components/plan/step-end.tsx';
+import { useKeys } from '#components/question/keys.ts';
 import { Button } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
 import { showScreen, type Task } from '#components/ui/lesson-screen.ts';
@@ -166,7 +167,7 @@ export function LessonScreens({ slug, screens: planned, showWhole }: Props): Rea
 
 /** Enter presses neither, so that a hurried reader is not recorded as knowing the card. */
 function Grades({ grade }: { readonly grade: (given: GradeNumber) => void }): ReactNode {
-  useCardKeys((key) => grading(key, grade));
+  useKeys((key) => grading(key, grade));
   return (
     <div className={`${mainButtonClass} sm:w-96 [&_button]:min-h-13`}>
       <TwoGrades grade={grade} />

@@ -1,0 +1,66 @@
+// What stands above the questions of a round: what this is, where you are, and a strip with a piece for each question.
+// An evening's bar has a strip and a way out already, so those two go there.
+import type { ReactNode } from 'react';
+import { Anchor } from '#components/ui/anchor.tsx';
+
+/** `done` is answered, but not judged. */
+export type Piece = 'open' | 'now' | 'done' | 'right' | 'wrong';
+
+/** More would be thinner than their gaps. A longer round shows the stretch around the current question. */
+const maxPieces = 60;
+
+export function Strip({ pieces }: { readonly pieces: readonly Piece[] }): ReactNode {
+  const from = Math.max(0, Math.min(pieces.indexOf('now') - maxPieces / 2, pieces.length - maxPieces));
+  return (
+    <div aria-hidden="true" className="strip in-data-tonight:hidden">
+      {pieces.slice(from, from + maxPieces).map((piece, at) => (
+        <span key={from + at} data-piece={piece} />
+      ))}
+    </div>
+  );
+}
+
+type Props = {
+  /** “Quiz”. It is the page's heading. */
+  readonly name: string;
+  /** “The essentials”. */
+  readonly about?: string | undefined;
+  /** “5 of 10”. */
+  readonly place?: ReactNode;
+  readonly pieces?: readonly Piece[];
+  /** Where “Leave” leads. */
+  readonly leave?: string;
+  /** The result shows, so a phone has its tabs again. */
+  readonly isOver?: boolean;
+};
+
+export function RoundHead({ name, about, place, pieces = [], leave = '/', isOver = false }: Props): ReactNode {
+  const isRound = pieces.length > 0;
+  const isBegun = !isOver && pieces.some((piece) => piece !== 'open' && piece !== 'now');
+  return (
+    <header
+      data-round={isRound ? (isBegun ? 'begun' : '') : undefined}
+      className={`font-sans ${isRound ? 'mb-3.5 in-data-tonight:mb-0 sm:mb-6' : ''}`}
+    >
+      <div className="flex min-h-11 items-center gap-x-3 text-sm/tight text-muted">
+        <div className="mr-auto line-clamp-2 min-w-0">
+          <h1 className="inline font-[600] text-ink outline-none">{name}</h1>
+          {about && <span>{` · ${about}`}</span>}
+        </div>
+        <div data-place="" className="shrink-0 tabular-nums">
+          {place}
+        </div>
+        {isRound && (
+          <Anchor
+            href={leave}
+            data-leads-away=""
+            className="inline-flex min-h-11 min-w-11 shrink-0 items-center justify-end no-underline hover:underline"
+          >
+            Leave
+          </Anchor>
+        )}
+      </div>
+      {isRound && <Strip pieces={pieces} />}
+    </header>
+  );
+}
