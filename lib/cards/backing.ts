@@ -1,4 +1,5 @@
 // The links that support a card.
+import type { PictureRef } from './picture.ts';
 
 export type BackingLink = { readonly words: string; readonly href: string };
 
@@ -7,4 +8,5 @@ export type Backing = {
   readonly confused: readonly BackingLink[];
   /** For a card without a run of its own: one from its section, or else from its lesson. */
   readonly run?: BackingLink;
+  readonly picture?: PictureRef;
 };

@@ -1,3 +1,10 @@
+/** The picture that explains an answer, without its drawing. */
+export type PictureRef = {
+  readonly id: string;
+  /** What happened, in a sentence. */
+  readonly says: string;
+};
+
 // What the editor and the server agree on for a picture that a learner adds to a card.
 import { maxMegabytes, megabyte } from './import.ts';
 
