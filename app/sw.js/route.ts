@@ -7,6 +7,7 @@ import { mainLessons } from '#content/path.ts';
 import { scenarios } from '#content/scenarios/index.ts';
 import { standIns } from '#lib/browser/offline/stand-ins.ts';
 import type { Build } from '#lib/browser/worker/build.ts';
+import { drawnPicturesPath } from '#lib/cards/picture.ts';
 import { formerDemos, livePathOf } from '#lib/demo/live/address.ts';
 import { redirectOf, removedLessons } from '#lib/node/course/moved.ts';
 
@@ -44,6 +45,7 @@ function thisBuild(): Build {
     ...Object.values(formerDemos).map(livePathOf),
     '/lessons',
     '/find.json',
+    drawnPicturesPath,
     '/manifest.webmanifest',
     '/icon.svg',
     '/icons/192.png',

@@ -7,23 +7,18 @@ import type { LivePage } from '#content/live/pages.ts';
 import { livePathOf } from '#lib/demo/live/address.ts';
 import { play } from '#lib/demo/live/play.ts';
 import { readSetting } from '#lib/demo/live/setting.ts';
-import { framesOf } from '#lib/story/clock/frame.ts';
 import { type FrameSize, frameSizes } from '#lib/story/clock/grid.ts';
+import { lastFrameOf } from '#lib/story/clock/last-frame.ts';
 import type { Timeline } from '#lib/story/clock/timeline.ts';
 import { withUnits } from '#lib/units.ts';
 
 type Props = { readonly page: LivePage };
 
 const maxLowLanes = 4;
-/** The scrubber's knob reaches this far above the axis. */
-const knobRadius = 8;
-/** The picture needs no room for other runs, so its own fills at least this share of the axis. */
-const minRunShare = 0.65;
 
 function timelineOf({ id, picture }: LivePage): Timeline {
   const demo = liveDemoOf(id);
-  const { timeline } = play(demo, readSetting(demo, ...picture)!);
-  return { ...timeline, length: Math.min(timeline.length, timeline.end / minRunShare) };
+  return play(demo, readSetting(demo, ...picture)!).timeline;
 }
 
 const endingOf = ({ sentences }: Timeline): string => withUnits(sentences.at(-1)!.text);
@@ -75,14 +70,10 @@ function Title({ page: { id, title }, className }: Props & { readonly className:
 
 type FrameProps = { readonly timeline: Timeline; readonly size: FrameSize; readonly className?: string };
 
-/** It ends above the axis, which would look like a scrubber that does not work. */
 function LastFrame({ timeline, size, className }: FrameProps): ReactNode {
-  const story = framesOf(timeline, size)(timeline.end);
-  const height = story.clock!.origin.y - knobRadius;
-  const labels = story.labels.filter(({ y }) => y < height);
   return (
     <div className={className}>
-      <StoryPicture story={{ ...story, height, labels }} label={endingOf(timeline)} />
+      <StoryPicture story={lastFrameOf(timeline, size)} label={endingOf(timeline)} />
     </div>
   );
 }

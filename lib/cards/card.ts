@@ -28,6 +28,8 @@ export type Card = {
   readonly contrast?: string | undefined;
   /** The demo that shows it. */
   readonly demo?: string | undefined;
+  /** Shown with the answer: a key of content/answer-pictures.ts. */
+  readonly picture?: string | undefined;
   /** A diagram to complete, already drawn: with its blanks, and with them filled in. */
   readonly diagram?: { readonly id: string; readonly question: Drawing; readonly answer: Drawing } | undefined;
   /** For kind `sum`: the numeric drill that makes question and answer. `q` and `a` are the course's own example. */

@@ -33,6 +33,8 @@ export type Quiz = {
   readonly why?: string;
   /** For kind `predict`: the demo whose outcome is asked for. For kind `trace`: the demo whose histories are shown. */
   readonly demo?: string;
+  /** Shown after a miss: a key of content/answer-pictures.ts. */
+  readonly picture?: string | undefined;
   /** For kind `trace`: the question, and the property it is about. The engine makes the options for each history. */
   readonly ask?: TraceAsk;
   readonly property?: string;

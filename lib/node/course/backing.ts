@@ -4,6 +4,7 @@ import { scenarioById } from '#content/scenarios/index.ts';
 import { sourceByKey, sourceName } from '#content/sources.ts';
 import type { Backing, BackingLink } from '#lib/cards/backing.ts';
 import type { Card } from '#lib/cards/card.ts';
+import { pictureOf } from './pictures.ts';
 
 type LessonOfCards = {
   readonly slug: string;
@@ -29,6 +30,7 @@ export function backingOf(card: Card, lessons: readonly LessonOfCards[], from?: 
   // beside it.
   const run = from === undefined && card.demo === undefined && !card.practice && own ? runBeside(card, own) : undefined;
   const backing = { sources: card.cites.map(sourceLink), confused: confused.slice(0, maxConfused) };
+  if (card.picture !== undefined) return { ...backing, picture: pictureOf(card.picture) };
   return run ? { ...backing, run } : backing;
 }
 

@@ -2,6 +2,7 @@
 // the build, with the file and line.
 
 import * as z from 'zod';
+import { answerPictures } from '#content/answer-pictures.ts';
 import { lessonDiagrams } from '#content/diagrams/lessons/index.ts';
 import { sqlExerciseById } from '#content/exercises/sql/index.ts';
 import { type Card, cardKinds, depths } from '#lib/cards/card.ts';
@@ -12,6 +13,7 @@ import { sectionMarks } from './mdx/minutes.ts';
 
 const permanentId = z.string().regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'an id is lower-case words joined by hyphens');
 const diagramId = z.string().refine((id) => Object.hasOwn(lessonDiagrams, id), 'content/diagrams/lessons lacks it');
+const pictureId = z.string().refine((id) => Object.hasOwn(answerPictures, id), 'content/answer-pictures.ts lacks it');
 const keys = z.string().transform((text) => text.split(/\s+/).filter(Boolean));
 
 /** A correction of substance: what the lesson says now, and what was wrong before. */
@@ -69,6 +71,7 @@ export const cardSchema = z
     contrast: permanentId.optional(),
     demo: permanentId.optional(),
     diagram: diagramId.optional(),
+    picture: pictureId.optional(),
     value: number.optional(),
     tolerance: number.optional(),
     unit: z.string().optional(),
@@ -122,6 +125,7 @@ export const quizSchema = z.strictObject({
   unit: z.string().optional(),
   why: z.string().optional(),
   demo: permanentId.optional(),
+  picture: pictureId.optional(),
   /** For kind trace: the question about a history, and its property. */
   ask: z.enum(traceAsks).optional(),
   property: permanentId.optional(),

@@ -1,0 +1,8 @@
+// The drawings that explain answers, as a file made in the build.
+import { drawPictures } from '#lib/node/course/drawn-pictures.ts';
+
+export const dynamic = 'force-static';
+
+export function GET(): Response {
+  return Response.json(drawPictures());
+}
