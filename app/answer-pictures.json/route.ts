@@ -1,5 +1,5 @@
 // The drawings that explain answers, as a file made in the build.
-import { drawPictures } from '#lib/node/course/drawn-pictures.ts';
+import { drawPictures } from '#lib/node/course/diagrams/drawn-pictures.ts';
 
 export const dynamic = 'force-static';
 

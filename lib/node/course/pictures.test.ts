@@ -9,7 +9,7 @@ import { play } from '#lib/demo/live/play.ts';
 import { queryOf } from '#lib/demo/live/setting.ts';
 import { backingOf } from './backing.ts';
 import { allCards, cardById } from './cards.ts';
-import { drawPictures } from './drawn-pictures.ts';
+import { drawPictures } from './diagrams/drawn-pictures.ts';
 import { allLessons } from './lessons.ts';
 import { pictureOf } from './pictures.ts';
 import { cardSchema, quizSchema } from './schema.ts';

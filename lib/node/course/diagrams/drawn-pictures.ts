@@ -10,7 +10,7 @@ import type { Scenario } from '#lib/lock/index.ts';
 import { lastFrameOf, sizeToShow } from '#lib/story/clock/last-frame.ts';
 import type { Timeline } from '#lib/story/clock/timeline.ts';
 import { minWidth } from '#lib/story/story.ts';
-import { lessonFigure } from './diagrams/drawings.ts';
+import { lessonFigure } from './drawings.ts';
 
 /** A card has little room. A run with a lock loses its reads, and a run without one loses the lock's empty lanes. */
 function trimmed(timeline: Timeline, { hidesOverlap }: PictureEntry): Timeline {
