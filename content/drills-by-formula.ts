@@ -8,6 +8,7 @@ export const formulaDrills: readonly Drill[] = [
   {
     id: 'redlock-votes-left',
     title: 'Redlock: votes still needed',
+    remember: 'A majority is more than half of all servers, so exactly half is not enough.',
     lesson: 'redlock-debate',
     heading: 'what-redlock-is',
     cites: ['redis-locks'],
@@ -26,6 +27,7 @@ export const formulaDrills: readonly Drill[] = [
   {
     id: 'redlock-may-still-fail',
     title: 'Redlock: how many more may fail',
+    remember: 'Servers that are down do not make Redlock’s majority any smaller.',
     lesson: 'redlock-debate',
     heading: 'what-redlock-is',
     cites: ['redis-locks'],
@@ -44,6 +46,7 @@ export const formulaDrills: readonly Drill[] = [
   {
     id: 'lease-least-ttl',
     title: 'Leases: the smallest TTL',
+    remember: 'A TTL must cover the pause, a margin, one interval, and one more for each lost renewal.',
     lesson: 'leases',
     heading: 'choosing-the-number',
     cites: [],
@@ -66,6 +69,7 @@ export const formulaDrills: readonly Drill[] = [
   {
     id: 'lease-renew-every',
     title: 'Leases: how often to renew',
+    remember: 'A lease needs one interval for each lost renewal, one for the successful one, and one to spare.',
     lesson: 'redis',
     heading: 'when-the-work-takes-longer-than-the-lease',
     cites: ['etcd-src'],
@@ -86,6 +90,7 @@ export const formulaDrills: readonly Drill[] = [
   {
     id: 'lease-stop-by',
     title: 'Leases: when the holder stops',
+    remember: 'A lease counts from when you sent its renewal. Stop one margin before its end.',
     lesson: 'leases',
     heading: 'when-the-holder-must-stop',
     cites: ['ddb-lock'],
@@ -105,6 +110,7 @@ export const formulaDrills: readonly Drill[] = [
   {
     id: 'delayed-restart',
     title: 'Redis: a delayed restart',
+    remember: 'A server that forgot its locks must stay offline until the longest TTL has passed since the crash.',
     lesson: 'redis-client',
     heading: 'a-restart-can-lose-locks-too',
     cites: ['redis-locks'],
@@ -121,6 +127,7 @@ export const formulaDrills: readonly Drill[] = [
   {
     id: 'clock-rate-margin',
     title: 'Clocks: how early to stop',
+    remember: 'Stop early by the share of the lease by which your clock may run slow.',
     lesson: 'clocks',
     heading: 'rates',
     cites: [],
@@ -138,6 +145,7 @@ export const formulaDrills: readonly Drill[] = [
   {
     id: 'split-row',
     title: 'SQL: splitting a hot row',
+    remember: 'Splitting the stock over equally busy rows multiplies the rate by their number.',
     lesson: 'scale',
     heading: 'hot-rows',
     cites: [],
@@ -155,6 +163,7 @@ export const formulaDrills: readonly Drill[] = [
   {
     id: 'client-go-latest-takeover',
     title: 'Kubernetes: the latest takeover',
+    remember: 'A takeover can take the lease plus two of a follower’s longest waits.',
     lesson: 'kubernetes-lease',
     heading: 'how-long-a-failover-takes',
     cites: ['clientgo-le'],
@@ -176,6 +185,7 @@ export const formulaDrills: readonly Drill[] = [
   {
     id: 'dynamodb-takeover-at',
     title: 'DynamoDB: the moment of takeover',
+    remember: 'A waiter for a DynamoDB lock counts the lease from its own first read.',
     lesson: 'other-services',
     heading: 'taking-over-a-dynamodb-lock',
     cites: ['ddb-lock'],

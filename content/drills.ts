@@ -8,6 +8,7 @@ const mainDrills: readonly Drill[] = [
   {
     id: 'redlock-majority',
     title: 'Redlock: majority and failures',
+    remember: 'Redlock needs more than half of all its servers. The rest may be down.',
     lesson: 'redlock-debate',
     heading: 'what-redlock-is',
     cites: ['redis-locks'],
@@ -27,6 +28,7 @@ const mainDrills: readonly Drill[] = [
   {
     id: 'redlock-validity',
     title: 'Redlock: remaining validity',
+    remember: 'A Redlock is valid for its TTL, less the time to acquire it and an allowance for drift.',
     lesson: 'redlock-debate',
     heading: 'follow-ups-on-the-algorithm',
     cites: ['node-redlock', 'redis-locks'],
@@ -47,6 +49,7 @@ const mainDrills: readonly Drill[] = [
   {
     id: 'redlock-too-late',
     title: 'Redlock: a majority that came too late',
+    remember: 'If acquiring a Redlock takes longer than its TTL, release it on every server.',
     lesson: 'redlock-debate',
     heading: 'what-redlock-is',
     cites: ['redis-locks'],
@@ -66,6 +69,7 @@ const mainDrills: readonly Drill[] = [
   {
     id: 'zookeeper-session-most',
     title: 'ZooKeeper: asking for a long session',
+    remember: 'By default, ZooKeeper grants a session timeout of at most 20 ticks.',
     lesson: 'zookeeper',
     heading: 'limits-on-the-session-timeout',
     cites: ['zk-sessions'],
@@ -83,6 +87,7 @@ const mainDrills: readonly Drill[] = [
   {
     id: 'zookeeper-session-least',
     title: 'ZooKeeper: asking for a short session',
+    remember: 'By default, ZooKeeper grants a session timeout of at least 2 ticks.',
     lesson: 'zookeeper',
     heading: 'limits-on-the-session-timeout',
     cites: ['zk-sessions'],
@@ -100,6 +105,7 @@ const mainDrills: readonly Drill[] = [
   {
     id: 'zookeeper-client-clock',
     title: 'ZooKeeper: the Java client’s own clock',
+    remember: 'ZooKeeper’s Java client pings at 1/3 of the timeout, disconnects at 2/3 and gives up at 4/3.',
     lesson: 'zookeeper',
     heading: 'timeline-of-a-lost-connection',
     cites: ['zk-src'],
@@ -123,6 +129,7 @@ const mainDrills: readonly Drill[] = [
   {
     id: 'etcd-keepalive',
     title: 'etcd: how often a session is kept alive',
+    remember: 'The Go client of etcd sends a keepalive every third of the TTL.',
     lesson: 'etcd',
     heading: 'what-lock-does',
     cites: ['etcd-src'],
@@ -138,6 +145,7 @@ const mainDrills: readonly Drill[] = [
   {
     id: 'etcd-least-lease',
     title: 'etcd: the shortest lease',
+    remember: 'The shortest etcd lease is 1.5 election timeouts, rounded up to whole seconds.',
     lesson: 'etcd',
     heading: 'lease-defaults-and-limits',
     cites: ['etcd-src'],
@@ -154,6 +162,7 @@ const mainDrills: readonly Drill[] = [
   {
     id: 'client-go-stops',
     title: 'Kubernetes: when a leader stops',
+    remember: 'A client-go leader that cannot renew stops within one retry period plus the renew deadline.',
     lesson: 'kubernetes-lease',
     heading: 'the-three-timing-settings',
     cites: ['clientgo-le'],
@@ -173,6 +182,7 @@ const mainDrills: readonly Drill[] = [
   {
     id: 'client-go-jitter',
     title: 'Kubernetes: how often a follower checks',
+    remember: 'A client-go follower waits between 1 and 2.2 retry periods before it checks the Lease again.',
     lesson: 'kubernetes-lease',
     heading: 'how-long-a-failover-takes',
     cites: ['clientgo-le'],
@@ -192,6 +202,7 @@ const mainDrills: readonly Drill[] = [
   {
     id: 'redisson-watchdog',
     title: 'Redisson: when the watchdog renews',
+    remember: 'Redisson’s watchdog renews a lock every third of its timeout.',
     lesson: 'redis',
     heading: 'when-the-work-takes-longer-than-the-lease',
     cites: ['redisson-src'],
@@ -207,6 +218,7 @@ const mainDrills: readonly Drill[] = [
   {
     id: 'consul-worst-wait',
     title: 'Consul: the wait after a crash',
+    remember: 'Consul can keep a dead holder’s lock for twice the TTL, plus the lock-delay.',
     lesson: 'other-services',
     heading: 'how-long-a-takeover-takes',
     cites: ['consul-session-ttl', 'consul-sessions'],
@@ -223,6 +235,7 @@ const mainDrills: readonly Drill[] = [
   {
     id: 'dynamodb-takeover',
     title: 'DynamoDB: the earliest takeover',
+    remember: 'A waiter for a DynamoDB lock must see the same version for a whole lease.',
     lesson: 'other-services',
     heading: 'taking-over-a-dynamodb-lock',
     cites: ['ddb-lock'],
@@ -245,6 +258,7 @@ const mainDrills: readonly Drill[] = [
   {
     id: 'hot-row',
     title: 'SQL: the throughput of a hot row',
+    remember: 'One row allows as many sales a second as its lock time fits into a second.',
     lesson: 'scale',
     heading: 'hot-rows',
     cites: [],
@@ -260,6 +274,7 @@ const mainDrills: readonly Drill[] = [
   {
     id: 'fencing-order',
     title: 'Fencing: which writes are accepted',
+    remember: 'A resource refuses a token below the highest that it has seen so far.',
     lesson: 'fencing',
     heading: 'the-check-and-where-the-number-comes-from',
     cites: ['kleppmann', 'redisson-docs'],

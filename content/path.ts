@@ -53,6 +53,33 @@ export const quickRecallCards: readonly string[] = [
   'recall-ttl-dilemma',
 ];
 
+/**
+ * Two rounds for a learner who has read nothing, in order. Each opens on an easy single choice. None is in the
+ * placement test, where only a first answer counts.
+ */
+export const essentialQuestions: readonly string[] = [
+  'redis-quiz-after-crash',
+  'three-mistakes-quiz-setnx',
+  'bathroom-key-quiz-1',
+  'fencing-case-database',
+  'redlock-debate-quiz-proof',
+  'three-mistakes-quiz-ttl',
+  'zookeeper-quiz-crash',
+  'trade-offs-quiz-gain',
+  'seat-14a-case-row',
+  'decide-case-thumbnails',
+  'redlock-quiz-warm',
+  'recall-table-quiz-dilemma',
+  'redlock-quiz-dispute',
+  'fencing-quiz-count',
+  'jepsen-etcd-quiz-safest',
+  'redis-case-payout',
+  'redlock-debate-quiz-jump',
+  'sql-case-tips',
+  'leader-election-quiz-redis',
+  'decide-case-balances',
+];
+
 /** All chapters, the most asked first. A short plan drops from the end. */
 export const mostAsked: readonly string[] = [
   ...essentialChapters,

@@ -48,7 +48,7 @@ export default function LessonsPage() {
       </nav>
       <nav aria-labelledby="one-subject" className="mt-2 mb-7">
         <p id="one-subject" className="text-muted">
-          You can read these chapters alone.
+          Short of time? Start with any of these.
         </p>
         <ul className="mt-1 grid grid-cols-2 gap-x-5 lg:grid-cols-4">
           {standaloneChapters.map((slug) => (
@@ -65,7 +65,7 @@ export default function LessonsPage() {
       </nav>
       <h2 className="font-serif text-2xl font-[620]">Chapters</h2>
       <p className="text-muted">
-        Start with the first, and read them in order. They take <AtLevel text={hoursAt} /> hours.
+        For the whole course, read them in order. They take <AtLevel text={hoursAt} /> hours.
       </p>
       <ol aria-label="Chapters" className={`mt-2 mb-12 border-t border-ink ${columns}`}>
         {path.map((lesson, at) => (

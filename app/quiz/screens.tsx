@@ -1,6 +1,6 @@
 // What “Quiz me” shows at the address of a round or of one history, and at an address that it cannot follow.
 import type { ReactNode } from 'react';
-import { CardsHead } from '#components/cards/cards-head.tsx';
+import { RoundHead } from '#components/question/round-head.tsx';
 import { QuizSettings } from '#components/quiz/quiz-settings.tsx';
 import { Round } from '#components/quiz/round.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
@@ -8,29 +8,21 @@ import { drills } from '#content/drills.ts';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { pathLessons, pathPlaceOf } from '#lib/node/course/path.ts';
-import { questionsOf } from '#lib/node/course/quiz/round.ts';
+import { questionsOf, subjectOf } from '#lib/node/course/quiz/round.ts';
 import { drillAddress, historyAddress, quizAddress, type RoundAddress } from '#lib/quiz/address.ts';
 import type { RoundQuestion } from '#lib/quiz/round-state.ts';
 
-function QuizPage({ children }: { children: ReactNode }): ReactNode {
-  return (
-    <article className="page">
-      <CardsHead mode="/quiz" />
-      {children}
-    </article>
-  );
-}
-
 export function BadLinkScreen({ why }: { readonly why: string }): ReactNode {
   return (
-    <QuizPage>
+    <article className="page page-round">
+      <RoundHead name="Quiz" />
       <p role="alert" className="py-4">
         {why}
       </p>
       <a href={quizAddress()} className={buttonClass('primary')}>
         Start a new round
       </a>
-    </QuizPage>
+    </article>
   );
 }
 
@@ -55,7 +47,7 @@ export function RoundScreen({ questions, round }: RoundProps): ReactNode {
     />
   );
   return (
-    <QuizPage>
+    <article className="page page-round">
       <noscript>
         <p className="my-6">
           The quiz needs JavaScript to check your answers. You can read the questions at the end of each lesson.
@@ -63,10 +55,11 @@ export function RoundScreen({ questions, round }: RoundProps): ReactNode {
       </noscript>
       <Round
         questions={questions}
+        about={subjectOf(questions, round)}
         round={round}
         settings={settings}
         nextLesson={next && { slug: next.slug, title: next.title }}
       />
-    </QuizPage>
+    </article>
   );
 }

@@ -1,6 +1,6 @@
 // The wizard: reads the answers from the address and shows the next question or the ending. It saves nothing.
 import type { Metadata } from 'next';
-import { WizardKeys } from '#components/wizard/keys.tsx';
+import { WizardFocus } from '#components/wizard/focus.tsx';
 import { NoAdvice, noAdviceTitle } from '#components/wizard/no-advice.tsx';
 import { Notices } from '#components/wizard/notices.tsx';
 import { WizardOutcome } from '#components/wizard/outcome.tsx';
@@ -53,7 +53,7 @@ export default async function WizardPage(props: Props) {
           lessonTitle={lessonBySlug(page.candidate.lesson)?.title ?? 'read on'}
         />
       )}
-      <WizardKeys address={wizardHref(wizard, answers, address.ask ?? undefined)} />
+      <WizardFocus address={wizardHref(wizard, answers, address.ask ?? undefined)} />
     </>
   );
 }

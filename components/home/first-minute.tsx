@@ -19,10 +19,6 @@ const nextSteps = [
   'Remember it for the interview',
 ];
 
-/** A short phone cannot show the introduction and the whole run, so the first button waits above the tabs. */
-const aboveTabs =
-  'bottom-(--tabs-height) z-2 -my-1 bg-paper py-1 max-sm:in-data-newcomer:sticky [:has(:focus-visible)+&]:static!';
-
 type Props = { readonly runs: readonly LiveRun[] } & Omit<ComponentProps<typeof StarterCards>, 'again'>;
 
 const soldAt = ({ statuses }: LiveRun, now: number): number => latestAt(statuses, now)?.stake.tickets ?? 0;
@@ -40,7 +36,7 @@ export function FirstMinute({ runs, ...keeping }: Props): ReactNode {
     moved.current = at >= 0;
   }, [at]);
   return (
-    <section ref={section} aria-label="The first minute" className="scroll-my-3">
+    <section ref={section} aria-label="The first minute" className={`scroll-my-3 ${at === 0 ? 'first-run' : ''}`}>
       {at < runs.length ? (
         <Run key={at} runs={runs} at={at} go={setAt} />
       ) : (
@@ -77,7 +73,7 @@ function Run({ runs, at, go }: Pick<Props, 'runs'> & { at: number; go(to: number
       <SeatAndTickets sold={sold} buyers={soldAt(runs[0]!, Number.POSITIVE_INFINITY)} />
       <Stage timeline={timeline} clock={clock} size={frameSizes.low} isAnnounced />
       {/* A form, because React keeps a submission made before hydration and then calls `action`. */}
-      <form action={() => go(at + 1)} className={`flex gap-4 ${at === 0 ? aboveTabs : ''}`}>
+      <form action={() => go(at + 1)} className="flex gap-4">
         <Button
           type="submit"
           variant={at > 0 && clock.now >= timeline.end ? 'primary' : 'quiet'}

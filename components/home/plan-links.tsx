@@ -1,12 +1,13 @@
-// The quiz and Progress are one press from home, beside the way to the plan.
+// The quiz, the demos and Progress are one press from home, beside the way to the plan.
 import type { ReactNode } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { quizAddress } from '#lib/quiz/address.ts';
 
 export function HomeLinks({ children }: { readonly children?: ReactNode }): ReactNode {
   return (
-    <p className="mt-4 flex flex-wrap gap-x-6 text-[0.9375rem] *:py-3">
+    <p className="mt-4 flex flex-wrap gap-x-5 text-[0.9375rem] *:py-3">
       <a href={quizAddress()}>Quiz me</a>
+      <Anchor href="/demos">Demos</Anchor>
       <Anchor href="/progress">Progress</Anchor>
       {children}
     </p>

@@ -9,9 +9,9 @@ import { FirstMinute } from './first-minute.tsx';
 import { LinkRows } from './link-rows.tsx';
 
 const journeys = [
-  { href: '/lessons', action: 'Study lessons', why: 'Every failure in them really runs.' },
+  { href: '/lessons', action: 'Study lessons', why: 'From the first race to the Redlock debate.' },
   { href: '/review', action: 'Drill cards', why: 'Each returns before you forget it.' },
-  { href: '/wizard', action: 'Choose a lock', why: 'Often the answer is none.' },
+  { href: '/wizard', action: 'Choose a lock', why: 'A few questions show which one you need, if any.' },
   { href: '/practice', action: 'Practise the answer', why: 'With a template, in a mock, or on puzzles.' },
 ] as const;
 
@@ -26,13 +26,16 @@ function Introduction(): ReactNode {
       <p className="mt-1 text-muted max-sm:text-[0.9375rem]/snug sm:mt-4 sm:text-lg">
         {`Lessons, cards and quizzes, ${defaultMinutes} minutes a day.`}
       </p>
-      <p className="mt-2.5 flex gap-3 sm:mt-6 sm:*:min-h-12 sm:*:px-6">
+      <p className="mt-2.5 flex flex-wrap gap-2 *:whitespace-nowrap max-sm:*:px-3 sm:mt-6 sm:gap-3 sm:*:min-h-12 sm:*:px-5">
         <HoverPrefetchLink href="/plan" className={`${buttonClass('primary')} max-sm:flex-1`}>
           Plan my evenings
         </HoverPrefetchLink>
         <a href={quizAddress()} className={buttonClass()}>
           Quiz me
         </a>
+        <HoverPrefetchLink href="/demos" className={buttonClass()}>
+          Demos
+        </HoverPrefetchLink>
       </p>
     </header>
   );

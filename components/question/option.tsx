@@ -41,9 +41,11 @@ export type OptionVerdict = {
   readonly why?: ReactNode;
 };
 
+export const wordOf = ({ state, verdict }: OptionVerdict): string | undefined => verdict ?? (state && verdicts[state]);
+
 /** Its child is the row that is pressed. */
 export function Option({ state, verdict, why, children }: OptionVerdict & { children: ReactNode }): ReactNode {
-  const word = verdict ?? (state && verdicts[state]);
+  const word = wordOf({ state, verdict });
   const colour = state === 'wrong' || state === 'missed' ? 'text-wrong' : state === 'right' ? 'text-(--right)' : '';
   return (
     <li data-state={state} className="option">

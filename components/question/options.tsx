@@ -2,10 +2,10 @@
 // The numbered options of any question. One press or one digit picks, and the second half of a double press is dropped.
 // The right option and the picked one then say why; the other reasons are one press away.
 import Link from 'next/link';
-import { Fragment, type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react';
+import { Fragment, type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react';
 import { dropSecondKey, pressOnce } from '#components/ui/press-once.ts';
 import { hasKeys, useKeys } from './keys.ts';
-import { Option, OptionMark, type OptionVerdict, withCode } from './option.tsx';
+import { Option, OptionMark, type OptionVerdict, withCode, wordOf } from './option.tsx';
 
 export type ShownOption = OptionVerdict & {
   readonly id: string;
@@ -26,8 +26,8 @@ type Props = {
   readonly onPick?: (id: string) => void;
   /** Without script, an option submits its form with this name. */
   readonly name?: string;
-  /** A press turns an option on or off, and the caller has a button that checks them. */
-  readonly isSeveral?: boolean;
+  /** With it, a press only selects, and the caller has a button that checks. */
+  readonly input?: 'checkbox' | 'radio' | undefined;
   /** False among the other questions of a lesson. */
   readonly isAlone?: boolean;
   /** More links for the row below. */
@@ -36,7 +36,7 @@ type Props = {
 
 const digits = '1234567890';
 const arrows: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowUp: -1 };
-const openOptions = '[data-option]:not([aria-disabled=true])';
+const openOptions = '[data-option]:not([aria-disabled=true], :disabled)';
 
 function moveFocus(event: KeyboardEvent<HTMLElement>): void {
   const all = [...event.currentTarget.querySelectorAll<HTMLElement>(openOptions)];
@@ -46,10 +46,19 @@ function moveFocus(event: KeyboardEvent<HTMLElement>): void {
   all.at((all.indexOf(event.target as HTMLElement) + by) % all.length)?.focus();
 }
 
-export function Options({ options, onPick, name, isSeveral = false, isAlone = true, children }: Props): ReactNode {
+/** The focus may move on before a screen reader has read the options again. */
+function spokenVerdictOf(picked: ShownOption, options: readonly ShownOption[]): string {
+  const answer = options.find(({ state }) => state === 'answer');
+  const right = answer ? ` The right option is number ${options.indexOf(answer) + 1}.` : '';
+  return `Your pick: ${wordOf(picked) ?? ''}${right}`;
+}
+
+export function Options({ options, onPick, name, input, isAlone = true, children }: Props): ReactNode {
   const list = useRef<HTMLOListElement>(null);
-  const hasPicked = useRef(false);
-  const judged = options.filter(({ state }) => state && state !== 'chosen').length;
+  const group = useId();
+  const [pickedId, setPickedId] = useState<string>();
+  const picked = options.find(({ id, state }) => id === pickedId && state);
+
   const others = options.filter(({ state, why }) => state === 'rest' && why).length;
   const [showsAll, setShowsAll] = useState(false);
   if (showsAll && others === 0) setShowsAll(false);
@@ -58,7 +67,7 @@ export function Options({ options, onPick, name, isSeveral = false, isAlone = tr
     const option = key && list.current?.querySelector<HTMLElement>(`${openOptions}[data-option="${CSS.escape(key)}"]`);
     if (!option || !hasKeys(option, isAlone)) return undefined;
     return (event) => {
-      if (!isSeveral) dropSecondKey(event);
+      if (!input) dropSecondKey(event);
       option.focus();
       option.click();
     };
@@ -66,10 +75,10 @@ export function Options({ options, onPick, name, isSeveral = false, isAlone = tr
 
   // The reasons make the list longer. If not both fit, the picked option stays in sight.
   useEffect(() => {
-    if (judged === 0 || !hasPicked.current) return;
-    for (const state of ['answer', 'right', 'missed', 'wrong'])
+    if (picked?.id === undefined) return;
+    for (const state of ['answer', 'right', 'wrong'])
       list.current?.querySelector(`li[data-state=${state}]`)?.scrollIntoView({ block: 'nearest' });
-  }, [judged]);
+  }, [picked?.id]);
 
   function control({ id, text, hint, key, href, state }: ShownOption, at: number): ReactNode {
     const sign = key ?? digits[at];
@@ -92,10 +101,25 @@ export function Options({ options, onPick, name, isSeveral = false, isAlone = tr
       );
     const isClosed = state !== undefined && state !== 'chosen';
     const isOn = state === 'chosen' || state === 'right' || state === 'wrong';
+    if (input)
+      return (
+        <label>
+          <input
+            {...shared}
+            type={input}
+            name={group}
+            data-shortcuts=""
+            checked={isOn}
+            disabled={isClosed}
+            onChange={() => onPick?.(id)}
+          />
+          {face}
+        </label>
+      );
     return (
       <button
         {...shared}
-        {...(isSeveral ? { role: 'checkbox', 'aria-checked': isOn } : { 'aria-current': isOn || undefined })}
+        aria-current={isOn || undefined}
         type={name && !isClosed ? 'submit' : 'button'}
         name={name}
         value={id}
@@ -104,8 +128,9 @@ export function Options({ options, onPick, name, isSeveral = false, isAlone = tr
         data-early-press={name ? undefined : ''}
         onClick={(event) => {
           event.preventDefault();
-          hasPicked.current = true;
-          if (!isClosed) onPick?.(id);
+          if (isClosed) return;
+          setPickedId(id);
+          onPick?.(id);
         }}
       >
         {face}
@@ -115,7 +140,7 @@ export function Options({ options, onPick, name, isSeveral = false, isAlone = tr
 
   return (
     <>
-      <ol ref={list} aria-label="Answers" className="options" onKeyDown={moveFocus} {...(!isSeveral && pressOnce)}>
+      <ol ref={list} aria-label="Answers" className="options" {...(!input && { ...pressOnce, onKeyDown: moveFocus })}>
         {options.map((option, at) => (
           <Fragment key={option.id}>
             {option.before}
@@ -129,6 +154,11 @@ export function Options({ options, onPick, name, isSeveral = false, isAlone = tr
           </Fragment>
         ))}
       </ol>
+      {!input && onPick && (
+        <p aria-live="polite" className="sr-only">
+          {picked && spokenVerdictOf(picked, options)}
+        </p>
+      )}
       {(others > 0 || children) && (
         <div className="question-links">
           {others > 0 && (

@@ -2,15 +2,15 @@
 // A number field, or one for each number of a drill. A text that is no number cannot be checked, and the field says
 // why. After checking, it shows the working, and an explanation for mistakes that the author expected.
 import { type ReactNode, useEffect, useId, useRef, useState } from 'react';
+import { useKeys } from '#components/question/keys.ts';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { numberField } from '#components/ui/number-field.ts';
 import { Verdict } from '#components/ui/verdict.tsx';
 import { numberIn, typedNumber } from '#lib/cards/typed-number.ts';
 import { type DrillField, fieldWords, fitsField } from '#lib/quiz/drill.ts';
 import type { AnswerProps } from './choice-answer.tsx';
-import { useDigits } from './digit-keys.tsx';
 
-export function NumberAnswer({ quiz, given, answered, choose, titleId }: AnswerProps): ReactNode {
+export function NumberAnswer({ quiz, given, answered, choose, titleId, isAlone, links }: AnswerProps): ReactNode {
   const { sum, answer = Number.NaN, tolerance = 0, unit = '' } = quiz;
   const fields = sum?.asked ?? [{ label: '', answer, tolerance, unit }];
   const [texts, setTexts] = useState<readonly string[]>(() => fields.map(() => ''));
@@ -27,15 +27,16 @@ export function NumberAnswer({ quiz, given, answered, choose, titleId }: AnswerP
 
   // The focus starts on the question, for a screen reader. The first digit moves it into the field.
   const row = useRef<HTMLDivElement>(null);
-  useDigits((digit) => {
+  function typeDigit(digit: string): void {
     const at = Math.max(0, texts.indexOf(''));
     row.current?.querySelectorAll('input')[at]?.focus();
     type(at, `${texts[at]}${digit}`);
-  });
+  }
+  useKeys((key) => (isAlone && !answered && /^\d$/.test(key) ? () => typeDigit(key) : undefined));
 
   return (
     <>
-      <div ref={row} className="flex flex-wrap gap-x-6">
+      <div ref={row} className="mt-3 flex flex-wrap gap-x-6">
         {fields.map((field, at) => (
           <NumberField
             key={field.label}
@@ -44,14 +45,17 @@ export function NumberAnswer({ quiz, given, answered, choose, titleId }: AnswerP
             checked={checked[at]}
             type={(text) => type(at, text)}
             titleId={titleId}
+            hasVerdict={fields.length > 1}
           />
         ))}
       </div>
       {answered && (
-        <div className="text-[0.9375rem] text-muted">
+        <div className="mt-2 space-y-1 text-[0.9375rem]">
           {missed.map((field) => (
-            <p key={field.label} className="text-ink">
-              {sum ? fieldWords(field, field.answer) : `The answer is ${answer} ${unit}`.trim()}.{' '}
+            <p key={field.label}>
+              <b className="font-[600]">
+                {sum ? fieldWords(field, field.answer) : `The answer is ${answer} ${unit}`.trim()}.
+              </b>{' '}
               {expected && <InlineCode text={expected.why} />}
             </p>
           ))}
@@ -62,6 +66,7 @@ export function NumberAnswer({ quiz, given, answered, choose, titleId }: AnswerP
           ))}
         </div>
       )}
+      {links && <div className="question-links">{links}</div>}
     </>
   );
 }
@@ -74,9 +79,11 @@ type FieldProps = {
   readonly checked: number | undefined;
   readonly type: (text: string) => void;
   readonly titleId: string;
+  /** One of several fields says whether it is right. */
+  readonly hasVerdict: boolean;
 };
 
-function NumberField({ field, text, checked, type, titleId }: FieldProps): ReactNode {
+function NumberField({ field, text, checked, type, titleId, hasVerdict }: FieldProps): ReactNode {
   const [message, setMessage] = useState('');
   const input = useRef<HTMLInputElement>(null);
   const faultId = useId();
@@ -95,7 +102,7 @@ function NumberField({ field, text, checked, type, titleId }: FieldProps): React
       <span className="flex flex-wrap items-center gap-2">
         <input
           ref={input}
-          className="field w-36! tabular-nums"
+          className="field min-h-13 w-36! rounded-lg bg-sheet text-lg tabular-nums"
           {...numberField}
           aria-labelledby={field.label ? labelId : titleId}
           value={checked ?? text}
@@ -114,7 +121,7 @@ function NumberField({ field, text, checked, type, titleId }: FieldProps): React
           }}
         />
         {field.unit && <span className="text-muted">{field.unit}</span>}
-        {answered && <Verdict right={right}>{right ? 'Right' : 'Wrong'}</Verdict>}
+        {answered && hasVerdict && <Verdict right={right}>{right ? 'Right' : 'Wrong'}</Verdict>}
       </span>
       <p id={faultId} role="alert" className={`mt-1 text-sm ${answered ? 'min-h-1' : 'min-h-6'}`}>
         {message}

@@ -2,6 +2,7 @@
 // The placement test and its result. The result comes from the server, so it is what the plan will use.
 import { useRouter } from 'next/navigation';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { RoundHead } from '#components/question/round-head.tsx';
 import { useOutboxState } from '#components/sync/use-save.ts';
 import { buttonClass } from '#components/ui/button.tsx';
 import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
@@ -14,6 +15,8 @@ type Props = {
   readonly known: number;
   readonly topics: number;
 };
+
+const about = 'Skip what you know';
 
 export function Placement({ questions, known, topics }: Props): ReactNode {
   // The server sends fewer questions after each answer, and the round must keep its own.
@@ -28,19 +31,20 @@ export function Placement({ questions, known, topics }: Props): ReactNode {
   if (!isOver) {
     return (
       <>
-        <p className="-mt-5 text-muted">
+        <Round questions={asked} about={about} placementEnd={<Saving />} />
+        <p className="mt-3 text-sm text-muted">
           Your plan skips what you get right, unless you mark it as a guess. A wrong answer comes back in your cards.
         </p>
-        <Round questions={asked} placementEnd={<Saving />} />
       </>
     );
   }
   return (
     <div>
-      <h2 ref={title} tabIndex={-1} className="border-t border-ink pt-4 text-2xl font-[600] outline-none">
+      <RoundHead name="Placement" about={about} />
+      <h2 ref={title} tabIndex={-1} className="question-title">
         {known === 0 ? 'Your plan teaches every topic' : `Your plan skips ${known} of ${topics} topics`}
       </h2>
-      <p className="mt-1 font-serif text-xl leading-snug">
+      <p className="mt-2 font-serif text-lg/snug">
         {known === 0
           ? 'It starts with the basics.'
           : 'Cards check what you skip. If you miss one, its topic comes back.'}
@@ -61,7 +65,7 @@ function Saving(): ReactNode {
     if (waiting === 0) router.refresh();
   }, [waiting, router]);
   return (
-    <div className="border-t border-ink pt-4">
+    <div>
       <p role="status">{trouble ? 'Your plan will use your answers once they are sent.' : 'Saving your answers…'}</p>
       {trouble && <HomeLink />}
     </div>

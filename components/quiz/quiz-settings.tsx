@@ -40,7 +40,7 @@ export function QuizSettings({ round, lessons, drills, histories }: Props): Reac
   const of = round.of === 'all' ? round.of : round.of?.length === 1 ? round.of[0] : ownLessons;
   const size = counts.find((count) => count >= round.count);
   return (
-    <Fold heading="Quiz settings" note={null}>
+    <Fold heading={<span className="text-sm text-muted">Quiz settings</span>} note={null}>
       <form action="/quiz" method="get" className="text-[0.9375rem]">
         <fieldset aria-label="What to ask" className="grid border-b border-line pb-1 sm:grid-cols-2">
           {roundKinds.map((one) => (
@@ -65,8 +65,9 @@ export function QuizSettings({ round, lessons, drills, histories }: Props): Reac
             </select>
           </label>
           <p className="mt-1 text-sm text-muted">
-            Unless you choose, questions cover what you have read or drilled, and then the next chapters. If your
-            chapters have no drill or history, you get them from the whole course.
+            Unless you choose, questions cover what you have read or drilled, and then the next chapters. Until you have
+            read one, they start with the essentials. If your chapters have no drill or history, you get them from the
+            whole course.
           </p>
         </div>
         <fieldset className={row}>
@@ -91,10 +92,15 @@ export function QuizSettings({ round, lessons, drills, histories }: Props): Reac
           <input type="checkbox" name="clock" value="on" defaultChecked={round.clock} className={box} />
           With a clock <span className="text-sm text-muted">90 s a question, 150 s if long</span>
         </label>
+        <label className={option}>
+          <input type="checkbox" name="sure" value="on" defaultChecked={round.sure} className={box} />
+          Ask “How sure are you?” with each question
+        </label>
         <Button type="submit" className="mt-2">
           Start a new round
         </Button>
       </form>
+      <p className="mt-4 text-sm text-muted">Share this page’s link to give a friend the same questions.</p>
       <div className="text-[0.9375rem]">
         <Links heading="Pick one drill" entries={drills} />
         <Links heading="Pick one history" entries={histories} />

@@ -1,30 +1,25 @@
 'use client';
-// The result of a round: the score by chapter, what to read again, and the missed questions, the most certain first.
-import Link from 'next/link';
+// The result of a round: the score, and by chapter a sentence to remember for each miss. The weakest chapter is first.
 import { type ReactNode, useEffect, useRef } from 'react';
+import { OptionMark } from '#components/question/option.tsx';
 import { ComesBack } from '#components/sync/comes-back.tsx';
+import { Anchor } from '#components/ui/anchor.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
+import { Kbd } from '#components/ui/kbd.tsx';
 import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
-import { Verdict } from '#components/ui/verdict.tsx';
 import { anotherAddress, type RoundAddress, retryAddress } from '#lib/quiz/address.ts';
 import { surenessThen } from '#lib/quiz/calibration.ts';
-import { verdictWords } from '#lib/quiz/quiz.ts';
 import {
   byLesson,
-  calibrationOfRound,
   certaintyWords,
-  givenWords,
   type Missed,
   missedOf,
   type RoundQuestion,
   type RoundState,
-  rightWords,
-  weakestOf,
 } from '#lib/quiz/round-state.ts';
-import { notStated, surenessWords } from '#lib/quiz/sureness.ts';
-import { EnterHint } from './digit-keys.tsx';
+import { notStated } from '#lib/quiz/sureness.ts';
 
 type Props = {
   readonly questions: readonly RoundQuestion[];
@@ -36,185 +31,108 @@ type Props = {
   readonly forget: () => void;
 };
 
-const cell = 'py-2.5 pr-6 text-left align-baseline';
+const rowClass = 'grid grid-cols-[auto_minmax(0,1fr)] items-start gap-x-3 border-t border-line py-3';
 
-export function RoundEnd({ questions, state, focus, round, nextLesson, forget }: Props) {
+function summaryOf(misses: number): string {
+  if (misses === 0) return 'You missed nothing.';
+  return misses === 1 ? 'Here is one thing to remember.' : `Here are ${misses} things to remember.`;
+}
+
+export function RoundEnd({ questions, state, focus, round, nextLesson, forget }: Props): ReactNode {
   const title = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
-    if (focus) title.current?.focus();
+    if (!focus) return;
+    window.scrollTo(0, 0);
+    title.current?.focus();
   }, [focus]);
   const missed = missedOf(questions, state);
   const late = state.answers.filter((answer) => answer.late).length;
   const ids = missed.map(({ question }) => question.quiz.id);
-  const certainty = certaintyWords(state);
   const chapters = byLesson(questions, state);
-  const weakest = weakestOf(questions, state);
-  const retry = { href: retryAddress(round, ids), words: 'Retry the ones I missed' };
-  const [main, ...others] = [
-    ...(missed.length > 0 ? [retry] : []),
-    ...(nextLesson ? [{ href: `/lessons/${nextLesson.slug}`, words: `Next: ${nextLesson.title}` }] : []),
-    { href: anotherAddress(round), words: 'Another round' },
-  ] as const;
+  const known = chapters.filter(({ right, asked }) => right === asked);
+  const retry = {
+    href: retryAddress(round, ids),
+    words: `Retry the ${ids.length === 1 ? 'one' : ids.length} I missed`,
+  };
+  const another = { href: anotherAddress(round), words: 'Another round' };
+  const onward = nextLesson && { href: `/lessons/${nextLesson.slug}`, words: `Next: ${nextLesson.title}` };
+  const main = missed.length > 0 ? retry : (onward ?? another);
   return (
     <div>
-      <h2 ref={title} tabIndex={-1} className="pt-4 text-2xl font-[600] outline-none">
-        {questions.length - missed.length} of {questions.length} right
+      <h2
+        ref={title}
+        tabIndex={-1}
+        className="font-serif text-[3.25rem]/none font-[600] outline-none sm:text-[4rem]/none"
+      >
+        {questions.length - missed.length} of {questions.length}{' '}
+        <span className="text-2xl/none font-normal text-muted">right</span>
       </h2>
-      <p className="mt-1 font-serif text-xl leading-snug">{certainty}</p>
-      {late > 0 && (
-        <p className="mt-1 text-muted">{late === 1 ? 'One answer' : `${late} answers`} came after time ran out.</p>
-      )}
-      {weakest && (
-        <div className="mt-2">
-          <p>
-            {chapters.length > 1 ? `Your weakest chapter was “${weakest.lesson.title}”.` : 'Start with this section.'}
-          </p>
-          <SectionLink question={weakest} />
-        </div>
-      )}
-      <ResultTable
-        title="By chapter"
-        rowsAre="Chapter"
-        rows={chapters.map(({ slug, title, right, asked }) => ({
-          id: slug,
-          name: (
-            <Link href={`/lessons/${slug}`} prefetch={false}>
-              {title}
-            </Link>
-          ),
-          right: `${right} of ${asked}`,
-        }))}
-      />
+      <p className="mt-2 mb-4 font-serif text-lg/snug sm:text-xl/snug">
+        {certaintyWords(state)}{' '}
+        {late > 0 && `${late === 1 ? 'One answer' : `${late} answers`} came after time ran out. `}
+        {summaryOf(missed.length)}
+      </p>
+      <ul aria-label="By chapter">
+        {chapters.slice(0, chapters.length - known.length).map(({ slug, title: name, right, asked }) => (
+          <li key={slug} className={rowClass}>
+            <OptionMark state="missed" />
+            <div>
+              <h3 className="flex items-baseline justify-between gap-4 font-[600]">
+                {name} <span className="shrink-0 text-sm font-normal text-muted">{`${right} of ${asked}`}</span>
+              </h3>
+              {missed.map(
+                (one) => one.question.lesson.slug === slug && <Remember key={one.question.quiz.id} {...one} />,
+              )}
+            </div>
+          </li>
+        ))}
+        {known.length > 0 && (
+          <li className={rowClass}>
+            <OptionMark state="right" />
+            <p>
+              <b className="font-[600]">No mistakes in:</b> {known.map((one) => one.title).join(' · ')}
+            </p>
+          </li>
+        )}
+      </ul>
+      <p className="question-links">
+        {missed.length > 0 && <ComesBack ids={ids} subject={ids.length === 1 ? 'Your miss' : 'Your misses'} />}
+        {onward && main !== onward && <a href={onward.href}>{onward.words}</a>}
+      </p>
       <Actions>
         <a
           href={main.href}
           data-enter=""
           onClick={main === retry ? forget : undefined}
-          className={`${buttonClass('primary')} ${mainButtonClass}`}
+          className={`${buttonClass('primary')} ${mainButtonClass} text-center leading-tight`}
         >
-          {main.words}
-          <EnterHint />
+          {main.words} <Kbd>enter</Kbd>
         </a>
+        {main !== another && (
+          <a href={another.href} className={`${buttonClass()} min-h-13`}>
+            {another.words}
+          </a>
+        )}
       </Actions>
       <EnterClicksMainButton />
-      <p className="flex flex-wrap items-center gap-x-5">
-        {others.map(({ href, words }) => (
-          <a key={href} href={href} className={`${buttonClass('plain')} px-0!`}>
-            {words}
-          </a>
-        ))}
-      </p>
-      {missed.length > 0 && (
-        <section aria-labelledby="missed" className="mt-6">
-          <h3 id="missed" className="text-lg font-[600]">
-            Your mistakes{certainty && ', most confident first'}
-          </h3>
-          <p className="text-muted">
-            <ComesBack ids={missed.map(({ question }) => question.quiz.id)} />
-          </p>
-          <ol className="mt-2 border-t border-line">
-            {missed.map((one) => (
-              <MissedQuestion key={one.question.quiz.id} {...one} />
-            ))}
-          </ol>
-        </section>
-      )}
-      {certainty && (
-        <ResultTable
-          title="By confidence"
-          rowsAre="You said"
-          rows={calibrationOfRound(state)
-            .toReversed()
-            .map(({ sureness, came }) => ({
-              id: sureness,
-              name: surenessWords[sureness],
-              right: came.length === 0 ? 'none' : `${came.filter(Boolean).length} of ${came.length}`,
-            }))}
-        />
-      )}
-      <p className="mt-8 text-[0.9375rem] text-muted">Share this page’s link to give a friend the same questions.</p>
     </div>
   );
 }
 
-/** Names the section's lesson too, if that is not the question's own. */
-function SectionLink({ question: { paragraph, lesson } }: { readonly question: RoundQuestion }): ReactNode {
-  const { href, title, section } = paragraph;
+function Remember({ question: { remember, paragraph }, answer }: Missed): ReactNode {
   return (
-    <Link href={href} prefetch={false} className="inline-block py-2.5">
-      {`Read: ${section ?? title}${section && title !== lesson.title ? ` (in “${title}”)` : ''}`}
-    </Link>
-  );
-}
-
-function MissedQuestion({ question, answer }: Missed) {
-  const { quiz, history } = question;
-  return (
-    <li className="border-b border-line py-4">
-      <p className={`text-[0.8125rem] ${answer.sureness === 3 ? 'font-[560]' : 'text-muted'}`}>
-        {answer.sureness !== notStated && surenessThen[answer.sureness]}
+    <div data-remember="" className="mt-1 last:-mb-2">
+      <p className="font-serif text-[1.0625rem]/[1.4] sm:text-lg/[1.4]">
+        <InlineCode text={remember} />
       </p>
-      <p className="font-[560]">
-        <InlineCode text={quiz.question} />
-        {history && <span className="font-normal text-muted"> {history.title}</span>}
+      <p className="question-links -my-1.5">
+        <Anchor href={paragraph.href}>
+          <span>
+            Read: <InlineCode text={paragraph.section ?? paragraph.title} />
+          </span>
+        </Anchor>
+        {answer.sureness !== notStated && <span>{surenessThen[answer.sureness]}</span>}
       </p>
-      <Verdict right={false} className="mt-1 block text-[0.9375rem]">
-        {verdictWords(quiz, answer.given, false)}
-      </Verdict>
-      <dl className="text-[0.9375rem]">
-        <dt className="mt-1 text-muted">You answered</dt>
-        <dd className="whitespace-pre-line">
-          <InlineCode text={givenWords(question, answer.given)} />
-        </dd>
-        <dt className="mt-1 text-muted">The right answer</dt>
-        <dd className="whitespace-pre-line">
-          <InlineCode text={rightWords(question)} />
-        </dd>
-      </dl>
-      <p className="mt-1 flex min-h-9 flex-wrap items-center gap-x-5 text-[0.9375rem]">
-        <SectionLink question={question} />
-        {history && (
-          <Link href={history.href} prefetch={false}>
-            Open the run
-          </Link>
-        )}
-      </p>
-    </li>
-  );
-}
-
-function ResultTable({
-  title,
-  rowsAre,
-  rows,
-}: {
-  title: string;
-  rowsAre: string;
-  rows: readonly { readonly id: string | number; readonly name: ReactNode; readonly right: string }[];
-}) {
-  return (
-    <table className="mt-5 w-full">
-      <caption className="mb-2 text-left text-lg font-[600]">{title}</caption>
-      <thead>
-        <tr className="border-b border-ink text-sm text-muted">
-          <th scope="col" className={`${cell} font-normal`}>
-            {rowsAre}
-          </th>
-          <th scope="col" className="py-2.5 text-right font-normal">
-            Right
-          </th>
-        </tr>
-      </thead>
-      <tbody>
-        {rows.map(({ id, name, right }) => (
-          <tr key={id} className="border-b border-line">
-            <th scope="row" className={`${cell} font-normal`}>
-              {name}
-            </th>
-            <td className="py-2.5 text-right whitespace-nowrap tabular-nums">{right}</td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
+    </div>
   );
 }

@@ -23,8 +23,8 @@ const drawn = (asked: Quiz) => renderToStaticMarkup(createElement(TraceInLesson,
 test('a lesson shows its first history with every line, its two answers and a link that repeats it', () => {
   const html = drawn(quiz);
   const asked = traceQuestionOf(quiz, seedOf(quiz.id));
-  expect(html.match(/<li/g)).toHaveLength(asked?.lines.length ?? 0);
-  expect(html.match(/type="radio"/g)).toHaveLength(2);
+  expect(html.match(/<li/g)).toHaveLength(asked.lines.length + 2);
+  expect(html.match(/data-option=/g)).toHaveLength(2);
   expect(html).toContain(`seed=${asked?.seed}`);
   expect(html).not.toContain('Broken:');
 });

@@ -1,5 +1,5 @@
 'use client';
-// The header of every page: the name, the five places and the menu. On a phone the places are tabs at the bottom.
+// The header of every page: the name, the places and the menu. On a phone the places are tabs at the bottom.
 import { usePathname } from 'next/navigation';
 import type { ReactNode } from 'react';
 import { HoverPrefetchLink } from '#components/ui/hover-prefetch-link.tsx';
@@ -37,18 +37,22 @@ export function SiteHeader(): ReactNode {
           </HoverPrefetchLink>
           <nav aria-label="Main">
             <ul>
-              {places.map(({ href, name }) => (
-                <li key={href}>
-                  <HoverPrefetchLink
-                    href={href}
-                    // 'true' marks the place of the current page.
-                    aria-current={here === href ? 'page' : current === href ? 'true' : undefined}
-                  >
-                    {name}
-                    {href === '/review' && <DueCount />}
-                  </HoverPrefetchLink>
-                </li>
-              ))}
+              {places.map(({ href, name, isWide }) => {
+                // The router would keep the round that it fetched.
+                const Link = href === '/quiz' ? 'a' : HoverPrefetchLink;
+                return (
+                  <li key={href} className={isWide ? 'max-sm:hidden' : href === '/' ? 'sm:max-md:hidden' : undefined}>
+                    <Link
+                      href={href}
+                      // 'true' marks the place of the current page.
+                      aria-current={here === href ? 'page' : current === href ? 'true' : undefined}
+                    >
+                      {name}
+                      {href === '/review' && <DueCount />}
+                    </Link>
+                  </li>
+                );
+              })}
             </ul>
           </nav>
           <SiteMenu find={() => setFinding(true)} />

@@ -1,5 +1,5 @@
 'use client';
-// What is not a place: Find, the quiz, Progress, the cheat sheet, the account, the phone, the manual, the theme and the
+// What has no tab: Find, Demos, Quiz, Progress, the cheat sheet, the account, the phone, the manual, the theme and the
 // installed app. The browser opens and closes the menu, so it works before the scripts arrive.
 import { type ReactNode, useRef } from 'react';
 import { AppStatus } from '#components/offline/app-status.tsx';
@@ -26,7 +26,10 @@ export function SiteMenu({ find }: { find: () => void }): ReactNode {
         <button type="button" onClick={closeAndFind} aria-haspopup="dialog" aria-keyshortcuts="Control+K Meta+K">
           Find <Kbd>ctrl k</Kbd>
         </button>
-        <a href="/quiz" onClick={close}>
+        <HoverPrefetchLink href="/demos" onClick={close} className="sm:hidden">
+          Demos
+        </HoverPrefetchLink>
+        <a href="/quiz" onClick={close} className="sm:hidden">
           Quiz
         </a>
         <HoverPrefetchLink href="/progress" onClick={close}>

@@ -29,7 +29,7 @@ function subscribe(onChange: () => void): () => void {
 }
 
 /** `ids` name the missed questions, demo or exercise. A broken promise keeps its room, so that nothing jumps. */
-export function ComesBack({ ids }: { ids: readonly string[] }): ReactNode {
+export function ComesBack({ ids, subject = 'It' }: { ids: readonly string[]; subject?: string }): ReactNode {
   const isRefused = useSyncExternalStore(
     subscribe,
     () => ids.some((id) => refused.has(id)),
@@ -37,7 +37,7 @@ export function ComesBack({ ids }: { ids: readonly string[] }): ReactNode {
   );
   return (
     <span className={isRefused ? 'invisible' : undefined}>
-      {ids.length === 1 ? 'It comes back in your cards.' : 'They come back in your cards.'}
+      {`${subject} ${ids.length === 1 ? 'comes' : 'come'} back in your cards.`}
     </span>
   );
 }

@@ -1,10 +1,11 @@
 'use client';
 // Enter clicks the main button of the page, unless another control has the focus.
 import { useEffect } from 'react';
+import { dropSecondKey } from './press-once.ts';
 import { keyOf } from './shortcut.ts';
 
-/** An option that is answered, or one of several, has no use for Enter. */
-const controls = 'a, button:not([data-option][aria-disabled=true], [role=checkbox]), input, select, textarea, summary';
+/** The option of an answered question has no use for Enter. */
+const controls = 'a, button:not([data-option][aria-disabled=true]), input, select, textarea, summary';
 
 export function EnterClicksMainButton() {
   useEffect(() => {
@@ -17,6 +18,7 @@ export function EnterClicksMainButton() {
       if (!button) return;
       // Otherwise this Enter also reaches a field that the click gives the focus to.
       event.preventDefault();
+      if (button.closest('[data-question]')) dropSecondKey(event);
       button.click();
     }
     window.addEventListener('keydown', press);

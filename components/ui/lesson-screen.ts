@@ -12,9 +12,19 @@ export type Task =
       readonly press: () => void;
       /** The press leads to the next screen, so the bar first scrolls to the end of this one. */
       readonly leaves?: true;
+      /** The thing to press is on the screen, so the button is quiet and only points there. */
+      readonly isHint?: boolean;
       readonly skip?: { readonly words: string; readonly press?: () => void };
     }
   | { readonly grade: (given: GradeNumber) => void };
+
+/** The task of a screen on which one press of an option answers. */
+export const choosing = (press: () => void): Extract<Task, { words: string }> => ({
+  words: 'Pick an answer',
+  press,
+  isHint: true,
+  skip: { words: 'Skip the question' },
+});
 
 export type ShownScreen = {
   /** Counts the screens of the whole lesson, from 0. */

@@ -63,10 +63,18 @@ export function Actions({ children }: { children: ReactNode }): ReactNode {
 /** On a phone the main button is the wide one at the right, wherever it stands among the children of `Actions`. */
 export const mainButtonClass = 'min-h-13 max-sm:order-last max-sm:grow max-sm:basis-36';
 
-export function MainButton({ onClick, children }: { onClick: () => void; children: ReactNode }) {
+/** `isHint`: it only points to what must be done first. */
+type MainProps = { readonly onClick: () => void; readonly isHint?: boolean; readonly children: ReactNode };
+
+export function MainButton({ onClick, isHint = false, children }: MainProps): ReactNode {
   return (
-    <Button variant="primary" data-enter="" className={mainButtonClass} onClick={onClick}>
-      {children} <Kbd>enter</Kbd>
+    <Button
+      variant={isHint ? 'quiet' : 'primary'}
+      data-enter=""
+      className={`${mainButtonClass} ${isHint ? 'border-line! text-muted!' : ''}`}
+      onClick={onClick}
+    >
+      {children} {!isHint && <Kbd>enter</Kbd>}
     </Button>
   );
 }

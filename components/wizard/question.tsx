@@ -1,9 +1,10 @@
 // One question per page. Each answer is a link that adds it to the address, so that the page works without script, the
 // browser's back button works, and the address can be shared at any point.
 import Link from 'next/link';
+import { Options, type ShownOption } from '#components/question/options.tsx';
+import { Question } from '#components/question/question.tsx';
+import { RoundHead } from '#components/question/round-head.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
-import { Kbd } from '#components/ui/kbd.tsx';
-import { PageHeader } from '#components/ui/page-header.tsx';
 import { wizardHref } from '#lib/wizard/address.ts';
 import { unlisted, unsure, withReply } from '#lib/wizard/given.ts';
 import type { QuestionPage } from '#lib/wizard/page.ts';
@@ -54,73 +55,39 @@ function progress({ number, atMost, pending }: QuestionPage): string {
 export function WizardQuestion({ tree, answers, page }: { tree: Tree; answers: Answers; page: QuestionPage }) {
   const { question, chosen, pending, path, settled } = page;
   const back = backHref(tree, answers, page);
-  const first = path.length === 0;
+  const isOpening = path.length === 0 && question.id === tree.opening?.question;
+  const options = optionsOf(tree, page).map(
+    ({ id, label, hint, key, href }): ShownOption => ({
+      id,
+      text: label,
+      hint,
+      key,
+      href: href ?? wizardHref(tree, { ...answers, [question.id]: id }),
+      ...(id === chosen?.id && { state: 'chosen', verdict: 'Your current answer' }),
+    }),
+  );
   return (
-    <article className="page">
-      {first && question.id === tree.opening?.question ? (
-        <header className="mb-4">
-          <h1 className="font-serif text-[1.75rem]/tight font-[640] sm:text-[2.5rem]">{wizardTitle}</h1>
-          <p className="mt-3 text-sm text-muted sm:mt-5">Question 1</p>
-          <h2 className="font-serif text-[1.375rem] font-[620]">{question.text}</h2>
-          <p className="text-muted">
-            <InlineCode text={question.why} />
-          </p>
-        </header>
-      ) : (
-        <PageHeader eyebrow={progress(page)} title={<InlineCode text={pending?.simpler.text ?? question.text} />}>
-          <p className="text-base sm:text-lg">
-            <InlineCode text={pending?.simpler.hint ?? question.why} />
-          </p>
-        </PageHeader>
-      )}
-      <ol aria-label="Answers" className="border-b border-line">
-        {optionsOf(tree, page).map((choice) => {
-          const current = choice.id === chosen?.id;
-          return (
-            <li key={choice.id} className="border-t border-line first:border-ink">
-              <Link
-                href={choice.href ?? wizardHref(tree, { ...answers, [question.id]: choice.id })}
-                // The next page is small. Prefetched, it opens at once.
-                prefetch={true}
-                data-key={choice.key}
-                aria-current={current ? 'true' : undefined}
-                className="group -mx-3 flex min-h-11 gap-3 px-3 py-2.5 text-ink sm:py-3.5 no-underline hover:bg-accent-soft active:bg-accent-soft"
-              >
-                <span aria-hidden="true" className="hidden w-5 shrink-0 pt-0.5 sm:block pointer-coarse:hidden">
-                  <Kbd>{choice.key}</Kbd>
-                </span>
-                <span className="flex-1">
-                  <span className="text-[1.0625rem] font-[560] text-accent underline decoration-transparent group-hover:decoration-current">
-                    <InlineCode text={choice.label} />
-                  </span>
-                  <span className="mt-0.5 block text-[0.9375rem] text-muted">
-                    <InlineCode text={choice.hint} />
-                  </span>
-                </span>
-                {current && <span className="shrink-0 pt-0.5 text-sm text-muted">current answer</span>}
-              </Link>
-            </li>
-          );
-        })}
-      </ol>
-      <p className="mt-4 flex flex-wrap items-baseline gap-x-6 text-[0.9375rem] text-muted">
-        {back && (
-          <Link href={back} className="inline-flex min-h-11 items-center">
-            Back
-          </Link>
-        )}
-        {chosen && (
-          <Link href={wizardHref(tree, answers)} className="inline-flex min-h-11 items-center">
-            {settled ? 'Keep this answer and see the result' : 'Keep this answer'}
-          </Link>
-        )}
-        {Object.keys(answers).length > 0 && (
-          <Link href={wizardHref(tree, {})} className="inline-flex min-h-11 items-center">
-            Start again
-          </Link>
-        )}
-      </p>
-      <PathDrawing tree={tree} answers={answers} path={path} asked={question.id} className="mt-8 max-w-[26rem]" />
+    <article className="page page-round">
+      <RoundHead name={wizardTitle} place={isOpening ? 'Question 1' : progress(page)} />
+      <Question
+        key={`${question.id} ${pending?.value}`}
+        title={pending?.simpler.text ?? question.text}
+        className="border-t border-line pt-3 sm:pt-6"
+      >
+        <p className="mt-1 text-[0.9375rem]/snug text-muted sm:text-base">
+          <InlineCode text={pending?.simpler.hint ?? question.why} />
+        </p>
+        <Options options={options}>
+          {back && <Link href={back}>Back</Link>}
+          {chosen && (
+            <Link href={wizardHref(tree, answers)}>
+              {settled ? 'Keep this answer and see the result' : 'Keep this answer'}
+            </Link>
+          )}
+          {Object.keys(answers).length > 0 && <Link href={wizardHref(tree, {})}>Start again</Link>}
+        </Options>
+      </Question>
+      <PathDrawing tree={tree} answers={answers} path={path} asked={question.id} className="mt-4 max-w-[26rem]" />
     </article>
   );
 }

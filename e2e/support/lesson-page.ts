@@ -14,7 +14,7 @@ export const partEnd = (page: Page): Locator => lessonBar(page).locator('[data-s
 
 /** What a question or a prediction says when its button is pressed too early. */
 export const promptToAnswer = (page: Page): Locator =>
-  page.getByText(/^(Choose (an answer|the outcome)|Use the arrows|Type a number, such)/).filter({ visible: true });
+  page.getByText(/^(Choose an answer|Use the arrows|Type a number, such)/).filter({ visible: true });
 
 /** Brings the end of the screen into view, where the main button no longer says “Scroll down”. */
 export async function scrollToEnd(page: Page): Promise<void> {
@@ -37,7 +37,7 @@ export async function skimToEnd(page: Page, choices: Readonly<Record<string, num
       await Promise.resolve();
       if (bar.querySelector('[data-step-end]')) return;
       const question = document.querySelector('[data-shown=now] [data-question=open]');
-      const option = question?.querySelectorAll('input')[places[question.id] ?? -1];
+      const option = question?.querySelectorAll<HTMLElement>('[data-option]')[places[question.id] ?? -1];
       option?.click();
       await Promise.resolve();
       const skip = option ? null : bar.querySelector<HTMLElement>('[data-skip]');

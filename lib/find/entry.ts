@@ -26,6 +26,8 @@ export type FindEntry = {
   readonly words?: string;
   /** For a heading: the names of the ideas that its section teaches. */
   readonly ideas?: string;
+  /** For a page: what people call it. A query that is one of these finds it first. */
+  readonly names?: readonly string[];
   /** For a lesson or heading that ranks above the reference. */
   readonly tier?: 'chapter' | 'standalone';
   readonly href: string;

@@ -2,6 +2,7 @@
 import MiniSearch from 'minisearch';
 import SearchableMap from 'minisearch/SearchableMap';
 import { type FindEntry, pageOf } from './entry.ts';
+import { pagesNamed } from './named-pages.ts';
 import { type QueryTerm, termsOf } from './query.ts';
 import { type FindMatch, ranked } from './ranking.ts';
 import { indexedWordsOf, stemOf, wordsOf } from './words.ts';
@@ -116,14 +117,15 @@ export async function createFinder(entries: readonly FindEntry[]): Promise<Finde
 
   return (query) => {
     const terms = termsOf(query, vocabulary);
-    if (!isAboutCourse(terms)) return { entries: [], total: 0 };
+    const pages = pagesNamed(query, entries, !stems.has(wordsOf(query).at(-1) ?? ''));
+    if (!isAboutCourse(terms)) return { entries: pages, total: pages.length };
     const scores = terms.map((term) => scoresOf<number>(parts, term));
     const rarities = scores.map(({ size }) => (size > 0 ? Math.log(1 + entries.length / (size + countPadding)) : 0));
     const hits = [...matchesOf(scores, rarities)].map(([at, match]) => ({ ...match, entry: entries[at]! }));
     const lessonScores = terms.map((term) => scoresOf<string>(lessons, term));
     const found = ranked(hits, matchesOf(lessonScores, rarities), tops);
     const typed = phraseOf(query);
-    const shown = new Set([...found.filter((entry) => names.get(entry)?.includes(typed)), ...found]);
-    return { entries: [...shown].slice(0, maxShown), total: found.length };
+    const shown = new Set([...pages, ...found.filter((entry) => names.get(entry)?.includes(typed)), ...found]);
+    return { entries: [...shown].slice(0, maxShown), total: shown.size };
   };
 }

@@ -22,6 +22,8 @@ export type RoundAddress = {
   /** With a seed and no kind, a round has questions and histories, so that saved addresses keep their rounds. */
   readonly kind?: RoundKind | undefined;
   readonly clock: boolean;
+  /** Asks how sure the learner is of each answer. */
+  readonly sure?: true | undefined;
 };
 
 type FromAddress =
@@ -72,10 +74,10 @@ export function fromAddress(query: Query, level: Depth = defaultDepth): FromAddr
   const kind = kindIn(query);
   if (query.kind !== undefined && !kind) return bad(`The kind in the link must be one of ${roundKinds.join(', ')}.`);
   const round = { seed: number, count, depth: known, of: lessons, only: questions, kind, clock: clock === 'on' };
-  return { kind: 'round', round: { ...round, ask: ask ?? undefined } };
+  return { kind: 'round', round: { ...round, ask: ask ?? undefined, sure: query.sure === 'on' || undefined } };
 }
 
-export function toAddress({ seed, count, depth, of, only, ask, kind, clock }: RoundAddress): string {
+export function toAddress({ seed, count, depth, of, only, ask, kind, clock, sure }: RoundAddress): string {
   return withQuery('/quiz', {
     seed: seed ?? undefined,
     n: count,
@@ -84,6 +86,7 @@ export function toAddress({ seed, count, depth, of, only, ask, kind, clock }: Ro
     of: of === 'all' ? of : of?.join('.'),
     only: only?.join('.'),
     clock: clock ? 'on' : undefined,
+    sure: sure && 'on',
     ask: ask?.join('.'),
   });
 }

@@ -20,6 +20,8 @@ export type Sum = {
 export type Drill = {
   readonly id: string;
   readonly title: string;
+  /** Its rule as a sentence that stands alone. */
+  readonly remember: string;
   readonly lesson: string;
   /** The anchor of the section that teaches it. */
   readonly heading: string;

@@ -24,6 +24,8 @@ export type Quiz = {
   readonly question: string;
   /** The card whose paragraph answers the question. Empty for a drill. */
   readonly card: string;
+  /** Its point as a sentence that stands alone. */
+  readonly remember?: string | undefined;
   /** In an ordering the options are in the right order. */
   readonly options: readonly QuizOption[];
   readonly answer?: number;

@@ -7,15 +7,12 @@ import {
   certaintyWords,
   emptyRound,
   fromStore,
-  givenWords,
   isRight,
   missedOf,
   questionIndexOf,
   type RoundAnswer,
   type RoundQuestion,
-  rightWords,
   toStore,
-  weakestOf,
 } from './round-state.ts';
 
 const option = (text: string, correct = false) => ({ text, correct, why: 'because' });
@@ -57,13 +54,6 @@ test('results are sorted by lesson, the weakest first', () => {
   ]);
 });
 
-test('the section to read is that of a missed question of the weakest lesson, and in that lesson if possible', () => {
-  const elsewhere = questions.with(0, { ...questions[0]!, paragraph: questions[1]!.paragraph });
-  expect(weakestOf(questions, of(answer(false), answer(false), answer(true)))?.quiz.id).toBe('b');
-  expect(weakestOf(elsewhere, of(answer(false), answer(false), answer(false)))?.quiz.id).toBe('c');
-  expect(weakestOf(questions, of(answer(true), answer(true), answer(true)))).toBeUndefined();
-});
-
 test('a new round that drew the same questions starts empty, and one stored without a seed goes on', () => {
   const state = of(answer(true));
   expect(fromStore(questions, toStore(questions, state, 1), 2)).toBe(emptyRound);
@@ -89,16 +79,6 @@ test('the current question is the one being explained, or the next', () => {
   expect(questionIndexOf(emptyRound)).toBe(0);
   expect(questionIndexOf({ answers: [answer(true)], explaining: true })).toBe(0);
   expect(questionIndexOf({ answers: [answer(true)], explaining: false })).toBe(1);
-});
-
-test('answers of every kind have a text', () => {
-  const number = question('n', 'one', { kind: 'number', answer: 9863, unit: 'ms', options: [] });
-  expect(rightWords(number)).toBe('9863 ms');
-  expect(givenWords(number, 10)).toBe('10 ms');
-  const order = question('o', 'one', { kind: 'order', options: [option('first'), option('then')] });
-  expect(rightWords(order)).toBe('1. first\n2. then');
-  expect(givenWords(order, [1, 0])).toBe('1. then\n2. first');
-  expect(givenWords(questions[0]!, [1])).toBe('no');
 });
 
 describe('the stored answers', () => {
@@ -145,5 +125,4 @@ test('an answer to a history is right if it selects what the engine found', () =
   const asked = { ...question('h', 'one', { kind: 'trace', options: [] }), history };
   expect(isRight(asked, [5, 1])).toBe(true);
   expect(isRight(asked, [5, 0])).toBe(false);
-  expect(rightWords(asked)).toBe('Not safe');
 });

@@ -1,7 +1,8 @@
 // A round of mixed questions as a value: the answers, how sure the reader was, and the results. The page keeps it in
 // session storage, so that a reload continues the round, and checks it on the way back like any other input.
+
+import type { PictureRef } from '#lib/cards/picture.ts';
 import { type Calibrated, calibrationOf } from './calibration.ts';
-import { fieldWords } from './drill.ts';
 import { fitsQuestion, isCorrect, type Quiz, type QuizResponse } from './quiz.ts';
 import { notStated, type Sureness } from './sureness.ts';
 import type { TraceQuestion } from './trace-question.ts';
@@ -11,6 +12,9 @@ export type RoundQuestion = {
   readonly lesson: { readonly slug: string; readonly title: string };
   /** The paragraph that answers it. It may be in another lesson. */
   readonly paragraph: { readonly href: string; readonly title: string; readonly section?: string };
+  readonly picture?: PictureRef | undefined;
+  /** What the result says after a miss. */
+  readonly remember: string;
   /** The run that this round shows, for a question of kind `trace`. */
   readonly history: TraceQuestion | null;
 };
@@ -75,16 +79,7 @@ export function byLesson(questions: readonly RoundQuestion[], { answers }: Round
   );
 }
 
-/** A missed question of the weakest lesson, if possible one that this lesson itself teaches. */
-export function weakestOf(questions: readonly RoundQuestion[], state: RoundState): RoundQuestion | undefined {
-  const [weakest] = byLesson(questions, state);
-  const missed = missedOf(questions, state).flatMap(({ question }) =>
-    question.lesson.slug === weakest?.slug ? question : [],
-  );
-  return missed.find(({ paragraph, lesson }) => paragraph.title === lesson.title) ?? missed[0];
-}
-
-export function calibrationOfRound({ answers }: RoundState): readonly Calibrated[] {
+function calibrationOfRound({ answers }: RoundState): readonly Calibrated[] {
   return calibrationOf(answers.map(({ sureness, correct }, at) => ({ key: `${at}`, sureness, correct, at })));
 }
 
@@ -106,31 +101,6 @@ export function certaintyWords(state: RoundState): string {
     return `You guessed ${times(guessed)} and were right ${times(right(guess))}. You know more than you think.`;
   }
   return 'You marked no answer as certain in this round.';
-}
-
-/** The right answer in words, one line for each part. */
-export function rightWords({ quiz, history }: RoundQuestion): string {
-  if (history) return history.options[history.right]?.text ?? '';
-  if (quiz.sum) return quiz.sum.asked.map((field) => fieldWords(field, field.answer)).join('\n');
-  if (quiz.kind === 'number') return [quiz.answer, quiz.unit].filter((part) => part !== undefined).join(' ');
-  if (quiz.kind === 'order') return inOrder(quiz.options.map(({ text }) => text));
-  return quiz.options
-    .filter(({ correct }) => correct)
-    .map(({ text }) => text)
-    .join('\n');
-}
-
-/** The reader's answer in words. */
-export function givenWords({ quiz, history }: RoundQuestion, given: QuizResponse): string {
-  if (typeof given === 'number') return [given, quiz.unit].filter((part) => part !== undefined).join(' ');
-  if (history) return history.options[given[1] ?? -1]?.text ?? '';
-  if (quiz.sum) return quiz.sum.asked.map((field, at) => fieldWords(field, given[at])).join('\n');
-  const texts = given.map((at) => quiz.options[at]?.text ?? '');
-  return quiz.kind === 'order' ? inOrder(texts) : texts.join('\n');
-}
-
-function inOrder(texts: readonly string[]): string {
-  return texts.map((text, at) => `${at + 1}. ${text}`).join('\n');
 }
 
 /** The text that goes into session storage. The `seed` tells apart two rounds that drew the same questions. */

@@ -1,7 +1,6 @@
 import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
 import { Placement } from '#components/quiz/placement.tsx';
-import { PageHeader } from '#components/ui/page-header.tsx';
 import { placement } from '#content/path.ts';
 import { questionsNamed } from '#lib/node/course/quiz/round.ts';
 import { placementAnswers } from '#lib/node/server/quiz/quiz-answers.ts';
@@ -19,8 +18,7 @@ export default async function PlacementPage(): Promise<ReactNode> {
   const first = who ? await placementAnswers(who.id) : [];
   const open = placement.map(({ quiz }) => quiz).filter((id) => !first.some(({ quizId }) => quizId === id));
   return (
-    <article className="page">
-      <PageHeader title="Skip what you know" />
+    <article className="page page-round">
       <noscript>
         <p className="mb-10">The placement test needs JavaScript.</p>
       </noscript>

@@ -2,6 +2,7 @@
 // even before the page's scripts have arrived.
 import { type FormEvent, type ReactNode, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
+import { pressOnce } from '#components/ui/press-once.ts';
 import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
 import { isInSpan, statementsOf } from '#lib/code/statements.ts';
 import { Excerpt, listingClass } from '../listing/listing.tsx';
@@ -53,7 +54,7 @@ export function PickScreen({ source, lines, first, onPick }: Props): ReactNode {
         <legend className="mb-1 font-semibold">Which statement is wrong, if any?</legend>
         <div className={listingClass}>{lines.map((_, at) => row(at + 1))}</div>
       </fieldset>
-      <div data-early-press="" className="contents">
+      <div data-early-press="" className="contents" {...pressOnce}>
         <Actions>
           <Button type="submit" variant={line === null ? 'quiet' : 'primary'} className={`${mainButtonClass} min-w-40`}>
             {line === null ? 'Pick a statement' : 'This one is wrong'}

@@ -1,15 +1,17 @@
 // The learner predicts what breaks. Only then are the pick and the prediction judged, so neither gives the other away.
-import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'react';
-import { ChoiceAnswer } from '#components/quiz/choice-answer.tsx';
+import { type ReactNode, useEffect, useRef } from 'react';
+import { judgedStateOf } from '#components/question/option.tsx';
+import { Options, type ShownOption } from '#components/question/options.tsx';
 import { ComesBack } from '#components/sync/comes-back.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
-import { Actions, Heading, headingId, mainButtonClass } from '#components/ui/screen.tsx';
+import { Actions, Heading, MainButton } from '#components/ui/screen.tsx';
 import { Verdict, verdictTint } from '#components/ui/verdict.tsx';
 import type { CodeReview, Exercise } from '#lib/code/exercise.ts';
 import { isInSpan, type LineSpan, spanNameOf, statementAt } from '#lib/code/statements.ts';
 import { isRightReview } from '#lib/practice/code/result.ts';
+import { shownOrder } from '#lib/quiz/quiz.ts';
 import { Excerpt, type LineMark, Listing, listingClass } from '../listing/listing.tsx';
 import type { Lines } from '../listing/tokens.ts';
 import { isContradictory, reviewVerdictOf } from './review-verdict.ts';
@@ -28,21 +30,18 @@ type Props = {
 
 export function PredictScreen(props: Props): ReactNode {
   const { exercise, review, line, checked, nextLabel, onBack, onCheck, onNext } = props;
-  const [chosen, setChosen] = useState<number>();
-  const option = checked ?? chosen;
+
   const isChecked = checked !== undefined;
   // The right half of an answer that contradicts itself earns no tick.
   const isLucky = isChecked && isContradictory(review, { line, option: checked }) && review.options[checked]?.isRight;
-  const options = review.options.map(({ text, isRight }) => ({ text, correct: isRight, why: '' }));
+  const options = shownOrder({ id: exercise.id, kind: 'single', options: review.options }).map((at): ShownOption => {
+    const { text, isRight } = review.options[at]!;
+    if (isLucky && isRight)
+      return { id: `${at}`, text, state: 'missed', verdict: 'This does not fit your first answer.' };
+    return { id: `${at}`, text, state: isChecked ? judgedStateOf(isRight, at === checked) : undefined };
+  });
   const picked = line === null ? null : statementAt(exercise.source, line);
   const bug = review.lines[0] === undefined ? null : statementAt(exercise.source, review.lines[0]);
-
-  function submit(event: FormEvent<HTMLFormElement>): void {
-    event.preventDefault();
-    if (isChecked) onNext();
-    else if (option === undefined) event.currentTarget.querySelector('input')?.focus();
-    else onCheck(option);
-  }
 
   function markOf(number: number): LineMark | null {
     const isBug = isChecked && bug !== null && isInSpan(bug, number);
@@ -57,7 +56,7 @@ export function PredictScreen(props: Props): ReactNode {
   }
 
   return (
-    <form onSubmit={submit} className="flex grow flex-col">
+    <div className="flex grow flex-col">
       <Heading isLong>What breaks?</Heading>
       <div className="mt-2 grid gap-x-12 gap-y-5 lg:grid-cols-2">
         <div className="min-w-0">
@@ -65,13 +64,7 @@ export function PredictScreen(props: Props): ReactNode {
             {picked ? `You picked ${spanNameOf(picked)}.` : 'You say nothing is wrong.'}
           </p>
           {picked && <Quote lines={exercise.lines} span={picked} />}
-          <ChoiceAnswer
-            quiz={{ id: exercise.id, kind: 'single', options }}
-            given={option === undefined || isLucky ? null : [option]}
-            answered={isChecked}
-            choose={(given) => setChosen(Array.isArray(given) ? given[0] : undefined)}
-            titleId={headingId}
-          />
+          <Options options={options} onPick={(id) => onCheck(Number(id))} />
           {isChecked && <Feedback exercise={exercise} review={review} line={line} option={checked} />}
         </div>
         <div className={`min-w-0 ${listingClass}`}>
@@ -79,23 +72,15 @@ export function PredictScreen(props: Props): ReactNode {
         </div>
       </div>
       <Actions>
-        <Button
-          type="submit"
-          variant={option === undefined ? 'quiet' : 'primary'}
-          data-enter=""
-          // The second half of a double click must not skip the explanation.
-          onClick={(event) => isChecked && event.detail > 1 && event.preventDefault()}
-          className={`${mainButtonClass} min-w-40`}
-        >
-          {isChecked ? nextLabel : option === undefined ? 'Pick an answer' : 'Check'}
-        </Button>
-        {!isChecked && (
-          <Button variant="plain" onClick={onBack}>
+        {isChecked ? (
+          <MainButton onClick={onNext}>{nextLabel}</MainButton>
+        ) : (
+          <Button className="min-h-13" onClick={onBack}>
             Back
           </Button>
         )}
       </Actions>
-    </form>
+    </div>
   );
 }
 

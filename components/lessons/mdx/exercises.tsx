@@ -14,6 +14,7 @@ import type { Backing } from '#lib/cards/backing.ts';
 import type { Card } from '#lib/cards/card.ts';
 import { aboutCard } from '#lib/cards/note.ts';
 import { replayIn } from '#lib/node/course/lesson-replay.ts';
+import { pictureOfQuiz } from '#lib/node/course/pictures.ts';
 import type { Quiz } from '#lib/quiz/quiz.ts';
 import { CardInline, type CardProps } from './card-inline.tsx';
 
@@ -67,7 +68,7 @@ export function LessonQuiz({ quiz, lesson }: { quiz: Quiz; lesson: Exercises }) 
       {quiz.kind === 'trace' ? (
         <TraceInLesson quiz={quiz} lesson={lesson.slug} />
       ) : (
-        <QuizInline quiz={quiz} lesson={lesson.slug}>
+        <QuizInline quiz={quiz} picture={pictureOfQuiz(quiz)} lesson={lesson.slug}>
           {quiz.kind === 'predict' && quiz.demo && <SeeItRun lesson={lesson.slug} demo={quiz.demo} />}
         </QuizInline>
       )}

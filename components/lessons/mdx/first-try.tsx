@@ -1,11 +1,14 @@
 'use client';
 // A chapter's first try: the learner answers in a sentence and picks the closest of the usual answers, which the live
 // demo then runs. Nothing judges the sentence.
-import { type ReactNode, useId, useRef, useState } from 'react';
+import { type ReactNode, useRef, useState } from 'react';
 import type { LiveFigureProps } from '#components/demo/live/live-figure.tsx';
+import { Options, type ShownOption } from '#components/question/options.tsx';
+import { Prompt } from '#components/question/prompt.tsx';
+import { Question } from '#components/question/question.tsx';
 import { OtherDrafts } from '#components/sync/other-drafts.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
-import { useTask } from '#components/ui/lesson-screen.ts';
+import { choosing, useTask } from '#components/ui/lesson-screen.ts';
 import { keyOf } from '#components/ui/shortcut.ts';
 import type { DraftOptions } from '#lib/browser/drafts/field.ts';
 import { useDraft } from '#lib/browser/drafts/use-draft.ts';
@@ -90,51 +93,36 @@ function Sentence({ text, type, save }: SentenceProps): ReactNode {
 type WaysProps = { readonly ways: readonly TryWay[]; readonly seen: readonly string[]; choose(way: TryWay): void };
 
 function Ways({ ways, seen, choose }: WaysProps): ReactNode {
-  const name = useId();
-  const group = useRef<HTMLDivElement>(null);
   const [isPrompting, setPrompting] = useState(false);
-  const prompt = (): void => {
-    setPrompting(true);
-    group.current?.querySelector('button')?.focus();
-  };
-  const screen = useTask(
-    seen.length > 0 ? null : { words: 'Continue', press: prompt, skip: { words: 'Skip the question' } },
-  );
-  return (
-    <div ref={group} role="group" aria-labelledby={name}>
-      <p id={name} className="font-sans text-[1.0625rem] font-[560]">
-        Which is closest to your answer?
-      </p>
-      <p role="status" className="mb-2 font-sans text-[0.9375rem] text-muted print:hidden">
-        {isPrompting && seen.length === 0 ? (
-          <span className="border-l-2 border-ink pl-2.5 font-medium text-ink">Choose an answer first.</span>
-        ) : (
-          'Choose one, and the demo runs it.'
-        )}
-      </p>
-      {ways.map((way) => (
-        <button
-          key={way.says}
-          type="button"
-          onClick={() => {
-            choose(way);
-            screen?.goOn();
-          }}
-          className="flex min-h-14 w-full items-center gap-3 border-t border-line py-2 text-left font-sans text-base/normal last:border-b hover:bg-raised print:flex!"
-        >
-          <span aria-hidden="true" className="text-xl text-accent">
-            ›
-          </span>
+  const screen = useTask(seen.length > 0 ? null : choosing(() => setPrompting(true)));
+  // Each stays open, since the reader can run one after the other.
+  const options = ways.map(
+    ({ says, holds }): ShownOption => ({
+      id: says,
+      text: (
+        <span className="flex items-center justify-between gap-3">
           <span>
-            <InlineCode text={way.says} />
+            <InlineCode text={says} />
           </span>{' '}
-          <span
-            className={`ml-auto text-[0.9375rem] text-muted noscript:inline print:inline ${seen.includes(way.says) ? '' : 'hidden'}`}
-          >
-            {way.holds ? 'holds' : 'breaks'}
+          <span className={`text-sm text-muted noscript:inline print:inline ${seen.includes(says) ? '' : 'hidden'}`}>
+            {holds ? 'holds' : 'breaks'}
           </span>
-        </button>
-      ))}
-    </div>
+        </span>
+      ),
+    }),
+  );
+  function pick(id: string): void {
+    choose(ways.find(({ says }) => says === id)!);
+    screen?.goOn();
+  }
+  return (
+    <Question
+      title="Which is closest to your answer?"
+      heading="div"
+      isAnswered={seen.length > 0}
+      lead={isPrompting && seen.length === 0 ? <Prompt /> : 'The demo runs the answer that you pick.'}
+    >
+      <Options options={options} onPick={pick} isAlone={screen !== null} />
+    </Question>
   );
 }

@@ -102,6 +102,7 @@ export function LessonScreens({ slug, screens: planned, showWhole }: Props): Rea
 
   const skip = task && 'words' in task ? task.skip : undefined;
   const words = task && 'words' in task ? task.words : 'Continue';
+  const isHint = Boolean(task && 'words' in task && task.isHint);
   const isOver = !task && at === screens.length - 1;
   const leaves = !task || 'grade' in task || task.leaves === true;
   const scrollsFirst = useIsEndUnseen() && leaves;
@@ -155,7 +156,9 @@ export function LessonScreens({ slug, screens: planned, showWhole }: Props): Rea
             ) : task && 'grade' in task && !scrollsFirst ? (
               <Grades grade={task.grade} />
             ) : (
-              <MainButton onClick={press}>{scrollsFirst ? 'Scroll down' : words}</MainButton>
+              <MainButton onClick={press} isHint={isHint}>
+                {scrollsFirst ? 'Scroll down' : words}
+              </MainButton>
             )}
           </div>
         </Actions>

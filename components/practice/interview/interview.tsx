@@ -16,7 +16,7 @@ import { nearestAnswer } from '#lib/practice/template/whole-answer.ts';
 import { ReadAloud } from '../interviewer/read-aloud.tsx';
 import { ConsentLine, ConsentStep, useConsent } from './consent.tsx';
 import { Ending, type InterviewEnding, type MockEnding, UnreadEnding } from './ending.tsx';
-import { AfterPick, WhichIsYours } from './pick.tsx';
+import { AfterPick, pieceOf, WhichIsYours } from './pick.tsx';
 import { ReadingStep } from './reading-step.tsx';
 import { Repair } from './repair.tsx';
 import { SecondOpinion } from './second-opinion.tsx';
@@ -102,7 +102,7 @@ export function Conversation({ live, ending, mock }: Props): ReactNode {
     const asked = findings.filter((one) => one === finding || one.pick || isOpen(one));
     const place = shown?.isPicking
       ? { onCancel: () => show(shown.before) }
-      : { count: `${asked.indexOf(finding) + 1} of ${asked.length}` };
+      : { pieces: asked.map((one) => (one === finding ? 'now' : pieceOf(one))) };
     return (
       <WhichIsYours key={id} live={live} point={point} {...place} onPicked={() => show({ id, isPicking: false })} />
     );

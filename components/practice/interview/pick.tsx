@@ -1,21 +1,29 @@
 // “Which is yours?” for one point, and what follows the pick. The point's label waits, since it can name the right way.
 import type { ReactNode } from 'react';
+import { Options } from '#components/question/options.tsx';
+import { type Piece, Strip } from '#components/question/round-head.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
+import type { PointFinding } from '#lib/practice/interview/findings.ts';
 import { isRehearsal } from '#lib/practice/interview/interview.ts';
 import { answerIdOf } from '#lib/practice/interview/own-words.ts';
 import { mayLackLock, noWay, type PickResult, picksOn, waysToPick } from '#lib/practice/interview/picks.ts';
 import type { Point } from '#lib/practice/rubric.ts';
-import { Options } from '../options.tsx';
 import { PointFeedback, type PointProps } from './findings.tsx';
 import { CurrentStep } from './step.tsx';
 import type { LiveInterview } from './use-interview.ts';
 
-/** `count` is absent when the learner changes a pick, which they can cancel. */
-type Props = { live: LiveInterview; point: Point; count?: string; onPicked: () => void; onCancel?: () => void };
+/** `pieces` is absent when the learner changes a pick, which they can cancel. */
+type Props = {
+  live: LiveInterview;
+  point: Point;
+  pieces?: readonly Piece[];
+  onPicked: () => void;
+  onCancel?: () => void;
+};
 
-export function WhichIsYours({ live, point, count, onPicked, onCancel }: Props): ReactNode {
+export function WhichIsYours({ live, point, pieces, onPicked, onCancel }: Props): ReactNode {
   const { rubric, interview, attemptId, press } = live;
 
   function pick(way: string): void {
@@ -25,19 +33,31 @@ export function WhichIsYours({ live, point, count, onPicked, onCancel }: Props):
 
   return (
     <CurrentStep
+      lead={
+        pieces && (
+          <div className="mb-3 in-data-tonight:hidden">
+            <Strip pieces={pieces} />
+          </div>
+        )
+      }
       title={
         <>
-          Which is yours? <span className="ml-1 font-sans text-sm font-normal text-muted">{count}</span>
+          Which is yours?{' '}
+          <span className="ml-1 font-sans text-sm font-normal text-muted">
+            {pieces && `${pieces.indexOf('now') + 1} of ${pieces.length}`}
+          </span>
         </>
       }
     >
-      <div className="mt-1 max-w-[46rem] touch-manipulation" {...pressOnce}>
+      <div className="touch-manipulation" {...pressOnce}>
+        <p className="mt-1 font-serif text-lg/snug">
+          <InlineCode text={`${point.lead} …`} />
+        </p>
         <Options
-          legend={<InlineCode text={`${point.lead} …`} />}
-          options={waysToPick(rubric, interview, point, attemptId)}
+          options={waysToPick(rubric, interview, point, attemptId).map(({ id, says }) => ({ id, text: says }))}
           onPick={pick}
         />
-        <p className="mt-1.5 flex flex-wrap gap-1.5 *:grow *:px-2!">
+        <p className="mt-1.5 flex flex-wrap gap-1.5 *:grow *:rounded-lg *:border-(--shade) *:px-2! sm:mt-2 sm:gap-2">
           <Button size="small" onClick={() => pick(noWay.missing)}>
             I left this out
           </Button>
@@ -58,6 +78,12 @@ export function WhichIsYours({ live, point, count, onPicked, onCancel }: Props):
       </div>
     </CurrentStep>
   );
+}
+
+export function pieceOf({ pick, state }: PointFinding): Piece {
+  if (!pick) return 'open';
+  if (state === 'flawed' || state === 'missing') return 'wrong';
+  return state === 'right' ? 'right' : 'done';
 }
 
 const titles: Readonly<Record<PickResult, string>> = {

@@ -1,13 +1,14 @@
 // A step of the conversation. The current one takes the focus and scrolls into view, below what came before it.
-import { type ReactNode, useEffect, useId, useRef } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
 import { flushSync } from 'react-dom';
+import { Question } from '#components/question/question.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
 import { Actions, MainButton } from '#components/ui/screen.tsx';
 
 export const ownWordsClass = 'font-serif text-[1.0625rem]/[1.5] whitespace-pre-wrap wrap-anywhere sm:text-lg/[1.55]';
 
 /** `onNext`: the step is only read, and its main button leads on. */
-type Props = { title: ReactNode; lead?: string; onNext?: () => void; children: ReactNode };
+type Props = { title: ReactNode; lead?: ReactNode; onNext?: () => void; children: ReactNode };
 
 /** A desktop puts the focus into the field. A phone does not, so that its keyboard stays closed. */
 function enter(step: HTMLElement): void {
@@ -32,7 +33,6 @@ export function keepStepInPlace(change: () => void): void {
 }
 
 export function CurrentStep({ title, lead, onNext, children }: Props): ReactNode {
-  const id = useId();
   const step = useRef<HTMLElement>(null);
   useEffect(() => enter(step.current!), []);
   // The button for a second opinion comes into view too, except below the ways on a short screen.
@@ -40,15 +40,13 @@ export function CurrentStep({ title, lead, onNext, children }: Props): ReactNode
     ? 'not-in-data-[stage=follow-up]:scroll-mb-14'
     : '[@media(min-height:50rem)]:in-data-[stage=findings]:scroll-mb-20';
   return (
-    <section ref={step} aria-labelledby={id} data-current="" className={`border-t border-ink pt-3 pb-4 ${room}`}>
-      {lead && <p className="text-sm text-muted">{lead}</p>}
-      <h2
-        id={id}
-        tabIndex={-1}
-        className="not-first:scroll-mt-8 font-serif text-xl/snug font-[620] wrap-anywhere outline-none sm:text-2xl/snug"
-      >
-        {title}
-      </h2>
+    <Question
+      ref={step}
+      title={title}
+      lead={lead}
+      data-current=""
+      className={`border-t border-line pt-3 pb-4 has-[.strip]:not-in-data-tonight:border-0 [&>h2]:wrap-anywhere [&>h2]:not-first:scroll-mt-8 ${room}`}
+    >
       {children}
       {onNext && (
         <div className="contents" {...pressOnce}>
@@ -57,6 +55,6 @@ export function CurrentStep({ title, lead, onNext, children }: Props): ReactNode
           </Actions>
         </div>
       )}
-    </section>
+    </Question>
   );
 }

@@ -10,7 +10,7 @@ export const need: WizardQuestion = {
   id: opening.question,
   isComplete: true,
   text: 'What do you need?',
-  why: 'Each of the five leads to a sentence to say, after at most two more questions.',
+  why: 'Pick the closest case. You end with a sentence to say in the interview.',
   choices: [
     {
       id: 'best-effort',

@@ -160,7 +160,7 @@ test('a wrong prediction comes back', async ({ browser }) => {
   const page = await newLearner(browser, 'plan');
   await page.goto('/lessons/redis');
   const demo = page.locator('[data-demo=crash-holder]');
-  await answerQuestion(demo, 'B waits forever', { kind: 'prediction' });
+  await answerQuestion(demo, 'B waits forever');
   await expect(demo.getByText(promise)).toBeVisible();
   await meetFirst(page, 'plan', questionOf('redis-free-after-crash'));
 });

@@ -3,7 +3,7 @@
 import { expect, type Page } from '@playwright/test';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
-import { answerQuestion, checkButton, chooseOption, optionIn, surenessIn } from '../../support/answers/question.ts';
+import { answerQuestion, optionIn } from '../../support/answers/question.ts';
 import { objections } from '../../support/axe.ts';
 import { allSent } from '../../support/outbox.ts';
 import { hydrated } from '../../support/scripts.ts';
@@ -22,15 +22,14 @@ const block = (page: Page) => page.locator(`[data-demo=${demo.id}]`);
 const picture = (page: Page) => block(page).getByRole('img');
 /** The lesson's own text after the picture. */
 const explanation = (page: Page) => block(page).locator('[data-demo-story] ~ p').first();
-const asked = (page: Page) => page.getByRole('group', { name: question });
+const asked = (page: Page) => page.getByRole('region', { name: question });
 
 async function openLesson(page: Page) {
   await page.goto(`/lessons/${lesson.slug}`);
   await asked(page).scrollIntoViewIfNeeded();
 }
 
-const predict = (page: Page, answer: RegExp, sureness?: string) =>
-  answerQuestion(block(page), answer, { kind: 'prediction', sureness });
+const predict = (page: Page, answer: RegExp) => answerQuestion(block(page), answer);
 
 test('a demo reveals nothing before the answer, takes it by keyboard, and says whether it was right', async ({
   page,
@@ -41,12 +40,7 @@ test('a demo reveals nothing before the answer, takes it by keyboard, and says w
 
   await optionIn(block(page), truth).focus();
   await page.keyboard.press(' ');
-  await surenessIn(block(page), 'Fairly sure').focus();
-  await page.keyboard.press(' ');
-  await page.keyboard.press('Enter');
-  await expect(block(page).getByRole('region')).toBeFocused();
-  await expect(block(page).getByRole('status').first()).toContainText('Right.');
-
+  await expect(block(page).getByRole('region').first()).toBeFocused();
   await expect(page.getByText(/^Right\. B waits for A’s lease to run out/)).toBeVisible();
   await expectVerdict(page.getByText('Right.', { exact: true }), 'right');
   await expect(picture(page)).toBeInViewport({ ratio: 1 });
@@ -55,39 +49,31 @@ test('a demo reveals nothing before the answer, takes it by keyboard, and says w
   await expect(page).toHaveURL('/lessons');
   await page.goBack();
   await expect(picture(page)).toBeVisible();
-  await expect(asked(page)).toHaveCount(0);
+  await expect(optionIn(asked(page), truth)).toBeDisabled();
+  await allSent(page);
   await page.goto('/progress');
-  await expect(page.getByRole('row', { name: /^Fairly sure 1 of 1 right/ })).toBeVisible();
-  await expect(page.getByRole('row', { name: /^Certain none yet/ })).toBeVisible();
+  await expect(page.getByText('Predictions: 1 of 1 right.')).toBeVisible();
+  await expect(page.getByRole('row', { name: /^(A guess|Fairly sure|Certain)/ })).toHaveCount(0);
 });
 
 test('the progress page shows a wrong prediction as an open mistake', async ({ page }) => {
   await openLesson(page);
-  await predict(page, untruth, 'Certain');
-  await expect(block(page).getByRole('status').first()).toContainText(
-    /^It goes differently\..*You said: “B waits forever/,
+  await predict(page, untruth);
+  await expect(asked(page).getByRole('listitem').filter({ hasText: untruth })).toContainText(
+    'That is not what happens.',
   );
-  await expect(block(page).locator('[data-mark=tick]')).toHaveCount(0);
+  await expect(optionIn(asked(page), untruth).locator('[data-mark=cross]')).toBeVisible();
+  expect(await objections(page, { within: '[data-demo]' })).toEqual([]);
   await allSent(page);
   await page.goto('/progress');
-  await expect(page.getByRole('row', { name: /^Certain 0 of 1 right/ })).toBeVisible();
+  await expect(page.getByText('Predictions: 0 of 1 right.')).toBeVisible();
   await expect(page.getByRole('region', { name: '1 open mistake' })).toBeVisible();
   expect(await objections(page)).toEqual([]);
 });
 
-test('an unanswered question shows only a message and gets the focus, and a skipped one is not saved', async ({
-  page,
-}) => {
+test('a skipped prediction is not saved', async ({ page }) => {
   await openLesson(page);
-  const go = checkButton(block(page), 'prediction');
-  await hydrated(go);
-  await go.click();
-  await expect(asked(page).getByRole('alert')).toBeVisible();
-  await expect(asked(page)).toHaveAccessibleDescription(/Choose the outcome/);
-  await expect(optionIn(asked(page), 0)).toBeFocused();
-  await chooseOption(block(page), truth);
-  await expect(asked(page).getByRole('alert')).toHaveCount(0);
-  expect(await objections(page, { within: 'form' })).toEqual([]);
+  await hydrated(asked(page));
   await expect(picture(page)).toBeHidden();
   await block(page).getByText('Skip the prediction').click();
   await expect(picture(page)).toBeVisible();
@@ -103,14 +89,4 @@ test('a printed lesson has the picture and the explanation in place of the quest
   const printed = plain(await page.locator('main').innerText());
   expect(printed).toContain(outcome);
   expect(printed).toContain(plain(lesson.cards.find(({ core, kind }) => core && kind !== 'number')!.answer));
-});
-
-test('a prediction runs without confidence, and then counts in no row of the progress page', async ({ page }) => {
-  await openLesson(page);
-  await predict(page, truth);
-  await expectVerdict(page.getByText('Right.', { exact: true }), 'right');
-  await allSent(page);
-  await page.goto('/progress');
-  await expect(page.getByText('Predictions: 1 of 1 right.')).toBeVisible();
-  await expect(page.getByRole('row', { name: /^(A guess|Fairly sure|Certain)/ })).toHaveCount(0);
 });

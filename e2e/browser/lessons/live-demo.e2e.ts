@@ -201,7 +201,7 @@ test('an answer is checked if it is given while only the demo’s script is miss
   await answerQuestion(question, -1);
   await release();
   await expect(question.getByText(/^(Right|Wrong)(: .*)?\.$/)).toBeVisible();
-  await expect(optionIn(question, -1)).toBeChecked();
+  await expect(optionIn(question, -1)).toHaveAttribute('aria-current', 'true');
 });
 
 // content/live has a test that searches every demo, and operation/next.e2e.ts shows that all their scripts are stored.

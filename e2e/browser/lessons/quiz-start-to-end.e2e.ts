@@ -1,8 +1,9 @@
 // A quiz from the one press that starts it, through digits and Enter, to its result and the retry.
 import { expect, type Locator, type Page } from '@playwright/test';
 import { mainLessons } from '#content/path.ts';
+import { questionById } from '#lib/node/course/quiz/bank.ts';
 import { quizAddress } from '#lib/quiz/address.ts';
-import { digitsOf } from '../../support/answers/question.ts';
+import { answerQuiz, digitsOf, optionIn, pickHint } from '../../support/answers/question.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { beginEveningWith } from '../../support/site/shown-evening.ts';
@@ -13,16 +14,17 @@ const link = (page: Page, name: string): Locator => page.getByRole('main').getBy
 async function answer(page: Page, id: string, isRight: boolean): Promise<void> {
   const question = page.locator(`#${id}`);
   await expect(question.getByRole('heading')).toBeFocused();
-  await page.keyboard.type(`${digitsOf(id, isRight)}\n`);
-  await expect(question.getByRole('status')).toContainText(isRight ? 'Right' : 'Wrong');
+  await page.keyboard.type(digitsOf(id, isRight));
+  if (questionById(id).quiz.kind !== 'single') await page.keyboard.press('Enter');
+  await expect(question.locator('[role=status], [aria-live]').first()).toContainText(isRight ? 'Right' : 'Wrong');
   await page.keyboard.press('Enter');
 }
 
 test('“Quiz me” shows a first question at once, and a fresh round the second time', async ({ page }) => {
-  for (const address of ['/', '/review', '/lessons', '/lessons/sagas']) {
+  for (const address of ['/', '/lessons', '/lessons/sagas']) {
     await page.goto(address);
     const rounds = new Set<string>();
-    // The first three have the same link.
+    // The first two have the same link.
     const presses = address.startsWith('/lessons') ? 2 : 1;
     for (let press = 0; press < presses; press += 1) {
       await hydrated(link(page, 'Quiz me'));
@@ -46,10 +48,9 @@ test('digits and Enter answer every kind of question, and the result leads to th
   const ids = ['recall-table-quiz-crash', 'decide-quiz-order', missed, 'three-mistakes-quiz-ttl'];
   await page.goto(`/quiz?seed=1&kind=questions&ask=${ids.join('.')}`);
   for (const id of ids) await answer(page, id, id !== missed);
-  await expect(page.getByRole('table', { name: 'By chapter' }).getByRole('cell')).toHaveText([
-    '1 of 2',
-    '1 of 1',
-    '1 of 1',
+  await expect(page.getByRole('list', { name: 'By chapter' }).getByRole('listitem')).toContainText([
+    'Redis locks and leases 1 of 2Release a Redis lock in one atomic step',
+    'No mistakes in: Implementation trade-offs · Common mistakes',
   ]);
   expect(await objectionsInBothThemes(page)).toEqual([]);
   await link(page, 'Read: Release and extend').click();
@@ -57,7 +58,7 @@ test('digits and Enter answer every kind of question, and the result leads to th
   await page.goBack();
   // The second retry has the address of the first.
   for (const isRight of [false, true]) {
-    await link(page, 'Retry the ones I missed').click();
+    await link(page, 'Retry the one I missed').click();
     await answer(page, missed, isRight);
   }
   await expect(page.getByRole('heading', { name: '1 of 1 right' })).toBeFocused();
@@ -66,9 +67,7 @@ test('digits and Enter answer every kind of question, and the result leads to th
   await expect(page.getByText('Question 1 of 10')).toBeVisible();
 });
 
-test('on a chapter’s screen, a digit chooses in the shown question only, and Enter checks and goes on', async ({
-  page,
-}) => {
+test('on a chapter’s screen, a digit answers the shown question only, and Enter goes on', async ({ page }) => {
   const href = '/lessons/fencing';
   await beginEveningWith(page, {
     kind: 'lesson',
@@ -81,11 +80,41 @@ test('on a chapter’s screen, a digit chooses in the shown question only, and E
   await page.setViewportSize({ width: 1280, height: 1000 });
   await page.goto(href);
   const question = page.locator('#fencing-case-database');
-  await expect(question.locator('kbd').first()).toBeVisible();
+  await expect(page.getByRole('button', { name: pickHint })).toBeVisible();
   await page.keyboard.type(digitsOf('fencing-case-database', true));
-  await expect(page.locator('[data-question] input:checked')).toHaveCount(1);
-  await page.keyboard.press('Enter');
-  await expect(question.getByText('Right.', { exact: true })).toBeFocused();
+  await expect(page.locator('[data-question=answered]')).toHaveCount(1);
+  await expect(question.getByText('Right.', { exact: true })).toBeVisible();
   await page.keyboard.press('Enter');
   await expect(question).toBeHidden();
+});
+
+test('a newcomer’s miss is explained without the network, and a double press answers nothing more', async ({
+  page,
+  context,
+}) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('/quiz');
+  await expect(page.getByText('Quiz · The essentials')).toBeVisible();
+  await hydrated(optionIn(page, 0));
+  expect(await (await page.request.get('/api/me')).json()).toMatchObject({ who: null });
+  await context.setOffline(true);
+  await optionIn(page, 'one heartbeat').dblclick();
+  for (const words of ['Wrong.', 'The answer.']) await expect(page.getByText(words, { exact: true })).toBeInViewport();
+  expect(await objectionsInBothThemes(page)).toEqual([]);
+  // On this screen, an option of the next question takes the place of the button.
+  await page.setViewportSize({ width: 390, height: 300 });
+  await page.getByRole('button', { name: 'Continue' }).dblclick();
+  await expect(page.getByText('Question 2 of 10')).toBeVisible();
+  await expect(page.locator('[data-question=open]')).toBeVisible();
+});
+
+test('a miss shows the run that breaks, in a round and in its chapter', async ({ page }) => {
+  const id = 'bathroom-key-quiz-1';
+  for (const address of [`/lessons/redis#${id}`, `/quiz?seed=1&ask=${id}`]) {
+    await page.goto(address);
+    const picture = page.locator(`#${id} [data-picture]`).getByRole('img');
+    await expect(picture).toBeHidden();
+    await answerQuiz(page, id, false);
+    await expect(picture).toBeVisible();
+  }
 });

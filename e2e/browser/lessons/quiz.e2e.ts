@@ -16,14 +16,14 @@ import { test } from '../../support/test.ts';
 import { expectVerdict } from '../../support/verdict.ts';
 import { translateAlways } from '../site/translator.fixture.ts';
 
-/** Waits for hydration. Before it, a form without an action would only reload the page. */
+/** Waits for hydration. Before it, keys do nothing. */
 async function hydrated(page: Page) {
   await page.waitForLoadState('networkidle');
 }
 
 const question = (page: Page) => page.getByRole('main').getByRole('heading', { level: 2 });
 
-/** Gives some answer to any kind of question, with Tab, the arrows, Space and Enter. */
+/** Gives some answer to any kind of question and is certain of it, with Tab, the arrows, Space and Enter. */
 async function answerByKeyboard(page: Page) {
   const main = page.getByRole('main');
   const place = await main.getByText(/^Question \d+ of \d+$/).textContent();
@@ -41,16 +41,16 @@ async function answerByKeyboard(page: Page) {
   const focused = (property: string) => () =>
     page.evaluate((css) => document.activeElement?.matches(css) === true, property);
   if (kind === 'Type a number' || kind === 'Numeric drill') {
-    await reach(focused('form input[inputmode]'));
+    await reach(focused('input[inputmode]'));
     for (const _ of await main.getByRole('textbox').all()) {
       await page.keyboard.type('12');
       await page.keyboard.press('Tab');
     }
   } else if (kind === 'Put in order') {
-    await reach(focused('form [aria-disabled=false]'));
+    await reach(focused('.option [aria-disabled=false]'));
     await page.keyboard.press('Space');
   } else {
-    await reach(focused('form input:not([name=sureness])'));
+    await reach(focused('[data-option]'));
     await page.keyboard.press('Space');
   }
   await reach(focused('input[name=sureness]'));
@@ -64,8 +64,8 @@ async function answerByKeyboard(page: Page) {
   const isRight = (await verdict.textContent())?.startsWith('Right');
   const line = verdict.locator('xpath=ancestor-or-self::*[not(self::font)][1]');
   await expect(line.locator(`[data-mark=${isRight ? 'tick' : 'cross'}]`)).toBeVisible();
-  const ofOptions = await main.locator('form b:has([data-mark])').all();
-  expect(ofOptions.length).toBeGreaterThan(0);
+  const ofOptions = await main.locator('.option b', { hasText: /^(Right|Wrong)/ }).all();
+  expect(ofOptions.length > 0).toBe(!/^(Type|Numeric)/.test(kind));
   for (const one of ofOptions)
     await expectVerdict(one, (await one.textContent())?.startsWith('Right') ? 'right' : 'wrong');
   await page.keyboard.press('Enter');
@@ -80,6 +80,7 @@ test('a newcomer does a round by keyboard alone, sees where they were certain an
   await hydrated(page);
   await page.getByText('Quiz settings').press('Enter');
   await page.getByRole('radio', { name: /^Everything/ }).press('Space');
+  await page.getByRole('checkbox', { name: /How sure are you/ }).press('Space');
   await page.getByRole('radio', { name: '5', exact: true }).focus();
   await page.keyboard.press('Space');
   await page.keyboard.press('Enter');
@@ -91,16 +92,15 @@ test('a newcomer does a round by keyboard alone, sees where they were certain an
   const result = page.getByRole('heading', { name: /^\d of 5 right$/ });
   await expect(result).toBeFocused();
   await expect(page.getByText(/^You were certain 5 times/)).toBeVisible();
-  await expect(page.getByRole('table', { name: 'By chapter' }).getByRole('row')).not.toHaveCount(0);
-  await expect(page.getByRole('table', { name: 'By confidence' }).getByRole('row')).toHaveCount(4);
+  await expect(page.getByRole('list', { name: 'By chapter' }).getByRole('listitem')).not.toHaveCount(0);
+
   const right = Number((await result.textContent())?.[0]);
   if (right === 5) return;
-  const missed = page.getByRole('list').filter({ hasText: 'You were certain' }).getByRole('listitem');
+  const missed = page.locator('[data-remember]', { hasText: 'You were certain' });
   await expect(missed).toHaveCount(5 - right);
-  await expect(missed.first().getByRole('term')).toHaveText(['You answered', 'The right answer']);
-  await expect(missed.locator('[data-mark=tick]')).toHaveCount(0);
+
   await expect(page.getByText(/back in your cards/)).toBeVisible();
-  await page.getByRole('link', { name: 'Retry the ones I missed' }).click();
+  await page.getByRole('link', { name: /^Retry the/ }).click();
   await expect(page).toHaveURL(/&ask=/);
   await expect(page.getByText(`Question 1 of ${5 - right}`)).toBeVisible();
 });
@@ -108,7 +108,7 @@ test('a newcomer does a round by keyboard alone, sees where they were certain an
 test('a translated round counts its questions, and shows only the verdict on the last answer', async ({ page }) => {
   const errors = collectErrors(page);
   await translateAlways(page);
-  await page.goto('/quiz?seed=1&n=5&depth=senior&kind=all&of=fencing');
+  await page.goto('/quiz?seed=1&n=5&depth=senior&kind=all&of=fencing&sure=on');
   await untilLive(question(page));
   await question(page).focus();
   for (let asked = 1; asked <= 5; asked += 1) {
@@ -131,11 +131,13 @@ test('feedback marks what the reader decided, and half an answer is not right', 
   const section = page.locator(`#${own.id}`);
   const shown = shownOrder(own).map((at) => own.options[at]!);
   await answerQuestion(section, shown.findIndex(isRight));
-  await expect(section.getByText('Not quite: 1 of 2.')).toBeFocused();
+  await expect(section.getByRole('status').filter({ hasText: 'Not quite: 1 of 2.' })).toBeFocused();
   const rows = section.getByRole('listitem');
-  await expectVerdict(rows.nth(shown.findIndex(isRight)).getByText('Right, your answer'), 'right');
+  await expectVerdict(rows.nth(shown.findIndex(isRight)).getByText('Right.', { exact: true }), 'right');
   await expect(rows.nth(shown.findLastIndex(isRight))).toContainText('You missed this one');
-  await expect(rows.getByText('Rightly left empty')).toHaveCount(shown.length - 2);
+  await expect(rows.getByRole('paragraph')).toHaveCount(2);
+  await section.getByRole('button', { name: /^Why not the other/ }).click();
+  await expect(rows.getByRole('paragraph')).toHaveCount(shown.length);
   await expect(rows.locator('[data-mark]')).toHaveCount(1);
 });
 
@@ -143,7 +145,7 @@ test('a reload keeps the round, Progress counts its confidence, and another read
   page,
   browser,
 }) => {
-  const address = '/quiz?seed=4821&n=5&depth=mid&of=seat-14a.bathroom-key.fencing';
+  const address = '/quiz?seed=4821&n=5&depth=mid&of=seat-14a.bathroom-key.fencing&sure=on';
   await page.goto(address);
   await hydrated(page);
   const first = await question(page).textContent();
@@ -164,7 +166,7 @@ test('a reload keeps the round, Progress counts its confidence, and another read
 });
 
 test('Check without an answer says what to do, and an answer without confidence counts in no row', async ({ page }) => {
-  await page.goto('/quiz?seed=1&n=1&only=fencing-quiz-enforcer');
+  await page.goto('/quiz?seed=1&n=1&only=three-mistakes-quiz-ttl');
   await hydrated(page);
   const check = checkButton(page);
   await check.press('Enter');
@@ -205,7 +207,7 @@ test('the clock can be stopped, and answers still count when time has run out', 
   await expect(page.getByText('Time is up.')).toBeAttached();
   await page.getByRole('button', { name: 'Stop the clock' }).click();
   await expect(page.getByText('Out of time')).toBeHidden();
-  await expect(checkButton(page)).toBeVisible();
+  await expect(optionIn(page, 0)).toBeEnabled();
 });
 
 const asked = histories.find(({ id }) => id === 'history-pause-no-fence-refused')!;
@@ -220,7 +222,7 @@ test('a history is judged as the engine judges it, and its link opens the run at
   await answerQuestion(page, known.right);
   await expect(page.getByRole('link', { name: 'Another history' })).toBeFocused();
   await expectVerdict(page.getByText('Right.', { exact: true }), 'right');
-  await expectVerdict(page.getByText('Right, your answer'), 'right');
+
   await expect(page.getByText(`Broken: ${known.told}`)).toBeVisible();
   await page.waitForLoadState('networkidle');
   await expect(page.getByText('Not saved')).toBeHidden();
@@ -239,9 +241,9 @@ test('after a wrong answer to a history, its card can be reviewed', async ({ pag
   const verdict = page.getByText('Wrong.', { exact: true });
   await expect(verdict).toBeInViewport();
   await expectVerdict(verdict, 'wrong');
-  await expectVerdict(page.getByText('Wrong, your answer'), 'wrong');
-  await expect(page.getByText('The right answer')).toBeVisible();
-  await expect(page.locator('[data-mark=tick]')).toHaveCount(0);
+
+  await expect(page.getByText('The answer.')).toBeVisible();
+  await expect(optionIn(page, known.right).locator('[data-mark=tick]')).toBeVisible();
   await expect(page.getByText('It comes back in your cards')).toBeVisible();
   await allSent(page);
   await page.goto('/review');
@@ -278,7 +280,7 @@ test('a lesson asks about a history, makes another on request, and judges the ne
   await expect(section.getByRole('heading')).toBeFocused();
   const seed = Number(/seed=(\d+)/.exec((await link.getAttribute('href')) ?? '')?.[1]);
   await answerQuestion(section, traceQuestionOf(own, seed)!.right);
-  await expect(section.getByText('Right.', { exact: true })).toBeFocused();
+  await expect(section.getByText('Right.', { exact: true })).toBeInViewport();
 });
 
 test('a quiz link with a bad value shows a message and a way on', async ({ page }) => {
@@ -303,7 +305,7 @@ test('a quiz link with a bad value shows a message and a way on', async ({ page 
 
 test('on a phone, Check on a long history says what to do where the learner sees it', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto(`/quiz/history?q=${asked.id}&seed=3`);
+  await page.goto(`/quiz?only=${asked.id}&seed=3&sure=on`);
   await hydrated(page);
   await checkButton(page).click();
   await expect(optionIn(page, 0)).toBeInViewport();

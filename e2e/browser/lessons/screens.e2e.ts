@@ -4,7 +4,7 @@ import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { attributes, elements } from '#lib/node/course/mdx/mdx.ts';
 import { screensOf } from '#lib/node/course/mdx/screens.ts';
 import { cardButton, cardName, giveGrade } from '../../support/answers/card.ts';
-import { checkNames, chooseOption } from '../../support/answers/question.ts';
+import { answerQuestion, pickHint } from '../../support/answers/question.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { lessonBar, partEnd, promptToAnswer, scrollToEnd, skimToEnd } from '../../support/lesson-page.ts';
 import { holdScripts, hydrated } from '../../support/scripts.ts';
@@ -57,7 +57,7 @@ test('each screen is short and has one thing to do, and the last one leads to th
     expect(size.scrollWidth, `width of screen ${place}`).toBe(phone.width);
     expect(size.scrollHeight, `height of screen ${place}`).toBeLessThanOrEqual(1.6 * phone.height);
     await scrollToEnd(page);
-    const words = { card: cardName('show'), ...checkNames };
+    const words = { card: cardName('show'), question: /^(Pick an answer|Check)/, prediction: pickHint, try: pickHint };
     await expect(mainButton(page)).toHaveText(words[decision as keyof typeof words] ?? /^Continue/);
     await page.keyboard.press('Enter');
     if (decision === 'card') {
@@ -107,7 +107,7 @@ test('the button that ends the step is not there while the screens load, nor bef
   await expect(position(page)).toHaveText(`${length} of ${length}`);
   expect(await hadStepEnd(), 'on reaching the last screen').toBe(false);
   await page.reload();
-  await expect(mainButton(page)).toHaveText(checkNames.question);
+  await expect(mainButton(page)).toHaveText(pickHint);
   expect(await hadStepEnd(), 'on resuming at the last screen').toBe(false);
 });
 
@@ -124,12 +124,11 @@ for (const reducedMotion of ['no-preference', 'reduce'] as const) {
     await page.emulateMedia({ reducedMotion });
     await beginEvening(page, whole);
     await page.goto(`${address}#${quiz.id}`);
-    await expect(mainButton(page)).toHaveText(checkNames.question);
+    await expect(mainButton(page)).toHaveText(pickHint);
     const place = await position(page).innerText();
     // The question just fits, and its explanations do not.
     await page.setViewportSize({ ...phone, height: Math.ceil(phone.height + (await belowBar())) });
-    await chooseOption(question, 0);
-    await page.keyboard.press('Enter');
+    await answerQuestion(question, 0);
     await expect(mainButton(page)).toHaveText(/^Scroll down/);
     await (reducedMotion === 'reduce' ? page.keyboard.press('Enter') : mainButton(page).click());
     await expect.poll(belowBar).toBeLessThanOrEqual(0);
@@ -219,9 +218,8 @@ test('an answer makes “Continue” the main button, and a reload resumes witho
   const question = page.locator(`#${quiz.id}`);
   await beginEvening(page, whole);
   await page.goto(`${address}#${quiz.id}`);
-  await expect(mainButton(page)).toHaveText(checkNames.question);
-  await chooseOption(question, 0);
-  await page.keyboard.press('Enter');
+  await expect(mainButton(page)).toHaveText(pickHint);
+  await answerQuestion(question, 0);
   await scrollToEnd(page);
   await expect(mainButton(page)).toHaveText(/^Continue/);
   await expect(question.getByText('Try again')).toBeHidden();

@@ -1,4 +1,4 @@
-// The five places: what a first visit shows, what is one press away, and how long a list may be.
+// The places: what a first visit shows, what is one press away, and how long a list may be.
 import { expect, type Page } from '@playwright/test';
 import { mainLessons } from '#content/path.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
@@ -26,7 +26,7 @@ test('the first screen of a phone says what this is, and each place is one press
   }
   for (const [name, text] of [
     ['Lessons', 'Seat 14A'],
-    ['Cards', 'Quiz me'],
+    ['Cards', 'The essentials'],
     ['Wizard', 'Which lock should I use?'],
     ['Practice', 'Template'],
   ] as const) {
@@ -41,8 +41,8 @@ test('a page marks its place, and the tabs fit the smallest phone', async ({ pag
   for (const [route, place] of [
     ['/progress', 'Home'],
     ['/map', 'Lessons'],
-    ['/demos', 'Lessons'],
-    ['/drills', 'Cards'],
+    ['/demos', 'Demos'],
+    ['/drills', 'Quiz'],
     ['/demos/break/paused-holder', 'Practice'],
   ] as const) {
     await page.goto(route);
@@ -54,7 +54,7 @@ test('a page marks its place, and the tabs fit the smallest phone', async ({ pag
 test('a small phone shows the four chapters that stand alone, above all twelve in order', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await page.goto('/lessons');
-  const alone = page.getByRole('navigation', { name: /chapters alone/ }).getByRole('link');
+  const alone = page.getByRole('navigation', { name: /Short of time/ }).getByRole('link');
   const titles = ['Use cases', 'Implementation trade-offs', 'The Redlock debate', 'Common mistakes'];
   await expect(alone).toHaveText(titles);
   for (const link of await alone.all()) await expect(link).toBeInViewport({ ratio: 1 });
@@ -65,15 +65,17 @@ test('a small phone shows the four chapters that stand alone, above all twelve i
   expect(await page.getByText(/They take/).innerText()).toContain(`take ${(minutes / 60).toFixed(1)} hours`);
 });
 
-test('the menu has Find, the quiz, Progress, the account and the manual, and closes when one is chosen', async ({
+test('a laptop has Demos and Quiz in its bar, and a phone in its menu, which closes after a choice', async ({
   page,
 }) => {
   await page.goto('/lessons');
+  await expect(tabs(page).getByRole('link')).toContainText(['Demos', 'Quiz']);
+  await page.setViewportSize(phone);
   const header = page.getByRole('banner');
   await expect(header.getByRole('link', { name: 'Manual' })).toBeHidden();
   await header.getByRole('button', { name: 'Menu' }).click();
   await expect(header.getByRole('button', { name: /^Find/ })).toBeVisible();
-  for (const name of ['Quiz', 'Progress', 'Cheat sheet', 'Account'])
+  for (const name of ['Demos', 'Quiz', 'Progress', 'Cheat sheet', 'Account'])
     await expect(header.getByRole('link', { name })).toBeVisible();
   await header.getByRole('link', { name: 'Manual' }).click();
   await expect(page).toHaveURL('/manual');

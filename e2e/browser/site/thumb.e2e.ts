@@ -1,7 +1,7 @@
 // On a phone, the button at the bottom right is always the main action, and never a skip.
 import { expect, type Page } from '@playwright/test';
 import { cardButton, cardGrades, cardName, cardWords } from '../../support/answers/card.ts';
-import { checkNames } from '../../support/answers/question.ts';
+import { checkNames, optionIn, pickHint } from '../../support/answers/question.ts';
 import { stepsOfStory } from '../../support/first-minute.ts';
 import { byTouch } from '../../support/input-methods.ts';
 import { lessonBar, partEnd, promptToAnswer, scrollToEnd } from '../../support/lesson-page.ts';
@@ -26,34 +26,32 @@ async function pressThumb(page: Page, words: RegExp): Promise<void> {
   await page.touchscreen.tap(inEvening.x, inEvening.y);
 }
 
-/** Presses the main button too early, then gives some answer and presses it again. */
-async function answer(page: Page, words: RegExp): Promise<void> {
+/** Presses the main button too early, and then gives some answer. */
+async function answer(page: Page): Promise<void> {
   const text = page.locator('[data-lesson-text]');
   const position = await lessonBar(page).getByRole('status').first().innerText();
-  await pressThumb(page, words);
+  await pressThumb(page, pickHint);
   await expect(promptToAnswer(page)).toBeInViewport();
-  const control = text.locator('input:focus, button:focus');
-  if (await control.getAttribute('inputmode')) await control.fill('1');
-  else await byTouch(page, control);
-  await pressThumb(page, words);
+  await byTouch(page, optionIn(text, 0));
   await scrollToEnd(page);
   await expect.poll(() => atThumb(page)).toMatch(/^(Continue$|Next: |Finish the evening)/);
   await expect(lessonBar(page).getByRole('status').first()).toHaveText(position);
 }
 
 async function chooseWay(page: Page): Promise<void> {
-  await pressThumb(page, /^Continue$/);
+  await pressThumb(page, pickHint);
   await expect(promptToAnswer(page)).toBeInViewport();
-  await byTouch(page, page.locator('button:focus'));
+  await byTouch(page, optionIn(page, 0));
   await expect(page.getByRole('region', { name: 'Live demo' })).toBeVisible();
   await expect(page.locator('[data-lesson-text]')).toBeFocused();
 }
 
 async function readLesson(page: Page, met: Set<string>): Promise<void> {
   const kinds = [
-    ['try', '[role=group]:has-text("Which is closest"):visible'],
-    ['question', '[data-question=open]:visible'],
-    ['prediction', '[data-demo] form:visible'],
+    ['try', '[data-question]:has-text("Which is closest"):visible'],
+
+    ['prediction', '[data-demo] [data-question=open]:visible'],
+    ['question', '[data-question=open]:has(.options):visible'],
     ['card', '.recall-card > details:not([open]):visible'],
   ] as const;
   await expect(lessonBar(page).getByRole('button').last()).toBeVisible();
@@ -64,8 +62,7 @@ async function readLesson(page: Page, met: Set<string>): Promise<void> {
     const counts = await Promise.all(kinds.map(([, selector]) => page.locator(selector).count()));
     const kind = kinds.find((_, at) => counts[at])?.[0] ?? 'text';
     met.add(kind);
-    if (kind === 'question') await answer(page, checkNames.question);
-    else if (kind === 'prediction') await answer(page, checkNames.prediction);
+    if (kind === 'question' || kind === 'prediction') await answer(page);
     else if (kind === 'try') await chooseWay(page);
     else await pressThumb(page, kind === 'card' ? cardName('show') : /^Continue$/);
     if (kind !== 'card') continue;
@@ -112,9 +109,9 @@ test('the thumb does a whole evening in one place, and skips nothing', async ({ 
 test('outside an evening the main button is above the tabs, and the end of the page is above it', async ({ page }) => {
   for (const [address, words] of [
     ['/review', /^Start with/],
-    ['/quiz', checkNames.question],
+    ['/quiz?sure=on', checkNames.question],
     ['/quiz?n=5&kind=drills', checkNames.question],
-    ['/quiz/history', checkNames.question],
+    ['/quiz?kind=histories&sure=on', checkNames.question],
     ['/quiz/placement', checkNames.placement],
   ] as const) {
     await page.goto(address);

@@ -10,15 +10,21 @@ type Within = Page | Locator;
 /** An option's words, or its place. */
 type Choice = string | RegExp | number;
 
-/** The button that judges the answer. */
-export const checkNames = { question: /^Check/, prediction: /^Show what happens/, placement: /^Next/ } as const;
+/** In an evening, the main button while one press of an option would answer. */
+export const pickHint = /^Pick an answer/;
+
+/** The button that judges an answer which takes more than one press. */
+export const checkNames = { question: /^Check/, placement: /^Next/ } as const;
 type Kind = keyof typeof checkNames;
 
 export const checkButton = (within: Within, kind: Kind = 'question'): Locator =>
   within.getByRole('button', { name: checkNames[kind] });
 
-export const optionsIn = (within: Within, name?: string | RegExp): Locator =>
-  within.getByRole('radio', { name }).or(within.getByRole('checkbox', { name }));
+export function optionsIn(within: Within, name?: string | RegExp): Locator {
+  const as = (role: 'button' | 'radio' | 'checkbox'): Locator =>
+    within.getByRole('list', { name: 'Answers' }).getByRole(role, { name });
+  return as('button').or(as('radio')).or(as('checkbox'));
+}
 
 export const optionIn = (within: Within, choice: Choice): Locator =>
   typeof choice === 'number' ? optionsIn(within).nth(choice) : optionsIn(within, choice);
@@ -27,9 +33,9 @@ export const surenessIn = (within: Within, name: string): Locator => within.getB
 
 /** The questions of a lesson that say this, such as “Choose one”. */
 export const questionsSaying = (page: Page, words: string): Locator =>
-  page.getByRole('region').filter({ hasText: words, has: page.getByRole('status') });
+  page.getByRole('region').filter({ hasText: words, has: page.locator('> .question-title') });
 
-/** Chooses without checking. */
+/** For an option that waits for Check. */
 export const chooseOption = (within: Within, choice: Choice): Promise<void> => optionIn(within, choice).check();
 
 type Manner = { readonly kind?: Kind; readonly sureness?: string; readonly press?: InputMethod };
@@ -40,16 +46,18 @@ export async function answerQuestion(
   choices: Choice | readonly Choice[],
   { kind, sureness, press = byClick }: Manner = {},
 ): Promise<void> {
+  const first = optionIn(within, [choices].flat()[0]!);
+  if ((await first.getAttribute('type')) === 'button') return press(first.page(), first);
   for (const choice of [choices].flat()) await chooseOption(within, choice);
   if (sureness) await surenessIn(within, sureness).check();
   const check = checkButton(within, kind);
   await press(check.page(), check);
 }
 
-/** The option has exactly these words, after the digit that chooses it. */
+/** The option has exactly these words. */
 const nameOf = (text: string): RegExp =>
   new RegExp(
-    `^(\\d ?)?${shownText(text)
+    `^${shownText(text)
       .replace(/[^\w ]/g, '.')
       .replaceAll(' ', '\\s')}$`,
   );

@@ -3,7 +3,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { allExercises } from '#content/puzzles/exercises.ts';
 import { statementAt } from '#lib/code/statements.ts';
 import type { AnyExercise } from '#lib/practice/code/kinds.ts';
-import { checkButton, optionIn } from '../answers/question.ts';
+import { optionIn } from '../answers/question.ts';
 import { byTouch, type InputMethod } from '../input-methods.ts';
 import { hydrated } from '../scripts.ts';
 
@@ -21,8 +21,8 @@ export async function reviewCode(page: Page, press: InputMethod, findsBug: boole
   const line = findsBug && lines[0] && statementAt(exercise.source, lines[0])[0];
   if (line) await pick(page, press, page.locator(`input[name=line][value="${line}"]`));
   await press(page, button(line ? /^This one is wrong/ : /^Nothing is wrong/));
-  await pick(page, press, optionIn(page, options.find(({ isRight }) => isRight)!.text));
-  await press(page, checkButton(page));
+  await press(page, optionIn(page, options.find(({ isRight }) => isRight)!.text));
+
   await press(page, button(/^(See the attack|Pick the order)/));
   await expect(page.getByRole('heading', { level: 1 })).not.toHaveText(/^(What breaks|The attack)/, {
     timeout: 30_000,

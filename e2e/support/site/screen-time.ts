@@ -10,7 +10,8 @@ function watchScreens(): void {
   const key = 'shown-in-test';
   // The learner does not read their own words again. A live demo's picture and sentences count by its playing time.
   const unread = '.sr-only, textarea, [data-stage] dd > :first-child, [aria-label="Live demo"] div:has(> [data-said])';
-  const choice = '[role=group] button, fieldset button, [role=switch], [data-skip], input[type=radio]';
+  const choice =
+    '[role=group] button, fieldset button, [role=switch], [data-skip], button[data-option], input[type=radio]';
 
   function blockOf(element: Element): Element {
     const isInline = ['inline', 'contents'].includes(getComputedStyle(element).display);

@@ -117,6 +117,7 @@ export const quizSchema = z.strictObject({
   kind: z.enum(['single', 'several', 'order', 'number', 'predict', 'trace']),
   question: z.string().min(1),
   card: permanentId,
+  remember: z.string().min(1).optional(),
   core: z.literal(true).optional(),
   /** One of a chapter's two cases, which differ in one fact. */
   pair: z.literal(true).optional(),

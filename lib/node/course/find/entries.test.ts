@@ -30,6 +30,28 @@ describe('the index', () => {
   });
 });
 
+test.each([
+  ['flashcards', '/review'],
+  ['Flash cards', '/review'],
+  ['flashca', '/review'],
+  ['sign up', '/sign-up'],
+  ['signup', '/sign-up'],
+  ['how do I log in', '/sign-in'],
+  ['sign in', '/sign-in'],
+  ['logout', '/account'],
+  ['forgot my password', '/reset-password'],
+  ['cheatsheet', '/cheat-sheet'],
+  ['demo', '/demos'],
+  ['quizzes', '/quiz'],
+  ['study plan', '/plan'],
+])('“%s” names the page %s', (query, href) => {
+  expect(first(query, 1)).toEqual([href]);
+});
+
+test.each(['flash', 'flash sale', 'log', 'revision'])('“%s” is a word of the course, and names no page', (query) => {
+  expect(find(query).entries[0].kind).not.toBe('page');
+});
+
 describe('among the first three', () => {
   test.each([
     ['herd', '/lessons/leader-election'],

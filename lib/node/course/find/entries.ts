@@ -18,35 +18,7 @@ import type { MdxNode } from '../mdx/mdx.ts';
 import { formerSlugs, placeNow } from '../moved.ts';
 import { allIdeas } from '../practice/ideas.ts';
 import { questionById } from '../practice/questions.ts';
-
-const pages: readonly (readonly [href: string, title: string, text: string])[] = [
-  ['/lessons', 'Lessons', 'course contents chapters reference'],
-  ['/wizard', 'Which lock should I use?', 'wizard decision'],
-  ['/practice', 'Practise the answer', 'template interview practice speak aloud follow-up attack'],
-  ['/practice/mock', 'Mock interview', 'mock rehearse clarify ask facts level report'],
-  ['/practice/puzzles', 'Puzzles', 'break it fix it find the bug repair code review javascript redis sql postgresql'],
-  ['/practice/code/own', 'Check your own lock', 'code paste attack editor ioredis javascript typescript'],
-  ['/review', 'Cards', 'review recall cards due today'],
-  ['/review/deck', 'Your deck', 'all cards list set aside study ahead filter search'],
-  ['/review/cards/new', 'New card', 'write add own cloze markdown'],
-  ['/review/stats', 'Card statistics', 'stats forecast retention calendar streak fsrs parameters optimize'],
-  ['/review/export', 'Export', 'anki apkg json download backup data'],
-  ['/review/import', 'Import cards or progress', 'anki apkg colpkg csv tsv spreadsheet upload json move'],
-  ['/quiz', 'Quiz me', 'mixed questions clock confidence'],
-  ['/quiz/history', 'Judge a history', 'safe trace run step refused checker'],
-  ['/demos', 'Demos', 'live gallery'],
-  ['/demos/scripted', 'Scripted runs', 'demos catalogue'],
-  ['/demos/matrix', 'The matrix', 'lock fault fencing table'],
-  ['/demos/experiment', 'Experiment', 'any lock any fault knobs'],
-  ['/cheat-sheet', 'Cheat sheet', 'print one page summary recall'],
-  ['/quiz?kind=drills', 'Numeric drills', 'sums numbers arithmetic'],
-  ['/sources', 'Sources', 'bibliography'],
-  ['/progress', 'Progress', 'calibration predictions ready'],
-  ['/manual', 'Manual', 'help install self-host backup restore proxy settings'],
-  ['/account', 'Account', 'change password e-mail sign out delete'],
-  ['/phone', 'Open on my phone', 'qr scan mobile tablet device'],
-  ['/decisions', 'Software design notes', 'decisions how this site is built and why'],
-];
+import { pageEntries } from './pages.ts';
 
 /** Cards and questions are entries of their own. */
 const ownEntries = new Set(['Card', 'Quiz']);
@@ -187,6 +159,6 @@ export function allEntries(): readonly FindEntry[] {
         href: `/sources#source-${key}`,
       }),
     ),
-    ...pages.map(([href, title, text]): FindEntry => ({ id: `page ${href}`, kind: 'page', title, text, href })),
+    ...pageEntries,
   ];
 }

@@ -1,17 +1,19 @@
 // Chooses the questions of a learner's next round: earlier mistakes, then what they have studied, and when rounds have
-// asked all of that, the next chapters of the course.
-import { mainLessons } from '#content/path.ts';
+// asked all of that, the next chapters of the course. A newcomer gets the essentials first.
+import { essentialQuestions, mainLessons } from '#content/path.ts';
 import { counts, type RoundAddress } from '#lib/quiz/address.ts';
 import { mix, upTo } from '#lib/quiz/mix.ts';
-import type { QuizQuestion } from './bank.ts';
+import { type QuizQuestion, questionById } from './bank.ts';
 import { questionsOf } from './round.ts';
 
-/** Only a round asks for sureness. */
+/** Only an answer in a round has a sureness, even if it is not stated. */
 type Answer = { readonly correct: boolean; readonly sureness: number | null; readonly at: number };
 
 export type QuizLearner = {
   /** The slugs of the lessons that they have read or drilled. */
   readonly studied: readonly string[];
+  /** They have read nothing, and drilled only essential cards. */
+  readonly isNewcomer: boolean;
   /** By question, oldest first. */
   readonly answers: ReadonlyMap<string, readonly Answer[]>;
   /** The answered questions whose card is an open mistake. */
@@ -56,7 +58,11 @@ export function nextRoundOf({ seed, count, depth, of }: Wanted, learner: QuizLea
   const movesOn = of === null && (own.length < counts[0] || !own.some(isNewToRounds));
   const all = movesOn ? upTo(questionsOf([...learner.studied, ...mainLessons], 'questions'), depth) : own;
   const mistakes = oldestFirst(questionsOf(of ?? 'all', 'questions').filter(isMistake));
-  const opening = mistakes.slice(0, Math.ceil(count * maxMistakeShare));
+  const essentials = of === null && learner.isNewcomer ? essentialQuestions.map((id) => questionById(id)!) : [];
+  const opening = [...mistakes.slice(0, Math.ceil(count * maxMistakeShare)), ...essentials.filter(isUnanswered)].slice(
+    0,
+    count,
+  );
 
   const chosen = new Set(opening);
   const free = (some: Questions): Questions => some.filter((one) => !chosen.has(one));

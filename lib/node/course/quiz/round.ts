@@ -2,6 +2,8 @@
 // seed. So a page contains only its own questions.
 
 import { drillById, drills } from '#content/drills.ts';
+import { essentialQuestions } from '#content/path.ts';
+import { plainAnswer, plainQuestion } from '#lib/cards/gaps.ts';
 import { givingWay } from '#lib/node/give-way.ts';
 import type { RoundAddress, RoundKind } from '#lib/quiz/address.ts';
 import { otherNumbers, sumOf } from '#lib/quiz/drill.ts';
@@ -12,6 +14,7 @@ import type { RoundQuestion } from '#lib/quiz/round-state.ts';
 import { cardById } from '../cards.ts';
 import { allLessons, lessonBySlug } from '../lessons.ts';
 import { slugNow } from '../moved.ts';
+import { pictureOfQuiz } from '../pictures.ts';
 import { allQuestions, type QuizQuestion, questionById } from './bank.ts';
 import { traceQuestionOf } from './judge.ts';
 
@@ -25,11 +28,11 @@ export function firstLessons(): readonly string[] {
 }
 
 /** Each round gives them their numbers. The server stores no answer to a drill, so they are not in the bank. */
-const drillQuestions: readonly QuizQuestion[] = drills.map(({ id, lesson, title }) => ({
+const drillQuestions: readonly QuizQuestion[] = drills.map(({ id, lesson, title, remember }) => ({
   id,
   lesson,
   depth: 'mid',
-  quiz: { id, kind: 'drill', question: title, card: '', options: [], depth: 'mid' },
+  quiz: { id, kind: 'drill', question: title, remember, card: '', options: [], depth: 'mid' },
 }));
 
 function questionsOfKind(kind: RoundKind | undefined): readonly QuizQuestion[] {
@@ -86,8 +89,24 @@ function shown({ lesson, quiz }: QuizQuestion, seed: number): RoundQuestion | nu
     quiz: withNumbers(quiz, seed),
     lesson: { slug: lesson, title },
     paragraph: paragraphOf(quiz, { slug: lesson, title }),
+    remember: sentenceToRemember(quiz),
+    picture: pictureOfQuiz(quiz),
     history,
   };
+}
+
+/** A history differs each time, so it has its card's words. */
+function sentenceToRemember(quiz: Quiz): string {
+  const card = cardById(quiz.card);
+  return quiz.remember ?? (card ? `${plainQuestion(card)} ${plainAnswer(card)}` : quiz.question);
+}
+
+/** What a round covers, for the line above it. */
+export function subjectOf(questions: readonly RoundQuestion[], { of }: RoundAddress): string {
+  if (!of && questions.every(({ quiz }) => essentialQuestions.includes(quiz.id))) return 'The essentials';
+  const titles = [...new Set(questions.map(({ lesson }) => lesson.title))];
+  if (titles.length === 1) return titles[0]!;
+  return of === 'all' ? 'The whole course' : `From ${titles.length} lessons`;
 }
 
 function paragraphOf(quiz: Quiz, own: { slug: string; title: string }): RoundQuestion['paragraph'] {

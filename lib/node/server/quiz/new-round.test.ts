@@ -2,12 +2,12 @@
 // What new rounds ask over several days, and how a quiz closes its own mistakes. Runs on a real database.
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { mainLessons } from '#content/path.ts';
+import { mainLessons, placement } from '#content/path.ts';
 import { isOwnId } from '#lib/cards/card.ts';
 import { dayAt } from '#lib/day.ts';
 import { missText } from '#lib/node/course/misses/miss-text.ts';
 import { questionById } from '#lib/node/course/quiz/bank.ts';
-import { firstLessons } from '#lib/node/course/quiz/round.ts';
+import { questionsNamed, subjectOf } from '#lib/node/course/quiz/round.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { type RoundAddress, usualRound } from '#lib/quiz/address.ts';
 import type { Quiz, QuizResponse } from '#lib/quiz/quiz.ts';
@@ -71,8 +71,32 @@ async function answer(
   else await transact(user, (tx) => bringMissedCards(tx, [cardId], randomUUID(), at));
 }
 
-test('a newcomer gets the first chapters, and no history there or in any chapter’s quiz', async () => {
-  expect(lessonsOf(await asked(undefined, timeOn(0)))).toEqual(new Set(firstLessons()));
+test('a newcomer gets two rounds of essentials, also after an essential card, and then the chapters', async () => {
+  const user = await site.newUser();
+  const at = timeOn(0);
+  await appendEvent(
+    user,
+    { id: randomUUID(), cardId: 'recall-simplest', kind: 'grade', grade: 3, seenVersion: 'any' },
+    at,
+  );
+  expect(await asked(user, at)).toEqual(await asked(undefined, at));
+  for (const subjects of [
+    ['Redlock', 'TTL', 'fencing token', 'ZooKeeper', 'etcd', 'SET NX'],
+    ['Redlock', 'TTL', 'fencing token'],
+  ]) {
+    const ids = await asked(user, at);
+    const questions = questionsNamed(ids);
+    expect(subjectOf(questions, usualRound)).toBe('The essentials');
+    expect(questions[0].quiz).toMatchObject({ kind: 'single', depth: 'mid' });
+    const words = questions.flatMap(({ quiz }) => [quiz.question, ...quiz.options.map(({ text }) => text)]).join(' ');
+    for (const subject of subjects) expect(words).toContain(subject);
+    expect(placement.filter(({ quiz }) => ids.includes(quiz))).toEqual([]);
+    for (const id of ids) await answer(user, id, true, at);
+  }
+  expect(subjectOf(questionsNamed(await asked(user, at)), usualRound)).not.toBe('The essentials');
+});
+
+test('no history is in a newcomer’s round or in any chapter’s quiz', async () => {
   for (const of of [null, ...mainLessons.map((slug) => [slug])]) {
     const ids = await asked(undefined, timeOn(0), { of, depth: 'mid', count: 20 });
     expect(ids.length).toBeGreaterThanOrEqual(5);

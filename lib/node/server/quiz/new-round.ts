@@ -15,7 +15,7 @@ type Learner = QuizLearner & { readonly read: readonly string[] };
 
 async function loadLearner(userId: string | undefined, now: number, today: Day): Promise<Learner> {
   const time = { now, dayStart: today.start };
-  if (!userId) return { ...time, read: [], studied: [], answers: new Map(), open: new Set() };
+  if (!userId) return { ...time, read: [], studied: [], isNewcomer: true, answers: new Map(), open: new Set() };
   const [read, states, mistakes, stored] = await Promise.all([
     readLessons(userId),
     readCourseStates(userId),
@@ -33,6 +33,9 @@ async function loadLearner(userId: string | undefined, now: number, today: Day):
     ...time,
     read: allLessons().flatMap(({ slug }) => (read.has(slug) ? slug : [])),
     studied: allLessons().flatMap(({ slug, cards }) => (read.has(slug) || cards.some(isDrilled) ? slug : [])),
+    isNewcomer:
+      read.size === 0 &&
+      !allLessons().some(({ cards }) => cards.some((card) => isDrilled(card) && !card.id.startsWith('recall-'))),
     answers: byQuestion,
     open: new Set([...byQuestion.keys()].filter((id) => cardsOfQuestion(id).some((card) => mistakes.has(card)))),
   };

@@ -20,7 +20,7 @@ export async function placementAnswers(userId: string): Promise<readonly QuizAns
 
 /**
  * The newest answer to each question, or only to the given questions. What the learner did not know in the placement
- * test is left out, so that its lesson asks it again. Only rounds ask for sureness.
+ * test is left out, so that its lesson asks it again. Only an answer in a round has a sureness.
  */
 export async function newestAnswers(userId: string, quizIds?: readonly string[]): Promise<readonly KeptAnswer[]> {
   const all = await listQuizAnswers(userId, quizIds);

@@ -1,0 +1,115 @@
+'use client';
+// A quiz question of any kind, in a round or in a lesson. A single choice has its verdict on the options. The other
+// kinds have a line that first says what to do, and then how it went.
+import { type KeyboardEvent, type ReactNode, type Ref, useId } from 'react';
+import { Prompt } from '#components/question/prompt.tsx';
+import { Question } from '#components/question/question.tsx';
+import { ComesBack } from '#components/sync/comes-back.tsx';
+import { dropSecondKey } from '#components/ui/press-once.ts';
+import { keyOf } from '#components/ui/shortcut.ts';
+import { Verdict } from '#components/ui/verdict.tsx';
+import { type Quiz, type QuizResponse, verdictWords } from '#lib/quiz/quiz.ts';
+import { quizKinds, quizKindWords } from '#lib/quiz/quiz-kind.ts';
+import type { TraceQuestion } from '#lib/quiz/trace-question.ts';
+import { type AnswerProps, ChoiceAnswer } from './choice-answer.tsx';
+import { HistoryAnswer } from './history-answer.tsx';
+import { NumberAnswer } from './number-answer.tsx';
+import { OrderAnswer } from './order-answer.tsx';
+import type { OpenResponse } from './use-response.ts';
+
+type Answer = {
+  readonly given: QuizResponse;
+  readonly correct: boolean;
+  /** Follows the verdict's first words. */
+  readonly remark?: string;
+  /** From an earlier visit, so it may have no card. */
+  readonly isOld?: boolean;
+};
+
+type Props = {
+  readonly quiz: Quiz;
+  readonly history?: TraceQuestion | null;
+  readonly response: OpenResponse;
+  readonly answer: Answer | null;
+  /** `screen` is a lesson in an evening. */
+  readonly place: 'round' | 'screen' | 'lesson';
+  readonly titleRef: Ref<HTMLHeadingElement>;
+  readonly links?: ReactNode;
+  readonly children?: ReactNode;
+};
+
+function AnswerFields({ history, ...props }: AnswerProps & Pick<Props, 'history'>): ReactNode {
+  const { quiz, answered } = props;
+  if (history) return <HistoryAnswer key={history.seed} history={history} {...props} />;
+  if (quiz.kind === 'order') return <OrderAnswer {...props} />;
+  // Another key for the next try, so that its field is empty again.
+  if (quiz.kind === 'number' || quiz.kind === 'drill') return <NumberAnswer key={`${answered}`} {...props} />;
+  return <ChoiceAnswer {...props} />;
+}
+
+/** The first option of a long history is a screen below its question. */
+const staysInView = 'sticky top-0 z-1 bg-paper in-data-tonight:top-[3.1875rem]';
+
+export function QuizQuestion({ quiz, history, response, answer, place, titleRef, links, children }: Props): ReactNode {
+  const { section, chosen, isOnePress, prompt, choose, check } = response;
+  const titleId = useId();
+  const isRound = place === 'round';
+  const comesBack = answer?.correct === false && !answer.isOld;
+  const task = prompt ? <Prompt>{prompt}</Prompt> : isRound ? quizKinds[quiz.kind] : quizKindWords(quiz);
+
+  // Not a form: a browser lays out each form while the page loads, and a lesson has many questions.
+  function checkOnEnter(event: KeyboardEvent<HTMLElement>): void {
+    if (answer || keyOf(event.nativeEvent) !== 'Enter' || !(event.target as Element).matches('input, ol')) return;
+    event.preventDefault();
+    dropSecondKey(event.nativeEvent);
+    check();
+  }
+
+  return (
+    <Question
+      ref={section}
+      id={quiz.id}
+      title={quiz.question}
+      titleId={titleId}
+      titleRef={titleRef}
+      heading={isRound ? 'h2' : 'h3'}
+      lead={isOnePress && !isRound && task}
+      isAnswered={answer !== null}
+      className={place === 'lesson' ? 'scroll-mt-4 pt-3' : ''}
+      onKeyDown={checkOnEnter}
+    >
+      {!isOnePress && (
+        <p
+          role="status"
+          tabIndex={-1}
+          className={`mt-1.5 text-[0.9375rem]/6 text-muted outline-none ${prompt && staysInView}`}
+        >
+          {answer ? (
+            <Verdict right={answer.correct} className="text-[1.0625rem]/none">
+              {verdictWords(quiz, answer.given, answer.correct, answer.remark)}
+            </Verdict>
+          ) : (
+            task
+          )}
+        </p>
+      )}
+      <AnswerFields
+        {...{ quiz, history, choose, titleId, isOnePress }}
+        links={
+          comesBack ? (
+            <>
+              {links}
+              <ComesBack ids={[quiz.id]} />
+            </>
+          ) : (
+            links
+          )
+        }
+        given={answer?.given ?? chosen}
+        answered={answer !== null}
+        isAlone={place !== 'lesson'}
+      />
+      {children}
+    </Question>
+  );
+}

@@ -1,0 +1,76 @@
+// The site's own pages, with words that describe them and the names that people usually call them.
+import type { FindEntry } from '#lib/find/entry.ts';
+
+const pages: readonly (readonly [href: string, title: string, text: string, names?: string])[] = [
+  [
+    '/lessons',
+    'Lessons',
+    'course contents chapters reference',
+    'course, chapters, tutorial, curriculum, syllabus, contents',
+  ],
+  ['/wizard', 'Which lock should I use?', 'wizard decision', 'wizard, decision tree, flowchart, lock chooser'],
+  [
+    '/practice',
+    'Practise the answer',
+    'template interview practice speak aloud follow-up attack',
+    'practice, practise, template, answer template, interview questions',
+  ],
+  ['/practice/mock', 'Mock interview', 'mock rehearse clarify ask facts level report', 'mock'],
+  [
+    '/practice/puzzles',
+    'Puzzles',
+    'break it fix it find the bug repair code review javascript redis sql postgresql',
+    'exercises, challenges, games',
+  ],
+  ['/practice/code/own', 'Check your own lock', 'code paste attack editor ioredis javascript typescript'],
+  ['/review', 'Cards', 'review recall cards due today', 'flashcards, recall cards, review, spaced repetition, srs'],
+  ['/review/deck', 'Your deck', 'all cards list set aside study ahead filter search', 'deck'],
+  ['/review/cards/new', 'New card', 'write add own cloze markdown', 'add card, create card'],
+  [
+    '/review/stats',
+    'Card statistics',
+    'stats forecast retention calendar streak fsrs parameters optimize',
+    'statistics, stats, streak',
+  ],
+  ['/review/export', 'Export', 'anki apkg json download backup data', 'download, backup, anki'],
+  [
+    '/review/import',
+    'Import cards or progress',
+    'anki apkg colpkg csv tsv spreadsheet upload json move',
+    'import, upload, anki',
+  ],
+  ['/quiz', 'Quiz me', 'mixed questions clock confidence', 'quiz, quizzes, test me, exam, multiple choice'],
+  ['/quiz/history', 'Judge a history', 'safe trace run step refused checker'],
+  ['/demos', 'Demos', 'live gallery', 'simulator, simulation, playground, animations, visualization, visualisation'],
+  ['/demos/scripted', 'Scripted runs', 'demos catalogue'],
+  ['/demos/matrix', 'The matrix', 'lock fault fencing table'],
+  ['/demos/experiment', 'Experiment', 'any lock any fault knobs'],
+  ['/cheat-sheet', 'Cheat sheet', 'print one page summary recall', 'summary, one-pager, pdf, print, quick reference'],
+  ['/quiz?kind=drills', 'Numeric drills', 'sums numbers arithmetic'],
+  ['/sources', 'Sources', 'bibliography', 'references, bibliography'],
+  ['/progress', 'Progress', 'calibration predictions ready', 'dashboard, scores, results, my mistakes'],
+  ['/manual', 'Manual', 'help install self-host backup restore proxy settings', 'help, docs, documentation, faq'],
+  [
+    '/account',
+    'Account',
+    'change password e-mail sign out delete',
+    'profile, settings, sign out, log out, delete account, change password',
+  ],
+  ['/phone', 'Open on my phone', 'qr scan mobile tablet device', 'mobile, qr code'],
+  ['/decisions', 'Software design notes', 'decisions how this site is built and why'],
+  ['/', 'Home', '', 'start page, tonight'],
+  ['/plan', 'Plan my evenings', '', 'plan, study plan, planner, interview date'],
+  ['/quiz/placement', 'Placement test', '', 'placement, assessment'],
+  ['/sign-up', 'Create an account', '', 'sign up, register, registration, create account, new account'],
+  ['/sign-in', 'Sign in', '', 'log in, log on'],
+  ['/reset-password', 'Reset your password', '', 'forgot password, reset password, lost password'],
+];
+
+export const pageEntries: readonly FindEntry[] = pages.map(([href, title, text, names]) => ({
+  id: `page ${href}`,
+  kind: 'page',
+  title,
+  text,
+  names: [title, ...(names?.split(', ') ?? [])],
+  href,
+}));
