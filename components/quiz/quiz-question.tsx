@@ -73,7 +73,7 @@ export function QuizQuestion({ quiz, history, response, answer, place, titleRef,
       titleId={titleId}
       titleRef={titleRef}
       heading={isRound ? 'h2' : 'h3'}
-      lead={isOnePress && !isRound && task}
+      lead={!isRound && task}
       isAnswered={answer !== null}
       className={place === 'lesson' ? 'scroll-mt-4 pt-3' : ''}
       onKeyDown={checkOnEnter}
@@ -82,14 +82,14 @@ export function QuizQuestion({ quiz, history, response, answer, place, titleRef,
         <p
           role="status"
           tabIndex={-1}
-          className={`mt-1.5 text-[0.9375rem]/6 text-muted outline-none ${prompt && staysInView}`}
+          className={`not-empty:mt-1.5 text-[0.9375rem]/6 text-muted outline-none ${prompt && staysInView}`}
         >
           {answer ? (
             <Verdict right={answer.correct} className="text-[1.0625rem]/none">
               {verdictWords(quiz, answer.given, answer.correct, answer.remark)}
             </Verdict>
           ) : (
-            task
+            isRound && task
           )}
         </p>
       )}

@@ -113,11 +113,10 @@ test('every kind of question can be answered from the keyboard', async ({ page }
   expect(sent, 'an answer that stands is not kept a second time').toBe(0);
   const choice = questionsSaying(page, 'Choose one').last();
   await optionIn(choice, 0).focus();
+  await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
-  await expect(choice.getByText('Choose an answer first.')).toBeVisible();
-  await page.keyboard.press('Space');
-  await page.keyboard.press('Enter');
-  await expect(choice.getByText(/^(Right|Wrong|Not quite)(: .*)?\.$/)).toBeFocused();
+  await expect(optionIn(choice, 1)).toBeFocused();
+  await expect(choice.getByText(/^(Right|Wrong|Not quite)(: .*)?\.$/)).toBeVisible();
 });
 
 test.describe('a learner in Tokyo', () => {

@@ -2,7 +2,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { exercises } from '#content/exercises/index.ts';
 import { allPuzzles, puzzlePlaceOf } from '#content/puzzles/list.ts';
-import { answerQuestion, checkButton } from '../../support/answers/question.ts';
+import { answerQuestion, optionIn } from '../../support/answers/question.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { byKeyboard } from '../../support/input-methods.ts';
 import { collectErrors, holdScripts, hydrated } from '../../support/scripts.ts';
@@ -76,10 +76,9 @@ test.describe('on a phone', () => {
     await line(page, 1).tap();
     await look(page);
     await button(page, 'This one is wrong').tap();
-    await option(page, prediction(false)).tap();
-    await checkButton(page).tap();
+    await optionIn(page, prediction(false)).tap();
     await expect(page.locator('[data-feedback]')).toContainText(/Wrong statement.*back in your cards/);
-    await expect(page.locator('[data-mark=tick]')).toHaveCount(0);
+    await expect(page.locator(':is([data-feedback], [aria-current]) [data-mark=tick]')).toHaveCount(0);
     await expect(page.locator(`[data-quoted="${wrongLine}"]`)).toBeInViewport();
     await look(page);
     await button(page, 'See the attack').tap();

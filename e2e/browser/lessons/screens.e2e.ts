@@ -57,7 +57,7 @@ test('each screen is short and has one thing to do, and the last one leads to th
     expect(size.scrollWidth, `width of screen ${place}`).toBe(phone.width);
     expect(size.scrollHeight, `height of screen ${place}`).toBeLessThanOrEqual(1.6 * phone.height);
     await scrollToEnd(page);
-    const words = { card: cardName('show'), question: /^(Pick an answer|Check)/, prediction: pickHint, try: pickHint };
+    const words = { card: cardName('show'), question: /^(Pick an answer|Check)/, prediction: pickHint, way: pickHint };
     await expect(mainButton(page)).toHaveText(words[decision as keyof typeof words] ?? /^Continue/);
     await page.keyboard.press('Enter');
     if (decision === 'card') {

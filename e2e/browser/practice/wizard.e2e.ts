@@ -73,7 +73,7 @@ test('"Something else" asks what is protected, challenges a cheap duplicate paym
   page,
 }) => {
   await beginEveningWith(page, { kind: 'wizard', id: '', title: 'Choose a lock', name: 'Wizard', href: '/wizard' });
-  const heading = page.getByRole('heading', { level: 1 });
+  const heading = page.locator('.question-title, h1:not(.page-round h1)');
   await page.goto('/wizard');
   await expect(page.getByRole('main').getByRole('heading')).toHaveText([
     'Which lock should I use?',
@@ -102,7 +102,7 @@ test('advice that fits no practice question links only to their list', async ({ 
 });
 
 test('"None of these" says that there is no advice, and leads back or on', async ({ page }) => {
-  const heading = page.getByRole('heading', { level: 1 });
+  const heading = page.locator('.question-title, h1:not(.page-round h1)');
   await page.goto('/wizard?guarded=task');
   await answers(page)
     .getByRole('link', { name: /^None of these/ })
@@ -212,7 +212,7 @@ test('a malformed address still shows a question', async ({ page }) => {
 });
 
 test('"Not sure" asks simpler questions and works out the answer', async ({ page }) => {
-  const heading = page.getByRole('heading', { level: 1 });
+  const heading = page.locator('.question-title, h1:not(.page-round h1)');
   await page.goto('/wizard?guarded=rows&harm=wrong');
   for (const [name, next] of [
     [/^Not sure/, /a repeat of the first/],

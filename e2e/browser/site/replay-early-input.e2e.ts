@@ -2,7 +2,7 @@
 // input, and use it.
 import { expect, type Page } from '@playwright/test';
 import { freshEmail, password, signUp } from '../../support/account-forms.ts';
-import { checkButton, chooseOption, optionIn, optionsIn, questionsSaying } from '../../support/answers/question.ts';
+import { checkButton, optionIn, optionsIn, questionsSaying } from '../../support/answers/question.ts';
 import { lessonBar, openFolds } from '../../support/lesson-page.ts';
 import { holdScripts, hydrated } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
@@ -35,17 +35,17 @@ test('a lesson checks the answers that were chosen and typed before it was hydra
   // The page is still loading, and its sources come after all questions.
   await page.locator('#sources').waitFor();
   await openFolds(page);
-  await chooseOption(one!, 0);
+  await optionIn(one!, 0).click();
   await number!.getByRole('textbox').fill('12345');
   const boxes = optionsIn(several!);
   for (const at of [0, 1]) await boxes.nth(at).check();
   wake();
-  for (const question of [one!, several!, number!]) {
+  for (const question of [several!, number!]) {
     await hydrated(checkButton(question));
     await checkButton(question).click();
-    await expect(question.getByText(/^(Right|Wrong|Not quite)(: .*)?\.$/)).toBeVisible();
+    await expect(question.getByRole('status')).toHaveText(/^(Right|Wrong|Not quite)(: .*)?\.$/);
   }
-  await expect(optionIn(one!, 0)).toBeChecked();
+  await expect(optionIn(one!, 0)).toHaveAttribute('aria-current', 'true');
   await expect(number!.getByText('Wrong.', { exact: true })).toBeVisible();
   for (const at of [0, 1]) await expect(boxes.nth(at)).toBeChecked();
   expect(

@@ -84,7 +84,7 @@ test('after a cold start offline, lessons, a demo and ten cards arrive once when
       ),
       'ten grades, two kept cards, and the card of the wrong quiz answer',
     ).toEqual([2, 1, 13]);
-    await expect(other.getByRole('row', { name: /^Fairly sure 1 of 1 right/ })).toBeVisible();
+    await expect(other.getByText('Predictions: 1 of 1 right.')).toBeVisible();
   } finally {
     await app.close();
   }
