@@ -1,7 +1,7 @@
 import { stringify } from 'node:querystring';
 import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
-import { ChapterChooser } from '#components/cards/review/chapter-chooser.tsx';
+import { OtherCards } from '#components/cards/review/chapter-chooser.tsx';
 import { OnlineReview } from '#components/cards/review/online-review.tsx';
 import { lessonTitles } from '#lib/node/course/lessons.ts';
 import { reviewData } from '#lib/node/server/cards/review/review-data.ts';
@@ -16,10 +16,10 @@ export default async function ReviewPage({ searchParams }: { searchParams: Promi
   // Without the database, the browser can still review its copy of the deck.
   const data = await reviewData(query).catch((error: unknown) => void console.error(error));
   return (
-    <article className="page">
+    <article className="page page-round">
       <noscript>Cards need JavaScript.</noscript>
       <OnlineReview key={stringify(query)} query={stringify(query)} sent={data && { json: JSON.stringify(data) }} />
-      <ChapterChooser titles={lessonTitles()} />
+      <OtherCards titles={lessonTitles()} />
     </article>
   );
 }

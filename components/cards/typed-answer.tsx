@@ -34,7 +34,7 @@ export function TypedAnswer({ id, card, questionId, commit }: Props): ReactNode 
         event.preventDefault();
         submit();
       }}
-      className="flex flex-wrap items-center gap-3"
+      className="mt-5 flex flex-wrap items-center gap-3"
     >
       <label className="flex items-center gap-2">
         <span className="sr-only">Your number</span>

@@ -4,7 +4,7 @@
 import { useRouter } from 'next/navigation';
 import { type ReactNode, useRef, useState } from 'react';
 import { grading } from '#components/cards/card-keys.ts';
-import { TwoGrades } from '#components/cards/two-grades.tsx';
+import { LessonGrades } from '#components/cards/lesson-grades.tsx';
 import { useKeys } from '#components/question/keys.ts';
 import { useSave } from '#components/sync/use-save.ts';
 import { Button } from '#components/ui/button.tsx';
@@ -49,7 +49,7 @@ export function StarterCards({ cards, again }: { cards: readonly Card[]; again: 
   return (
     <div className="mt-1.5 max-w-[42rem]" {...pressOnce}>
       <p>Grade them or keep them, and they come back in your cards.</p>
-      <ol ref={list} className="mt-4 border-t border-line">
+      <ol ref={list} className="mt-4 grid grid-cols-1 gap-2.5">
         {cards.map((card) => (
           <Recall
             key={card.id}
@@ -92,20 +92,20 @@ type RecallProps = {
 
 function Recall({ card, isOpen, hasKeys, given, show, grade }: RecallProps): ReactNode {
   return (
-    <li className={`border-b border-line py-3 ${hasKeys ? '' : '[&_kbd]:invisible'}`}>
-      <p data-card={card.id} tabIndex={-1} className="font-[560] outline-none">
+    <li className={`raised-sheet pb-2 sm:px-6 sm:pt-5 sm:pb-3 ${hasKeys ? '' : '[&_kbd]:invisible'}`}>
+      <p data-card={card.id} tabIndex={-1} className="question-title text-lg/[1.3] sm:text-xl/[1.35]">
         <InlineCode text={card.question} />
       </p>
-      <p aria-live="polite" className="text-muted not-empty:py-2.5">
+      <p aria-live="polite" className={isOpen || given ? 'card-answer' : undefined}>
         {(isOpen || given) && <InlineCode text={card.answer} />}
       </p>
       {given ? (
-        <p role="status" className="flex min-h-14 items-center text-sm text-muted">
+        <p role="status" className="mt-3 mb-2 flex min-h-14 items-center text-sm text-muted">
           {given === 1 ? 'You missed it.' : 'You knew it.'}
         </p>
       ) : isOpen ? (
-        <div className="max-w-96">
-          <TwoGrades grade={grade} />
+        <div className="mt-3 mb-2">
+          <LessonGrades cardId={card.id} grade={grade} />
         </div>
       ) : (
         <Button variant="plain" className="px-0!" onClick={show}>

@@ -62,7 +62,7 @@ export function LessonEnd({ slug, practice, hasQuiz, hasCards, next }: Props): R
         </a>
       )}
       {hasCards && (
-        <Anchor href={studyAddress({ lesson: slug })} className={row}>
+        <Anchor href={studyAddress({ lesson: slug })} data-marks-read="" className={row}>
           <RowWords name="Review its cards">They join your deck</RowWords>
         </Anchor>
       )}

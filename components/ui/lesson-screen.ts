@@ -16,7 +16,7 @@ export type Task =
       readonly isHint?: boolean;
       readonly skip?: { readonly words: string; readonly press?: () => void };
     }
-  | { readonly grade: (given: GradeNumber) => void };
+  | { readonly cardId: string; readonly grade: (given: GradeNumber) => void };
 
 /** The task of a screen on which one press of an option answers. */
 export const choosing = (press: () => void): Extract<Task, { words: string }> => ({

@@ -1,4 +1,6 @@
 // The learner's deck and marks as far as this browser knows them.
+
+import { type Returns, returnsInLesson } from '#lib/cards/review/returns.ts';
 import { reviewOf } from '#lib/cards/schedule/review.ts';
 import { dayAt, type LocalDay, zoneNamed } from '#lib/day.ts';
 import type { Me } from '#lib/sync/me.ts';
@@ -48,4 +50,13 @@ export async function storedMe(last: Me | null): Promise<Me | null> {
     kept,
     due: reviewOf(deck, learner, today).cards.length,
   };
+}
+
+/** Stands in for /api/returns. */
+export async function storedReturns(cardId: string): Promise<Returns | null> {
+  const stored = await deckNow();
+  if (!stored) return null;
+  const unseen = stored.others.map((card) => ({ card, memory: null, version: 0 }));
+  const entry = [...stored.deck, ...unseen].find(({ card }) => card.id === cardId);
+  return entry ? returnsInLesson(entry, stored) : null;
 }

@@ -61,3 +61,6 @@ export const ownPrefix = 'own_';
 export const isOwnId = (id: string): boolean => id.startsWith(ownPrefix);
 
 export const cardsOf = (count: number): string => (count === 1 ? '1 card' : `${count} cards`);
+
+/** The recall table, with which a newcomer begins. */
+export const isEssentialId = (id: string): boolean => id.startsWith('recall-');

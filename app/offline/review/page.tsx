@@ -1,6 +1,6 @@
 import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
-import { ChapterChooser } from '#components/cards/review/chapter-chooser.tsx';
+import { OtherCards } from '#components/cards/review/chapter-chooser.tsx';
 import { StoredReview } from '#components/cards/review/stored-review.tsx';
 import { lessonTitles } from '#lib/node/course/lessons.ts';
 
@@ -12,10 +12,10 @@ export const metadata: Metadata = {
 /** The service worker shows this page for /review when the server does not answer. */
 export default function OfflineReviewPage(): ReactNode {
   return (
-    <article className="page">
+    <article className="page page-round">
       <noscript>Review your cards in a browser that runs JavaScript.</noscript>
       <StoredReview />
-      <ChapterChooser titles={lessonTitles()} />
+      <OtherCards titles={lessonTitles()} />
     </article>
   );
 }

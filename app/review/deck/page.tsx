@@ -10,7 +10,6 @@ import { DeckList } from '#components/cards/deck/deck-list.tsx';
 import { ReadyChoices } from '#components/cards/deck/ready-choices.tsx';
 import { DeleteButton } from '#components/cards/editor/delete-button.tsx';
 import { ChapterChooser } from '#components/cards/review/chapter-chooser.tsx';
-import { EmptyDeck } from '#components/cards/review/empty-deck.tsx';
 import { NewDay } from '#components/plan/new-day.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { cardsOf } from '#lib/cards/card.ts';
@@ -18,7 +17,6 @@ import { type CardChoice, maxChosen } from '#lib/cards/deck/choice.ts';
 import { stateNames } from '#lib/cards/deck/choice-words.ts';
 import { filtersOf } from '#lib/cards/deck/options.ts';
 import { totalOf } from '#lib/cards/deck/tally.ts';
-import { recallTable } from '#lib/node/course/cards.ts';
 import { allLessons, lessonTitles } from '#lib/node/course/lessons.ts';
 import { loadDeckPage } from '#lib/node/server/cards/list/deck-page.ts';
 import { fromAddress, listAddress, maxLetters, studyAddress } from '#lib/node/server/cards/review/address.ts';
@@ -120,7 +118,10 @@ function NoDeck({ children }: { children: ReactNode }) {
     <article className="page">
       <DeckTools />
       <PageHeader title="Your deck">{children}</PageHeader>
-      <EmptyDeck starter={recallTable().map(({ id }) => id)} />
+      <p className="mt-6 text-lg">
+        Your deck is empty. A card joins it when you grade it or read its chapter.{' '}
+        <a href="/review">Start with the essentials</a>
+      </p>
       <ChapterChooser titles={lessonTitles()} />
     </article>
   );

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import type { ListPage } from '#lib/cards/deck/listing.ts';
-import { DeckMenu } from '../cards-head.tsx';
+import { deckTools } from './deck-tools.ts';
 
 export function PageLinks({
   page: { number, last },
@@ -29,6 +29,25 @@ export function PageLinks({
         </a>
       )}
     </nav>
+  );
+}
+
+function DeckMenu(): ReactNode {
+  return (
+    <details data-leads-away="" className="relative ml-auto text-[0.9375rem]">
+      <summary className="py-[0.6875rem] text-accent">Deck</summary>
+      <nav aria-label="Deck" className="absolute right-0 z-3 w-44 rounded-[3px] border border-muted bg-paper py-1">
+        {deckTools.map(([href, name]) => (
+          <Anchor
+            key={href}
+            href={href}
+            className="flex min-h-11 items-center px-4 text-ink no-underline hover:bg-raised"
+          >
+            {name}
+          </Anchor>
+        ))}
+      </nav>
+    </details>
   );
 }
 

@@ -19,18 +19,10 @@ export function addressesOf(card: Card, page: SessionProps): Record<'lesson' | '
 
 type Props = { readonly shown: SessionCard; readonly page: SessionProps };
 
-export function CardDetails(props: Props): ReactNode {
-  return (
-    <details className="*:mt-0">
-      <summary className="w-fit cursor-pointer py-3 text-sm text-muted">
-        More<span className="sr-only"> about this card</span>
-      </summary>
-      <Details {...props} />
-    </details>
-  );
-}
+/** Its button comes after it in the page. */
+const takeFocus = (details: HTMLElement | null): void => details?.focus();
 
-function Details({ shown, page }: Props): ReactNode {
+export function CardDetails({ shown, page }: Props): ReactNode {
   const { id, card } = shown;
   const backing = page.backings[id];
   const title = page.lessonTitles[card.lesson];
@@ -38,7 +30,7 @@ function Details({ shown, page }: Props): ReactNode {
   // An undo can bring back a card whose note this page does not have. An empty field would overwrite that note.
   const knowsNote = page.cards.some((one) => one.card.id === id);
   return (
-    <div className="mt-4">
+    <div ref={takeFocus} tabIndex={-1} className="mt-4 border-t border-line pt-3 outline-none">
       {lesson && (
         <p className="text-sm text-muted">
           {card.practice ? 'You missed this in an answer. See' : 'From'} <Anchor href={lesson}>{title}</Anchor>

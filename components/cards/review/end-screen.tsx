@@ -1,16 +1,21 @@
 'use client';
-// The end of a review, with the date of the next card and the offer of more.
+// The end of a review: what was learnt, what is due next, and the offer of more.
 import Link from 'next/link';
-import { useEffect, useRef } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
 import { StepEnd } from '#components/plan/step-end.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
 import { useEvening } from '#lib/browser/evening.ts';
 import { cardsOf } from '#lib/cards/card.ts';
 import type { ChosenStudy } from '#lib/cards/review/pick-study.ts';
+import type { SessionProps } from '#lib/cards/review/session-props.ts';
+import { type DoneCard, doneCounts, nextDateOf, type SessionState } from '#lib/cards/review/session-state.ts';
+import { forecastAfter } from '#lib/cards/review/week.ts';
 import { dayName } from '#lib/day.ts';
 import { KeepStorage } from './keep-storage.tsx';
+import { Learnt } from './learnt.tsx';
 import { MoreLink } from './more-link.tsx';
+import { WeekChart } from './week-chart.tsx';
 
 /** `today`, `tomorrow`, `on Thursday`, `on 15 October`. */
 function onDay(date: string, today: string): string {
@@ -33,25 +38,16 @@ function onwardFrom(chosen: ChosenStudy | null): { readonly href: string; readon
 const mainClass = `${buttonClass('primary')} ${mainButtonClass}`;
 const quietClass = `${buttonClass('quiet')} min-h-13`;
 
-/** `graded` and `aside` count each card once, however often it came back. */
-export function EndScreen({
-  graded,
-  aside,
-  next,
-  today,
-  chosen,
-  sharedOver,
-  more,
-}: {
-  graded: number;
-  aside: number;
-  /** The dates of the next card and of today. */
-  next: string | null;
-  today: string;
-  chosen: ChosenStudy | null;
-  sharedOver: number;
-  more: readonly string[] | null;
-}) {
+type Props = { readonly page: SessionProps; readonly state: SessionState; readonly firsts: readonly DoneCard[] };
+
+export function EndScreen({ page, state, firsts }: Props): ReactNode {
+  const { chosen, sharedOver = 0, more } = page;
+  const { graded, aside } = doneCounts(state);
+  const today = state.today.date;
+  const next = nextDateOf(state, page.nextDue);
+  const grades = firsts.filter(({ grade }) => grade !== null);
+  // This browser does not know the grades that another one gave in a plan's step.
+  const hasScore = graded > 0 && grades.length >= graded;
   const hasDone = graded + aside > 0;
   const othersWait = Boolean(chosen?.othersDue) || next === today;
   const isInEvening = Boolean(useEvening());
@@ -61,15 +57,26 @@ export function EndScreen({
     if (hasDone) heading.current?.focus();
   }, [hasDone]);
   return (
-    <section aria-label="Done" className="pt-3">
-      <h2 ref={heading} tabIndex={-1} className="font-serif text-[1.625rem] font-[560] outline-none">
+    <section aria-label="Done">
+      <h2
+        ref={heading}
+        tabIndex={-1}
+        className={`scroll-mt-40 outline-none ${hasScore ? 'text-sm text-muted' : 'font-serif text-[1.625rem] font-[600]'}`}
+      >
         {hasDone || sharedOver > 0 ? 'Done for now.' : 'Nothing is due.'}
       </h2>
-      <p className="mt-3 min-h-14 text-lg">
-        {graded > 0 && `You graded ${cardsOf(graded)}. `}
+      {hasScore && (
+        <p className="font-serif text-[2.25rem]/[1.15] font-[620] sm:text-5xl/[1.15]">
+          {`You knew ${grades.filter(({ grade }) => grade !== 1).length} of ${grades.length}`}
+        </p>
+      )}
+      <p className="mt-1.5 font-serif text-lg">
+        {graded > 0 && !hasScore && `You graded ${cardsOf(graded)}. `}
         {aside > 0 && `You set ${cardsOf(aside)} aside. `}
         <span data-silent-tonight="">{whatIsNext(othersWait, sharedOver, next && onDay(next, today))}</span>
       </p>
+      <WeekChart {...forecastAfter(state, page.week)} today={today} />
+      <Learnt graded={grades} titles={page.lessonTitles} />
       <StepEnd kind="cards" isMain />
       {isInEvening ? (
         more && <MoreLink ids={more} className={quietClass} />

@@ -17,7 +17,7 @@ export function LeechHelp({ shown, page }: { shown: SessionCard; page: SessionPr
     [`/review/cards/new?simpler=${shown.id}`, 'Make a simpler card'],
   ].filter(([href]) => href);
   return (
-    <section aria-label="Another way to learn it" className="my-2 border-l-2 border-ink pl-4">
+    <section aria-label="Another way to learn it" className="mt-5 border-l-2 border-ink pl-4">
       <p className="font-[560]">Forgotten {shown.memory.lapses} times. Try another way.</p>
       {paragraph && (
         <blockquote className="mt-2 font-serif text-lg leading-relaxed">

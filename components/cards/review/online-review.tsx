@@ -1,43 +1,30 @@
 'use client';
 // The review with the cards that the server rendered. If those are outdated it fetches them again, and if the server
 // does not answer it uses the stored deck.
-import { Fragment, type ReactNode, useEffect, useReducer, useState } from 'react';
+import { type ReactNode, useEffect, useReducer, useState } from 'react';
 import { NewDay } from '#components/plan/new-day.tsx';
+import { RoundHead } from '#components/question/round-head.tsx';
 import { useHydrated } from '#components/ui/use-hydrated.ts';
 import { fetchReview, isOutdated, noteShown } from '#lib/browser/fetch-review.ts';
 import type { ReviewData } from '#lib/cards/review/session-props.ts';
-import { CardsHead } from '../cards-head.tsx';
-import { StudyHead } from '../deck/study-head.tsx';
-import { EmptyDeck } from './empty-deck.tsx';
 import { Session } from './session.tsx';
 import { StoredReview } from './stored-review.tsx';
 
-/** The review, or the offer of first cards. `refresh` gets the data again. */
+/** `refresh` gets the data again. */
 function ReviewScreen({ data, refresh }: { data: ReviewData; refresh: () => void }): ReactNode {
-  if (data.kind === 'empty') {
-    return (
-      <>
-        <CardsHead mode="/review" />
-        <EmptyDeck starter={data.starter} refresh={refresh} />
-      </>
-    );
-  }
-  const { key, trouble, ...session } = data;
+  const { key, ...session } = data;
   return (
     <>
       <NewDay today={data.today} refresh={refresh} />
       {/* Each day has a session of its own. */}
-      <Fragment key={`${key} ${data.today.end}`}>
-        <StudyHead chosen={data.chosen} trouble={trouble} cards={data.cards.length} />
-        <Session {...session} />
-      </Fragment>
+      <Session key={`${key} ${data.today.end}`} {...session} />
     </>
   );
 }
 
 const loading: ReactNode = (
   <>
-    <CardsHead mode="/review" />
+    <RoundHead name="Cards" />
     <p role="status" className="mt-3 text-sm text-muted">
       Loading your cards…
     </p>

@@ -1,17 +1,22 @@
 'use client';
 // The card on the screen. The grades take the place of “Show answer” in the thumb's bar, so the second half of a double
 // press is dropped.
-import { type ReactNode, useEffect, useId, useRef } from 'react';
+import { type ReactNode, type Ref, useEffect, useId, useReducer, useRef } from 'react';
 import { Picture } from '#components/diagram/picture.tsx';
+import { AnswerPicture } from '#components/question/answer-picture.tsx';
+import { Question } from '#components/question/question.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
 import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
 import { Verdict } from '#components/ui/verdict.tsx';
+import { serverTime } from '#lib/browser/storage/server-time.ts';
 import type { Card } from '#lib/cards/card.ts';
 import { cardKindWords } from '#lib/cards/card-kind.ts';
 import { plainAnswer } from '#lib/cards/gaps.ts';
-import { isTypedWrong, type SessionCard, type SessionState } from '#lib/cards/review/session-state.ts';
+import { returnsOf } from '#lib/cards/review/returns.ts';
+import type { SessionProps } from '#lib/cards/review/session-props.ts';
+import { cardsLeft, isTypedWrong, type SessionCard, type SessionState } from '#lib/cards/review/session-state.ts';
 import { CardText } from '../card-text.tsx';
 import { TwoGrades } from '../two-grades.tsx';
 import { TypedAnswer } from '../typed-answer.tsx';
@@ -22,15 +27,16 @@ function TypedVerdict({ card, state }: { card: Card; state: SessionState }): Rea
   const { typed } = state;
   if (typed === null || card.value === undefined) return null;
   return (
-    <p className="mb-2 text-muted">
+    <p className="mb-2 font-sans text-base text-muted">
       <Verdict right={!isTypedWrong(state)} /> Your answer: {typed}
       {card.unit ? ` ${card.unit}` : ''}.
     </p>
   );
 }
 
-/** A question with more characters than this is set as text, not as a headline. */
-const maxHeadline = 280;
+/** A question with more characters than these is set smaller, and then as plain text. */
+const maxHeadline = 110;
+const maxBold = 280;
 
 /** In a long text, the gap can be far from the button that fills it. */
 function showGap(marks: readonly Element[]): void {
@@ -39,16 +45,17 @@ function showGap(marks: readonly Element[]): void {
   if (!marks.some((mark) => isInView(mark.getBoundingClientRect()))) marks[0]?.scrollIntoView({ block: 'nearest' });
 }
 
-type QuestionProps = {
-  readonly id: string;
-  readonly shown: SessionCard;
-  readonly takesFocus: boolean;
-  readonly isFilled: boolean;
-};
+/** `Pauses and fencing tokens · new`, and how the card asks if that is unusual. */
+function leadOf({ card, memory, missedAt }: SessionCard, { lessonTitles }: SessionProps): string {
+  const isUnusual = card.diagram || card.kind !== 'question' || card.depth !== 'mid';
+  const standing = missedAt === undefined ? memory.reps === 0 && 'new' : 'You missed this idea before.';
+  return [lessonTitles[card.lesson] ?? 'Your card', isUnusual && cardKindWords(card), standing]
+    .filter(Boolean)
+    .join(' · ');
+}
 
-function Question({ id, shown, takesFocus, isFilled }: QuestionProps): ReactNode {
-  const { card, missedAt } = shown;
-  const heading = useRef<HTMLDivElement>(null);
+function useHeading(takesFocus: boolean, isFilled: boolean): Ref<HTMLHeadingElement> {
+  const heading = useRef<HTMLHeadingElement>(null);
   // So that a screen reader reads the card and the keyboard starts there.
   useEffect(() => {
     if (!takesFocus || !heading.current) return;
@@ -59,71 +66,86 @@ function Question({ id, shown, takesFocus, isFilled }: QuestionProps): ReactNode
   useEffect(() => {
     if (isFilled) showGap([...(heading.current?.querySelectorAll('mark, .gap') ?? [])]);
   }, [isFilled]);
-  // An own card has paragraphs and code blocks, which <h2> may not contain.
-  const Heading = card.own ? 'div' : 'h2';
-  const isLong = card.diagram || card.question.length > maxHeadline;
-  const size = isLong ? 'text-xl' : 'text-[1.625rem] font-[560] text-balance';
-  return (
-    <>
-      <Heading
-        id={id}
-        ref={heading}
-        role="heading"
-        aria-level={2}
-        tabIndex={-1}
-        className={`scroll-mt-24 font-serif leading-snug outline-none ${size}`}
-      >
-        <CardText card={card} side={isFilled ? 'filled' : 'question'} />
-      </Heading>
-      {(card.diagram || card.kind !== 'question' || card.depth !== 'mid') && (
-        <p className="mt-2 text-sm text-muted">{cardKindWords(card)}</p>
-      )}
-      {missedAt !== undefined && <p className="mt-2 text-sm text-muted">You missed this idea before.</p>}
-    </>
-  );
+  return heading;
 }
 
 /** Under a diagram or a long question, the grades would cover the answer on a phone. */
 const bringIntoView = (answer: HTMLElement | null): void => answer?.scrollIntoView({ block: 'nearest' });
 
-type Props = { readonly shown: SessionCard; readonly review: ReviewSession; readonly children: ReactNode };
+function Answer({ card, state }: { card: Card; state: SessionState }): ReactNode {
+  const hasGap = Boolean(card.own?.gap);
+  return (
+    <div ref={card.own ? undefined : bringIntoView} className={card.answer ? 'card-answer' : undefined}>
+      <TypedVerdict card={card} state={state} />
+      {hasGap && <p className="sr-only">{plainAnswer({ ...card, answer: '' })}</p>}
+      {card.own && !hasGap && <div ref={bringIntoView} className="scroll-mb-20" />}
+      <CardText card={card} side="back" />
+    </div>
+  );
+}
+
+type Props = {
+  readonly shown: SessionCard;
+  readonly review: ReviewSession;
+  readonly page: SessionProps;
+  readonly children: ReactNode;
+};
+
+/** An interval depends on the time since the last review, and an answer can stay open for hours. */
+const renewEveryMs = 10_000;
+
+function Grades({ review: { state, grade, now }, page }: Pick<Props, 'review' | 'page'>): ReactNode {
+  const [, renew] = useReducer((count: number) => count + 1, 0);
+  useEffect(() => {
+    const timer = setInterval(renew, renewEveryMs);
+    return () => clearInterval(timer);
+  }, []);
+  return (
+    <TwoGrades
+      grade={grade}
+      returns={returnsOf(state, serverTime(now), page.interview)}
+      isWrong={isTypedWrong(state)}
+    />
+  );
+}
 
 /** Mount it again for each question, so that the focus moves. `children` show between the answer and the grades. */
-export function ReviewCard({ shown, review, children }: Props): ReactNode {
-  const { state, grade, reveal } = review;
+export function ReviewCard({ shown, review, page, children }: Props): ReactNode {
+  const { state, reveal } = review;
   const { card } = shown;
   const questionId = useId();
   const hasActed = Object.keys(state.sent).length > 0;
   const formId = useId();
   const isTyped = card.value !== undefined;
   const hasGap = Boolean(card.own?.gap);
+  const isFilled = hasGap && state.revealed;
+  const heading = useHeading(hasActed, isFilled);
   return (
-    <section aria-label="Card" className="touch-manipulation pt-3" {...pressOnce}>
-      <div className="min-h-56">
-        <Question id={questionId} shown={shown} takesFocus={hasActed} isFilled={hasGap && state.revealed} />
-        {card.diagram && <Picture drawing={card.diagram[state.revealed ? 'answer' : 'question']} className="mt-3" />}
-        <div className="mt-6">
-          <div aria-live="polite">
-            {state.revealed && (
-              <>
-                <TypedVerdict card={card} state={state} />
-                {hasGap && <p className="sr-only">{plainAnswer({ ...card, answer: '' })}</p>}
-                {card.own && !hasGap && <div ref={bringIntoView} className="scroll-mb-20" />}
-                <div ref={card.diagram && bringIntoView} className="font-serif text-xl leading-relaxed">
-                  <CardText card={card} side="back" />
-                </div>
-              </>
-            )}
-          </div>
+    <section aria-label="Card" className="touch-manipulation" {...pressOnce}>
+      <div className="card-stack" data-under={cardsLeft(state, review.now).length - 1}>
+        <Question
+          className="raised-sheet"
+          lead={leadOf(shown, page)}
+          title={<CardText card={card} side={isFilled ? 'filled' : 'question'} />}
+          heading={card.own ? 'div' : 'h2'}
+          titleId={questionId}
+          titleRef={heading}
+          isLong={Boolean(card.diagram) || card.question.length > maxHeadline}
+          data-text={card.question.length > maxBold ? '' : undefined}
+          isAnswered={state.revealed}
+        >
+          {card.diagram && <Picture drawing={card.diagram[state.revealed ? 'answer' : 'question']} className="mt-3" />}
+          <div aria-live="polite">{state.revealed && <Answer card={card} state={state} />}</div>
+          <AnswerPicture picture={page.backings[card.id]?.picture} isShown={state.revealed} />
           {isTyped && !state.revealed && (
             <TypedAnswer id={formId} card={card} questionId={questionId} commit={reveal} />
           )}
-        </div>
+          {state.revealed && children}
+        </Question>
       </div>
-      {state.revealed && children}
       <Actions>
         {state.revealed ? (
-          <TwoGrades grade={grade} isWrong={isTypedWrong(state)} />
+          <Grades review={review} page={page} />
         ) : (
           <Button
             variant="primary"

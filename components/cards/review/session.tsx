@@ -2,19 +2,19 @@
 // A review: one card, its answer, a grade. Everything can be done from the keyboard, and nothing waits for the
 // network.
 import { type ReactNode, useEffect, useState } from 'react';
-import { Button } from '#components/ui/button.tsx';
+import { Anchor } from '#components/ui/anchor.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
-import { showProgress } from '#lib/browser/evening.ts';
 import type { SessionProps } from '#lib/cards/review/session-props.ts';
-import { cardsDealt, cardsLeft, doneCounts, nextDateOf, placeWords } from '#lib/cards/review/session-state.ts';
+import { cardsLeft, firstSteps } from '#lib/cards/review/session-state.ts';
 import { loadMarkdown } from '../card-text.tsx';
 import { twoGrades } from '../two-grades.tsx';
-import { CardDetails } from './card-details.tsx';
+import { addressesOf, CardDetails } from './card-details.tsx';
 import { EndScreen } from './end-screen.tsx';
 import { LeechHelp } from './leech-help.tsx';
 import { ReviewCard } from './review-card.tsx';
+import { ReviewHead } from './review-head.tsx';
 import { useReviewKeys } from './use-review-keys.ts';
 import { type ReviewSession, useSession } from './use-session.ts';
 
@@ -29,7 +29,7 @@ function statusWords({ sending: { waiting, trouble, isDurable }, state }: Review
 /** Says whether the grades have reached the server. */
 function SaveStatus(review: ReviewSession): ReactNode {
   return (
-    <p role="status" data-save-status="">
+    <p role="status" data-save-status="" className="absolute top-full -mt-1.5 text-xs">
       {statusWords(review)}
     </p>
   );
@@ -38,32 +38,28 @@ function SaveStatus(review: ReviewSession): ReactNode {
 /** So many cards have their formulas typeset before they are shown. */
 const cardsAhead = 3;
 
-function Place({ state, now }: ReviewSession): ReactNode {
-  const total = cardsDealt(state).size;
-  const part = state.planned && total > 0 ? 1 - cardsLeft(state, now).length / total : 0;
-  useEffect(() => showProgress('cards', part), [part]);
-  return (
-    <p className="tabular-nums" data-card-place="">
-      {placeWords(state, now)}
-    </p>
-  );
-}
-
-function UndoAndAside({ last, current, undo, setAside }: ReviewSession): ReactNode {
+/** The row leaves room at its right end for the page's “Other cards”. `children` belong to the answer. */
+function Links({ review, children }: { review: ReviewSession; children: ReactNode }): ReactNode {
+  const { last, current, undo, setAside } = review;
   const { words } = twoGrades[last?.grade === 1 ? 0 : 1];
   return (
-    <p className="mt-1 flex min-h-11 touch-manipulation flex-wrap gap-x-6" {...pressOnce}>
+    <div className="question-links relative mr-22 min-h-11 touch-manipulation *:min-w-11 max-sm:gap-x-3" {...pressOnce}>
       {last && (
-        <Button variant="plain" size="small" className="px-0!" onClick={undo}>
-          {last.grade === null ? 'Undo setting aside' : `Undo “${words}”`} <Kbd>u</Kbd>
-        </Button>
+        <button type="button" onClick={undo}>
+          <span>
+            Undo <span className="max-sm:sr-only">{last.grade === null ? 'setting aside' : `“${words}”`}</span>
+          </span>{' '}
+          <Kbd>u</Kbd>
+        </button>
       )}
       {current && (
-        <Button variant="plain" size="small" className="ml-auto px-0! text-muted! hover:text-ink!" onClick={setAside}>
+        <button type="button" onClick={setAside}>
           Set aside <Kbd>s</Kbd>
-        </Button>
+        </button>
       )}
-    </p>
+      {children}
+      <SaveStatus {...review} />
+    </div>
   );
 }
 
@@ -79,35 +75,37 @@ export function Session(props: SessionProps): ReactNode {
     const upcoming = [current ?? [], cardsLeft(state, review.now).slice(0, cardsAhead)].flat();
     void loadMarkdown(upcoming.map(({ card }) => card));
   }, [page, current?.id]);
+  const [showsMore, setShowsMore] = useState(false);
+  const turn = `${current?.id} ${current?.memory.reps}`;
+  if (showsMore && !state.revealed) setShowsMore(false);
+  const firsts = firstSteps(state, Boolean(page.planned || page.hasEssentials));
+  const lesson = current && addressesOf(current.card, page).lesson;
   return (
     <div>
-      <div className="flex min-h-11 flex-wrap items-center justify-between gap-x-6 text-sm text-muted">
-        <Place {...review} />
-        <SaveStatus {...review} />
-      </div>
+      <ReviewHead page={page} state={state} firsts={firsts} />
       {state.notice && (
-        <p role="alert" className="mt-3 border-l-2 border-ink pl-4">
+        <p role="alert" className="mb-3 border-l-2 border-ink pl-4">
           <InlineCode text={state.notice} />
         </p>
       )}
       {current ? (
         <div data-early-press="space">
-          <ReviewCard key={`${current.id} ${current.memory.reps}`} shown={current} review={review}>
+          <ReviewCard key={turn} page={page} shown={current} review={review}>
             <LeechHelp shown={current} page={page} />
+            {showsMore && <CardDetails shown={current} page={page} />}
           </ReviewCard>
         </div>
       ) : (
-        <EndScreen
-          {...doneCounts(state)}
-          next={nextDateOf(state, page.nextDue)}
-          today={state.today.date}
-          chosen={page.chosen}
-          sharedOver={page.sharedOver ?? 0}
-          more={page.more ?? null}
-        />
+        <EndScreen page={page} state={state} firsts={firsts} />
       )}
-      <UndoAndAside {...review} />
-      {current && state.revealed && <CardDetails key={current.id} shown={current} page={page} />}
+      <Links review={review}>
+        {state.revealed && lesson && <Anchor href={lesson}>Read why</Anchor>}
+        {state.revealed && (
+          <button type="button" aria-expanded={showsMore} onClick={() => setShowsMore(!showsMore)}>
+            More<span className="sr-only"> about this card</span>
+          </button>
+        )}
+      </Links>
     </div>
   );
 }

@@ -67,8 +67,8 @@ export function useSession(page: SessionProps): ReviewSession {
       store.dispatch(
         'version' in answer ? { ...answer, id, cardId, now: serverTime(page.now) } : { kind: 'refused', cardId },
       ),
-    // The server does not count chosen cards, or more cards than today's share.
-    () => (page.chosen || location.search ? 0 : cardsLeft(store.state(), page.now).length),
+    // The server does not count chosen cards, unseen essentials, or more cards than today's share.
+    () => (page.chosen || page.hasEssentials || location.search ? 0 : cardsLeft(store.state(), page.now).length),
   );
   const current = shownCard(state);
   const last = state.undoable.at(-1);

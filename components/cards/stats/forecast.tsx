@@ -2,14 +2,13 @@
 import type { ReactNode } from 'react';
 import { counted, numberText, shortDate } from '#components/ui/figures.ts';
 import { addDays } from '#lib/day.ts';
+import { Bars } from './bars.tsx';
 import { Section } from './section.tsx';
 import { Folded, Table } from './table.tsx';
 
 type Props = { readonly counts: readonly number[]; readonly today: string };
 
-const tallestRem = 7;
-
-function Bars({ counts, today }: Props): ReactNode {
+function Weeks({ counts, today }: Props): ReactNode {
   const maxCount = Math.max(...counts);
   return (
     <div
@@ -17,17 +16,7 @@ function Bars({ counts, today }: Props): ReactNode {
       aria-label={`At most ${counted(maxCount, 'card')} a day in the next ${counts.length} days`}
       className="text-xs text-muted tabular-nums"
     >
-      <div className="flex items-end gap-0.5 border-b border-ink sm:gap-1.5">
-        {counts.map((count, ahead) => (
-          <div key={ahead} className="flex min-w-0 flex-1 flex-col items-center whitespace-nowrap">
-            {count > 0 && <span className={ahead === counts.indexOf(maxCount) ? '' : 'max-sm:hidden'}>{count}</span>}
-            <div
-              className={`w-full forced-color-adjust-none ${ahead === 0 ? 'bg-ink' : 'bg-read'}`}
-              style={{ height: `${(count / maxCount) * tallestRem}rem` }}
-            />
-          </div>
-        ))}
-      </div>
+      <Bars counts={counts} tallestRem={7} className="gap-0.5 sm:gap-1.5" />
       <div className="flex gap-0.5 sm:gap-1.5">
         {counts.map(
           (_, ahead) =>
@@ -54,7 +43,7 @@ export function Forecast({ counts, today, isSharedOut }: Props & { isSharedOut: 
     <Section id="forecast" title="Forecast" finding={finding}>
       {hasAny && (
         <>
-          <Bars counts={counts} today={today} />
+          <Weeks counts={counts} today={today} />
           <p className="mt-3 text-sm text-muted">
             Later days show each card’s next review, without new cards.
             {isSharedOut && ' Cards that do not fit an evening move to the next.'}

@@ -13,24 +13,20 @@ export type CardProps = { readonly card: Card; readonly isGraded?: boolean; read
 export function CardInline({ card, isGraded = false, children }: CardProps): ReactNode {
   const sides = (
     <>
-      <summary className="grid cursor-pointer list-none grid-cols-[1.125rem_1fr] [&::-webkit-details-marker]:hidden">
+      <summary className="block cursor-pointer [&::-webkit-details-marker]:hidden">
+        <span className="mb-1 block text-sm text-muted">{cardKindWords(card)}</span>
+        <span className="question-title block">
+          <InlineCode text={card.question} />
+        </span>
         <span
           aria-hidden="true"
           data-whole-lesson=""
-          className="self-start justify-self-start leading-6 text-muted group-open:rotate-90"
+          className="mt-2 block text-sm font-[560] text-accent group-open:hidden print:hidden"
         >
-          ›
-        </span>
-        <span>
-          <span data-whole-lesson="" className="block text-[0.8125rem] leading-6 text-muted">
-            {cardKindWords(card)}
-          </span>
-          <span className="font-[520]">
-            <InlineCode text={card.question} />
-          </span>
+          Show answer
         </span>
       </summary>
-      <p tabIndex={-1} className="mt-2 pl-[1.125rem] outline-none">
+      <p tabIndex={-1} className="card-answer">
         <InlineCode text={card.answer} />
       </p>
     </>
@@ -40,7 +36,7 @@ export function CardInline({ card, isGraded = false, children }: CardProps): Rea
       id={card.id}
       role="group"
       aria-label={`Recall card: ${card.question}`}
-      className="recall-card scroll-mt-4 grid grid-cols-[1fr_auto] border-y border-line py-3 font-sans text-base leading-normal"
+      className="recall-card raised-sheet grid scroll-mt-4 grid-cols-[minmax(0,1fr)_auto] sm:px-6 sm:py-5 font-sans text-base leading-normal"
     >
       {isGraded ? (
         <GradedAnswer cardId={card.id} more={children}>
@@ -49,7 +45,7 @@ export function CardInline({ card, isGraded = false, children }: CardProps): Rea
       ) : (
         <details className="group">
           {sides}
-          <div className="pl-[1.125rem]">{children}</div>
+          {children}
         </details>
       )}
       {!card.core && <Keep id={card.id} lesson={card.lesson} question={card.question} />}

@@ -31,7 +31,7 @@ export function RecallCard(props: CardProps) {
   const inline = <CardInline {...props} />;
   if (!diagram) return inline;
   return (
-    <div className="recall-card group/card border-t border-line pt-4 *:border-t-0">
+    <div className="recall-card raised-sheet group/card *:last:border-0 *:last:px-0 *:last:pt-3 *:last:pb-0 sm:px-6 sm:py-5">
       <Picture drawing={diagram.question} className="group-has-open/card:hidden" />
       <Picture drawing={diagram.answer} className="hidden group-has-open/card:block" />
       {inline}

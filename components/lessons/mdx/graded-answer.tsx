@@ -2,7 +2,7 @@
 // The fold of a core card, which is graded where it stands: under its answer, or in an evening in the thumb's bar.
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { grading } from '#components/cards/card-keys.ts';
-import { TwoGrades } from '#components/cards/two-grades.tsx';
+import { LessonGrades } from '#components/cards/lesson-grades.tsx';
 import { useKeys } from '#components/question/keys.ts';
 import { useTask } from '#components/ui/lesson-screen.ts';
 import { gradeInLesson, lessonGradeOf } from '#lib/browser/lesson-grades.ts';
@@ -39,7 +39,7 @@ export function GradedAnswer({ cardId, children, more }: Props): ReactNode {
     screen?.goOn();
   }
 
-  const screen = useTask(given ? null : isOpen ? { grade } : { words: 'Show answer', press: show });
+  const screen = useTask(given ? null : isOpen ? { cardId, grade } : { words: 'Show answer', press: show });
   useKeys((key) => {
     // A whole page has several cards, so the keys go to the one with the focus.
     if (given || !(screen || fold.current?.contains(document.activeElement))) return undefined;
@@ -54,10 +54,10 @@ export function GradedAnswer({ cardId, children, more }: Props): ReactNode {
       onToggle={() => setOpen(fold.current?.open ?? false)}
     >
       {children}
-      <div className="pl-[1.125rem]">
+      <div>
         {isOpen && !given && !screen && (
-          <div className="my-3 max-w-96 text-base print:hidden [&_kbd]:invisible group-focus-within:[&_kbd]:visible">
-            <TwoGrades grade={grade} />
+          <div className="my-4 print:hidden [&_kbd]:invisible group-focus-within:[&_kbd]:visible">
+            <LessonGrades cardId={cardId} grade={grade} />
           </div>
         )}
         <p ref={status} tabIndex={-1} className="text-sm text-muted outline-none not-empty:mt-2 print:hidden">

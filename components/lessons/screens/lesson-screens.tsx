@@ -4,7 +4,7 @@
 import './lesson-screens.css';
 import { type ReactNode, useEffect, useLayoutEffect, useState } from 'react';
 import { grading } from '#components/cards/card-keys.ts';
-import { TwoGrades } from '#components/cards/two-grades.tsx';
+import { LessonGrades } from '#components/cards/lesson-grades.tsx';
 import { StepEnd } from '#components/plan/step-end.tsx';
 import { useKeys } from '#components/question/keys.ts';
 import { Button } from '#components/ui/button.tsx';
@@ -154,7 +154,7 @@ export function LessonScreens({ slug, screens: planned, showWhole }: Props): Rea
             {isOver && !scrollsFirst ? (
               <StepEnd kind="lesson" id={slug} isMain isInBar />
             ) : task && 'grade' in task && !scrollsFirst ? (
-              <Grades grade={task.grade} />
+              <Grades key={task.cardId} {...task} />
             ) : (
               <MainButton onClick={press} isHint={isHint}>
                 {scrollsFirst ? 'Scroll down' : words}
@@ -169,11 +169,17 @@ export function LessonScreens({ slug, screens: planned, showWhole }: Props): Rea
 }
 
 /** Enter presses neither, so that a hurried reader is not recorded as knowing the card. */
-function Grades({ grade }: { readonly grade: (given: GradeNumber) => void }): ReactNode {
+function Grades({
+  cardId,
+  grade,
+}: {
+  readonly cardId: string;
+  readonly grade: (given: GradeNumber) => void;
+}): ReactNode {
   useKeys((key) => grading(key, grade));
   return (
     <div className={`${mainButtonClass} sm:w-96 [&_button]:min-h-13`}>
-      <TwoGrades grade={grade} />
+      <LessonGrades cardId={cardId} grade={grade} />
     </div>
   );
 }

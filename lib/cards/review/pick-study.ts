@@ -28,6 +28,7 @@ export type Study = Deck & {
   readonly chosen: ChosenStudy | null;
   /** Why the choice in the address could not be used. */
   readonly trouble: string | null;
+  readonly hasEssentials?: boolean;
 };
 
 export function dueStudy(due: Deck, asked: ChoiceInAddress, more: readonly string[]): Study {

@@ -7,8 +7,9 @@ import type { Planned } from '../schedule/review.ts';
 import type { Weights } from '../schedule/schedule.ts';
 import type { ChosenStudy, Study } from './pick-study.ts';
 import type { StudyCard } from './session-state.ts';
+import type { Week } from './week.ts';
 
-export type SessionProps = {
+export type SessionProps = Pick<Study, 'trouble' | 'hasEssentials'> & {
   readonly viewerId: string;
   readonly cards: readonly StudyCard[];
   /** Null in a review of the due cards. */
@@ -28,12 +29,14 @@ export type SessionProps = {
   readonly more?: readonly string[] | null;
   /** Present in the review of a plan, which asks each card once. */
   readonly planned?: Planned | undefined;
+  /** The date of the plan's interview. */
+  readonly interview?: string | undefined;
+  readonly week: Week;
   readonly nextDue: number | null;
   /** When the server rendered this page. */
   readonly now: number;
   readonly today: LocalDay;
 };
 
-export type ReviewData =
-  | { readonly kind: 'empty'; readonly starter: readonly string[] }
-  | ({ readonly kind: 'cards' } & SessionProps & Pick<Study, 'key' | 'trouble'>);
+/** Released pages read `kind`. */
+export type ReviewData = { readonly kind: 'cards' } & SessionProps & Pick<Study, 'key'>;

@@ -129,6 +129,12 @@ export function isTypedWrong(state: SessionState): boolean {
   return state.typed !== null && value !== undefined && Math.abs(state.typed - value) > tolerance;
 }
 
+/** The first step of each card. A round that `continues` after a reload includes today's earlier steps. */
+export function firstSteps(state: SessionState, continues: boolean): readonly DoneCard[] {
+  const unmet = new Set(cardsDealt(state));
+  return (continues ? state.undoable : state.done).filter(({ cardId }) => unmet.delete(cardId));
+}
+
 /** For the end of a review. Counts a card once, however often it came back. */
 export function doneCounts(state: SessionState): { readonly graded: number; readonly aside: number } {
   const count = (isAside: boolean): number =>

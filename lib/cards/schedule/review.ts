@@ -13,6 +13,8 @@ export type Planned = {
   readonly date: string;
   readonly cards: readonly string[];
   readonly since: number;
+  /** The date of the interview that the plan leads to. */
+  readonly interview?: string;
   /** The plan has ended, and asks nothing. */
   readonly isStopped?: boolean;
   /** Cards that the learner has taken up since then fall due as they do without a plan. */
@@ -33,6 +35,8 @@ export type Review<E> = {
 };
 
 export const cardsPerMore = 8;
+/** Earlier than this before the interview, a look at a card that is not due adds little. */
+export const maxEveningsForFaded = 7;
 
 /** A plan asks a card once in an evening, whatever its grade, unless a miss has made it due again. */
 export function isFinished(
@@ -84,7 +88,7 @@ function nextDueOf(deck: readonly DeckEntry[], asked: ReadonlySet<DeckEntry>, to
   return Number.isFinite(soonest) ? Math.max(soonest, today.end) : null;
 }
 
-function isTakenUp({ memory, missedAt, broughtAt = 0 }: DeckEntry, since: number): boolean {
+export function isTakenUp({ memory, missedAt, broughtAt = 0 }: Omit<DeckEntry, 'card'>, since: number): boolean {
   // A card that was never graded is due from when it was kept.
   return missedAt !== undefined || Math.max(broughtAt, memory?.lastReview ?? memory?.due ?? 0) >= since;
 }

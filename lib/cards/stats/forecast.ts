@@ -5,14 +5,13 @@ import { secondsPerCard } from '../schedule/effort.ts';
 import { dayCounter } from './days.ts';
 
 export type DueForecast = {
-  /** Four weeks, from today. */
   readonly counts: readonly number[];
   readonly isSharedOut: boolean;
 };
 
 const forecastDays = 28;
 
-/** `asked` cards are in today's review. `dues` are the due times of the other cards that the learner has seen. */
+/** Four weeks, from today. `asked` cards are in today's review. `dues` are the due times of the other seen cards. */
 export function forecastOf(
   asked: number,
   dues: readonly number[],

@@ -1,5 +1,5 @@
 // Every card and every quiz question of the course, by permanent id.
-import type { Card } from '#lib/cards/card.ts';
+import { type Card, isEssentialId } from '#lib/cards/card.ts';
 import type { Quiz } from '#lib/quiz/quiz.ts';
 import { allLessons, perCourse } from './lessons.ts';
 import { placeNow } from './moved.ts';
@@ -47,7 +47,7 @@ export function cardsFor(ids: readonly string[]): readonly Card[] {
 
 /** The recall table as cards. A newcomer's deck may begin with them. */
 export function recallTable(): readonly Card[] {
-  return allCards().filter(({ id }) => id.startsWith('recall-'));
+  return allCards().filter(({ id }) => isEssentialId(id));
 }
 
 /** Also finds a retired card. */

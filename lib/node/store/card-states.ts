@@ -66,6 +66,14 @@ export async function listOwnNearDue(owner: Owner, end: number, count: number): 
   return (await query<[string]>(selectNearDue, { userId, end: storedTime(end), count })).flat();
 }
 
+const selectOwnSoonest = `${select} AND cardId IN (${byDue('state > 0 AND due < :end ORDER BY due, cardId')})`;
+
+/** The first `count` own cards that were graded and fall due before `end`. */
+export async function findOwnSoonest(owner: Owner, end: number, count: number): Promise<CardStates> {
+  const { query, userId } = await connect(owner);
+  return new Map((await query<StateRow>(selectOwnSoonest, { userId, end: storedTime(end), count })).map(stateOfRow));
+}
+
 /** A state's version is the length of its log. */
 export async function listVersions(owner: Owner): Promise<readonly (readonly [cardId: string, version: number])[]> {
   const { query, userId } = await connect(owner);

@@ -3,6 +3,7 @@
 import type { Depth } from '#lib/cards/card.ts';
 import { isBeyond } from '#lib/cards/depth.ts';
 import { isNew } from '#lib/cards/schedule/queue.ts';
+import { maxEveningsForFaded } from '#lib/cards/schedule/review.ts';
 import { retrievability } from '#lib/cards/schedule/schedule.ts';
 import { addDays, daysBetween } from '#lib/day.ts';
 import { afterSteps } from '../adjusted.ts';
@@ -32,8 +33,6 @@ import { distinct, mistakesOf, spareCards, waitingCards } from './waiting-cards.
 const cardsOnTheDay = 10;
 /** The plan looks at most a year ahead. */
 const maxEvenings = 366;
-/** Earlier than this before the interview, a look at a card that is not due adds little. */
-const maxEveningsForFaded = 7;
 /** A card that the learner will know this surely on the day needs no other look. */
 const knownEnough = 0.97;
 

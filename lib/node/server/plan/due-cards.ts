@@ -31,6 +31,7 @@ async function findToday(userId: string, today: LocalDay): Promise<Today> {
     date: today.date,
     cards: (begun ?? cardsIn(unbegun ? [unbegun] : [])).filter(isAsked),
     since: (next?.step.kind === 'cards' ? next.step.since : undefined) ?? running?.startedAt ?? today.start,
+    ...(settings?.interview && !settings.isStopped && { interview: settings.interview }),
     ...(settings?.isStopped && { isStopped: true, stoppedAt: await findStoppedAt(userId) }),
   };
   const tonight =

@@ -1,5 +1,6 @@
 // Everything that the review shows to the viewer of this request.
 import 'server-only';
+import { withEssentials } from '#lib/cards/review/essentials.ts';
 import { moreIn, moreOf, moreUpTo } from '#lib/cards/review/more.ts';
 import { drilledIds, dueStudy, type Study, selectedStudy } from '#lib/cards/review/pick-study.ts';
 import type { ReviewData } from '#lib/cards/review/session-props.ts';
@@ -9,8 +10,10 @@ import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import type { Query } from '#lib/query.ts';
 import { visitorId } from '#lib/sync/operation.ts';
 import { loadDeck, loadMore, loadToday } from '../../plan/due-cards.ts';
+import { readLessons } from '../../request/reads.ts';
 import { viewer } from '../../session/viewer.ts';
 import { learnerDay } from '../../session/zone.ts';
+import { loadWeek } from '../coming-days.ts';
 import { loadSelection } from '../list/selection.ts';
 import { fromAddress } from './address.ts';
 import { loadExtras } from './card-extras.ts';
@@ -22,7 +25,10 @@ export async function loadStudy(userId: string, query: Query, today: LocalDay): 
   const { entries, learner } = await loadToday(userId, today);
   const ids = [...more, ...moreUpTo(query.more, entries, learner, today)];
   const due = await (ids.length > 0 ? loadMore(userId, today, ids) : loadDeck(userId, today));
-  if (asked.kind !== 'choice') return dueStudy(due, asked, more);
+  if (asked.kind !== 'choice') {
+    const hasRead = (await readLessons(userId)).size > 0;
+    return withEssentials(dueStudy(due, asked, more), recallTable(), { deck: entries, learner, hasRead, today });
+  }
   const { choice } = asked;
   const selection = await loadSelection(userId, choice, today, drilledIds(asked, allCards(), learner));
   return selectedStudy(due, selection, choice, today, lessonBySlug(choice.lesson ?? '')?.title);
@@ -34,15 +40,24 @@ export async function loadOffer(userId: string, { cards }: Study, today: LocalDa
   return moreOf(entries, allCards(), learner, today, cards);
 }
 
-/** A visitor can drill a chapter too, and becomes a guest with the first grade. */
+/** A visitor gets cards too, and becomes a guest with the first grade. */
 export async function reviewData(query: Query): Promise<ReviewData> {
-  const who = await viewer();
-  const viewerId = who?.id ?? visitorId;
+  const viewerId = (await viewer())?.id ?? visitorId;
   const now = Date.now();
   const today = await learnerDay(now);
-  const study = (who || query.lesson || query.more) && (await loadStudy(viewerId, query, today));
-  if (!study || (study.inDeck === 0 && !study.chosen && !study.planned))
-    return { kind: 'empty', starter: recallTable().map(({ id }) => id) };
+  const study = await loadStudy(viewerId, query, today);
+  const week = await loadWeek(viewerId, study.cards, today);
+  const interview = (await loadToday(viewerId, today)).learner.planned?.interview;
   const more = await loadOffer(viewerId, study, today);
-  return { kind: 'cards', viewerId, now, today, ...study, more, ...(await loadExtras(viewerId, study.cards)) };
+  return {
+    kind: 'cards',
+    viewerId,
+    now,
+    today,
+    ...study,
+    more,
+    week,
+    interview,
+    ...(await loadExtras(viewerId, study.cards)),
+  };
 }

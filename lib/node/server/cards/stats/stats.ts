@@ -13,12 +13,10 @@ import { cardById } from '#lib/node/course/cards.ts';
 import { giveWay } from '#lib/node/give-way.ts';
 import { findAllStates } from '#lib/node/store/card-states.ts';
 import { findFit } from '#lib/node/store/fits.ts';
-import { findSettings } from '#lib/node/store/plans.ts';
-import { minutesOf } from '#lib/plan/minutes.ts';
-import { dayPlan } from '../../plan/day-plan.ts';
 import { loadToday } from '../../plan/due-cards.ts';
 import { readMistakes } from '../../request/reads.ts';
 import { findCard } from '../cards.ts';
+import { loadCardMinutes } from '../coming-days.ts';
 import { allSeries } from './history.ts';
 
 type Statistics = {
@@ -46,13 +44,7 @@ async function forecastFor(userId: string, seen: readonly Seen[], today: LocalDa
   const asked = new Set(reviewOf(entries, learner, today).cards.map(({ card }) => card.id));
   const mistakes = await readMistakes(userId, today);
   const dues = seen.flatMap((one) => (asked.has(one.id) ? [] : [dueAsMistake(one, mistakes.get(one.id), today).due]));
-  const settings = await findSettings(userId);
-  const later = settings ? (await dayPlan(userId, today, settings)).later : [];
-  const minutesOn = (day: number): number => {
-    const steps = later[day - 1]?.steps;
-    return steps ? learner.minutes - minutesOf(steps.filter(({ kind }) => kind !== 'cards')) : learner.minutes;
-  };
-  return forecastOf(asked.size, dues, minutesOn, today);
+  return forecastOf(asked.size, dues, await loadCardMinutes(userId, today), today);
 }
 
 async function loadHardest(userId: string, seen: readonly Seen[]): Promise<Statistics['hardest']> {

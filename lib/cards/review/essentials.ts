@@ -1,0 +1,43 @@
+// The round of a learner who has read nothing. An essential card joins the deck only when it is graded, so opening the
+// round stores nothing.
+import type { Day } from '#lib/day.ts';
+import { type Card, isEssentialId, isOwnId } from '../card.ts';
+import type { DeckEntry } from '../schedule/priority.ts';
+import { isNew } from '../schedule/queue.ts';
+import { isKnownToday, type Learner } from '../schedule/review.ts';
+import type { DueCard, Study } from './pick-study.ts';
+
+type Standing = {
+  readonly deck: readonly (DeckEntry & { readonly version: number })[];
+  readonly learner: Learner;
+  readonly hasRead: boolean;
+  readonly today: Day;
+};
+
+/** A learner who has written, imported or learnt other cards has chosen what to study. A mistake is no such choice. */
+const isOtherStudy = ({ card, memory, missedAt }: DeckEntry): boolean =>
+  !isEssentialId(card.id) && missedAt === undefined && (isOwnId(card.id) || (memory?.state ?? 0) >= 2);
+
+/** Adds the essentials to the due cards. Those that were known today stay in the count, but are not asked again. */
+export function withEssentials(
+  due: Study,
+  course: readonly Card[],
+  { deck, learner, hasRead, today }: Standing,
+): Study {
+  if (hasRead || learner.planned || due.key !== 'due') return due;
+  const essentials = course
+    .filter(({ id }) => isEssentialId(id))
+    .flatMap((card): DueCard | [] => {
+      const { memory = null, version = 0, aside, missedAt } = deck.find((one) => one.card.id === card.id) ?? {};
+      const entry = { card, memory, version, missedAt };
+      const belongs = !aside && (isNew(entry) || isKnownToday(entry, today));
+      return due.cards.find((one) => one.card.id === card.id) ?? (belongs ? entry : []);
+    });
+  const isBegun = essentials.some((entry) => isKnownToday(entry, today));
+  if (!essentials.some(isNew) || (!isBegun && deck.some(isOtherStudy))) return due;
+  return {
+    ...due,
+    cards: [...due.cards.filter((one) => !essentials.includes(one)), ...essentials],
+    hasEssentials: true,
+  };
+}
