@@ -12,8 +12,8 @@ afterAll(() => site.close());
 
 const get = async (query = '') => (await GET(new Request(`http://localhost/api/study?${query}`))).json();
 
-test('a visitor gets an empty deck and does not become a guest', async () => {
-  expect(await get()).toMatchObject({ kind: 'empty' });
+test('a visitor gets the essentials and does not become a guest', async () => {
+  expect(await get()).toMatchObject({ kind: 'cards', hasEssentials: true, cards: { length: 8 } });
   expect(await site.db.user.count()).toBe(0);
 });
 

@@ -86,7 +86,7 @@ test('the button sets a card aside too, and the end of a review counts those car
   await expect(page.getByRole('heading', { name: 'Done for now.' })).toBeFocused();
   await expect(page.getByText(`You set ${cards} cards aside.`)).toBeVisible();
   await allSent(page);
-  await page.getByText('Deck', { exact: true }).click();
+  await page.getByText('Other cards', { exact: true }).click();
   await page.getByRole('navigation', { name: 'Deck' }).getByRole('link', { name: 'Your deck' }).click();
   await expect(page.getByText(`${cards} cards: ${cards} set aside.`)).toBeVisible();
   await expect(page.getByRole('link', { name: /^Study these/ })).toHaveCount(0);
@@ -99,7 +99,7 @@ test('the list shows the state of each card, has a filter form, and sets cards a
   await page.goto('/review');
   await gradeCard(page, 'knew');
   await allSent(page);
-  await page.getByText('Deck', { exact: true }).click();
+  await page.getByText('Other cards', { exact: true }).click();
   await page.getByRole('navigation', { name: 'Deck' }).getByRole('link', { name: 'Your deck' }).click();
   await expect(page.getByRole('heading', { level: 1, name: 'Your deck' })).toBeVisible();
   await expect(row(page, first)).toContainText('learning');
@@ -198,7 +198,7 @@ test('cards that are not due can be studied ahead, with a line that says what wa
   await expect(page.getByText(`You chose cards that you are learning: ${cards} cards, ahead of time.`)).toBeVisible();
   for (let card = 0; card < cards; card += 1) await gradeCard(page, 'knew');
   await expect(page.getByRole('heading', { name: 'Done for now.' })).toBeFocused();
-  await expect(page.getByText(`You graded ${cards} cards.`)).toBeVisible();
+  await expect(page.getByText(`You knew ${cards} of ${cards}`)).toBeVisible();
   await allSent(page);
   await page.getByRole('link', { name: 'Back to your deck' }).click();
   await expect(page).toHaveURL('/review/deck?state=learning');

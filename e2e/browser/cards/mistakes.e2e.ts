@@ -9,7 +9,7 @@ import { cardOfMiss } from '#lib/node/course/misses/course-card.ts';
 import { questionById as practiceById } from '#lib/node/course/practice/questions.ts';
 import { questionById } from '#lib/node/course/quiz/bank.ts';
 import { blanksIn } from '#lib/practice/template/whole-answer.ts';
-import { cardName, gradeCard, shownCard } from '../../support/answers/card.ts';
+import { cardGrades, cardName, gradeCard, shownCard } from '../../support/answers/card.ts';
 import { pickGroup, pickOption } from '../../support/answers/pick.ts';
 import { answerQuestion, answerQuiz, checkButton } from '../../support/answers/question.ts';
 import { stepsOfStory } from '../../support/first-minute.ts';
@@ -229,6 +229,7 @@ test('a card that was graded in a chapter comes back, whether it was missed or k
   await page.goto('/lessons/seat-14a');
   for (const [grade, question] of Object.entries(graded)) {
     await page.locator('summary', { hasText: question }).click();
+    await expect(cardGrades(page)).toHaveText(/due today.*due tomorrow/);
     await press(page, cardName(grade));
     await expect(page.getByText(`You ${grade} it. ${promise}`)).toBeVisible();
   }

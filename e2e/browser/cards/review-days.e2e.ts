@@ -101,7 +101,6 @@ test('an end screen left open for days shows the cards that became due, and coun
   await site.moveTo(Date.now());
   const page = await learnerAt(browser, site, Date.now(), { timezoneId: 'UTC' });
   await page.goto('/review');
-  await page.getByRole('button', { name: /Start with/ }).click();
   await gradeCard(page, 'knew');
   await page.keyboard.type('sssssss');
   await expect(page.getByRole('heading', { level: 2 })).toHaveText('Done for now.');

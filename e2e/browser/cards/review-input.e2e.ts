@@ -135,6 +135,15 @@ test('keys work on other layouts, and the field of a number card has the focus',
   await expectLeft(page, 1);
   await page.keyboard.press('u');
   await expect(field).toBeFocused();
+  for (const key of '2 s') {
+    await page.keyboard.press('Enter');
+    await expect(cardGrades(page)).toBeVisible();
+    for (const _ of [1, 2]) await strike(cdp, key, '', { text: key, timestamp: enter.timestamp });
+    await expectLeft(page, 1);
+    await expect(cardGrades(page)).toBeHidden();
+    await expect(field).toHaveValue('');
+    await page.keyboard.press('u');
+  }
 
   await page.goto('/wizard');
   await hydrated(page.getByRole('heading', { level: 1 }));

@@ -12,6 +12,7 @@ import {
   gradeCards,
   openCardDetails,
   reveal,
+  shownCard,
 } from '../../support/answers/card.ts';
 import { answerQuiz, checkButton, optionIn, questionsSaying } from '../../support/answers/question.ts';
 import { openFolds } from '../../support/lesson-page.ts';
@@ -19,7 +20,7 @@ import { allSent } from '../../support/outbox.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { viewerOf } from '../../support/site/given-work.ts';
 import { openReviewOf } from '../../support/site/seeded-review.fixture.ts';
-import { gradesOf } from '../../support/site/stored-work.fixture.ts';
+import { gradesOf, startDeck } from '../../support/site/stored-work.fixture.ts';
 import { test } from '../../support/test.ts';
 
 test('lessons are complete without script', async ({ browser }) => {
@@ -73,7 +74,6 @@ test('the answer of a card names its sources and the cards that it is often conf
     .click();
   await expect(page).toHaveURL(/#/);
   await page.goto('/review');
-  await page.getByRole('button', { name: /Start with/ }).click();
   const firstCited = recallTable().findIndex(({ cites }) => cites.length > 0);
   for (let card = 0; card < firstCited; card += 1) await gradeCard(page, 'knew');
   await reveal(page);
@@ -131,9 +131,7 @@ test.describe('a learner in Tokyo', () => {
   });
 
   test('who was in Samoa before gets the day of Tokyo automatically', async ({ page, context, baseURL }) => {
-    await page.goto('/review');
-    await page.getByRole('button', { name: /Start with/ }).click();
-    await expect(cardButton(page, 'show')).toBeVisible();
+    await startDeck(page);
     // The open page would send its zone to the server again, and the test could mistake its requests for those of the
     // next page.
     await page.goto('about:blank');
@@ -149,16 +147,20 @@ test.describe('a learner in Tokyo', () => {
 });
 
 test.describe('review', () => {
-  test('a newcomer starts with the recall table and drills it from the keyboard alone', async ({ page }) => {
-    await page.goto('/review');
-    await page.getByRole('button', { name: /Start with \d+ cards/ }).focus();
-    await page.keyboard.press('Enter');
-    await expect(page.getByRole('heading', { level: 2 })).toBeVisible();
+  test('a newcomer opens on the essentials, and drills them by keyboard across a reload', async ({ page, context }) => {
+    expect(await (await page.goto('/review'))?.text()).toContain(`>${recallTable()[0]!.question}<`);
+    await expect(page.getByText('Cards · The essentials')).toBeVisible();
+    await hydrated(cardButton(page, 'show'));
+    expect(await context.cookies()).toMatchObject([{ name: 'fencepost-zone' }]);
     for (let card = 1; card <= 8; card += 1) {
+      if (card === 4) await allSent(page).then(() => page.reload());
       await expect(page.getByText(`Card ${card} of 8`)).toBeVisible();
       await reveal(page);
+      await expect(cardGrades(page)).toHaveText(/I missed it again in this round.*I knew it due tomorrow/);
       await page.keyboard.press(' 234'[card % 4]!);
     }
+    await expect(page.getByText('You knew 8 of 8')).toBeVisible();
+    await expect(page.getByRole('img', { name: 'Cards due tomorrow: 8' })).toBeVisible();
     await expect(page.getByRole('heading', { name: 'Done for now.' })).toBeVisible();
     await expect(page.getByText('The next card is due tomorrow.')).toBeVisible();
     await expect(page.getByText('Saved', { exact: true })).toBeVisible();
@@ -191,7 +193,7 @@ test.describe('review', () => {
     const { title, cards } = lessonBySlug('sagas')!;
     const count = cards.filter(({ core }) => core).length;
     await page.goto('/review');
-    await page.getByText('Drill one chapter').click();
+    await page.getByText('Other cards').click();
     await page.getByRole('link', { name: title }).click();
     await expect(page.getByText(`Card 1 of ${count}`)).toBeVisible();
     expect(await viewerOf(page)).toBeUndefined();
@@ -200,15 +202,25 @@ test.describe('review', () => {
     await page.getByRole('link', { name: '8 more cards' }).click();
     await expect(page.getByText('Card 1 of 8')).toBeVisible();
     await gradeCards(page, 8, 'knew');
-    await expect(page.getByText('You graded 8 cards.')).toBeVisible();
+    await expect(page.getByText('You knew 8 of 8')).toBeVisible();
     await allSent(page);
     expect(await (await page.request.get('/api/me')).json()).toMatchObject({
       read: [],
       due: 0,
       kept: { length: count + 8 },
     });
-    await page.getByRole('link', { name: 'Quiz me' }).click();
-    await expect(page.getByText(/\b1 of \d+/).first()).toBeVisible();
+  });
+
+  test('the cards of a skimmed chapter join the deck without a grade, as its link says', async ({ page }) => {
+    await page.goto('/lessons/sagas');
+    await hydrated(page.getByRole('button', { name: 'Mark as read' }));
+    await page.getByRole('link', { name: 'Review its cards They join your deck' }).click();
+    await expect(shownCard(page)).toBeVisible();
+    await allSent(page);
+    await page.goto('/review');
+    const { title, cards } = lessonBySlug('sagas')!;
+    await expect(shownCard(page)).toContainText(title);
+    await expectLeft(page, cards.filter(({ core }) => core).length);
   });
 
   test('a held Space grades nothing, and after a wrong number Space counts the card as missed', async ({ page }) => {
@@ -245,7 +257,6 @@ test.describe('review', () => {
   test('a page left open overnight asks for the new day in the morning', async ({ page }) => {
     await page.clock.install();
     await page.goto('/review');
-    await page.getByRole('button', { name: /Start with/ }).click();
     await reveal(page);
     const renders: string[] = [];
     page.on('request', (request) => {
@@ -269,9 +280,7 @@ test.describe('review', () => {
 
   test('an outdated tab gets a message and overwrites nothing', async ({ context }) => {
     const one = await context.newPage();
-    await one.goto('/review');
-    await one.getByRole('button', { name: /Start with/ }).click();
-    await expect(cardButton(one, 'show')).toBeVisible();
+    await startDeck(one);
     const two = await context.newPage();
     await two.goto('/review');
     const question = await two.getByRole('heading', { level: 2 }).textContent();

@@ -108,7 +108,7 @@ test('the thumb does a whole evening in one place, and skips nothing', async ({ 
 
 test('outside an evening the main button is above the tabs, and the end of the page is above it', async ({ page }) => {
   for (const [address, words] of [
-    ['/review', /^Start with/],
+    ['/review', /^Show answer/],
     ['/quiz?sure=on', checkNames.question],
     ['/quiz?n=5&kind=drills', checkNames.question],
     ['/quiz?kind=histories&sure=on', checkNames.question],

@@ -1,7 +1,7 @@
 // The review from the browser's copy of the deck, with the network cut for the service worker too.
 import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { freshEmail, signUp } from '../../support/account-forms.ts';
-import { expectLeft, gradeCard, gradeCards } from '../../support/answers/card.ts';
+import { cardGrades, expectLeft, gradeCard, gradeCards } from '../../support/answers/card.ts';
 import { answerQuestion } from '../../support/answers/question.ts';
 import { openFolds } from '../../support/lesson-page.ts';
 import { readyOffline, test } from '../../support/network.ts';
@@ -116,7 +116,7 @@ test('a reload offline continues the review, also weeks later, and signing out l
   await page.goto('/review?state=learning');
   await expect(page.getByText(/1 card, ahead of time/)).toBeVisible();
   await page.goto('/review?lesson=sagas');
-  await expect(page.getByText(/You chose cards from/)).toBeVisible();
+  await expect(page.getByText('Cards · Work across services')).toBeVisible();
   await page.clock.setSystemTime(Date.now() + 20 * dayMs);
   await page.goto('/review');
   await expectLeft(page, 8);
@@ -135,16 +135,23 @@ test('a reload offline continues the review, also weeks later, and signing out l
   expect((await browserData(page)).includes(userId)).toBe(false);
 });
 
-test('offline, an empty deck offers the course’s cards, round after round', async ({ page, network }) => {
+test('offline, a newcomer gets the essentials, their chart, and then more cards', async ({ page, network }) => {
   await page.goto('/');
   await readyOffline(page);
   await deckCopied(page, 'visitor');
   network.cut();
   await page.goto('/review');
-  for (const cards of [8, 1]) {
-    await page.getByRole('link', { name: '8 more cards' }).click();
-    await expect(page.getByText('Card 1 of 8')).toBeVisible();
-    await gradeCards(page, cards, 'knew');
-  }
+  await expect(page.getByText('Cards · The essentials')).toBeVisible();
+  await gradeCards(page, 3, 'knew');
+  await page.reload();
+  await expect(page.getByText('Card 4 of 8')).toBeVisible();
+  await gradeCards(page, 5, 'knew');
+  await expect(page.getByRole('img', { name: 'Cards due tomorrow: 8' })).toBeVisible();
+  await page.getByRole('link', { name: '8 more cards' }).click();
+  await expect(page.getByText('Card 1 of 8')).toBeVisible();
+  await gradeCard(page, 'knew');
   await expect(page.getByText('9 not saved yet')).toBeVisible();
+  await page.goto('/lessons/sagas');
+  await page.locator('.recall-card summary').first().click();
+  await expect(cardGrades(page)).toHaveText(/due today.*due tomorrow/);
 });

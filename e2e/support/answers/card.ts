@@ -44,4 +44,5 @@ export async function expectLeft(page: Page, cards: number): Promise<void> {
   }).toPass({ timeout: 10_000 });
 }
 
-export const openCardDetails = (page: Page): Promise<void> => page.getByText('More about this card').click();
+export const openCardDetails = (page: Page): Promise<void> =>
+  page.getByRole('button', { name: 'More about this card' }).click();

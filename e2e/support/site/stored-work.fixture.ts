@@ -1,5 +1,6 @@
 // Reads what the server and the browser have stored of a learner's work.
 import { type BrowserContext, expect, type Page } from '@playwright/test';
+import type { StudyCard } from '#lib/cards/review/session-state.ts';
 import type { ReviewLog } from '#lib/node/store/generated/client.ts';
 import { cardButton } from '../answers/card.ts';
 import { hydrated } from '../scripts.ts';
@@ -10,10 +11,16 @@ import { withDatabase } from './seeded-review.fixture.ts';
 export const gradesOf = (userId: string, file?: string): Promise<readonly ReviewLog[]> =>
   withDatabase((db) => db.reviewLog.findMany({ where: { userId, kind: 'grade' }, orderBy: { at: 'asc' } }), file);
 
-/** Opens a review of the eight first cards, and returns the learner's id. */
+/** Keeps the eight essentials, opens their review, and returns the learner's id. */
 export async function startDeck(page: Page): Promise<string> {
+  const { viewerId, cards } = await (await page.request.get('/api/study')).json();
+  const operations = cards.map(({ card }: StudyCard) => ({
+    kind: 'keep',
+    reviewId: crypto.randomUUID(),
+    input: { id: crypto.randomUUID(), cardId: card.id },
+  }));
+  await expect(await page.request.post('/api/reviews', { data: { viewerId, operations } })).toBeOK();
   await page.goto('/review');
-  await page.getByRole('button', { name: /Start with 8/ }).click();
   await hydrated(cardButton(page, 'show'));
   return viewerOf(page);
 }

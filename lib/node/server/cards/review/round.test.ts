@@ -1,0 +1,164 @@
+// What a round deals and promises, followed day by day through the real queue.
+// @module-tag slow
+import { randomUUID } from 'node:crypto';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { returnsOf } from '#lib/cards/review/returns.ts';
+import { cardsLeft, placeWords, type SessionState, startSession } from '#lib/cards/review/session-state.ts';
+import { step } from '#lib/cards/review/session-step.ts';
+import { forecastAfter, weekOf } from '#lib/cards/review/week.ts';
+import type { GradeNumber } from '#lib/cards/schedule/schedule.ts';
+import { dayAt, type LocalDay } from '#lib/day.ts';
+import { cardById, recallTable } from '#lib/node/course/cards.ts';
+import { columnsOf } from '#lib/node/store/rows.fixture.ts';
+import type { Query } from '#lib/query.ts';
+import { openSite, type Site } from '../../fresh-site.fixture.ts';
+import { storeLessonRead } from '../../lessons/reading.ts';
+import { loadDeck, loadToday } from '../../plan/due-cards.ts';
+import { storeEnding, storeSettings } from '../../plan/plan.ts';
+import { loadWeek } from '../coming-days.ts';
+import { wholeDeck } from '../deck.ts';
+import { appendEvent } from '../reviews.ts';
+import { loadStatistics } from '../stats/stats.ts';
+import { loadReturns } from './lesson-returns.ts';
+import { loadStudy } from './review-data.ts';
+
+let site: Site;
+beforeAll(async () => {
+  site = await openSite();
+});
+afterAll(() => site.close());
+
+const zone = 'Europe/Berlin';
+/** The clocks change on day 4. */
+const timeOn = (day: number): number => Date.UTC(2026, 2, 25 + day, 19);
+const dayOf = (day: number): LocalDay => dayAt(timeOn(day), zone);
+const card = cardById('seat-14a-race')!;
+const essentials = recallTable().map(({ id }) => id);
+
+const put = (user: string, cardId: string, what: GradeNumber | 'miss' | 'aside', at: number): Promise<unknown> =>
+  appendEvent(
+    user,
+    {
+      id: randomUUID(),
+      cardId,
+      seenVersion: 'any',
+      ...(typeof what === 'number' ? { kind: 'grade', grade: what } : { kind: what }),
+    },
+    at,
+  );
+
+const plan = (user: string, interviewOn: number): Promise<void> =>
+  storeSettings(user, { interview: dayOf(interviewOn).date, minutes: 25, level: 'mid', zone, kept: [] }, timeOn(-9));
+
+async function roundOn(user: string, day: number, query: Query = {}): Promise<SessionState> {
+  const { cards, planned } = await loadStudy(user, query, dayOf(day));
+  return startSession(cards, timeOn(day), dayOf(day), {}, null, planned);
+}
+
+const idsLeft = (state: SessionState): readonly string[] => cardsLeft(state, timeOn(0)).map(({ id }) => id);
+
+async function daysUntilAsked(user: string, from: number): Promise<number> {
+  let days = 0;
+  while (days < 60 && (await loadDeck(user, dayOf(from + days))).cards.every((one) => one.card.id !== card.id))
+    days += 1;
+  return days;
+}
+
+const wordsFor = (days: number, today: string): string => [today, 'due tomorrow'][days] ?? `due in ${days} days`;
+
+const habits: Record<string, (user: string) => Promise<unknown>> = {
+  'without a plan': async () => {},
+  'with a plan': (user) => plan(user, 45),
+  'after a plan has ended': (user) =>
+    plan(user, -2).then(() => storeEnding(user, null, true, dayOf(-1).date, timeOn(-1))),
+};
+
+test.each(Object.keys(habits))('%s, a card returns on the day that its grade has named', async (habit) => {
+  const user = await site.newUser();
+  await habits[habit]!(user);
+  await put(user, card.id, 'miss', timeOn(0) - 1);
+  let day = 0;
+  for (const [at, grade] of ([3, 1, 3, 3, 3, 3, 1, 3] as const).entries()) {
+    const now = timeOn(day) + at * 60_000;
+    const which = grade === 1 ? 'missed' : 'knew';
+    const inRound = returnsOf({ ...(await roundOn(user, day)), shown: card.id }, now)[which];
+    const inLesson = (await loadReturns(user, card, now, dayOf(day)))?.[which];
+    await put(user, card.id, grade, now);
+    const days = await daysUntilAsked(user, day);
+    expect([inRound, inLesson], `grade ${at}`).toEqual([
+      wordsFor(days, 'again in this round'),
+      wordsFor(days, 'due today'),
+    ]);
+    day += days;
+  }
+  expect(day).toBeGreaterThan(7);
+});
+
+test('a chosen round repeats a miss even during a plan, and an open mistake shortens a long interval', async () => {
+  const user = await site.newUser();
+  await plan(user, 45);
+  await put(user, card.id, 4, timeOn(-5));
+  await put(user, card.id, 'miss', timeOn(0) - 1);
+  expect(returnsOf(await roundOn(user, 0, { of: 'all' }), timeOn(0))).toEqual({
+    missed: 'again in this round',
+    knew: 'due tomorrow',
+  });
+  await put(user, card.id, 3, timeOn(0));
+  expect(await daysUntilAsked(user, 0)).toBe(1);
+});
+
+test('a grade names no exact day where the interview can change it, and none for a card that is set aside', async () => {
+  const user = await site.newUser();
+  await plan(user, 12);
+  await put(user, card.id, 4, timeOn(-5));
+  const knewOn = async (day: number): Promise<string | undefined> =>
+    (await loadReturns(user, card, timeOn(day), dayOf(day)))?.knew;
+  const limit = Number((await knewOn(0))?.match(/^due within (\d+) days$/)?.[1]);
+  await put(user, card.id, 3, timeOn(0));
+  expect(await daysUntilAsked(user, 0)).toBeLessThan(limit);
+  expect(await knewOn(12)).toBe('due after the interview');
+  await put(user, card.id, 'aside', timeOn(1));
+  expect(await knewOn(1)).toBeUndefined();
+});
+
+test('the essentials follow a mistake, go on after three grades, and give way to a chapter', async () => {
+  const user = await site.newUser();
+  await put(user, card.id, 'miss', timeOn(0) - 1);
+  expect(idsLeft(await roundOn(user, 0))).toEqual([card.id, ...essentials]);
+  for (const id of [card.id, ...essentials.slice(0, 3)]) await put(user, id, 3, timeOn(0));
+  const again = await roundOn(user, 0);
+  expect([placeWords(again, timeOn(0)), ...idsLeft(again)]).toEqual(['Card 4 of 8', ...essentials.slice(3)]);
+  expect(idsLeft(await roundOn(user, 1))).toEqual([card.id, ...essentials]);
+  await storeLessonRead(user, 'sagas', timeOn(0));
+  expect(new Set((await roundOn(user, 0)).cards.map((one) => one.card.lesson))).toEqual(new Set(['sagas']));
+});
+
+test('the chart after a round equals the statistics, also offline and with hundreds of cards outside it', async () => {
+  const userId = await site.newUser();
+  const today = dayOf(0);
+  await storeLessonRead(userId, 'sagas', timeOn(0));
+  await put(userId, card.id, 4, timeOn(-2));
+  const { memory } = (await roundOn(userId, 0, { state: 'later' })).cards[0]!;
+  const ids = Array.from({ length: 200 }, (_, at) => `own_${at}-0`);
+  const text = { gap: 0, front: 'Why?', back: 'Because.', createdAt: new Date(0), changedAt: new Date(0) };
+  await site.db.ownCard.createMany({ data: ids.map((id) => ({ userId, id, guid: id, ...text })) });
+  await site.db.cardState.createMany({
+    data: ids.map((cardId, at) => ({
+      userId,
+      cardId,
+      version: 1,
+      ...columnsOf({ ...memory, due: timeOn(at < 100 ? 2 : 7) }),
+    })),
+  });
+  let state = await roundOn(userId, 0);
+  const { learner } = await loadToday(userId, today);
+  const copy = new Map((await wholeDeck(userId, today, learner)).map((entry) => [entry.card.id, entry]));
+  const weeks = [await loadWeek(userId, state.cards, today), weekOf(copy, state.cards, learner, today)];
+  while (state.shown) {
+    await put(userId, state.shown, 3, timeOn(0));
+    state = step({ ...state, revealed: true }, { kind: 'grade', grade: 3, id: state.shown, now: timeOn(0) });
+  }
+  const counts = (await loadStatistics(userId, today))?.forecast.counts.slice(1, 8);
+  expect(counts?.slice(0, 3)).toEqual([(await loadDeck(userId, dayOf(1))).cards.length, 75, 25]);
+  for (const week of weeks) expect(forecastAfter(state, week)).toEqual({ counts, isSharedOut: true });
+});
