@@ -30,7 +30,7 @@ function piecesOf({ page, state, firsts }: Props): readonly Piece[] {
 
 function aboutOf({ hasEssentials, cards, chosen, lessonTitles }: SessionProps): string | undefined {
   if (!hasEssentials) return lessonTitles[chosen?.lesson ?? ''];
-  return cards.every(({ card }) => isEssentialId(card.id)) ? 'The essentials' : 'Yours, then the essentials';
+  return cards.every(({ card }) => isEssentialId(card.id)) ? 'The essentials' : 'Mistakes, then the essentials';
 }
 
 function Choice({ chosen, cards: { length } }: SessionProps): ReactNode {

@@ -33,11 +33,10 @@ export function withEssentials(
       const belongs = !aside && (isNew(entry) || isKnownToday(entry, today));
       return due.cards.find((one) => one.card.id === card.id) ?? (belongs ? entry : []);
     });
+  const others = due.cards.filter((one) => !essentials.includes(one));
+  // Only mistakes share the round. Other due cards keep their own, with the count that led to it.
+  if (others.some(({ missedAt }) => missedAt === undefined)) return due;
   const isBegun = essentials.some((entry) => isKnownToday(entry, today));
   if (!essentials.some(isNew) || (!isBegun && deck.some(isOtherStudy))) return due;
-  return {
-    ...due,
-    cards: [...due.cards.filter((one) => !essentials.includes(one)), ...essentials],
-    hasEssentials: true,
-  };
+  return { ...due, cards: [...others, ...essentials], hasEssentials: true };
 }

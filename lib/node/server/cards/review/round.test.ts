@@ -55,7 +55,7 @@ async function roundOn(user: string, day: number, query: Query = {}): Promise<Se
   return startSession(cards, timeOn(day), dayOf(day), {}, null, planned);
 }
 
-const idsLeft = (state: SessionState): readonly string[] => cardsLeft(state, timeOn(0)).map(({ id }) => id);
+const idsLeft = (state: SessionState): readonly string[] => cardsLeft(state, state.today.start).map(({ id }) => id);
 
 async function daysUntilAsked(user: string, from: number): Promise<number> {
   let days = 0;
@@ -78,7 +78,7 @@ test.each(Object.keys(habits))('%s, a card returns on the day that its grade has
   await habits[habit]!(user);
   await put(user, card.id, 'miss', timeOn(0) - 1);
   let day = 0;
-  for (const [at, grade] of ([3, 1, 3, 3, 3, 3, 1, 3] as const).entries()) {
+  for (const [at, grade] of ([3, 1, 3, 3, 3, 1, 3] as const).entries()) {
     const now = timeOn(day) + at * 60_000;
     const which = grade === 1 ? 'missed' : 'knew';
     const inRound = returnsOf({ ...(await roundOn(user, day)), shown: card.id }, now)[which];
