@@ -1,6 +1,6 @@
 // Sentences for the cheat sheet and for practice. Square brackets mark a blank and hold its label.
 
-/** The general form of an answer, which also opens the template. */
+/** The general form of an answer with a lock. */
 export const answerWithLock: string =
   'For [use case], I’d use [Redis / ZooKeeper / etcd] because [correctness or performance]. The lock would have a ' +
   'TTL of [N seconds] with heartbeat renewal every [N/3]. For safety against GC pauses and clock drift, I’d use ' +

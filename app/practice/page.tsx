@@ -31,6 +31,9 @@ const starts: Readonly<Record<Help, string>> = {
   mock: 'Start the mock',
 };
 
+/** For a learner who has read and tried nothing. Its answer has a lease, a heartbeat and fencing tokens. */
+const openingQuestion = 'leader';
+
 const anyMock = '/practice/mock';
 
 const others = [
@@ -55,7 +58,7 @@ type Offer = { readonly id: string; readonly help: Help; readonly start: string;
 /** What home offers comes first. Without that, the help fades with each attempt. */
 async function loadOffer(userId: string | undefined): Promise<Offer> {
   const now = Date.now();
-  const work = userId && (await loadReadiness(userId, [], now, await learnerDay(now)));
+  const work = userId ? await loadReadiness(userId, [], now, await learnerDay(now)) : null;
   const step = work && nextAnswerOf(work);
   if (work && step) {
     const { questionId: id, href: start } = step;
@@ -64,7 +67,8 @@ async function loadOffer(userId: string | undefined): Promise<Offer> {
   }
   const results = userId ? await resultsByQuestion(userId) : {};
   const ids = allQuestions().map(({ id }) => id);
-  const id = nextQuestion(ids, results);
+  const hasRead = work?.rows.some(({ reading }) => reading !== 'unread');
+  const id = hasRead || Object.keys(results).length > 0 ? nextQuestion(ids, results) : openingQuestion;
   const help = helpAfter(results[id]);
   // A mock on the question that was just answered would hide nothing.
   return { id, help, start: help === 'mock' ? anyMock : helpHref(id, help), action: starts[help] };

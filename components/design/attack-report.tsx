@@ -21,7 +21,7 @@ export type AttackReport = {
   readonly notes: readonly string[];
 };
 
-function RunFigure({ run: { story, happened, href } }: { run: ReportedRun }): ReactNode {
+export function RunFigure({ run: { story, happened, href } }: { run: ReportedRun }): ReactNode {
   const more = href && (
     <a href={href} target="_blank" rel="noreferrer" className={moreClass}>
       Full run<span className="sr-only"> (opens in a new tab)</span>

@@ -20,6 +20,17 @@ type Props = {
   readonly isExplained?: boolean;
 };
 
+/** As quiet links, since boxes under a question would look like more options. */
+export function OtherHelps({ questionId, current }: Props): ReactNode {
+  return helps
+    .filter((help) => help !== current)
+    .map((help) => (
+      <Anchor key={help} href={helpHref(questionId, help)} className="min-w-11">
+        {helpNames[help]}
+      </Anchor>
+    ));
+}
+
 export function HelpLinks({ questionId, current, isExplained = false }: Props): ReactNode {
   return (
     <div className="grid max-w-md grid-cols-3 divide-x divide-line rounded-[3px] border border-line font-sans text-sm">

@@ -2,7 +2,9 @@
 
 import type { ListedAttempt } from '#components/practice/interview/attempt-list.tsx';
 import type { SavedInterview } from '#components/practice/interview/use-interview.ts';
+import { questionById } from '#lib/node/course/practice/questions.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
+import { templateOf } from '#lib/node/course/practice/templates.ts';
 import { offeredModel } from '#lib/node/server/model/consent.ts';
 import { openInterview } from '#lib/node/server/practice/open-attempt.ts';
 import { learnerZone } from '#lib/node/server/session/zone.ts';
@@ -13,10 +15,22 @@ import { countedPoints } from '#lib/practice/interview/score.ts';
 import { verdictOf } from '#lib/practice/interview/verdict.ts';
 import { type Level, levels } from '#lib/practice/rubric.ts';
 import { attemptHrefOf } from '#lib/practice/sheet/own-text.ts';
+import { storedChoicesIn } from '#lib/practice/template/address.ts';
+import { countOf, type Filling, fillingOf } from '#lib/practice/template/template.ts';
+import { textOfAnswer } from '#lib/practice/template/whole-answer.ts';
 
 /** Older attempts have none. */
 export const levelOf = ({ interview, blanks }: Attempt): Level | undefined =>
   interview?.level ?? levels.find((level) => level === blanks.level);
+
+/** Null for an answer in own words, and for one that today's template would word differently. */
+export function savedFillingOf(attempt: Attempt): Filling | null {
+  const question = questionById(attempt.questionId);
+  const level = levelOf(attempt);
+  if (attempt.isSpoken || !question || !level) return null;
+  const filling = fillingOf(templateOf(question, level), storedChoicesIn(attempt.blanks));
+  return !filling.open && textOfAnswer(filling.answer) === attempt.paragraph ? filling : null;
+}
 
 export const addressOf = (attempt: Attempt): string => attemptHrefOf(attempt.questionId, attempt);
 
@@ -42,9 +56,10 @@ export async function listedAttempts(userId: string, attempts: readonly Attempt[
     // Its ticks are for the plan, and also cover what was not judged.
     const isPicked = interview?.stage === 'end' && !isFormer(interview);
     const verdict = isPicked ? verdictOf(rubric, openInterview(attempt, level)) : undefined;
+    const filling = savedFillingOf(attempt);
     return {
       href: addressOf(attempt),
-      heading: verdict?.heading,
+      heading: filling ? countOf(filling).join(' ') : verdict?.heading,
       when: dates.format(at),
       ticked,
       expected,

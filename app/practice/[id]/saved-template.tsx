@@ -5,7 +5,6 @@ import { BreakingCase } from '#components/practice/options.tsx';
 import { answerClass } from '#components/practice/whole-answer.tsx';
 import { Actions, Heading, MainLink } from '#components/ui/screen.tsx';
 import type { CourseQuestion } from '#lib/node/course/practice/questions.ts';
-import { templateOf } from '#lib/node/course/practice/templates.ts';
 import type { Attempt } from '#lib/node/store/attempts.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
 import { describeDesign, titled } from '#lib/practice/attack/design.ts';
@@ -14,9 +13,7 @@ import { inWords, levelNames, pointsHeading } from '#lib/practice/interview/word
 import { isAbove, type Level } from '#lib/practice/rubric.ts';
 import { storedChoicesIn } from '#lib/practice/template/address.ts';
 import { formerWaysIn, isFormerTemplate } from '#lib/practice/template/former.ts';
-import { fillingOf } from '#lib/practice/template/template.ts';
-import { textOfAnswer } from '#lib/practice/template/whole-answer.ts';
-import { levelOf, listedAttempts } from './interview-props.ts';
+import { levelOf, listedAttempts, savedFillingOf } from './interview-props.ts';
 import { TemplatePage } from './template-form.tsx';
 
 type Props = { readonly userId: string; readonly question: CourseQuestion; readonly attempt: Attempt };
@@ -35,8 +32,7 @@ export async function SavedTemplate({ userId, question, attempt }: Props): Promi
   const choices = storedChoicesIn(blanks);
   const level = levelOf(attempt);
   const recalled = typeof blanks.recalled === 'string' ? blanks.recalled : undefined;
-  const filling = level && fillingOf(templateOf(question, level), choices);
-  if (filling && !filling.open && textOfAnswer(filling.answer) === paragraph)
+  if (level && savedFillingOf(attempt))
     return <TemplatePage question={question} saved={{ id: attempt.id, level, choices, recalled }} />;
   const { expected } = (await listedAttempts(userId, [attempt]))[0]!;
   const bar = levelNames[level ?? (await findDepth(userId))];

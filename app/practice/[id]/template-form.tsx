@@ -3,7 +3,6 @@
 import { randomUUID } from 'node:crypto';
 import type { ReactNode } from 'react';
 import * as z from 'zod';
-import { HelpLinks } from '#components/practice/help-links.tsx';
 import { Editor, type TemplateState } from '#components/practice/template/editor.tsx';
 import { defaultDepth } from '#lib/cards/depth.ts';
 import type { CourseQuestion } from '#lib/node/course/practice/questions.ts';
@@ -30,25 +29,21 @@ function stateIn(query: Query): TemplateState {
 }
 
 export async function TemplatePage({ question, query = {}, saved }: Props): Promise<ReactNode> {
-  const { id, title, prompt } = question;
-  const given = saved ?? stateIn(query);
+  const { picked, ...rest } = query;
+  const given = saved ?? stateIn(rest);
   const who = await viewer();
   const level = saved?.level ?? (who ? await findDepth(who.id) : defaultDepth);
   return (
-    <article className="page page-wide max-sm:pt-3">
-      <h1 className="font-serif text-2xl/tight font-[620] sm:text-[2.375rem]">{title}</h1>
-      <p className="mt-1 mb-3 max-w-[60rem] text-sm text-muted sm:mt-2 sm:mb-6 sm:font-serif sm:text-lg">{prompt}</p>
+    <article className="page page-wide page-round">
       <Editor
         // Another address means other values, so React must mount the form again.
-        key={JSON.stringify([id, given])}
+        key={JSON.stringify([question.id, given])}
         template={templateOf(question, level)}
         given={given}
+        picked={picked?.toString()}
         serverId={randomUUID()}
         post={postAttempt}
       />
-      <div className="mt-6">
-        <HelpLinks questionId={id} current="template" />
-      </div>
     </article>
   );
 }

@@ -2,6 +2,7 @@
 // The template: fill its blanks one by one, say the answer from memory, and compare. The last blank saves the attempt,
 // and the recalled words are added to it.
 import { type FormEvent, type ReactNode, useActionState, useEffect, useRef, useState } from 'react';
+import { type Piece, RoundHead } from '#components/question/round-head.tsx';
 import { OtherDrafts } from '#components/sync/other-drafts.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
@@ -12,11 +13,21 @@ import { save } from '#lib/browser/save.ts';
 import { newId } from '#lib/browser/storage/id.ts';
 import { parseChoices, queryOfChoices, type TemplateChoices, withPick } from '#lib/practice/template/address.ts';
 import { openedChoices, unusedWordsIn } from '#lib/practice/template/former.ts';
-import { type AnswerTemplate, choicesIn, type Filling, fillingOf } from '#lib/practice/template/template.ts';
+import { paragraphOf } from '#lib/practice/template/paragraph.ts';
+import {
+  type AnswerTemplate,
+  type AskedBlank,
+  choicesIn,
+  type Filling,
+  fillingOf,
+} from '#lib/practice/template/template.ts';
+import { OtherHelps } from '../help-links.tsx';
 import { AnswerField } from '../interview/answer-field.tsx';
 import { useStopwatch } from '../stopwatch.ts';
 import { BuiltAnswer, BuiltDesign, ChoicesVerdict } from './built-answer.tsx';
+import { CaseFacts } from './case-facts.tsx';
 import { HiddenFields, OpenBlank } from './open-blank.tsx';
+import { ParagraphSheet } from './paragraph-sheet.tsx';
 import { Comparison, Recall } from './recall.tsx';
 
 export type RefusedRecall = { readonly message: string; readonly text: string } | null;
@@ -33,6 +44,8 @@ type Props = {
   readonly template: AnswerTemplate;
   /** From the address or a saved attempt. */
   readonly given: TemplateState;
+  /** The blank that a form without script has just answered. */
+  readonly picked?: string | undefined;
   /** The attempt's id for a form without script. */
   readonly serverId: string;
   readonly post: (before: RefusedRecall, form: FormData) => Promise<RefusedRecall>;
@@ -55,9 +68,13 @@ function wordsOf(template: AnswerTemplate, choices: TemplateChoices): string {
   return words.filter(Boolean).join(' · ');
 }
 
-const columnsClass = 'grid grid-cols-1 items-start gap-x-14 gap-y-3 lg:grid-cols-[minmax(0,1fr)_26rem]';
+function pieceOf({ misses, isFilled }: AskedBlank, isCurrent: boolean): Piece {
+  if (misses.length > 0) return 'wrong';
+  if (isFilled) return 'right';
+  return isCurrent ? 'now' : 'open';
+}
 
-export function Editor({ template, given, serverId, post }: Props): ReactNode {
+export function Editor({ template, given, picked, serverId, post }: Props): ReactNode {
   const { questionId, level } = template;
   const watch = useStopwatch();
   // After a reload, the draft goes on from the choices in the address.
@@ -74,7 +91,8 @@ export function Editor({ template, given, serverId, post }: Props): ReactNode {
     watch,
   });
   const [refused, action] = useActionState(post, null);
-  const [presses, setPresses] = useState(0);
+  const [turns, setTurns] = useState(0);
+  const [lastPicked, setLastPicked] = useState(picked);
   const [savedId, setSavedId] = useState<string>();
   const step = useRef<HTMLDivElement>(null);
 
@@ -82,19 +100,22 @@ export function Editor({ template, given, serverId, post }: Props): ReactNode {
   const showsRecall = useDrafts(`${questionId}.recalled`).length > 0 && isRecalling === true;
   if (showsRecall !== holdsRecall) setHoldsRecall(showsRecall);
   const filling = fillingOf(template, choices);
-  const { open } = filling;
+  const { asked, open } = filling;
+  // A right pick fills its blank at once, and stays for its verdict. A miss leaves the blank open until “Continue”.
+  const passed = asked.slice(0, open && asked.indexOf(open));
+  const current = passed.find(({ blank, misses }) => blank.name === lastPicked && misses.length === 0) ?? open;
   const unused = unusedWordsIn(choices, choicesIn(filling));
   const fields = (
     <HiddenFields values={{ id: id ?? serverId, questionId, level, choices: queryOfChoices(choicesIn(filling)) }} />
   );
 
   // A press removes its own button, so the focus moves to what comes next.
-  const block = open ? 'nearest' : 'start';
   useEffect(() => {
-    if (presses === 0) return;
-    step.current?.querySelector<HTMLElement>('[tabindex="-1"], textarea')?.focus({ preventScroll: true });
-    step.current?.scrollIntoView({ block });
-  }, [presses, block]);
+    if (turns === 0) return;
+    const next = step.current?.querySelector('textarea') ?? step.current?.querySelector<HTMLElement>('[tabindex="-1"]');
+    window.scrollTo(0, 0);
+    next?.focus();
+  }, [turns]);
 
   // A reload then opens the saved attempt.
   useEffect(() => {
@@ -105,7 +126,11 @@ export function Editor({ template, given, serverId, post }: Props): ReactNode {
   function show(next: TemplateState, isDraft: boolean): void {
     if (isDraft) draft.change({ isRecalling: false, recalled: undefined, ...next });
     else draft.drop(next);
-    setPresses(presses + 1);
+  }
+
+  function turn(): void {
+    setLastPicked(undefined);
+    setTurns(turns + 1);
   }
 
   function record(filled: Filling, attemptId = newId(), words?: string): string {
@@ -134,6 +159,7 @@ export function Editor({ template, given, serverId, post }: Props): ReactNode {
 
   async function compare(text: string): Promise<null> {
     show({ choices, id: record(filling, id, text), recalled: text }, false);
+    turn();
     return null;
   }
 
@@ -142,6 +168,34 @@ export function Editor({ template, given, serverId, post }: Props): ReactNode {
     history.replaceState(history.state, '', `/practice/${questionId}/build`);
     watch.reset(0);
     show({ choices: {} }, false);
+    turn();
+  }
+
+  function blankStep(one: AskedBlank): ReactNode {
+    const { blank, misses, isFilled } = one;
+    const shown = { filling, current: one, isAnswered: isFilled || misses.length > 0 };
+    return (
+      <div className="template-columns">
+        <div>
+          <CaseFacts brief={template.brief} prompt={template.prompt} />
+          <ParagraphSheet {...shown} paragraph={paragraphOf(template, filling, blank, shown.isAnswered)} />
+        </div>
+        <OpenBlank
+          key={blank.name}
+          {...shown}
+          template={template}
+          choices={choices}
+          onPick={(option) => {
+            pick(blank.name, option);
+            setLastPicked(blank.name);
+          }}
+          onContinue={(option) => {
+            if (!isFilled) pick(blank.name, option);
+            turn();
+          }}
+        />
+      </div>
+    );
   }
 
   function finishedStep(): ReactNode {
@@ -172,12 +226,13 @@ export function Editor({ template, given, serverId, post }: Props): ReactNode {
         </Recall>
       );
     return (
-      <div className={columnsClass}>
+      <div className="template-columns">
         <form
           action={action}
           onSubmit={(event) => {
             event.preventDefault();
             show({ choices, id: id ?? record(filling), isRecalling: true }, true);
+            turn();
           }}
         >
           <ChoicesVerdict filling={filling} />
@@ -197,35 +252,25 @@ export function Editor({ template, given, serverId, post }: Props): ReactNode {
   return (
     <div {...pressOnce} className="touch-manipulation">
       <EnterClicksMainButton />
+      <RoundHead
+        name="Template"
+        about={template.title}
+        place={current && `${asked.indexOf(current) + 1} of ${asked.length}`}
+        pieces={asked.map((one) => pieceOf(one, one === current))}
+        leave="/practice"
+        isOver={!current}
+      />
       <OtherDrafts others={id ? [] : draft.others} />
       {unused && (
         <p className="mb-3 text-sm text-muted wrap-anywhere">From your link or draft, not checked: {unused}</p>
       )}
-      <div className={open && columnsClass}>
-        {open && <BuiltAnswer filling={filling} />}
-        <div ref={step} id="step" className="scroll-my-4 border-line max-lg:border-t max-lg:pt-3">
-          {open ? (
-            <OpenBlank
-              key={`${open.blank.name} ${open.misses.length}`}
-              template={template}
-              filling={filling}
-              open={open}
-              choices={choices}
-              hasPicked={presses > 0}
-              onPick={(option) => pick(open.blank.name, option)}
-            />
-          ) : (
-            finishedStep()
-          )}
-        </div>
+      <div ref={step} id="step">
+        {current ? blankStep(current) : finishedStep()}
       </div>
-      {filling.asked[0]!.isFilled && (
-        <form action={`/practice/${questionId}/build`} onSubmit={startAgain}>
-          <Button type="submit" variant="plain" size="small" className="mt-4 px-0!">
-            Start again
-          </Button>
-        </form>
-      )}
+      <form action={`/practice/${questionId}/build`} onSubmit={startAgain} className="question-links mt-3">
+        {asked[0]!.isFilled && <button type="submit">Start again</button>}
+        <OtherHelps questionId={questionId} current="template" />
+      </form>
     </div>
   );
 }

@@ -1,83 +1,104 @@
-// The blank in hand: its sentence so far, the case that breaks the last pick, and the options that are left. Without
-// script, each option asks for the page again with that pick.
-import type { ReactNode } from 'react';
+// The question of the blank in hand, its options, and their verdict. Without script, each button asks for the page
+// again with its pick.
+import type { ComponentProps, ReactNode } from 'react';
+import { Options, type ShownOption } from '#components/question/options.tsx';
+import { Question } from '#components/question/question.tsx';
+import { Anchor } from '#components/ui/anchor.tsx';
+import { Button } from '#components/ui/button.tsx';
+import { Kbd } from '#components/ui/kbd.tsx';
+import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
 import type { TemplateChoices } from '#lib/practice/template/address.ts';
 import type { AnswerTemplate, AskedBlank, Filling } from '#lib/practice/template/template.ts';
-import { isBlank } from '#lib/practice/template/whole-answer.ts';
-import { LessonLink } from '../interview/findings.tsx';
-import { BreakingCase, Options } from '../options.tsx';
-import { RightWords, Sentence } from '../whole-answer.tsx';
-import { DesignRun } from './design-run.tsx';
+import type { BlankOption } from '#lib/practice/template/whole-answer.ts';
+import { BreakingRun } from './design-run.tsx';
 
 type Props = {
   readonly template: AnswerTemplate;
   readonly filling: Filling;
-  readonly open: AskedBlank;
+  readonly current: AskedBlank;
+  readonly isAnswered: boolean;
   readonly choices: TemplateChoices;
-  /** False as long as all choices came with a link or a draft. */
-  readonly hasPicked: boolean;
   readonly onPick: (id: string) => void;
+  /** `id` is the right option that the answer goes on with. */
+  readonly onContinue: (id: string) => void;
 };
 
 export function HiddenFields({ values }: { values: Readonly<Record<string, string>> }): ReactNode {
   return Object.entries(values).map(([name, value]) => <input key={name} type="hidden" name={name} value={value} />);
 }
 
-export function OpenBlank({
-  template,
-  filling: { answer, asked },
-  open,
-  choices,
-  hasPicked,
-  onPick,
-}: Props): ReactNode {
-  const { blank, options, misses } = open;
-  const sentence = answer.paragraphs.flat().find((parts) => parts.includes(blank))!;
-  const end = sentence.indexOf(blank) + 1;
-  // The words before the next blank belong to that one.
-  const parts = sentence.slice(end).some(isBlank) ? sentence.slice(0, end) : sentence;
+export function OpenBlank({ template, filling, current, isAnswered, choices, onPick, onContinue }: Props): ReactNode {
+  const { blank, options, misses, isFilled } = current;
   const miss = misses.at(-1);
   const point = template.points.find(({ id }) => id === miss?.point);
-  const place = asked.indexOf(open);
-  const praise = hasPicked ? 'That works. ' : '';
-  const gap = (
-    <span className="inline-block w-20 border-b-2 border-accent">
-      <span className="sr-only">blank</span>
-    </span>
-  );
-  const legend = (
-    <>
-      <span className="block text-sm font-normal text-muted">
-        {miss ? 'Pick again' : place === 0 ? 'Pick a tool' : `${praise}Choice ${place + 1} of ${asked.length}`}
-      </span>
-      <span className="font-serif text-lg/snug">
-        <Sentence parts={parts} show={(one) => (one === blank ? gap : <RightWords blank={one} />)} />
-      </span>
-    </>
-  );
+  const hasSeveral = options.filter(({ flaw }) => !flaw).length > 1;
+  const said = miss ? `Wrong. ${miss.flaw} The answer: ${blank.right.says}.`.replaceAll('`', '') : 'Right.';
+
+  const continuesWith = (id: string): Pick<ComponentProps<'button'>, 'name' | 'value' | 'onClick'> => ({
+    ...(!isFilled && { name: blank.name, value: id }),
+    onClick(event) {
+      event.preventDefault();
+      onContinue(id);
+    },
+  });
+
+  function verdictOf(option: BlankOption): Partial<ShownOption> {
+    if (option.flaw) return { state: misses.includes(option) ? 'wrong' : 'rest', why: option.flaw };
+    if (!miss) return option === blank.right ? { state: 'right' } : { state: 'rest', verdict: 'Works too.' };
+    if (!hasSeveral) return { state: 'answer' };
+    if (option === blank.right) return { state: 'answer', verdict: 'This works.', why: 'You continue with it.' };
+    const why = (
+      <button
+        type="submit"
+        className="-mb-3 pb-3 text-accent underline underline-offset-4"
+        {...continuesWith(option.id)}
+      >
+        Use it instead<span className="sr-only">: {option.says}</span>
+      </button>
+    );
+    return { state: 'answer', verdict: 'Works too.', why };
+  }
+
   return (
-    <>
-      {miss?.flaw && (
-        <section aria-label="Your last pick" tabIndex={-1} className="mb-3 outline-none!">
-          <BreakingCase says={miss.says} flaw={miss.flaw}>
-            {point && <LessonLink {...point} />}
-          </BreakingCase>
-          {miss.design && (
-            <DesignRun
-              questionId={template.questionId}
-              design={{ ...answer.design, ...miss.design }}
-              verdict="broken"
-            />
+    <form action={`/practice/${template.questionId}/build#blank`}>
+      <HiddenFields values={isAnswered ? choices : { ...choices, picked: blank.name }} />
+      <Question title={blank.cue.asks} isAnswered={isAnswered}>
+        <Options
+          name={blank.name}
+          options={options.map((one) => ({ id: one.id, text: one.says, ...(isAnswered && verdictOf(one)) }))}
+          onPick={onPick}
+        >
+          {point && (
+            <Anchor href={`/lessons/${point.section}`} data-leads-away="">
+              Read why
+            </Anchor>
           )}
-        </section>
+        </Options>
+        <p aria-live="polite" className="sr-only">
+          {isAnswered && said}
+        </p>
+        {miss?.design && (
+          <BreakingRun questionId={template.questionId} design={{ ...filling.answer.design, ...miss.design }} />
+        )}
+        {blank.name === 'lock' && !isAnswered && (
+          <p className="mt-3 text-sm text-muted">
+            A tool that is not listed can be right too. Try it in your own words.
+          </p>
+        )}
+      </Question>
+      {isAnswered && (
+        <Actions>
+          <Button
+            type="submit"
+            variant="primary"
+            data-enter=""
+            className={mainButtonClass}
+            {...continuesWith(blank.right.id)}
+          >
+            Continue <Kbd>enter</Kbd>
+          </Button>
+        </Actions>
       )}
-      <form action={`/practice/${template.questionId}/build#step`}>
-        <HiddenFields values={choices} />
-        <Options legend={legend} options={options} name={blank.name} onPick={onPick} />
-      </form>
-      {place === 0 && (
-        <p className="mt-2 text-sm text-muted">A tool that is not listed can be right too. Try it in your own words.</p>
-      )}
-    </>
+    </form>
   );
 }

@@ -219,7 +219,7 @@ test('a wrong pick comes back from an abandoned template', async ({ browser }) =
   await page.goto('/practice/booking/build');
   await hydrated(pickGroup(page));
   await pickOption(page, says);
-  await expect(page.getByText('This breaks:')).toBeVisible();
+  await expect(pickGroup(page)).toContainText('Wrong.');
   await meetFirst(page, 'plan', questionOf(cardOfMiss({ kind: 'point', id: point, of: booking.id })));
 });
 

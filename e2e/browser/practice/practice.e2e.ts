@@ -3,12 +3,11 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { templateOf } from '#lib/node/course/practice/templates.ts';
 import { fillingOf } from '#lib/practice/template/template.ts';
-import { pickGroup, pickOption } from '../../support/answers/pick.ts';
-import { shownText } from '../../support/answers/shown-text.ts';
+import { pickGroup } from '../../support/answers/pick.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { allSent } from '../../support/outbox.ts';
 import { hydrated } from '../../support/scripts.ts';
-import { fillTemplate, passTemplate, pickFlawed, verdictOn } from '../../support/site/template.ts';
+import { fillTemplate, goOn, passTemplate, pickFlawed, verdictOn } from '../../support/site/template.ts';
 import { test } from '../../support/test.ts';
 import { expectUnderThumb } from './thumb.fixture.ts';
 
@@ -17,6 +16,7 @@ test.use({ viewport: { width: 390, height: 664 } });
 const region = (page: Page, name: string): Locator => page.getByRole('region', { name, exact: true });
 const paragraph = (page: Page): Locator => region(page, 'Your design in words');
 const button = (page: Page, name: string): Locator => page.getByRole('button', { name });
+const missed = (page: Page): Locator => pickGroup(page).getByRole('listitem').filter({ hasText: 'Wrong.' });
 const besideRelease = (page: Page): Locator => page.locator('dt', { hasText: /^To release/ }).locator('+ dd');
 const attemptAddress = /\/practice\/redis-lock\/[0-9a-f-]{36}/;
 const flawedRecall = 'To release the lock, I compare my value after a GET, and then send a plain <b>DEL</b>.';
@@ -28,17 +28,18 @@ async function open(page: Page, address: string): Promise<void> {
 
 test('it opens on the general form, and each flawed pick gets its case and counts', async ({ page }) => {
   await open(page, '/practice/redis-lock/build');
-  await expect(region(page, 'The general form')).toBeInViewport({ ratio: 1 });
+  await expect(paragraph(page)).toContainText(/I’d use open blank: which tool, because blank: why/);
   await pickFlawed(page, 'redis-lock', 'lock', 'local-mutex');
-  await expect(region(page, 'Your last pick')).toContainText(/This breaks.*own process/);
-  await fillTemplate(page, 'redis-lock', { until: 'safe-release' });
-  await expect(paragraph(page)).not.toContainText('To release');
+  await expect(missed(page)).toContainText('own process');
+  await goOn(page);
+  await fillTemplate(page, 'redis-lock', { from: 'because', until: 'safe-release' });
+  for (const part of [page.locator('#blank'), pickGroup(page)]) await expect(part).toBeInViewport({ ratio: 1 });
   await pickFlawed(page, 'redis-lock', 'safe-release', 'exists');
-  await expect(region(page, 'Your last pick')).toBeInViewport({ ratio: 1 });
-  await page.getByText('See it break').click();
-  await expect(region(page, 'Your last pick')).toContainText('Redis lock, 30 s, renewed every 10 s, no check');
+  await expect(page.getByRole('figure').getByRole('link', { name: 'Full run' })).toBeVisible();
+  await expect(missed(page)).toBeInViewport({ ratio: 1 });
   expect(await objectionsInBothThemes(page, { within: 'main' })).toEqual([]);
-  await fillTemplate(page, 'redis-lock', { from: 'safe-release' });
+  await button(page, 'Continue').dblclick();
+  await fillTemplate(page, 'redis-lock', { from: 'backoff' });
   await expect(verdictOn(page)).toContainText('7 of 9 right on the first try');
   await expect(verdictOn(page)).toBeInViewport({ ratio: 1 });
   await expect(paragraph(page).locator('mark')).toHaveCount(2);
@@ -48,7 +49,7 @@ test('it opens on the general form, and each flawed pick gets its case and count
   await page.goto('/practice');
   await expect(page.getByText('template only')).toBeVisible();
   await page.getByRole('link', { name: /^Answer: / }).click();
-  await expect(region(page, 'Your attempts').getByRole('listitem')).toHaveCount(1);
+  await expect(region(page, 'Your attempts').getByRole('listitem')).toHaveText([/^7 of 9 right on the first try/]);
 });
 
 test('the answer from memory outlasts a reload, stands beside the built one, and ends', async ({ page }) => {
@@ -75,32 +76,29 @@ test('the answer from memory outlasts a reload, stands beside the built one, and
 test('the keyboard alone fills a template', async ({ page }) => {
   await open(page, '/practice/rate-limit/build');
   for (const { blank, options } of fillingOf(templateOf(questionById('rate-limit'), 'senior'), {}).asked) {
-    const group = pickGroup(page).filter({ hasText: shownText(blank.right.says) });
-    if (blank.name === 'lock') await group.focus();
-    await expect(group).toBeFocused();
-    for (let at = 0; at <= options.indexOf(blank.right); at++) await page.keyboard.press('Tab');
+    if (blank.name !== 'lock') await expect(page.getByRole('heading', { name: blank.cue.asks })).toBeFocused();
+    await page.keyboard.press(String(options.indexOf(blank.right) + 1));
+    await expect(pickGroup(page)).toContainText('Right.');
     await page.keyboard.press('Enter');
   }
   await expect(verdictOn(page)).toBeFocused();
 });
 
-test('a tool from the wizard gets its own form, and praise waits for a pick', async ({ page }) => {
-  await open(page, '/practice/payments/build?lock=none');
-  await expect(region(page, 'The general form')).toContainText('I’d use no lock');
-  await expect(page.getByText(/^Choice 2 of/)).toBeVisible();
-  const { blank } = fillingOf(templateOf(questionById('payments')!, 'senior'), { lock: 'none' }).open!;
-  await pickOption(page, blank.right.says);
-  await expect(page.getByText(/^That works. Choice 3 of/)).toBeVisible();
+test('after a flawed tool, the answer goes on with any tool that works', async ({ page }) => {
+  await open(page, '/practice/leader/build?lock=half-vote');
+  await page.getByRole('button', { name: /^Use it instead.*ZooKeeper/ }).click();
+  await expect(paragraph(page).locator('mark')).toContainText('znodes in ZooKeeper');
+  await expect(page.getByText(/^2 of \d+$/)).toBeVisible();
 });
 
 test('choices survive a reload, and a template that is finished offline is saved later', async ({ page, context }) => {
   await open(page, '/practice/transfer/build');
   await fillTemplate(page, 'transfer', { until: 'lock-order' });
   await page.reload();
-  await hydrated(paragraph(page));
+  await expect(paragraph(page)).toContainText('row locks in PostgreSQL');
   await context.setOffline(true);
   await fillTemplate(page, 'transfer', { from: 'lock-order' });
-  await expect(verdictOn(page)).toContainText('choices are right');
+  await expect(verdictOn(page)).toContainText(/^(\d+) of \1 right/);
   await page.close();
   await context.setOffline(false);
   const later = await context.newPage();
@@ -117,8 +115,9 @@ test('the template works without script, and only its owner sees the attempt', a
   await page.goto('/practice/redis-lock/build');
   await fillTemplate(page, 'redis-lock', { until: 'ttl' });
   await pickFlawed(page, 'redis-lock', 'ttl', '3600');
-  await expect(region(page, 'Your last pick')).toContainText('blocks its report');
-  await fillTemplate(page, 'redis-lock');
+  await expect(missed(page)).toContainText('blocks its report');
+  await goOn(page);
+  await fillTemplate(page, 'redis-lock', { from: 'heartbeat' });
   await expect(verdictOn(page)).toContainText('8 of 9');
   await button(page, 'Say it from memory').click();
   await page.getByLabel('Your answer').fill(flawedRecall);
@@ -140,5 +139,5 @@ test('an older draft and an older address keep their lock, numbers and words', a
   await expect(page.getByText('not checked')).toContainText('a Kubernetes Lease · a TTL of 15 s · we <b>run</b> it');
   await page.goto('/practice/booking?lock=etcd&ttl=15&heartbeat=5&fencing=seal&reason=because%20of%20the%20token');
   await expect(page.getByText('not checked')).toContainText(/an etcd lock.*15 s.*every 5 s.*because of the token/);
-  await expect(region(page, 'Your last pick')).toHaveCount(0);
+  await expect(missed(page)).toHaveCount(0);
 });

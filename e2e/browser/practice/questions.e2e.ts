@@ -28,11 +28,13 @@ test('the first screen names the template, and help fades with each attempt', as
   expect(await objectionsInBothThemes(page, { within: 'main' })).toEqual([]);
   await expectUnderThumb(link(page, 'Start with the template'));
   await link(page, 'Start with the template').click();
-  await expect(page).toHaveURL('/practice/booking/build');
+  await expect(page).toHaveURL('/practice/leader/build');
+  await hydrated(page.locator('#step'));
+  expect(await page.evaluate(() => Object.keys(localStorage).filter((key) => key.includes('draft')))).toEqual([]);
 
   await link(page, 'Own words').click();
-  await expect(page).toHaveURL('/practice/booking');
-  const points = rubricOf('booking').points.slice(0, 5);
+  await expect(page).toHaveURL('/practice/leader');
+  const points = rubricOf('leader').points.slice(0, 5);
   for (const [said, main] of [
     [points.slice(0, 1), 'Answer in your own words'],
     [points, 'Start the mock'],

@@ -9,13 +9,18 @@ import { pickOption } from '../answers/pick.ts';
 
 export const verdictOn = (page: Page): Locator => page.getByRole('region', { name: 'Verdict' });
 
+export const goOn = (page: Page): Promise<void> =>
+  page.locator('#step').getByRole('button', { name: 'Continue' }).click();
+
 /** Picks the right words for the blanks that the address leaves open: `from` one blank `until` before another. */
 export async function fillTemplate(page: Page, questionId: string, { from = 'lock', until = '' } = {}): Promise<void> {
   const template = templateOf(questionById(questionId)!, 'senior');
   const { asked } = fillingOf(template, choicesOfQuery(new URL(page.url()).search));
   for (const { blank, isFilled } of asked.slice(asked.findIndex((one) => one.blank.name === from))) {
     if (blank.name === until) return;
-    if (!isFilled) await pickOption(page, blank.right.says);
+    if (isFilled) continue;
+    await pickOption(page, blank.right.says);
+    await goOn(page);
   }
 }
 
@@ -27,5 +32,5 @@ export function pickFlawed(page: Page, questionId: string, name: string, id: str
 
 export async function passTemplate(page: Page, questionId: string): Promise<void> {
   await fillTemplate(page, questionId);
-  await expect(verdictOn(page)).toContainText(/Your \w+ choices are right/);
+  await expect(verdictOn(page)).toContainText(/^(\d+) of \1 right/);
 }

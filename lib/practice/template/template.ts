@@ -9,6 +9,9 @@ import { type Blank, type BlankOption, blanksIn, type WholeAnswer } from './whol
 /** Plain JSON, so the browser fills and judges it by itself. */
 export type AnswerTemplate = {
   readonly questionId: string;
+  readonly title: string;
+  readonly brief: string;
+  readonly prompt: string;
   readonly level: Level;
   readonly answers: readonly WholeAnswer[];
   /** `isGiven`: it is above the level, so its words are filled in. */
@@ -18,9 +21,9 @@ export type AnswerTemplate = {
 
 export type AskedBlank = {
   readonly blank: Blank;
-  /** Those that have not been picked, in the order shown. */
+  /** In the order shown. */
   readonly options: readonly BlankOption[];
-  /** The flawed picks, oldest first. */
+  /** The flawed picks, oldest first. Only older choices have more than one. */
   readonly misses: readonly BlankOption[];
   readonly isFilled: boolean;
 };
@@ -44,7 +47,7 @@ export function fillingOf({ questionId, answers, points }: AnswerTemplate, choic
     const before = isFilled ? picks.slice(0, picks.indexOf(right.id)) : picks;
     const misses = before.flatMap((pick) => wrong.filter(({ id }) => id === pick));
     const sound = name === 'lock' ? answers.map((one) => blanksIn(one)[0]!.right) : [right];
-    const options = shuffledBy([...sound, ...wrong], `${questionId} ${name}`).filter((one) => !misses.includes(one));
+    const options = shuffledBy([...sound, ...wrong], `${questionId} ${name}`);
     return { blank, options, misses, isFilled };
   }
 
@@ -66,3 +69,9 @@ export function choicesIn({ asked }: Filling): TemplateChoices {
 
 export const firstMissesIn = ({ asked }: Filling): readonly BlankOption[] =>
   asked.flatMap(({ misses }) => misses[0] ?? []);
+
+/** The one count of a finished template, wherever it is shown: “3 of 7”, and the words that follow it. */
+export const countOf = (filling: Filling): readonly [share: string, words: string] => [
+  `${filling.asked.length - firstMissesIn(filling).length} of ${filling.asked.length}`,
+  'right on the first try',
+];

@@ -11,11 +11,19 @@ export type BlankOption = WayOption & {
   readonly design?: Partial<Design> | undefined;
 };
 
+/** How the template asks for a blank. Neither part may favour an option, of this blank or of an earlier one. */
+export type Cue = {
+  readonly asks: string;
+  /** Its sentence in the general form, with its short name in square brackets. */
+  readonly form: string;
+};
+
 export type Blank = {
   /** `lock`, `because`, `ttl`, `heartbeat` or the id of a point. An address has the same names. */
   readonly name: string;
   /** The points that its right words meet. */
   readonly points: readonly string[];
+  readonly cue: Cue;
   readonly right: BlankOption;
   readonly wrong: readonly BlankOption[];
 };

@@ -22,6 +22,7 @@ const questionSchema = wholeAnswersSchema.extend({
   asks: sentence.max(90).regex(/\?$/, 'what is asked ends with a question mark'),
   /** The interviewer's words. */
   prompt: sentence.max(600),
+  brief: sentence.max(100),
   seconds: z.int().min(30).max(900),
   lessons: z.array(slug).min(1),
   cites: z.array(slug).min(1),
@@ -31,6 +32,8 @@ export type CourseQuestion = Rubric & {
   readonly id: string;
   readonly title: string;
   readonly prompt: string;
+  /** The main facts of the prompt, in two lines of a phone. */
+  readonly brief: string;
   /** The time to aim for in a first answer. */
   readonly seconds: number;
   /** The question in one sentence that makes sense alone. */
@@ -57,9 +60,9 @@ export function readQuestion(name: string, text: string): CourseQuestion {
     const reasons = parsed.error.issues.map((issue) => `${issue.path.join('.') || 'front matter'}: ${issue.message}`);
     throw new Error(`${name}: ${reasons.join('; ')}`);
   }
-  const { answers, wrong, ...facts } = parsed.data;
+  const { answers, cues, wrong, ...facts } = parsed.data;
   const rubric = rubricOf(id);
-  return { id, ...facts, ...rubric, answers: readWholeAnswers(name, rubric, { answers, wrong }), body };
+  return { id, ...facts, ...rubric, answers: readWholeAnswers(name, rubric, { answers, cues, wrong }), body };
 }
 
 const kept = perProcess<{ questions?: readonly CourseQuestion[] }>('questions', () => ({}));

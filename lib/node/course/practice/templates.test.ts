@@ -31,7 +31,7 @@ describe.each(questions)('$id', (question) => {
           const choices = { ...right, [blank.name]: option.id };
           const { open } = fillingOf(template, choices);
           expect([open.blank.name, open.misses]).toEqual([blank.name, [option]]);
-          expect(open.options).not.toContainEqual(option);
+          expect(open.options).toContainEqual(option);
           expect(firstMissesIn(fillingOf(template, completed(template, choices)))[0]).toEqual(option);
         }
       }
@@ -82,7 +82,7 @@ describe.each(Object.entries(habits))('always taking the %s option', (name, habi
           firstMissesIn(
             fillingOf(
               one,
-              completed(one, {}, ({ options }) => habit(options)),
+              completed(one, {}, ({ blank, options, misses }) => (misses.length > 0 ? blank.right : habit(options))),
             ),
           ).length === 0,
       );

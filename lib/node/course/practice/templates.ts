@@ -4,10 +4,14 @@ import { isAbove, type Level } from '#lib/practice/rubric.ts';
 import type { AnswerTemplate } from '#lib/practice/template/template.ts';
 import type { CourseQuestion } from './questions.ts';
 
-export function templateOf({ id: questionId, answers, points }: CourseQuestion, level: Level): AnswerTemplate {
+export function templateOf(question: CourseQuestion, level: Level): AnswerTemplate {
+  const { id: questionId, title, brief, prompt, answers, points } = question;
   const { isModelled, actor, store, writes, transactional } = targetOf(questionId);
   return {
     questionId,
+    title,
+    brief,
+    prompt,
     level,
     answers,
     points: points.map(({ id, label, section, level: from }) => ({

@@ -3,7 +3,13 @@
 import * as z from 'zod';
 import { checks, type Design, emptyDesign, locks } from '#lib/practice/attack/design.ts';
 import type { Rubric } from '#lib/practice/rubric.ts';
-import { type Blank, type BlankOption, blanksIn, type WholeAnswer } from '#lib/practice/template/whole-answer.ts';
+import {
+  type Blank,
+  type BlankOption,
+  blanksIn,
+  type Cue,
+  type WholeAnswer,
+} from '#lib/practice/template/whole-answer.ts';
 import { slug } from '../mdx/slug.ts';
 
 const text = z.string().trim().min(1);
@@ -25,18 +31,32 @@ const wrongOptions = z.record(
 
 const wrongByBlank = z.record(slug, wrongOptions).default({});
 
-/** The question's own `wrong` serves each answer that has none for a blank. */
+const cue = z.strictObject({
+  asks: text.max(45).endsWith('?'),
+  form: text.regex(/^[^[\]]+\[[^[\]]{1,20}\]\.$/, 'a form ends with its [short name] and a full stop').optional(),
+});
+
+const cueByBlank = z.record(slug, cue).default({});
+
+/** The question's own `cues` and `wrong` serve each answer that has none for a blank. */
 export const wholeAnswersSchema = z.strictObject({
+  cues: cueByBlank,
   wrong: wrongByBlank,
   answers: z
-    .array(z.strictObject({ design: designParts, text, wrong: wrongByBlank }))
+    .array(z.strictObject({ design: designParts, text, cues: cueByBlank, wrong: wrongByBlank }))
     .max(3)
     .min(1),
 });
 
 type Written = z.output<typeof wholeAnswersSchema>;
 
-const namesOfForm = ['lock', 'because', 'ttl', 'heartbeat'];
+/** The blanks that are no point of a rubric. */
+const usualCues: Readonly<Record<string, Cue>> = {
+  lock: { asks: 'What would you use?', form: 'I’d use [which tool].' },
+  because: { asks: 'Why does that fit?', form: 'because [why].' },
+  ttl: { asks: 'How long does the lock last?', form: 'The lock lasts [how long].' },
+  heartbeat: { asks: 'How often do you renew it?', form: 'with a heartbeat [how often].' },
+};
 const cut = /(\[[^[\]]+\]\([^()]+\))/;
 
 function wrongOptionsOf(rubric: Rubric, met: readonly string[], written: Written['wrong'][string]): BlankOption[] {
@@ -52,23 +72,25 @@ function wrongOptionsOf(rubric: Rubric, met: readonly string[], written: Written
   });
 }
 
-function readAnswer(rubric: Rubric, written: Written['answers'][number], shared: Written['wrong']): WholeAnswer {
+function readAnswer(rubric: Rubric, written: Written['answers'][number], shared: Written): WholeAnswer {
   const ways: Record<string, string> = {};
 
   function blankOf(mark: string): Blank {
     const [says, names] = mark.slice(1, -1).split('](') as [string, string];
     const pairs = names.split(' ').map((pair) => pair.split('=') as [string, string?]);
-    const met = pairs.filter(([name]) => !namesOfForm.includes(name));
+    const met = pairs.filter(([name]) => !(name in usualCues));
     for (const [name, id] of met) {
       const way = rubric.points.find((point) => point.id === name)?.ways.find((one) => one.id === id);
       if (!way || way.flaw || ways[name]) throw new Error(`${mark} must name a new point, and a right way of it`);
       ways[name] = way.id;
     }
     const [name, id] = pairs[0]!;
-    const wrong = written.wrong[name] ?? shared[name];
+    const wrong = written.wrong[name] ?? shared.wrong[name];
     if (!id || !wrong) throw new Error(`${mark} needs an id and wrong options`);
     const points = met.map(([point]) => point);
-    return { name, points, right: { id, says }, wrong: wrongOptionsOf(rubric, points, wrong) };
+    const { asks, form } = { ...usualCues[name], ...shared.cues[name], ...written.cues[name] };
+    if (!asks || !form) throw new Error(`${mark} needs a cue with “asks” and “form”`);
+    return { name, points, cue: { asks, form }, right: { id, says }, wrong: wrongOptionsOf(rubric, points, wrong) };
   }
 
   function partOf(part: string, at: number): string | Blank {
@@ -85,9 +107,9 @@ function readAnswer(rubric: Rubric, written: Written['answers'][number], shared:
   return { id: tool.right.id, design: { ...emptyDesign, ...written.design }, ways, paragraphs };
 }
 
-export function readWholeAnswers(name: string, rubric: Rubric, { answers, wrong }: Written): readonly WholeAnswer[] {
+export function readWholeAnswers(name: string, rubric: Rubric, all: Written): readonly WholeAnswer[] {
   try {
-    return answers.map((written) => readAnswer(rubric, written, wrong));
+    return all.answers.map((written) => readAnswer(rubric, written, all));
   } catch (error) {
     throw new Error(`${name}: ${(error as Error).message}`, { cause: error });
   }
