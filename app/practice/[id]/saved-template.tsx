@@ -1,7 +1,7 @@
 // A saved template. One that today's template would word differently shows its stored paragraph and score.
 
 import type { ReactNode } from 'react';
-import { BreakingCase } from '#components/practice/options.tsx';
+import { BreakingCase } from '#components/practice/breaking-case.tsx';
 import { answerClass } from '#components/practice/whole-answer.tsx';
 import { Actions, Heading, MainLink } from '#components/ui/screen.tsx';
 import type { CourseQuestion } from '#lib/node/course/practice/questions.ts';

@@ -11,7 +11,7 @@ import { isMissed, isSettled, type PointFinding, standingIn } from '#lib/practic
 import type { SeenFinding } from '#lib/practice/interview/interview.ts';
 import { picksOn } from '#lib/practice/interview/picks.ts';
 import type { WholeAnswer } from '#lib/practice/template/whole-answer.ts';
-import { BreakingCase } from '../options.tsx';
+import { BreakingCase } from '../breaking-case.tsx';
 import type { LiveInterview } from './use-interview.ts';
 
 export type PointProps = {

@@ -32,7 +32,6 @@ export function OpenBlank({ template, filling, current, isAnswered, choices, onP
   const miss = misses.at(-1);
   const point = template.points.find(({ id }) => id === miss?.point);
   const hasSeveral = options.filter(({ flaw }) => !flaw).length > 1;
-  const said = miss ? `Wrong. ${miss.flaw} The answer: ${blank.right.says}.`.replaceAll('`', '') : 'Right.';
 
   const continuesWith = (id: string): Pick<ComponentProps<'button'>, 'name' | 'value' | 'onClick'> => ({
     ...(!isFilled && { name: blank.name, value: id }),
@@ -74,9 +73,6 @@ export function OpenBlank({ template, filling, current, isAnswered, choices, onP
             </Anchor>
           )}
         </Options>
-        <p aria-live="polite" className="sr-only">
-          {isAnswered && said}
-        </p>
         {miss?.design && (
           <BreakingRun questionId={template.questionId} design={{ ...filling.answer.design, ...miss.design }} />
         )}

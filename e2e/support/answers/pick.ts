@@ -3,8 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 import { byClick, type InputMethod } from '../input-methods.ts';
 import { shownText } from './shown-text.ts';
 
-/** Its name is the sentence that the options complete. */
-export const pickGroup = (within: Page | Locator): Locator => within.getByRole('group', { name: /…$|blank/ });
+export const pickGroup = (within: Page | Locator): Locator => within.getByRole('list', { name: 'Answers' });
 
 export const offeredPicks = (within: Page | Locator): Locator => pickGroup(within).getByRole('button');
 
