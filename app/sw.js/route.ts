@@ -7,7 +7,7 @@ import { mainLessons } from '#content/path.ts';
 import { scenarios } from '#content/scenarios/index.ts';
 import { standIns } from '#lib/browser/offline/stand-ins.ts';
 import type { Build } from '#lib/browser/worker/build.ts';
-import { drawnPicturesPath } from '#lib/cards/picture.ts';
+import { drawnPicturesPath } from '#lib/cards/answer-picture.ts';
 import { formerDemos, livePathOf } from '#lib/demo/live/address.ts';
 import { redirectOf, removedLessons } from '#lib/node/course/moved.ts';
 

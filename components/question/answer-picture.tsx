@@ -2,7 +2,7 @@
 // The picture that explains an answer. Mount it with the question, so that it can load ahead.
 import type { ReactNode } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
-import { diagramWidth, type PictureRef } from '#lib/cards/picture.ts';
+import { diagramWidth, type PictureRef } from '#lib/cards/answer-picture.ts';
 import { useDrawing } from './use-drawing.ts';
 
 type Props = {

@@ -1,7 +1,7 @@
 // Loads the drawings of all answers once, with the code that shows them.
 import { type ReactNode, useEffect, useState } from 'react';
 import { fetchJson } from '#lib/browser/offline/fetch-json.ts';
-import { type DrawnPicture, drawnPicturesPath } from '#lib/cards/picture.ts';
+import { type DrawnPicture, drawnPicturesPath } from '#lib/cards/answer-picture.ts';
 
 type Drawings = ReadonlyMap<string, ReactNode>;
 

@@ -7,7 +7,7 @@ import { choosing, useTask } from '#components/ui/lesson-screen.ts';
 import { pressOnce } from '#components/ui/press-once.ts';
 import { useMe } from '#lib/browser/me.ts';
 import { newId } from '#lib/browser/storage/id.ts';
-import type { PictureRef } from '#lib/cards/picture.ts';
+import type { PictureRef } from '#lib/cards/answer-picture.ts';
 import { isCorrect, type Quiz, type QuizResponse } from '#lib/quiz/quiz.ts';
 import { QuizQuestion } from './quiz-question.tsx';
 import { saveAnswer } from './save-answer.ts';

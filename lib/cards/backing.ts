@@ -1,5 +1,5 @@
 // The links that support a card.
-import type { PictureRef } from './picture.ts';
+import type { PictureRef } from './answer-picture.ts';
 
 export type BackingLink = { readonly words: string; readonly href: string };
 

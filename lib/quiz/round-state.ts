@@ -1,7 +1,7 @@
 // A round of mixed questions as a value: the answers, how sure the reader was, and the results. The page keeps it in
 // session storage, so that a reload continues the round, and checks it on the way back like any other input.
 
-import type { PictureRef } from '#lib/cards/picture.ts';
+import type { PictureRef } from '#lib/cards/answer-picture.ts';
 import { type Calibrated, calibrationOf } from './calibration.ts';
 import { fitsQuestion, isCorrect, type Quiz, type QuizResponse } from './quiz.ts';
 import { notStated, type Sureness } from './sureness.ts';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { answerPictures } from '#content/answer-pictures.ts';
 import { liveDemoOf } from '#content/live/index.ts';
 import { quickRecallCards } from '#content/path.ts';
-import { type DrawnPicture, diagramWidth } from '#lib/cards/picture.ts';
+import { type DrawnPicture, diagramWidth } from '#lib/cards/answer-picture.ts';
 import { linkedRunOf } from '#lib/demo/live/address.ts';
 import { play } from '#lib/demo/live/play.ts';
 import { queryOf } from '#lib/demo/live/setting.ts';

@@ -2,7 +2,7 @@
 import { answerPictures } from '#content/answer-pictures.ts';
 import { lessonDiagrams } from '#content/diagrams/lessons/index.ts';
 import { scenarioById } from '#content/scenarios/index.ts';
-import type { PictureRef } from '#lib/cards/picture.ts';
+import type { PictureRef } from '#lib/cards/answer-picture.ts';
 import { livePathOf } from '#lib/demo/live/address.ts';
 import type { Quiz } from '#lib/quiz/quiz.ts';
 import { withUnits } from '#lib/units.ts';

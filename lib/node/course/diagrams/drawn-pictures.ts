@@ -2,7 +2,7 @@
 import { answerPictures, type LiveAddress, type PictureEntry } from '#content/answer-pictures.ts';
 import { liveDemoOf } from '#content/live/index.ts';
 import { scenarioById } from '#content/scenarios/index.ts';
-import type { DrawnPicture } from '#lib/cards/picture.ts';
+import type { DrawnPicture } from '#lib/cards/answer-picture.ts';
 import { play } from '#lib/demo/live/play.ts';
 import { readSetting } from '#lib/demo/live/setting.ts';
 import { storyOf } from '#lib/demo/story.ts';
