@@ -95,3 +95,9 @@ describe('the server judges', () => {
     expect(judgeAnswer('no-such-question', [0])).toBe('no-such-question');
   });
 });
+
+test('each question and drill has a short sentence of its own to remember', () => {
+  const quizzes = [...questionsOf('all', 'questions'), ...questionsOf('all', 'drills')].map(({ quiz }) => quiz);
+  for (const { id, remember = '' } of quizzes) expect(remember, id).toMatch(/^[A-Z`].{20,150}\.$/);
+  expect(new Set(quizzes.map(({ remember }) => remember)).size).toBe(quizzes.length);
+});

@@ -1,5 +1,6 @@
 // Fills in what the address of a round leaves open, from what the learner has read, drilled and answered.
 import 'server-only';
+import { isEssentialId } from '#lib/cards/card.ts';
 import type { Day } from '#lib/day.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { nextRoundOf, type QuizLearner } from '#lib/node/course/quiz/next-round.ts';
@@ -35,7 +36,7 @@ async function loadLearner(userId: string | undefined, now: number, today: Day):
     studied: allLessons().flatMap(({ slug, cards }) => (read.has(slug) || cards.some(isDrilled) ? slug : [])),
     isNewcomer:
       read.size === 0 &&
-      !allLessons().some(({ cards }) => cards.some((card) => isDrilled(card) && !card.id.startsWith('recall-'))),
+      !allLessons().some(({ cards }) => cards.some((card) => isDrilled(card) && !isEssentialId(card.id))),
     answers: byQuestion,
     open: new Set([...byQuestion.keys()].filter((id) => cardsOfQuestion(id).some((card) => mistakes.has(card)))),
   };
