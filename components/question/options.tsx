@@ -30,6 +30,8 @@ type Props = {
   readonly input?: 'checkbox' | 'radio' | undefined;
   /** False among the other questions of a lesson. */
   readonly isAlone?: boolean;
+  /** Stands right under the options. While it shows, those without a verdict fold away to make room. */
+  readonly picture?: ReactNode;
   /** More links for the row below. */
   readonly children?: ReactNode;
 };
@@ -53,7 +55,7 @@ function spokenVerdictOf(picked: ShownOption, options: readonly ShownOption[]): 
   return `Your pick: ${wordOf(picked) ?? ''}${right}`;
 }
 
-export function Options({ options, onPick, name, input, isAlone = true, children }: Props): ReactNode {
+export function Options({ options, onPick, name, input, isAlone = true, picture, children }: Props): ReactNode {
   const list = useRef<HTMLOListElement>(null);
   const group = useId();
   const [pickedId, setPickedId] = useState<string>();
@@ -140,7 +142,13 @@ export function Options({ options, onPick, name, input, isAlone = true, children
 
   return (
     <>
-      <ol ref={list} aria-label="Answers" className="options" {...(!input && { ...pressOnce, onKeyDown: moveFocus })}>
+      <ol
+        ref={list}
+        aria-label="Answers"
+        className="options"
+        data-folds={others > 0 && !showsAll ? '' : undefined}
+        {...(!input && { ...pressOnce, onKeyDown: moveFocus })}
+      >
         {options.map((option, at) => (
           <Fragment key={option.id}>
             {option.before}
@@ -154,6 +162,7 @@ export function Options({ options, onPick, name, input, isAlone = true, children
           </Fragment>
         ))}
       </ol>
+      {picture}
       {!input && onPick && (
         <p aria-live="polite" className="sr-only">
           {picked && spokenVerdictOf(picked, options)}

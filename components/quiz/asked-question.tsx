@@ -1,7 +1,6 @@
 'use client';
 // The question of a round that is on the screen, with its clock and its main button.
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { AnswerPicture } from '#components/question/answer-picture.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { Button, buttonClass } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
@@ -89,7 +88,9 @@ export function AskedQuestion(props: Props): ReactNode {
   const links = answered ? (
     <>
       <Anchor href={paragraph.href}>Read that section</Anchor>
-      {quiz.kind === 'predict' && quiz.demo && !picture && <Anchor href={`/demos/${quiz.demo}`}>Run it and see</Anchor>}
+      {quiz.kind === 'predict' && quiz.demo && (answer.correct || !picture) && (
+        <Anchor href={`/demos/${quiz.demo}`}>Run it and see</Anchor>
+      )}
     </>
   ) : (
     renewal && <a href={renewal.href}>{renewal.words}</a>
@@ -106,12 +107,11 @@ export function AskedQuestion(props: Props): ReactNode {
         </p>
       )}
       <QuizQuestion
-        {...{ quiz, history, response, links }}
+        {...{ quiz, history, picture, response, links }}
         answer={answer && { ...answer, remark: remarkOn(answer) }}
         place="round"
         titleRef={title}
       >
-        <AnswerPicture picture={picture} isShown={answered} />
         {asksSureness && !answered && <SurenessChoice sureness={sureness} choose={setSureness} />}
         {(answered || !isOnePress) && (
           <div className="contents" data-early-press="" {...pressOnce}>

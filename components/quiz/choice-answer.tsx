@@ -14,10 +14,20 @@ export type AnswerProps = {
   readonly isOnePress: boolean;
   /** It is the only question on the screen. */
   readonly isAlone: boolean;
+  readonly picture: ReactNode;
   readonly links: ReactNode;
 };
 
-export function ChoiceAnswer({ quiz, given, answered, choose, isOnePress, isAlone, links }: AnswerProps): ReactNode {
+export function ChoiceAnswer({
+  quiz,
+  given,
+  answered,
+  choose,
+  isOnePress,
+  isAlone,
+  picture,
+  links,
+}: AnswerProps): ReactNode {
   const isSeveral = quiz.kind === 'several';
   const chosen = [given ?? []].flat();
   const options = shownOrder(quiz).map((at): ShownOption => {
@@ -33,7 +43,7 @@ export function ChoiceAnswer({ quiz, given, answered, choose, isOnePress, isAlon
   }
   const input = isSeveral ? 'checkbox' : 'radio';
   return (
-    <Options options={options} onPick={pick} input={isOnePress ? undefined : input} isAlone={isAlone}>
+    <Options options={options} picture={picture} onPick={pick} input={isOnePress ? undefined : input} isAlone={isAlone}>
       {links}
     </Options>
   );

@@ -10,7 +10,16 @@ import { numberIn, typedNumber } from '#lib/cards/typed-number.ts';
 import { type DrillField, fieldWords, fitsField } from '#lib/quiz/drill.ts';
 import type { AnswerProps } from './choice-answer.tsx';
 
-export function NumberAnswer({ quiz, given, answered, choose, titleId, isAlone, links }: AnswerProps): ReactNode {
+export function NumberAnswer({
+  quiz,
+  given,
+  answered,
+  choose,
+  titleId,
+  isAlone,
+  picture,
+  links,
+}: AnswerProps): ReactNode {
   const { sum, answer = Number.NaN, tolerance = 0, unit = '' } = quiz;
   const fields = sum?.asked ?? [{ label: '', answer, tolerance, unit }];
   const [texts, setTexts] = useState<readonly string[]>(() => fields.map(() => ''));
@@ -66,6 +75,7 @@ export function NumberAnswer({ quiz, given, answered, choose, titleId, isAlone, 
           ))}
         </div>
       )}
+      {picture}
       {links && <div className="question-links">{links}</div>}
     </>
   );

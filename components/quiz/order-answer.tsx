@@ -16,7 +16,16 @@ const ways = [
 const moveButton =
   'size-9 rounded-md text-lg text-accent hover:bg-accent-soft aria-disabled:opacity-30 pointer-coarse:size-11';
 
-export function OrderAnswer({ quiz, given, answered, choose, titleId, isAlone, links }: AnswerProps): ReactNode {
+export function OrderAnswer({
+  quiz,
+  given,
+  answered,
+  choose,
+  titleId,
+  isAlone,
+  picture,
+  links,
+}: AnswerProps): ReactNode {
   const shown = shownOrder(quiz);
   const order = Array.isArray(given) ? (given as readonly number[]) : shown;
   const [announcement, setAnnouncement] = useState('');
@@ -53,7 +62,13 @@ export function OrderAnswer({ quiz, given, answered, choose, titleId, isAlone, l
           return (
             <Option key={at} state={state} verdict={verdict} why={option.why}>
               <div>
-                <OptionMark state={state} sign={`${shown.indexOf(at) + 1}`} />
+                {/* A keyboard needs each option's own digit, and a finger only its position. */}
+                <span className="pointer-coarse:hidden">
+                  <OptionMark state={state} sign={`${shown.indexOf(at) + 1}`} />
+                </span>
+                <span className="not-pointer-coarse:hidden">
+                  <OptionMark state={state} sign={`${place + 1}`} />
+                </span>
                 <span className="min-w-0 flex-1">
                   <InlineCode text={option.text} />
                 </span>
@@ -78,6 +93,7 @@ export function OrderAnswer({ quiz, given, answered, choose, titleId, isAlone, l
           );
         })}
       </ol>
+      {picture}
       {links && <div className="question-links">{links}</div>}
       {isAlone && !answered && (
         <p className="mt-2 hidden text-sm text-muted sm:block pointer-coarse:hidden">

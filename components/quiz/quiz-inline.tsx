@@ -1,7 +1,6 @@
 'use client';
 // One question of a lesson. The page judges the answer at once, and saves it in the background.
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { AnswerPicture } from '#components/question/answer-picture.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { choosing, useTask } from '#components/ui/lesson-screen.ts';
 import { pressOnce } from '#components/ui/press-once.ts';
@@ -51,12 +50,11 @@ export function QuizInline({ quiz, lesson, picture, children }: Props): ReactNod
   );
   return (
     <QuizQuestion
-      {...{ quiz, response, answer }}
+      {...{ quiz, picture, response, answer }}
       place={screen ? 'screen' : 'lesson'}
       titleRef={title}
       links={answer && !screen && tryAgain}
     >
-      <AnswerPicture picture={picture} isShown={answer?.correct === false && !answer.isOld} isLazy={!screen} />
       {!screen && (
         // The room of the links is kept, so that less moves when a saved answer loads.
         <div className={answer ? undefined : 'min-h-11'}>

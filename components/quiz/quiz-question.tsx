@@ -2,12 +2,14 @@
 // A quiz question of any kind, in a round or in a lesson. A single choice has its verdict on the options. The other
 // kinds have a line that first says what to do, and then how it went.
 import { type KeyboardEvent, type ReactNode, type Ref, useId } from 'react';
+import { AnswerPicture } from '#components/question/answer-picture.tsx';
 import { Prompt } from '#components/question/prompt.tsx';
 import { Question } from '#components/question/question.tsx';
 import { ComesBack } from '#components/sync/comes-back.tsx';
 import { dropSecondKey } from '#components/ui/press-once.ts';
 import { keyOf } from '#components/ui/shortcut.ts';
 import { Verdict } from '#components/ui/verdict.tsx';
+import type { PictureRef } from '#lib/cards/answer-picture.ts';
 import { type Quiz, type QuizResponse, verdictWords } from '#lib/quiz/quiz.ts';
 import { quizKinds, quizKindWords } from '#lib/quiz/quiz-kind.ts';
 import type { TraceQuestion } from '#lib/quiz/trace-question.ts';
@@ -29,6 +31,8 @@ type Answer = {
 type Props = {
   readonly quiz: Quiz;
   readonly history?: TraceQuestion | null;
+  /** Explains a miss. */
+  readonly picture?: PictureRef | undefined;
   readonly response: OpenResponse;
   readonly answer: Answer | null;
   /** `screen` is a lesson in an evening. */
@@ -50,11 +54,21 @@ function AnswerFields({ history, ...props }: AnswerProps & Pick<Props, 'history'
 /** The first option of a long history is a screen below its question. */
 const staysInView = 'sticky top-0 z-1 bg-paper in-data-tonight:top-[3.1875rem]';
 
-export function QuizQuestion({ quiz, history, response, answer, place, titleRef, links, children }: Props): ReactNode {
+export function QuizQuestion({
+  quiz,
+  history,
+  picture,
+  response,
+  answer,
+  place,
+  titleRef,
+  links,
+  children,
+}: Props): ReactNode {
   const { section, chosen, isOnePress, prompt, choose, check } = response;
   const titleId = useId();
   const isRound = place === 'round';
-  const comesBack = answer?.correct === false && !answer.isOld;
+  const isMiss = answer?.correct === false && !answer.isOld;
   const task = prompt ? <Prompt>{prompt}</Prompt> : isRound ? quizKinds[quiz.kind] : quizKindWords(quiz);
 
   // Not a form: a browser lays out each form while the page loads, and a lesson has many questions.
@@ -96,7 +110,7 @@ export function QuizQuestion({ quiz, history, response, answer, place, titleRef,
       <AnswerFields
         {...{ quiz, history, choose, titleId, isOnePress }}
         links={
-          comesBack ? (
+          isMiss ? (
             <>
               {links}
               <ComesBack ids={[quiz.id]} />
@@ -105,6 +119,7 @@ export function QuizQuestion({ quiz, history, response, answer, place, titleRef,
             links
           )
         }
+        picture={<AnswerPicture picture={picture} isShown={isMiss} isLazy={place === 'lesson'} />}
         given={answer?.given ?? chosen}
         answered={answer !== null}
         isAlone={place !== 'lesson'}
