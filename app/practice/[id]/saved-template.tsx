@@ -1,7 +1,7 @@
 // A saved template. One that today's template would word differently shows its stored paragraph and score.
 
 import type { ReactNode } from 'react';
-import { BreakingCase } from '#components/practice/breaking-case.tsx';
+import { PickedWay } from '#components/practice/picked-way.tsx';
 import { answerClass } from '#components/practice/whole-answer.tsx';
 import { Actions, Heading, MainLink } from '#components/ui/screen.tsx';
 import type { CourseQuestion } from '#lib/node/course/practice/questions.ts';
@@ -60,7 +60,7 @@ export async function SavedTemplate({ userId, question, attempt }: Props): Promi
       {recalled && <p className="mt-3 whitespace-pre-wrap wrap-anywhere">What you recalled, not checked: {recalled}</p>}
       <div className="mt-3 space-y-3">
         {formerWaysIn(question, choices).map(
-          ({ says, flaw }) => flaw && <BreakingCase key={says} says={says} flaw={flaw} />,
+          ({ says, flaw }) => flaw && <PickedWay key={says} says={says} flaw={flaw} />,
         )}
       </div>
       {attacked && <p className="mt-2 text-sm text-muted">Last design: {describeDesign(attacked)}</p>}

@@ -11,7 +11,7 @@ import { isMissed, isSettled, type PointFinding, standingIn } from '#lib/practic
 import type { SeenFinding } from '#lib/practice/interview/interview.ts';
 import { picksOn } from '#lib/practice/interview/picks.ts';
 import type { WholeAnswer } from '#lib/practice/template/whole-answer.ts';
-import { BreakingCase } from '../breaking-case.tsx';
+import { PickedWay } from '../picked-way.tsx';
 import type { LiveInterview } from './use-interview.ts';
 
 export type PointProps = {
@@ -40,7 +40,7 @@ export function PointFeedback({
       {!isRead && latest?.result !== pick?.result && (
         <p>Your earlier pick still counts, because you had seen the answer.</p>
       )}
-      {pick?.way?.flaw && <BreakingCase says={pick.way.says} flaw={pick.way.flaw} />}
+      {pick?.way?.flaw && <PickedWay says={pick.way.says} flaw={pick.way.flaw} />}
       {faults.map(({ gap, label, correction, seen, isDismissed }) => (
         <Found
           key={gap}

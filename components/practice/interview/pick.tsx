@@ -10,6 +10,7 @@ import { isRehearsal } from '#lib/practice/interview/interview.ts';
 import { answerIdOf } from '#lib/practice/interview/own-words.ts';
 import { mayLackLock, noWay, type PickResult, picksOn, waysToPick } from '#lib/practice/interview/picks.ts';
 import type { Point } from '#lib/practice/rubric.ts';
+import { PickedWay } from '../picked-way.tsx';
 import { PointFeedback, type PointProps } from './findings.tsx';
 import { CurrentStep } from './step.tsx';
 import type { LiveInterview } from './use-interview.ts';
@@ -95,13 +96,14 @@ const titles: Readonly<Record<PickResult, string>> = {
 };
 
 export function AfterPick({ onNext, ...props }: PointProps & { onNext: () => void }): ReactNode {
-  const { point, faults, flaw } = props.finding;
+  const { point, faults, flaw, pick, state } = props.finding;
   const result = picksOn(props.live.interview, point).at(-1)?.result ?? 'other';
   const isContradicted = result !== 'flawed' && [...faults, flaw].some((one) => one && !one.isDismissed);
   // The sentence would repeat the pick, and the learner has read it before.
-  const isBrief = props.finding.state === 'right' && isRehearsal(props.live.interview);
+  const isBrief = state === 'right' && isRehearsal(props.live.interview);
   return (
     <CurrentStep title={isContradicted ? 'Your words have a flaw to check' : titles[result]} onNext={onNext}>
+      {state === 'right' && result === 'right' && !isContradicted && pick?.way && <PickedWay says={pick.way.says} />}
       <PointFeedback {...props} isBrief={isBrief} />
     </CurrentStep>
   );

@@ -78,7 +78,7 @@ test('a newcomer does a round by keyboard alone, sees where they were certain an
   test.setTimeout(120_000);
   await page.goto('/quiz');
   await hydrated(page);
-  await page.getByText('Quiz settings').press('Enter');
+  await page.locator('summary', { hasText: 'Quiz settings' }).press('Enter');
   await page.getByRole('radio', { name: /^Everything/ }).press('Space');
   await page.getByRole('checkbox', { name: /How sure are you/ }).press('Space');
   await page.getByRole('radio', { name: '5', exact: true }).focus();
@@ -132,7 +132,7 @@ test('feedback marks what the reader decided, and half an answer is not right', 
   const shown = shownOrder(own).map((at) => own.options[at]!);
   await answerQuestion(section, shown.findIndex(isRight));
   await expect(section.getByRole('status').filter({ hasText: 'Not quite: 1 of 2.' })).toBeFocused();
-  const rows = section.getByRole('listitem');
+  const rows = section.getByRole('listitem', { includeHidden: true });
   await expectVerdict(rows.nth(shown.findIndex(isRight)).getByText('Right.', { exact: true }), 'right');
   await expect(rows.nth(shown.findLastIndex(isRight))).toContainText('You missed this one');
   await expect(rows.getByRole('paragraph')).toHaveCount(2);
