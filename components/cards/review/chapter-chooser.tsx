@@ -40,7 +40,7 @@ export function OtherCards(props: Props): ReactNode {
       <summary className="relative ml-auto block w-fit cursor-pointer py-3 text-sm text-accent hover:underline [&::-webkit-details-marker]:hidden">
         Other cards
       </summary>
-      <nav aria-label="Deck" className="mt-4 flex flex-wrap gap-2">
+      <nav aria-label="Deck" className="mt-6 flex flex-wrap gap-2">
         {deckTools.map(([href, name]) => (
           <Anchor key={href} href={href} className={buttonClass('quiet', 'small')}>
             {name}

@@ -48,8 +48,13 @@ function showGap(marks: readonly Element[]): void {
 /** `Pauses and fencing tokens · new`, and how the card asks if that is unusual. */
 function leadOf({ card, memory, missedAt }: SessionCard, { lessonTitles }: SessionProps): string {
   const isUnusual = card.diagram || card.kind !== 'question' || card.depth !== 'mid';
-  const standing = missedAt === undefined ? memory.reps === 0 && 'new' : 'You missed this idea before.';
-  return [lessonTitles[card.lesson] ?? 'Your card', isUnusual && cardKindWords(card), standing]
+  const isMistake = missedAt !== undefined;
+  return [
+    lessonTitles[card.lesson] ?? 'Your card',
+    !isMistake && memory.reps === 0 && 'new',
+    isUnusual && cardKindWords(card),
+    isMistake && 'You missed this idea before.',
+  ]
     .filter(Boolean)
     .join(' · ');
 }

@@ -43,7 +43,10 @@ function Links({ review, children }: { review: ReviewSession; children: ReactNod
   const { last, current, undo, setAside } = review;
   const { words } = twoGrades[last?.grade === 1 ? 0 : 1];
   return (
-    <div className="question-links relative mr-22 min-h-11 touch-manipulation *:min-w-11 max-sm:gap-x-3" {...pressOnce}>
+    <div
+      className="question-links relative mr-23 min-h-11 touch-manipulation *:min-w-11 max-sm:gap-x-2.5 sm:mr-26"
+      {...pressOnce}
+    >
       {last && (
         <button type="button" onClick={undo}>
           <span>
@@ -52,12 +55,12 @@ function Links({ review, children }: { review: ReviewSession; children: ReactNod
           <Kbd>u</Kbd>
         </button>
       )}
+      {children}
       {current && (
-        <button type="button" onClick={setAside}>
+        <button type="button" className="ml-auto" onClick={setAside}>
           Set aside <Kbd>s</Kbd>
         </button>
       )}
-      {children}
       <SaveStatus {...review} />
     </div>
   );

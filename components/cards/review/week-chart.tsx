@@ -17,9 +17,9 @@ export function WeekChart({ counts, isSharedOut, today }: DueForecast & { readon
       <div role="img" aria-label={`Cards due ${words.join(', ')}`} className="mt-2 text-sm tabular-nums">
         <Bars counts={counts} tallestRem={3} className="gap-2" />
         <div className="mt-1 flex gap-2 text-xs text-muted">
-          {dates.map((date, at) => (
+          {dates.map((date) => (
             <span key={date} className="flex min-w-0 flex-1 justify-center whitespace-nowrap">
-              {at === 0 ? 'Tomorrow' : weekdays.format(Date.parse(date))}
+              {weekdays.format(Date.parse(date))}
             </span>
           ))}
         </div>

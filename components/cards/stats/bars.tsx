@@ -14,6 +14,7 @@ export function Bars({ counts, tallestRem, className }: Props): ReactNode {
       {counts.map((count, ahead) => (
         <div key={ahead} className="flex min-w-0 flex-1 flex-col items-center whitespace-nowrap">
           {count > 0 && <span className={hasRoom(ahead) ? '' : 'max-sm:hidden'}>{count}</span>}
+          {count === 0 && counts.length <= maxNumbered && <span className="text-muted">0</span>}
           <div
             className={`w-full max-w-10 rounded-t-[3px] forced-color-adjust-none ${ahead === 0 ? 'bg-ink' : 'bg-read'}`}
             style={{ height: `${(count / maxCount) * tallestRem}rem` }}
