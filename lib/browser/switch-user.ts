@@ -21,7 +21,7 @@ import {
   visitor,
 } from './storage/browser-user.ts';
 import { readLocal, writeLocal } from './storage/local-store.ts';
-import { undoKey } from './storage/review-storage.ts';
+import { storedSteps, storeSteps, undoKey } from './storage/review-storage.ts';
 
 const mergedKey = 'fencepost-merged-guests';
 
@@ -70,7 +70,12 @@ export async function switchUser(next: BrowserUser): Promise<void> {
   takeOverDrafts(former.guest ? [former.id] : []);
   userChanged.emit();
   if (!keepsWork(next.id, former)) dropDrafts('code.');
-  if (former.id === visitor.id) return writeLocal(undoKey(visitor.id), null);
+  if (former.id === visitor.id) {
+    // The first grade of a round makes the guest, and still belongs to that round.
+    const steps = storedSteps(visitor.id);
+    if (next.guest && steps.length > 0) storeSteps(next.id, [], steps);
+    return writeLocal(undoKey(visitor.id), null);
+  }
   if (former.guest) unsent.transfer(former.id, next.id);
   await forget(former);
 }

@@ -1,7 +1,7 @@
 'use client';
 // The card on the screen. The grades take the place of “Show answer” in the thumb's bar, so the second half of a double
 // press is dropped.
-import { type ReactNode, type Ref, useEffect, useId, useReducer, useRef } from 'react';
+import { type ReactNode, type Ref, useEffect, useId, useLayoutEffect, useReducer, useRef } from 'react';
 import { Picture } from '#components/diagram/picture.tsx';
 import { AnswerPicture } from '#components/question/answer-picture.tsx';
 import { Question } from '#components/question/question.tsx';
@@ -20,6 +20,7 @@ import { cardsLeft, isTypedWrong, type SessionCard, type SessionState } from '#l
 import { CardText } from '../card-text.tsx';
 import { TwoGrades } from '../two-grades.tsx';
 import { TypedAnswer } from '../typed-answer.tsx';
+import { LeechHelp } from './leech-help.tsx';
 import type { ReviewSession } from './use-session.ts';
 
 /** Compares the number typed on a card with the right one. Shows nothing if none was typed. */
@@ -61,8 +62,8 @@ function leadOf({ card, memory, missedAt }: SessionCard, { lessonTitles }: Sessi
 
 function useHeading(takesFocus: boolean, isFilled: boolean): Ref<HTMLHeadingElement> {
   const heading = useRef<HTMLHeadingElement>(null);
-  // So that a screen reader reads the card and the keyboard starts there.
-  useEffect(() => {
+  // So that a screen reader reads the card and the keyboard starts there. It runs before a field takes the focus.
+  useLayoutEffect(() => {
     if (!takesFocus || !heading.current) return;
     heading.current.focus();
     // After a long card, the middle of the next long one can be on the screen.
@@ -141,6 +142,7 @@ export function ReviewCard({ shown, review, page, children }: Props): ReactNode 
         >
           {card.diagram && <Picture drawing={card.diagram[state.revealed ? 'answer' : 'question']} className="mt-3" />}
           <div aria-live="polite">{state.revealed && <Answer card={card} state={state} />}</div>
+          {state.revealed && <LeechHelp shown={shown} page={page} />}
           <AnswerPicture picture={page.backings[card.id]?.picture} isShown={state.revealed} />
           {isTyped && !state.revealed && (
             <TypedAnswer id={formId} card={card} questionId={questionId} commit={reveal} />

@@ -12,7 +12,6 @@ import { loadMarkdown } from '../card-text.tsx';
 import { twoGrades } from '../two-grades.tsx';
 import { addressesOf, CardDetails } from './card-details.tsx';
 import { EndScreen } from './end-screen.tsx';
-import { LeechHelp } from './leech-help.tsx';
 import { ReviewCard } from './review-card.tsx';
 import { ReviewHead } from './review-head.tsx';
 import { useReviewKeys } from './use-review-keys.ts';
@@ -94,7 +93,6 @@ export function Session(props: SessionProps): ReactNode {
       {current ? (
         <div data-early-press="space">
           <ReviewCard key={turn} page={page} shown={current} review={review}>
-            <LeechHelp shown={current} page={page} />
             {showsMore && <CardDetails shown={current} page={page} />}
           </ReviewCard>
         </div>

@@ -114,7 +114,7 @@ test('misses that the course has no card for become own cards, and a filter paus
   await makeCard();
   await page.goto('/quiz?n=1&only=redlock-validity');
   await hydrated(checkButton(page));
-  for (const field of await page.locator('main form').first().getByRole('textbox').all()) await field.fill('999');
+  for (const field of await page.getByRole('main').getByRole('textbox').all()) await field.fill('999');
   await checkButton(page).click();
   await expect(page.getByText('It comes back in your cards')).toBeVisible();
   await allSent(page);

@@ -56,8 +56,9 @@ const headerCounts = (page: Page, count: number): Promise<void> =>
 test('a card learned at 21:00 is due from the morning of its day', async ({ browser }) => {
   const page = await learnerWith(browser, kept(1), at(1, 21));
   await gradeCard(page, 'knew');
-  await reviewAt(page, at(1, 23));
   await shows(page, 'The next card is due tomorrow.');
+  await reviewAt(page, at(1, 23));
+  await shows(page, 'The essentialsCard 1 of 8');
   await reviewAt(page, at(2, 8));
   await expectLeft(page, 1);
   await page.context().close();

@@ -37,7 +37,8 @@ test('a missed question explains every option and brings its card into today’s
   const question = page.locator(`#${id}`);
   await answerQuiz(page, id, false);
   await expect(question.getByText('Wrong.', { exact: true })).toBeVisible();
-  expect(await question.locator('li p').count()).toBe(options.length);
+  await question.getByRole('button', { name: /^Why not the other/ }).click();
+  await expect(question.locator('li p')).toHaveCount(options.length);
   await expect(question.getByText('It comes back in your cards')).toBeVisible();
   await allSent(page);
   await page.reload();
