@@ -16,5 +16,5 @@ export function pictureOf(id: string): PictureRef {
   return { id, says: withUnits(says ?? scenario?.point ?? lessonDiagrams[id]!.caption), height, ...(href && { href }) };
 }
 
-export const pictureOfQuiz = ({ picture }: Quiz, _lessonSlug?: string): PictureRef | undefined =>
+export const pictureOfQuiz = ({ picture }: Quiz): PictureRef | undefined =>
   picture === undefined ? undefined : pictureOf(picture);
