@@ -20,7 +20,7 @@ export function AnswerPicture({ picture, isShown, isLazy = false }: Props): Reac
   const room = href ? { height } : { maxWidth: diagramWidth, aspectRatio: `${diagramWidth} / ${height}` };
   return (
     // Labels cover the lines behind them with the colour of the paper.
-    <figure data-answer-picture={id} className="mt-4 max-w-[32rem] font-sans in-[.raised-sheet]:[--paper:var(--sheet)]">
+    <figure data-picture={id} className="mt-4 max-w-[32rem] font-sans in-[.raised-sheet]:[--paper:var(--sheet)]">
       <div style={room} className="rounded-md empty:bg-line/30">
         {drawing}
       </div>
