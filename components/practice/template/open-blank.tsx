@@ -55,7 +55,7 @@ export function OpenBlank({ template, filling, current, isAnswered, choices, onP
         Use it instead<span className="sr-only">: {option.says}</span>
       </button>
     );
-    return { state: 'answer', verdict: 'Works too.', why };
+    return { state: 'answer', verdict: 'This works.', why };
   }
 
   return (
@@ -73,9 +73,6 @@ export function OpenBlank({ template, filling, current, isAnswered, choices, onP
             </Anchor>
           )}
         </Options>
-        {miss?.design && (
-          <BreakingRun questionId={template.questionId} design={{ ...filling.answer.design, ...miss.design }} />
-        )}
         {blank.name === 'lock' && !isAnswered && (
           <p className="mt-3 text-sm text-muted">
             A tool that is not listed can be right too. Try it in your own words.
@@ -94,6 +91,10 @@ export function OpenBlank({ template, filling, current, isAnswered, choices, onP
             Continue <Kbd>enter</Kbd>
           </Button>
         </Actions>
+      )}
+      {/* It comes last, so that “Continue” does not move when the run arrives. */}
+      {miss?.design && (
+        <BreakingRun questionId={template.questionId} design={{ ...filling.answer.design, ...miss.design }} />
       )}
     </form>
   );

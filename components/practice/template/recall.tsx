@@ -27,10 +27,10 @@ export function Recall({ template: { points, prompt }, filling, children }: Prop
         {children}
       </Question>
       <div>
-        <p className="text-sm text-muted lg:text-[0.9375rem]/normal">{prompt}</p>
-        <Fold heading="Show the words" note={null}>
+        <Fold heading="Show the words" note={null} style={{ margin: 0 }}>
           <BuiltAnswer filling={filling} />
         </Fold>
+        <p className="mt-3 text-sm text-muted lg:text-[0.9375rem]/normal">{prompt}</p>
       </div>
     </div>
   );
