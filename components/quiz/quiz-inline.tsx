@@ -12,7 +12,7 @@ import { QuizQuestion } from './quiz-question.tsx';
 import { saveAnswer } from './save-answer.ts';
 import { useResponse } from './use-response.ts';
 
-/** `children` show once it is answered. */
+/** `children` show once it is answered, unless the picture explains a miss. */
 type Props = {
   readonly quiz: Quiz;
   readonly lesson: string;
@@ -58,7 +58,7 @@ export function QuizInline({ quiz, lesson, picture, children }: Props): ReactNod
       {!screen && (
         // The room of the links is kept, so that less moves when a saved answer loads.
         <div className={answer ? undefined : 'min-h-11'}>
-          {answer && children}
+          {answer && (!picture || answer.correct || answer.isOld) && children}
           {!answer && !isOnePress && (
             <Button
               variant={isReady ? 'primary' : 'quiet'}
