@@ -28,7 +28,7 @@ function TypedVerdict({ card, state }: { card: Card; state: SessionState }): Rea
   const { typed } = state;
   if (typed === null || card.value === undefined) return null;
   return (
-    <p className="mb-2 font-sans text-base text-muted">
+    <p className="mt-3 font-sans text-base text-muted">
       <Verdict right={!isTypedWrong(state)} /> Your answer: {typed}
       {card.unit ? ` ${card.unit}` : ''}.
     </p>
@@ -82,10 +82,10 @@ function Answer({ card, state }: { card: Card; state: SessionState }): ReactNode
   const hasGap = Boolean(card.own?.gap);
   return (
     <div ref={card.own ? undefined : bringIntoView} className={card.answer ? 'card-answer' : undefined}>
-      <TypedVerdict card={card} state={state} />
       {hasGap && <p className="sr-only">{plainAnswer({ ...card, answer: '' })}</p>}
       {card.own && !hasGap && <div ref={bringIntoView} className="scroll-mb-20" />}
       <CardText card={card} side="back" />
+      <TypedVerdict card={card} state={state} />
     </div>
   );
 }

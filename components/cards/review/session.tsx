@@ -43,7 +43,7 @@ function Links({ review, children }: { review: ReviewSession; children: ReactNod
   const { words } = twoGrades[last?.grade === 1 ? 0 : 1];
   return (
     <div
-      className="question-links relative mr-23 min-h-11 touch-manipulation *:min-w-11 max-sm:gap-x-2.5 sm:mr-26"
+      className="question-links relative mr-23 min-h-11 touch-manipulation *:min-w-11 max-sm:gap-x-2.5 sm:mr-26 in-data-tonight:mr-0!"
       {...pressOnce}
     >
       {last && (

@@ -136,13 +136,12 @@ test('keys work on other layouts, and the field of a number card has the focus',
   await page.keyboard.press('u');
   await expect(field).toBeFocused();
   for (const key of '2 s') {
-    await page.keyboard.press('Enter');
+    await page.keyboard.press('u');
     await expect(cardGrades(page)).toBeVisible();
     for (const _ of [1, 2]) await strike(cdp, key, '', { text: key, timestamp: enter.timestamp });
-    await expectLeft(page, 1);
+    await expectLeft(page, 2);
     await expect(cardGrades(page)).toBeHidden();
     await expect(field).toHaveValue('');
-    await page.keyboard.press('u');
   }
 
   await page.goto('/wizard');

@@ -18,7 +18,7 @@ const dayMs = 86_400_000;
 async function studyLesson(page: Page): Promise<void> {
   await page.goto('/lessons/redis');
   const demo = page.locator('[data-demo=crash-holder]');
-  await demo.getByRole('group', { name: /What happens to B\?/ }).scrollIntoViewIfNeeded();
+  await demo.getByText(/What happens to B\?/).scrollIntoViewIfNeeded();
   await answerQuestion(demo, /B gets it when A’s lease has run out/);
   await expect(page.getByText(/^Right\. B waits/)).toBeVisible();
   await page.goto('/lessons/fencing');
