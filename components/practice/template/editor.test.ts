@@ -28,7 +28,8 @@ function withSecrets(template: AnswerTemplate, name: string): AnswerTemplate {
   const answers = template.answers.map((answer) => {
     let isLater = false;
     function hide(part: string | Blank): string | Blank {
-      if (isLater) return isBlank(part) ? { ...part, right: { id: 'SECRET', says: 'SECRET' } } : 'SECRET';
+      if (isLater)
+        return isBlank(part) ? { ...part, right: { id: 'SECRET', says: 'SECRET', why: 'SECRET' } } : 'SECRET';
       isLater = isBlank(part) && part.name === name;
       return part;
     }
@@ -88,6 +89,18 @@ test.each([
   ['lock=redis&ttl=30', 'ttl', []],
 ])('only a right first pick that was just made is praised: %s, after %s', (query, picked, states) => {
   expect(statesIn(htmlOf(redisLock, choicesOfQuery(query), picked))).toEqual(states);
+});
+
+test.each([
+  ['redis-lock', '', undefined, []],
+  ['redis-lock', 'lock=local-mutex', 'lock', ['redis']],
+  ['leader', 'lock=zookeeper', 'lock', ['zookeeper']],
+  ['leader', 'lock=half-vote', 'lock', ['etcd', 'zookeeper', 'lease-row']],
+])('a right option says why, but only after the pick: %s?%s', (id, query, picked, explained) => {
+  const template = templateOf(questionById(id), 'senior');
+  const html = htmlOf(template, choicesOfQuery(query), picked);
+  const shown = template.answers.filter((answer) => html.includes(blanksIn(answer)[0].right.why));
+  expect(shown.map((answer) => answer.id)).toEqual(explained);
 });
 
 test('older choices with two misses in a blank show both, and count and underline it once', () => {

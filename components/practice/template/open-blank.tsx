@@ -1,6 +1,7 @@
 // The question of the blank in hand, its options, and their verdict. Without script, each button asks for the page
 // again with its pick.
 import type { ComponentProps, ReactNode } from 'react';
+import { withCode } from '#components/question/option.tsx';
 import { Options, type ShownOption } from '#components/question/options.tsx';
 import { Question } from '#components/question/question.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
@@ -43,19 +44,23 @@ export function OpenBlank({ template, filling, current, isAnswered, choices, onP
 
   function verdictOf(option: BlankOption): Partial<ShownOption> {
     if (option.flaw) return { state: misses.includes(option) ? 'wrong' : 'rest', why: option.flaw };
-    if (!miss) return option === blank.right ? { state: 'right' } : { state: 'rest', verdict: 'Works too.' };
-    if (!hasSeveral) return { state: 'answer' };
-    if (option === blank.right) return { state: 'answer', verdict: 'This works.', why: 'You continue with it.' };
-    const why = (
-      <button
-        type="submit"
-        className="-mb-3 pb-3 text-accent underline underline-offset-4"
-        {...continuesWith(option.id)}
-      >
-        Use it instead<span className="sr-only">: {option.says}</span>
-      </button>
+    const { why } = option;
+    if (!miss) return option === blank.right ? { state: 'right', why } : { state: 'rest', verdict: 'Works too.', why };
+    if (!hasSeveral) return { state: 'answer', why };
+    if (option === blank.right) return { state: 'answer', verdict: 'This works.', why: `${why} You continue with it.` };
+    const whyWithButton = (
+      <>
+        {withCode(why)}{' '}
+        <button
+          type="submit"
+          className="-mb-3 pb-3 text-accent underline underline-offset-4"
+          {...continuesWith(option.id)}
+        >
+          Use it instead<span className="sr-only">: {option.says}</span>
+        </button>
+      </>
     );
-    return { state: 'answer', verdict: 'This works.', why };
+    return { state: 'answer', verdict: 'This works.', why: whyWithButton };
   }
 
   return (

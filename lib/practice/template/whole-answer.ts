@@ -5,6 +5,8 @@ import { type Point, sentenceOfWay } from '../rubric.ts';
 import type { WayOption } from './options.ts';
 
 export type BlankOption = WayOption & {
+  /** Why a right option is right. It must not give a later blank away. */
+  readonly why?: string;
   /** The point that its flaw fails. */
   readonly point?: string | undefined;
   /** What it changes in the answer's design, if the engine can run that very flaw. */

@@ -56,6 +56,7 @@ describe('a damaged whole answer', () => {
     ['(safe-release=one-step)', '(safe-release=one-step', 'not closed'],
     ['(ttl=30)', '(ttl)', 'needs an id'],
     ['form: To release it, I [do what].', '', 'needs a cue'],
+    ['heartbeat: A third', 'heartbeet: A third', 'needs a reason'],
     ['two-calls:', 'watch:', 'is a right way'],
   ])('with %s changed to %s is refused', (from, to, reason) => {
     expect(() => readQuestion('redis-lock.mdx', file.replace(from, to))).toThrow(
@@ -64,13 +65,13 @@ describe('a damaged whole answer', () => {
   });
 
   test('is read without a stray mark, or refused with a reason', () => {
-    const { answers, cues, wrong } = wholeAnswersSchema.loose().parse(splitFrontMatter(file).data);
+    const { answers, cues, why, wrong } = wholeAnswersSchema.loose().parse(splitFrontMatter(file).data);
     const { text } = answers[0];
     const property = fc.property(fc.nat(text.length), fc.nat(9), fc.constantFrom(...'[]()= \n'), (at, cut, sign) => {
       const damaged = { ...answers[0], text: text.slice(0, at) + sign + text.slice(at + cut) };
       try {
         return !/[[\]]/.test(
-          textOfAnswer(readWholeAnswers('x', questionById('redis-lock'), { answers: [damaged], cues, wrong })[0]),
+          textOfAnswer(readWholeAnswers('x', questionById('redis-lock'), { answers: [damaged], cues, why, wrong })[0]),
         );
       } catch (error) {
         return error.cause.name === 'Error';

@@ -60,9 +60,9 @@ export function readQuestion(name: string, text: string): CourseQuestion {
     const reasons = parsed.error.issues.map((issue) => `${issue.path.join('.') || 'front matter'}: ${issue.message}`);
     throw new Error(`${name}: ${reasons.join('; ')}`);
   }
-  const { answers, cues, wrong, ...facts } = parsed.data;
+  const { answers, cues, why, wrong, ...facts } = parsed.data;
   const rubric = rubricOf(id);
-  return { id, ...facts, ...rubric, answers: readWholeAnswers(name, rubric, { answers, cues, wrong }), body };
+  return { id, ...facts, ...rubric, answers: readWholeAnswers(name, rubric, { answers, cues, why, wrong }), body };
 }
 
 const kept = perProcess<{ questions?: readonly CourseQuestion[] }>('questions', () => ({}));

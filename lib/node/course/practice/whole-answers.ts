@@ -38,12 +38,15 @@ const cue = z.strictObject({
 
 const cueByBlank = z.record(slug, cue).default({});
 
-/** The question's own `cues` and `wrong` serve each answer that has none for a blank. */
+const whyByBlank = z.record(slug, text.max(110)).default({});
+
+/** The question's own `cues`, `why` and `wrong` serve each answer that has none for a blank. */
 export const wholeAnswersSchema = z.strictObject({
   cues: cueByBlank,
+  why: whyByBlank,
   wrong: wrongByBlank,
   answers: z
-    .array(z.strictObject({ design: designParts, text, cues: cueByBlank, wrong: wrongByBlank }))
+    .array(z.strictObject({ design: designParts, text, cues: cueByBlank, why: whyByBlank, wrong: wrongByBlank }))
     .max(3)
     .min(1),
 });
@@ -90,7 +93,15 @@ function readAnswer(rubric: Rubric, written: Written['answers'][number], shared:
     const points = met.map(([point]) => point);
     const { asks, form } = { ...usualCues[name], ...shared.cues[name], ...written.cues[name] };
     if (!asks || !form) throw new Error(`${mark} needs a cue with “asks” and “form”`);
-    return { name, points, cue: { asks, form }, right: { id, says }, wrong: wrongOptionsOf(rubric, points, wrong) };
+    const why = written.why[name] ?? shared.why[name];
+    if (!why) throw new Error(`${mark} needs a reason under “why”`);
+    return {
+      name,
+      points,
+      cue: { asks, form },
+      right: { id, says, why },
+      wrong: wrongOptionsOf(rubric, points, wrong),
+    };
   }
 
   function partOf(part: string, at: number): string | Blank {
