@@ -13,8 +13,8 @@ export type ShownOption = OptionVerdict & {
   readonly text: ReactNode;
   /** A second, smaller line. */
   readonly hint?: ReactNode;
-  /** In place of its digit. */
-  readonly key?: string;
+  /** Picks it too, as its digit does. */
+  readonly key?: string | undefined;
   /** Makes it a link. */
   readonly href?: string;
   /** List items that stand above it and cannot be picked. */
@@ -66,7 +66,8 @@ export function Options({ options, onPick, name, input, isAlone = true, picture,
   if (showsAll && others === 0) setShowsAll(false);
 
   useKeys((key) => {
-    const option = key && list.current?.querySelector<HTMLElement>(`${openOptions}[data-option="${CSS.escape(key)}"]`);
+    const option =
+      key && list.current?.querySelector<HTMLElement>(`${openOptions}[aria-keyshortcuts~="${CSS.escape(key)}"]`);
     if (!option || !hasKeys(option, isAlone)) return undefined;
     return (event) => {
       if (!input) dropSecondKey(event);
@@ -83,8 +84,8 @@ export function Options({ options, onPick, name, input, isAlone = true, picture,
   }, [picked?.id]);
 
   function control({ id, text, hint, key, href, state }: ShownOption, at: number): ReactNode {
-    const sign = key ?? digits[at];
-    const shared = { 'data-option': sign ?? '', 'aria-keyshortcuts': sign };
+    const sign = digits[at] ?? key;
+    const shared = { 'data-option': '', 'aria-keyshortcuts': [digits[at], key].join(' ').trim() || undefined };
     const face = (
       <>
         <OptionMark state={state} sign={sign} />

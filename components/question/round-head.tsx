@@ -12,11 +12,11 @@ const maxPieces = 60;
 export function Strip({ pieces }: { readonly pieces: readonly Piece[] }): ReactNode {
   const from = Math.max(0, Math.min(pieces.indexOf('now') - maxPieces / 2, pieces.length - maxPieces));
   return (
-    <div aria-hidden="true" className="strip in-data-tonight:hidden">
+    <span aria-hidden="true" className="strip in-data-tonight:hidden">
       {pieces.slice(from, from + maxPieces).map((piece, at) => (
         <span key={from + at} data-piece={piece} />
       ))}
-    </div>
+    </span>
   );
 }
 
@@ -40,7 +40,7 @@ export function RoundHead({ name, about, place, pieces = [], leave = '/', isOver
   return (
     <header
       data-round={isRound ? (isBegun ? 'begun' : '') : undefined}
-      className={`font-sans ${isRound ? 'mb-3.5 in-data-tonight:mb-0 sm:mb-6' : ''}`}
+      className={`font-sans ${pieces.length > 1 ? 'mb-3.5 in-data-tonight:mb-0 sm:mb-6' : ''}`}
     >
       <div className="flex min-h-11 items-center gap-x-3 text-sm/tight text-muted">
         <div className="mr-auto line-clamp-2 min-w-0">
@@ -60,7 +60,7 @@ export function RoundHead({ name, about, place, pieces = [], leave = '/', isOver
           </Anchor>
         )}
       </div>
-      {isRound && <Strip pieces={pieces} />}
+      {pieces.length > 1 && <Strip pieces={pieces} />}
     </header>
   );
 }

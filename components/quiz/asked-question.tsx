@@ -112,7 +112,13 @@ export function AskedQuestion(props: Props): ReactNode {
         place="round"
         titleRef={title}
       >
-        {asksSureness && !answered && <SurenessChoice sureness={sureness} choose={setSureness} />}
+        {asksSureness && !answered && (
+          <SurenessChoice
+            note={isPlacement ? 'A guess skips no topic.' : '(optional)'}
+            sureness={sureness}
+            choose={setSureness}
+          />
+        )}
         {(answered || !isOnePress) && (
           <div className="contents" data-early-press="" {...pressOnce}>
             <Actions>

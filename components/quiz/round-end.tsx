@@ -52,7 +52,7 @@ export function RoundEnd({ questions, state, focus, round, nextLesson, forget }:
   const known = chapters.filter(({ right, asked }) => right === asked);
   const retry = {
     href: retryAddress(round, ids),
-    words: `Retry the ${ids.length === 1 ? 'one' : ids.length} I missed`,
+    words: ids.length === 1 ? 'Retry my miss' : `Retry my ${ids.length} misses`,
   };
   const another = { href: anotherAddress(round), words: 'Another round' };
   const onward = nextLesson && { href: `/lessons/${nextLesson.slug}`, words: `Next: ${nextLesson.title}` };
@@ -99,7 +99,7 @@ export function RoundEnd({ questions, state, focus, round, nextLesson, forget }:
         {missed.length > 0 && <ComesBack ids={ids} subject={ids.length === 1 ? 'Your miss' : 'Your misses'} />}
         {onward && main !== onward && <a href={onward.href}>{onward.words}</a>}
       </p>
-      <Actions>
+      <Actions hasEdge>
         <a
           href={main.href}
           data-enter=""

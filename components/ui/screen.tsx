@@ -47,13 +47,13 @@ const roomInPage =
 
 /**
  * The thumb's bar, one to a screen. On a phone it is fixed above the tabs. On a wider screen it follows the content,
- * and stays in the window while long content scrolls.
+ * and stays in the window while long content scrolls. `hasEdge` is for a result, which is often that long.
  */
-export function Actions({ children }: { children: ReactNode }): ReactNode {
+export function Actions({ hasEdge = false, children }: { hasEdge?: boolean; children: ReactNode }): ReactNode {
   return (
     <div
       data-bottom-bar=""
-      className={`z-4 flex flex-wrap items-center gap-x-3 gap-y-1 bg-paper py-2.5 font-sans sm:sticky sm:bottom-0 sm:mt-3 print:hidden ${onPhone} ${roomInPage}`}
+      className={`z-4 flex flex-wrap items-center gap-x-3 gap-y-1 bg-paper py-2.5 font-sans sm:sticky sm:bottom-0 sm:mt-3 print:hidden ${onPhone} ${roomInPage} ${hasEdge ? 'border-t border-line' : ''}`}
     >
       {children}
     </div>

@@ -14,7 +14,7 @@ import { PathDrawing } from './path-drawing.tsx';
 export const wizardTitle = 'Which lock should I use?';
 
 /** `href` is for an option that is no answer to this question. */
-type Option = Pick<WizardChoice, 'id' | 'label' | 'hint'> & { readonly key: string; readonly href?: string };
+type Option = Pick<WizardChoice, 'id' | 'label' | 'hint'> & { readonly key?: string; readonly href?: string };
 
 const notSure = { label: 'Not sure', key: 'u' };
 
@@ -28,13 +28,10 @@ function waysOut(tree: Tree, { isComplete, unsure: simpler }: QuestionPage['ques
 }
 
 function optionsOf(tree: Tree, { question, pending }: QuestionPage): readonly Option[] {
-  if (pending === null) {
-    const choices = question.choices.map((choice, at) => ({ ...choice, key: String((at + 1) % 10) }));
-    return [...choices, ...waysOut(tree, question)];
-  }
+  if (pending === null) return [...question.choices, ...waysOut(tree, question)];
   return [
-    { id: withReply(pending.value, 'yes'), label: 'Yes', hint: '', key: '1' },
-    { id: withReply(pending.value, 'no'), label: 'No', hint: '', key: '2' },
+    { id: withReply(pending.value, 'yes'), label: 'Yes', hint: '' },
+    { id: withReply(pending.value, 'no'), label: 'No', hint: '' },
     { ...notSure, id: withReply(pending.value, unsure), hint: 'Assume no for now' },
   ];
 }
@@ -68,7 +65,7 @@ export function WizardQuestion({ tree, answers, page }: { tree: Tree; answers: A
   );
   return (
     <article className="page page-round">
-      <RoundHead name={wizardTitle} place={isOpening ? 'Question 1' : progress(page)} />
+      <RoundHead name={isOpening ? wizardTitle : 'Wizard'} place={isOpening ? 'Question 1' : progress(page)} />
       <Question
         key={`${question.id} ${pending?.value}`}
         title={pending?.simpler.text ?? question.text}

@@ -75,13 +75,17 @@ export function EndScreen({ page, state, firsts }: Props): ReactNode {
         {aside > 0 && `You set ${cardsOf(aside)} aside. `}
         <span data-silent-tonight="">{whatIsNext(othersWait, sharedOver, next && onDay(next, today))}</span>
       </p>
-      <WeekChart {...forecastAfter(state, page.week)} today={today} />
-      <Learnt graded={grades} titles={page.lessonTitles} />
+      <div className="grid items-start gap-x-8 sm:auto-cols-fr sm:grid-flow-col">
+        <div className="min-w-0 empty:hidden">
+          <Learnt graded={grades} titles={page.lessonTitles} />
+        </div>
+        <WeekChart {...forecastAfter(state, page.week)} today={today} />
+      </div>
       <StepEnd kind="cards" isMain />
       {isInEvening ? (
         more && <MoreLink ids={more} className={quietClass} />
       ) : (
-        <Actions>
+        <Actions hasEdge>
           {more && <MoreLink ids={more} className={mainClass} />}
           <Link href={other.href} prefetch={false} className={more ? quietClass : mainClass}>
             {other.words}

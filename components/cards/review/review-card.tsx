@@ -5,6 +5,7 @@ import { type ReactNode, type Ref, useEffect, useId, useLayoutEffect, useReducer
 import { Picture } from '#components/diagram/picture.tsx';
 import { AnswerPicture } from '#components/question/answer-picture.tsx';
 import { Question } from '#components/question/question.tsx';
+import { Anchor } from '#components/ui/anchor.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
@@ -20,6 +21,7 @@ import { cardsLeft, isTypedWrong, type SessionCard, type SessionState } from '#l
 import { CardText } from '../card-text.tsx';
 import { TwoGrades } from '../two-grades.tsx';
 import { TypedAnswer } from '../typed-answer.tsx';
+import { addressesOf } from './card-details.tsx';
 import { LeechHelp } from './leech-help.tsx';
 import type { ReviewSession } from './use-session.ts';
 
@@ -125,13 +127,23 @@ export function ReviewCard({ shown, review, page, children }: Props): ReactNode 
   const isTyped = card.value !== undefined;
   const hasGap = Boolean(card.own?.gap);
   const isFilled = hasGap && state.revealed;
+  const { lesson } = addressesOf(card, page);
   const heading = useHeading(hasActed, isFilled);
   return (
     <section aria-label="Card" className="touch-manipulation" {...pressOnce}>
       <div className="card-stack" data-under={cardsLeft(state, review.now).length - 1}>
         <Question
           className="raised-sheet"
-          lead={leadOf(shown, page)}
+          lead={
+            <div className="flex items-start justify-between gap-3">
+              <span>{leadOf(shown, page)}</span>
+              {state.revealed && lesson && (
+                <Anchor href={lesson} className="-my-3 shrink-0 py-3 no-underline hover:underline">
+                  Read why
+                </Anchor>
+              )}
+            </div>
+          }
           title={<CardText card={card} side={isFilled ? 'filled' : 'question'} />}
           heading={card.own ? 'div' : 'h2'}
           titleId={questionId}

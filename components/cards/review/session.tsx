@@ -2,7 +2,6 @@
 // A review: one card, its answer, a grade. Everything can be done from the keyboard, and nothing waits for the
 // network.
 import { type ReactNode, useEffect, useState } from 'react';
-import { Anchor } from '#components/ui/anchor.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
@@ -10,7 +9,7 @@ import type { SessionProps } from '#lib/cards/review/session-props.ts';
 import { cardsLeft, firstSteps } from '#lib/cards/review/session-state.ts';
 import { loadMarkdown } from '../card-text.tsx';
 import { twoGrades } from '../two-grades.tsx';
-import { addressesOf, CardDetails } from './card-details.tsx';
+import { CardDetails } from './card-details.tsx';
 import { EndScreen } from './end-screen.tsx';
 import { ReviewCard } from './review-card.tsx';
 import { ReviewHead } from './review-head.tsx';
@@ -25,10 +24,14 @@ function statusWords({ sending: { waiting, trouble, isDurable }, state }: Review
   return last.grade === null ? 'Set aside, and saved' : 'Saved';
 }
 
-/** Says whether the grades have reached the server. */
+/** Says whether the grades have reached the server. Only trouble needs the eye. */
 function SaveStatus(review: ReviewSession): ReactNode {
   return (
-    <p role="status" data-save-status="" className="absolute top-full -mt-1.5 text-xs">
+    <p
+      role="status"
+      data-save-status=""
+      className={review.sending.trouble ? 'absolute top-full -mt-1.5 text-xs' : 'sr-only'}
+    >
       {statusWords(review)}
     </p>
   );
@@ -43,7 +46,7 @@ function Links({ review, children }: { review: ReviewSession; children: ReactNod
   const { words } = twoGrades[last?.grade === 1 ? 0 : 1];
   return (
     <div
-      className="question-links relative mr-23 min-h-11 touch-manipulation *:min-w-11 max-sm:gap-x-2.5 sm:mr-26 in-data-tonight:mr-0!"
+      className="question-links relative mr-26 min-h-11 touch-manipulation *:min-w-11 max-sm:gap-x-3 in-data-tonight:mr-0!"
       {...pressOnce}
     >
       {last && (
@@ -81,7 +84,7 @@ export function Session(props: SessionProps): ReactNode {
   const turn = `${current?.id} ${current?.memory.reps}`;
   if (showsMore && !state.revealed) setShowsMore(false);
   const firsts = firstSteps(state, Boolean(page.planned || page.hasEssentials));
-  const lesson = current && addressesOf(current.card, page).lesson;
+
   return (
     <div>
       <ReviewHead page={page} state={state} firsts={firsts} />
@@ -100,7 +103,6 @@ export function Session(props: SessionProps): ReactNode {
         <EndScreen page={page} state={state} firsts={firsts} />
       )}
       <Links review={review}>
-        {state.revealed && lesson && <Anchor href={lesson}>Read why</Anchor>}
         {state.revealed && (
           <button type="button" aria-expanded={showsMore} onClick={() => setShowsMore(!showsMore)}>
             More<span className="sr-only"> about this card</span>

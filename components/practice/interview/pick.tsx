@@ -34,20 +34,18 @@ export function WhichIsYours({ live, point, pieces, onPicked, onCancel }: Props)
 
   return (
     <CurrentStep
-      lead={
-        pieces && (
-          <div className="mb-3 in-data-tonight:hidden">
-            <Strip pieces={pieces} />
-          </div>
-        )
-      }
       title={
-        <>
+        <span className="flex items-center gap-3">
           Which is yours?{' '}
-          <span className="ml-1 font-sans text-sm font-normal text-muted">
-            {pieces && `${pieces.indexOf('now') + 1} of ${pieces.length}`}
-          </span>
-        </>
+          {pieces && (
+            <>
+              <span className="ml-auto w-1/4">
+                <Strip pieces={pieces} />
+              </span>
+              <span className="shrink-0 font-sans text-sm font-normal text-muted">{`${pieces.indexOf('now') + 1} of ${pieces.length}`}</span>
+            </>
+          )}
+        </span>
       }
     >
       <div className="touch-manipulation" {...pressOnce}>
@@ -58,7 +56,7 @@ export function WhichIsYours({ live, point, pieces, onPicked, onCancel }: Props)
           options={waysToPick(rubric, interview, point, attemptId).map(({ id, says }) => ({ id, text: says }))}
           onPick={pick}
         />
-        <p className="mt-1.5 flex flex-wrap gap-1.5 *:grow *:rounded-lg *:border-(--shade) *:px-2! sm:mt-2 sm:gap-2">
+        <p className="mt-1.5 flex flex-wrap gap-1.5 *:grow *:rounded-lg *:px-2! sm:mt-2 sm:gap-2">
           <Button size="small" onClick={() => pick(noWay.missing)}>
             I left this out
           </Button>

@@ -8,7 +8,7 @@ import { Actions, MainButton } from '#components/ui/screen.tsx';
 export const ownWordsClass = 'font-serif text-[1.0625rem]/[1.5] whitespace-pre-wrap wrap-anywhere sm:text-lg/[1.55]';
 
 /** `onNext`: the step is only read, and its main button leads on. */
-type Props = { title: ReactNode; lead?: ReactNode; onNext?: () => void; children: ReactNode };
+type Props = { title: ReactNode; lead?: string; onNext?: () => void; children: ReactNode };
 
 /** A desktop puts the focus into the field. A phone does not, so that its keyboard stays closed. */
 function enter(step: HTMLElement): void {
@@ -45,7 +45,7 @@ export function CurrentStep({ title, lead, onNext, children }: Props): ReactNode
       title={title}
       lead={lead}
       data-current=""
-      className={`border-t border-line pt-3 pb-4 has-[.strip]:not-in-data-tonight:border-0 [&>h2]:wrap-anywhere [&>h2]:not-first:scroll-mt-8 ${room}`}
+      className={`border-t border-line pt-3 pb-4 [&>h2]:wrap-anywhere [&>h2]:not-first:scroll-mt-8 ${room}`}
     >
       {children}
       {onNext && (

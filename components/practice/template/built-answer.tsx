@@ -22,11 +22,11 @@ export function FilledWords({ filling, blank }: { filling: Filling; blank: Blank
 
 export function BuiltAnswer({ filling }: { filling: Filling }): ReactNode {
   return (
-    <section aria-label="Your design in words" className="raised-sheet">
+    <section aria-label="Your design in words" className="raised-sheet sm:py-5">
       <AnswerText
         answer={filling.answer}
         show={(blank) => <FilledWords filling={filling} blank={blank} />}
-        className="font-serif text-base/[1.6] wrap-anywhere sm:text-lg/[1.7]"
+        className="font-serif text-base/[1.6] wrap-anywhere sm:text-lg/[1.55]"
       />
     </section>
   );

@@ -226,7 +226,7 @@ export function Editor({ template, given, picked, serverId, post }: Props): Reac
         </Recall>
       );
     return (
-      <div className="template-columns">
+      <div className="template-columns lg:grid-cols-[minmax(0,1fr)_22rem]">
         <form
           action={action}
           onSubmit={(event) => {
@@ -238,7 +238,7 @@ export function Editor({ template, given, picked, serverId, post }: Props): Reac
           <ChoicesVerdict filling={filling} />
           <BuiltAnswer filling={filling} />
           {fields}
-          <Actions>
+          <Actions hasEdge>
             <Button type="submit" variant="primary" data-enter="" className={mainButtonClass}>
               Say it from memory
             </Button>
@@ -267,7 +267,7 @@ export function Editor({ template, given, picked, serverId, post }: Props): Reac
       <div ref={step} id="step">
         {current ? blankStep(current) : finishedStep()}
       </div>
-      <form action={`/practice/${questionId}/build`} onSubmit={startAgain} className="question-links mt-3">
+      <form action={`/practice/${questionId}/build`} onSubmit={startAgain} className="question-links mt-1">
         {asked[0]!.isFilled && <button type="submit">Start again</button>}
         <OtherHelps questionId={questionId} current="template" />
       </form>

@@ -58,7 +58,7 @@ test('digits and Enter answer every kind of question, and the result leads to th
   await page.goBack();
   // The second retry has the address of the first.
   for (const isRight of [false, true]) {
-    await link(page, 'Retry the one I missed').click();
+    await link(page, 'Retry my miss').click();
     await answer(page, missed, isRight);
   }
   await expect(page.getByRole('heading', { name: '1 of 1 right' })).toBeFocused();

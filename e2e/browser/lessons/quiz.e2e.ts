@@ -100,7 +100,7 @@ test('a newcomer does a round by keyboard alone, sees where they were certain an
   await expect(missed).toHaveCount(5 - right);
 
   await expect(page.getByText(/back in your cards/)).toBeVisible();
-  await page.getByRole('link', { name: /^Retry the/ }).click();
+  await page.getByRole('link', { name: /^Retry my/ }).click();
   await expect(page).toHaveURL(/&ask=/);
   await expect(page.getByText(`Question 1 of ${5 - right}`)).toBeVisible();
 });
