@@ -69,7 +69,7 @@ export const formulaDrills: readonly Drill[] = [
   {
     id: 'lease-renew-every',
     title: 'Leases: how often to renew',
-    remember: 'A lease needs one interval for each lost renewal, one for the successful one, and one to spare.',
+    remember: 'To keep one interval spare, divide the lease by the number of lost renewals plus two.',
     lesson: 'redis',
     heading: 'when-the-work-takes-longer-than-the-lease',
     cites: ['etcd-src'],

@@ -10,7 +10,7 @@ export function gradeOfKey(key: string, isWrong = false): GradeNumber | undefine
   return /^[2-4]$/.test(key) ? 3 : undefined;
 }
 
-/** For a key that brings the next card, which the second half of a double press must not reach. */
+/** For a key that brings the answer or the next card, which the second half of a double press must not reach. */
 export const once =
   (action: () => void): KeyAction =>
   (event) => {

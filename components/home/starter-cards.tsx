@@ -3,7 +3,7 @@
 // the interview date.
 import { useRouter } from 'next/navigation';
 import { type ReactNode, useRef, useState } from 'react';
-import { grading } from '#components/cards/card-keys.ts';
+import { grading, once } from '#components/cards/card-keys.ts';
 import { LessonGrades } from '#components/cards/lesson-grades.tsx';
 import { useKeys } from '#components/question/keys.ts';
 import { useSave } from '#components/sync/use-save.ts';
@@ -41,7 +41,7 @@ export function StarterCards({ cards, again }: { cards: readonly Card[]; again: 
   useKeys((key) => {
     if (!current) return undefined;
     if (opened.includes(current)) return grading(key, (given) => grade(current, given));
-    return key === ' ' ? () => show(current) : undefined;
+    return key === ' ' ? once(() => show(current)) : undefined;
   });
   async function keep(): Promise<void> {
     if (await save(...ungraded.map(({ id }) => keeping(id)))) router.push('/plan');

@@ -127,7 +127,7 @@ function Remember({ question: { remember, paragraph }, answer }: Missed): ReactN
       </p>
       <p className="question-links -my-1.5">
         <Anchor href={paragraph.href}>
-          <span>
+          <span className="py-2.5">
             Read: <InlineCode text={paragraph.section ?? paragraph.title} />
           </span>
         </Anchor>

@@ -21,7 +21,7 @@ import {
   visitor,
 } from './storage/browser-user.ts';
 import { readLocal, writeLocal } from './storage/local-store.ts';
-import { storedSteps, storeSteps, undoKey } from './storage/review-storage.ts';
+import { forgetSteps, storedSteps, storeSteps, undoKey } from './storage/review-storage.ts';
 
 const mergedKey = 'fencepost-merged-guests';
 
@@ -38,7 +38,7 @@ function noteMerge(guestId: string, userId: string): void {
 
 /** An account's unsent operations stay until it signs in again. */
 async function forget({ id, guest }: BrowserUser): Promise<void> {
-  writeLocal(undoKey(id), null);
+  forgetSteps(id);
   answered.remove(ownedBy(id, answered));
   if (!guest) {
     leaveEvening();

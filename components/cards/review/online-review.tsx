@@ -17,7 +17,7 @@ function ReviewScreen({ data, refresh }: { data: ReviewData; refresh: () => void
     <>
       <NewDay today={data.today} refresh={refresh} />
       {/* Each day has a session of its own. */}
-      <Session key={`${key} ${data.today.end}`} {...session} />
+      <Session round={key} key={`${key} ${data.today.end}`} {...session} />
     </>
   );
 }

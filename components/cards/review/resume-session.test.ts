@@ -2,7 +2,14 @@ import { default_w } from 'ts-fsrs';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { undoKey } from '#lib/browser/storage/review-storage.ts';
 import { begin, fresh, start as now, today } from '#lib/cards/review/session.fixture.ts';
-import { cardsLeft, doneCounts, nextDateOf, shownCard, startSession } from '#lib/cards/review/session-state.ts';
+import {
+  cardsLeft,
+  doneCounts,
+  firstSteps,
+  nextDateOf,
+  shownCard,
+  startSession,
+} from '#lib/cards/review/session-state.ts';
 import { graded, newMemory } from '#lib/cards/schedule/schedule.ts';
 import { dayAt } from '#lib/day.ts';
 import { resumeSession, type SessionStore } from './resume-session.ts';
@@ -54,6 +61,17 @@ test('after Back, an outdated page asks no graded card again and keeps its count
   forty.reduce(grade, open([...forty, 'last'], 0)).dispatch({ kind: 'reveal', typed: 7 });
   expect(doneCounts(open([...forty, 'last'], 0).state()).graded).toBe(40);
   expect(open([...forty, 'last']).state()).toMatchObject({ shown: 'last', revealed: true, typed: 7 });
+});
+
+test('after a reload, a round keeps its first grades, and neither a later round nor another one has them', () => {
+  const firsts = (store) => firstSteps(store.state(), false).map(({ grade }) => grade);
+  const store = open(['missed', ...forty]);
+  store.dispatch({ kind: 'reveal', typed: null });
+  store.dispatch({ kind: 'grade', grade: 1, id: 'miss', now });
+  forty.reduce(grade, store);
+  expect(firsts(resumeSession(viewer, begin('other'), ++pages, now, 'another round'))).toEqual([]);
+  expect(firsts(grade(open(['missed'])))).toEqual([1, ...forty.map(() => 4)]);
+  expect(firsts(open(['later']))).toEqual([]);
 });
 
 test('two tabs keep each other’s steps', () => {

@@ -3,8 +3,10 @@ import { userOfPage } from '#lib/browser/storage/browser-user.ts';
 import {
   hasStep,
   storedAnswer,
+  storedRound,
   storedSteps,
   storeOpenAnswer,
+  storeRound,
   storeSteps,
   undoKey,
 } from '#lib/browser/storage/review-storage.ts';
@@ -39,6 +41,23 @@ function caughtUp(start: SessionState, madeAt: number, { cards, last }: Visits):
   return { ...state, cards: state.cards.map(newest) };
 }
 
+const roundName = (viewerId: string, { today }: SessionState, round: string): string =>
+  `${viewerId} ${today.date} ${round}`;
+
+/** The server deals only what is left, so without its earlier steps a round would count a repeat as known at once. */
+function withEarlierSteps(state: SessionState, name: string): SessionState {
+  if (state.done.length > 0 || state.shown === null || state.planned) return state;
+  // A card that was set aside and is dealt again has been brought back.
+  const dealt = cardsDealt(state);
+  const done = storedRound(name).filter(({ cardId, grade }) => grade !== null || !dealt.has(cardId));
+  const met = new Set(done.map(({ cardId }) => cardId));
+  return {
+    ...state,
+    done,
+    cards: state.cards.map((card) => (met.has(card.id) ? { ...card, ahead: undefined } : card)),
+  };
+}
+
 function withOpenAnswer(state: SessionState, viewerId: string, now: number): SessionState {
   const { cardId, reps, date, typed = null } = storedAnswer(viewerId);
   const open = cardsLeft(state, now).find(({ id, memory }) => id === cardId && memory.reps === reps);
@@ -62,7 +81,13 @@ export type SessionStore = {
 };
 
 /** Only for the browser. `start` is the session as the page gives it, and `madeAt` when that page was rendered. */
-export function resumeSession(viewerId: string, start: SessionState, madeAt: number, now: number): SessionStore {
+export function resumeSession(
+  viewerId: string,
+  start: SessionState,
+  madeAt: number,
+  now: number,
+  round = '',
+): SessionStore {
   const visits: Visits = visitsByViewer.get(viewerId) ?? { cards: new Map() };
   visitsByViewer.set(viewerId, visits);
   // A step of a plan does not undo the grades of an earlier one.
@@ -70,13 +95,16 @@ export function resumeSession(viewerId: string, start: SessionState, madeAt: num
   const undoable = storedSteps(viewerId).filter(
     ({ date, cardId }) => date === start.today.date && (!dealt || dealt.has(cardId)),
   );
-  let state = withOpenAnswer({ ...caughtUp(start, madeAt, visits), undoable }, viewerId, now);
+  const resumed = withEarlierSteps(caughtUp(start, madeAt, visits), roundName(viewerId, start, round));
+  let state = withOpenAnswer({ ...resumed, undoable }, viewerId, now);
   let notify: (() => void) | undefined;
 
   function dispatch(action: SessionStep): void {
     const before = state;
     state = step(before, action);
     save(userOfPage(viewerId), before, state);
+    if (action.kind !== 'reveal' && !state.planned)
+      storeRound(state.shown ? { name: roundName(userOfPage(viewerId), state, round), done: state.done } : null);
     const changed = state.cards.find((card, at) => card !== before.cards[at]);
     if (changed) visits.cards.set(changed.id, changed);
     visits.last = { madeAt, state };

@@ -52,7 +52,7 @@ export function ReviewHead(props: Props): ReactNode {
   const total = cardsDealt(state).size;
   const part = state.planned && total > 0 ? 1 - cardsLeft(state, page.now).length / total : 0;
   useEffect(() => showProgress('cards', part), [part]);
-  const words = placeWords(state, page.now);
+  const words = placeWords(page.hasEssentials ? { ...state, done: props.firsts } : state, page.now);
   const place = (
     <p data-card-place="">
       {/* Beside the heading “Cards”, the word would only take room. */}

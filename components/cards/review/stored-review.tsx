@@ -58,11 +58,12 @@ function studyHere({ deck, others, learner, today, lessonTitles, read }: DeckNow
 
 function sessionHere(stored: DeckNow): SessionProps {
   const { deck, others, learner, today } = stored;
-  const { key: _, ...study } = studyHere(stored);
+  const { key, ...study } = studyHere(stored);
   const asked = [...study.cards, ...reviewOf(deck, learner, today).cards];
   return {
     ...stored,
     ...study,
+    round: key,
     more: moreOf(deck, others, learner, today, study.cards),
     week: weekOf(new Map(deck.map((entry) => [entry.card.id, entry])), asked, learner, today),
     interview: learner.planned?.interview,

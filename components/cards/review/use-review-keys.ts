@@ -10,6 +10,6 @@ export function useReviewKeys({ state, current, undo, setAside, grade, reveal }:
     if (key === 'u') return undo;
     if (key === 's') return once(setAside);
     if (state.revealed) return grading(key, grade, isTypedWrong(state));
-    return current && (key === ' ' || key === 'Enter') ? () => reveal(null) : undefined;
+    return current && (key === ' ' || key === 'Enter') ? once(() => reveal(null)) : undefined;
   });
 }

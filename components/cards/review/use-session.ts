@@ -42,12 +42,13 @@ function openSession({
   faces,
   weights = null,
   planned,
+  round,
 }: SessionProps): [SessionState, SessionStore] {
   const rendered = startSession(cards, now, today, faces, weights, planned);
   if (typeof window === 'undefined')
     return [rendered, { state: () => rendered, dispatch() {}, subscribe: () => () => {} }];
   const start = startSession(withWaiting(cards, viewerId, weights), now, today, faces, weights, planned);
-  return [rendered, resumeSession(viewerId, start, now, serverTime(now))];
+  return [rendered, resumeSession(viewerId, start, now, serverTime(now), round)];
 }
 
 type Stamp = Pick<CardOperation, 'id' | 'cardId' | 'seenVersion'> & { readonly at: number };

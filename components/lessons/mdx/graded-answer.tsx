@@ -1,7 +1,7 @@
 'use client';
 // The fold of a core card, which is graded where it stands: under its answer, or in an evening in the thumb's bar.
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { grading } from '#components/cards/card-keys.ts';
+import { grading, once } from '#components/cards/card-keys.ts';
 import { LessonGrades } from '#components/cards/lesson-grades.tsx';
 import { useKeys } from '#components/question/keys.ts';
 import { useTask } from '#components/ui/lesson-screen.ts';
@@ -43,7 +43,7 @@ export function GradedAnswer({ cardId, children, more }: Props): ReactNode {
   useKeys((key) => {
     // A whole page has several cards, so the keys go to the one with the focus.
     if (given || !(screen || fold.current?.contains(document.activeElement))) return undefined;
-    if (!isOpen) return key === ' ' ? show : undefined;
+    if (!isOpen) return key === ' ' ? once(show) : undefined;
     return screen ? undefined : grading(key, grade);
   });
   return (

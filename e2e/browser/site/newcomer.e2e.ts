@@ -109,9 +109,9 @@ test('a newcomer walks all four journeys, signs up, and finds everything in a se
   await expect(second.getByText(/^(Right\.|Wrong\.)$/).first()).toBeVisible();
   expect((await second.goto(attempt))?.status()).toBe(200);
   await page.goto('/review');
-  const here = await page.getByText(/^Card 1 of/).textContent();
+  const total = Number((await page.getByText(/^Card 4 of/).textContent()).split(' ').at(-1));
   await second.goto('/review');
-  await expect(second.getByText(here ?? 'nothing')).toBeVisible();
+  await expect(second.getByText(`Card 1 of ${total - 3}`)).toBeVisible();
   expect(await (await second.request.get('/api/export/data.json')).text()).toContain('"kind":"grade"');
 });
 

@@ -1,5 +1,5 @@
-// What the browser stores of a review: the steps that can be undone, which a learner's tabs share, and the open answer
-// of each tab.
+// What the browser stores of a review: the steps that can be undone, which a learner's tabs share, and the open round
+// and answer of each tab.
 import type { DoneCard, SessionState } from '#lib/cards/review/session-state.ts';
 import { readLocal, writeLocal } from './local-store.ts';
 
@@ -34,7 +34,22 @@ export function storeSteps(viewerId: string, before: readonly DoneCard[], after:
   );
 }
 
-export const forgetSteps = (viewerId: string): void => writeLocal(undoKey(viewerId), null);
+const roundKey = 'fencepost-open-review';
+
+/** The steps of this tab's unfinished round, if it has this name. */
+export function storedRound(name: string): readonly DoneCard[] {
+  const found: { name?: unknown; done?: unknown } = readLocal(roundKey, 'sessionStorage') ?? {};
+  return found.name === name && Array.isArray(found.done) ? found.done.filter(isDone) : [];
+}
+
+export function storeRound(round: { readonly name: string; readonly done: readonly DoneCard[] } | null): void {
+  writeLocal(roundKey, round, 'sessionStorage');
+}
+
+export function forgetSteps(viewerId: string): void {
+  writeLocal(undoKey(viewerId), null);
+  storeRound(null);
+}
 
 /** The answer on the screen. It is shown again only on the same day, and only if the card has had no review since. */
 export type OpenAnswer = Pick<SessionState, 'typed'> & {

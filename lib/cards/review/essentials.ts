@@ -24,7 +24,11 @@ export function withEssentials(
   course: readonly Card[],
   { deck, learner, hasRead, today }: Standing,
 ): Study {
-  if (hasRead || learner.planned || due.key !== 'due') return due;
+  const { planned } = learner;
+  // A plan takes over as soon as it has cards to ask, or has taught some.
+  const isPlanned =
+    planned && (planned.isStopped || planned.cards.length > 0 || deck.some(({ card }) => !isEssentialId(card.id)));
+  if (hasRead || isPlanned || due.key !== 'due') return due;
   const essentials = course
     .filter(({ id }) => isEssentialId(id))
     .flatMap((card): DueCard | [] => {
@@ -38,5 +42,5 @@ export function withEssentials(
   if (others.some(({ missedAt }) => missedAt === undefined)) return due;
   const isBegun = essentials.some((entry) => isKnownToday(entry, today));
   if (!essentials.some(isNew) || (!isBegun && deck.some(isOtherStudy))) return due;
-  return { ...due, cards: [...others, ...essentials], hasEssentials: true };
+  return { ...due, planned: undefined, cards: [...others, ...essentials], hasEssentials: true };
 }

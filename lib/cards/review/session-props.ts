@@ -10,6 +10,8 @@ import type { StudyCard } from './session-state.ts';
 import type { Week } from './week.ts';
 
 export type SessionProps = Pick<Study, 'trouble' | 'hasEssentials'> & {
+  /** The `key` of its study. */
+  readonly round?: string;
   readonly viewerId: string;
   readonly cards: readonly StudyCard[];
   /** Null in a review of the due cards. */

@@ -97,9 +97,9 @@ export function cardsLeft({ cards, done, today, planned }: SessionState, now: nu
   return remaining(cards.filter(isOpen), now, today);
 }
 
-/** The ids of all cards of this review. A plan's step keeps those that were finished before a reload. */
-export function cardsDealt({ cards, planned }: SessionState): ReadonlySet<string> {
-  return new Set([...(planned?.cards ?? []), ...cards.map(({ id }) => id)]);
+/** The ids of all cards of this review. It keeps those that were finished before a reload. */
+export function cardsDealt({ cards, planned, done }: SessionState): ReadonlySet<string> {
+  return new Set([...(planned?.cards ?? []), ...done.map(({ cardId }) => cardId), ...cards.map(({ id }) => id)]);
 }
 
 /** `Card 3 of 8, 1 to repeat`. A card that repeats keeps the total as it was promised. */

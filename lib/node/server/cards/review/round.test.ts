@@ -133,6 +133,15 @@ test('the essentials follow a mistake, go on after three grades, and give way to
   expect(new Set((await roundOn(user, 0)).cards.map((one) => one.card.lesson))).toEqual(new Set(['sagas']));
 });
 
+test('a new plan leaves the essentials to a learner who has read nothing', async () => {
+  const user = await site.newUser();
+  await plan(user, 14);
+  expect(idsLeft(await roundOn(user, 0))).toEqual(essentials);
+  await put(user, essentials[0], 3, timeOn(0));
+  expect(idsLeft(await roundOn(user, 0))).toEqual(essentials.slice(1));
+  expect(idsLeft(await roundOn(user, 1))).toContain(essentials[0]);
+});
+
 test('the chart after a round equals the statistics, also offline and with hundreds of cards outside it', async () => {
   const userId = await site.newUser();
   const today = dayOf(0);
