@@ -38,10 +38,7 @@ export async function skimToEnd(page: Page, choices: Readonly<Record<string, num
       if (bar.querySelector('[data-step-end]')) return;
       const question = document.querySelector('[data-shown=now] [data-question=open]');
       const option = question?.querySelectorAll<HTMLElement>('[data-option]')[places[question.id] ?? -1];
-      option?.click();
-      await Promise.resolve();
-      const skip = option ? null : bar.querySelector<HTMLElement>('[data-skip]');
-      (skip ?? [...bar.querySelectorAll('button')].at(-1))?.click();
+      (option ?? bar.querySelector<HTMLElement>('[data-skip]') ?? [...bar.querySelectorAll('button')].at(-1))?.click();
       // React draws the next screen in a microtask.
       await Promise.resolve();
     }

@@ -138,7 +138,7 @@ test('the mistakes of a round open the next evening, with one card for each idea
     await page.keyboard.press('Enter');
     await expect(page.getByText(promise)).toBeHidden();
   }
-  await expect(page.getByText('They come back in your cards.')).toBeVisible();
+  await expect(page.getByText('Your misses come back in your cards.')).toBeVisible();
   await returnOn(page, 2, '/');
   await press(page, /^Start/);
   const ownCard = expect.stringContaining(questionById('in-process-quiz-tool').quiz.question);
@@ -293,6 +293,6 @@ test('nothing is promised if the server refuses the miss', async ({ page }) => {
   await expect(page.getByText(/^A card was not saved/)).toBeVisible();
   await expect(page.getByText(promise)).toBeHidden();
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('heading', { name: /^Your mistakes/ })).toBeVisible();
-  await expect(page.getByText(promise)).toBeHidden();
+  await expect(page.getByRole('heading', { name: '0 of 1 right' })).toBeVisible();
+  await expect(page.getByText(/back in your cards/)).toBeHidden();
 });

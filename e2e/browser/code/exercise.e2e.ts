@@ -31,7 +31,7 @@ test('by keyboard: pick the line, see the run, type the repair, pass', async ({ 
   await page.getByRole('link', { name: 'Puzzles', exact: true }).focus();
   await chooseByArrows(page, line(page, wrongLine));
   await expect(heading(page)).toBeFocused();
-  await chooseByArrows(page, option(page, prediction(true)));
+  await byKeyboard(page, optionIn(page, prediction(true)));
   await expect(page.locator('[data-feedback]')).toBeFocused();
   await expect(page.locator('[data-feedback]')).toContainText('Right statement');
   await page.keyboard.press('Enter');

@@ -7,7 +7,7 @@ import { walletPayment } from '#content/exercises/sql/wallet-payment.ts';
 import { walletTransfer } from '#content/exercises/sql/wallet-transfer.ts';
 import type { SqlExercise } from '#lib/code/sql/exercise.ts';
 import { countOrders } from '#lib/code/sql/orders.ts';
-import { answerQuestion } from '../../support/answers/question.ts';
+import { checkButton } from '../../support/answers/question.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { byKeyboard } from '../../support/input-methods.ts';
 import { lessonBar, scrollToEnd } from '../../support/lesson-page.ts';
@@ -41,7 +41,8 @@ async function tapOrder(page: Page, order: string): Promise<void> {
 /** Expects the verdict in view. */
 async function predict(page: Page, outcome: string, words = /^Right/): Promise<void> {
   await expect(page.locator('[data-statement=asked]')).toBeInViewport({ ratio: 0.9 });
-  await answerQuestion(page, outcome);
+  await page.getByRole('radio', { name: outcome }).check();
+  await checkButton(page).click();
   await expect(page.locator('[data-prediction]').last()).toHaveText(words);
   await expect(page.locator('[data-prediction]').last()).toBeInViewport();
 }

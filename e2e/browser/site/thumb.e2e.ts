@@ -78,7 +78,9 @@ async function gradeByThumb(page: Page, met: Set<string>): Promise<void> {
   for (let cards = 0; await cardButton(page, 'show').isVisible(); cards += 1) {
     expect(cards, 'the cards end').toBeLessThan(80);
     await pressThumb(page, cardName('show'));
-    await expect(cardGrades(page)).toHaveText(`${cardWords.missed} 1${cardWords.knew} 2space`);
+    await expect(cardGrades(page)).toHaveText(
+      `${cardWords.missed} due tomorrow 1${cardWords.knew} due tomorrow 2space`,
+    );
     await pressThumb(page, cardName('knew'));
     met.add('review');
   }

@@ -170,7 +170,7 @@ test('an evening goes on offline and is saved later, and no personal page is sto
   await expect.poll(() => gradesOf(userId)).toHaveLength(reviewed + inChapter);
 
   expect(await storedWith(page, email)).toEqual([]);
-  const shared = /^\/(_next|lessons|offline|icon|find\.json|manifest|demos\/live)/;
+  const shared = /^\/(_next|lessons|offline|icon|(find|answer-pictures)\.json|manifest|demos\/live)/;
   expect((await storedWith(page, '')).filter((path) => !shared.test(path))).toEqual([]);
 });
 

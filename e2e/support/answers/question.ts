@@ -36,7 +36,7 @@ export const questionsSaying = (page: Page, words: string): Locator =>
   page.getByRole('region').filter({ hasText: words, has: page.locator('> .question-title') });
 
 /** For an option that waits for Check. */
-export const chooseOption = (within: Within, choice: Choice): Promise<void> => optionIn(within, choice).check();
+const chooseOption = (within: Within, choice: Choice): Promise<void> => optionIn(within, choice).check();
 
 type Manner = { readonly kind?: Kind; readonly sureness?: string; readonly press?: InputMethod };
 
