@@ -28,8 +28,8 @@ function piecesOf({ page, state, firsts }: Props): readonly Piece[] {
   return [...Array<Piece>(cardsDealt(state).size - met.length - unmet.length).fill('done'), ...met, ...unmet];
 }
 
-function aboutOf({ hasEssentials, cards, chosen, lessonTitles }: SessionProps): string | undefined {
-  if (!hasEssentials) return lessonTitles[chosen?.lesson ?? ''];
+function aboutOf({ hasEssentials, cards, chosen, lessonTitles }: SessionProps): string {
+  if (!hasEssentials) return lessonTitles[chosen?.lesson ?? ''] ?? 'Review';
   return cards.every(({ card }) => isEssentialId(card.id)) ? 'The essentials' : 'Mistakes, then the essentials';
 }
 

@@ -28,7 +28,9 @@ export function withEssentials(
   // A plan takes over as soon as it has cards to ask, or has taught some.
   const isPlanned =
     planned && (planned.isStopped || planned.cards.length > 0 || deck.some(({ card }) => !isEssentialId(card.id)));
-  if (hasRead || isPlanned || due.key !== 'due') return due;
+  // A link that chooses from an empty deck leads to the essentials too.
+  const isChosen = due.key !== 'due' && (deck.length > 0 || due.cards.length > 0);
+  if (hasRead || isPlanned || isChosen) return due;
   const essentials = course
     .filter(({ id }) => isEssentialId(id))
     .flatMap((card): DueCard | [] => {
@@ -42,5 +44,5 @@ export function withEssentials(
   if (others.some(({ missedAt }) => missedAt === undefined)) return due;
   const isBegun = essentials.some((entry) => isKnownToday(entry, today));
   if (!essentials.some(isNew) || (!isBegun && deck.some(isOtherStudy))) return due;
-  return { ...due, planned: undefined, cards: [...others, ...essentials], hasEssentials: true };
+  return { ...due, planned: undefined, trouble: null, cards: [...others, ...essentials], hasEssentials: true };
 }

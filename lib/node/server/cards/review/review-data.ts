@@ -25,13 +25,12 @@ export async function loadStudy(userId: string, query: Query, today: LocalDay): 
   const { entries, learner } = await loadToday(userId, today);
   const ids = [...more, ...moreUpTo(query.more, entries, learner, today)];
   const due = await (ids.length > 0 ? loadMore(userId, today, ids) : loadDeck(userId, today));
-  if (asked.kind !== 'choice') {
-    const hasRead = (await readLessons(userId)).size > 0;
-    return withEssentials(dueStudy(due, asked, more), recallTable(), { deck: entries, learner, hasRead, today });
-  }
+  const standing = { deck: entries, learner, hasRead: (await readLessons(userId)).size > 0, today };
+  if (asked.kind !== 'choice') return withEssentials(dueStudy(due, asked, more), recallTable(), standing);
   const { choice } = asked;
   const selection = await loadSelection(userId, choice, today, drilledIds(asked, allCards(), learner));
-  return selectedStudy(due, selection, choice, today, lessonBySlug(choice.lesson ?? '')?.title);
+  const study = selectedStudy(due, selection, choice, today, lessonBySlug(choice.lesson ?? '')?.title);
+  return withEssentials(study, recallTable(), standing);
 }
 
 /** The ids of the cards that the end of this review offers. */
