@@ -97,7 +97,7 @@ function Prediction({ posed, given, isAlone, isPrompting, predict }: AskedProps)
       id,
       text,
       state,
-      why: id === posed.right && posed.told,
+      why: id === posed.right ? posed.told : id === given && 'The run below shows why.',
       verdict: state === 'wrong' ? 'That is not what happens.' : undefined,
     };
   });

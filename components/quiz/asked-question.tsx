@@ -114,7 +114,7 @@ export function AskedQuestion(props: Props): ReactNode {
       >
         {asksSureness && !answered && (
           <SurenessChoice
-            note={isPlacement ? 'A guess skips no topic.' : '(optional)'}
+            note={isPlacement ? 'A guess counts as not known.' : '(optional)'}
             sureness={sureness}
             choose={setSureness}
           />

@@ -78,7 +78,7 @@ export function RoundEnd({ questions, state, focus, round, nextLesson, forget }:
             <OptionMark state="missed" />
             <div>
               <h3 className="flex items-baseline justify-between gap-4 font-[600]">
-                {name} <span className="shrink-0 text-sm font-normal text-muted">{`${right} of ${asked}`}</span>
+                {name} <span className="shrink-0 text-sm font-normal text-muted">{`${right} of ${asked} right`}</span>
               </h3>
               {missed.map(
                 (one) => one.question.lesson.slug === slug && <Remember key={one.question.quiz.id} {...one} />,

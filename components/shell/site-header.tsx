@@ -41,7 +41,11 @@ export function SiteHeader(): ReactNode {
                 // The router would keep the round that it fetched.
                 const Link = href === '/quiz' ? 'a' : HoverPrefetchLink;
                 return (
-                  <li key={href} className={isWide ? 'max-sm:hidden' : href === '/' ? 'sm:max-md:hidden' : undefined}>
+                  <li
+                    key={href}
+                    data-wide={isWide}
+                    className={isWide ? 'max-sm:hidden' : href === '/' ? 'sm:max-md:hidden' : undefined}
+                  >
                     <Link
                       href={href}
                       // 'true' marks the place of the current page.

@@ -120,7 +120,8 @@ const afterCrash: PredictionQuestion = {
       id: 'after-lease',
       text: ({ subject, other }) => `${other} gets it when ${subject}’s lease has run out`,
       is: (facts) => grantOf(facts) !== null && waitedForTheLease(facts),
-      told: ({ subject, other }) => `${other} waits for ${subject}’s lease to run out, and then gets the lock.`,
+      told: ({ subject, other }) =>
+        `${other} waits for ${subject}’s lease to run out, because nothing reports the crash.`,
     },
     {
       id: 'never',

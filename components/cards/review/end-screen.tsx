@@ -26,7 +26,7 @@ function onDay(date: string, today: string): string {
 function whatIsNext(othersWait: boolean, sharedOver: number, nextDay: string | null): string {
   if (othersWait) return 'Other cards are waiting.';
   if (sharedOver > 0) return 'The rest is spread over the next evenings.';
-  return nextDay ? `The next card is due ${nextDay}.` : 'You can take cards before you read their chapter.';
+  return nextDay ? `Your next review is ${nextDay}.` : 'You can take cards before you read their chapter.';
 }
 
 function onwardFrom(chosen: ChosenStudy | null): { readonly href: string; readonly words: string } {

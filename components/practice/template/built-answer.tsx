@@ -20,9 +20,10 @@ export function FilledWords({ filling, blank }: { filling: Filling; blank: Blank
   );
 }
 
+/** It has no green, so that it is easy to read aloud and the misses stand out. */
 export function BuiltAnswer({ filling }: { filling: Filling }): ReactNode {
   return (
-    <section aria-label="Your design in words" className="raised-sheet sm:py-5">
+    <section aria-label="Your design in words" className="raised-sheet [--right-soft:transparent] sm:py-5">
       <AnswerText
         answer={filling.answer}
         show={(blank) => <FilledWords filling={filling} blank={blank} />}

@@ -163,12 +163,12 @@ test.describe('review', () => {
     await expect(page.getByText('You knew 8 of 8')).toBeVisible();
     await expect(page.getByRole('img', { name: 'Cards due tomorrow: 8' })).toBeVisible();
     await expect(page.getByRole('heading', { name: 'Done for now.' })).toBeVisible();
-    await expect(page.getByText('The next card is due tomorrow.')).toBeVisible();
+    await expect(page.getByText('Your next review is tomorrow.')).toBeVisible();
     await expect(page.getByText('Saved', { exact: true })).toBeVisible();
     expect((await gradesOf(await viewerOf(page))).map(({ grade }) => grade)).toEqual(Array(8).fill(3));
     await page.reload();
     await expect(page.getByRole('heading', { name: 'Nothing is due.' })).toBeVisible();
-    await expect(page.getByText('The next card is due tomorrow.')).toBeVisible();
+    await expect(page.getByText('Your next review is tomorrow.')).toBeVisible();
   });
 
   test('a card that asks for a number rejects other text with a message, and keeps its answer hidden', async ({

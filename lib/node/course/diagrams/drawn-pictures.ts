@@ -9,7 +9,7 @@ import { storyOf } from '#lib/demo/story.ts';
 import type { Scenario } from '#lib/lock/index.ts';
 import { lastFrameOf, sizeToShow } from '#lib/story/clock/last-frame.ts';
 import type { Timeline } from '#lib/story/clock/timeline.ts';
-import { minWidth } from '#lib/story/story.ts';
+import { minWidth, type StoryLabel } from '#lib/story/story.ts';
 import { lessonFigure } from './drawings.ts';
 
 /** A card has little room. A run with a lock loses its reads, and a run without one loses the lock's empty lanes. */
@@ -35,9 +35,18 @@ function drawLive([id, on, presses]: LiveAddress, entry: PictureEntry): DrawnPic
   return { story: lastFrameOf(timeline, size), text: steps.join(' ') };
 }
 
+/** On a card, the long wording would hide the stretch in which the client still believes that it holds the lock. */
+function shortened(label: StoryLabel): StoryLabel {
+  const text = label.text.replace(/^(cut off) from the lock$/, '$1');
+  return text === label.text ? label : { ...label, text, width: (label.width * text.length) / label.text.length };
+}
+
 function drawScripted(scenario: Scenario): DrawnPicture {
   const { picture } = storyOf(scenario);
-  return { story: picture, text: picture.captions.map(({ words }) => words).join(' ') };
+  return {
+    story: { ...picture, labels: picture.labels.map(shortened) },
+    text: picture.captions.map(({ words }) => words).join(' '),
+  };
 }
 
 function draw(id: string, entry: PictureEntry): DrawnPicture {
