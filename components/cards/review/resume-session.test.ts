@@ -21,7 +21,11 @@ beforeEach(() => {
   viewer = crypto.randomUUID();
   for (const area of ['localStorage', 'sessionStorage']) {
     const items = new Map<string, string>();
-    vi.stubGlobal(area, { getItem: items.get.bind(items), setItem: items.set.bind(items) });
+    vi.stubGlobal(area, {
+      getItem: items.get.bind(items),
+      setItem: items.set.bind(items),
+      removeItem: items.delete.bind(items),
+    });
   }
 });
 afterEach(() => void vi.unstubAllGlobals());

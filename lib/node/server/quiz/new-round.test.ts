@@ -141,9 +141,10 @@ test('one round a day opens with yesterday’s mistakes, repeats nothing else, a
       await answer(user, id, !missed.includes(id), timeOn(day, place));
       seen.add(id);
     }
-    if (lessonsOf([...seen]).size === mainLessons.length) break;
+    if (mainLessons.every((slug) => lessonsOf([...seen]).has(slug))) break;
   }
-  expect(lessonsOf([...seen])).toEqual(new Set(mainLessons));
+  // One of the essentials is from that reference lesson.
+  expect(lessonsOf([...seen])).toEqual(new Set([...mainLessons, 'zookeeper']));
 });
 
 test('after ten mistakes the next round is fresh, and a later sitting opens with seven of them', async () => {
