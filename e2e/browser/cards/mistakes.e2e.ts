@@ -293,6 +293,6 @@ test('nothing is promised if the server refuses the miss', async ({ page }) => {
   await expect(page.getByText(/^A card was not saved/)).toBeVisible();
   await expect(page.getByText(promise)).toBeHidden();
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('heading', { name: '0 of 1 right' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: '0 of 1 right', exact: true })).toBeVisible();
   await expect(page.getByText(/back in your cards/)).toBeHidden();
 });
