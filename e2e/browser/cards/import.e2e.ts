@@ -113,7 +113,7 @@ test('“Study now” deals all imported cards, also in an evening that has begu
   }
   await page.waitForURL(/lessons/);
   await page.goto('/review');
-  await expect(page.getByRole('link', { name: '8 more cards' })).toBeVisible();
+  await expect(page.getByText('Card 1 of 8')).toBeVisible();
   await page.goto('/review/import');
   await hydrated(page.getByLabel('Choose a file'));
   await choose(page, Buffer.from(Array.from({ length: 15 }, (_, at) => `Why ${at}?\tBecause ${at}.`).join('\n')));
