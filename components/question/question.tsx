@@ -1,9 +1,9 @@
 // The frame of every question: a small line, the question as the largest text, and what answers it as its children.
 import { type ComponentProps, type ReactNode, type Ref, useId } from 'react';
-import { InlineCode } from '#components/ui/inline-code.tsx';
+import { withCode } from './option.tsx';
 
 /** A question with more characters is set smaller, so that its options stay in sight. */
-const maxHeadline = 110;
+export const maxHeadline = 110;
 
 type Props = Omit<ComponentProps<'section'>, 'title'> & {
   /** A string may have code in backticks. */
@@ -34,7 +34,7 @@ export function Question({
   const id = titleId ?? ownId;
   return (
     <section
-      aria-labelledby={rest['aria-label'] ? undefined : id}
+      aria-labelledby={id}
       data-question={isAnswered ? 'answered' : 'open'}
       className={`font-sans text-base/normal ${className}`}
       {...rest}
@@ -48,7 +48,7 @@ export function Question({
         className="question-title"
         {...(Heading === 'div' && { role: 'heading', 'aria-level': 2 })}
       >
-        {typeof title === 'string' ? <InlineCode text={title} /> : title}
+        {withCode(title)}
       </Heading>
       {children}
     </section>

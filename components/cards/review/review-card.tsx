@@ -4,7 +4,7 @@
 import { type ReactNode, type Ref, useEffect, useId, useLayoutEffect, useReducer, useRef } from 'react';
 import { Picture } from '#components/diagram/picture.tsx';
 import { AnswerPicture } from '#components/question/answer-picture.tsx';
-import { Question } from '#components/question/question.tsx';
+import { maxHeadline, Question } from '#components/question/question.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
@@ -37,8 +37,7 @@ function TypedVerdict({ card, state }: { card: Card; state: SessionState }): Rea
   );
 }
 
-/** A question with more characters than these is set smaller, and then as plain text. */
-const maxHeadline = 110;
+/** A question with more characters is set as plain text. */
 const maxBold = 280;
 
 /** In a long text, the gap can be far from the button that fills it. */

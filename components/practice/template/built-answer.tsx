@@ -22,11 +22,12 @@ export function FilledWords({ filling, blank }: { filling: Filling; blank: Blank
 
 /** It has no green, so that it is easy to read aloud and the misses stand out. */
 export function BuiltAnswer({ filling }: { filling: Filling }): ReactNode {
+  const missed = filling.asked.filter(({ misses }) => misses.length > 0).map(({ blank }) => blank);
   return (
-    <section aria-label="Your design in words" className="raised-sheet [--right-soft:transparent] sm:py-5">
+    <section aria-label="Your design in words" className="raised-sheet sm:py-5">
       <AnswerText
         answer={filling.answer}
-        show={(blank) => <FilledWords filling={filling} blank={blank} />}
+        show={(blank) => <RightWords blank={blank} isMissed={missed.includes(blank)} />}
         className="font-serif text-base/[1.6] wrap-anywhere sm:text-lg/[1.55]"
       />
     </section>
