@@ -50,10 +50,12 @@ function studyHere({ deck, others, learner, today, lessonTitles, read }: DeckNow
   const all = [...deck, ...unseen];
   const review = more.length > 0 ? reviewOfMore(all, learner, today, more) : reviewOf(deck, learner, today);
   const due = { ...review, inDeck: deck.length };
-  if (asked.kind !== 'choice')
-    return withEssentials(dueStudy(due, asked, more), course, { deck, learner, today, hasRead: read.length > 0 });
   const fitting = all.filter((item) => fitsDrill(item, drilled));
-  return chosenStudy(due, fitting, asked.choice, today, lessonTitles[asked.choice.lesson ?? '']);
+  const study =
+    asked.kind === 'choice'
+      ? chosenStudy(due, fitting, asked.choice, today, lessonTitles[asked.choice.lesson ?? ''])
+      : dueStudy(due, asked, more);
+  return withEssentials(study, course, { deck, learner, today, hasRead: read.length > 0 });
 }
 
 function sessionHere(stored: DeckNow): SessionProps {

@@ -1,7 +1,7 @@
 // The review from the browser's copy of the deck, with the network cut for the service worker too.
 import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { freshEmail, signUp } from '../../support/account-forms.ts';
-import { cardGrades, expectLeft, gradeCard, gradeCards } from '../../support/answers/card.ts';
+import { cardGrades, expectLeft, giveGrade, gradeCard, gradeCards, reveal } from '../../support/answers/card.ts';
 import { answerQuestion } from '../../support/answers/question.ts';
 import { openFolds } from '../../support/lesson-page.ts';
 import { readyOffline, test } from '../../support/network.ts';
@@ -135,14 +135,20 @@ test('a reload offline continues the review, also weeks later, and signing out l
   expect((await browserData(page)).includes(userId)).toBe(false);
 });
 
-test('offline, a newcomer gets the essentials, their chart, and then more cards', async ({ page, network }) => {
+test('offline, a newcomer gets the essentials, a picture, a chart, and then more cards', async ({ page, network }) => {
   await page.goto('/');
   await readyOffline(page);
   await deckCopied(page, 'visitor');
   network.cut();
-  await page.goto('/review');
-  await expect(page.getByText('Cards · The essentials')).toBeVisible();
-  await gradeCards(page, 3, 'knew');
+  for (const path of ['/review?state=missed', '/review']) {
+    await page.goto(path);
+    await expect(page.getByText('Cards · The essentials')).toBeVisible();
+  }
+  await gradeCard(page, 'knew');
+  await reveal(page);
+  await expect(page.locator('[data-picture]').getByRole('img')).toBeVisible();
+  await giveGrade(page, 'knew');
+  await gradeCard(page, 'knew');
   await page.reload();
   await expect(page.getByText('Card 4 of 8')).toBeVisible();
   await gradeCards(page, 5, 'knew');

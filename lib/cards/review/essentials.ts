@@ -28,8 +28,8 @@ export function withEssentials(
   // A plan takes over as soon as it has cards to ask, or has taught some.
   const isPlanned =
     planned && (planned.isStopped || planned.cards.length > 0 || deck.some(({ card }) => !isEssentialId(card.id)));
-  // A link that chooses from an empty deck leads to the essentials too.
-  const isChosen = due.key !== 'due' && (deck.length > 0 || due.cards.length > 0);
+  // A link that chooses nothing leads to the usual round.
+  const isChosen = due.key !== 'due' && due.trouble === null && (deck.length > 0 || due.cards.length > 0);
   if (hasRead || isPlanned || isChosen) return due;
   const essentials = course
     .filter(({ id }) => isEssentialId(id))
@@ -44,5 +44,7 @@ export function withEssentials(
   if (others.some(({ missedAt }) => missedAt === undefined)) return due;
   const isBegun = essentials.some((entry) => isKnownToday(entry, today));
   if (!essentials.some(isNew) || (!isBegun && deck.some(isOtherStudy))) return due;
-  return { ...due, planned: undefined, trouble: null, cards: [...others, ...essentials], hasEssentials: true };
+  // An empty deck has nothing else to choose from.
+  const trouble = deck.length > 0 ? due.trouble : null;
+  return { ...due, planned: undefined, trouble, cards: [...others, ...essentials], hasEssentials: true };
 }

@@ -133,6 +133,14 @@ test('the essentials follow a mistake, go on after three grades, and give way to
   expect(new Set((await roundOn(user, 0)).cards.map((one) => one.card.lesson))).toEqual(new Set(['sagas']));
 });
 
+test('a link that chooses nothing leads a newcomer to the essentials, also after a grade', async () => {
+  const user = await site.newUser();
+  const query = { state: 'missed' };
+  expect(idsLeft(await roundOn(user, 0, query))).toEqual(essentials);
+  await put(user, essentials[0], 3, timeOn(0));
+  expect(idsLeft(await roundOn(user, 0, query))).toEqual(essentials.slice(1));
+});
+
 test('a new plan leaves the essentials to a learner who has read nothing', async () => {
   const user = await site.newUser();
   await plan(user, 14);
