@@ -31,17 +31,20 @@ const stateWords: Readonly<Record<StateFilter, string>> = {
   paused: 'what you have paused',
 };
 
+const ownerWords = { own: 'your own cards', course: 'the course’s cards' } as const;
+
 /** `what is due in the next 3 days, of “Fencing tokens”, kind “Fill the gap”, tag “redis”`. */
 export function choiceWords({ words, kind, depth, tag, state, lesson, of }: CardChoice, lessonTitle?: string): string {
   const limits = [
     lesson === undefined ? '' : `from “${lessonTitle ?? lesson}”`,
-    of === undefined ? '' : of === 'own' ? 'only your own' : 'only the course’s',
+    of === undefined || !state ? '' : of === 'own' ? 'only your own' : 'only the course’s',
     kind === undefined ? '' : `kind “${kindName(kind)}”`,
     depth === undefined ? '' : `level “${depth}”`,
     tag === undefined ? '' : `tag “${tag}”`,
     words === undefined ? '' : `with the words “${words}”`,
   ].filter((limit) => limit !== '');
-  const first = state ? stateWords[state] : limits.length > 0 ? 'cards' : 'your whole deck';
+  const cards = of ? ownerWords[of] : limits.length > 0 ? 'cards' : 'your whole deck';
+  const first = state ? stateWords[state] : cards;
   const [next, ...more] = limits;
   // “cards of this lesson”, but “what is due now, of this lesson”.
   const start = next === undefined ? first : `${first}${state || !lesson ? ', ' : ' '}${next}`;
