@@ -10,6 +10,7 @@ import { newId } from '#lib/browser/storage/id.ts';
 import type { Scenario } from '#lib/lock/index.ts';
 import { historyAddress } from '#lib/quiz/address.ts';
 import type { Quiz, QuizResponse } from '#lib/quiz/quiz.ts';
+import { isRight } from '#lib/quiz/round-state.ts';
 import type { TraceQuestion } from '#lib/quiz/trace-question.ts';
 import { QuizQuestion } from './quiz-question.tsx';
 import { saveAnswer } from './save-answer.ts';
@@ -33,9 +34,8 @@ export function TraceInline({ quiz, first, scenario, lesson }: Props) {
   const response = useResponse(quiz, (submitted) => {
     touched.current = true;
     setGiven(submitted);
-    saveAnswer({ id: newId(), quizId: quiz.id, given: submitted }, isRight(submitted), history.seed);
+    saveAnswer({ id: newId(), quizId: quiz.id, given: submitted }, isRight({ quiz, history }, submitted), history.seed);
   });
-  const isRight = (one: QuizResponse): boolean => [one].flat()[1] === history.right;
   const screen = useTask(given ? null : choosing(response.check));
 
   // Replaces a question that was answered on an earlier visit, if it is still below the screen.
@@ -83,7 +83,7 @@ export function TraceInline({ quiz, first, scenario, lesson }: Props) {
   return (
     <QuizQuestion
       {...{ quiz, history, response, links }}
-      answer={given ? { given, correct: isRight(given) } : null}
+      answer={given ? { given, correct: isRight({ quiz, history }, given) } : null}
       place={screen ? 'screen' : 'lesson'}
       titleRef={title}
     />

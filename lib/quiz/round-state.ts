@@ -39,7 +39,7 @@ export type RoundState = {
 export const emptyRound: RoundState = { answers: [], explaining: false };
 
 /** The verdict of the page. The server computes the same one (judge.ts). */
-export function isRight({ quiz, history }: RoundQuestion, given: QuizResponse): boolean {
+export function isRight({ quiz, history }: Pick<RoundQuestion, 'quiz' | 'history'>, given: QuizResponse): boolean {
   if (quiz.kind !== 'trace') return isCorrect(quiz, given);
   return history !== null && typeof given !== 'number' && given[1] === history.right;
 }
