@@ -1,6 +1,7 @@
 // A quiz from the one press that starts it, through digits and Enter, to its result and the retry.
-import { expect, type Locator, type Page } from '@playwright/test';
+import { expect, type Locator, type Page, type Route } from '@playwright/test';
 import { mainLessons } from '#content/path.ts';
+import { drawnPicturesPath } from '#lib/cards/answer-picture.ts';
 import { questionById } from '#lib/node/course/quiz/bank.ts';
 import { quizAddress } from '#lib/quiz/address.ts';
 import { answerQuiz, digitsOf, optionIn, pickHint } from '../../support/answers/question.ts';
@@ -117,4 +118,29 @@ test('a miss shows the run that breaks, in a round and in its chapter', async ({
     await answerQuiz(page, id, false);
     await expect(picture).toBeVisible();
   }
+});
+
+test('a verdict does not wait for its picture, and a lost picture leaves no gap', async ({ page }) => {
+  const id = 'bathroom-key-quiz-1';
+  const held: Route[] = [];
+  await page.route(`**${drawnPicturesPath}`, (route) => held.push(route));
+  await page.goto(`/quiz?seed=1&ask=${id}`);
+  await answerQuiz(page, id, false);
+  await expect(page.getByText('Wrong.', { exact: true })).toBeVisible();
+  const picture = page.locator('[data-picture]');
+  await expect(link(page, 'Open this run')).toBeVisible();
+  await expect(picture.getByRole('img')).toBeHidden();
+  await expect.poll(() => held.length).toBe(1);
+  await held[0].abort();
+  await expect(picture).toBeHidden();
+});
+
+test('in the middle of an evening, a quiz works by its keys and shows no second strip', async ({ page }) => {
+  await beginEveningWith(page, { kind: 'lesson', id: 'sql', title: 'Read', name: 'SQL', href: '/lessons/sql' });
+  const ids = ['redis-quiz-release', 'decide-quiz-order'];
+  await page.goto(`/quiz?seed=1&ask=${ids.join('.')}`);
+  await expect(page.locator('.session-bar')).toBeVisible();
+  await expect(page.getByRole('main').locator('.strip')).toBeHidden();
+  for (const id of ids) await answer(page, id, true);
+  await expect(page.getByRole('heading', { name: '2 of 2 right' })).toBeFocused();
 });
