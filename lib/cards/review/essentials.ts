@@ -4,7 +4,8 @@ import type { Day } from '#lib/day.ts';
 import { type Card, isEssentialId, isOwnId } from '../card.ts';
 import type { DeckEntry } from '../schedule/priority.ts';
 import { isNew } from '../schedule/queue.ts';
-import { isKnownToday, type Learner } from '../schedule/review.ts';
+import type { Learner } from '../schedule/review.ts';
+import { isGradedToday } from '../schedule/share.ts';
 import type { DueCard, Study } from './pick-study.ts';
 
 type Standing = {
@@ -18,7 +19,7 @@ type Standing = {
 const isOtherStudy = ({ card, memory, missedAt }: DeckEntry): boolean =>
   !isEssentialId(card.id) && missedAt === undefined && (isOwnId(card.id) || (memory?.state ?? 0) >= 2);
 
-/** Adds the essentials to the due cards. Those that were known today stay in the count, but are not asked again. */
+/** Adds the essentials to the due cards. Those that are done for today stay in the count. */
 export function withEssentials(
   due: Study,
   course: readonly Card[],
@@ -31,20 +32,24 @@ export function withEssentials(
   // A link that chooses nothing leads to the usual round.
   const isChosen = due.key !== 'due' && due.trouble === null && (deck.length > 0 || due.cards.length > 0);
   if (hasRead || isPlanned || isChosen) return due;
+  const isMetToday = (entry: DueCard): boolean => entry.memory?.state === 1 && isGradedToday(entry, today);
   const essentials = course
     .filter(({ id }) => isEssentialId(id))
     .flatMap((card): DueCard | [] => {
       const { memory = null, version = 0, aside, missedAt } = deck.find((one) => one.card.id === card.id) ?? {};
       const entry = { card, memory, version, missedAt };
-      const belongs = !aside && (isNew(entry) || isKnownToday(entry, today));
+      const belongs = !aside && (isNew(entry) || isMetToday(entry));
       return due.cards.find((one) => one.card.id === card.id) ?? (belongs ? entry : []);
     });
   const others = due.cards.filter((one) => !essentials.includes(one));
   // Only mistakes share the round. Other due cards keep their own, with the count that led to it.
   if (others.some(({ missedAt }) => missedAt === undefined)) return due;
-  const isBegun = essentials.some((entry) => isKnownToday(entry, today));
+  const isBegun = essentials.some(isMetToday);
   if (!essentials.some(isNew) || (!isBegun && deck.some(isOtherStudy))) return due;
   // An empty deck has nothing else to choose from.
   const trouble = deck.length > 0 ? due.trouble : null;
-  return { ...due, planned: undefined, trouble, cards: [...others, ...essentials], hasEssentials: true };
+  const cards = [...others, ...essentials];
+  // A plan deals no card twice in a day, so this round must not promise a repeat either.
+  const step = due.planned && { ...due.planned, cards: cards.map(({ card }) => card.id), since: today.start };
+  return { ...due, planned: step, trouble, cards, hasEssentials: true };
 }

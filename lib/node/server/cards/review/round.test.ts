@@ -150,6 +150,21 @@ test('a new plan leaves the essentials to a learner who has read nothing', async
   expect(idsLeft(await roundOn(user, 1))).toContain(essentials[0]);
 });
 
+test.each([
+  ['without a plan', 'again in this round', 0],
+  ['with a plan', 'due tomorrow', 1],
+])('%s, each missed essential is “%s”, also after a reload', async (habit, words, day) => {
+  const user = await site.newUser();
+  await habits[habit](user);
+  for (const [at, id] of essentials.entries()) {
+    const round = await roundOn(user, 0);
+    expect(round.shown).toBe(id);
+    expect(returnsOf(round, timeOn(0)).missed).toBe(words);
+    await put(user, id, 1, timeOn(0));
+    expect(idsLeft(await roundOn(user, day))).toEqual(expect.arrayContaining(essentials.slice(0, at + 1)));
+  }
+});
+
 test('the chart after a round equals the statistics, also offline and with hundreds of cards outside it', async () => {
   const userId = await site.newUser();
   const today = dayOf(0);
