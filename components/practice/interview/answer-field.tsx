@@ -107,6 +107,11 @@ export function AnswerField(props: Props) {
     if (refusal === null) return drop();
     setMessage(refusal);
     setSending(false);
+    // Offline, the text needs no change, and is sent again by itself.
+    if (refusal === refusals.offline) return;
+    // On a phone, the field can be hidden behind the bar.
+    field.current?.focus({ preventScroll: true });
+    field.current?.scrollIntoView({ block: 'center' });
   }
 
   return (

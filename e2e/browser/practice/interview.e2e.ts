@@ -123,8 +123,11 @@ test('the text survives hydration, a refusal, a failed save and a closed tab', a
   await field(page).fill('asdf');
   wake();
   await hydrated(field(page));
+  await page.getByRole('heading', { level: 1 }).click();
   await button(page, /^Done/).click();
   await expect(refusal(page)).toHaveText('Say what you would build, and why.');
+  await expect(field(page)).toBeFocused();
+  await expect(field(page)).toBeInViewport({ ratio: 1 });
   await expect(refusal(page)).toBeInViewport({ ratio: 1 });
   await expect(field(page)).toHaveValue('asdf');
   await page.route('**/practice/booking', (route) => route.abort());
