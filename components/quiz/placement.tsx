@@ -31,7 +31,7 @@ export function Placement({ questions, known, topics }: Props): ReactNode {
   if (!isOver) {
     return (
       <>
-        <Round questions={asked} about={about} placementEnd={<Saving />} />
+        <Round questions={asked} about={about} answeredBefore={topics - asked.length} placementEnd={<Saving />} />
         <p className="mt-3 text-sm text-muted">
           Your plan skips what you get right, unless you mark it as a guess. A wrong answer comes back in your cards.
         </p>

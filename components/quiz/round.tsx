@@ -33,7 +33,7 @@ type Mixed = {
 
 type Props = { readonly questions: readonly RoundQuestion[]; readonly about: string } & (
   | Mixed
-  | { readonly placementEnd: ReactNode }
+  | { readonly placementEnd: ReactNode; readonly answeredBefore: number }
 );
 
 export function Round(props: Props): ReactNode {
@@ -80,6 +80,8 @@ export function Round(props: Props): ReactNode {
     setState((before) => ({ ...before, answers: before.answers.map((one) => ({ ...one, kept: true })) }));
   }, [questions, state.answers]);
 
+  const earlier = Array<Piece>(isPlacement ? props.answeredBefore : 0).fill('done');
+  const pieces = [...earlier, ...questions.map((_, at) => pieceOf(state.answers[at], at === place, isPlacement))];
   const head = (
     <RoundHead
       name={isPlacement ? 'Placement' : 'Quiz'}
@@ -88,11 +90,11 @@ export function Round(props: Props): ReactNode {
         question && (
           <>
             <span className="sr-only">Question </span>
-            {`${place + 1} of ${questions.length}`}
+            {`${earlier.length + place + 1} of ${pieces.length}`}
           </>
         )
       }
-      pieces={questions.map((_, at) => pieceOf(state.answers[at], at === place, isPlacement))}
+      pieces={pieces}
       isOver={!question}
     />
   );

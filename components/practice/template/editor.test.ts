@@ -53,6 +53,15 @@ describe.each(allQuestions())('$id', (question) => {
       );
   });
 
+  test('a total that is shown before the pick of a tool holds for each tool', () => {
+    const placeAt = (choices) => htmlOf(template, choices, 'lock').match(/data-place[^>]*>([^<]*)/)[1];
+    for (const answer of question.answers) {
+      const after = placeAt({ lock: answer.id });
+      expect(after).toBe(`1 of ${blanksIn(answer).length}`);
+      expect(['First blank', after]).toContain(placeAt({}));
+    }
+  });
+
   test('neither a question nor the form brings up a word that only a right option has', () => {
     const hints = stops.flatMap((choices) => {
       const filling = fillingOf(template, choices);

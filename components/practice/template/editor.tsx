@@ -13,7 +13,7 @@ import { save } from '#lib/browser/save.ts';
 import { newId } from '#lib/browser/storage/id.ts';
 import { parseChoices, queryOfChoices, type TemplateChoices, withPick } from '#lib/practice/template/address.ts';
 import { openedChoices, unusedWordsIn } from '#lib/practice/template/former.ts';
-import { paragraphOf } from '#lib/practice/template/paragraph.ts';
+import { foreseenIn, paragraphOf, placeOf } from '#lib/practice/template/paragraph.ts';
 import {
   type AnswerTemplate,
   type AskedBlank,
@@ -255,8 +255,8 @@ export function Editor({ template, given, picked, serverId, post }: Props): Reac
       <RoundHead
         name="Template"
         about={template.title}
-        place={current && `${asked.indexOf(current) + 1} of ${asked.length}`}
-        pieces={asked.map((one) => pieceOf(one, one === current))}
+        place={current && placeOf(template, filling, current)}
+        pieces={foreseenIn(template, filling).map((one) => pieceOf(one, one === current))}
         leave="/practice"
         isOver={!current}
       />

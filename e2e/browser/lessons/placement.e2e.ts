@@ -19,6 +19,7 @@ test('only right answers that are no guess are skipped, and the lessons ask the 
       await allSent(page);
       await page.reload({ waitUntil: 'networkidle' });
     }
+    await expect(page.getByText(`Question ${at + 1} of 8`)).toBeVisible();
     const { quiz } = questionById(placement[at]!.quiz)!;
     const question = page.locator(`#${quiz.id}`);
     if (way === 'pass') {

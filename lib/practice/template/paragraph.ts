@@ -1,6 +1,6 @@
 // The paragraph while it fills in. It has the answer's own words only as far as the blank in hand. After that it has
 // each later blank's sentence of the general form, so no later word of an answer reaches the screen.
-import type { AnswerTemplate, Filling } from './template.ts';
+import { type AnswerTemplate, type AskedBlank, type Filling, fillingOf } from './template.ts';
 import { type AnswerSentence, type Blank, blanksIn, isBlank } from './whole-answer.ts';
 
 /** `form` follows `built` directly, and has the names of its blanks in square brackets. */
@@ -13,25 +13,29 @@ export const shortNameOf = ({ cue }: Blank): string => cue.form.split(/[[\]]/)[1
 const joined = (text: string, form: string): string =>
   `${/^[a-z]/.test(form) ? text.replace(/\.$/, ',') : text} ${form}`;
 
-export function paragraphOf(
-  { answers }: AnswerTemplate,
-  { answer, asked }: Filling,
-  blank: Blank,
-  isAnswered: boolean,
-): Paragraph {
-  const sentences = answer.paragraphs.flat();
+/** Before the tool is picked, a blank that only some tools have would point to those. */
+export function foreseenIn({ answers }: AnswerTemplate, { asked }: Filling): readonly AskedBlank[] {
+  if (asked[0]!.isFilled) return asked;
+  return asked.filter(({ blank }) => answers.every((one) => blanksIn(one).some(({ name }) => name === blank.name)));
+}
+
+/** “2 of 8”. It names no total that the pick of a tool can still change. */
+export function placeOf(template: AnswerTemplate, filling: Filling, current: AskedBlank): string {
+  const { asked } = filling;
+  const total = foreseenIn(template, filling).length;
+  const isSettled =
+    asked[0]!.isFilled || template.answers.every(({ id }) => fillingOf(template, { lock: id }).asked.length === total);
+  return isSettled ? `${asked.indexOf(current) + 1} of ${total}` : 'First blank';
+}
+
+export function paragraphOf(template: AnswerTemplate, filling: Filling, blank: Blank, isAnswered: boolean): Paragraph {
+  const sentences = filling.answer.paragraphs.flat();
   const place = sentences.findIndex((parts) => parts.includes(blank));
   const sentence = sentences[place]!;
   const cut = sentence.indexOf(blank) + 1;
   const rest = sentence.slice(cut);
-  // A blank that only some tools have would point to those.
-  const fits = ({ name }: Blank): boolean =>
-    asked[0]!.isFilled || answers.every((one) => blanksIn(one).some((other) => other.name === name));
-  const blanks = asked.map((one) => one.blank);
-  const forms = blanks
-    .slice(blanks.indexOf(blank) + 1)
-    .filter(fits)
-    .map(({ cue }) => cue.form);
+  const blanks = foreseenIn(template, filling).map((one) => one.blank);
+  const forms = blanks.slice(blanks.indexOf(blank) + 1).map(({ cue }) => cue.form);
   const before = sentences.slice(0, place).flatMap((parts) => [...parts, ' ']);
   const isWhole = isAnswered && !rest.some(isBlank);
   const tail = isWhole ? rest.join('').replace(/\.$/, '') : '';
