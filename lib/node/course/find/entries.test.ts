@@ -43,6 +43,8 @@ test.each([
   ['cheatsheet', '/cheat-sheet'],
   ['demo', '/demos'],
   ['quizzes', '/quiz'],
+  ['practice test', '/quiz'],
+  ['fill in the blanks', '/practice'],
   ['study plan', '/plan'],
 ])('“%s” names the page %s', (query, href) => {
   expect(first(query, 1)).toEqual([href]);
