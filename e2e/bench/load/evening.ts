@@ -51,7 +51,7 @@ function reviewFrom(start: number): readonly EveningRequest[] {
 
 function lessonFrom(start: number, learner: number): readonly EveningRequest[] {
   const lessons = allLessons().filter(({ quizzes }) => quizzes.some(({ kind }) => kind === 'single'));
-  const { slug, quizzes } = lessons[learner % lessons.length]!;
+  const { slug, quizzes, cards } = lessons[learner % lessons.length]!;
   const quizId = quizzes.find(({ kind }) => kind === 'single')!.id;
   const answer = (): object => ({ kind: 'answer', input: { id: randomUUID(), quizId, given: [0] } });
   const work = [...Array.from({ length: quizAnswers }, answer), { kind: 'read', input: { slug } }];
@@ -69,6 +69,9 @@ function lessonFrom(start: number, learner: number): readonly EveningRequest[] {
     ...Array.from({ length: screens }, (_, offset) =>
       saveDraft(start + (offset + 0.75) * secondsPerScreen, place, 'latest', { heading: slug, offset }),
     ),
+    ...cards
+      .filter(({ core }) => core)
+      .map(({ id }, at) => get(start + (at + 1) * secondsPerScreen, `/api/returns?card=${id}`)),
     ...work.flatMap((operation, at) => {
       const second = start + (at + 1) * secondsPerQuiz;
       return [save(second, operation), get(second, marks)];
