@@ -5,26 +5,20 @@ import { HoverPrefetchLink } from '#components/ui/hover-prefetch-link.tsx';
 import { liveDemoOf } from '#content/live/index.ts';
 import type { LivePage } from '#content/live/pages.ts';
 import { livePathOf } from '#lib/demo/live/address.ts';
-import { play } from '#lib/demo/live/play.ts';
-import { readSetting } from '#lib/demo/live/setting.ts';
 import { type FrameSize, frameSizes } from '#lib/story/clock/grid.ts';
 import { lastFrameOf } from '#lib/story/clock/last-frame.ts';
 import type { Timeline } from '#lib/story/clock/timeline.ts';
 import { withUnits } from '#lib/units.ts';
+import { pictureOf } from './picture-run.ts';
 
 type Props = { readonly page: LivePage };
 
 const maxLowLanes = 4;
 
-function timelineOf({ id, picture }: LivePage): Timeline {
-  const demo = liveDemoOf(id);
-  return play(demo, readSetting(demo, ...picture)!).timeline;
-}
-
 const endingOf = ({ sentences }: Timeline): string => withUnits(sentences.at(-1)!.text);
 
 export function LeadingEntry({ page }: Props): ReactNode {
-  const timeline = timelineOf(page);
+  const timeline = pictureOf(page.id);
   return (
     <li className="relative border-t border-ink pt-4 pb-6 md:pt-6 md:pb-12">
       <Title page={page} className="text-[1.625rem]/8 md:text-[2rem]/10" />
@@ -40,7 +34,7 @@ export function LeadingEntry({ page }: Props): ReactNode {
 }
 
 export function GalleryEntry({ page }: Props): ReactNode {
-  const timeline = timelineOf(page);
+  const timeline = pictureOf(page.id);
   return (
     <li className="relative grid gap-x-14 gap-y-1.5 border-t border-line py-3 md:grid-cols-[2fr_3fr] md:py-8">
       <div className="font-serif md:text-lg">

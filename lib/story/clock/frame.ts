@@ -110,7 +110,7 @@ function restOf(span: TimedSpan, now: Ms): TimedSpan | undefined {
   return term && { ...span, kind: 'rest', from: term.at, to: term.until, terms: [term] };
 }
 
-function statesAt({ states, length }: Timeline, now: Ms): readonly TimedSpan[] {
+export function statesAt({ states, length }: Timeline, now: Ms): readonly TimedSpan[] {
   const past = states.filter(({ at }) => at <= now);
   return past.map(({ lane, hue, at, labels, isHarmed }, index) => {
     const to = past.slice(index + 1).find((next) => next.lane === lane)?.at ?? length;
