@@ -52,7 +52,7 @@ function AnswerFields({ history, ...props }: AnswerProps & Pick<Props, 'history'
 }
 
 /** The first option of a long history is a screen below its question. */
-const staysInView = 'sticky top-0 z-1 bg-paper in-data-tonight:top-[3.1875rem]';
+const staysInView = 'sticky top-[var(--contents-height,0px)] z-1 bg-paper in-data-tonight:top-[3.1875rem]';
 
 export function QuizQuestion({
   quiz,

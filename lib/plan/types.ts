@@ -22,6 +22,8 @@ export const defaultDays = 21;
 
 /** Stands in for the anchor of the text before a lesson's first heading. */
 export const intro = 'intro';
+/** The anchor of the section that opens the page of a standalone chapter. An evening deals it later. */
+export const summary = 'in-30-seconds';
 /** The anchor of a lesson's last section. A short evening breaks a chapter there, and the next one begins with it. */
 export const closingQuiz = 'check-yourself';
 

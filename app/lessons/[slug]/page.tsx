@@ -28,6 +28,7 @@ import { screensOf } from '#lib/node/course/mdx/screens.ts';
 import { wrapScreens } from '#lib/node/course/mdx/wrap-screens.ts';
 import { pathPlaceOf } from '#lib/node/course/path.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
+import { summary } from '#lib/plan/types.ts';
 
 type Props = { params: Promise<{ slug: string }> };
 
@@ -54,10 +55,18 @@ export default async function LessonPage({ params }: Props) {
   const parts = { ...lesson, backing };
   const chapter = chapters.find((one) => one.lesson === lesson.slug);
   const question = questionById(chapter?.question ?? chapter?.related ?? '');
+  const sections = lesson.headings.flatMap(({ depth, anchor, text }) =>
+    depth === 2 ? { anchor, text: text.replaceAll('`', '') } : [],
+  );
   const screens = screensOf(lesson.tree);
   const Body = await render(lesson.body, wrapScreens(screens), markClaims);
   return (
-    <article data-lesson="" data-early-press="" className="page relative min-[70rem]:max-w-[72rem] min-[70rem]:px-72">
+    <article
+      data-lesson={sections[0]?.anchor === summary ? 'summed-up' : ''}
+      data-early-press=""
+      className="page relative min-[70rem]:max-w-[72rem] min-[70rem]:px-72"
+    >
+      <Contents sections={sections} />
       <PageHeader
         eyebrow={
           // One string, so that the text after it does not move when the web fonts load.
@@ -68,7 +77,6 @@ export default async function LessonPage({ params }: Props) {
         title={lesson.title}
       />
       <MovedAnchors slug={lesson.slug} />
-      <Contents headings={lesson.headings} />
       <ChangedNote revised={lesson.revised} />
       <p className="prose mb-6" data-lesson-question="">
         <span className="sr-only">The interviewer asks: </span>

@@ -1,16 +1,21 @@
 // The links, tables and code of lessons and of the manual.
-import type { HTMLAttributes, TableHTMLAttributes, ThHTMLAttributes } from 'react';
+import { Children, type HTMLAttributes, isValidElement, type ReactNode } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { Code } from '#components/ui/inline-code.tsx';
+import { TextTable } from '#components/ui/text-table.tsx';
 import { CopyCode } from './copy-code.tsx';
 
-function Table(props: TableHTMLAttributes<HTMLTableElement>) {
-  return (
-    // Focusable, so that a table wider than a phone can be scrolled from the keyboard.
-    <div className="table-scroll" role="group" tabIndex={0} aria-label="Table">
-      <table {...props} />
-    </div>
-  );
+type Parent = { readonly children?: ReactNode };
+
+/** The contents of each element, without the line breaks between them. */
+const contentsOf = (nodes: ReactNode): readonly ReactNode[] =>
+  Children.toArray(nodes)
+    .filter(isValidElement<Parent>)
+    .map(({ props }) => props.children);
+
+function Table({ children }: Parent): ReactNode {
+  const [heads = [], ...rows] = contentsOf(children).flatMap(contentsOf).map(contentsOf);
+  return <TextTable heads={heads} rows={rows} />;
 }
 
 /** On a touch screen the button grows upwards, into the gap above the block, so it covers no code. */
@@ -27,9 +32,4 @@ function CodeBlock(props: HTMLAttributes<HTMLPreElement> & { 'data-language'?: s
   );
 }
 
-/** An empty corner of a table is no heading. */
-function TableHead({ children, ...rest }: ThHTMLAttributes<HTMLTableCellElement>) {
-  return children ? <th {...rest}>{children}</th> : <td />;
-}
-
-export const textElements = { a: Anchor, table: Table, pre: CodeBlock, th: TableHead, code: Code };
+export const textElements = { a: Anchor, table: Table, pre: CodeBlock, code: Code };

@@ -101,24 +101,6 @@ test('a chapter’s address follows the run, so Back and a reload show the cure'
   await expect(sentence).toContainText('€50 is safe');
 });
 
-test('the table of contents makes way for the demo, unless the keyboard is in it', async ({ page }) => {
-  await page.goto('/lessons/trade-offs');
-  const list = page.getByRole('navigation', { name: 'Contents' }).getByRole('list');
-  const { demo } = liveDemoOn(page);
-  await hydrated(demo);
-  await expect(async () => {
-    const { y, height } = await list.boundingBox();
-    expect(y + height).toBeLessThan((await demo.boundingBox()).y);
-  }).toPass();
-  await expect(list).toHaveCSS('opacity', '1');
-  await demo.evaluate((element) => element.scrollIntoView());
-  await expect(list).toHaveCSS('opacity', '0');
-  await list.getByRole('link').first().press('Tab');
-  await expect(list).toHaveCSS('opacity', '1');
-  await list.getByRole('link').last().press('Enter');
-  await expect(list).toHaveCSS('pointer-events', 'auto');
-});
-
 test('a released link plays its run, though tonight’s chapter has another demo, and Back leaves it', async ({
   page,
 }) => {

@@ -1,0 +1,55 @@
+// A table of words. If its columns would be cramped, a narrow place shows each row as a block with labelled lines.
+import { Children, isValidElement, type ReactNode } from 'react';
+
+type Cells = readonly ReactNode[];
+type Props = { readonly heads: Cells; readonly rows: readonly Cells[] };
+
+/** A line of a phone has about 45 letters, and a row that needs more than two lines is hard to read across. */
+const maxLetters = 70;
+const maxColumns = 3;
+
+function textOf(node: ReactNode): string {
+  if (isValidElement<{ children?: ReactNode; text?: string }>(node))
+    return node.props.text ?? textOf(node.props.children);
+  return Array.isArray(node) ? Children.toArray(node).map(textOf).join('') : String(node ?? '');
+}
+
+function isCramped({ heads, rows }: Props): boolean {
+  const widths = heads.map((_, at) => Math.max(...rows.map((cells) => textOf(cells[at]).length)));
+  return heads.length > maxColumns || widths.reduce((sum, width) => sum + width, 0) > maxLetters;
+}
+
+export function TextTable({ heads, rows }: Props): ReactNode {
+  return (
+    // Focusable, so that a table wider than its place can be scrolled from the keyboard.
+    <div className="text-table" role="group" tabIndex={0} aria-label="Table">
+      <table data-stacks={isCramped({ heads, rows }) ? '' : undefined}>
+        <thead>
+          <tr>
+            {heads.map((head, at) =>
+              head ? (
+                <th key={at} scope="col">
+                  {head}
+                </th>
+              ) : (
+                <td key={at} />
+              ),
+            )}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map(([name, ...cells], row) => (
+            <tr key={row}>
+              <th scope="row">{name}</th>
+              {cells.map((cell, at) => (
+                <td key={at} data-head={textOf(heads[at + 1])}>
+                  <div>{cell}</div>
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
