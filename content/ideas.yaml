@@ -189,7 +189,7 @@ sound:
     cards: [decide-payment-token, answer-template-no-compare]
   - id: majority-log
     name: A log on a majority
-    section: trade-offs#design-your-own-lock-service
+    section: lock-service#design-your-own-lock-service
     cards: [lock-service-commit, lock-service-token]
     terms:
       - "majority|quorum"

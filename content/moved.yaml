@@ -100,13 +100,13 @@ decide:
   kubernetes: kubernetes-lease#how-the-election-works
   lock-service-new-leader: lock-service#lock-service-new-leader
   lock-service-quiz-failover: lock-service#lock-service-quiz-failover
-  lock-service-quiz-grant: trade-offs#lock-service-quiz-grant
+  lock-service-quiz-grant: lock-service#lock-service-quiz-grant
   lock-service-quiz-permits: lock-service#lock-service-quiz-permits
-  lock-service-quiz-promises: trade-offs#lock-service-quiz-promises
+  lock-service-quiz-promises: lock-service#lock-service-quiz-promises
   lock-service-request-id: lock-service#lock-service-request-id
   lock-service-semaphore: lock-service#lock-service-semaphore
   lock-service-shard: lock-service#lock-service-shard
-  lock-service-token: trade-offs#lock-service-token
+  lock-service-token: lock-service#lock-service-token
   more-than-one-holder: lock-service#more-than-one-holder
   one-fact-changes: trade-offs#one-fact-changes
   other-mistakes-count: common-mistakes#other-mistakes-count
@@ -118,7 +118,7 @@ decide:
   redis-quiz-predict: common-mistakes#redis-quiz-predict
   several-regions: trade-offs#several-regions
   side-by-side: trade-offs#five-locks-one-fault
-  the-api-and-the-data: trade-offs#design-your-own-lock-service
+  the-api-and-the-data: lock-service#design-your-own-lock-service
   the-report: trade-offs#four-questions-in-this-order
   the-seat-and-the-card: trade-offs#four-questions-in-this-order
   the-statement: trade-offs#four-questions-in-this-order
@@ -289,10 +289,10 @@ leases:
   when-the-work-takes-longer-than-the-lease: redis#when-the-work-takes-longer-than-the-lease
 lock-service:
   harder-cases: consensus#harder-cases
-  how-a-grant-survives-a-dead-server: trade-offs#design-your-own-lock-service
+  how-a-grant-survives-a-dead-server: lock-service#design-your-own-lock-service
   nested-locks-and-their-tokens: redis-client#traps-with-redis-tokens
-  the-api-and-the-data: trade-offs#design-your-own-lock-service
-  why-a-grant-waits-for-the-log: trade-offs#design-your-own-lock-service
+  the-api-and-the-data: lock-service#design-your-own-lock-service
+  why-a-grant-waits-for-the-log: lock-service#design-your-own-lock-service
 lost-replies:
   a-saga-without-an-orchestrator: sagas#a-saga-without-an-orchestrator
   acquire-refused-by-yourself: lost-replies#retrying-an-acquire
@@ -416,7 +416,7 @@ properties:
   blocking-that-a-ttl-does-not-end: lock-service#five-kinds-of-waiting
   check-yourself: lock-service#check-yourself
   deadlock-freedom: lock-service#five-kinds-of-waiting
-  fault-tolerance: trade-offs#design-your-own-lock-service
+  fault-tolerance: lock-service#design-your-own-lock-service
   fencing: fencing#what-the-resource-must-do
   five-failures-to-know: common-mistakes#how-would-you-test-it
   intro: lock-service#intro
@@ -608,6 +608,11 @@ three-mistakes:
   two-set-a-long-ttl-to-be-safe: common-mistakes#set-a-long-ttl-to-be-safe
   when-to-renew-and-when-to-stop: redis#when-the-work-takes-longer-than-the-lease
 trade-offs:
+  decide-quiz-late-release: lock-service#decide-quiz-late-release
+  design-your-own-lock-service: lock-service#design-your-own-lock-service
+  lock-service-quiz-grant: lock-service#lock-service-quiz-grant
+  lock-service-quiz-promises: lock-service#lock-service-quiz-promises
+  lock-service-token: lock-service#lock-service-token
   side-by-side: trade-offs#five-locks-one-fault
   what-safe-means-in-the-table: trade-offs#what-the-comparison-assumes
 use-cases:
@@ -621,6 +626,7 @@ use-cases:
   rate-limiting: rate-limits#rate-limiting
   the-longest-and-shortest-lock-time-for-a-job: clocks#the-longest-and-shortest-lock-time-for-a-job
   the-rate-limiters-script: rate-limits#the-rate-limiters-script
+  the-six-cases: use-cases#in-30-seconds
   the-table-of-runs: use-cases#one-row-for-each-run
   two-projects-that-dropped-their-lock-service: sealing#two-projects-that-dropped-their-lock-service
   when-an-order-spans-several-services: sagas#steps-and-compensations

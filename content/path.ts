@@ -21,7 +21,7 @@ export const chapters: readonly Chapter[] = [
   { lesson: 'use-cases', question: 'cron', help: 'words' },
   { lesson: 'sagas', question: 'order-saga', help: 'words' },
   { lesson: 'scale', question: 'flash-sale', help: 'words' },
-  { lesson: 'trade-offs', question: 'lock-service', help: 'words' },
+  { lesson: 'trade-offs', question: null, related: 'leader', help: 'words' },
   { lesson: 'common-mistakes', question: null, related: 'redis-lock', help: 'words' },
 ];
 
@@ -31,7 +31,7 @@ export const mainLessons: readonly string[] = chapters.map(({ lesson }) => lesso
 /** A visitor can read any of these alone, so the top of Lessons links to them. */
 export const standaloneChapters: readonly string[] = ['use-cases', 'trade-offs', 'redlock-debate', 'common-mistakes'];
 
-/** Stored plans name these chapters. Each has left its first try and its question to another. */
+/** Stored plans name these chapters. Each has left its place and its first try to another. */
 export const removedChapters: ReadonlyMap<string, string> = new Map([
   ['redlock', 'use-cases'],
   ['decide', 'trade-offs'],
@@ -123,7 +123,11 @@ export const extras: readonly PathExtra[] = [
   { lesson: 'sql-locks', sections: ['when-deadlocks-keep-happening', 'booking-five-nights-together'] },
   { answer: 'hotel-stay' },
   { lesson: 'rate-limits', sections: ['rate-limiting'] },
-  { lesson: 'lock-service', sections: ['records-and-renewals', 'what-the-service-cannot-promise'] },
+  {
+    lesson: 'lock-service',
+    sections: ['design-your-own-lock-service', 'records-and-renewals', 'what-the-service-cannot-promise'],
+  },
+  { answer: 'lock-service' },
   { answer: 'rate-limit' },
   { answer: 'file' },
   { exercise: 'meeting-room' },

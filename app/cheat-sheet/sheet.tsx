@@ -1,13 +1,14 @@
-// The cheat sheet: five parts that print on one page, and then the answers.
+// The cheat sheet: five parts that print on one page, and then two more and the answers.
 import type { ReactNode } from 'react';
 import { Picture } from '#components/diagram/picture.tsx';
 import { PrintButton } from '#components/lessons/print-button.tsx';
 import { StepEnd } from '#components/plan/step-end.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
+import { TextTable } from '#components/ui/text-table.tsx';
 import { answerWithLock, answerWithoutLock } from '#content/cheat-sheet.ts';
-import { decisionTable, threeMistakes } from '#lib/node/course/cheat-sheet.ts';
 import { lessonFigure } from '#lib/node/course/diagrams/drawings.ts';
+import { summaryOf } from '#lib/node/course/summary.ts';
 
 type Props = { readonly mistakes: ReactNode; readonly answers: ReactNode };
 
@@ -19,24 +20,15 @@ export function CheatSheet({ mistakes, answers }: Props): ReactNode {
         <PrintButton />
       </div>
       <div className="first-page">
-        <Part title="Which lock to choose" className="print:col-span-full">
-          <DecisionTable />
+        <Part title="Which lock to choose" className="print:col-span-full print:[&_td:last-child]:whitespace-nowrap">
+          <SummaryTable slug="trade-offs" />
         </Part>
         <Part title="The template, with a lock and without" className="print:col-span-full">
           <Template text={answerWithLock} />
           <Template text={answerWithoutLock} />
         </Part>
         <Part title="Three mistakes, and what to say instead">
-          <dl>
-            {threeMistakes().map(({ said, better }) => (
-              <div key={said}>
-                <dt>Not {said}</dt>
-                <dd>
-                  <InlineCode text={better} />
-                </dd>
-              </div>
-            ))}
-          </dl>
+          <SummaryTable slug="common-mistakes" />
         </Part>
         <Part title="Fencing tokens">
           <Picture className="mt-2" drawing={lessonFigure('fencing')} />
@@ -45,39 +37,26 @@ export function CheatSheet({ mistakes, answers }: Props): ReactNode {
           {mistakes}
         </Part>
       </div>
+      <div className="second-page">
+        <Part title="The Redlock debate">
+          <SummaryTable slug="redlock-debate" />
+          <p className="template mt-3">{summaryOf('redlock-debate').say}</p>
+        </Part>
+        <Part title="Six use cases">
+          <SummaryTable slug="use-cases" />
+        </Part>
+      </div>
       {answers}
       <StepEnd kind="sheet" isMain />
     </article>
   );
 }
 
-function DecisionTable(): ReactNode {
-  const { heads, rows } = decisionTable();
-  return (
-    <table>
-      <thead>
-        <tr>
-          {heads.map((head) => (
-            <th key={head} scope="col">
-              {head}
-            </th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>
-        {rows.map(([need, ...cells]) => (
-          <tr key={need}>
-            <th scope="row">{need}</th>
-            {cells.map((cell) => (
-              <td key={cell}>
-                <InlineCode text={cell} />
-              </td>
-            ))}
-          </tr>
-        ))}
-      </tbody>
-    </table>
-  );
+const cellOf = (text: string): ReactNode => <InlineCode text={text} />;
+
+function SummaryTable({ slug }: { readonly slug: string }): ReactNode {
+  const { heads, rows } = summaryOf(slug);
+  return <TextTable heads={heads} rows={rows.map((cells) => cells.map(cellOf))} />;
 }
 
 function Template({ text }: { text: string }): ReactNode {

@@ -13,3 +13,9 @@ test('a place outlasts changes to the lesson, and an older release’s place lea
   expect(screenAt(passages, { heading: 'two', offset: 9 })).toBe(5);
   expect(screenAt(passages, { heading: 'gone', offset: 1 })).toBe(0);
 });
+
+test('a place in a section that has left leads to the text that followed it', () => {
+  const shown = ['intro', 'cron-jobs-the-job-that-ran-twice', 'how-to-say-it-in-the-interview'];
+  expect(screenAt(shown, { heading: 'the-six-cases', offset: 1 })).toBe(1);
+  expect(screenAt(shown, { heading: 'design-your-own-lock-service', offset: 3 })).toBe(2);
+});

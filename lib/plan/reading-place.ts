@@ -17,7 +17,18 @@ export function readingPlaceOf(passages: readonly string[], at: number): Reading
   return { heading, offset: at - passages.indexOf(heading ?? '') };
 }
 
+/** Where a reader goes on if their section has left its lesson or its position: at the first of these that shows. */
+const successors: ReadonlyMap<string, readonly string[]> = new Map([
+  ['the-six-cases', ['start-with-the-rule', 'cron-jobs-the-job-that-ran-twice']],
+  ['design-your-own-lock-service', ['how-to-say-it-in-the-interview']],
+]);
+
 export function screenAt(passages: readonly string[], place: ReadingPlace | null): number {
   const start = passages.indexOf(place?.heading ?? '');
-  return start < 0 ? 0 : Math.min(passages.length - 1, start + (place?.offset ?? 0));
+  if (start >= 0) return Math.min(passages.length - 1, start + (place?.offset ?? 0));
+  const next = successors.get(place?.heading ?? '') ?? [];
+  return Math.max(
+    0,
+    passages.findIndex((passage) => next.includes(passage)),
+  );
 }

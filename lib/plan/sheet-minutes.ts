@@ -1,12 +1,12 @@
 // How long the cheat sheet takes to read: ten minutes at most.
 
-/** With as many open mistakes as that page holds. */
-export const firstPageMinutes = 4;
+/** With as many open mistakes as the first page holds. */
+const minutesBeforeAnswers = 5;
 /** An answer takes a minute. The sheet folds any further ones. */
-export const maxSheetAnswers = 6;
+export const maxSheetAnswers = 5;
 /** A learner who has no answers yet gets those of the essential chapters. */
 const startingAnswers = 3;
 
 /** `answers` counts the questions that the learner has tried, or whose chapter they have read. */
 export const sheetMinutesOf = (answers: number): number =>
-  firstPageMinutes + Math.min(answers || startingAnswers, maxSheetAnswers);
+  minutesBeforeAnswers + Math.min(answers || startingAnswers, maxSheetAnswers);

@@ -13,6 +13,7 @@ import { lessonFigure } from '#lib/node/course/diagrams/drawings.ts';
 import { ChapterDemo } from './chapter-demo.tsx';
 import { ChapterTry } from './chapter-try.tsx';
 import { Claim, type ClaimProps } from './claim.tsx';
+import { DemoLink } from './demo-link.tsx';
 import { DepthPassage } from './depth-passage.tsx';
 import { type Exercises, LessonCard, LessonQuiz } from './exercises.tsx';
 import { SectionHead, Subheading } from './headings.tsx';
@@ -82,6 +83,7 @@ export function registry(parts: LessonParts): Record<string, ComponentType<never
     // Part of a <Try>, which reads its properties.
     Way: nothing,
     LiveDemo: () => <ChapterDemo {...figureOf(demoOfChapter(parts.slug))} tried={null} />,
+    DemoLink: () => <DemoLink slug={parts.slug} />,
     OnScreens,
   };
   return components as unknown as Record<string, ComponentType<never>>;

@@ -2,6 +2,7 @@
 import { forgetPlace, keepPlace, keptPlace, watchPlace } from '#lib/browser/drafts/place.ts';
 import { onReturn } from '#lib/browser/offline/on-return.ts';
 import { type ReadingPlace, readingPlaceOf, screenAt } from '#lib/plan/reading-place.ts';
+import { summary } from '#lib/plan/types.ts';
 import { lessonText } from './unseen-end.ts';
 
 /** A reader who stays for less time is only passing. */
@@ -13,7 +14,6 @@ const shownBlocks = (): readonly HTMLElement[] =>
   [...document.querySelectorAll<HTMLElement>('.blocks[data-screens]')].filter(
     (block) => block.offsetHeight > 0 && !block.closest('details:not([open])'),
   );
-const screenOf = (block: HTMLElement): number => Number.parseInt(block.dataset.screens ?? '', 10);
 
 /** `passages` has the passage of each screen. */
 export function followScrolling(slug: string, passages: readonly string[], signal: AbortSignal): void {
@@ -21,6 +21,12 @@ export function followScrolling(slug: string, passages: readonly string[], signa
   /** Whether the reader has used the page since it opened, or since they came back to it. */
   let hasMoved = false;
   let timer: ReturnType<typeof setTimeout> | undefined;
+
+  /** A summary is the top of the page. Its own screen comes late in an evening, which would skip the text before it. */
+  function screenOf(block: HTMLElement): number {
+    const screen = Number.parseInt(block.dataset.screens ?? '', 10);
+    return passages[screen] === summary ? 0 : screen;
+  }
 
   function show(place: ReadingPlace | null): void {
     const at = screenAt(passages, place);

@@ -71,7 +71,7 @@ test('an evening walks Use cases without the sections that are only on its page'
   await beginReading(page, 'use-cases', dealt);
   const seen = await walk(page, 'use-cases');
   expect(seen).not.toContain('booking-the-seat-sold-twice');
-  expect(seen).toEqual(['demo', ...dealt.slice(1)]);
+  expect(seen).toEqual(dealt.toSpliced(2, 0, 'demo').slice(1));
 });
 
 test('a spare step shows one fold of a chapter under its section’s heading, and finishes', async ({ page }) => {

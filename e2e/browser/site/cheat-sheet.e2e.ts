@@ -3,7 +3,16 @@ import { expect, type Page } from '@playwright/test';
 import { allQuestions } from '#lib/node/course/practice/questions.ts';
 import { test } from '../../support/test.ts';
 
-const parts = [/^Which lock/, /^The template/, /^Three mistakes/, /^Fencing/, /^Your open mistakes/, /^Answers/];
+const parts = [
+  /^Which lock/,
+  /^The template/,
+  /^Three mistakes/,
+  /^Fencing/,
+  /^Your open mistakes/,
+  /^The Redlock/,
+  /^Six use/,
+  /^Answers/,
+];
 /** A4 without its margins. */
 const paper = { width: 718, height: 1054 };
 
@@ -25,7 +34,7 @@ const smallestType = (page: Page): Promise<number> =>
     return Number((0.75 * Math.min(...sizes)).toFixed(2));
   });
 
-test('a new visitor’s phone shows the five parts in order, and then answers', async ({ page }) => {
+test('a new visitor’s phone shows the parts in order, and then answers', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await page.goto('/cheat-sheet');
   const sheet = page.getByRole('article');
@@ -33,7 +42,7 @@ test('a new visitor’s phone shows the five parts in order, and then answers', 
   await expect(headings).toHaveText(parts);
   const tops = await headings.evaluateAll((all) => all.map((one) => one.getBoundingClientRect().top));
   expect(tops).toEqual([...new Set(tops)].sort((one, other) => one - other));
-  await expect(sheet.getByRole('rowheader')).toHaveCount(5);
+  await expect(sheet.getByRole('rowheader')).toHaveCount(5 + 3 + 3 + 6);
   await expect(sheet.getByRole('heading', { level: 3 })).toHaveCount(3);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
 });
@@ -47,7 +56,7 @@ test('with many mistakes, the five parts print on one page, and Progress has the
   const [shown, total] = (await page.getByText('This page has room for').innerText()).match(/\d+/g).map(Number);
   await expect(page.locator('.first-page li')).toHaveCount(shown);
   expect(shown).toBeGreaterThan(3);
-  // With only the answers' heading left, a third page would mean that the first has overflowed.
+  // Without the answers, a third page would mean that the first has overflowed.
   await page.addStyleTag({ content: '#answers-to-say ~ * { display: none }' });
   // The longest list has twelve lines, and one more allows for an error of the estimate.
   await page.addStyleTag({ content: '.first-page ul { min-height: 13lh }' });

@@ -7,6 +7,7 @@ import { byTouch } from '../../support/input-methods.ts';
 import { lessonBar, partEnd, promptToAnswer, scrollToEnd } from '../../support/lesson-page.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { button, doStep } from '../../support/site/evening-steps.ts';
+import { beginEveningWith } from '../../support/site/shown-evening.ts';
 import { test } from '../../support/test.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
@@ -105,7 +106,23 @@ test('the thumb does a whole evening in one place, and skips nothing', async ({ 
     await pressThumb(page, /^(Next: |Finish the evening)/);
     await page.waitForURL((url) => url.href !== before && url.href !== last);
   }
-  expect([...met].sort()).toEqual(['card', 'grade', 'prediction', 'question', 'review', 'text', 'try']);
+  expect([...met].sort()).toEqual(['card', 'grade', 'question', 'review', 'text', 'try']);
+});
+
+test('the thumb skips no prediction', async ({ page }) => {
+  const href = '/lessons/sql';
+  await beginEveningWith(page, {
+    kind: 'lesson',
+    id: 'sql',
+    title: 'Read',
+    name: 'SQL',
+    href,
+    passages: ['lock-the-row'],
+  });
+  await page.goto(href);
+  const met = new Set<string>();
+  await readLesson(page, met);
+  expect([...met]).toContain('prediction');
 });
 
 test('outside an evening the main button is above the tabs, and the end of the page is above it', async ({ page }) => {

@@ -15,12 +15,15 @@ const whollyNew = [
   'scale#intro',
 ];
 
-/** Sections that a core gained when it was explained at more length. A reader of all its others has read that core. */
+/** Sections that a core gained when its text was lengthened or split. A reader of all its others has read that core. */
 const addedToCores = [
   'fencing#would-a-better-lock-help',
   'fencing#claiming-a-job-from-a-table',
   'scale#why-the-whole-shop-goes-down',
   'scale#the-sale-itself',
+  'redlock-debate#in-30-seconds',
+  'trade-offs#in-30-seconds',
+  'common-mistakes#in-30-seconds',
 ];
 
 /** The sections of removed chapters that stand whole in another. The others were summaries of what is there. */
@@ -32,6 +35,11 @@ const handedOn = [
   'decide#the-api-and-the-data',
   'decide#how-to-say-it-in-the-interview',
 ];
+
+/** What a stored step deals in place of a section that has left its chapter, so that it still finishes the chapter. */
+const dealtInstead: Readonly<Record<string, readonly string[]>> = {
+  'trade-offs#design-your-own-lock-service': ['the-holder-pauses', 'in-30-seconds'],
+};
 
 /** Older plans skipped the section of an idea that the placement test showed. These ideas had another one then. */
 const formerSections: Readonly<Record<string, string>> = {
@@ -112,10 +120,12 @@ export function creditFor(
 
 /**
  * What a planned step shows today: its own lesson if that kept any of its sections, else the lesson of the first. A
- * removed chapter goes on where its question is taught, because that question is the evening's next step.
+ * removed chapter goes on in the one that took its place.
  */
 export function readingNow(slug: string, anchors: readonly string[]): { slug: string; passages: readonly string[] } {
-  const places = anchors.flatMap((anchor) => passageNow(slug, anchor) ?? []);
+  const places = anchors
+    .flatMap((anchor) => dealtInstead[passageKey(slug, anchor)] ?? anchor)
+    .flatMap((anchor) => passageNow(slug, anchor) ?? []);
   const sections = places.filter(({ anchor }) => anchor !== intro);
   const first = sections.find((place) => place.slug === chapterNow(slug)) ?? sections[0] ?? placeNow(slug);
   const isShown = (anchor: string): boolean =>

@@ -95,7 +95,7 @@ function checkChapterElements(tree: MdxNode, where: Where): void {
   const fail = (node: MdxNode, fault: string): never => {
     throw new Error(`${where(node)}: ${fault}`);
   };
-  for (const node of elements(tree, 'Try', 'LiveDemo')) {
+  for (const node of elements(tree, 'Try', 'LiveDemo', 'DemoLink')) {
     parseOrThrow(noAttributes, attributes(node), where(node));
     if (!tree.children?.includes(node)) fail(node, 'it stands at the top level, on a line of its own');
   }

@@ -178,7 +178,8 @@ export const waySchema = z.strictObject({ says: z.string().min(1).max(90), on: z
 export const noAttributes = z.strictObject({});
 
 /** The mark under a chapter's heading. */
-export const sectionSchema = z.strictObject({ is: z.enum(sectionMarks) });
+/** An evening deals the section `after` the one with that anchor, wherever it stands on the page. */
+export const sectionSchema = z.strictObject({ is: z.enum(sectionMarks), after: z.string().optional() });
 
 export const depthSchema = z.strictObject({ level: z.enum(['senior', 'staff']) });
 

@@ -308,9 +308,9 @@ describe.each(minutesOffered.flatMap((minutes) => depths.map((level) => ({ minut
       expect(keysReadIn(steps)).toEqual(expect.arrayContaining(settings.minutes < 25 ? allCores : allDealt));
     });
 
-    test('ask every chapter’s question, or nine of the ten in 15 minutes', () => {
+    test('ask every chapter’s question', () => {
       const unasked = chapterQuestions.filter((id) => !namesIn(firstAnswers(steps)).includes(id));
-      expect(unasked).toEqual(settings.minutes < 25 ? ['order-saga'] : []);
+      expect(unasked).toEqual([]);
       for (const { plan } of lived.evenings) expect(plan.leftOut).toMatchObject({ lessons: [], questions: unasked });
     });
 
@@ -353,7 +353,7 @@ describe.each(minutesOffered.flatMap((minutes) => depths.map((level) => ({ minut
 
 test.each([
   [14, 15],
-  [12, 25],
+  [11, 25],
   [10, 25],
   [7, 25],
   [4, 60],
@@ -385,7 +385,7 @@ test.each([
 
 test.each([
   [12, 15, 6],
-  [10, 25, 10],
+  [10, 25, chapterQuestions.length],
   [7, 25, 5],
   [7, 15, 3],
   [4, 25, 3],
@@ -406,7 +406,7 @@ test.each([
 test('evenings of 15 minutes stop at the break, and go on with the rest and the answer', () => {
   const { evenings } = live({ days: 24, minutes: 15, level: 'senior' });
   const taught = evenings.map(({ plan }) => withoutRehearsals(withoutCards(plan.tonight)));
-  expect(taught.slice(0, 22)).toMatchObject(
+  expect(taught.slice(0, chapters.length + chapterQuestions.length)).toMatchObject(
     chapters.flatMap(({ lesson: slug, question }) =>
       !question
         ? [[{ slug, passages: anchorsOf(slug) }]]

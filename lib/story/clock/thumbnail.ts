@@ -12,9 +12,9 @@ export const thumbnailHeight = 84;
 const maxBarHeight = 20;
 const gap = 3;
 /** In the narrowest thumbnail. */
-const lettersAcross = 22;
+const lettersAcross = 25;
 /** Harm at the very end of a run needs this share of the width for its words. */
-const harmShare = 0.46;
+const harmShare = 0.5;
 
 export function thumbnailOf(timeline: Timeline): Thumbnail {
   const { spans, lanes, end } = timeline;

@@ -7,6 +7,7 @@ import type { Diagram } from '#lib/diagram/diagram.ts';
 import { intro, type Passage } from '#lib/plan/types.ts';
 import { levelOf, shownAt } from './folds.ts';
 import { attributes, elements, headingsOf, lineOf, type MdxNode } from './mdx.ts';
+import { inEveningOrder } from './sections.ts';
 
 export function wordsIn(text: string): number {
   return text.split(/\s+/).filter((word) => /[\p{L}\p{N}]/u.test(word)).length;
@@ -99,7 +100,7 @@ export type LessonPassage = Passage & {
 /** What a lesson shows besides its text: its title and question, and a live demo that plays for this long. */
 type Surroundings = { readonly top?: string; readonly demoSeconds?: number | undefined };
 
-/** The text before the first heading, each section without its folds, and each fold, in the order of their headings. */
+/** The text before the first heading, each section without its folds, and each fold, in the order of an evening. */
 export function passagesOf(tree: MdxNode, { top, demoSeconds = 0 }: Surroundings = {}): readonly LessonPassage[] {
   const headings = headingsOf(tree);
   const headingAt = (node: MdxNode) => headings.find(({ line }) => line === lineOf(node));
@@ -118,7 +119,7 @@ export function passagesOf(tree: MdxNode, { top, demoSeconds = 0 }: Surroundings
     owner.minutes += minutesToDo(effort);
   }
   add(section, reading(top));
-  for (const block of tree.children ?? []) {
+  for (const block of inEveningOrder(tree).children ?? []) {
     if (block.name === 'Section') section.mark = attributes(block).is as SectionMark;
     const fold = block.name === 'Depth' && block.children?.[0] && headingAt(block.children[0]);
     const heading = headingAt(block);

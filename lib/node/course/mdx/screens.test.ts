@@ -81,7 +81,7 @@ test.each(lessons)('$slug: every block is on a screen of its passage, and no scr
   const screens = screensOf(lesson.tree);
   const blocks = (shownAt(lesson.tree, 'staff').children ?? [])
     .flatMap((block) => (block.name === 'Depth' ? (block.children ?? []) : block))
-    .filter(({ name }) => name !== 'Section');
+    .filter(({ name }) => name !== 'Section' && name !== 'DemoLink');
   expect(new Set(screens.flatMap(({ nodes }) => nodes.map(({ position }) => position)))).toEqual(
     new Set(blocks.map(({ position }) => position)),
   );

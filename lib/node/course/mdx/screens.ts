@@ -2,6 +2,7 @@
 import { intro } from '#lib/plan/types.ts';
 import { shownAt } from './folds.ts';
 import { attributes, headingsOf, lineOf, type MdxNode, plainText } from './mdx.ts';
+import { inEveningOrder } from './sections.ts';
 
 /** `sentence`, `way` and `demo` are the three screens of a <Try>. */
 export type ScreenDecision = 'sentence' | 'way' | 'demo' | 'prediction' | 'card' | 'question';
@@ -48,7 +49,7 @@ function linesIn(node: MdxNode): number {
 /** The parser puts an element that opens and closes on one line into a paragraph. */
 function kindsOf(block: MdxNode): readonly BlockKind[] {
   const node = block.type === 'paragraph' && block.children?.length === 1 ? block.children[0]! : block;
-  if (node.name === 'Section') return [];
+  if (node.name === 'Section' || node.name === 'DemoLink') return [];
   if (node.name === 'LiveDemo') return ['demo'];
   if (node.name === 'Try') return ['sentence', 'way', 'demo'];
   if (node.name === 'Card') return ['card'];
@@ -65,7 +66,7 @@ function blocksOf(tree: MdxNode): readonly Block[] {
   const headings = headingsOf(tree);
   const anchorOf = (node: MdxNode | undefined) => headings.find(({ line }) => node && line === lineOf(node))?.anchor;
   let section: string = intro;
-  return (shownAt(tree, 'staff').children ?? []).flatMap((block) => {
+  return (shownAt(inEveningOrder(tree), 'staff').children ?? []).flatMap((block) => {
     if (block.depth === 2) section = anchorOf(block) ?? section;
     const nodes = block.name === 'Depth' ? (block.children ?? []) : [block];
     const passage = (block.name === 'Depth' && anchorOf(nodes[0])) || section;

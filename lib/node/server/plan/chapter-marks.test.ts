@@ -79,6 +79,25 @@ test('a chapter that was marked on its page shows in Progress, and is not dealt'
   expect(await hasMore(user, 'trade-offs')).toBe(false);
 });
 
+describe('a plan from before the summaries', () => {
+  const anchorsOf = (keys) =>
+    keys.map((key) => key.split('#')[1]).filter((anchor) => !['in-30-seconds', 'the-holder-pauses'].includes(anchor));
+
+  test.each([
+    ['use-cases', 'the-six-cases'],
+    ['trade-offs', 'design-your-own-lock-service'],
+    ['redlock-debate'],
+    ['common-mistakes'],
+  ])('keeps the core of %s as read, and its open evening finishes the chapter', async (slug, ...former) => {
+    const reader = await learnerWith({ ...reading(slug, [...anchorsOf(coreOf(slug)), ...former]), outcome: 'done' });
+    expect(await readingOf(reader, slug)).toBe('core');
+    const user = await learnerWith(reading(slug, [...anchorsOf(dealtOf(slug)), ...former]));
+    await finish(user);
+    expect(await readSlugs(user)).toEqual([slug]);
+    expect(await plannedOf(user, slug)).toEqual([]);
+  });
+});
+
 describe.each([
   [
     'redlock',
@@ -89,7 +108,7 @@ describe.each([
   [
     'decide',
     'trade-offs',
-    'design-your-own-lock-service',
+    'four-questions-in-this-order',
     'four-questions-in-this-order the-report the-api-and-the-data',
   ],
 ])('the removed chapter %s', (removed, slug, section, anchors) => {
@@ -102,7 +121,7 @@ describe.each([
     expect(await readingOf(user, slug)).toBe('part');
   }
 
-  test('goes on tonight where its question is taught', async () => {
+  test('goes on tonight in the chapter that took its place', async () => {
     const user = await learnerWith(step);
     const [shown] = (await runningEvening(user, today)).steps;
     expect(shown).toMatchObject({ state: 'open', href: `/lessons/${slug}` });

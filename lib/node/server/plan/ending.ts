@@ -6,10 +6,11 @@ import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { elements, lineOf, type MdxNode, plainText } from '#lib/node/course/mdx/mdx.ts';
 import { dealtOf } from '#lib/node/course/path.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
+import { summaryOf } from '#lib/node/course/summary.ts';
 import { listAttemptsSince } from '#lib/node/store/attempts.ts';
 import { textsFor } from '#lib/node/store/evenings.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
-import { intro, keysReadIn, passageKey, type Step } from '#lib/plan/types.ts';
+import { intro, keysReadIn, passageKey, type Step, summary } from '#lib/plan/types.ts';
 import type { EveningEnding, QuestionResult } from '#lib/practice/sheet/evening-ending.ts';
 import { sheetAnswerOf } from '#lib/practice/sheet/sheet-answer.ts';
 import { readEvenings } from '../request/reads.ts';
@@ -37,7 +38,8 @@ function sayThisIn(slug: string, passages: ReadonlySet<string>): string | undefi
   if (!lesson) return undefined;
   const sectionOf = (node: MdxNode): string =>
     lesson.headings.findLast(({ line }) => line < lineOf(node))?.anchor ?? intro;
-  const boxes = elements(lesson.tree, 'SayThis');
+  // A summary is about the whole chapter, and not about its practice question.
+  const boxes = elements(lesson.tree, 'SayThis').filter((one) => sectionOf(one) !== summary);
   const box = boxes.findLast((one) => passages.has(passageKey(slug, sectionOf(one)))) ?? boxes[0];
   return box && plainText(box).trim();
 }
@@ -84,7 +86,7 @@ export async function loadEnding(userId: string, day: Day, tomorrow: readonly St
   // An evening with a chapter ends on that chapter alone.
   const ofChapters = questionsAfter(read).flatMap(resultOf);
   const summaries = chapters.flatMap(({ lesson, question }): readonly QuestionResult[] => {
-    const sayThis = question === null && read.includes(lesson) ? sayThisIn(lesson, passages) : undefined;
+    const sayThis = question === null && read.includes(lesson) ? summaryOf(lesson).say : undefined;
     return sayThis ? [{ question: lessonBySlug(lesson)!.question, firstTries: [], toSay: null, sayThis }] : [];
   });
   const answered = asked.filter((id) => attempts.some(({ questionId }) => questionId === id));

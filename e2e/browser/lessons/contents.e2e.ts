@@ -1,0 +1,66 @@
+// A reader of a lesson's page knows where they are, and can read its tables on a phone.
+import { expect, type Page } from '@playwright/test';
+import { standaloneChapters } from '#content/path.ts';
+import { hydrated } from '../../support/scripts.ts';
+import { test } from '../../support/test.ts';
+
+const contentsOn = (page: Page) => page.getByRole('navigation', { name: 'Contents' });
+
+test('a laptop keeps the contents beside the text and the demo, and marks the section', async ({ page }) => {
+  await page.goto('/lessons/trade-offs');
+  const list = contentsOn(page).getByRole('list');
+  const marked = list.locator('[aria-current]');
+  await expect(marked).toHaveText('In 30 seconds');
+  await page.getByRole('link', { name: /^Break it yourself/ }).click();
+  await expect(marked).toHaveText('Five locks, one fault');
+  await expect(list).toBeInViewport({ ratio: 1 });
+  const [contents, demo] = await Promise.all([list.boundingBox(), page.locator('#demo').boundingBox()]);
+  expect(contents.x + contents.width).toBeLessThan(demo.x);
+  expect(demo.x + demo.width).toBeLessThan(page.viewportSize().width);
+  await list.getByRole('link').last().press('Enter');
+  await expect(marked).toHaveText('Check yourself');
+  await expect(marked).toBeInViewport();
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 664 }, hasTouch: true });
+
+  test('one line stays at the top, names the section and opens the contents', async ({ page }) => {
+    await page.goto('/lessons/trade-offs');
+    const line = contentsOn(page).getByRole('button');
+    const link = contentsOn(page).getByRole('link', { name: 'Several regions' });
+    await hydrated(line);
+    await line.tap();
+    await link.tap();
+    await expect(link).toBeHidden();
+    await expect(line).toContainText('Several regions');
+    const { y, height } = await line.boundingBox();
+    expect(y).toBe(0);
+    expect((await page.locator('#several-regions').boundingBox()).y).toBeGreaterThan(height);
+    await line.press('Enter');
+    await expect(link).toBeInViewport();
+    await page.keyboard.press('Escape');
+    await expect(link).toBeHidden();
+  });
+
+  test('each summary’s table is within two screens, and the cheat sheet has the same, with room to read', async ({
+    page,
+  }) => {
+    const narrowestCell = () =>
+      page.locator('.text-table td > div').evaluateAll((all) => Math.min(...all.map((one) => one.clientWidth)));
+    await page.goto('/cheat-sheet');
+    const plain = (text) => text.replaceAll(/\s/g, ' ');
+    const onSheet = (await page.getByRole('table').allTextContents()).map(plain);
+    expect(await narrowestCell()).toBeGreaterThan(230);
+    for (const slug of standaloneChapters) {
+      await page.goto(`/lessons/${slug}`);
+      const table = page.getByRole('table').first();
+      await expect(table).toBeInViewport();
+      const { y, height } = await table.boundingBox();
+      // The bars at the top and the bottom cover some of each screen.
+      expect(y + height, slug).toBeLessThan(608 + 564);
+      expect(await narrowestCell(), slug).toBeGreaterThan(230);
+      expect(onSheet).toContain(plain(await table.textContent()));
+    }
+  });
+});
