@@ -18,6 +18,7 @@ const sql = {
   migration: printed('sql-locks', 'pg_advisory_xact_lock'),
   exclusion: printed('sql', 'EXCLUDE'),
   version: printed('sql', 'version + 1'),
+  onePayment: printed('isolation', 'CREATE UNIQUE INDEX'),
 };
 
 test('every block has a test', () => {
@@ -43,6 +44,15 @@ describe('in PostgreSQL', needs('postgres'), () => {
     const counts = await crowd(12, (one, me) => one.changes(statement, { me, ...values }));
     return counts.filter(Boolean).length;
   }
+
+  test('an index on an expression refuses a second payment until the first has failed', async () => {
+    await db.run(['CREATE TABLE payments (order_id int NOT NULL, state text NOT NULL)', sql.onePayment]);
+    const pay = "INSERT INTO payments VALUES (42, 'pending') ON CONFLICT DO NOTHING";
+    for (let card = 0; card < 2; card += 1) {
+      expect(await race(pay)).toEqual([1, 0]);
+      await db.run("UPDATE payments SET state = 'failed'");
+    }
+  });
 
   test('two buyers who check before either writes both sell the seat', async () => {
     await seat();

@@ -21,7 +21,7 @@ describe.each(memories)('the idempotent handler, if the other side %s', needs('p
   const { a, b, db, crowd, race, waits } = sharedDatabase();
   const crash = crasher(crowd);
   let bank: Bank;
-  let alerts: unknown[];
+  const alerts = async (): Promise<number> => (await db.column('SELECT ref FROM alerts')).length;
   const clock = new Clock();
   const paid = expect.objectContaining({ status: 201, paid: 60 });
   const request = { shop: 1, headers: { 'idempotency-key': '42' }, body: { amount: 60 } };
@@ -30,7 +30,6 @@ describe.each(memories)('the idempotent handler, if the other side %s', needs('p
       ...clock.scope,
       hash: JSON.stringify,
       bank: bank.client(step),
-      alertPerson: (row: unknown) => alerts.push(row),
       hasFailed: async (ref: string) =>
         (await session.column("SELECT response->>'paid' = '0' FROM charges WHERE ref = :ref", { ref }))[0],
       log: () => {},
@@ -44,7 +43,6 @@ describe.each(memories)('the idempotent handler, if the other side %s', needs('p
   const once = { bank: [60], shops: [60, 0] };
   beforeEach(async () => {
     bank = new Bank(clock, memory);
-    alerts = [];
     await clock.start(db, a, b);
     await db.run([shopTables, code.keys]);
   });
@@ -120,10 +118,13 @@ describe.each(memories)('the idempotent handler, if the other side %s', needs('p
     expect([await post(a), await purgeAfter(1), await post(a), await money()]).toEqual([paid, 0, paid, once]);
   });
 
-  test('keeps an old row open while the bank knows nothing, since its request may still arrive', async () => {
+  test('alerts once and keeps an old row open while the bank knows nothing, since its request may arrive', async () => {
     const finish = await stallBefore(2, (step) => post(a, {}, step));
     await purgeAfter(168);
-    expect([await post(b), alerts.length, bank.calls]).toEqual([{ status: 409 }, 1, 0]);
+    await server(b).recover();
+    expect(await alerts()).toBe(1);
+    await clock.pass(db, 0.1);
+    expect([await post(b), await alerts(), bank.calls]).toEqual([{ status: 409 }, 1, 0]);
     expect([await finish(), await money()]).toEqual([paid, once]);
   });
 

@@ -22,7 +22,7 @@ describe.each(memories)('a payment with a pending row, if the other side %s', ne
   const { a, b, db, crowd } = sharedDatabase();
   const crash = crasher(crowd);
   let provider: Bank;
-  let alerts: unknown[];
+  const alerts = async (): Promise<number> => (await db.column('SELECT ref FROM alerts')).length;
   const clock = new Clock();
   const order = { id: 42, amount: 60 };
   const stateOf = (charge?: Charge) => charge && (charge.paid ? 'paid' : 'failed');
@@ -31,7 +31,6 @@ describe.each(memories)('a payment with a pending row, if the other side %s', ne
       ...clock.scope,
       charge: (amount: number, keyed: Keyed) => provider.client(step).charge({ amount }, keyed).then(stateOf),
       lookUp: (by: Keyed) => provider.client(step).lookUp(by).then(stateOf),
-      alertPerson: (row: unknown) => alerts.push(row),
     });
     return { settle, pay: (what: typeof order, attempt = randomUUID()) => pay(what, attempt) };
   };
@@ -50,7 +49,6 @@ describe.each(memories)('a payment with a pending row, if the other side %s', ne
   }
   beforeEach(async () => {
     provider = new Bank(clock, memory);
-    alerts = [];
     await clock.start(db, a, b);
     await db.run([paymentTables, code.onePayment]);
   });
@@ -105,9 +103,9 @@ describe.each(memories)('a payment with a pending row, if the other side %s', ne
   ])('%s', async (_, point, end) => {
     await crash(point, (one, step) => worker(one, step).pay(order));
     await clock.pass(db, 168);
-    await recover(b);
+    await Promise.all([recover(a), recover(b)]);
     await worker(b).pay(order);
-    expect([provider.taken, await states(), alerts.length]).toEqual(end);
+    expect([provider.taken, await states(), await alerts()]).toEqual(end);
   });
 
   test('needs reconciliation for a request that outlives the provider’s key', async () => {

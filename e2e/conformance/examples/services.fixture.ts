@@ -4,13 +4,16 @@ import { load, printed } from './printed.ts';
 import { signal } from './signal.ts';
 import type { Session } from './sql-session.ts';
 
+const functions = (...names: string[]): string =>
+  names.map((name) => printed('idempotency', `function ${name}`)).join('\n');
+
 export const code = {
   onePayment: printed('idempotency', 'CREATE UNIQUE INDEX'),
   // The block of `work` defines `isOld`.
-  pay: `${printed('idempotency', 'function pay')}\n${printed('idempotency', 'function work')}`,
+  pay: functions('pay', 'work', 'alertPerson'),
   keys: printed('idempotency', 'CREATE TABLE keys'),
   reconcile: printed('idempotency', 'function reconcile'),
-  handler: ['postCharge', 'work', 'takeOver'].map((name) => printed('idempotency', `function ${name}`)).join('\n'),
+  handler: functions('postCharge', 'work', 'takeOver', 'alertPerson'),
   forget: printed('idempotency', 'DELETE FROM keys'),
   saga: printed('sagas', 'function advance'),
   giveBack: printed('sagas', "'returning'"),
@@ -22,6 +25,7 @@ export const code = {
 export type Calls<Name extends string> = Record<Name, (...values: unknown[]) => Promise<unknown>>;
 
 export const paymentTables = `
+  CREATE TABLE alerts (ref uuid PRIMARY KEY);
   CREATE TABLE orders (id bigint PRIMARY KEY, amount int NOT NULL CHECK (amount > 0));
   CREATE TABLE payments (
     id uuid PRIMARY KEY DEFAULT gen_random_uuid(),
@@ -33,6 +37,7 @@ export const paymentTables = `
   INSERT INTO orders VALUES (42, 60), (43, 60)`;
 
 export const shopTables = `
+  CREATE TABLE alerts (ref uuid PRIMARY KEY);
   CREATE TABLE shops (id int PRIMARY KEY, balance int NOT NULL DEFAULT 0 CHECK (balance >= 0));
   CREATE TABLE charges (ref uuid PRIMARY KEY, shop int NOT NULL REFERENCES shops, body jsonb NOT NULL, response jsonb NOT NULL);
   INSERT INTO shops VALUES (1), (2)`;

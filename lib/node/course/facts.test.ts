@@ -145,6 +145,31 @@ test.each([
     about: /\| Session \| Id|arrive after A has released the lock/,
     names: /last request id|session remembers/,
   },
+  {
+    fact: 'locking the room in MySQL needs read committed',
+    about: /MySQL[^.]*lock the room/,
+    names: /at read committed/,
+  },
+  {
+    fact: 'a failed version check reads again outside its old snapshot',
+    about: /B must read again/,
+    names: /in a new transaction/,
+  },
+  {
+    fact: 'MySQL has no partial index',
+    about: /^(?!<).*(?:partial index|leaves out (?:declined|failed|expired))/,
+    names: /MySQL|index an expression/,
+  },
+  {
+    fact: 'MySQL counts no row for a write that repeats the same values',
+    about: /retry after a lost reply succeeds too|^An equal token passes/,
+    names: /#what-else-differs-in-mysql/,
+  },
+  {
+    fact: 'a lock timeout needs a rollback, since MySQL keeps the other locks',
+    about: /timeout, which releases what you hold/,
+    names: /roll back/,
+  },
 ])('$fact', ({ about, names }) => {
   expect(saying(about)).not.toEqual([]);
   expect(saying(about).filter(({ text }) => !names.test(text))).toEqual([]);
