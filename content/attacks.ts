@@ -102,7 +102,7 @@ export const targets: Readonly<Record<string, Target>> = {
     accepts: ['atomic', 'conditional'],
     transactional: true,
     usualLock: 'redis',
-    remedy: 'I drop the lock and count with one atomic increment, in a script that also sets the expiry.',
+    remedy: 'I drop the lock and count with one atomic increment, in a script that also sets a new key’s expiry.',
     leavesOut: 'the counter’s expiry, the edge of a window, and a Redis outage',
     means: {
       'no-lock-needed': { lock: 'none' },

@@ -49,7 +49,7 @@ points:
     idea: atomic-counter
     label: Counts add up, and reset
     text: Requests that arrive at once are all counted, and no crash leaves a count that never resets.
-    advice: Increment the counter and set its expiry in one Redis script.
+    advice: In one Redis script, increment and set the expiry if the key is new.
     detail: Simultaneous requests must each count, and the allowance must return even after a crash or while the customer keeps retrying.
     case: Two servers overwrite each other’s count. Or a count never resets, and blocks a customer who is within the limit.
     level: mid
@@ -256,7 +256,7 @@ mistakes:
     central: true
     fixedBy: [no-lock, atomic-count]
     ask: A server crashes while holding your biggest customer’s lock. What happens to their requests?
-    reply: They all wait until the lock expires, so I’d drop the lock. One script increments the counter and sets its expiry atomically.
+    reply: They all wait until the lock expires, so I’d drop the lock. One script increments the counter and sets its expiry if the key is new.
   - id: read-then-write
     idea: check-then-write
     label: Reads the count, then writes it back
@@ -264,7 +264,7 @@ mistakes:
     central: true
     fixedBy: [atomic-count]
     ask: Fifty servers all read a count of 10 at the same moment. What is the count afterwards?
-    reply: Eleven, so I’d lose forty-nine requests. Instead, Redis should increment the counter and set the expiry in one script, and I compare the number it returns.
+    reply: Eleven, so I’d lose forty-nine requests. Instead, Redis should increment the counter and set a new key’s expiry in one script, and I compare the number it returns.
   - id: separate-expire
     idea: two-step-expiry
     label: Sets the expiry in a second command
@@ -272,7 +272,7 @@ mistakes:
     central: true
     fixedBy: [atomic-count]
     ask: Your server dies right after the increment that creates the key. When does that counter reset?
-    reply: Never, and the customer ends up blocked. I’d put the increment and the expiry in one Lua script, so a key can’t exist without a TTL.
+    reply: Never, and the customer ends up blocked. I’d put the increment and a new key’s expiry in one Lua script, so a key can’t exist without a TTL.
   - id: no-expiry
     idea: no-expiry
     label: Keeps counters without an expiry
@@ -296,7 +296,7 @@ mistakes:
     central: true
     fixedBy: [atomic-count, scale-out]
     ask: One customer’s requests all reach one server. Another’s spread across all fifty. What limit does each get?
-    reply: One gets fifty times as much as the other. They need a shared counter in Redis, with one script that increments it and sets the expiry atomically.
+    reply: One gets fifty times as much as the other. They need a shared counter in Redis, with one script that increments it and sets the expiry if the key is new.
   - id: fail-closed
     idea: fail-closed
     label: Blocks customers when Redis is down
@@ -328,4 +328,4 @@ mistakes:
     central: true
     fixedBy: [atomic-count]
     ask: Every API call now waits for a disk write. What would a lost count really cost you?
-    reply: Only a few extra requests, which do no harm. I’d count in Redis instead, with one script that increments the key and sets its expiry.
+    reply: Only a few extra requests, which do no harm. I’d count in Redis instead, with one script that increments the key and sets its expiry if it is new.

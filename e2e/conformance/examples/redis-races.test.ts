@@ -38,6 +38,20 @@ describe('races in Redis', needs('redis'), () => {
     expect([await slow.multi().del('lock').exec(), await other.get('lock')]).toEqual([null, 'b']);
   });
 
+  test.each([
+    ['fails without UNWATCH', false, 'a'],
+    ['works with UNWATCH', true, null],
+  ])('after a release that found another value, the next one %s', async (_, unwatches, left) => {
+    await other.set('lock', 'b');
+    await slow.watch('lock');
+    if (unwatches) await slow.unwatch();
+    await other.del('lock');
+    await slow.set('lock', 'a', 'NX');
+    await slow.watch('lock');
+    await slow.multi().del('lock').exec();
+    expect(await other.get('lock')).toBe(left);
+  });
+
   test('a GET and then a DEL deletes the lock of a holder that came in between', async () => {
     await slow.set('lock', 'a');
     expect(await slow.get('lock')).toBe('a');

@@ -38,6 +38,21 @@ describe('in PostgreSQL', needs('postgres'), () => {
     for (const one of [a, b]) await one.run('RESET lock_timeout');
   });
 
+  test('a concurrent index that times out is invalid, and must be dropped before the retry', async () => {
+    const create = 'CREATE INDEX CONCURRENTLY by_status ON orders (status)';
+    const invalid = () => db.column('SELECT indexrelid::regclass::text FROM pg_index WHERE NOT indisvalid');
+    await openShop(db, 1);
+    await a.run('BEGIN; DELETE FROM orders');
+    await b.run("SET lock_timeout = '20ms'");
+    await expect(b.run(create)).rejects.toThrow('lock timeout');
+    await Promise.all([a.run('ROLLBACK'), b.run('RESET lock_timeout')]);
+    await expect(b.run(create)).rejects.toThrow('already exists');
+    expect(await invalid()).toEqual(['by_status']);
+    await b.run('DROP INDEX by_status');
+    await b.run(create);
+    expect(await invalid()).toEqual([]);
+  });
+
   test('the provider’s charges show each invoice that was paid twice, first charge first', async () => {
     await db.run(`CREATE TABLE provider_charges (id text PRIMARY KEY, invoice int, status text, at timestamptz);
       INSERT INTO provider_charges VALUES ('a', 42, 'succeeded', now()), ('b', 42, 'succeeded', 'yesterday'),
