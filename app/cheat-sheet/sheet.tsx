@@ -20,7 +20,7 @@ export function CheatSheet({ mistakes, answers }: Props): ReactNode {
         <PrintButton />
       </div>
       <div className="first-page">
-        <Part title="Which lock to choose" className="print:col-span-full print:[&_td:last-child]:whitespace-nowrap">
+        <Part title="Which lock to choose" className="print:col-span-full">
           <SummaryTable slug="trade-offs" />
         </Part>
         <Part title="The template, with a lock and without" className="print:col-span-full">

@@ -144,15 +144,15 @@ test('a learner on a phone does four of fourteen evenings, and ends the plan', a
 
   await study(
     page,
-    chapters.slice(6).filter(({ lesson }) => lesson !== 'trade-offs'),
+    chapters.slice(6).filter(({ lesson }) => lesson !== 'scale'),
     at(8, 20),
   );
   await comeBack(page, at(13, 20));
   await expect(page.getByText('Welcome back.')).toBeVisible();
   expect(await doInTime(page, await readTonight(page, 2), byTouch)).toEqual([
     '/review',
-    '/lessons/trade-offs',
-    '/practice/lock-service',
+    '/lessons/scale',
+    '/practice/flash-sale',
   ]);
   await expect(toSay.getByText('Learn the underlined')).toBeVisible();
 
@@ -160,7 +160,7 @@ test('a learner on a phone does four of fourteen evenings, and ends the plan', a
   await comeBack(page, at(14, 19));
   expect(await doInTime(page, await readTonight(page, 1), byTouch)).toEqual([
     '/review',
-    '/practice/lock-service',
+    '/practice/flash-sale',
     '/practice/mock',
   ]);
   await expect(page.getByText('4 of 14 evenings done')).toBeVisible();
