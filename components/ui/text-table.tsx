@@ -6,7 +6,7 @@ type Props = { readonly heads: Cells; readonly rows: readonly Cells[] };
 
 /** A line of a phone has about 45 letters, and a row that needs more than two lines is hard to read across. */
 const maxLetters = 70;
-const maxColumns = 3;
+const maxColumns = 4;
 
 function textOf(node: ReactNode): string {
   if (isValidElement<{ children?: ReactNode; text?: string }>(node))
@@ -40,7 +40,9 @@ export function TextTable({ heads, rows }: Props): ReactNode {
         <tbody>
           {rows.map(([name, ...cells], row) => (
             <tr key={row}>
-              <th scope="row">{name}</th>
+              <th scope="row" data-head={heads.length >= maxColumns ? textOf(heads[0]) : undefined}>
+                {name}
+              </th>
               {cells.map((cell, at) => (
                 <td key={at} data-head={textOf(heads[at + 1])}>
                   <div>{cell}</div>

@@ -37,8 +37,10 @@ test.describe('on a phone', () => {
     const { y, height } = await line.boundingBox();
     expect(y).toBe(0);
     expect((await page.locator('#several-regions').boundingBox()).y).toBeGreaterThan(height);
+    const scrolled = await page.evaluate(() => scrollY);
     await line.press('Enter');
     await expect(link).toBeInViewport();
+    expect(await page.evaluate(() => scrollY)).toBe(scrolled);
     await page.keyboard.press('Escape');
     await expect(link).toBeHidden();
   });

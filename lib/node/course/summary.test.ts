@@ -39,7 +39,7 @@ describe.each(standaloneChapters)('%s', (slug) => {
 
 test.each([
   ['use-cases', [/^Booking/, /^Payments.*idempotency/, /^Leader/, /^Cron.*unique on job/, /^Rate.*INCR/, /^Files/]],
-  ['trade-offs', [/^Redis.*wastes/, /^Redlock.*no token/, /^ZooKeeper.*token/, /^etcd/, /^Row lock.*one database/]],
+  ['trade-offs', [/^Redis.*wastes/, /^Redlock.*clock jump/, /^ZooKeeper.*token/, /^etcd/, /^Row lock.*one database/]],
   ['redlock-debate', [/^Clocks.*jump/, /^Pauses/, /^Fencing.*random value/]],
   ['common-mistakes', [/SETNX.*SET NX PX/, /long TTL.*short TTL/, /solve all.*conditional update/]],
 ])('the table of %s has a row for each case', (slug, rows) => {
