@@ -3,7 +3,7 @@ import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
 import { AnswerSheet } from '#components/progress/answer-sheet.tsx';
 import { essentialChapters } from '#content/path.ts';
-import { chapterAnswers } from '#lib/node/course/cheat-sheet.ts';
+import { chapterAnswers } from '#lib/node/course/practice/sheet-answers.ts';
 import { loadOpenMistakes } from '#lib/node/server/cards/mistakes.ts';
 import { loadSheetAnswers } from '#lib/node/server/progress/sheet-answers.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';

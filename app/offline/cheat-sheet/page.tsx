@@ -3,7 +3,7 @@ import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
 import { AnswerSheet } from '#components/progress/answer-sheet.tsx';
 import { mainLessons } from '#content/path.ts';
-import { chapterAnswers } from '#lib/node/course/cheat-sheet.ts';
+import { chapterAnswers } from '#lib/node/course/practice/sheet-answers.ts';
 import { CheatSheet } from '../../cheat-sheet/sheet.tsx';
 
 export const metadata: Metadata = {
