@@ -97,7 +97,7 @@ function harmWords(run: WorkersRun): string {
   if (!isTurnOfA(run, checkedAt))
     return 'Kleppmann’s case: A trusted replies that were too old. Ann gets two invoices.';
   return run.events.pauses.some(({ from }) => from >= checkedAt)
-    ? 'Ann gets two invoices. Antirez: any lease fails here. Kleppmann: so use tokens.'
+    ? 'Ann gets two invoices. Kleppmann: use a token. Antirez: no inbox can check it.'
     : 'A’s work took longer than the time that was left. Ann gets two invoices.';
 }
 

@@ -121,11 +121,10 @@ export function resultOf(
     return { ...whyHarmed(lock, checksTokens, run, ledger), verdict };
   }
   const fault = faultOf(run);
-  const retry = fault === 'crash' ? 'needs a retry' : 'A must retry';
   const verdict: RowTelling['verdict'] =
     fault === 'kill' && lock === 'sql'
       ? { text: 'Safe, but down', tone: 'strong' }
-      : { text: ledger.kept.includes('A') ? 'Both saved' : `Safe; ${retry}`, tone: 'held' };
+      : { text: ledger.kept.includes('A') ? 'Both saved' : '€170 after a retry', tone: 'held' };
   if (fault === 'kill') return { ...afterKill(lock, run), verdict };
   if (fault === 'crash') return { ...afterCrash(lock, run), verdict };
   return { ...(fault ? afterFreeze(lock, run) : why('They took turns.')), verdict };

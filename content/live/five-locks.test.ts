@@ -12,7 +12,7 @@ import { fiveLocks } from './five-locks.ts';
 
 const runAt = (on, presses) => play(fiveLocks, readSetting(fiveLocks, on, presses));
 const both = '€170 Both saved';
-const retry = '€150 Safe; A must retry';
+const retry = '€150 €170 after a retry';
 const down = '€100 Safe, but down';
 
 test.each([
@@ -21,8 +21,8 @@ test.each([
   ['token', 'freeze@8', [retry, '€120 €50 erased', retry, retry, retry]],
   ['', 'kill@6', ['€150 €20 erased', both, both, both, down]],
   ['token', 'kill@6', ['€150 €20 erased', both, both, both, down]],
-  ['', 'crash@8', Array(5).fill('€150 Safe; needs a retry')],
-  ['token', 'crash@8', Array(5).fill('€150 Safe; needs a retry')],
+  ['', 'crash@8', Array(5).fill(retry)],
+  ['token', 'crash@8', Array(5).fill(retry)],
 ])('on=%s do=%s ends as the chapter says', (on, presses, results) => {
   const { rows } = runAt(on, presses).timeline;
   expect(rows.map(({ totals, verdict }) => `${totals.at(-1).labels[0]} ${verdict.text}`)).toEqual(results);
@@ -86,9 +86,7 @@ function expectTruth(run) {
   for (const [at, { id, total, erased, isRefused, waited }] of facts.entries()) {
     const { verdict, totals, reason } = timeline.rows[at];
     const isDown = id === 'sql' && fault === 'kill';
-    const unharmed = isDown
-      ? 'Safe, but down'
-      : { 170: 'Both saved', 150: `Safe; ${fault === 'crash' ? 'needs a' : 'A must'} retry` }[total];
+    const unharmed = isDown ? 'Safe, but down' : { 170: 'Both saved', 150: '€170 after a retry' }[total];
     expect(verdict.text, address).toBe(erased ? `€${erased} erased` : unharmed);
     expect(totals.at(-1).labels, address).toEqual([`€${total}`]);
     if (/refused/.test(reason[0])) expect(isRefused, address).toBe(true);
@@ -112,7 +110,7 @@ function expectTruth(run) {
     ).toEqual([]);
     const labels = frames.at(-1).labels.map((label) => label.text);
     expect(
-      labels.filter((label) => /^(Safe|Both|€\d+ erased)/.test(label)),
+      labels.filter((label) => /^(Safe|Both|€170 after|€\d+ erased)/.test(label)),
       address,
     ).toHaveLength(5);
   }

@@ -41,7 +41,7 @@ export const fiveLocks: LiveDemo = {
   id: 'five-locks',
   goal: 'Which locks will lose a payment?',
   assumes:
-    'The row lock’s database holds the data itself, and has a 30 s idle timeout and no replica. Redis’s replica lags 10 s.',
+    'The row lock’s database holds the data itself, and has a 30 s idle timeout and no replica. Redis’s replica lags 10 s. A plain Redis lock has no token, so this one adds an INCR counter.',
   length: 82_000,
   rows,
   switches: [{ id: 'token', name: 'The store checks fencing tokens' }],

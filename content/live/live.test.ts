@@ -94,12 +94,15 @@ function expectAgreement(demo, run) {
     const moments = timesOf(timeline.sentences).flatMap((at) => [at, Math.max(0, at - 700)]);
     return moments.map((at) => ({ at, story: frameAt(at), width: size.width }));
   });
+  // Only an outage shows before the run's end: it is red while it lasts.
+  const outageAt = violation?.property === 'no-outage' && setting.presses.find(({ id }) => id === 'crash').at;
+  const judged = frames.filter(({ at }) => outageAt === false || at <= outageAt || at === timeline.end);
   expect(
     {
       stop: outcome === 'harmed' ? [timeline.end] : [],
       words: timesOf(timeline.sentences.filter(({ text }) => harmWords[demo.id].test(text))),
       tone: timesOf(timeline.sentences.filter(({ tone }) => tone === 'broken')),
-      picture: timesOf(frames.filter(({ story }) => story.labels.some(({ tone }) => tone === 'inverse'))),
+      picture: timesOf(judged.filter(({ story }) => story.labels.some(({ tone }) => tone === 'inverse'))),
       stake: timesOf(statuses.filter(({ stake }) => stake.rows.at(-1).tone === 'broken')),
     },
     address,

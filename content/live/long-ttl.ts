@@ -13,33 +13,41 @@ const longTtl: Ms = 120_000;
 /** A short TTL, and B's next request. */
 const maxBlocked: Ms = shortTtl + 2000;
 
-/** It breaks only when the wait is over, so that the picture shows all of it. */
-const noOutage: Property<{ readonly crashedAt: Instant | null; readonly isLate: boolean }> = {
+type Outage = { readonly crashedAt: Instant | null; readonly isLate: boolean; readonly isOver: boolean };
+
+/** It breaks only when B has finished, so that the picture shows all of the wait, and that it ends by itself. */
+const noOutage: Property<Outage> = {
   id: 'no-outage',
   title: 'After a crash, the next worker soon gets the lock.',
   kind: 'always',
-  start: { crashedAt: null, isLate: false },
+  start: { crashedAt: null, isLate: false, isOver: false },
   observe(state, event, now) {
     if (event.kind === 'crashed') return { ...state, crashedAt: now };
+    if (event.kind === 'finished' && state.isLate) return { ...state, isOver: true };
     if (event.kind !== 'answered' || !state.crashedAt) return state;
-    return { crashedAt: null, isLate: now.$at - state.crashedAt.$at > maxBlocked };
+    return { ...state, crashedAt: null, isLate: now.$at - state.crashedAt.$at > maxBlocked };
   },
-  holds: ({ isLate }) => !isLate,
+  holds: ({ isOver }) => !isOver,
   violation: () => 'A dead worker’s lock blocked the next one for too long.',
 };
 
 /** From A's crash until B has the lock. */
-function blockOf({ events: { crashes, beliefs } }: WorkersRun): { from: Ms; seconds: number } | null {
+function blockOf({ events: { crashes, beliefs } }: WorkersRun): { from: Ms; until: Ms; seconds: number } | null {
   const from = crashes[0]?.at;
   const until = beliefs.find(({ who }) => who === 'B')?.from ?? 0;
-  return from !== undefined && from < until ? { from, seconds: Math.round((until - from) / 1000) } : null;
+  return from !== undefined && from < until ? { from, until, seconds: Math.round((until - from) / 1000) } : null;
 }
 
 function blockMarks(run: WorkersRun): LiveMarks {
   const block = blockOf(run);
   if (!block) return {};
-  const tone = run.outcome === 'harmed' ? 'broken' : 'strong';
-  return { notes: [{ lane: 'B', hue: 1, at: block.from, tone, labels: [`blocked for ${block.seconds} s`] }] };
+  const { from, until, seconds } = block;
+  const blocked = `blocked for ${seconds} s`;
+  if (!run.trace.broken.includes(noOutage.id))
+    return { notes: [{ lane: 'B', hue: 1, at: from, tone: 'strong', labels: [blocked] }] };
+  return {
+    spans: [{ kind: 'harmed', lane: 'B', hue: null, from, to: until, labels: [`outage: ${blocked}`, 'outage'] }],
+  };
 }
 
 export const longTtlDemo: LiveDemo = {
@@ -73,9 +81,7 @@ export const longTtlDemo: LiveDemo = {
         write: 'saves',
         refused: 'refused',
         state: ({ writers, harm }) =>
-          harm === noOutage.id
-            ? ['outage', 'late']
-            : ([['none'], ['ready']][writers.length] ?? ['rendered twice', 'twice']),
+          harm === noOutage.id ? [] : ([['none'], ['ready']][writers.length] ?? ['rendered twice', 'twice']),
       },
       stake: ({ writers, harm }) => ({
         title: 'Ann’s report',

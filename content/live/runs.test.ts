@@ -24,7 +24,7 @@ test.each([
   ['redlock-debate', 'monotonic', 'jump@5,restart@11', '€180', 'one empty restart'],
   ['redlock-debate', '', 'freeze@2-40', '€180', 'replies that were too old'],
   ['redlock-debate', 'check', 'freeze@2-40', '€90', 'time check catches'],
-  ['redlock-debate', 'monotonic,delay,check', 'freeze@8-40', '€180', 'any lease fails here'],
+  ['redlock-debate', 'monotonic,delay,check', 'freeze@8-40', '€180', 'Antirez: no inbox can check it'],
   ['long-ttl', '', 'slow@5', '€4', 'rendered twice'],
   ['long-ttl', 'long', 'crash@5', '120 s', 'blocks B for 115 s'],
   ['long-ttl', 'heartbeat', 'crash@5', '€2', 'for only 25 s'],
@@ -58,6 +58,14 @@ test('a pause of 25 s is drawn five times as long as one of 5 s, and a lease of 
   const short = widthOf('frozen', 'freeze@8-13');
   expect(widthOf('frozen', 'freeze@8-33') / short).toBeCloseTo(5);
   expect(widthOf('held', 'freeze@8-33') / short).toBeCloseTo(6);
+});
+
+test('a long TTL’s outage is red from the crash until B has the lock, and B then saves the report', () => {
+  const run = runOf('long-ttl', 'long', 'crash@5');
+  const isRed = ({ kind }) => kind === 'harmed';
+  expect(run.timeline.spans.filter(isRed)).toMatchObject([{ lane: 'B', from: 5000, to: 120_000 }]);
+  expect(run.timeline.states.at(-1)).toMatchObject({ labels: ['ready'], isHarmed: false });
+  expect(lastFrame(run).labels.map(({ text }) => text)).toContain('outage: blocked for 115 s');
 });
 
 test('a crash comes at the chosen moment, and not at the move before it', () => {

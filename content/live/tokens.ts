@@ -25,7 +25,7 @@ export const tokens: LiveDemo = {
             : statement.says.harm(ledger),
         calm: 'They took turns, and Ann has her €170. Now kill a lock server.',
         noHarm(_, run) {
-          if (refusedIn(run)) return 'B got a higher token, so the database refused A’s old one.';
+          if (refusedIn(run)) return 'B got a higher token, so the database refused A’s old one. A must retry.';
           if (run.events.pauses.length > 0)
             return 'No harm this time. Freeze A between its read and its save, until B has read.';
           return etcd

@@ -24,7 +24,7 @@ test('in an evening, the keyboard strikes five locks and opens a row, and all of
   await expect(heading).toHaveText('Four locks lose money. Do tokens help?');
   await expect(row('etcd')).toHaveAccessibleName(/€120\. €50 erased/);
   await toggle('The store checks fencing tokens').press('Space');
-  await expect(row('etcd')).toHaveAccessibleName(/€150\. Safe; A must retry/);
+  await expect(row('etcd')).toHaveAccessibleName(/€150\. €170 after a retry/);
   await expect(demo.getByRole('listitem').last()).toContainText('Redlock has no token');
   expect(await misplacedIn(demo)).toEqual([]);
   expect(await objectionsInBothThemes(page, { within: '#demo' })).toEqual([]);

@@ -131,11 +131,11 @@ function refusalWishes({ lanes }: Timeline, tips: Drawn['tips'], grid: Grid, not
   ];
 }
 
-/** The hatching of a freeze hides the wait behind it. */
+/** A freeze or an outage hides the wait behind it. */
 function isHidden({ kind, lane, from, to }: TimedSpan, spans: readonly TimedSpan[]): boolean {
   return (
     kind === 'waiting' &&
-    spans.some((one) => one.kind === 'frozen' && one.lane === lane && one.from < to && from < one.to)
+    spans.some((one) => ['frozen', 'harmed'].includes(one.kind) && one.lane === lane && one.from < to && from < one.to)
   );
 }
 
@@ -177,6 +177,7 @@ function spanWishes(grid: Grid, span: TimedSpan, now: Ms): Wish[] {
       },
     ];
   }
+  if (kind === 'harmed') return [stateWish(grid, { ...span, to })];
   if (kind === 'believed') return [{ hue, labels, spots: [top] }];
   const middle: Spot = { ...within, x: grid.x((from + to) / 2), side: 0 };
   if (kind === 'waiting') return [{ hue: null, tone: 'muted', labels, spots: [middle] }];

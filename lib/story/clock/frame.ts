@@ -31,7 +31,7 @@ export function framesOf(timeline: Timeline, size: FrameSize): (now: Ms) => Stor
     const hasArrived = ({ at, lostAt }: TimedArrow): boolean => at <= now && lostAt === undefined;
     const underWay = arrows.filter((arrow) => arrow.sentAt < now && !hasArrived(arrow));
     const soFar = (arrow: TimedArrow): StoryFlight => flightOf(grid, arrow, Math.min(now, arrow.lostAt ?? now));
-    const isBroken = states.some(({ kind }) => kind === 'harmed');
+    const isBroken = [...states, ...spans].some(({ kind, from }) => kind === 'harmed' && from <= now);
     const arrived = whole.filter((_, at) => hasArrived(arrows[at]!));
     const faults = [
       ...notes.flatMap(({ isFault, at, lane }) =>

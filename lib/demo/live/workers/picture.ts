@@ -153,7 +153,7 @@ function statesOf(scene: WorkersScene, run: WorkersRun): TimedState[] {
   return [
     stateAt(-1, null),
     ...writes.map(({ step, who }) => stateAt(step, hueOf(who))),
-    ...otherHarms.map(({ step }) => stateAt(step, null)),
+    ...otherHarms.map(({ step }) => stateAt(step, null)).filter(({ labels }) => labels.length > 0),
   ];
 }
 

@@ -44,7 +44,7 @@ export type WorkersScene = {
     readonly write: string;
     readonly refused: string;
     work?(who: NodeId): string;
-    /** The best wording first and the shortest last. */
+    /** The best wording first and the shortest last. None for a harm that leaves the store as it is. */
     state(ledger: Ledger): readonly string[];
     /** What a worker takes from a read. */
     hand?(who: NodeId, ledger: Ledger): string | undefined;
