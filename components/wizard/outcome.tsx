@@ -1,22 +1,20 @@
-// The recommendation: the sentence to say, the likely objection and the path that led here. Its live demo follows,
+// The recommendation: the sentence to say, the likely objection and the path that led here. Its demo follows,
 // if it has one, and the longer texts are folded below it.
 import Link from 'next/link';
 import type { ReactNode } from 'react';
-import { LazyLiveFigure } from '#components/demo/live/lazy-figure.ts';
 import { StepEnd } from '#components/plan/step-end.tsx';
 import { SourceList } from '#components/sources/cite.tsx';
 import { Fold } from '#components/ui/fold.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Actions, MainLink } from '#components/ui/screen.tsx';
-import { liveDemoOf } from '#content/live/index.ts';
 import { sourceByKey } from '#content/sources.ts';
 import { livePathOf } from '#lib/demo/live/address.ts';
-import { figureOf } from '#lib/demo/live/figure.ts';
 import { practiceHref, wizardHref } from '#lib/wizard/address.ts';
 import { flipOf } from '#lib/wizard/flip.ts';
 import { askedOn } from '#lib/wizard/page.ts';
-import type { Answers, Tree, WizardDemo } from '#lib/wizard/tree.ts';
+import type { Answers, Tree } from '#lib/wizard/tree.ts';
 import type { Recommendation } from '#lib/wizard/walk.ts';
+import { Example } from './example.tsx';
 import { PathDrawing } from './path-drawing.tsx';
 import { Rejections } from './rejections.tsx';
 
@@ -136,18 +134,6 @@ function Onward({ outcome }: { outcome: Recommendation }): ReactNode {
         <MainLink href={href}>{label}</MainLink>
       </span>
     </Actions>
-  );
-}
-
-function Example({ id, on, story }: WizardDemo): ReactNode {
-  return (
-    <section aria-labelledby="example" className="mt-6 border-t border-line pt-4 lg:mt-10">
-      <h2 id="example" className="text-sm text-muted">
-        This design in an example
-      </h2>
-      <p className="mt-1 mb-4 font-serif text-base/[1.45] lg:text-lg/[1.6]">{story}</p>
-      <LazyLiveFigure {...figureOf({ ...liveDemoOf(id), opensWith: on })} tried={null} />
-    </section>
   );
 }
 

@@ -2,8 +2,10 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest';
 import { liveDemoOf } from '#content/live/index.ts';
+import { scenarioById } from '#content/scenarios/index.ts';
 import { play } from '#lib/demo/live/play.ts';
 import { readSetting } from '#lib/demo/live/setting.ts';
+import { storyOf } from '#lib/demo/story.ts';
 import { demos } from './demos.ts';
 import { designsOf } from './designs.fixture.ts';
 import { ends, outcomeOf } from './ends.fixture.ts';
@@ -18,9 +20,10 @@ const designs = {
   redis: [/Redis SET with NX, PX.*compare-and-delete/, 'redis', 'none', /NX.*EX 30.*renew.*IFEQ/],
   'token-twice': [/etcd.*fencing token/, 'etcd', 'reads-and-writes', /lock\(30, .renew.*save\(.*token/],
   sagas: [/saga that records its progress.*undoes/, 'none', 'none', /save.*undo/i],
+  scale: [/split the stock into shares/, 'none', 'none', /oneOfTenRows/],
 };
 
-describe.each(demos.filter(({ id }) => id))('$candidates with the demo $id', (rule) => {
+describe.each(demos.filter(({ on }) => on))('$candidates with the demo $id', (rule) => {
   const demo = liveDemoOf(rule.id);
   const { on } = rule;
 
@@ -38,12 +41,51 @@ describe.each(demos.filter(({ id }) => id))('$candidates with the demo $id', (ru
     expect(code.join(' ')).toMatch(lines);
   });
 
+  // Its story names its limit, which has a test below.
+  if (rule.id === 'scale') return;
+
   test('opens on a safe design, which survives each button', () => {
     expect(readSetting(demo, on.join(), '')?.on).toEqual(on);
     expect(on).toEqual(expect.arrayContaining(demo.safeWith));
     for (const { id, usualAt, wakeBy } of demo.buttons)
       expect(play(demo, { on, presses: [{ id, at: usualAt, until: wakeBy }] }).outcome, id).toBe('unharmed');
   });
+});
+
+test('split stock serves 1,000 buyers a second, and 9,000 only behind a waiting room', () => {
+  const sale = liveDemoOf('scale');
+  const after = (on, press) => play(sale, readSetting(sale, on, press)).outcome;
+  expect(after('split', 'crowd@3')).toBe('unharmed');
+  expect(after('split', 'rush@3')).toBe('harmed');
+  expect(after('split,room', 'rush@3')).toBe('unharmed');
+});
+
+/** By scripted run: what the advice must say, and the backend and the store's check that go with it. */
+const scripted = {
+  'cron-unique-row': [/insert .*job name and scheduled .*unique key/, 'unique-constraint', 'none'],
+  'seat-14a-unique': [/unique constraint.* refuses the second record/, 'unique-constraint', 'none'],
+  'double-click': [/id under a unique constraint, in the same transaction/, 'idempotency-key', 'none'],
+  'file-if-match': [/with If-Match|only if that version still matches/, 'conditional-update', 'none'],
+  'zookeeper-fenced': [/ZooKeeper.*fencing token/, 'zookeeper', 'reads-and-writes'],
+  'leader-epoch': [/Kubernetes Lease.*every write carries an epoch/, 'kubernetes-lease', 'reads-and-writes'],
+  'spanner-aborts': [/one serializable transaction.*Spanner/, 'spanner', 'none'],
+  'queue-one-consumer': [/one queue partition, whose consumer/, 'queue', 'none'],
+};
+
+test.each(demos.filter(({ id, on }) => id && !on))(
+  'the run $id has the design of $candidates, and ends well',
+  (rule) => {
+    const [says, backend, resource] = scripted[rule.id];
+    const advised = outcomes.filter(({ demo }) => demo === rule);
+    expect(advised).not.toHaveLength(0);
+    for (const { candidate } of advised) expect(candidate.say).toMatch(says);
+    expect(scenarioById(rule.id)).toMatchObject({ backend, resource });
+    expect(storyOf(scenarioById(rule.id)).isBroken).toBe(false);
+  },
+);
+
+test('the nightly job shows its unique row, without a lock', () => {
+  expect(outcomeOf('need=best-effort&work=cron&twice=again').demo?.id).toBe('cron-unique-row');
 });
 
 test('a payment shows the double charge', () => {

@@ -1,5 +1,5 @@
-// The live demo of each recommendation that has one. A demo that only comes close would show another design: the
-// nightly job keeps its Redis lock beside the unique row, and no demo with a token has ZooKeeper alone.
+// The demo of each recommendation that has one: a live demo, or else a scripted run. One that only comes close would
+// show another design. For example, the live nightly job keeps its Redis lock beside the unique row.
 import type { DemoRule } from '#lib/wizard/tree.ts';
 
 const rowLocks: DemoRule = {
@@ -46,5 +46,62 @@ export const demos: readonly DemoRule[] = [
     id: 'sagas',
     on: ['undo', 'saved'],
     story: 'Worker A takes Ann’s order through three services. It saves each step, and can undo it.',
+  },
+  {
+    candidates: ['escrow'],
+    id: 'scale',
+    on: ['split'],
+    story: 'A shop splits its stock over ten rows. That serves 1,000 buyers a second, but 9,000 need a waiting room.',
+  },
+  {
+    candidates: ['unique-run'],
+    id: 'cron-unique-row',
+    story: 'Hosts A and B both start the 02:00 job. They take no lock, and each tries to insert the row for that run.',
+  },
+  // A waiting job gives its key up again, and the cure for a gap lock removes the read that this run has.
+  { candidates: ['unique-constraint'], when: { harm: ['twin', 'deadlock'] }, id: null },
+  {
+    candidates: ['unique-constraint'],
+    id: 'seat-14a-unique',
+    story: 'Servers A and B take no lock. Each inserts a ticket for seat 14A, and the seat is a unique key.',
+  },
+  {
+    candidates: ['idempotency-key'],
+    when: { guarded: ['rows', 'counter', 'task'] },
+    id: 'double-click',
+    story: 'A and B are two copies of one request for a room. The database saves its id together with the reservation.',
+  },
+  {
+    candidates: ['conditional-put'],
+    when: { store: ['object'] },
+    id: 'file-if-match',
+    story: 'Workers A and B read one file with its ETag, and each writes it back with If-Match.',
+  },
+  {
+    candidates: ['version-column'],
+    id: 'file-if-match',
+    story: 'A and B edit one record, which here is a file. Each saves only if the version that it read still matches.',
+  },
+  {
+    candidates: ['zookeeper'],
+    id: 'zookeeper-fenced',
+    story: 'Workers A and B share a ZooKeeper lock, and send its fencing token with every read and write.',
+  },
+  { candidates: ['kubernetes-lease'], when: { writes: ['objects'] }, id: null },
+  {
+    candidates: ['kubernetes-lease'],
+    id: 'leader-epoch',
+    story: 'Pods A and B elect a leader with a Kubernetes Lease, here of 30 seconds. Every write carries its epoch.',
+  },
+  {
+    candidates: ['spanner'],
+    id: 'spanner-aborts',
+    story: 'A and B each change the same row in one Spanner transaction, without a lock service.',
+  },
+  {
+    candidates: ['queue'],
+    when: { events: ['every'], where: ['many'] },
+    id: 'queue-one-consumer',
+    story: 'A and B each send a change for the same counter to a queue. One consumer applies them in order.',
   },
 ];

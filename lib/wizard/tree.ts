@@ -106,8 +106,11 @@ export type OutcomeRule = { readonly when?: Condition; readonly candidates?: rea
 /** Sends outcomes to a practice question, or to none. */
 export type PracticeRule = OutcomeRule & (Practice | { readonly question: null });
 
-/** A live demo, with the switches that make it the recommended design. `story` says who A and B are. */
-export type WizardDemo = { readonly id: string; readonly on: readonly string[]; readonly story: string };
+/**
+ * A live demo, with the switches that make it the recommended design, or without `on` a scripted run of that design.
+ * `story` says who A and B are.
+ */
+export type WizardDemo = { readonly id: string; readonly on?: readonly string[]; readonly story: string };
 
 export type DemoRule = OutcomeRule & (WizardDemo | { readonly id: null });
 

@@ -51,7 +51,7 @@ export type Recommendation = {
   /** Why the answers support the recommendation. */
   readonly reasons: readonly string[];
   readonly objection: Objection | null;
-  /** Null if no live demo has this design. */
+  /** Null if no demo has this design. */
   readonly demo: WizardDemo | null;
   readonly alternative: { readonly candidate: Candidate; readonly when: string };
   readonly rejections: readonly Rejection[];
