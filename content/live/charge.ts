@@ -23,7 +23,17 @@ export const charge: LiveDemo = {
     { id: 'lock', name: 'Lock', forTry: true },
     { id: 'key', name: 'Idempotency key', isFor: 'a lost reply' },
   ],
-  buttons: [{ id: 'drop', name: 'Drop the reply', kind: 'loss', node: 'A', from: [provider], usualAt: 7000 }],
+  buttons: [
+    {
+      id: 'drop',
+      name: 'Drop the reply',
+      event: 'You drop the reply',
+      kind: 'loss',
+      node: 'A',
+      from: [provider],
+      usualAt: 7000,
+    },
+  ],
   safeWith: ['key'],
   design({ lock, key }) {
     const call: CodeLine[] = [[`do charge(60${key ? ', *key: 42*' : ''})`, 1000, write], ['while (timedOut)']];

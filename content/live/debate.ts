@@ -69,10 +69,7 @@ function marksOf(run: WorkersRun, { monotonic, delay, check }: Switches): LiveMa
       : [],
     sentences: [
       say(0, 'A asks all five servers, but cannot reach 4 and 5. B can reach them all.', 0),
-      say(
-        isFrozenEarly ? null : repliesTake / 2,
-        'Servers 1 to 3 said yes. A could freeze now, before their replies arrive.',
-      ),
+      say(isFrozenEarly ? null : repliesTake / 2, 'Servers 1 to 3 said yes. Their replies are still on the way to A.'),
       say(jump?.at, `Server 3’s clock jumps ahead${afterJump}.`),
       say(crash?.at, `Server 3 crashes${loses(crash?.step, 'forgets')}.`),
       say(backAt, `Server 3 restarts empty, ${delay ? 'but stays out for a whole TTL' : 'and votes again at once'}.`),
@@ -124,10 +121,19 @@ export const debate: LiveDemo = {
   // The check has always been a step of Redlock.
   opensWith: ['check'],
   buttons: [
-    { id: 'jump', name: 'Jump a clock', kind: 'clockJump', node: faultyServer, by: 2 * ttl, usualAt: 11_000 },
+    {
+      id: 'jump',
+      name: 'Jump a clock',
+      event: 'Server 3’s clock jumps',
+      kind: 'clockJump',
+      node: faultyServer,
+      by: 2 * ttl,
+      usualAt: 11_000,
+    },
     {
       id: 'restart',
       name: 'Restart a server',
+      event: 'Server 3 begins a restart',
       kind: 'crash',
       node: faultyServer,
       restartsAfter: 2000,

@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { comparedHeading } from '#lib/demo/live/compared-heading.ts';
 import { afterPress, designOf, play, runOf } from '#lib/demo/live/play.ts';
+import { withResult } from '#lib/demo/live/results.ts';
 import { queryOf, readSetting, withSwitch } from '#lib/demo/live/setting.ts';
 import { chronicle } from '#lib/lock/index.ts';
 import { framesOf } from '#lib/story/clock/frame.ts';
@@ -26,6 +27,25 @@ test.each([
 ])('on=%s do=%s ends as the chapter says', (on, presses, results) => {
   const { rows } = runAt(on, presses).timeline;
   expect(rows.map(({ totals, verdict }) => `${totals.at(-1).labels[0]} ${verdict.text}`)).toEqual(results);
+});
+
+function tableAfter(...cases) {
+  const results = cases.reduce((sofar, one) => withResult(fiveLocks, sofar, runAt(...one).setting), {});
+  return Object.entries(results).map(([key, cells]) => `${key}: ${cells.map(({ text }) => text).join(', ')}`);
+}
+
+test('the table keeps each case that was tried, also with a row open', () => {
+  expect(tableAfter(['', ''], ['', 'freeze@8'], ['token,etcd', 'freeze@8'], ['', 'crash@8'])).toEqual([
+    'freeze: €50 lost, €50 lost, €50 lost, €50 lost, safe',
+    'freeze,token: safe, €50 lost, safe, safe, safe',
+    'crash: 22 s wait, 22 s wait, 22 s wait, 22 s wait, no wait',
+  ]);
+});
+
+test('the table does not call a lucky run safe, and prefers the usual moment', () => {
+  const lucky = ['', 'kill@17'];
+  expect(tableAfter(lucky)).toEqual(['kill: lucky, safe, safe, safe, down']);
+  expect(tableAfter(lucky, ['', 'kill@6'], lucky)).toEqual(['kill: €20 lost, safe, safe, safe, down']);
 });
 
 test('a link names one fault and one row at most', () => {
@@ -84,11 +104,12 @@ function expectTruth(run) {
   const address = queryOf(setting);
   const facts = fiveLocks.rows.map(({ id }) => factsOf(id, setting));
   for (const [at, { id, total, erased, isRefused, waited }] of facts.entries()) {
-    const { verdict, totals, reason } = timeline.rows[at];
+    const { verdict, totals, reason, brief } = timeline.rows[at];
     const isDown = id === 'sql' && fault === 'kill';
     const unharmed = isDown ? 'Safe, but down' : { 170: 'Both saved', 150: '€170 after a retry' }[total];
     expect(verdict.text, address).toBe(erased ? `€${erased} erased` : unharmed);
     expect(totals.at(-1).labels, address).toEqual([`€${total}`]);
+    expect(brief.text, address).toMatch(erased ? `€${erased} lost` : isDown ? 'down' : /safe|lucky|wait/);
     if (/refused/.test(reason[0])) expect(isRefused, address).toBe(true);
     if (/waited/.test(reason[0])) expect(reason[0], address).toBe(`B waited ${waited} s`);
     const opened = play(fiveLocks, { ...setting, on: withSwitch(fiveLocks, setting.on, id, true) });
@@ -123,7 +144,7 @@ test('after any presses and switches, each row, the sentence and the heading agr
     for (const [id, tenths] of steps) {
       const { on, presses } = run.setting;
       if (id === 'token') run = play(fiveLocks, { on: withSwitch(fiveLocks, on, id, on.length === 0), presses });
-      else run = afterPress(fiveLocks, run, id, 100 * tenths).run;
+      else run = afterPress(fiveLocks, run, id, 100 * tenths, true).run;
       expect(run.setting.presses).toMatchObject(id === 'token' ? presses : [{ id }]);
       expectTruth(run);
     }
@@ -137,7 +158,7 @@ test.each(['freeze@0', 'freeze@15', 'kill@0.1', 'kill@9.9'])('%s, which a hint s
 });
 
 test('an open row takes no press that closing it would lose', () => {
-  expect(afterPress(fiveLocks, runAt('zookeeper', ''), 'crash', 18_500).moved).toContain('too late');
+  expect(afterPress(fiveLocks, runAt('zookeeper', ''), 'crash', 18_500, true).now).toBe(8000);
 });
 
 test('an unlock that died with the primary lets B in only at the expiry', () => {

@@ -9,7 +9,7 @@ import { crash } from './parts.ts';
 import { type ComparedLock, statementJob } from './statement-job.ts';
 
 const rows = [
-  { id: 'redis', name: 'Redis + replica' },
+  { id: 'redis', name: 'Redis + replica', shortName: 'Redis' },
   { id: 'redlock', name: 'Redlock' },
   { id: 'zookeeper', name: 'ZooKeeper' },
   { id: 'etcd', name: 'etcd' },
@@ -46,8 +46,17 @@ export const fiveLocks: LiveDemo = {
   rows,
   switches: [{ id: 'token', name: 'The store checks fencing tokens' }],
   buttons: [
-    { id: 'freeze', name: 'Freeze A', kind: 'pause', node: 'A', usualAt: 8000, wakeBy: 54_000, lasts: 46_000 },
-    { id: 'kill', name: 'Kill a server', kind: 'failover', usualAt: 6000 },
+    {
+      id: 'freeze',
+      name: 'Freeze A',
+      event: 'A freezes',
+      kind: 'pause',
+      node: 'A',
+      usualAt: 8000,
+      wakeBy: 54_000,
+      lasts: 46_000,
+    },
+    { id: 'kill', name: 'Kill a server', event: 'A server dies', kind: 'failover', usualAt: 6000 },
     crash,
   ],
   safeWith: null,
@@ -67,7 +76,7 @@ export const fiveLocks: LiveDemo = {
   compare(runs, { on, presses: [press] }) {
     const checksTokens = on.includes('token');
     const told = runs.map(({ id, name, timeline, ...run }) => {
-      const { verdict, reason } = resultOf(id as ComparedLock, checksTokens, run);
+      const { verdict, reason, brief } = resultOf(id as ComparedLock, checksTokens, run);
       return {
         id,
         name,
@@ -75,6 +84,7 @@ export const fiveLocks: LiveDemo = {
         hold: holds[id as ComparedLock],
         verdict,
         reason,
+        brief,
         losses: lossesOf(id as ComparedLock, run),
       };
     });

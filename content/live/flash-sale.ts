@@ -70,6 +70,7 @@ export const flashSale: LiveDemo = {
   buttons: Object.entries(surges).map(([id, count]) => ({
     id,
     name: `Send ${digits(count)} a second`,
+    event: `${digits(count)} buyers a second come`,
     kind: 'start',
     node: 'shop',
     timer: id,

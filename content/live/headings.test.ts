@@ -77,17 +77,26 @@ test('no answer of antirez cures a freeze after the time check, and none is high
 });
 
 test.each([
-  ['', 'freeze', 0, 'Nothing had begun. Skipping to 8 s.'],
-  ['', 'freeze', 22_000, 'That came too late. Restarting at 8 s.'],
-  ['', 'crash', 60_000, 'The run was over. Restarting at 8 s.'],
-  ['slow@3', 'slow', 12_000, 'Only once in a run. Restarting at 8 s.'],
-  ['freeze@3', 'slow', 60_000, 'A was frozen. Restarting at 8 s.'],
-])('after “%s”, %s at %d ms is moved, and says why', (presses, id, now, moved) => {
-  expect(afterPress(liveDemoOf('fencing'), runOf('fencing', '', presses), id, now)).toEqual({
-    run: runOf('fencing', '', `${id}@8`),
-    now: 8000,
-    moved,
-  });
+  ['', 'freeze', 12_000, 'freeze@12'],
+  ['slow@3', 'crash', 12_000, 'slow@3,crash@12'],
+  ['slow@3', 'slow', 12_000, 'slow@12'],
+  ['', 'freeze', 0, 'freeze@8'],
+  ['', 'freeze', 22_000, 'freeze@8'],
+  ['', 'crash', 60_000, 'crash@8'],
+  ['freeze@3', 'slow', 60_000, 'slow@8'],
+])('after “%s”, %s with the cursor moved to %d ms gives %s', (presses, id, now, after) => {
+  const { run } = afterPress(liveDemoOf('fencing'), runOf('fencing', '', presses), id, now, true);
+  expect(run).toEqual(runOf('fencing', '', after));
+});
+
+test.each(liveDemos)('in $id, a fault strikes at its usual moment, however long the reader has looked', (demo) => {
+  let run = play(demo, { on: demo.opensWith ?? [], presses: [] });
+  for (const { id, usualAt, event } of demo.buttons) {
+    const afters = [0.1, 0.5, 1].map((share) => afterPress(demo, run, id, share * run.timeline.end, false).run);
+    for (const { setting } of afters) expect(setting.presses).toMatchObject([{ id, at: usualAt }]);
+    expect(`${event} at 10.5 s.`.length, 'one line on a phone').toBeLessThanOrEqual(41);
+    [run] = afters;
+  }
 });
 
 test('a switch gets no credit for a run that is unharmed without it', () => {

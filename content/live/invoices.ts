@@ -40,10 +40,13 @@ export const invoices: LiveDemo = {
   goal: 'Can you send Ann two invoices?',
   length: 62_000,
   switches: [
-    { id: 'redlock', name: 'Redlock', isFor: 'a failover' },
+    { id: 'redlock', name: 'Redlock', hint: 'a lock on several Redis servers', isFor: 'a failover' },
     { id: 'row', name: 'Unique row', isFor: 'a long freeze' },
   ],
-  buttons: [{ id: 'kill', name: 'Kill a Redis', kind: 'failover', usualAt: 6000 }, freeze(8000, 44_000)],
+  buttons: [
+    { id: 'kill', name: 'Kill a Redis', event: 'A Redis server dies', kind: 'failover', usualAt: 6000 },
+    { ...freeze(8000, 44_000), hint: 'a garbage collection stall' },
+  ],
   safeWith: ['row'],
   design({ redlock, row }) {
     const code: CodeLine[] = [

@@ -44,17 +44,23 @@ const taps = fc.array(
 function tapped(demo, on, some) {
   let shown = { run: play(demo, { on, presses: [] }), now: 0 };
   for (const { button, wait, flips } of some) {
-    const { timeline } = shown.run;
+    const { timeline, setting } = shown.run;
     const now = shownTime(shown.now + (timeline.end - shown.now) * Math.min(1, wait / 100));
-    const { id } = demo.buttons[button % demo.buttons.length];
-    shown = afterPress(demo, shown.run, id, now);
+    const { id, usualAt } = demo.buttons[button % demo.buttons.length];
+    shown = afterPress(demo, shown.run, id, now, true);
+    const made = shown.run.setting.presses;
+    const isUsual = made.length === 1 && shown.now === usualAt;
+    const keepsEarlier = setting.presses.every(
+      ({ id: fault, at }) => at > now || made.some((one) => one.id === fault && one.at === at),
+    );
     const saidBefore = ({ sentences }) => sentences.filter(({ at }) => at < now);
-    if (!shown.moved) expect(saidBefore(shown.run.timeline), 'the past stays').toEqual(saidBefore(timeline));
+    if (!isUsual && keepsEarlier)
+      expect(saidBefore(shown.run.timeline), 'the past stays').toEqual(saidBefore(timeline));
     expect(
       shown.run.setting.presses.map((press) => press.id),
       'no button is dead',
     ).toContain(id);
-    if (!shown.moved) expect(Math.abs(shown.now - now), 'no press moves without a word').toBeLessThan(500);
+    if (!isUsual) expect(Math.abs(shown.now - now), 'it strikes at the cursor').toBeLessThan(500);
     for (const flip of flips) {
       const { id: switched } = demo.switches[flip % demo.switches.length];
       const { run: before } = shown;
@@ -114,7 +120,7 @@ function expectAgreement(demo, run) {
   const isOdd = ({ text }) => text.length > maxLetters || !/^\S.*\.$/.test(text) || /undefined|NaN/.test(text);
   expect(timeline.sentences.filter(isOdd), address).toEqual([]);
   expect(
-    ['slow', 'steady', 'fast'].flatMap((pace) => hurriedIn(timeline, pace)),
+    ['steady', 'fast'].flatMap((pace) => hurriedIn(timeline, pace)),
     address,
   ).toEqual([]);
   if (demo.id === 'fencing' && outcome === 'unharmed' && !address.includes('crash'))

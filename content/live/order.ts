@@ -121,9 +121,24 @@ export const order: LiveDemo = {
     { id: 'saved', name: 'Saved steps', isFor: 'a crash' },
   ],
   buttons: [
-    { id: 'fail', name: 'Fail shipping', kind: 'start', node: 'shipping', usualAt: 7000 },
+    {
+      id: 'fail',
+      name: 'Fail shipping',
+      event: 'Shipping starts to fail',
+      kind: 'start',
+      node: 'shipping',
+      usualAt: 7000,
+    },
     { ...crash, usualAt: 7000, restartsAfter: 5000 },
-    { id: 'drop', name: 'Drop reply', kind: 'loss', node: 'A', from: services.map(({ id }) => id), usualAt: 7000 },
+    {
+      id: 'drop',
+      name: 'Drop reply',
+      event: 'You drop a reply',
+      kind: 'loss',
+      node: 'A',
+      from: services.map(({ id }) => id),
+      usualAt: 7000,
+    },
   ],
   safeWith: ['undo', 'saved'],
   design(on) {

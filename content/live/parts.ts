@@ -33,6 +33,7 @@ export function acquire(ttl: Ms, renews = false): Instruction & { op: 'acquire' 
 export const freeze = (usualAt: Ms, wakeBy: Ms): LiveButton => ({
   id: 'freeze',
   name: 'Freeze A',
+  event: 'A freezes',
   kind: 'pause',
   node: 'A',
   usualAt,
@@ -42,6 +43,7 @@ export const freeze = (usualAt: Ms, wakeBy: Ms): LiveButton => ({
 export const crash: LiveButton & { kind: 'crash' } = {
   id: 'crash',
   name: 'Crash A',
+  event: 'A crashes',
   kind: 'crash',
   node: 'A',
   usualAt: 8000,

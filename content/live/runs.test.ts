@@ -75,11 +75,11 @@ test('a crash comes at the chosen moment, and not at the move before it', () => 
 test('a run with a frozen worker waits for the reader, and the same button wakes it', () => {
   const frozen = runOf('fencing', '', 'freeze@8');
   expect(frozen).toMatchObject({ outcome: 'waiting', timeline: { end: 62_000 } });
-  expect(afterPress(fencing, frozen, 'freeze', 62_000).run).toEqual(runOf('fencing', '', 'freeze@8-62'));
+  expect(afterPress(fencing, frozen, 'freeze', 62_000, false).run).toEqual(runOf('fencing', '', 'freeze@8-62'));
 });
 
 test('a press that shares its moment with a sentence goes on from its own', () => {
-  const { run, now } = afterPress(fencing, runOf('fencing', '', ''), 'freeze', 2000);
+  const { run, now } = afterPress(fencing, runOf('fencing', '', ''), 'freeze', 2000, true);
   expect(run.timeline.sentences.find(({ at }) => at === now).text).toContain('A freezes');
 });
 

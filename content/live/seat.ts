@@ -41,7 +41,10 @@ export const seat: LiveDemo = {
     { id: 'lock', name: 'Lock', isFor: 'a race' },
     { id: 'condition', name: 'Conditional update', isFor: 'a long freeze' },
   ],
-  buttons: [{ id: 'send', name: 'Send Ben now', kind: 'start', node: 'B', usualAt: 3000 }, freeze(4000, 21_000)],
+  buttons: [
+    { id: 'send', name: 'Send Ben now', event: 'Ben asks for the seat', kind: 'start', node: 'B', usualAt: 3000 },
+    freeze(4000, 21_000),
+  ],
   safeWith: ['condition'],
   design({ lock, condition }) {
     const code = sale(lock, condition ? 'sell(seat, *onlyIfFree*)' : 'sell(seat)');

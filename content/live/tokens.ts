@@ -13,7 +13,10 @@ export const tokens: LiveDemo = {
     { id: 'token', name: 'Fencing token', isFor: 'a long freeze' },
   ],
   opensWith: ['token'],
-  buttons: [{ id: 'kill', name: 'Kill a server', kind: 'failover', usualAt: 6000 }, freeze(8000, 44_000)],
+  buttons: [
+    { id: 'kill', name: 'Kill a server', event: 'A server dies', kind: 'failover', usualAt: 6000 },
+    freeze(8000, 44_000),
+  ],
   safeWith: ['etcd', 'token'],
   design: ({ etcd, token = false }) =>
     statementJob(

@@ -16,7 +16,16 @@ export const transfer: LiveDemo = {
     { id: 'lock', name: 'Row locks', isFor: 'lost updates' },
     { id: 'order', name: 'Same order', isFor: 'a deadlock', needs: 'lock' },
   ],
-  buttons: [{ id: 'start', name: 'Start Ben’s transfer', kind: 'start', node: 'B', usualAt: 3000 }],
+  buttons: [
+    {
+      id: 'start',
+      name: 'Start Ben’s transfer',
+      event: 'Ben’s transfer starts',
+      kind: 'start',
+      node: 'B',
+      usualAt: 3000,
+    },
+  ],
   safeWith: ['lock', 'order'],
   design({ lock, order }) {
     const codeOf = (locksBenFirst: boolean): CodeLine[] => [

@@ -68,7 +68,7 @@ async function measure(page: Page, { id, buttons, switches }: LiveDemo): Promise
   }
   const frames = await watched.evaluate((seen) => Object.assign(seen, { isOver: true }).frames);
 
-  await tap(boxes[1]!);
+  await tap(boxes[0]!);
   // A demo may stand at the top of its page, and its own page is too short to scroll it away.
   await page.evaluate(() => {
     document.body.style.paddingBottom = '100vh';

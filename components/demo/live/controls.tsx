@@ -1,5 +1,5 @@
 // The switches and the buttons of a live demo.
-import type { ReactNode } from 'react';
+import { type ReactNode, useId } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import type { LiveControls, LiveSetting } from '#lib/demo/live/live-demo.ts';
 import { pauseAt } from '#lib/demo/live/setting.ts';
@@ -7,7 +7,17 @@ import type { Live } from './use-live.ts';
 
 type PartProps = { readonly controls: LiveControls; readonly live: Live };
 
+/** It describes its button, and is no part of the button's name. */
+function Hint({ id, text }: { readonly id: string; readonly text: string }): ReactNode {
+  return (
+    <span id={id} aria-hidden="true" className="block text-xs/3.5 font-normal">
+      {text}
+    </span>
+  );
+}
+
 export function Switches({ controls, live, asked }: PartProps & { readonly asked: LiveSetting }): ReactNode {
+  const hints = useId();
   const { on } = live.run.setting;
   const shown = controls.switches.filter(({ id, forTry }) => !forTry || asked.on.includes(id));
   const isNext = (id: string): boolean => live.verdict?.next.includes(id) ?? false;
@@ -17,13 +27,13 @@ export function Switches({ controls, live, asked }: PartProps & { readonly asked
     <div
       className={`flex flex-wrap @min-[52rem]:text-[0.9375rem] ${shown.length > 2 ? 'justify-between text-[0.8125rem]' : 'gap-x-6'}`}
     >
-      {shown.map(({ id, name }) => (
+      {shown.map(({ id, name, hint }) => (
         <button
           key={id}
           type="button"
           role="switch"
           aria-checked={on.includes(id)}
-          onPointerDown={live.clock.hold}
+          aria-describedby={hint && hints + id}
           onClick={() => live.toggle(id)}
           className={`group/switch flex h-11 items-center gap-1.5 whitespace-nowrap ${isNext(id) ? 'text-accent' : ''}`}
         >
@@ -32,7 +42,10 @@ export function Switches({ controls, live, asked }: PartProps & { readonly asked
           >
             <span className="rounded-full border-6 border-muted/60 group-aria-checked/switch:border-paper" />
           </span>
-          <span className={wraps ? 'w-min text-left leading-4 whitespace-normal' : undefined}>{name}</span>
+          <span className={wraps ? 'w-min text-left leading-4 whitespace-normal' : 'text-left'}>
+            {name}
+            {hint && <Hint id={hints + id} text={hint} />}
+          </span>
         </button>
       ))}
     </div>
@@ -42,6 +55,7 @@ export function Switches({ controls, live, asked }: PartProps & { readonly asked
 const pressClass = 'flex-1 -scroll-mb-6 px-1! py-0! leading-4 @min-[52rem]:min-h-13 @min-[52rem]:text-[0.9375rem]';
 
 export function Presses({ controls, live }: PartProps): ReactNode {
+  const hints = useId();
   const { run, clock } = live;
   const isOver = clock.now >= run.timeline.end && run.outcome !== 'waiting';
   const pause = isOver ? undefined : pauseAt(controls, run.setting.presses, clock.now);
@@ -50,16 +64,18 @@ export function Presses({ controls, live }: PartProps): ReactNode {
   const chosen = controls.rows && run.setting.presses[0]?.id;
   return (
     <div className="flex gap-1.5">
-      {controls.buttons.map(({ id, name }) => (
+      {controls.buttons.map(({ id, name, hint }) => (
         <Button
           key={id}
           variant={id === (chosen ?? next) ? 'primary' : 'quiet'}
           aria-pressed={controls.rows && id === chosen}
-          className={pressClass}
+          aria-describedby={hint && id !== pause?.id ? hints + id : undefined}
+          className={`${pressClass} ${hint ? 'grow-[1.6] flex-col gap-0!' : ''}`}
           onPointerDown={() => live.touch(id)}
           onClick={() => live.press(id)}
         >
           {id === pause?.id ? 'Wake A' : name}
+          {hint && id !== pause?.id && <Hint id={hints + id} text={hint} />}
         </Button>
       ))}
       {!controls.rows && (

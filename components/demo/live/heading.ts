@@ -17,19 +17,13 @@ const whilePlaying: Partial<Record<LiveCause, string>> = {
   violated: 'The search found this run',
 };
 
-/** What comes before any other heading: a notice, or why the last press was moved. */
-function noticeOf({ run, notice, moved, clock }: Live): string | undefined {
+export function headingOf({ goal, rows, buttons }: LiveControls, { run, cause, notice, verdict, clock }: Live): string {
   if (notice) return notices[notice];
-  return clock.now < run.timeline.end ? moved : undefined;
-}
-
-export function headingOf({ goal, rows }: LiveControls, live: Live): string {
-  const { run, cause, verdict, clock } = live;
-  const notice = noticeOf(live);
-  if (notice) return notice;
   if (cause === 'holds') return 'The search finds no harm in these faults.';
   if (cause === 'unknown') return 'The search could not decide.';
-  if (run.setting.presses.length === 0) return goal;
-  if (rows) return clock.now < run.timeline.end ? goal : comparedHeading(run);
-  return verdict?.heading ?? whilePlaying[cause] ?? goal;
+  const press = run.setting.presses.at(-1);
+  if (!press) return goal;
+  const fault = `${buttons.find(({ id }) => id === press.id)?.event} at ${press.at / 1000} s.`;
+  if (rows) return clock.now < run.timeline.end ? fault : comparedHeading(run);
+  return verdict?.heading ?? whilePlaying[cause] ?? fault;
 }

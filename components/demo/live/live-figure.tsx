@@ -1,5 +1,5 @@
 'use client';
-// A live demo: the reader causes the fault, and a switch replays it under another design.
+// A live demo: the reader causes the fault, and a switch shows its result under another design.
 import { type ReactNode, useEffect, useEffectEvent, useMemo, useState } from 'react';
 import { useMedia } from '#components/ui/use-media.ts';
 import type { LiveControls, LiveRun, LiveSetting } from '#lib/demo/live/live-demo.ts';
@@ -10,12 +10,15 @@ import { openRowHeight, RowButtons } from './comparison.tsx';
 import { Presses, Switches } from './controls.tsx';
 import { headingOf } from './heading.ts';
 import { CodePane, StakePane } from './panes.tsx';
+import { ResultsTable } from './results-table.tsx';
 import { Share } from './share.tsx';
 import { Stage } from './stage.tsx';
 import { useLive } from './use-live.ts';
 import { useRunInAddress } from './use-run-in-address.ts';
 
 export type LiveFigureProps = { readonly controls: LiveControls; readonly opening: LiveRun };
+
+const howToAim = 'To choose the moment, drag the cursor before you press.';
 
 /** Each new `tried` plays from its start. */
 export function LiveFigure({
@@ -60,7 +63,9 @@ export function LiveFigure({
         clock={clock}
         size={size}
         isAnnounced={live.cause !== 'opening' || !clock.isPlaying}
-        reset={presses.length > 0 ? () => live.show({ on, presses: [] }, 'opening') : undefined}
+        reset={
+          presses.length > 0 && live.cause !== 'switch' ? () => live.show({ on, presses: [] }, 'opening') : undefined
+        }
       >
         <RowButtons controls={controls} live={live} />
       </Stage>
@@ -72,14 +77,19 @@ export function LiveFigure({
             <Switches controls={controls} live={live} asked={asked} />
             <Presses controls={controls} live={live} />
           </div>
+          <p className="col-span-full mt-1 text-xs text-muted @min-[52rem]:text-right print:hidden">{howToAim}</p>
         </div>
       ) : (
-        <div className="grid items-center gap-x-7 @min-[52rem]:grid-cols-2 @min-[52rem]:gap-y-3">
-          <div className="contents print:hidden">
-            <Presses controls={controls} live={live} />
-            <Switches controls={controls} live={live} asked={asked} />
+        <div className="grid items-start gap-x-10 gap-y-2 @min-[52rem]:grid-cols-2">
+          <div>
+            <div className="print:hidden">
+              <Presses controls={controls} live={live} />
+              <Switches controls={controls} live={live} asked={asked} />
+            </div>
+            <p className="text-xs text-muted">{withUnits(controls.assumes ?? '')}</p>
+            <p className="mt-1 text-xs text-muted print:hidden">{howToAim}</p>
           </div>
-          <p className="col-span-full text-xs text-muted @min-[52rem]:text-sm">{withUnits(controls.assumes ?? '')}</p>
+          <ResultsTable controls={controls} results={live.results} setting={run.setting} />
         </div>
       )}
     </section>

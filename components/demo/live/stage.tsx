@@ -78,7 +78,7 @@ export function Stage({ timeline, clock, size, isAnnounced, reset, children }: P
           max={timeline.length / 1000}
           step={0.5}
           value={Math.round(now / 500) / 2}
-          onChange={({ target }) => go(1000 * target.valueAsNumber, false)}
+          onChange={({ target }) => clock.aim(1000 * target.valueAsNumber)}
           className="absolute -right-2 bottom-0 h-11 cursor-ew-resize appearance-none bg-transparent -outline-offset-4 [&::-moz-range-thumb]:opacity-0 [&::-webkit-slider-thumb]:opacity-0"
           style={{ width: `calc(${percent(1 - gutter)} + 1rem)` }}
         />

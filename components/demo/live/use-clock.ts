@@ -15,23 +15,25 @@ export type Clock = {
   readonly isInSight: boolean;
   /** The reader prefers reduced motion. */
   readonly isStill: boolean;
+  /** The cursor rests where the reader has moved it. */
+  readonly isAimed: boolean;
   /** The moment under the cursor, also between two ticks. */
   read(): Ms;
   go(to: Ms, plays: boolean): void;
-  /** Waits while a finger is down, so that a press counts at the moment of the touch. Returns that moment. */
+  aim(at: Ms): void;
+  /** Waits while a finger is down, so that “Wake A” counts at the moment of the touch. Returns that moment. */
   hold(): Ms;
 };
 
-type Place = { readonly at: Ms; readonly plays: boolean; readonly isHeld?: true };
+type Place = { readonly at: Ms; readonly plays: boolean; readonly isHeld?: true; readonly isAimed?: true };
 
 /** A touch may become a scroll, and never end in a press. */
 const maxHold: Ms = 400;
 
 const reducedMotion = '(prefers-reduced-motion: reduce)';
 
-/** Where a replay begins: at the last sentence before `news`. With reduced motion, it begins at its result. */
-export const replayStartOf = ({ end, sentences }: Timeline, news: Ms = 0): Ms =>
-  matchMedia(reducedMotion).matches ? end : (sentences.findLast(({ at }) => at < Math.min(news, end))?.at ?? 0);
+/** With reduced motion, a replay begins at its result. */
+export const replayStartOf = ({ end }: Timeline): Ms => (matchMedia(reducedMotion).matches ? end : 0);
 
 /** A run starts by itself only when this much of it shows. It goes on while any of it does. */
 const mostOfIt = 0.7;
@@ -91,10 +93,11 @@ export function useClock(timeline: Timeline, paceAt: (now: Ms) => Pace, opensAt:
     return shownTime(Math.min(now + share * (tick.at - now), tick.at - 1));
   }
   const go = (at: Ms, plays: boolean): void => setPlace({ at, plays });
+  const aim = (at: Ms): void => setPlace({ at, plays: false, isAimed: true });
   function hold(): Ms {
     const at = read();
     if (tick) setPlace({ at, plays: true, isHeld: true });
     return at;
   }
-  return { stage, now, tick, isPlaying, isInSight, isStill, read, go, hold };
+  return { stage, now, tick, isPlaying, isInSight, isStill, isAimed: place.isAimed ?? false, read, go, aim, hold };
 }

@@ -1,6 +1,7 @@
 // The run of a live demo, and what changes it. The first run comes with the page and plays without the engine.
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { LiveControls, LiveDemo, LiveRun, LiveSetting } from '#lib/demo/live/live-demo.ts';
+import type { Results } from '#lib/demo/live/results.ts';
 import { withSwitch } from '#lib/demo/live/setting.ts';
 import type { MovedSwitch, RunVerdict } from '#lib/demo/live/verdict.ts';
 import type { Ms } from '#lib/lock/index.ts';
@@ -17,13 +18,13 @@ export type Live = {
   readonly cause: LiveCause;
   readonly notice: LiveNotice | null;
   readonly clock: Clock;
-  /** Why the last press was made at another moment. */
-  readonly moved?: string | undefined;
+  /** Of a demo with rows: the cases that the reader has tried. */
+  readonly results: Results;
   /** Once the run is over. A demo with rows has none. */
   readonly verdict: RunVerdict | undefined;
   notify(notice: LiveNotice): void;
   show(setting: LiveSetting, cause: LiveCause): void;
-  /** Moves a switch, and replays the same presses. */
+  /** Moves a switch, and shows how the same presses end. */
   toggle(id: string): void;
   /** Opens or closes a row. The clock stays where it is. */
   view(on: readonly string[]): void;
@@ -33,7 +34,11 @@ export type Live = {
   search(): void;
 };
 
-type Shown = Pick<Live, 'run' | 'cause' | 'moved'> & { readonly flip?: MovedSwitch };
+type Shown = Pick<Live, 'run' | 'cause' | 'results'> & {
+  readonly flip?: MovedSwitch | undefined;
+  /** The results on screen. They lack this run until it has ended, or the reader has left it. */
+  readonly earlier: Results;
+};
 
 /** By then, the last press has been drawn. */
 const warmUpAfter: Ms = 500;
@@ -46,14 +51,18 @@ async function loadEngine(): Promise<Engine> {
 }
 
 export function useLive({ id, rows }: LiveControls, first: LiveRun): Live {
-  const [{ run, cause, moved, flip }, setShown] = useState<Shown>({ run: first, cause: 'opening' });
+  const [{ run, cause, flip, results, earlier }, setShown] = useState<Shown>({
+    run: first,
+    cause: 'opening',
+    results: {},
+    earlier: {},
+  });
   const [notice, notify] = useState<LiveNotice | null>(null);
   const { setting, timeline } = run;
-  const clock = useClock(timeline, (now) => {
-    if (setting.presses.length === 0) return now < timeline.length / 3 ? 'slow' : 'steady';
-    return cause === 'switch' ? 'fast' : 'steady';
-  });
-  const { now, isInSight, go } = clock;
+  // A comparison waits for the first press, at the end of its undisturbed run.
+  const calmStartOf = (calm: LiveRun): Ms => (rows ? calm.timeline.end : 0);
+  const clock = useClock(timeline, () => (rows || cause === 'switch' ? 'fast' : 'steady'), calmStartOf(first));
+  const { now, isInSight, isAimed, go, aim } = clock;
   const latest = useRef<AbortController>(null);
   useEffect(() => () => latest.current?.abort(), []);
 
@@ -90,11 +99,20 @@ export function useLive({ id, rows }: LiveControls, first: LiveRun): Live {
     }
   }
 
-  function start(next: LiveRun, why: LiveCause, from?: Ms, more?: Partial<Shown>): void {
-    setShown({ run: next, cause: why, ...more });
+  function start(next: LiveRun, why: LiveCause, from?: Ms, moved?: MovedSwitch): void {
+    setShown((before) => ({
+      run: next,
+      cause: why,
+      flip: moved,
+      results: engine?.withResult(engine.liveDemoOf(id), before.results, next.setting) ?? before.results,
+      earlier: before.results,
+    }));
     notify(null);
-    go(from ?? (next.setting.presses.length > 0 ? replayStartOf(next.timeline) : 0), true);
+    go(from ?? (next.setting.presses.length > 0 ? replayStartOf(next.timeline) : calmStartOf(next)), true);
   }
+
+  // Once seen, a result stays, also if the reader goes back in its run.
+  if (now >= timeline.end && earlier !== results) setShown({ run, cause, flip, results, earlier: results });
 
   const hasVerdict = now >= timeline.end && !rows;
   const verdict = useMemo(
@@ -107,7 +125,7 @@ export function useLive({ id, rows }: LiveControls, first: LiveRun): Live {
     cause,
     notice,
     clock,
-    moved,
+    results: earlier,
     verdict,
     notify,
     show: (next, why) => withEngine(({ play }, demo) => start(play(demo, next), why)),
@@ -115,24 +133,26 @@ export function useLive({ id, rows }: LiveControls, first: LiveRun): Live {
       withEngine(({ play }, demo) => {
         const on = withSwitch(demo, setting.on, switched, !setting.on.includes(switched));
         const next = play(demo, { ...setting, on });
-        const [fault] = next.setting.presses;
-        start(next, 'switch', fault && replayStartOf(next.timeline, fault.at), { flip: { id: switched, before: run } });
+        start(next, 'switch', next.timeline.end, { id: switched, before: run });
+        // There is no result to show yet, and the reader has chosen the moment for a fault.
+        if (isAimed && setting.presses.length === 0 && now < timeline.end) aim(now);
       }),
     view: (on) =>
       withEngine(({ play }, demo, at) => {
         const next = play(demo, { ...setting, on });
         const from = at < timeline.end ? at : next.timeline.end;
         start(next, cause, from);
-        go(from, clock.isPlaying);
+        if (isAimed) aim(from);
+        else go(from, clock.isPlaying);
       }),
     touch(button) {
       const at = clock.hold();
-      engine?.afterPress(engine.liveDemoOf(id), run, button, at);
+      engine?.afterPress(engine.liveDemoOf(id), run, button, at, isAimed);
     },
     press: (button) =>
       withEngine(({ afterPress }, demo, at) => {
-        const next = afterPress(demo, run, button, at);
-        start(next.run, 'press', next.now, { moved: next.moved });
+        const next = afterPress(demo, run, button, at, isAimed);
+        start(next.run, 'press', next.now);
       }),
     search: () =>
       withEngine(async ({ withSearchWorker, play }, demo, at, signal) => {

@@ -6,7 +6,7 @@ import { collectErrors, hydrated } from '../../support/scripts.ts';
 import { beginEveningWith } from '../../support/site/shown-evening.ts';
 import { test } from '../../support/test.ts';
 
-test('in an evening, the keyboard strikes five locks and opens a row, and all of it fits the screen', async ({
+test('in an evening, the keyboard strikes five locks and opens a row within the screen, and a table keeps the results', async ({
   page,
 }) => {
   const errors = collectErrors(page);
@@ -18,7 +18,15 @@ test('in an evening, the keyboard strikes five locks and opens a row, and all of
   const { demo, heading, sentence, time, button, toggle } = liveDemoOn(page);
   const row = (name) => demo.getByRole('button', { name: new RegExp(`^${name}`) });
   await hydrated(time);
+  await expect(sentence).toContainText('On a good day');
+  const { height } = await demo.boundingBox();
+  const results = demo.getByRole('table', { name: 'Results so far' }).getByRole('row');
+  await button('Kill a server').press('Enter');
+  await expect(heading).toHaveText('A server dies at 6 s.');
+  await button('Next').press('Enter');
   await button('Freeze A').press('Enter');
+  await expect(heading).toHaveText('A freezes at 8 s.');
+  await expect(results).toContainText([/^Freeze Arunning/, /^Kill a server€20 lost/]);
   await expect(button('Share')).toBeVisible();
   await time.press('End');
   await expect(heading).toHaveText('Four locks lose money. Do tokens help?');
@@ -30,8 +38,10 @@ test('in an evening, the keyboard strikes five locks and opens a row, and all of
   expect(await objectionsInBothThemes(page, { within: '#demo' })).toEqual([]);
 
   const box = await demo.boundingBox();
-  await expect(demo.getByText('holds the data itself')).toBeVisible();
-  expect(box.y + box.height).toBeLessThanOrEqual((await page.locator('[data-bottom-bar]').boundingBox()).y);
+  expect(box.height).toBe(height);
+  await expect(results).toContainText([/^Freeze A€50 lost/, /with tokenssafe€50 lost/, /^Kill a server€20 lost/]);
+  const assumed = await demo.getByText(/holds the data itself.*INCR/).boundingBox();
+  expect(assumed.y + assumed.height).toBeLessThanOrEqual((await page.locator('[data-bottom-bar]').boundingBox()).y);
   await row('Redlock').press('Enter');
   await expect(sentence).toContainText('the store has nothing to check');
   expect(await demo.boundingBox()).toEqual(box);

@@ -67,7 +67,7 @@ for (const { slug: id, buttons, verdicts } of liveDemos) {
     await time.press('End');
     await button(buttons[0].name).press('Enter');
     await expect(button('Share')).toBeVisible();
-    await expect(heading).toHaveText(/^The run was over/);
+    await expect(heading).toHaveText(`${buttons[0].event} at ${buttons[0].usualAt / 1000} s.`);
     if (buttons[0].kind === 'pause') {
       await time.press('End');
       await button('Wake A').press('Enter');
@@ -125,21 +125,30 @@ test('it waits out of sight without the engine, plays from 0 in sight, and stops
   expect(Number(left)).toBeLessThan(30);
 });
 
-test('a press counts at the moment of the touch, and a touch without a press lets the run go on', async ({ page }) => {
+test('a fault strikes at its usual moment, “Wake A” counts at the touch, and a switch answers at once', async ({
+  page,
+}) => {
   await page.clock.install();
-  const { time, sentence, button } = await openDemo(page, 'fencing', 'no-preference');
+  const { heading, time, sentence, button, toggle } = await openDemo(page, 'fencing', 'no-preference');
   await expect(sentence).toContainText('A reads €100');
+  await button('Freeze A').click();
+  await expect(heading).toHaveText('A freezes at 8 s.');
   // On a busy machine, that moment may have passed before the clock hears of it.
   await expect(async () => page.clock.pauseAt((await page.evaluate(() => Date.now())) + 1000)).toPass();
-  await button('Freeze A').dispatchEvent('pointerdown');
+  await button('Wake A').dispatchEvent('pointerdown');
   const touched = await time.getAttribute('aria-valuetext');
   await page.clock.runFor(300);
-  await button('Freeze A').dispatchEvent('click');
-  await expect(sentence).toContainText('A freezes');
+  await button('Wake A').dispatchEvent('click');
+  await expect(sentence).toContainText('A wakes up');
   await expect(time).toHaveAttribute('aria-valuetext', touched);
-  await button('Wake A').dispatchEvent('pointerdown');
+  await toggle('Fencing token').dispatchEvent('click');
+  await expect(sentence).toHaveAttribute('data-said', 'held');
+  await button('Replay').dispatchEvent('click');
+  await expect(time).toHaveValue('0');
+  // A touch without a press lets the run go on.
+  await button('Freeze A').dispatchEvent('pointerdown');
   await page.clock.resume();
-  await expect(time).not.toHaveAttribute('aria-valuetext', touched);
+  await expect(time).not.toHaveValue('0');
 });
 
 test('on a phone, no other answer stands above the verdict on a try', async ({ page }) => {

@@ -5,6 +5,8 @@ import type { TimedSentence, Timeline } from '#lib/story/clock/timeline.ts';
 export type LiveSwitch = {
   readonly id: string;
   readonly name: string;
+  /** Explains the name, where its chapter has not. */
+  readonly hint?: string;
   /** The fault that it cures: 'a crash'. */
   readonly isFor?: string;
   /** A switch that must be on with it, and one that must be off. */
@@ -14,19 +16,23 @@ export type LiveSwitch = {
   readonly forTry?: true | 'alone';
 };
 
-/** A press before the run has begun, or too late to do anything, is made at `usualAt` instead. */
-export type LiveButton = { readonly id: string; readonly name: string; readonly usualAt: Ms } & (
-  | /** The run waits for the reader at `wakeBy`, if the node is still frozen. With `lasts`, it wakes by itself. */
-  { readonly kind: 'pause'; readonly node: NodeId; readonly wakeBy: Ms; readonly lasts?: Ms }
-  | { readonly kind: 'crash'; readonly node: NodeId; readonly restartsAfter?: Ms }
-  | { readonly kind: 'clockJump'; readonly node: NodeId; readonly by: Ms }
-  /** Loses the next message that one of `from` sends to the node. */
-  | { readonly kind: 'loss'; readonly node: NodeId; readonly from: readonly NodeId[] }
-  /** Kills the first lock server. Another takes over, if the lock has one that can. */
-  | { readonly kind: 'failover' }
-  /** Makes the node do now what it would do later. `timer` says what, if there is a choice. */
-  | { readonly kind: 'start'; readonly node: NodeId; readonly timer?: string }
-);
+export type LiveButton = Pick<LiveSwitch, 'id' | 'name' | 'hint'> & {
+  /** For the heading: 'A freezes'. */
+  readonly event: string;
+  /** It strikes then, unless the reader has moved the cursor to another moment at which it can. */
+  readonly usualAt: Ms;
+} & (
+    | /** The run waits for the reader at `wakeBy`, if the node is still frozen. With `lasts`, it wakes by itself. */
+    { readonly kind: 'pause'; readonly node: NodeId; readonly wakeBy: Ms; readonly lasts?: Ms }
+    | { readonly kind: 'crash'; readonly node: NodeId; readonly restartsAfter?: Ms }
+    | { readonly kind: 'clockJump'; readonly node: NodeId; readonly by: Ms }
+    /** Loses the next message that one of `from` sends to the node. */
+    | { readonly kind: 'loss'; readonly node: NodeId; readonly from: readonly NodeId[] }
+    /** Kills the first lock server. Another takes over, if the lock has one that can. */
+    | { readonly kind: 'failover' }
+    /** Makes the node do now what it would do later. `timer` says what, if there is a choice. */
+    | { readonly kind: 'start'; readonly node: NodeId; readonly timer?: string }
+  );
 
 /** A pause without `until` lasts until the reader ends it. */
 export type LivePress = { readonly id: string; readonly at: Ms; readonly until?: Ms };
@@ -34,7 +40,7 @@ export type LivePress = { readonly id: string; readonly at: Ms; readonly until?:
 /** All that decides a run: the switches that are on, and the presses in their order. */
 export type LiveSetting = { readonly on: readonly string[]; readonly presses: readonly LivePress[] };
 
-export type LiveRow = { readonly id: string; readonly name: string };
+export type LiveRow = { readonly id: string; readonly name: string; readonly shortName?: string };
 
 /** The part of a demo that a page needs before the engine is there. */
 export type LiveControls = {

@@ -113,11 +113,13 @@ function fromPress(run: LiveRun, before: LiveRun, now: Ms): AfterPress {
   return isOld ? fromPress(run, before, now + grain) : { run, now };
 }
 
-/** `moved` says why the press was made at its usual moment instead. */
-type AfterPress = { readonly run: LiveRun; readonly now: Ms; readonly moved?: string };
+type AfterPress = { readonly run: LiveRun; readonly now: Ms };
 
-/** The run after a press at `now`, and the moment from which it plays on. Later presses are forgotten. */
-export function afterPress(demo: LiveDemo, before: LiveRun, id: string, now: Ms): AfterPress {
+/**
+ * The run after a press at `now`, and the moment from which it plays on. If the reader has moved the cursor there, the
+ * fault joins the earlier ones, or else replaces them. Any other fault starts a new run and strikes at its usual moment.
+ */
+export function afterPress(demo: LiveDemo, before: LiveRun, id: string, now: Ms, isAimed: boolean): AfterPress {
   const { on } = before.setting;
   const button = demo.buttons.find((one) => one.id === id)!;
   const earlier = before.setting.presses.filter(({ at }) => at <= now);
@@ -128,16 +130,11 @@ export function afterPress(demo: LiveDemo, before: LiveRun, id: string, now: Ms)
     const presses = earlier.map((press) => (press === pause ? { ...pause, until } : press));
     return fromPress(play(demo, { on, presses }), before, until);
   }
-  const moved = (why: string): AfterPress => ({
-    run: play(demo, { on, presses: [pressOf(button, button.usualAt)] }),
-    now: button.usualAt,
-    moved: `${why}. ${now === 0 ? 'Skipping to' : 'Restarting at'} ${button.usualAt / 1000} s.`,
-  });
-  if (now === 0) return moved('Nothing had begun');
-  if (isOver) return moved('The run was over');
-  if (earlier.length >= maxPressesOf(demo)) return moved(demo.rows ? 'One fault at a time' : 'Too many faults');
-  const run = play(demo, { on, presses: [...earlier, pressOf(button, now)] });
-  if (run.setting.presses.length > earlier.length && now <= run.timeline.end) return fromPress(run, before, now);
-  if (button.kind !== 'pause' && earlier.some((press) => press.id === id)) return moved('Only once in a run');
-  return moved(pause && button.kind === 'start' && button.node === 'A' ? 'A was frozen' : 'That came too late');
+  if (isAimed && now > 0 && !isOver) {
+    for (const kept of earlier.length < maxPressesOf(demo) ? [earlier, []] : [[]]) {
+      const run = play(demo, { on, presses: [...kept, pressOf(button, now)] });
+      if (run.setting.presses.length > kept.length && now <= run.timeline.end) return fromPress(run, before, now);
+    }
+  }
+  return { run: play(demo, { on, presses: [pressOf(button, button.usualAt)] }), now: button.usualAt };
 }

@@ -9,6 +9,14 @@ export const maxPressesOf = ({ rows }: LiveControls): number => (rows ? 1 : maxP
 export const openRowOf = ({ rows }: LiveControls, on: readonly string[]): LiveRow | undefined =>
   rows?.find(({ id }) => on.includes(id));
 
+/** Without the open row. */
+export const switchesOn = ({ switches }: LiveControls, on: readonly string[]): string[] =>
+  switches.flatMap(({ id }) => (on.includes(id) ? id : []));
+
+/** Names a fault under a design, whatever its moment. */
+export const caseOf = (controls: LiveControls, fault: string, on: readonly string[]): string =>
+  [fault, ...switchesOn(controls, on)].join();
+
 export const isSafe = ({ safeWith }: LiveControls, on: readonly string[]): boolean =>
   safeWith?.every((id) => on.includes(id)) ?? false;
 

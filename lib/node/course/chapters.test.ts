@@ -46,12 +46,12 @@ describe.each(chapters)('$slug', (chapter) => {
     const runs =
       ways.length > 0
         ? ways.map((way) => play(demo, readSetting(demo, way.on ?? '', way.do)))
-        : demo.buttons.map(({ id }) => afterPress(demo, opening, id, 0).run);
-    const seconds = runs.map(({ timeline, setting }) => {
-      const beforeFault = timeline.sentences.findLast(({ at }) => at < setting.presses[0]?.at);
-      return secondsToPlay(timeline, 'steady') + secondsToPlay(timeline, 'fast', beforeFault?.at);
-    });
-    expect(playingSeconds[chapter.slug]).toBeCloseTo(Math.max(...seconds), -1);
+        : demo.buttons.map(({ id }) => afterPress(demo, opening, id, 0, false).run);
+    // A comparison plays each of its faults.
+    const seconds = demo.rows
+      ? runs.reduce((sum, { timeline, setting }) => sum + secondsToPlay(timeline, 'fast', setting.presses[0].at), 0)
+      : Math.max(...runs.map(({ timeline }) => secondsToPlay(timeline, 'steady')));
+    expect(playingSeconds[chapter.slug]).toBeCloseTo(seconds, -1);
   });
 
   test('has something to decide on at least every third screen of its evening', () => {

@@ -2,11 +2,11 @@
 import type { Ms } from '#lib/lock/index.ts';
 import { grain, latestAt, nextSentenceAt, shownTime, type TimedSentence, type Timeline } from './timeline.ts';
 
-/** `slow` leaves time to press, and `fast` is for a run that the reader has seen. */
-export type Pace = 'slow' | 'steady' | 'fast';
+/** `fast` is for a run that the reader has seen, or compares with others. */
+export type Pace = 'steady' | 'fast';
 
 /** The least time for the whole axis. */
-const axisMs: Record<Pace, Ms> = { slow: 36_000, steady: 18_000, fast: 12_000 };
+const axisMs: Record<Pace, Ms> = { steady: 18_000, fast: 12_000 };
 
 /** 200 words a minute, at every pace. The eye also needs a moment to find a short sentence. */
 export const readingMs = (text: string): Ms => 300 * Math.max(4, text.split(' ').length);

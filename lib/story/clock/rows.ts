@@ -7,14 +7,18 @@ import type { TimedArrow, TimedSpan, TimedState, Timeline } from './timeline.ts'
 /** The best wording first and the shortest last. */
 export type RowWords = { readonly at: Ms; readonly labels: readonly string[] };
 
+export type RowVerdict = { readonly text: string; readonly tone: 'broken' | 'held' | 'strong' };
+
 export type RowTelling = {
   readonly id: string;
   readonly name: string;
   /** What keeps the lock for its holder, in the system's own term. */
   readonly hold: string;
   /** Once its run is over: how it has ended, and why. */
-  readonly verdict: { readonly text: string; readonly tone: 'broken' | 'held' | 'strong' };
+  readonly verdict: RowVerdict;
   readonly reason: readonly string[];
+  /** The verdict for a cell of the table of results. */
+  readonly brief: RowVerdict;
   /** How a holder lost the lock without releasing it. */
   readonly losses: readonly RowWords[];
 };

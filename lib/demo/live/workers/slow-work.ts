@@ -8,6 +8,7 @@ const key = 'slow';
 export const slowDown = (usualAt: Ms): LiveButton => ({
   id: key,
   name: 'Slow A down',
+  event: 'A slows down',
   kind: 'start',
   node: 'A',
   timer: key,
