@@ -40,7 +40,7 @@ export const invoices: LiveDemo = {
   goal: 'Can you send Ann two invoices?',
   length: 62_000,
   switches: [
-    { id: 'redlock', name: 'Redlock', hint: 'a lock on several Redis servers', isFor: 'a failover' },
+    { id: 'redlock', name: 'Redlock', hint: 'a lock on 3 servers', isFor: 'a failover' },
     { id: 'row', name: 'Unique row', isFor: 'a long freeze' },
   ],
   buttons: [

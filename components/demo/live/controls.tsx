@@ -70,7 +70,7 @@ export function Presses({ controls, live }: PartProps): ReactNode {
           variant={id === (chosen ?? next) ? 'primary' : 'quiet'}
           aria-pressed={controls.rows && id === chosen}
           aria-describedby={hint && id !== pause?.id ? hints + id : undefined}
-          className={`${pressClass} ${hint ? 'grow-[1.6] flex-col gap-0!' : ''}`}
+          className={`${pressClass} ${hint ? 'grow-0 basis-42 flex-col gap-0!' : ''}`}
           onPointerDown={() => live.touch(id)}
           onClick={() => live.press(id)}
         >

@@ -1,6 +1,6 @@
 'use client';
 // A live demo: the reader causes the fault, and a switch shows its result under another design.
-import { type ReactNode, useEffect, useEffectEvent, useMemo, useState } from 'react';
+import { type ReactNode, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import { useMedia } from '#components/ui/use-media.ts';
 import type { LiveControls, LiveRun, LiveSetting } from '#lib/demo/live/live-demo.ts';
 import { frameSizes } from '#lib/story/clock/grid.ts';
@@ -31,6 +31,7 @@ export function LiveFigure({
   const { on, presses } = run.setting;
   const isWide = useMedia('(min-width: 70rem)');
   const [asked, setAsked] = useState(opening.setting);
+  const results = useRef<HTMLDivElement>(null);
 
   function open(setting: LiveSetting, cause: 'try' | 'link'): void {
     setAsked(setting);
@@ -80,16 +81,30 @@ export function LiveFigure({
           <p className="col-span-full mt-1 text-xs text-muted @min-[52rem]:text-right print:hidden">{howToAim}</p>
         </div>
       ) : (
-        <div className="grid items-start gap-x-10 gap-y-2 @min-[52rem]:grid-cols-2">
+        <div className="grid items-start gap-x-10 gap-y-2 @min-[52rem]:grid-cols-2 @min-[52rem]:gap-y-1">
           <div>
             <div className="print:hidden">
               <Presses controls={controls} live={live} />
-              <Switches controls={controls} live={live} asked={asked} />
+              <div className="flex justify-between">
+                <Switches controls={controls} live={live} asked={asked} />
+                {/* On a phone, the table lies below the screen. */}
+                <button
+                  type="button"
+                  onClick={() => results.current?.scrollIntoView({ block: 'center' })}
+                  className="text-accent underline underline-offset-4 @max-[20rem]:hidden @min-[52rem]:hidden"
+                >
+                  Results
+                </button>
+              </div>
             </div>
-            <p className="text-xs text-muted">{withUnits(controls.assumes ?? '')}</p>
-            <p className="mt-1 text-xs text-muted print:hidden">{howToAim}</p>
+            <p className="text-xs text-muted @max-[52rem]:-mt-1 @max-[52rem]:leading-3.5">
+              {withUnits(controls.assumes ?? '')}
+            </p>
           </div>
-          <ResultsTable controls={controls} results={live.results} setting={run.setting} />
+          <div ref={results} className="@min-[52rem]:row-span-2">
+            <ResultsTable controls={controls} results={live.results} setting={run.setting} />
+          </div>
+          <p className="text-xs text-muted print:hidden">{howToAim}</p>
         </div>
       )}
     </section>

@@ -3,10 +3,20 @@ import { memo, type ReactNode } from 'react';
 import type { LiveControls, LiveSetting } from '#lib/demo/live/live-demo.ts';
 import type { Results } from '#lib/demo/live/results.ts';
 import { caseOf } from '#lib/demo/live/setting.ts';
+import type { RowVerdict } from '#lib/story/clock/rows.ts';
 
 type Props = { readonly controls: LiveControls; readonly results: Results; readonly setting: LiveSetting };
 
 const toneClasses = { broken: 'font-semibold text-broken', held: 'text-held', strong: '' } as const;
+
+function Cell({ result }: { readonly result: RowVerdict | undefined }): ReactNode {
+  if (result) return <td className={toneClasses[result.tone]}>{result.text}</td>;
+  return (
+    <td aria-label="no result yet" className="text-muted">
+      ?
+    </td>
+  );
+}
 
 export const ResultsTable = memo(function ResultsTable({ controls, results, setting }: Props): ReactNode {
   const { rows = [], buttons, switches } = controls;
@@ -38,15 +48,9 @@ export const ResultsTable = memo(function ResultsTable({ controls, results, sett
                   <span className={on.length > 0 ? 'sr-only' : undefined}>{name}</span>
                   {on.length > 0 && <span className="font-normal text-muted"> with tokens</span>}
                 </th>
-                {results[key]?.map(({ text, tone }, at) => (
-                  <td key={at} className={toneClasses[tone]}>
-                    {text}
-                  </td>
-                )) ?? (
-                  <td colSpan={rows.length} className="text-muted">
-                    {key === current ? 'running' : 'not tried yet'}
-                  </td>
-                )}
+                {rows.map((row, at) => (
+                  <Cell key={row.id} result={results[key]?.[at]} />
+                ))}
               </tr>
             );
           })}

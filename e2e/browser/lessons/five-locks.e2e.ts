@@ -26,7 +26,7 @@ test('in an evening, the keyboard strikes five locks and opens a row within the 
   await button('Next').press('Enter');
   await button('Freeze A').press('Enter');
   await expect(heading).toHaveText('A freezes at 8 s.');
-  await expect(results).toContainText([/^Freeze Arunning/, /^Kill a server€20 lost/]);
+  await expect(results).toContainText([/^Freeze A\?{5}/, /^Kill a server€20 lost/]);
   await expect(button('Share')).toBeVisible();
   await time.press('End');
   await expect(heading).toHaveText('Four locks lose money. Do tokens help?');
@@ -49,5 +49,7 @@ test('in an evening, the keyboard strikes five locks and opens a row within the 
   await page.keyboard.press('Enter');
   await expect(heading).toHaveText('One lock loses money. Open its row.');
   await expect(row('Redlock')).toBeFocused();
+  await button('Results').press('Enter');
+  await expect(results.last()).toBeInViewport();
   expect(errors).toEqual([]);
 });
