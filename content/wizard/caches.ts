@@ -36,9 +36,9 @@ export const versionedEntry: Candidate = {
   id: 'versioned-entry',
   title: 'Store a version with the cache entry',
   name: 'Versioned cache entry',
-  say: 'I’d cache the row’s version with its value and replace the entry only with a higher version, in one atomic script, so a slow request can’t put an old value back.',
+  say: 'I’d cache the row’s version with its value and never replace the entry with a lower version, in one atomic script, so a slow request can’t put an old value back.',
   detail:
-    'I’d cache the row’s version with its value, and update the entry after each commit. One atomic script replaces it only if the new version is higher. To invalidate it, I leave a marker with the new version instead of deleting it, so a slow reader can’t put the old value back. Decisions about money still read the database.',
+    'I’d cache the row’s version with its value, and update the entry after each commit. One atomic script replaces it unless the cached version is higher. To invalidate it, I leave a marker with the new version instead of deleting it, so a slow reader can’t put the old value back. Decisions about money still read the database.',
   because: 'A slow request can write its old value after any lock has expired. Comparing versions refuses that write.',
   watch:
     'Deleting or evicting the entry also removes its version, so an old value can get back in. Keep a TTL to limit how long it stays.',

@@ -9,7 +9,7 @@ export const conditionalUpdate: Candidate = {
   name: 'Conditional update',
   say: 'I’d use one conditional update that takes the item only if it’s still available, and check the row count, because the database then refuses the second client without any lock service.',
   detail:
-    'I’d put the condition in the write itself: for example, update only where the item is still free or the balance is high enough. Then I check the row count. If one row changed, I won. If none did, I read the row, because a retry may find my own earlier write. Otherwise another request got there first. Only the winner goes on: its other writes share the transaction, and a refund or an e-mail follows the commit, with an idempotency key.',
+    'I’d put the condition in the write itself: for example, update only where the item is still free or the balance is high enough. Then I check the row count. If one row changed, I won. If none did, I read the row in a new transaction, because a retry may find my own earlier write. Otherwise another request got there first. Only the winner goes on: its other writes share the transaction, and a refund or an e-mail follows the commit, with an idempotency key.',
   because:
     'The database checks and updates the row in one atomic step. A second request cannot slip in between the read and the write, and there is no lease that could expire under a paused client.',
   watch:
@@ -76,7 +76,7 @@ export const conditionalUpdate: Candidate = {
       title: 'No lock: let the database make the change',
       say: 'I’d let the database make the change in one statement, such as SET total = total + :n, so there’s no gap between my read and my write.',
       detail:
-        'I’d make the change in one statement, such as SET total = total + :n, with any limit in its WHERE clause, and write only the fields that I change. If the new value has to be computed in code, I lock the row with FOR UPDATE before I read anything, or write only if its version is unchanged and otherwise read it again. In Redis, a Lua script or WATCH makes the same check, and in MongoDB the update’s filter does. If the code also calls other services, as a workflow step does, I run one step at a time for each key, with an advisory lock or a queue.',
+        'I’d make the change in one statement, such as SET total = total + :n, with any limit in its WHERE clause, and write only the fields that I change. If the new value has to be computed in code, I lock the row with FOR UPDATE before I read anything, or write only if its version is unchanged and otherwise start again in a new transaction. In Redis, a Lua script or WATCH makes the same check, and in MongoDB the update’s filter does. If the code also calls other services, as a workflow step does, I run one step at a time for each key, with an advisory lock or a queue.',
       because:
         'The update is lost between your read and your write. A statement that works on the current value has no such gap.',
       watch:

@@ -65,9 +65,9 @@ export const atomicCounter: Candidate = {
   id: 'atomic-counter',
   title: 'No lock: an atomic counter',
   name: 'Atomic counter',
-  say: 'I’d increment the counter and set its expiry in one atomic Redis script, and refuse requests over the limit, because a lock would make every request wait.',
+  say: 'I’d increment the counter and set its expiry only if it’s new, in one atomic Redis script, and refuse requests over the limit, because a lock would make every request wait.',
   detail:
-    'I’d increment the counter and set its expiry in one atomic step. In Redis that’s a small Lua script, or INCREX from version 8.8. I allow the request if the count is within the limit. If one process sees all the requests, a token bucket in its memory is enough.',
+    'I’d increment the counter and set its expiry only if it’s new, in one atomic step. In Redis that’s a small Lua script, or INCREX from version 8.8. I allow the request if the count is within the limit. If one process sees all the requests, a token bucket in its memory is enough.',
   because:
     'The race is between reading the count and writing it back. An atomic increment has no such gap, while a lock would make every request wait for every other.',
   watch:
@@ -95,7 +95,7 @@ export const atomicCounter: Candidate = {
       when: { harm: ['overload'] },
       say: 'I’d have all workers increment one shared counter for each time window, in one atomic step with its expiry, and wait for the next window when it’s over the limit.',
       detail:
-        'All workers would share one counter for each time window. One atomic step increments it and sets its expiry. If the count is over the limit, the worker waits for the next window. If bursts at a window’s edge matter, I use a token bucket in the same kind of script. After a 429, I back off for as long as Retry-After says.',
+        'All workers would share one counter for each time window. One atomic step increments it, and sets its expiry only if it’s new. If the count is over the limit, the worker waits for the next window. If bursts at a window’s edge matter, I use a token bucket in the same kind of script. After a 429, I back off for as long as Retry-After says.',
       verdicts: {
         guarded: {},
         harm: { overload: yes('All workers count against the same limit.') },

@@ -53,11 +53,11 @@ export const uniqueConstraint: Candidate = {
   name: 'Unique constraint',
   say: 'I’d add a unique constraint and just insert, because the database then refuses the second record, whichever server sends it.',
   detail:
-    'I’d add a unique constraint on the value that may exist only once. The database then refuses the second insert, and I show that error to the user as “already taken”, unless a retry has found the user’s own row. For get-or-create, I use an upsert or catch the error, and return the existing row. If my code picked the value, it picks another and retries. For “one active per user”, the index covers only active rows.',
+    'I’d add a unique constraint on the value that may exist only once. The database then refuses the second insert, and I show that error to the user as “already taken”, unless a retry has found the user’s own row. For get-or-create, I catch the error, roll back and read the existing row. If my code picked the value, it picks another and retries. For “one active per user”, a partial index covers only active rows. In MySQL, I index an expression that is NULL for the others.',
   because:
     'A unique index allows at most one row per key. It applies to every code path and every service that writes to the table.',
   watch:
-    'Enforce the rule in the database. If the application checks first and inserts afterwards, two requests can both find nothing and both insert. Only the request whose insert succeeded may send the e-mail or grant the reward. Normalise names first, so that “Ann” and “ann” are one key. Periods that must not overlap need an exclusion constraint instead.',
+    'Enforce the rule in the database. If the application checks first and inserts afterwards, two requests can both find nothing and both insert. Only the request whose insert succeeded may send the e-mail or grant the reward. Normalise names first, so that “Ann” and “ann” are one key. Periods that must not overlap need PostgreSQL’s exclusion constraint instead.',
   cost: 'It only enforces rules of the form “at most one per key”.',
   verdicts: {
     conflict: {
@@ -104,7 +104,7 @@ export const uniqueConstraint: Candidate = {
       title: 'No lock: a unique key for each waiting job',
       say: 'I’d give each waiting job a unique key made of its type and subject, so the queue refuses a second copy until the first one starts.',
       detail:
-        'I’d give the job a key made of its type and its subject, and let the queue refuse a second waiting job with that key. In a jobs table, that’s a unique index over the waiting rows. The key is freed when the job starts, so a change during the run queues one more.',
+        'I’d give the job a key made of its type and its subject, and let the queue refuse a second waiting job with that key. In a jobs table, that’s a unique index on a column that holds the key only while the job waits, and is NULL afterwards. The key is freed when the job starts, so a change during the run queues one more.',
       because: 'Looking for an equal job and then adding one is a race. A unique key does both in one step.',
       watch:
         'Let the job read the current data instead of carrying it. The next job can start while the last still runs, and a job can be delivered twice, so keep it safe to repeat.',

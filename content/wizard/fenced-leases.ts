@@ -198,7 +198,7 @@ export const leaseRow: Candidate = {
   detail:
     'I’d store the lease as a row with an owner, an expiry time and a fencing token. One conditional update takes over an expired lease and increments the token. I use the database’s clock for expiry, and I send the token with every write. A new holder stores its token before it reads.',
   because:
-    'One statement both grants the lease and issues its token. The token is as durable as the database. If your data is in that database too, you can check the token in the transaction that writes.',
+    'One statement both grants the lease and issues its token. The token is as durable as the database. If your data is in that database too, you can check the token with `FOR UPDATE` in the transaction that writes.',
   watch:
     'Use only the database’s clock, and stop working before the lease expires. Renew and release with `AND token = :mine`, so that you cannot change the next holder’s lease. Write your token to the resource before your first read. A failover to a lagging replica can bring back an old token.',
   cost: 'You have to renew a lease and check a token on every write.',

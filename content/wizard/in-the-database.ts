@@ -22,7 +22,7 @@ export const selectForUpdate: Candidate = {
   because:
     'The lock and the write share a transaction. A client that loses the lock cannot commit, so it cannot write late. Row locks scale with the number of rows. They only become a bottleneck with a hot row or long transactions.',
   watch:
-    'Always lock rows in the same order, and set a lock timeout. Lock them before you insert a row that refers to them, or its foreign keys can cause a deadlock. Never wait for a user or another service inside the transaction. If a host goes silent, it keeps its locks until TCP keepalive notices, which takes over two hours with Linux defaults. Shorten that timeout too. The lock protects nothing outside the database. Without row locks, as in DynamoDB, use a transaction that checks each record’s version.',
+    'Use read committed, or a plain read after the lock can still see old data. Set a lock timeout, and roll back when it fires. Always lock rows in the same order. Lock them before you insert a row that refers to them, or its foreign keys can cause a deadlock. Never wait for a user or another service inside the transaction. If a host goes silent, it keeps its locks until TCP keepalive notices, which takes over two hours with Linux defaults. Shorten that timeout too. The lock protects nothing outside the database. Without row locks, as in DynamoDB, use a transaction that checks each record’s version.',
   cost: 'It ties up a row and a connection until the commit.',
   verdicts: {
     conflict: alreadyRefused,
@@ -114,7 +114,7 @@ export const serializable: Candidate = {
   name: 'Serializable transaction',
   say: 'The rule covers rows that may not exist yet, so I’d use a serializable transaction, and retry it when the database aborts it because of a conflict.',
   detail:
-    'The rule covers rows that may not exist yet, so I’d use a serializable transaction. If two transactions conflict, the database aborts one of them, and I retry it. If the rows share a parent, such as a team, I can instead lock that row with FOR UPDATE before I count and insert.',
+    'The rule covers rows that may not exist yet, so I’d use a serializable transaction. If two transactions conflict, the database aborts one of them, and I retry it. If the rows share a parent, such as a team, I can instead use read committed, and lock that row with FOR UPDATE before I count and insert.',
   because:
     'There is no single row to lock. At serializable isolation, the database detects when two transactions that are each valid would break the rule together. It lets only one of them commit.',
   watch:
@@ -184,7 +184,7 @@ const sessionLock: Pick<Candidate, 'title' | 'say' | 'detail' | 'watch'> = {
   detail:
     'Where I can, I run the migration once, as a release step before the instances start. Either way, I’d take a session advisory lock and run it on that same connection, bypassing the pooler. If the session ends, both the lock and the work end. I record each finished step under a unique key. The other instances wait for the lock, read that record and skip the step.',
   watch:
-    'A session lock does not work behind a pooler in transaction mode. There, use PostgreSQL’s `pg_advisory_xact_lock` and do the work in that transaction. Never reconnect and carry on without taking the lock again. A host that disappears can keep the lock for hours, so shorten the keepalive timeout.',
+    'A session lock does not work behind a pooler in transaction mode. There, use PostgreSQL’s `pg_advisory_xact_lock` and do the work in that transaction. If a step uses `CREATE INDEX CONCURRENTLY`, the other instances must poll with `pg_try_advisory_lock`, because a waiting query deadlocks with it. Never reconnect and carry on without taking the lock again. A host that disappears can keep the lock for hours, so shorten the keepalive timeout.',
 };
 
 export const advisoryLock: Candidate = {
@@ -193,7 +193,7 @@ export const advisoryLock: Candidate = {
   name: 'Advisory lock',
   say: 'There’s no row to lock, so I’d take an advisory lock in the transaction that does the work, and record the finished work under a unique key.',
   detail:
-    'There’s no row to lock, but we already have a database, so I’d use an advisory lock. Where possible I tie it to the transaction. It’s released when the transaction or the connection ends. The next client would then repeat the work, so I also record finished work under a unique key.',
+    'There’s no row to lock, but we already have a database, so I’d use an advisory lock. Where possible I tie it to the transaction. It’s then released when the transaction or the connection ends. MySQL’s GET_LOCK outlasts the commit, so there I release it myself. The next client would then repeat the work, so I also record finished work under a unique key.',
   because:
     'An advisory lock locks a key that you choose, so it can represent a migration or a tenant. You need no new service. If the process crashes, its connection closes and the database releases the lock.',
   watch:
@@ -253,7 +253,7 @@ export const advisoryLock: Candidate = {
     {
       when: { harm: ['waste'] },
       say: 'A second run only wastes work, so I’d take an advisory lock in the database we already have, and then check whether the work is already done.',
-      detail: `A second run only wastes work, so I’d use an advisory lock in our database just to save that work. ${checkAgain} The lock ends with the transaction, so a paused client can lose it. I save any result with a conditional write, so a late one can’t replace a newer one.`,
+      detail: `A second run only wastes work, so I’d use an advisory lock in our database just to save that work. ${checkAgain} I release it afterwards, but a paused client can lose it earlier, along with its connection. I save any result with a conditional write, so a late one can’t replace a newer one.`,
     },
     {
       when: { harm: ['deploy'] },
@@ -294,9 +294,9 @@ export const exclusionConstraint: Candidate = {
   id: 'exclusion-constraint',
   title: 'An exclusion constraint on the item and its time range',
   name: 'Exclusion constraint',
-  say: 'I’d let the database refuse an overlapping booking, with an exclusion constraint in PostgreSQL, or in MySQL by locking the room’s own row before I check and insert.',
+  say: 'I’d let the database refuse an overlapping booking, with an exclusion constraint in PostgreSQL, or in MySQL by locking the room’s own row at read committed before I check and insert.',
   detail:
-    'In PostgreSQL, I’d add an exclusion constraint: no two bookings may have the same item and overlapping time ranges. The database refuses the second insert, and I show that as “already booked”, unless a retry has found the user’s own booking. In MySQL, or if no constraint can express the rule, I lock the row of the room or person with FOR UPDATE, then check for an overlap and insert.',
+    'In PostgreSQL, I’d add an exclusion constraint: no two bookings may have the same item and overlapping time ranges. The database refuses the second insert, and I show that as “already booked”, unless a retry has found the user’s own booking. In MySQL, or if no constraint can express the rule, I lock the row of the room or person with FOR UPDATE, then check for an overlap and insert. That needs read committed, or an earlier read’s snapshot can hide the other booking.',
   because:
     'Searching for an overlap and then inserting is a race. The constraint does both in one step, for every code path that writes to the table.',
   watch:

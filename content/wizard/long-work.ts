@@ -13,7 +13,7 @@ export const jobClaim: Candidate = {
   because:
     'Long work has a holder that can crash or pause. Without a lease, a dead worker keeps the job forever. Without the attempt number, a paused worker can still save its result.',
   watch:
-    'Pick jobs with `FOR UPDATE SKIP LOCKED`, and commit before you start the work. All claims must go to one primary. Renew only while the job makes progress, and limit the attempts. Calls to other services need an idempotency key. On a GPU, kill the old process before the next attempt starts. In SQS, the visibility timeout is the lease.',
+    'Pick jobs with `FOR UPDATE SKIP LOCKED`, and commit before you start the work. In MySQL, an index must supply their order, or one claim locks them all. All claims must go to one primary. Renew only while the job makes progress, and limit the attempts. Calls to other services need an idempotency key. On a GPU, kill the old process before the next attempt starts. In SQS, the visibility timeout is the lease.',
   cost: 'Workers have to renew the lease, and a job can run more than once.',
   verdicts: {
     conflict: { repeat: worse('Your problem is a repeated request, not a worker that dies.'), edit: staleForm },

@@ -79,8 +79,8 @@ export const reservation: Candidate = {
     },
     {
       when: { row: ['overlap'] },
-      say: 'I’d insert a reservation with an expiry time, let an exclusion constraint refuse overlapping periods, and confirm it with a conditional update.',
-      detail: `I’d insert a reservation with an expiry time, and let an exclusion constraint refuse overlapping periods. The same transaction first removes expired reservations. ${confirming}`,
+      say: 'I’d insert a reservation with an expiry time, let PostgreSQL’s exclusion constraint refuse overlapping periods, and confirm it with a conditional update.',
+      detail: `I’d insert a reservation with an expiry time, and let an exclusion constraint refuse overlapping periods. The same transaction first removes expired reservations. MySQL has no such constraint, so there I lock the item’s row at read committed, and then search for an overlap. ${confirming}`,
     },
     {
       when: { regions: ['global'], crowd: ['few'] },

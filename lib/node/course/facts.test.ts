@@ -186,6 +186,10 @@ test.each([
   ['Redlock cures a lock that a crash loses', /Redlock fixes a lock lost|one server’s crash can block or lose/i],
   ['a key’s row only has to be inserted before the work', /Insert the row as `started`/],
   ['a million buyers queue at a sold-out row', /80 minutes/],
+  [
+    'a rate limiter sets the expiry with every increment',
+    /increments? (?:the \w+ |it )?and sets? (?:its|the) expiry(?: in one| atomically|\.)/i,
+  ],
 ])('no text says that %s', (_, error) => {
   expect(saying(error)).toEqual([]);
 });
