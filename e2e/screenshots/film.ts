@@ -10,6 +10,7 @@ const margin = 20;
 
 export async function filmLiveDemo(page: Page, file: string): Promise<void> {
   const { demo, sentence, time, button, toggle } = liveDemoOn(page);
+  await page.setViewportSize({ width: 1280, height: 900 });
   await page.goto('/lessons/trade-offs#demo');
   await hydrated(time);
   await page.waitForLoadState('networkidle');

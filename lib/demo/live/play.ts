@@ -117,7 +117,7 @@ type AfterPress = { readonly run: LiveRun; readonly now: Ms };
 
 /**
  * The run after a press at `now`, and the moment from which it plays on. If the reader has moved the cursor there, the
- * fault joins the earlier ones, or else replaces them. Any other fault starts a new run and strikes at its usual moment.
+ * fault joins the earlier ones, or else replaces them. Any other fault starts a new run, at its usual moment.
  */
 export function afterPress(demo: LiveDemo, before: LiveRun, id: string, now: Ms, isAimed: boolean): AfterPress {
   const { on } = before.setting;
