@@ -24,7 +24,7 @@ export const ResultsTable = memo(function ResultsTable({ controls, results, sett
   return (
     <table
       aria-label="Results so far"
-      className="w-full table-fixed **:min-w-0 **:border-b-0 **:p-0 text-center text-xs/[1.375rem] tracking-tight whitespace-nowrap @max-[21.5rem]:text-[0.625rem] @min-[52rem]:text-sm/[1.375rem] @min-[52rem]:tracking-normal"
+      className="w-full table-fixed text-center text-xs/[1.375rem] tracking-tight whitespace-nowrap @max-[21.5rem]:text-[0.625rem] @min-[52rem]:text-sm/[1.375rem] @min-[52rem]:tracking-normal"
     >
       <thead>
         <tr>
@@ -32,7 +32,7 @@ export const ResultsTable = memo(function ResultsTable({ controls, results, sett
             Results
           </th>
           {rows.map(({ id, name, shortName = name }) => (
-            <th key={id} scope="col" className="text-center font-medium">
+            <th key={id} scope="col" className="font-medium">
               {shortName}
             </th>
           ))}
