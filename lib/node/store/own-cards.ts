@@ -108,15 +108,6 @@ export async function listUnstarted(userId: string, count: number): Promise<read
   return (await (await connect(userId)).query<[string]>(selectUnstarted, { userId, count })).flat();
 }
 
-const selectLessons = 'SELECT id, lesson FROM OwnCard WHERE userId = :userId AND lesson IS NOT NULL';
-
-/** The cards that belong to a lesson. */
-export async function listWithLesson(owner: Owner): Promise<readonly Pick<Card, 'id' | 'lesson'>[]> {
-  const { query, userId } = await connect(owner);
-  const rows = await query<[string, string]>(selectLessons, { userId });
-  return rows.map(([id, lesson]) => ({ id, lesson: slugNow(lesson) }));
-}
-
 export async function countOwnCards(owner: Owner): Promise<number> {
   const { prisma, userId } = await connect(owner);
   return prisma.ownCard.count({ where: { userId } });

@@ -5,6 +5,7 @@ const named = (id: string) => ({ id, title: id });
 const row = (id: string, reading: string, answer?: object) => ({
   ...named(id),
   reading,
+  aside: 0,
   question: named(id),
   answer: answer ? { question: named(id), state: 'once', last: { share: 1 }, ...answer } : null,
 });

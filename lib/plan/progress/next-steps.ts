@@ -32,11 +32,11 @@ export const mockStep: NextStep = {
 /** For a learner who studies cards and has read nothing. */
 function drillStep(rows: readonly ChapterRow[]): NextStep | null {
   const onlyDrills = rows.some(({ seen }) => seen > 0) && rows.every(({ reading }) => reading === 'unread');
-  const row = rows.find(({ seen, cards }) => seen < cards);
+  const row = rows.find(({ seen, aside, cards }) => seen + aside < cards);
   if (!onlyDrills || !row) return null;
   return {
     action: `Drill “${row.title}”`,
-    why: `It has ${cardsOf(row.cards - row.seen)} that you have not studied.`,
+    why: `It has ${cardsOf(row.cards - row.aside - row.seen)} that you have not studied.`,
     href: studyAddress({ lesson: row.id }),
   };
 }

@@ -18,6 +18,7 @@ export type CardDone = {
   readonly memory: Memory;
   /** Whether the learner knew it at the last review, and it is no open mistake. */
   readonly knew: boolean;
+  readonly isAside?: boolean;
 };
 
 /** Where the learner stands with a practice question. */
@@ -68,7 +69,8 @@ export type ChapterRow = Named & {
   readonly reading: ChapterReading;
   readonly quiz: QuizScore;
   readonly cards: number;
-  /** Cards that have a grade. */
+  readonly aside: number;
+  /** Cards that have a grade, and are not set aside. */
   readonly seen: number;
   /** Cards that were known at their last review, without open mistakes. */
   readonly recalled: number;
@@ -94,7 +96,8 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) 
 /** `when` is the time for which recall is predicted. A card that was never seen counts as not known. */
 export function readiness(core: readonly CoreChapter[], done: WorkDone, when: Ms): Readiness {
   const rows = core.map(({ id, title, cards, question }): ChapterRow => {
-    const seen = cards.flatMap((card) => done.cards.get(card) ?? []).filter(({ memory }) => memory.reps > 0);
+    const taken = cards.flatMap((card) => done.cards.get(card) ?? []);
+    const seen = taken.filter(({ memory, isAside }) => memory.reps > 0 && !isAside);
     return {
       id,
       title,
@@ -103,6 +106,7 @@ export function readiness(core: readonly CoreChapter[], done: WorkDone, when: Ms
       reading: done.read.get(id) ?? 'unread',
       quiz: quizScoreOf(done.quizzed.filter(({ lesson }) => lesson === id)),
       cards: cards.length,
+      aside: taken.filter(({ isAside }) => isAside).length,
       seen: seen.length,
       recalled: seen.filter(({ knew }) => knew).length,
       expected: sum(seen.map((card) => chance(card, when))) / Math.max(1, cards.length),

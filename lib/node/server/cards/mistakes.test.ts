@@ -24,7 +24,6 @@ import { closeMistake } from '../quiz/close-mistake.ts';
 import { viewerOrGuest } from '../session/viewer.ts';
 import { ownCardId } from './cards.ts';
 import { loadOpenMistakes } from './mistakes.ts';
-import { loadStudy } from './review/review-data.ts';
 import { appendEvent, bringCards, bringMissedCards } from './reviews.ts';
 import { saveMiss } from './save-miss.ts';
 import { loadStatistics } from './stats/stats.ts';
@@ -157,13 +156,15 @@ test('home says that a mistake comes first only until it was asked', async () =>
   expect(await reasons()).not.toContain('Your mistake comes first.');
 });
 
-test('Progress counts a miss’s own card as the drill does, and as known only once the mistake is closed', async () => {
+test('a miss’s own card is no card of its chapter, and a missed card is known once its mistake is closed', async () => {
   const row = async (day: number) => (await loadOverview(user, [], timeOn(day), dayOf(day))).rows[0];
+  const { cards } = await row(0);
+  const { id } = allCards().find(({ core, lesson }) => core && lesson === 'seat-14a');
   await bringText(user, { ...text, lesson: 'seat-14a' }, randomUUID(), timeOn(0));
-  await press(3, 0, ownCard);
-  const { cards } = await loadStudy(user, { lesson: 'seat-14a' }, dayOf(0));
-  expect(await row(0)).toMatchObject({ cards: cards.length, seen: 1, recalled: 0 });
-  await press(3, 1, ownCard);
+  await transact(user, (tx) => bringMissedCards(tx, [id], randomUUID(), timeOn(0)));
+  await press(3, 0, id);
+  expect(await row(0)).toMatchObject({ cards, seen: 1, recalled: 0 });
+  await press(3, 1, id);
   expect(await row(1)).toMatchObject({ recalled: 1 });
 });
 

@@ -12,7 +12,6 @@ import { answerIdOf } from '#lib/practice/interview/own-words.ts';
 import { mergeGuest } from '../account/merge-guest.ts';
 import { deckCards } from '../cards/deck.ts';
 import { loadOpenMistakes } from '../cards/mistakes.ts';
-import { loadStudy } from '../cards/review/review-data.ts';
 import { appendEvent } from '../cards/reviews.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { storeLessonRead } from '../lessons/reading.ts';
@@ -126,13 +125,11 @@ test('a guest’s cards move to their account, and one that was set aside stays 
   expect(await due(account)).toEqual([resume]);
 });
 
-test('a point’s own card counts in the chapter whose drill deals it', async () => {
+test('a point’s own card does not change how many cards the chapters have', async () => {
   const user = await newLearner();
   const before = await loadReadiness(user, [], now, today);
   await miss(user, ['resume']);
   await know(user, resume);
   const after = await loadReadiness(user, [], now, today);
-  expect(after).toMatchObject({ cards: before.cards + 1, recalled: 0 });
-  const row = after.rows.find(({ seen }) => seen > 0);
-  expect((await loadStudy(user, { lesson: row.id }, today)).cards).toHaveLength(row.cards);
+  expect(after).toMatchObject({ cards: before.cards, recalled: 0 });
 });

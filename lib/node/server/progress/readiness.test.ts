@@ -12,7 +12,7 @@ import { findSettings } from '#lib/node/store/plans.ts';
 import { addQuizAnswer } from '#lib/node/store/quiz-answers.ts';
 import { fenceOf, postOf, postsInWords } from '#lib/plan/posts.ts';
 import { loadStudy } from '../cards/review/review-data.ts';
-import { appendEvent } from '../cards/reviews.ts';
+import { appendEvent, bringMissedCards } from '../cards/reviews.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { storeLessonRead } from '../lessons/reading.ts';
 import { endStep } from '../plan/end-step.ts';
@@ -84,15 +84,18 @@ describe('loadReadiness', () => {
     expect(await links(user)).toEqual(['/review', '/lessons/sql', '/practice/booking/build']);
   });
 
-  test('a chapter has as many cards as its drill, also with an extra card and one set aside', {
+  test('a chapter has the cards of its first drill, whatever is set aside or missed later', {
     tags: 'slow',
   }, async () => {
     const user = await site.newUser();
-    await grade(user, lessonBySlug('fencing').cards.find(({ core }) => !core).id, 3);
-    await appendEvent(user, { id: randomUUID(), cardId: cards[0].id, seenVersion: 'any', kind: 'aside' }, now);
     const { rows } = await at(user);
-    expect(rows[0].cards).toBe(cards.length - 1);
     for (const row of rows) expect((await loadStudy(user, { lesson: row.id }, today)).cards).toHaveLength(row.cards);
+    await appendEvent(user, { id: randomUUID(), cardId: cards[0].id, seenVersion: 'any', kind: 'aside' }, now);
+    expect((await at(user)).rows[0]).toMatchObject({ cards: cards.length, aside: 1 });
+    const all = lessonBySlug('seat-14a').cards.map(({ id }) => id);
+    expect(all.length).toBeGreaterThan(cards.length);
+    await transact(user, (tx) => bringMissedCards(tx, all, randomUUID(), now + 1));
+    expect((await at(user)).rows[0]).toMatchObject({ cards: cards.length, aside: 0 });
   });
 
   test('a place in a chapter begins it, and the latest one is continued', async () => {

@@ -1,18 +1,15 @@
 // Loads what shows how ready a learner is: their cards, their reading, their quizzes and their last answers.
 import 'server-only';
 import { chapters, mainLessons } from '#content/path.ts';
-import type { Card, Depth } from '#lib/cards/card.ts';
+import type { Depth } from '#lib/cards/card.ts';
 import { defaultDepth, isBeyond } from '#lib/cards/depth.ts';
 import { eventToUndo } from '#lib/cards/schedule/fold.ts';
 import type { LocalDay } from '#lib/day.ts';
-import { isRetiredCard } from '#lib/node/course/cards.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { coreOf, dealtOf } from '#lib/node/course/path.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { questionById as quizById } from '#lib/node/course/quiz/bank.ts';
-import { type CardStates, findStates } from '#lib/node/store/card-states.ts';
 import { findDraftTimes } from '#lib/node/store/drafts.ts';
-import { listWithLesson } from '#lib/node/store/own-cards.ts';
 import { listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
 import { findLogs } from '#lib/node/store/review-log.ts';
 import { interviewMorning } from '#lib/plan/dates.ts';
@@ -27,7 +24,6 @@ import {
 } from '#lib/plan/progress/readiness.ts';
 import { type Evening, passageKey, type Step } from '#lib/plan/types.ts';
 import { placePrefix } from '#lib/sync/draft.ts';
-import { courseDeck } from '../plan/candidates.ts';
 import { passagesTaught } from '../plan/taught.ts';
 import { readCourseStates, readMistakes, readSettings } from '../request/reads.ts';
 import { loadAnswers, withDrafts } from './spoken.ts';
@@ -43,28 +39,14 @@ export type ReadinessNow = Readiness & {
   readonly places: readonly string[];
 };
 
-/** `unlisted` cards belong to a lesson that does not show them: own cards, missed points and retired cards. */
-type LessonCards = { readonly unlisted: readonly Pick<Card, 'id' | 'lesson'>[]; readonly states: CardStates };
-
-async function loadLessonCards(userId: string): Promise<LessonCards> {
-  const own = await listWithLesson(userId);
-  const ids = own.map(({ id }) => id);
-  const course = (await courseDeck(userId, [])).map(({ card }) => card);
-  const unlisted = [...own, ...course.filter(({ id, practice }) => practice || isRetiredCard(id))];
-  return { unlisted, states: new Map([...(await readCourseStates(userId)), ...(await findStates(userId, ids))]) };
-}
-
-/** A chapter has the cards that its drill deals: the core, others that the learner has taken up, and their own. */
-function chaptersOf({ unlisted, states }: LessonCards, level: Depth): readonly CoreChapter[] {
-  const isDrilled = ({ id, core, depth }: Card): boolean =>
-    states.has(id) ? !states.get(id)?.aside : core === true && !isBeyond(depth, level);
+/** A chapter has the cards that reading brings. Its drill also deals mistakes and own cards, which change no total. */
+function chaptersOf(level: Depth): readonly CoreChapter[] {
   return chapters.map(({ lesson, question, help }) => {
     const { title, cards } = lessonBySlug(lesson)!;
-    const added = unlisted.filter((card) => card.lesson === lesson && !states.get(card.id)?.aside);
     return {
       id: lesson,
       title,
-      cards: [...cards.filter(isDrilled), ...added].map(({ id }) => id),
+      cards: cards.filter(({ core, depth }) => core && !isBeyond(depth, level)).map(({ id }) => id),
       question:
         question === null
           ? null
@@ -82,9 +64,8 @@ export async function loadReadiness(
 ): Promise<ReadinessNow> {
   const settings = await readSettings(userId);
   const { level = defaultDepth, interview = null } = settings ?? {};
-  const lessonCards = await loadLessonCards(userId);
   const [cards, taught, sent, quizzed, drafts] = await Promise.all([
-    cardsDone(userId, lessonCards.states, day),
+    cardsDone(userId, day),
     passagesTaught(userId, level),
     loadAnswers(userId, level, day),
     loadQuizzed(userId),
@@ -97,7 +78,7 @@ export async function loadReadiness(
   const answers = withDrafts(sent, drafts);
   const done = { cards, read: chaptersRead(taught, places), answers, quizzed };
   return {
-    ...readiness(chaptersOf(lessonCards, level), done, morning ?? now),
+    ...readiness(chaptersOf(level), done, morning ?? now),
     interview: morning === null ? null : interview,
     answers,
     quizzed,
@@ -136,8 +117,8 @@ function chaptersRead(taught: ReadonlySet<string>, places: readonly string[]): R
   return new Map(mainLessons.map((slug) => [slug, readingOf(slug)]));
 }
 
-async function cardsDone(userId: string, stored: CardStates, day: LocalDay): Promise<ReadonlyMap<string, CardDone>> {
-  const states = [...stored];
+async function cardsDone(userId: string, day: LocalDay): Promise<ReadonlyMap<string, CardDone>> {
+  const states = [...(await readCourseStates(userId))];
   const mistakes = await readMistakes(userId, day);
   // A card in review state was known at the last review. For a card that is being learned, only the log can tell.
   const learning = states
@@ -153,9 +134,9 @@ async function cardsDone(userId: string, stored: CardStates, day: LocalDay): Pro
     }),
   );
   return new Map(
-    states.map(([cardId, { memory }]) => [
+    states.map(([cardId, { memory, aside }]) => [
       cardId,
-      { memory, knew: memory.reps > 0 && !failed.has(cardId) && !mistakes.has(cardId) },
+      { memory, isAside: aside, knew: memory.reps > 0 && !failed.has(cardId) && !mistakes.has(cardId) },
     ]),
   );
 }
