@@ -7,6 +7,7 @@ import { Tonight as TonightSteps } from '#components/home/tonight.tsx';
 import { Welcome } from '#components/home/welcome.tsx';
 import { CalendarLink } from '#components/plan/calendar-link.tsx';
 import { NewDay } from '#components/plan/new-day.tsx';
+import { Fence } from '#components/progress/fence.tsx';
 import { RefreshOnBack } from '#components/progress/refresh-on-back.tsx';
 import { rushRuns } from '#content/live/rush.ts';
 import type { LocalDay } from '#lib/day.ts';
@@ -19,12 +20,14 @@ import { breakBefore } from '#lib/node/server/plan/history.ts';
 import { isUnderWay } from '#lib/node/server/plan/plan.ts';
 import { knownIdeas } from '#lib/node/server/plan/taught.ts';
 import { loadTonight, wholePlan } from '#lib/node/server/plan/tonight.ts';
+import { loadMarks } from '#lib/node/server/progress/chapters.ts';
 import { loadOverview } from '#lib/node/server/progress/overview.ts';
 import { readSettings } from '#lib/node/server/request/reads.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
 import type { StoredSettings } from '#lib/node/store/plans.ts';
 import { isOver } from '#lib/plan/dates.ts';
+import { hasMarks, type MarkedChapter } from '#lib/plan/progress/marks.ts';
 import { currentStep } from '#lib/plan/shown.ts';
 import { acceptOffer, endPlan, startEvening } from './plan/actions.ts';
 
@@ -57,17 +60,22 @@ export default async function HomePage() {
       </article>
     );
   }
-  const { hasBegun, steps, due } = await loadOverview(who.id, [], now, day);
+  const overview = await loadOverview(who.id, [], now, day);
+  const { hasBegun, steps, due } = overview;
   if (!hasBegun && !settings) return <WithoutPlan />;
+  const { chapters, chapter } = await loadMarks(who.id, overview, day);
   return (
-    <WithoutPlan>
+    <WithoutPlan fence={fenceOf(chapters)}>
       <NewDay today={day} refreshesOnReturn />
       <RefreshOnBack renderedAt={now} />
-      <Returning steps={steps} due={due} ended={settings} />
+      <Returning chapter={chapter} steps={steps} due={due} ended={settings} />
       <ChangedLessons changed={changed} />
     </WithoutPlan>
   );
 }
+
+/** An empty fence would only show how much there is to do. */
+const fenceOf = (chapters: readonly MarkedChapter[]): ReactNode => hasMarks(chapters) && <Fence chapters={chapters} />;
 
 /** The home page of a learner with a plan. It puts the next step first. */
 async function Planned({
@@ -86,7 +94,15 @@ async function Planned({
   const tonight = await loadTonight(userId, now, day);
   const { plan, evening, begun } = tonight;
   const { finished, coming } = await wholePlan(userId, settings, tonight);
-  const shown = { ...tonight, settings, finished, names: namesOfCourse(), start: startEvening };
+  const { chapters } = await loadMarks(userId, await loadOverview(userId, [], now, day), day);
+  const shown = {
+    ...tonight,
+    fence: fenceOf(chapters),
+    settings,
+    finished,
+    names: namesOfCourse(),
+    start: startEvening,
+  };
   if (currentStep(evening) < 0) {
     return settings.interview === day.date ? (
       <GoodLuck end={endPlan} />
@@ -116,7 +132,7 @@ function ChangedLessons({ changed }: { changed: Awaited<ReturnType<typeof change
   if (slugs.length === 0) return null;
   const title = lessonBySlug(slugs[0]!)?.title;
   return (
-    <p className="mt-10 text-sm text-muted">
+    <p className="my-4 text-sm text-muted">
       {slugs.length === 1 ? (
         <>
           <Link href={`/lessons/${slugs[0]}`}>{title}</Link> has changed since you read it.
@@ -131,10 +147,10 @@ function ChangedLessons({ changed }: { changed: Awaited<ReturnType<typeof change
 }
 
 /** The server computes the runs, so that the page needs no engine. */
-function WithoutPlan({ children }: { readonly children?: ReactNode }): ReactNode {
+function WithoutPlan({ fence, children }: { readonly fence?: ReactNode; readonly children?: ReactNode }): ReactNode {
   const cards = firstCards.flatMap((id) => allCards().find((card) => card.id === id) ?? []);
   return (
-    <Welcome cards={cards} runs={rushRuns()}>
+    <Welcome cards={cards} runs={rushRuns()} fence={fence}>
       {children}
     </Welcome>
   );

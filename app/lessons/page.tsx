@@ -1,11 +1,15 @@
 import type { Metadata } from 'next';
 import Link from 'next/link';
+import type { ReactNode } from 'react';
+import { DemoThumbnail } from '#components/demo/demo-thumbnail.tsx';
 import { AtLevel } from '#components/lessons/at-level.tsx';
 import { OpenLinkedFold } from '#components/lessons/mdx/open-linked-fold.tsx';
 import { ReadTick } from '#components/lessons/read-tick.tsx';
 import { DepthChoice } from '#components/plan/depth.tsx';
+import { FetchedMarks } from '#components/progress/fetched-marks.tsx';
 import { Fold } from '#components/ui/fold.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
+import { livePages } from '#content/live/pages.ts';
 import { standaloneChapters } from '#content/path.ts';
 import type { Depth } from '#lib/cards/card.ts';
 import { type Lesson, lessonBySlug } from '#lib/node/course/lessons.ts';
@@ -13,18 +17,19 @@ import { minutesAt } from '#lib/node/course/mdx/minutes.ts';
 import { formerSlugs } from '#lib/node/course/moved.ts';
 import { parts } from '#lib/node/course/parts.ts';
 import { lessonsInDepth, pathLessons } from '#lib/node/course/path.ts';
+import { emptyMarks } from '#lib/node/server/progress/chapters.ts';
 import { quizAddress } from '#lib/quiz/address.ts';
+import { listedChapters } from './listed-chapters.tsx';
 
 export const metadata: Metadata = {
   title: 'Lessons',
   description: 'Distributed locks in order: from a seat sold 47 times to the answer that gets you hired.',
 };
 
-const columns = 'gap-x-16 lg:columns-2';
-
 const beside = [
   { href: '/demos', name: 'Demos' },
   { href: '/cheat-sheet', name: 'Cheat sheet' },
+  { href: '/progress', name: 'Progress' },
   { href: '/sources', name: 'Sources' },
 ] as const;
 
@@ -36,44 +41,14 @@ export default function LessonsPage() {
   return (
     <article className="page page-wide">
       <PageHeader title="Lessons" />
-      <nav aria-label="More to study" className="-mt-5 flex flex-wrap gap-x-3.5 text-sm sm:gap-x-6 sm:text-[0.9375rem]">
-        <a href={quizAddress()} className="inline-flex min-h-11 items-center">
-          Quiz me
-        </a>
-        {beside.map(({ href, name }) => (
-          <Link key={href} href={href} prefetch={false} className="inline-flex min-h-11 items-center">
-            {name}
-          </Link>
-        ))}
-      </nav>
-      <nav aria-labelledby="one-subject" className="mt-2 mb-7">
-        <p id="one-subject" className="text-muted">
-          Short of time? Start with any of these.
-        </p>
-        <ul className="mt-1 grid grid-cols-2 gap-x-5 lg:grid-cols-4">
-          {standaloneChapters.map((slug) => (
-            <li key={slug} className="flex border-b border-line">
-              <Link
-                href={`/lessons/${slug}`}
-                className="flex min-h-12 grow items-center py-1 font-serif text-lg/tight font-[580] no-underline hover:underline"
-              >
-                {lessonBySlug(slug)?.title}
-              </Link>
-            </li>
-          ))}
-        </ul>
-      </nav>
-      <h2 className="font-serif text-2xl font-[620]">Chapters</h2>
-      <p className="text-muted">
-        For the whole course, read them in order. They take <AtLevel text={hoursAt} /> hours.
+      <FetchedMarks listed={listedChapters()} empty={emptyMarks()} links={<MoreToStudy />}>
+        <NamedLessons />
+      </FetchedMarks>
+      <p className="mt-3 mb-10 text-sm text-muted">
+        For the whole course, read the chapters in order. They take <AtLevel text={hoursAt} /> hours.
       </p>
-      <ol aria-label="Chapters" className={`mt-2 mb-12 border-t border-ink ${columns}`}>
-        {path.map((lesson, at) => (
-          <Row key={lesson.slug} lesson={lesson} number={at + 1} />
-        ))}
-      </ol>
       <div className="flex flex-wrap items-center justify-between gap-x-10">
-        <h2 className="font-serif text-2xl font-[620]">Reference</h2>
+        <h2 className="font-serif text-xl font-[620]">Reference</h2>
         <DepthChoice />
       </div>
       <p className="-mb-3 text-muted">Read these when you need them.</p>
@@ -81,7 +56,7 @@ export default function LessonsPage() {
         const lessons = inDepth.filter(({ part }) => part === id);
         return (
           <Fold key={id} heading={<h3 id={id}>{title}</h3>} note={lessons.length}>
-            <ul className={columns}>
+            <ul className="gap-x-14 lg:columns-2">
               {lessons.map((lesson) => (
                 <Row key={lesson.slug} lesson={lesson} />
               ))}
@@ -94,11 +69,57 @@ export default function LessonsPage() {
   );
 }
 
-function Row({ lesson, number }: { lesson: Lesson; number?: number }) {
+function MoreToStudy(): ReactNode {
+  return (
+    <nav
+      aria-label="More to study"
+      className="flex flex-wrap justify-between gap-x-2 text-sm max-sm:w-full sm:gap-x-6 sm:text-[0.9375rem]"
+    >
+      <a href={quizAddress()} className="inline-flex min-h-11 items-center">
+        Quiz me
+      </a>
+      {beside.map(({ href, name }) => (
+        <Link key={href} href={href} prefetch={false} className="inline-flex min-h-11 items-center">
+          {name}
+        </Link>
+      ))}
+    </nav>
+  );
+}
+
+function NamedLessons(): ReactNode {
+  return (
+    <nav aria-labelledby="one-subject" className="mb-4 sm:mt-6 sm:mb-7">
+      <h2 id="one-subject" className="font-serif text-[1.0625rem] font-[620] sm:text-xl">
+        Short of time? Start with any of these
+      </h2>
+      <ul className="mt-2 grid grid-cols-2 gap-2.5 sm:gap-4 lg:grid-cols-4">
+        {standaloneChapters.map((slug) => {
+          const demo = livePages.find(({ chapter }) => chapter === slug)!;
+          return (
+            <li key={slug} className="grid grid-cols-1">
+              <Link
+                href={`/lessons/${slug}`}
+                className="raised-sheet group p-2.5 text-ink no-underline hover:border-muted sm:p-4"
+              >
+                <DemoThumbnail id={demo.id} />
+                <span className="mt-2 block font-serif text-[0.9375rem]/tight font-[580] group-hover:underline sm:text-lg/tight">
+                  {lessonBySlug(slug)?.title}
+                </span>
+                <span className="mt-1 block text-sm text-muted max-sm:hidden">{demo.title}</span>
+              </Link>
+            </li>
+          );
+        })}
+      </ul>
+    </nav>
+  );
+}
+
+function Row({ lesson }: { lesson: Lesson }) {
   return (
     <li className="break-inside-avoid border-b border-line">
       <Link href={`/lessons/${lesson.slug}`} className="group relative flex gap-x-2 pt-3 pb-5 text-ink no-underline">
-        {number && <span className="w-6 shrink-0 pt-0.5 text-muted tabular-nums">{number}</span>}
         <span className="grow">
           <span className="font-serif text-lg/snug font-[580] sm:text-xl group-hover:underline">{lesson.title}</span>
           <span className="mt-0.5 block text-[0.9375rem]/snug text-muted">{lesson.question}</span>

@@ -1,14 +1,15 @@
-// The mistakes that are still open, how far the learner is with each chapter, and then all else that they have done.
+// How far the learner is with each chapter, their open mistakes and recall, and then all else that they have done.
 import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
 import { NewDay } from '#components/plan/new-day.tsx';
 import { AnswerNotes } from '#components/progress/answer-notes.tsx';
 import { Calibration } from '#components/progress/calibration.tsx';
-import { ChapterTable } from '#components/progress/chapter-table.tsx';
+import { ChapterList } from '#components/progress/chapter-list.tsx';
+import { NextButtons } from '#components/progress/next-buttons.tsx';
 import { OpenMistakes } from '#components/progress/open-mistakes.tsx';
+import { RecallChart } from '#components/progress/recall-chart.tsx';
 import { RefreshOnBack } from '#components/progress/refresh-on-back.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
-import { buttonClass } from '#components/ui/button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { mainLessons } from '#content/path.ts';
 import { allExercises } from '#content/puzzles/exercises.ts';
@@ -16,6 +17,7 @@ import { breakPuzzles, repairPuzzles } from '#content/puzzles/index.ts';
 import type { LocalDay } from '#lib/day.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { loadTonight, wholePlan } from '#lib/node/server/plan/tonight.ts';
+import { loadMarks } from '#lib/node/server/progress/chapters.ts';
 import { loadOverview, type Overview } from '#lib/node/server/progress/overview.ts';
 import { lastMockInWords } from '#lib/node/server/progress/spoken.ts';
 import { answersWithSureness } from '#lib/node/server/quiz/quiz-answers.ts';
@@ -23,10 +25,11 @@ import { readSettings } from '#lib/node/server/request/reads.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
 import { doneInWords } from '#lib/plan/posts.ts';
-import { mockStep } from '#lib/plan/progress/next-steps.ts';
+import { readInWords } from '#lib/plan/progress/marks.ts';
 import { quizScoreOf, recallInWords } from '#lib/plan/progress/readiness.ts';
 import type { Evening } from '#lib/plan/types.ts';
 import { calibrationOf } from '#lib/quiz/calibration.ts';
+import { listedChapters } from '../lessons/listed-chapters.tsx';
 
 export const metadata: Metadata = {
   title: 'Progress',
@@ -45,43 +48,46 @@ export default async function ProgressPage(): Promise<ReactNode> {
     lastMockInWords(userId),
     answersWithSureness(userId),
   ]);
-  const { rows, mistakes, hasBegun } = overview;
+  const { mistakes, hasBegun, recall, interview } = overview;
   const calibration = calibrationOf([...overview.predictions, ...quizAnswers]);
-  const read = rows.filter(({ reading }) => reading === 'whole').length;
-  const next = plan ? { href: '/', action: 'Back to tonight' } : (overview.steps[0] ?? mockStep);
+  const marks = await loadMarks(userId, overview, day);
   return (
-    <article className="page">
+    <article className="page page-wide">
       <NewDay today={day} />
       <RefreshOnBack renderedAt={now} />
       <PageHeader title="Progress">
         <p>
-          {hasBegun ? `${read} of ${rows.length} chapters read.` : 'What you read, drill and answer shows here.'}{' '}
-          {plan?.done} {hasBegun && mistakes.length === 0 && 'No mistake is open.'}
+          {hasBegun ? `${readInWords(marks.chapters)}.` : 'What you read, drill and answer shows here.'} {plan?.done}{' '}
+          {hasBegun && mistakes.length === 0 && 'No mistake is open.'}
         </p>
       </PageHeader>
-      {mistakes.length > 0 ? (
-        <Section id="mistakes" title={mistakes.length === 1 ? '1 open mistake' : `${mistakes.length} open mistakes`}>
-          <OpenMistakes cards={mistakes} />
-        </Section>
-      ) : (
-        <Anchor href={next.href} className={`${buttonClass('primary')} min-h-12 max-sm:w-full`}>
-          {next.action}
-        </Anchor>
-      )}
-      <Section id="chapters" title="Chapters">
-        <ChapterTable rows={rows} readOn={overview.readOn} today={day.date} />
-        <p className="mt-3 text-pretty text-muted">{recallInWords(overview, overview.interview)}</p>
-        <Anchor href="/cheat-sheet" className="inline-flex min-h-11 items-center">
+      <div className="-mt-4 mb-2 flex sm:mb-6 flex-wrap items-center justify-between gap-x-8">
+        <NextButtons {...marks} />
+        <Anchor href="/cheat-sheet" className="inline-flex min-h-11 items-center text-[0.9375rem]">
           Read your cheat sheet
         </Anchor>
-      </Section>
-      {overview.answers.length > 0 && <Answers {...overview} mock={mock} />}
-      {calibration.some(({ came }) => came.length > 0) && (
-        <Section id="calibration" title="How often you are right when you are sure">
-          <Calibration rows={calibration} />
+      </div>
+      <ChapterList listed={listedChapters()} chapters={marks.chapters} />
+      <div className="grid grid-cols-1 gap-x-14 lg:grid-cols-2">
+        {mistakes.length > 0 && (
+          <Section id="mistakes" title={mistakes.length === 1 ? '1 open mistake' : `${mistakes.length} open mistakes`}>
+            <OpenMistakes cards={mistakes} />
+          </Section>
+        )}
+        <Section id="recall" title="What you will recall">
+          <p className="text-pretty text-muted">{recallInWords(overview, interview)}</p>
+          <RecallChart days={recall} interview={interview} />
         </Section>
-      )}
-      {hasBegun && <OtherWork {...overview} />}
+        {overview.answers.length > 0 && <Answers {...overview} mock={mock} />}
+        <div>
+          {calibration.some(({ came }) => came.length > 0) && (
+            <Section id="calibration" title="How often you are right when you are sure">
+              <Calibration rows={calibration} />
+            </Section>
+          )}
+          {hasBegun && <OtherWork {...overview} />}
+        </div>
+      </div>
     </article>
   );
 }
@@ -100,8 +106,8 @@ async function loadEvenings(userId: string, now: number, day: LocalDay): Promise
 
 function Section({ id, title, children }: { id: string; title: string; children: ReactNode }): ReactNode {
   return (
-    <section aria-labelledby={id} className="mt-8">
-      <h2 id={id} className="mb-2 text-lg font-[600]">
+    <section aria-labelledby={id} className="mt-10">
+      <h2 id={id} className="mb-2 font-serif text-xl font-[620]">
         {title}
       </h2>
       {children}

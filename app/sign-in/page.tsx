@@ -51,9 +51,10 @@ export default async function SignInPage({ searchParams }: { searchParams: Promi
         </p>
       )}
       {who?.guest && (
-        <div className="mt-6">
+        <details className="mt-1">
+          <summary className="cursor-pointer py-3 text-muted">Shared or lost device?</summary>
           <SignOutButton isGuest />
-        </div>
+        </details>
       )}
     </article>
   );

@@ -1,4 +1,4 @@
-// The end of an evening: the answer to say, and tomorrow's question.
+// The end of an evening: the fence, the answer to say, and tomorrow's question.
 import type { ReactNode } from 'react';
 import { EndStaleEvening } from '#components/plan/evening-bar.tsx';
 import { EveningPosts } from '#components/plan/evening-posts.tsx';
@@ -9,6 +9,7 @@ import { capitalised, type Names, type Post, postOf, purposeOf } from '#lib/plan
 import { minutesLeft, type ShownEvening } from '#lib/plan/shown.ts';
 import type { Evening, PlanSettings } from '#lib/plan/types.ts';
 import type { EveningEnding } from '#lib/practice/sheet/evening-ending.ts';
+import { BesideFence } from './beside-fence.tsx';
 import { EveningResult, largeWords, Part } from './evening-result.tsx';
 import { PlanLinks } from './plan-links.tsx';
 
@@ -38,6 +39,7 @@ export function Done({
   names,
   start,
   calendar,
+  fence,
 }: {
   settings: PlanSettings & { readonly startedOn: string };
   /** More steps for tonight, if there are any. */
@@ -49,14 +51,14 @@ export function Done({
   names: Names;
   start: () => Promise<void>;
   calendar: ReactNode;
+  fence: ReactNode;
 }) {
   const today = evening.date;
   const next = addDays(today, 1);
   const posts = coming.filter(({ date }) => date > today).map((one) => postOf(one, names));
   const hasDate = interview !== null && interview > today;
   return (
-    <>
-      <PageHeader title="Done for tonight" />
+    <BesideFence above={<PageHeader title="Done for tonight" />} fence={fence}>
       {ending.results.map((result, at) => (
         <EveningResult key={result.question} {...result} isFirst={at === 0} />
       ))}
@@ -83,6 +85,6 @@ export function Done({
           change
         />
       )}
-    </>
+    </BesideFence>
   );
 }

@@ -1,4 +1,4 @@
-// One question of tonight: the learner's first try, beside the answer to say.
+// One question of tonight: the learner's first try, above the answer to say.
 import type { ReactNode } from 'react';
 import { MarkedAnswer, markLegend } from '#components/progress/marked-answer.tsx';
 import { Fold } from '#components/ui/fold.tsx';
@@ -9,7 +9,7 @@ export const largeWords = 'font-serif text-xl leading-snug wrap-anywhere sm:text
 
 export function Part({ title, children }: { readonly title: string; readonly children: ReactNode }): ReactNode {
   return (
-    <section aria-label={title} className="min-w-0 max-w-[46rem] flex-1 space-y-3">
+    <section aria-label={title} className="max-w-[46rem] space-y-3">
       <h2 className="border-b border-ink pb-2 font-medium text-muted">{title}</h2>
       {children}
     </section>
@@ -34,7 +34,7 @@ export function EveningResult({ isFirst, ...result }: QuestionResult & { readonl
 
 function Answers({ firstTries, toSay, sayThis }: QuestionResult): ReactNode {
   return (
-    <div className="flex flex-col gap-x-16 gap-y-6 sm:flex-row">
+    <div className="space-y-6">
       {firstTries.length > 0 && (
         <Part title={firstTries.length > 1 ? 'Your first tries in the chapter' : 'Your first try in the chapter'}>
           {firstTries.map((text) => (

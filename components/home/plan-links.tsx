@@ -5,7 +5,7 @@ import { quizAddress } from '#lib/quiz/address.ts';
 
 export function HomeLinks({ children }: { readonly children?: ReactNode }): ReactNode {
   return (
-    <p className="mt-4 flex flex-wrap gap-x-5 text-[0.9375rem] *:py-3">
+    <p className="flex flex-wrap gap-x-3.5 text-sm *:py-3 sm:mt-4 sm:gap-x-5 sm:text-[0.9375rem]">
       <a href={quizAddress()}>Quiz me</a>
       <Anchor href="/demos">Demos</Anchor>
       <Anchor href="/progress">Progress</Anchor>

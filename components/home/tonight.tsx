@@ -11,6 +11,7 @@ import type { OfferedMinutes } from '#lib/plan/planner/cuts.ts';
 import { type Break, breakInWords, daysLeft, fitInWords, type Names, postsOf } from '#lib/plan/posts.ts';
 import { minutesLeft, type ShownEvening } from '#lib/plan/shown.ts';
 import { type Evening, hasCuts, type Plan, type PlanSettings } from '#lib/plan/types.ts';
+import { BesideFence } from './beside-fence.tsx';
 import { PlanLinks } from './plan-links.tsx';
 
 type TonightProps = {
@@ -21,6 +22,7 @@ type TonightProps = {
   readonly finished: readonly Evening[];
   readonly pause: Break | null;
   readonly offersPlacement: boolean;
+  readonly fence: ReactNode;
   readonly names: Names;
   readonly findOffer: () => OfferedMinutes;
   readonly accept: AcceptOffer;
@@ -59,7 +61,7 @@ export function Tonight(props: TonightProps): ReactNode {
   const left = minutesLeft(evening);
   const isAhead = interview !== null && interview > evening.date;
   const when = interview === evening.date ? 'This morning' : 'Tonight';
-  return (
+  const steps = (
     <>
       <PageHeader title={`${when}, ${left} ${left === 1 ? 'minute' : 'minutes'}`}>
         <Lead {...props} />
@@ -76,6 +78,10 @@ export function Tonight(props: TonightProps): ReactNode {
           Know some of this? <Link href="/quiz/placement">Skip what you know</Link>, 3 min
         </p>
       )}
+    </>
+  );
+  return (
+    <BesideFence above={steps} fence={props.fence}>
       <PlanLinks hasEvenings={isAhead} />
       <OfferForm
         leftOut={plan.leftOut}
@@ -92,6 +98,6 @@ export function Tonight(props: TonightProps): ReactNode {
           change
         />
       )}
-    </>
+    </BesideFence>
   );
 }

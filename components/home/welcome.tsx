@@ -1,5 +1,5 @@
 'use client';
-// The home page without a plan: what this is or what to continue, seat 14A, and the journeys.
+// The home page without a plan: what this is and seat 14A, or what to continue and the fence. Then the journeys.
 import { type ComponentProps, type ReactNode, useState } from 'react';
 import { buttonClass } from '#components/ui/button.tsx';
 import { HoverPrefetchLink } from '#components/ui/hover-prefetch-link.tsx';
@@ -41,20 +41,30 @@ function Introduction(): ReactNode {
   );
 }
 
-/** `children` is what a returning visitor sees in place of the introduction. */
-type Props = ComponentProps<typeof FirstMinute> & { readonly children: ReactNode };
+/** A returning visitor sees `children` in place of the introduction, and their `fence` in place of the seat. */
+type Props = ComponentProps<typeof FirstMinute> & { readonly fence: ReactNode; readonly children: ReactNode };
 
-export function Welcome({ children, ...minute }: Props): ReactNode {
-  // Saved work refreshes the page. Once a newcomer has touched the seat, that must not move it.
-  const [isHeld, setHeld] = useState(false);
-  const isNew = isHeld || !children;
+export function Welcome({ fence, children, ...minute }: Props): ReactNode {
+  // Saved work refreshes the page. Once a visitor has touched the seat, that must not move or remove it.
+  const [held, setHeld] = useState<{ readonly isNew: boolean } | null>(null);
+  const isNew = held?.isNew || !children;
+  if (fence && !held)
+    return (
+      <article className="page page-wide grid grid-cols-1 gap-x-16 gap-y-1 lg:grid-cols-[6fr_5fr] lg:gap-y-10">
+        <div className="min-w-0">{children}</div>
+        <div className="max-w-[30rem] max-lg:mb-7">{fence}</div>
+        <div className="col-span-full *:gap-x-8 lg:*:grid lg:*:grid-cols-4">
+          <LinkRows label="Or go your own way" links={journeys} />
+        </div>
+      </article>
+    );
   return (
     <article
       data-newcomer={isNew || undefined}
       className="page page-wide grid gap-x-16 gap-y-8 max-sm:data-newcomer:gap-y-3 max-sm:data-newcomer:pt-3 lg:grid-cols-[5fr_6fr] lg:grid-rows-[auto_1fr] lg:gap-y-10"
     >
       {isNew ? <Introduction /> : <div className="min-w-0">{children}</div>}
-      <div className="min-w-0 lg:row-span-2 lg:pt-2" onFocusCapture={() => setHeld(isNew)}>
+      <div className="min-w-0 lg:row-span-2 lg:pt-2" onFocusCapture={() => setHeld({ isNew })}>
         <FirstMinute {...minute} />
       </div>
       <LinkRows label="Or go your own way" links={isNew ? [...journeys, progress] : journeys} />

@@ -2,8 +2,8 @@
 import type { ReactNode } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
+import { answerStateWords } from '#lib/plan/progress/answer-state.ts';
 import type { Answer } from '#lib/plan/progress/readiness.ts';
-import { answerStateWords } from './answer-state.ts';
 import { helpHref } from './help-links.tsx';
 
 export type ListedQuestion = {

@@ -1,8 +1,8 @@
 // Each question that the learner has tried, with what it still needs.
 import type { ReactNode } from 'react';
-import { answerStateWords } from '#components/practice/answer-state.ts';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
+import { answerStateWords } from '#lib/plan/progress/answer-state.ts';
 import { answerHrefOf } from '#lib/plan/progress/next-steps.ts';
 import type { Answer } from '#lib/plan/progress/readiness.ts';
 

@@ -7,7 +7,7 @@ import { InlineCode } from '#components/ui/inline-code.tsx';
 import type { Card } from '#lib/cards/card.ts';
 import { plainAnswer, questionAndOptions } from '#lib/cards/gaps.ts';
 
-/** More would push the chapters off a phone's second screen. */
+/** More would fill a phone's screen. */
 const maxUnfolded = 3;
 
 type Props = { readonly cards: readonly Card[] };
@@ -54,7 +54,7 @@ export function OpenMistakes({ cards }: Props): ReactNode {
       <p className="text-muted">
         A mistake in a quiz, demo or answer stays open until you know its card on a later day.
       </p>
-      <Anchor href="/review?state=missed" className={`${buttonClass('primary')} mt-3 min-h-12 max-sm:w-full`}>
+      <Anchor href="/review?state=missed" className={`${buttonClass()} mt-3 max-sm:w-full`}>
         {cards.length === 1 ? 'Study my mistake' : 'Study my mistakes'}
       </Anchor>
       <div className="mt-4 border-t border-ink">

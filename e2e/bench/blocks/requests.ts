@@ -131,7 +131,17 @@ export const firstRequests: Requests = {
 /** For a learner with a large deck. */
 export const deckRequests: Requests = {
   'a grade': each([grade], (client, operation) => client.save(operation)),
-  ...byPath('/', '/plan', '/plan/evenings', '/progress', '/account', '/api/me', '/api/study', '/api/deck'),
+  ...byPath(
+    '/',
+    '/plan',
+    '/plan/evenings',
+    '/progress',
+    '/account',
+    '/api/me',
+    '/api/chapters',
+    '/api/study',
+    '/api/deck',
+  ),
   ...byPath('/review', '/review?of=own', '/review/deck', '/review/deck?q=lease', '/review/stats', '/review/export'),
   async '20 grades and deck pages'({ learner }) {
     const [cardId] = new RegExp(`${ownPrefix}[\\w-]+`).exec(String(await learner.send('/review/deck')))!;

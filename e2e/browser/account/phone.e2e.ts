@@ -106,6 +106,8 @@ test('a plan goes on in a second browser, which keeps its work, until a sign-out
   await expect(title(laptop)).toHaveText('Done for tonight');
   await phone.goto('/sign-in');
   await hydrated(phone.getByLabel('E-mail'));
+  await expect(button(phone, 'Sign out everywhere')).toBeHidden();
+  await phone.getByText('Shared or lost device?').tap();
   await phone.getByRole('button', { name: 'Sign out', exact: true }).tap();
   await expect(phone.getByText('Check that your other device')).toBeInViewport({ ratio: 1 });
   await button(phone, 'Stay signed in').tap();
@@ -113,6 +115,7 @@ test('a plan goes on in a second browser, which keeps its work, until a sign-out
 
   await button(laptop, 'Menu').click();
   await laptop.getByRole('link', { name: 'Account' }).click();
+  await laptop.getByText('Shared or lost device?').click();
   await button(laptop, 'Sign out everywhere').dblclick();
   await expect(laptop.getByText('you lose your progress on all devices')).toBeVisible();
   await button(laptop, 'Sign out and lose my progress').press('Enter');

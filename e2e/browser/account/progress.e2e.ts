@@ -5,9 +5,11 @@ import { addDays } from '#lib/day.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { pathLessons } from '#lib/node/course/path.ts';
 import { gradeCard } from '../../support/answers/card.ts';
+import { answerQuiz } from '../../support/answers/question.ts';
 import { objections } from '../../support/axe.ts';
+import { chapterRows } from '../../support/chapter-list.ts';
 import { allSent } from '../../support/outbox.ts';
-import { hydrated } from '../../support/scripts.ts';
+import { holdScripts, hydrated } from '../../support/scripts.ts';
 import { markRead } from '../../support/site/given-work.ts';
 import { test } from '../../support/test.ts';
 
@@ -40,8 +42,8 @@ async function planFor(page: Page, days: number): Promise<string> {
 test('a newcomer sees the twelve chapters, and is led to the first', async ({ page }) => {
   await page.goto('/');
   await page.getByRole('link', { name: /^Progress/ }).click();
-  await expect(page.getByRole('rowheader')).toHaveCount(12);
-  await page.getByRole('link', { name: `Read “${first.title}”` }).press('Enter');
+  await expect(chapterRows(page)).toHaveCount(12);
+  await page.getByRole('link', { name: 'Start chapter 1' }).press('Enter');
   await expect(page).toHaveURL(`/lessons/${first.slug}`);
 });
 
@@ -55,8 +57,10 @@ test('a chapter shows its reading, cards, quiz and answer, and only a plan bring
   await expect(main).not.toContainText(/tonight|evening/i);
   await expect(main).toContainText(`you recall ${cards} of the ${cards} cards that you have studied`);
   await expect(main).toContainText(`They have ${allCards - cards} more.`);
-  const acts = page.getByRole('row', { name: /^Seat 14A/ }).getByRole('link');
-  await expect(acts).toContainText(['✓ done', `${cards} of ${cards} known`, 'not yet', 'not yet']);
+  await expect(main.getByRole('img', { name: `Today: ${cards},` })).toBeVisible();
+  await chapterRows(page, first.title).locator('summary').press('Enter');
+  const acts = chapterRows(page, first.title).getByRole('list').getByRole('link');
+  await expect(acts).toContainText(['done', `${cards} of ${cards} known`, 'not yet', 'not yet']);
   expect(await acts.evaluateAll((links) => links.map((link) => link.getAttribute('href')))).toEqual([
     '/lessons/seat-14a',
     '/review?lesson=seat-14a',
@@ -69,10 +73,43 @@ test('a chapter shows its reading, cards, quiz and answer, and only a plan bring
 
   await planFor(page, 10);
   await expect(main.getByRole('link', { name: 'Quiz me' })).toHaveAttribute('href', '/quiz');
-  await main.getByRole('link', { name: 'Progress' }).click();
+  await main.getByRole('link', { name: '1 of 12 chapters read' }).click();
   await expect(main).toContainText('0 of 10 evenings done.');
   await expect(main).toContainText(/Expected on \d+ \w+, even without another review/);
-  await expect(main.getByRole('link', { name: /^Read\W+Pauses and fencing tokens/ })).not.toContainText('not yet');
+  await expect(chapterRows(page, 'Locks in the database')).toContainText('Tonight');
+});
+
+test('Lessons gets the marks of Progress without moving, and keeps the reading if they fail', async ({ page }) => {
+  await markRead(page, [first.slug]);
+  await page.goto('/quiz?n=1&only=fencing-quiz-enforcer');
+  await answerQuiz(page, 'fencing-quiz-enforcer', false);
+  await allSent(page);
+  await page.goto('/progress');
+  const rows = await chapterRows(page).allTextContents();
+  const boxes = () =>
+    page
+      .locator('main')
+      .locator('h2, nav, ol > li > a, summary, summary .mark-box')
+      .evaluateAll(async (parts) => {
+        await Promise.allSettled([...document.fonts].map((font) => font.load()));
+        return parts.map((part) => JSON.stringify(part.getBoundingClientRect()));
+      });
+  for (const width of [320, 1280]) {
+    await page.setViewportSize({ width, height: 800 });
+    const release = await holdScripts(page);
+    await page.goto('/lessons', { waitUntil: 'domcontentloaded' });
+    await expect(page.getByRole('link', { name: 'Start chapter 1' })).toBeVisible();
+    const before = await boxes();
+    release();
+    await expect(chapterRows(page)).toHaveText(rows);
+    await expect(page.getByRole('link', { name: 'Start chapter 2' })).toBeVisible();
+    await expect(page.getByRole('link', { name: 'Study 1 mistake' })).toHaveAttribute('href', '/review?state=missed');
+    expect(await boxes()).toEqual(before);
+  }
+  await page.route('**/api/chapters', (route) => route.abort());
+  await page.reload();
+  await expect(page.getByText('Only reading has loaded')).toBeVisible();
+  await expect(chapterRows(page, first.title)).toContainText('Read: done. Cards: not loaded.');
 });
 
 test('the evenings can be downloaded as a calendar file, only by their learner', async ({ page, browser }) => {

@@ -1,5 +1,6 @@
 // Former addresses of lessons lead to their text, also on another page. lib/node/course/moved.test.ts checks them all.
 import { expect } from '@playwright/test';
+import { chapterRows } from '../../support/chapter-list.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { openReviewOf, withDatabase } from '../../support/site/seeded-review.fixture.ts';
 import { test } from '../../support/test.ts';
@@ -41,11 +42,8 @@ test('a read mark of the lesson redlock shows at The Redlock debate', async ({ p
   const userId = await openReviewOf(page, []);
   await withDatabase((db) => db.lessonRead.create({ data: { userId, slug: 'redlock', at: new Date() } }));
   await page.goto('/lessons');
-  const read = page
-    .getByRole('list', { name: 'Chapters' })
-    .getByRole('link')
-    .filter({ has: page.getByText('partly read', { exact: true }) });
-  await expect(read).toHaveText([/The Redlock debate/]);
+  // Its sections on the nightly job stand in Use cases.
+  await expect(chapterRows(page, 'partly read')).toHaveText([/The Redlock debate/, /Use cases/]);
 });
 
 test('no former anchor shows or repeats an id of the page that takes in the most', async ({ page }) => {

@@ -3,6 +3,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { objections } from '../../support/axe.ts';
+import { chapterRows } from '../../support/chapter-list.ts';
 import { markRead, viewerOf } from '../../support/site/given-work.ts';
 import { withDatabase } from '../../support/site/seeded-review.fixture.ts';
 import { test } from '../../support/test.ts';
@@ -36,9 +37,9 @@ test('a corrected lesson shows at its top and in the list what has changed since
 }) => {
   await haveRead(page, Date.parse(newer.at) - 1);
   await open(page, '/lessons');
-  const row = page.getByRole('link', { name: lesson.title });
-  await expect(row).toContainText('Read');
-  await expect(row).toContainText('changed since you read it');
+  const row = chapterRows(page, lesson.title);
+  await expect(row).toContainText('Read: done. Cards: not yet');
+  await expect(row).toContainText(words);
   await expect(page.getByText('changed since you read it')).toHaveCount(1);
 
   await page.goto('/');
@@ -63,7 +64,7 @@ test('a corrected lesson shows at its top and in the list what has changed since
   await expect(page.getByText('You have read this lesson.')).toBeVisible();
   await expect(note(page)).toHaveCount(0);
   await open(page, '/lessons');
-  await expect(row).toContainText('Read');
+  await expect(row).toContainText('Read: done. Cards: not yet');
   await expect(page.getByText('changed since you read it')).toHaveCount(0);
 });
 
@@ -93,7 +94,7 @@ test('reading it again to the end marks it as read, without a click', async ({ p
   await page.getByText('It has changed since you read it.').scrollIntoViewIfNeeded();
   await expect(page.getByText('You have read this lesson.')).toBeVisible();
   await open(page, '/lessons');
-  await expect(page.getByRole('link', { name: lesson.title })).toContainText('Read');
+  await expect(chapterRows(page, lesson.title)).toContainText('Read: done. Cards: not yet');
   await expect(page.getByText('changed since you read it')).toHaveCount(0);
 });
 

@@ -7,6 +7,7 @@ import { storeLessonRead } from '#lib/node/server/lessons/reading.ts';
 import { storeAnswer } from '#lib/node/server/practice/answers.fixture.ts';
 import { closeDatabase, setDatabase } from '#lib/node/store/database.ts';
 import { openSqlite } from '#lib/node/store/sqlite/open.ts';
+import { chapterRows } from '../../support/chapter-list.ts';
 import { stepsOfStory } from '../../support/first-minute.ts';
 import { byEnter, byKeyboard, byTouch, type InputMethod } from '../../support/input-methods.ts';
 import { collectErrors, hydrated } from '../../support/scripts.ts';
@@ -100,6 +101,7 @@ test('a newcomer plans and does the first evening with the keyboard alone', asyn
   await readTonight(page, 21);
   await doTonight(page, byKeyboard);
   await expect(title(page)).toHaveText('Done for tonight');
+  await expect(page.getByRole('link', { name: '1 of 12 chapters read' })).toBeInViewport({ ratio: 1 });
   await expect(page.getByText('1 of 21 evenings done')).toBeVisible();
   await page.context().close();
 });
@@ -169,7 +171,7 @@ test('a learner on a phone does four of fourteen evenings, and ends the plan', a
   await page.goBack();
   await byTouch(page, page.getByRole('link', { name: 'Progress' }));
   await expect(page.getByRole('heading', { name: '1 of 10 questions ready, 9 more answered' })).toBeVisible();
-  await expect(page.getByRole('row', { name: /^Seat 14A/ })).toContainText('Ready');
+  await expect(chapterRows(page, 'Seat 14A')).toContainText('Answer: ready');
   await expect(page.getByRole('region', { name: /questions ready/ })).toContainText(/Ready.*No one has read/);
   await expect(page.getByText(/Find the bug: 0 of 18/)).toBeVisible();
 

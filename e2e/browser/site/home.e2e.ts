@@ -3,6 +3,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { gradeCard } from '../../support/answers/card.ts';
 import { answerQuiz } from '../../support/answers/question.ts';
+import { chapterRows } from '../../support/chapter-list.ts';
 import { allSent } from '../../support/outbox.ts';
 import { holdScripts, hydrated } from '../../support/scripts.ts';
 import { markRead } from '../../support/site/given-work.ts';
@@ -37,22 +38,30 @@ test('a newcomer can plan, lock the seat, or get a quiz question with one press'
     link(page, 'Quiz me'),
     button(page, 'Put a lock on it'),
   ]);
+  await expect(link(page, 'chapters read')).toHaveCount(0);
   await link(page, 'Quiz me').click();
   await expect(title(page)).toHaveText('Quiz');
   await expect(page.locator('[data-question=open]').getByRole('heading', { level: 2 })).toBeFocused();
 });
 
-test('a returning visitor keeps the seat, and sees what to continue, also after Back', async ({ page }) => {
+test('a returning visitor sees what to continue and the fence, also after Back', async ({ page }) => {
   const cards = lessonBySlug('seat-14a')!.cards.filter(({ core }) => core).length;
   await readFirstChapter(page);
   await page.getByRole('link', { name: 'Fencepost' }).click();
-  const names = [`Review ${cards} cards`, /^Read “Locks in the database”/, /^Answer “Sell each/, 'Quiz me', 'Progress'];
-  await expect(title(page)).toHaveText('Keep going');
+  const names = [
+    `Review ${cards} cards`,
+    'Start reading',
+    '1 of 12 chapters read',
+    /^Answer “Sell each/,
+    'Quiz me',
+    'Progress',
+  ];
+  await expect(title(page)).toHaveText('Locks in the database');
   await expectAboveTabs(
     page,
     names.map((name) => link(page, name)),
   );
-  await expect(page.getByText('One seat, 47 tickets')).toBeVisible();
+  await expect(page.getByText('One seat, 47 tickets')).toBeHidden();
   await expect(page.getByRole('list', { name: 'Or go your own way' }).getByRole('link')).toHaveCount(4);
   await link(page, /^Review/).click();
   await gradeCard(page, 'knew');
@@ -69,7 +78,7 @@ for (const name of [/^Now answer it/, /^Next/]) {
     await expect(page).not.toHaveURL(/lessons.fencing/);
     await allSent(page);
     await page.goto('/');
-    await expect(link(page, /^(Read|Finish) “The Redlock debate”/)).toBeVisible();
+    await expect(link(page, /^(Start|Continue) reading/)).toHaveAttribute('href', '/lessons/redlock-debate');
     const href = (await link(page, /^Answer “/).getAttribute('href'))!;
     await page.goto('/practice');
     await expect(link(page, /^(Start with the template|Answer in your own words)/)).toHaveAttribute('href', href);
@@ -91,7 +100,7 @@ test('work that arrives does not change the page under a newcomer’s hands', as
   await expect(page.getByText('One seat, two tickets')).toBeVisible();
   await expect(title(page)).toHaveText(/^Learn distributed locks/);
   await page.reload();
-  await expect(title(page)).toHaveText('Keep going');
+  await expect(title(page)).toHaveText('Locks in the database');
 });
 
 test('a wrong quiz answer shows on home and Progress, and both lead to its card first', async ({ page }) => {
@@ -108,7 +117,7 @@ test('a wrong quiz answer shows on home and Progress, and both lead to its card 
   await link(page, /^Review/).click();
   await expect(page.getByRole('heading', { name: question })).toBeVisible();
   await page.goto('/progress');
-  await expect(page.getByRole('row', { name: /^Pauses and fencing/ })).toContainText('0 of 1 right');
+  await expect(chapterRows(page, 'Pauses and fencing')).toContainText('0 of 1 right');
   await expect(page.getByRole('region', { name: '1 open mistake' })).toContainText(question);
   await link(page, 'Study my mistake').click();
   await expect(page.getByRole('heading', { name: question })).toBeVisible();

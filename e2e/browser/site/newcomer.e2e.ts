@@ -103,7 +103,7 @@ test('a newcomer walks all four journeys, signs up, and finds everything in a se
   await second.getByLabel('E-mail').fill(email);
   await second.getByLabel('Password').fill('a long enough password');
   await second.getByRole('button', { name: 'Sign in', exact: true }).click();
-  await expect(second.getByRole('heading', { level: 1, name: 'Keep going' })).toBeVisible();
+  await expect(second.getByRole('link', { name: '1 of 12 chapters read' })).toBeVisible();
   await second.goto('/lessons/fencing');
   await expect(second.getByText('You have read this lesson.')).toBeVisible();
   await expect(second.getByText(/^(Right\.|Wrong\.)$/).first()).toBeVisible();

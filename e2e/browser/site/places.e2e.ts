@@ -2,6 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { mainLessons } from '#content/path.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
+import { chapterRows } from '../../support/chapter-list.ts';
 import { test } from '../../support/test.ts';
 
 const phone = { width: 390, height: 844 };
@@ -56,9 +57,10 @@ test('a small phone shows the four chapters that stand alone, above all twelve i
   await page.goto('/lessons');
   const alone = page.getByRole('navigation', { name: /Short of time/ }).getByRole('link');
   const titles = ['Use cases', 'Implementation trade-offs', 'The Redlock debate', 'Common mistakes'];
-  await expect(alone).toHaveText(titles);
+  await expect(alone).toHaveCount(titles.length);
+  await expect(alone.filter({ has: page.locator('svg') })).toContainText(titles);
   for (const link of await alone.all()) await expect(link).toBeInViewport({ ratio: 1 });
-  const rows = page.getByRole('list', { name: 'Chapters' }).getByRole('link');
+  const rows = chapterRows(page);
   await expect(rows).toHaveCount(12);
   await expect(rows).toContainText(mainLessons.map((slug, at) => `${at + 1}${lessonBySlug(slug)!.title}`));
   const minutes = (await rows.allInnerTexts()).reduce((sum, text) => sum + Number(/^(\d+) min$/m.exec(text)![1]), 0);

@@ -7,6 +7,15 @@ export type NextStep = { readonly action: string; readonly why: string; readonly
 
 export type AnswerStep = NextStep & { readonly questionId: string };
 
+export type NextChapter = {
+  readonly number: number;
+  readonly title: string;
+  readonly question: string;
+  readonly href: string;
+  readonly isBegun: boolean;
+  readonly minutesLeft: number;
+};
+
 export type OpenWork = {
   /** The cards that a review asks now. */
   readonly due: number;
@@ -99,16 +108,25 @@ export function nextAnswerOf({ rows, answers }: Pick<OpenWork, 'rows' | 'answers
   return unfinishedStep(answers) ?? answerStep(rows);
 }
 
-/** At most one of each kind. Cards come first, since they hold the mistakes; then what is begun, then what is new. */
-export function nextStepsOf(work: OpenWork): readonly NextStep[] {
-  const { rows, answers, places, read } = work;
+/** The chapter that was begun last, or else the next one after the last that was read. */
+export function nextChapterOf({
+  rows,
+  places,
+  read,
+}: Pick<OpenWork, 'rows' | 'places' | 'read'>): ChapterRow | undefined {
   const open = rows.filter(({ reading }) => reading !== 'whole');
   const [begun] = [
     ...places.flatMap((slug) => open.filter(({ id }) => id === slug)),
     ...open.filter(({ reading }) => reading === 'part'),
   ];
   const lastRead = read.map((slug) => rows.findIndex(({ id }) => id === slug)).findLast((at) => at >= 0) ?? 0;
-  const chapter = begun ?? open.find((row) => rows.indexOf(row) >= lastRead) ?? open[0];
+  return begun ?? open.find((row) => rows.indexOf(row) >= lastRead) ?? open[0];
+}
+
+/** At most one of each kind. Cards come first, since they hold the mistakes; then what is begun, then what is new. */
+export function nextStepsOf(work: OpenWork): readonly NextStep[] {
+  const { rows, answers } = work;
+  const chapter = nextChapterOf(work);
   const reading = chapter && chapterStep(chapter, rows);
   const unfinished = unfinishedStep(answers);
   const rest = unfinished ? [unfinished, reading] : [reading, answerStep(rows)];

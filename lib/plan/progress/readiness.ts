@@ -47,7 +47,7 @@ export type Answer = {
 export type ChapterReading = 'unread' | 'part' | 'core' | 'whole';
 
 /** The newest answer to one quiz question. */
-export type Quizzed = { readonly lesson: string; readonly isRight: boolean };
+export type Quizzed = { readonly id: string; readonly lesson: string; readonly isRight: boolean };
 type QuizScore = { readonly answered: number; readonly right: number };
 
 export const quizScoreOf = (quizzed: readonly Quizzed[]): QuizScore => ({

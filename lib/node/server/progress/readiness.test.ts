@@ -169,6 +169,11 @@ describe('loadReadiness', () => {
     const later = await at(user);
     expect(later.interview).toBe('2027-01-08');
     expect(later.expected).toBeLessThan(today.expected);
+    // The chart begins and ends on the figures that the sentence above it can name.
+    expect([later.recall[0], later.recall.at(-1)]).toEqual([
+      { date: '2026-12-18', cards: cards.length },
+      { date: '2027-01-08', cards: Math.round(later.expected * later.cards) },
+    ]);
     await plan('2026-12-17');
     expect(await at(user)).toMatchObject({ interview: null, expected: today.expected });
   });

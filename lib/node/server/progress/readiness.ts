@@ -6,6 +6,7 @@ import { defaultDepth, isBeyond } from '#lib/cards/depth.ts';
 import { eventToUndo } from '#lib/cards/schedule/fold.ts';
 import type { LocalDay } from '#lib/day.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
+import { slugNow } from '#lib/node/course/moved.ts';
 import { coreOf, dealtOf } from '#lib/node/course/path.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { questionById as quizById } from '#lib/node/course/quiz/bank.ts';
@@ -22,10 +23,11 @@ import {
   type Readiness,
   readiness,
 } from '#lib/plan/progress/readiness.ts';
+import { type RecallDay, recallDaysOf } from '#lib/plan/progress/recall-days.ts';
 import { type Evening, passageKey, type Step } from '#lib/plan/types.ts';
 import { placePrefix } from '#lib/sync/draft.ts';
 import { passagesTaught } from '../plan/taught.ts';
-import { readCourseStates, readMistakes, readSettings } from '../request/reads.ts';
+import { readCourseStates, readLessons, readMistakes, readSettings } from '../request/reads.ts';
 import { loadAnswers, withDrafts } from './spoken.ts';
 
 export type ReadinessNow = Readiness & {
@@ -37,10 +39,13 @@ export type ReadinessNow = Readiness & {
   readonly readOn: ReadonlyMap<string, string>;
   /** The lessons in which the learner has a place, the latest first. */
   readonly places: readonly string[];
+  /** The keys of the passages that were read or placed out of. */
+  readonly taught: ReadonlySet<string>;
+  readonly recall: readonly RecallDay[];
 };
 
 /** A chapter has the cards that reading brings. Its drill also deals mistakes and own cards, which change no total. */
-function chaptersOf(level: Depth): readonly CoreChapter[] {
+export function chaptersOf(level: Depth): readonly CoreChapter[] {
   return chapters.map(({ lesson, question, help }) => {
     const { title, cards } = lessonBySlug(lesson)!;
     return {
@@ -76,14 +81,21 @@ export async function loadReadiness(
     name.startsWith(placePrefix) ? name.slice(placePrefix.length) : [],
   );
   const answers = withDrafts(sent, drafts);
-  const done = { cards, read: chaptersRead(taught, places), answers, quizzed };
+  // A reader of a removed lesson has begun the chapter that took it in.
+  const begun = [...places, ...[...(await readLessons(userId)).keys()].map(slugNow)];
+  const done = { cards, read: chaptersRead(taught, begun), answers, quizzed };
+  const core = chaptersOf(level);
+  const readinessAt = (when: number): Readiness => readiness(core, done, when);
+  const ahead = interview === null || morning === null ? null : { date: interview, at: morning };
   return {
-    ...readiness(chaptersOf(level), done, morning ?? now),
-    interview: morning === null ? null : interview,
+    ...readinessAt(morning ?? now),
+    interview: ahead?.date ?? null,
     answers,
     quizzed,
     readOn: readingDates(coming, taught),
     places,
+    taught,
+    recall: recallDaysOf(readinessAt, { date: day.date, at: now }, ahead),
   };
 }
 
@@ -92,7 +104,7 @@ async function loadQuizzed(userId: string): Promise<readonly Quizzed[]> {
   const newest = new Map((await listQuizAnswers(userId)).map(({ quizId, correct }) => [quizId, correct]));
   return [...newest].flatMap(([id, isRight]) => {
     const lesson = quizById(id)?.lesson;
-    return lesson ? { lesson, isRight } : [];
+    return lesson ? { id, lesson, isRight } : [];
   });
 }
 
@@ -107,12 +119,12 @@ function readingDates(coming: readonly Evening[], taught: ReadonlySet<string>): 
   );
 }
 
-function chaptersRead(taught: ReadonlySet<string>, places: readonly string[]): ReadonlyMap<string, ChapterReading> {
+function chaptersRead(taught: ReadonlySet<string>, begun: readonly string[]): ReadonlyMap<string, ChapterReading> {
   const isTaught = (key: string): boolean => taught.has(key);
   function readingOf(slug: string): ChapterReading {
     if (dealtOf(slug).every(isTaught)) return 'whole';
     if (coreOf(slug).every(isTaught)) return 'core';
-    return places.includes(slug) || dealtOf(slug).some(isTaught) ? 'part' : 'unread';
+    return begun.includes(slug) || dealtOf(slug).some(isTaught) ? 'part' : 'unread';
   }
   return new Map(mainLessons.map((slug) => [slug, readingOf(slug)]));
 }

@@ -1,4 +1,4 @@
-import type { Answer } from '#lib/plan/progress/readiness.ts';
+import type { Answer } from './readiness.ts';
 
 /** Practice and Progress name a question's state alike. */
 export const answerStateWords: Readonly<Record<Answer['state'], string>> = {

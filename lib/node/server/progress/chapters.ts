@@ -1,0 +1,105 @@
+// The chapters with a learner's marks, and the one to read next. Home, Lessons and Progress all ask here.
+import 'server-only';
+import type { Depth } from '#lib/cards/card.ts';
+import { defaultDepth } from '#lib/cards/depth.ts';
+import { dayName, type LocalDay } from '#lib/day.ts';
+import { type Lesson, lessonBySlug } from '#lib/node/course/lessons.ts';
+import { minutesAt } from '#lib/node/course/mdx/minutes.ts';
+import { listDrafts } from '#lib/node/store/drafts.ts';
+import { capitalised } from '#lib/plan/posts.ts';
+import type { CourseMarks } from '#lib/plan/progress/marks.ts';
+import { type NextChapter, nextChapterOf } from '#lib/plan/progress/next-steps.ts';
+import { readiness } from '#lib/plan/progress/readiness.ts';
+import { parsePlace } from '#lib/plan/reading-place.ts';
+import { passageKey } from '#lib/plan/types.ts';
+import { placePrefix, valueIn } from '#lib/sync/draft.ts';
+import { changedLessons } from '../lessons/reading.ts';
+import { loadDeck } from '../plan/due-cards.ts';
+import { readSettings } from '../request/reads.ts';
+import { type ChapterWork, markedChapterOf } from './marked-chapter.ts';
+import type { Overview } from './overview.ts';
+import { chaptersOf } from './readiness.ts';
+
+/** The minutes of the chapter's page from the reader's place on, without what an evening has taught. */
+function minutesLeftOf({ slug, passages }: Lesson, place: unknown, taught: ReadonlySet<string>, level: Depth): number {
+  const from = passages.findIndex(({ anchor }) => anchor === parsePlace(place)?.heading);
+  const left = passages.filter(({ anchor }, at) => at >= from && !taught.has(passageKey(slug, anchor)));
+  return minutesAt(left, level);
+}
+
+async function loadWork(userId: string, overview: Overview, day: LocalDay, level: Depth): Promise<ChapterWork[]> {
+  const { rows, quizzed, mistakes, readOn, taught } = overview;
+  const [deck, changed, places] = await Promise.all([
+    loadDeck(userId, day),
+    changedLessons(userId),
+    listDrafts(userId, placePrefix),
+  ]);
+  return rows.map((row) => {
+    const chapter = lessonBySlug(row.id)!;
+    const place = places.find(({ name, value }) => name === placePrefix + row.id && value);
+    const date = readOn.get(row.id);
+    return {
+      ...row,
+      minQuizzed: chapter.quizzes.filter(({ core }) => core).length,
+      wrong: quizzed.flatMap(({ id, lesson, isRight }) => (lesson === row.id && !isRight ? id : [])),
+      mistakes: mistakes.filter(({ lesson }) => lesson === row.id).length,
+      due: deck.cards.filter(({ card }) => card.lesson === row.id).length,
+      minutesLeft: minutesLeftOf(chapter, place && valueIn(place), taught, level),
+      plannedFor: date && (date === day.date ? 'Tonight' : capitalised(dayName(date, day.date))),
+      isChanged: row.id in changed,
+    };
+  });
+}
+
+function toRead(work: readonly ChapterWork[], overview: Overview): NextChapter | null {
+  const next = nextChapterOf(overview);
+  const at = work.findIndex(({ id }) => id === next?.id);
+  if (!work[at]) return null;
+  const { id, title, reading, minutesLeft } = work[at];
+  const { question } = lessonBySlug(id)!;
+  return { number: at + 1, title, question, href: `/lessons/${id}`, isBegun: reading !== 'unread', minutesLeft };
+}
+
+function nextWithoutPlan(chapter: NextChapter | null): CourseMarks['next'] {
+  if (!chapter) return { action: 'Practise answers', href: '/practice' };
+  return { action: `${chapter.isBegun ? 'Continue' : 'Start'} chapter ${chapter.number}`, href: chapter.href };
+}
+
+export async function loadMarks(
+  userId: string,
+  overview: Overview,
+  day: LocalDay,
+): Promise<CourseMarks & { readonly chapter: NextChapter | null }> {
+  const settings = await readSettings(userId);
+  const work = await loadWork(userId, overview, day, settings?.level ?? defaultDepth);
+  const chapter = toRead(work, overview);
+  return {
+    chapters: work.map(markedChapterOf),
+    chapter,
+    next: settings && !settings.isStopped ? { action: 'Back to tonight', href: '/' } : nextWithoutPlan(chapter),
+    mistakes: overview.mistakes.length,
+  };
+}
+
+/** A visitor's marks. They need no database, so that the build can render the page of lessons. */
+export function emptyMarks(): CourseMarks {
+  const { rows } = readiness(
+    chaptersOf(defaultDepth),
+    { cards: new Map(), read: new Map(), answers: [], quizzed: [] },
+    0,
+  );
+  const idle = {
+    minQuizzed: 0,
+    wrong: [],
+    mistakes: 0,
+    due: 0,
+    minutesLeft: 0,
+    plannedFor: undefined,
+    isChanged: false,
+  };
+  return {
+    chapters: rows.map((row) => markedChapterOf({ ...row, ...idle })),
+    next: { action: 'Start chapter 1', href: `/lessons/${rows[0]!.id}` },
+    mistakes: 0,
+  };
+}
