@@ -42,9 +42,9 @@ test('the table keeps each case that was tried, also with a row open', () => {
   ]);
 });
 
-test('the table does not call a lucky run safe, and prefers the usual moment', () => {
+test('the table leaves out a lucky run', () => {
   const lucky = ['', 'kill@17'];
-  expect(tableAfter(lucky)).toEqual(['kill: lucky, safe, safe, safe, down']);
+  expect(tableAfter(lucky)).toEqual([]);
   expect(tableAfter(lucky, ['', 'kill@6'], lucky)).toEqual(['kill: €20 lost, safe, safe, safe, down']);
 });
 

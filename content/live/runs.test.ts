@@ -174,3 +174,16 @@ test('any address is refused, or gives a run that ends on its axis', { tags: 'sl
   });
   fc.assert(property, { seed: 9, numRuns: 300 });
 });
+
+test.each([5000, 15_000])('sending Ben at %i ms keeps A frozen, so the lock is not praised', (now) => {
+  const seat = liveDemoOf('seat-14a');
+  const frozen = afterPress(seat, runOf('seat-14a', 'lock', ''), 'freeze', 0, false).run;
+  const sent = afterPress(seat, frozen, 'send', now, false).run;
+  expect(afterPress(seat, sent, 'freeze', sent.timeline.end, false).run.outcome).toBe('harmed');
+});
+
+test('a freeze with the cursor at its left end comes before Redlock’s time check', () => {
+  const debate = liveDemoOf('redlock-debate');
+  const { run } = afterPress(debate, runOf('redlock-debate', 'check', ''), 'freeze', 0, true);
+  expect(afterPress(debate, run, 'freeze', run.timeline.end, false).run.outcome).toBe('unharmed');
+});

@@ -42,7 +42,7 @@ export const seat: LiveDemo = {
     { id: 'condition', name: 'Conditional update', isFor: 'a long freeze' },
   ],
   buttons: [
-    { id: 'send', name: 'Send Ben now', event: 'Ben asks for the seat', kind: 'start', node: 'B', usualAt: 3000 },
+    { id: 'send', name: 'Send Ben early', event: 'Ben asks for the seat', kind: 'start', node: 'B', usualAt: 3000 },
     freeze(4000, 21_000),
   ],
   safeWith: ['condition'],

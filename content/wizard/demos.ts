@@ -51,7 +51,8 @@ export const demos: readonly DemoRule[] = [
     candidates: ['escrow'],
     id: 'scale',
     on: ['split'],
-    story: 'A shop splits its stock over ten rows. That serves 1,000 buyers a second, but 9,000 need a waiting room.',
+    story:
+      'A shop splits its stock over ten rows. That is enough for 1,000 buyers a second, but 9,000 need a waiting room.',
   },
   {
     candidates: ['unique-run'],
