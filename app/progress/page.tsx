@@ -49,6 +49,8 @@ export default async function ProgressPage(): Promise<ReactNode> {
     answersWithSureness(userId),
   ]);
   const { mistakes, hasBegun, recall, interview } = overview;
+  // An answer that was left before its follow-ups has made no card of its flaw.
+  const hasFlaw = overview.rows.some(({ answer }) => answer?.last?.correction);
   const calibration = calibrationOf([...overview.predictions, ...quizAnswers]);
   const marks = await loadMarks(userId, overview, day);
   return (
@@ -58,7 +60,7 @@ export default async function ProgressPage(): Promise<ReactNode> {
       <PageHeader title="Progress">
         <p>
           {hasBegun ? `${readInWords(marks.chapters)}.` : 'What you read, drill and answer shows here.'} {plan?.done}{' '}
-          {hasBegun && mistakes.length === 0 && 'No mistake is open.'}
+          {hasBegun && mistakes.length === 0 && !hasFlaw && 'No mistake is open.'}
         </p>
       </PageHeader>
       <div className="-mt-4 mb-2 flex sm:mb-6 flex-wrap items-center justify-between gap-x-8">

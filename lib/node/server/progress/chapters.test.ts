@@ -89,6 +89,13 @@ test.each([
   expect((await first(await learnerAfter(site, history))).marks[3].fill).toBeLessThan(0.5);
 });
 
+test('an answer with a flaw leaves its mark empty', async () => {
+  expect((await first(await learnerAfter(site, 'good | flaw-found'))).marks[3]).toMatchObject({
+    fill: 0,
+    words: 'had a flaw',
+  });
+});
+
 test('an answer to a question of no chapter fills no mark, and is still listed', async () => {
   const user = await site.newUser();
   await storeAnswer(user, 'file', now);
