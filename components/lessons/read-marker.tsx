@@ -5,9 +5,7 @@ import { useCallback, useEffect, useRef } from 'react';
 import { useSave } from '#components/sync/use-save.ts';
 import { Button } from '#components/ui/button.tsx';
 import { useMe } from '#lib/browser/me.ts';
-
-/** Scrolling to the end sooner than this is skimming. */
-const minReadingMs = 60_000;
+import { minReadingMs } from '#lib/plan/reading-place.ts';
 
 export function ReadMarker({ slug }: { slug: string }) {
   const me = useMe(slug);

@@ -3,6 +3,9 @@
 /** A passage, and how many screens after its start. A place that an older release kept has no `offset`. */
 export type ReadingPlace = { readonly heading: string | null; readonly offset?: number };
 
+/** A visitor who stays on a lesson for less time is skimming, and the server stores nothing of it. */
+export const minReadingMs = 60_000;
+
 export function parsePlace(stored: unknown): ReadingPlace | null {
   const { heading, offset } = Object(stored);
   return typeof heading === 'string' ? { heading, offset: Number.isInteger(offset) && offset > 0 ? offset : 0 } : null;

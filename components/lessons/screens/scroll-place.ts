@@ -1,7 +1,7 @@
 // Keeps the reader's place in a lesson that shows as one page, and scrolls back to it.
 import { forgetPlace, keepPlace, keptPlace, watchPlace } from '#lib/browser/drafts/place.ts';
 import { onReturn } from '#lib/browser/offline/on-return.ts';
-import { type ReadingPlace, readingPlaceOf, screenAt } from '#lib/plan/reading-place.ts';
+import { minReadingMs, type ReadingPlace, readingPlaceOf, screenAt } from '#lib/plan/reading-place.ts';
 import { summary } from '#lib/plan/types.ts';
 import { lessonText } from './unseen-end.ts';
 
@@ -20,6 +20,7 @@ export function followScrolling(slug: string, passages: readonly string[], signa
   if (signal.aborted) return;
   /** Whether the reader has used the page since it opened, or since they came back to it. */
   let hasMoved = false;
+  const opened = Date.now();
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   /** A summary is the top of the page. Its own screen comes late in an evening, which would skip the text before it. */
@@ -40,7 +41,7 @@ export function followScrolling(slug: string, passages: readonly string[], signa
     const isAtEnd = (lessonText()?.getBoundingClientRect().bottom ?? 0) <= window.innerHeight;
     if (isAtEnd || !block) forgetPlace(slug, passages);
     else if (screenOf(block) !== screenAt(passages, keptPlace(slug)))
-      keepPlace(slug, readingPlaceOf(passages, screenOf(block)));
+      keepPlace(slug, readingPlaceOf(passages, screenOf(block)), Date.now() - opened >= minReadingMs);
   }
 
   function keepSoon(): void {

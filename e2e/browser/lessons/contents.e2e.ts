@@ -22,6 +22,28 @@ test('a laptop keeps the contents beside the text and the demo, and marks the se
   await expect(marked).toBeInViewport();
 });
 
+test('a visitor who reads for over a minute can continue from home, and one who skims stays unknown', async ({
+  page,
+}) => {
+  const me = async () => (await page.request.get('/api/me')).json();
+  await page.clock.install();
+  await page.goto('/lessons/trade-offs', { waitUntil: 'networkidle' });
+  async function readAt(name: string): Promise<void> {
+    await page.keyboard.press('Shift');
+    await page.getByRole('heading', { name }).evaluate((heading) => heading.scrollIntoView());
+    await expect(contentsOn(page).locator('[aria-current]')).toHaveText(name);
+    await page.clock.runFor(3000);
+  }
+  await readAt('The holder crashes');
+  expect((await me()).who).toBeNull();
+  await page.clock.fastForward(60_000);
+  await readAt('Several regions');
+  await expect.poll(async () => (await me()).who).not.toBeNull();
+  await page.goto('/');
+  await page.getByRole('link', { name: /^Continue reading/ }).click();
+  await expect(page.getByRole('heading', { name: 'Several regions' })).toBeInViewport();
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true });
 

@@ -20,9 +20,9 @@ export function keptPlace(slug: string): ReadingPlace | null {
   return rowsNamed(name).length > 0 ? parsePlace(readDraft(name)) : oldPlace(slug);
 }
 
-export function keepPlace(slug: string, place: ReadingPlace | null): void {
+export function keepPlace(slug: string, place: ReadingPlace | null, makesGuest = false): void {
   if (oldPlace(slug)) writeLocal(oldKey, null);
-  saveLatest(placePrefix + slug, place);
+  saveLatest(placePrefix + slug, place, makesGuest);
 }
 
 /** For passages that are finished. A place beyond them stays, since another device has read on. */
