@@ -125,11 +125,12 @@ export const extras: readonly PathExtra[] = [
   { lesson: 'rate-limits', sections: ['rate-limiting'] },
   {
     lesson: 'lock-service',
-    sections: ['design-your-own-lock-service', 'records-and-renewals', 'what-the-service-cannot-promise'],
+    sections: ['design-your-own-lock-service'],
   },
   { answer: 'lock-service' },
   { answer: 'rate-limit' },
   { answer: 'file' },
+  { lesson: 'lock-service', sections: ['records-and-renewals', 'what-the-service-cannot-promise'] },
   { exercise: 'meeting-room' },
   {
     lesson: 'use-cases',

@@ -293,7 +293,8 @@ describe.each(depths)('14 evenings of 25 minutes at %s level', (level) => {
   });
 
   test('practise on the thirteenth, and have their only mock on the last', () => {
-    expect(evenings[12].map(({ kind }) => kind)).toEqual(['cards', 'answer', 'answer', 'answer', 'wizard']);
+    // A puzzle takes the minutes that few due cards leave.
+    expect(evenings[12].map(({ kind }) => kind).join(' ')).toMatch(/^cards answer answer answer wizard( puzzle)?$/);
     expect(evenings.flatMap((steps, at) => (namesIn(steps).includes('mock') ? at : []))).toEqual([13]);
   });
 });

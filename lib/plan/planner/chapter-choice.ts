@@ -99,6 +99,10 @@ function lossesOf(
   const after = afterSteps(dealt, caughtUp);
   const unread = after.chapters.filter(lacksCore);
   const unasked = after.chapters.filter((chapter) => isUnanswered(chapter, after));
+  // A packed plan must not give up the whole chapters that it has promised. A first evening has promised nothing.
+  const shortened = after.chapters.filter(
+    ({ passages }, at) => progress.hasRead && passages.length > 0 && lacksCore(progress.chapters[at]!),
+  );
   return [
     unread.filter(({ isEssential }) => isEssential),
     progress.kept.filter(
@@ -108,10 +112,8 @@ function lossesOf(
     unread,
     unasked,
     evenings.filter((steps) => begunUnanswered(steps) > maxUnanswered),
-    // A packed plan must not give up the whole chapters that it has promised. A first evening has promised nothing.
-    after.chapters.filter(
-      ({ passages }, at) => progress.hasRead && passages.length > 0 && lacksCore(progress.chapters[at]!),
-    ),
+    shortened.filter(({ isEssential }) => isEssential),
+    shortened,
   ].map(({ length }) => length);
 }
 

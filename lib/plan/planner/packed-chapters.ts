@@ -1,13 +1,14 @@
 // Deals chapters to the evenings of a plan that is short of time. A core may go on the next evening, and an answer may
 // wait for it, so that few minutes stay unused.
 import { minutesOf, wholeMinutes } from '../minutes.ts';
-import { intro, type Step } from '../types.ts';
+import { intro, type Step, summary } from '../types.ts';
 import { type ChapterSchedule, type EveningCapacity, minReading, type Portion, readingSteps } from './chapters.ts';
 
 /** How many passages fit. A break leaves some of the core, since only that makes the next evening go on with it. */
 function passagesWithin({ passages }: Portion, minutes: number): number {
   if (wholeMinutes(minutesOf(passages)) <= minutes) return passages.length;
-  for (let end = passages.findLastIndex(({ isCore }) => isCore); end > 0; end -= 1) {
+  // A core counts as read without its summary, which earlier releases did not have.
+  for (let end = passages.findLastIndex(({ isCore, anchor }) => isCore && anchor !== summary); end > 0; end -= 1) {
     const taken = minutesOf(passages.slice(0, end));
     if (wholeMinutes(taken) <= minutes && Math.min(taken, minutesOf(passages.slice(end))) >= minReading) return end;
   }
