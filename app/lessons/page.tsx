@@ -103,7 +103,7 @@ function NamedLessons(): ReactNode {
                 className="raised-sheet group p-2.5 text-ink no-underline hover:border-muted sm:p-4"
               >
                 <DemoThumbnail id={demo.id} />
-                <span className="mt-2 block font-serif text-[0.9375rem]/tight font-[580] group-hover:underline sm:text-lg/tight">
+                <span className="mt-2 block font-serif text-[length:min(0.9375rem,4.2vw)]/tight font-[580] group-hover:underline sm:text-lg/tight">
                   {lessonBySlug(slug)?.title}
                 </span>
                 <span className="mt-1 block text-sm text-muted max-sm:hidden">{demo.title}</span>

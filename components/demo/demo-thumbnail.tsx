@@ -16,7 +16,7 @@ export function DemoThumbnail({ id }: { readonly id: string }): ReactNode {
           y={y}
           dx={3}
           dominantBaseline="central"
-          className={`text-[10px] ${isHarm ? 'fill-paper font-semibold' : 'fill-ink font-medium'}`}
+          className={`text-[min(10px,2.6vw)] ${isHarm ? 'fill-paper font-semibold' : 'fill-ink font-medium'}`}
         >
           {text}
         </text>

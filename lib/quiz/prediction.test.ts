@@ -60,9 +60,10 @@ describe('the questions of the course', () => {
     pose(demo(id), question),
   ]);
 
-  test('every lesson with a demo asks for a prediction or a first try', () => {
+  test('every lesson with a demo asks for a prediction, or has a live demo to try', () => {
     const silent = lessons.filter(
-      ({ demos, predictions, tree }) => demos.length > 0 && predictions.length + elements(tree, 'Try').length === 0,
+      ({ demos, predictions, tree }) =>
+        demos.length > 0 && predictions.length + elements(tree, 'Try', 'LiveDemo').length === 0,
     );
     expect(silent.map(({ slug }) => slug)).toEqual([]);
   });

@@ -10,6 +10,7 @@ export type Thumbnail = { readonly bars: readonly Bar[]; readonly labels: readon
 /** In pixels. */
 export const thumbnailHeight = 84;
 const maxBarHeight = 20;
+const minHeightForWords = 14;
 const gap = 3;
 /** In the narrowest thumbnail. */
 const lettersAcross = 25;
@@ -37,8 +38,12 @@ export function thumbnailOf(timeline: Timeline): Thumbnail {
   };
   const barOf = (span: TimedSpan): Bar => barOn(axes, { ...span, terms: [] }, length);
   const labels = shown.flatMap((span) => {
-    const { from, to, y, kind } = barOf(span);
-    const text = span.labels.find((words) => words.length <= (to - from) * lettersAcross);
+    const { from, to, y, kind, height } = barOf(span);
+    // The lanes have no names here, so a crash says whose it is.
+    const lane = axes.lane(span.lane);
+    const wordings = kind === 'down' ? [`${lane.kind === 'client' ? lane.name : 'server'} crashed`] : span.labels;
+    const room = kind === 'held' && height < minHeightForWords ? 1 : (to - from) * lettersAcross;
+    const text = wordings.find((words) => words.length <= room);
     return text ? { text, x: from, y, isHarm: kind === 'harmed' } : [];
   });
   return { bars: shown.map(barOf), labels };
