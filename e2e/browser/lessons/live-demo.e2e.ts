@@ -155,7 +155,10 @@ test('on a phone, no other answer stands above the verdict on a try', async ({ p
   const { heading } = await openDemo(page, 'sagas');
   await page.getByRole('button', { name: /^Save each step/ }).click();
   await expect(heading).toHaveText(choiceHolds);
-  await expect(page.getByText('Hold a distributed lock around the three calls')).not.toBeInViewport();
+  // The page shows from the line of the contents down.
+  const line = await page.getByRole('navigation', { name: 'Contents' }).boundingBox();
+  const other = await page.getByText('Hold a distributed lock around the three calls').boundingBox();
+  expect(other.y + other.height).toBeLessThanOrEqual(line.y + line.height);
 });
 
 test('a link that cannot be read says so, and the search finds no harm in a safe design', async ({ page }) => {

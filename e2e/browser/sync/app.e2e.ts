@@ -93,9 +93,9 @@ test('after one visit, all that “Ready offline” names works offline, and so 
   await leaveFor('/', 'Chapters and their demos');
   await expect(title(page)).toHaveText('Lessons');
   for (const lesson of pathLessons()) {
-    await page.locator(`main a[href="/lessons/${lesson.slug}"]`).last().press('Enter');
+    await page.locator(`main a[href="/lessons/${lesson.slug}"]:visible`).last().press('Enter');
     await expect(title(page)).toHaveText(lesson.title);
-    if (lesson.predictions.length > 0) await showFirstDemo(page);
+    if (lesson.demos.length > 0) await showFirstDemo(page);
   }
   await page.goto('/lessons/options#zookeeper', { waitUntil: 'commit' });
   await expect(page).toHaveURL('/lessons/leader-election#the-zookeeper-lock');
