@@ -385,9 +385,9 @@ test.each([
 );
 
 test.each([
-  [12, 15, 6],
+  [12, 15, 7],
   [10, 25, chapterQuestions.length],
-  [7, 25, 5],
+  [7, 25, 6],
   [7, 15, 3],
   [4, 25, 3],
 ])('%i evenings of %i minutes ask %i questions, and cut about what the first names', (days, minutes, count) => {

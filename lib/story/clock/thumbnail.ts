@@ -41,7 +41,8 @@ export function thumbnailOf(timeline: Timeline): Thumbnail {
     const { from, to, y, kind, height } = barOf(span);
     // The lanes have no names here, so a crash says whose it is.
     const lane = axes.lane(span.lane);
-    const wordings = kind === 'down' ? [`${lane.kind === 'client' ? lane.name : 'server'} crashed`] : span.labels;
+    const wordings =
+      kind === 'down' ? [lane.kind === 'client' ? `${lane.name} crashed` : 'lock server down'] : span.labels;
     const room = kind === 'held' && height < minHeightForWords ? 1 : (to - from) * lettersAcross;
     const text = wordings.find((words) => words.length <= room);
     return text ? { text, x: from, y, isHarm: kind === 'harmed' } : [];
