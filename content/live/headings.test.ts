@@ -80,7 +80,7 @@ test.each([
   ['', 'freeze', 12_000, 'freeze@12'],
   ['slow@3', 'crash', 12_000, 'slow@3,crash@12'],
   ['slow@3', 'slow', 12_000, 'slow@12'],
-  ['', 'freeze', 0, 'freeze@0.5'],
+  ['', 'freeze', 0, 'freeze@0.1'],
   ['', 'freeze', 22_000, 'freeze@8'],
   ['', 'crash', 60_000, 'crash@8'],
   ['freeze@3', 'slow', 60_000, 'slow@8'],

@@ -49,7 +49,8 @@ function tapped(demo, on, some) {
     const { id, usualAt } = demo.buttons[button % demo.buttons.length];
     shown = afterPress(demo, shown.run, id, now, true);
     const made = shown.run.setting.presses;
-    const isUsual = made.length === 1 && shown.now === usualAt;
+    // Only the seat's second buyer keeps a freeze when the run goes back to his usual moment.
+    const isUsual = (made.length === 1 || id === 'send') && shown.now === usualAt;
     const keepsEarlier = setting.presses.every(
       ({ id: fault, at }) => at > now || made.some((one) => one.id === fault && one.at === at),
     );

@@ -113,9 +113,6 @@ function fromPress(run: LiveRun, before: LiveRun, now: Ms): AfterPress {
   return isOld ? fromPress(run, before, now + grain) : { run, now };
 }
 
-/** The cursor's first step. At the very start, no worker has anything to lose. */
-const firstMoment: Ms = 500;
-
 type AfterPress = { readonly run: LiveRun; readonly now: Ms };
 
 /**
@@ -134,7 +131,8 @@ export function afterPress(demo: LiveDemo, before: LiveRun, id: string, now: Ms,
     return fromPress(play(demo, { on, presses }), before, until);
   }
   if (isAimed && !isOver) {
-    const at = Math.max(now, firstMoment);
+    // At the very start, no worker has anything to lose.
+    const at = Math.max(now, grain);
     for (const kept of earlier.length < maxPressesOf(demo) ? [earlier, []] : [[]]) {
       const run = play(demo, { on, presses: [...kept, pressOf(button, at)] });
       if (run.setting.presses.length > kept.length && at <= run.timeline.end) return fromPress(run, before, at);
@@ -143,7 +141,7 @@ export function afterPress(demo: LiveDemo, before: LiveRun, id: string, now: Ms,
   // A reader who sends the rival in during a freeze is attacking the lock, so the freeze goes on.
   if (button.kind === 'start' && button.node === 'B' && pause && !isOver) {
     const presses = [pressOf(button, button.usualAt), pause].sort((one, two) => one.at - two.at);
-    return { run: play(demo, { on, presses }), now };
+    return { run: play(demo, { on, presses }), now: button.usualAt };
   }
   return { run: play(demo, { on, presses: [pressOf(button, button.usualAt)] }), now: button.usualAt };
 }
