@@ -12,7 +12,7 @@ const light: TestSelection = { base: 'light', named: [] };
 
 /** The tests that read the lessons, without those that need a browser or a server, or play through whole plans. */
 const lessonTests = [
-  'alike backing card-faces card-paragraph chapters cheat-sheet claims constants diagrams exercise-links facts',
+  'alike backing card-faces card-paragraph chapters summary claims constants diagrams exercise-links facts',
   'find/entries lesson-rules lessons links moved path practice/ideas published quiz/round revised times',
 ]
   .flatMap((names) => names.split(' '))
