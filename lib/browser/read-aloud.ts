@@ -44,7 +44,7 @@ export function readAloud(text: string, onTrouble: (trouble: VoiceTrouble | null
     speechSynthesis.cancel();
   }
   speechSynthesis.speak(utterance);
-  // “Speak” submits the form, and the microphone must not hear the interviewer.
+  // The learner has begun or sent their answer.
   addEventListener('submit', stop);
   addEventListener('pagehide', stop);
   return () => {
@@ -53,3 +53,6 @@ export function readAloud(text: string, onTrouble: (trouble: VoiceTrouble | null
     stop();
   };
 }
+
+/** The microphone must not hear the interviewer. */
+export const stopReadingAloud = (): void => globalThis.speechSynthesis?.cancel();

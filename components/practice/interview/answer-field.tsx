@@ -1,22 +1,26 @@
 'use client';
 // A field to speak or type into, with its clock. The text stays until the server has it.
-import { type FormEvent, type KeyboardEvent, type ReactNode, useId, useRef, useState } from 'react';
+import { type FormEvent, Fragment, type KeyboardEvent, type ReactNode, useId, useRef, useState } from 'react';
 import { OtherDrafts } from '#components/sync/other-drafts.tsx';
 import { TextArea } from '#components/sync/text-area.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
+import { dropSecondKey, pressOnce } from '#components/ui/press-once.ts';
 import { Actions, headingId, mainButtonClass } from '#components/ui/screen.tsx';
 import { keyOf } from '#components/ui/shortcut.ts';
+import { useHydrated } from '#components/ui/use-hydrated.ts';
 import { useRetry } from '#components/ui/use-retry.ts';
 import { useDraft } from '#lib/browser/drafts/use-draft.ts';
-import { clock } from '#lib/practice/clock.ts';
-import { isAmong, sentencesIn, sentenceTextsIn } from '#lib/practice/interview/sentences.ts';
 import { refusalOf, refusals } from '#lib/practice/interview/wording.ts';
+import { Countdown } from '../field/countdown.tsx';
+import { type FieldPress, pressesOf } from '../field/presses.ts';
+import { useSpeech } from '../field/use-speech.ts';
+import { VoiceLine, VoiceQuestion } from '../field/voice-consent.tsx';
 import { useStopwatch } from '../stopwatch.ts';
-import { type Dictation, useSpeech } from './use-speech.ts';
 
 /** A message in the bar is seen however far the page has scrolled. */
 const barMessageClass = 'mb-1.5 w-full border-l-2 border-ink pl-3';
+const offlineWithoutText = 'Not saved yet: the server did not answer. This page keeps trying.';
 
 type Props = {
   readonly draftName: string;
@@ -26,10 +30,12 @@ type Props = {
   readonly label?: string;
   readonly button?: string;
   readonly initial?: string | undefined;
-  /** Earlier replies, which one press adds to the text. */
-  readonly replies?: readonly string[];
+  /** The learner's last words, which one press puts into the empty field. */
+  readonly earlier?: string | undefined;
   /** Resolves to null once the text is saved, or else to the reason. */
   readonly onDone: (text: string, seconds: number) => Promise<string | null>;
+  /** Lets the learner go on without text. Resolves like `onDone`. */
+  readonly onAloud?: ((seconds: number) => Promise<string | null>) | undefined;
   /** Why a text is not worth sending, if it is not an answer. */
   readonly refuse?: (text: string) => string | null;
   /** For a browser without script: where the form posts, and why the last post was refused. */
@@ -42,17 +48,22 @@ type Props = {
 };
 
 export function AnswerField(props: Props) {
-  const { draftName, seconds, rows, label = 'Your answer', button = 'Done', initial = '', onDone } = props;
+  const { draftName, seconds, rows, label = 'Your answer', button = 'Done', initial = '', onDone, onAloud } = props;
   const id = useId();
   const field = useRef<HTMLTextAreaElement>(null);
+  const mainButton = useRef<HTMLButtonElement>(null);
   const watch = useStopwatch();
   const [message, setMessage] = useState(props.refusal ?? null);
   const [isSending, setSending] = useState(false);
+  const [isDictated, setDictated] = useState(false);
+  const isHydrated = useHydrated();
   const speech = useSpeech((spoken, isLate) => {
+    setDictated(true);
     write(spoken, !isLate);
     requestAnimationFrame(() => field.current?.scrollTo(0, field.current.scrollHeight));
   }, setMessage);
   const isListening = speech.state === 'listening';
+  const isAsking = speech.state === 'asking';
   const isBusy = isListening || isSending || message === refusals.offline;
   const { value, change, drop, others } = useDraft(
     draftName,
@@ -67,27 +78,59 @@ export function AnswerField(props: Props) {
     },
   );
   const { text } = value;
+  const isEmpty = text.trim() === '';
   const canSpeak = speech.state === 'available';
   const news = props.news || (others.length > 0 && !isBusy && 'Another draft is below this field.');
-  const startsWithSpeak = canSpeak && text === '';
+  const shownMessage = message === refusals.offline && isEmpty ? offlineWithoutText : message;
+  const { main, beside, below } = pressesOf({
+    // Without script, the main button posts whatever was typed.
+    isEmpty: isEmpty && (isHydrated || !props.action),
+    clock: seconds === null ? 'none' : watch.running ? 'running' : watch.seconds > 0 || !isEmpty ? 'paused' : 'ready',
+    speech: speech.state,
+    isSending: isSending || message === refusals.offline,
+    offersAloud: onAloud !== undefined,
+    hasEarlier: Boolean(props.earlier?.trim()),
+  });
+  const presses: Record<FieldPress, readonly [label: string, run: () => unknown]> = {
+    done: [button, send],
+    aloud: ['I said it aloud', send],
+    start: ['Start the clock', startClock],
+    resume: ['Resume', startClock],
+    pause: ['Pause', pause],
+    speak: ['Speak', speak],
+    allow: ['Allow and speak', speak],
+    download: [speech.state === 'installing' ? 'Downloading…' : 'Download dictation', speech.install],
+    earlier: ['Start from my last words', takeEarlier],
+  };
 
-  useRetry(message === refusals.offline, () => field.current?.form?.requestSubmit());
+  useRetry(message === refusals.offline, send);
+
+  function startClock(): void {
+    if (!watch.running) watch.toggle();
+  }
 
   function write(next: string, startsClock = true): void {
     change({ text: next });
-    if (startsClock && !watch.running) watch.toggle();
+    if (startsClock) startClock();
   }
 
   function type(typed: string): void {
     // The next spoken words would overwrite the edit.
     speech.abort();
     setMessage(null);
+    setDictated(false);
     write(typed);
+  }
+
+  function takeEarlier(): void {
+    type(props.earlier ?? '');
+    field.current?.focus();
   }
 
   function speak(): void {
     setMessage(null);
-    speech.start(text);
+    if (speech.start(text)) startClock();
+    else mainButton.current?.focus();
   }
 
   /** Resolves to the text with the last spoken words. */
@@ -96,15 +139,15 @@ export function AnswerField(props: Props) {
     return (await speech.finish()) ?? text;
   }
 
-  async function submit(event: FormEvent): Promise<void> {
-    event.preventDefault();
-    if (isSending) return;
-    if (startsWithSpeak) return speak();
+  async function save(whole: string): Promise<string | null> {
+    if (onAloud && whole.trim() === '') return onAloud(watch.seconds);
+    return (props.refuse ?? refusalOf)(whole) ?? onDone(whole, watch.seconds);
+  }
+
+  async function send(): Promise<void> {
     setMessage(null);
     setSending(true);
-    const whole = await pause();
-    const refusal =
-      (props.refuse ?? refusalOf)(whole) ?? (await onDone(whole, watch.seconds).catch(() => refusals.offline));
+    const refusal = await save(await pause()).catch(() => refusals.offline);
     if (refusal === null) return drop();
     setMessage(refusal);
     setSending(false);
@@ -114,6 +157,29 @@ export function AnswerField(props: Props) {
     field.current?.focus({ preventScroll: true });
     field.current?.scrollIntoView({ block: 'center' });
   }
+
+  function submit(event: FormEvent): void {
+    event.preventDefault();
+    if (!isSending) presses[main][1]();
+  }
+
+  function decline(): void {
+    speech.decline();
+    mainButton.current?.focus();
+  }
+
+  const quietButton = (press: FieldPress, className = ''): ReactNode => (
+    <Button
+      variant="plain"
+      size="small"
+      className={className}
+      disabled={isSending}
+      onClick={presses[press][1]}
+      {...pressOnce}
+    >
+      {presses[press][0]}
+    </Button>
+  );
 
   return (
     <form
@@ -129,19 +195,9 @@ export function AnswerField(props: Props) {
         <span role="status" className="grow text-accent">
           {isListening && 'Listening'}
         </span>
-        {(isListening || (text !== '' && (canSpeak || seconds !== null))) && (
-          <Button
-            variant="plain"
-            size="small"
-            className="-my-3 self-center"
-            disabled={isSending}
-            onClick={isListening ? pause : canSpeak ? speak : watch.toggle}
-          >
-            {canSpeak ? 'Speak' : isListening || watch.running ? 'Pause' : 'Resume'}
-          </Button>
-        )}
-        {text === '' && <SpeechDownload speech={speech} />}
-        {seconds !== null && <Countdown seconds={seconds} taken={watch.seconds} />}
+        {/* It can appear late, so it shares the label's line, where it moves nothing. */}
+        {beside && quietButton(beside, '-mx-2 -my-3 self-center')}
+        {seconds !== null && <Countdown seconds={seconds} taken={watch.seconds} isTyped={!isEmpty && !isDictated} />}
       </div>
       <TextArea
         ref={field}
@@ -153,22 +209,42 @@ export function AnswerField(props: Props) {
         onChange={({ target }) => type(target.value)}
         placeholder={canSpeak || isListening ? 'Speak or type' : 'Type, or use your keyboard’s microphone'}
         aria-describedby={`${headingId} ${id}-message`}
-        className="field in-data-current:field-sizing-content in-data-current:min-h-28 px-3.5 py-3 font-serif text-lg/normal -outline-offset-1 placeholder:text-muted sm:text-xl/normal"
+        // While it listens, a low field keeps the newest words above the bar.
+        className={`field in-data-current:field-sizing-content in-data-current:min-h-28 max-sm:placeholder-shown:h-28 px-3.5 py-3 font-serif text-lg/normal -outline-offset-1 placeholder:text-muted sm:text-xl/normal ${isListening ? 'max-sm:h-28' : ''}`}
       />
+      {/* The row keeps its height when “I said it aloud” moves to the bar, so the bar stays under the pointer. */}
+      <div className={`-mx-3 flex flex-wrap ${onAloud && seconds !== null ? 'sm:min-h-9' : ''}`}>
+        {below.map((press) => (
+          <Fragment key={press}>{quietButton(press)}</Fragment>
+        ))}
+      </div>
+      {speech.sendsAudio && <VoiceLine maker={speech.maker} onTurnOff={decline} />}
       <OtherDrafts others={isBusy ? [] : others} />
-      <Replies replies={props.replies ?? []} text={text} onChange={type} />
       <Actions>
         <p aria-live="polite" className={news && !message ? `${barMessageClass} text-[0.9375rem]` : 'sr-only'}>
           {news}
         </p>
-        <p id={`${id}-message`} role="alert" className={message ? barMessageClass : 'sr-only'}>
-          {message}
+        <p id={`${id}-message`} role="alert" className={message || isAsking ? barMessageClass : 'sr-only'}>
+          {isAsking ? <VoiceQuestion maker={speech.maker} /> : shownMessage}
         </p>
-        <Button type="submit" variant="primary" aria-disabled={isSending} className={mainButtonClass}>
-          {startsWithSpeak && <span className="size-2.5 rounded-full bg-current" />}
-          {startsWithSpeak ? 'Speak' : isSending ? 'Saving…' : button} <Kbd>ctrl enter</Kbd>
+        <Button
+          type="submit"
+          variant="primary"
+          aria-disabled={isSending}
+          ref={mainButton}
+          className={mainButtonClass}
+          {...pressOnce}
+        >
+          {main === 'speak' && <span className="size-2.5 rounded-full bg-current" />}
+          {isSending ? 'Saving…' : presses[main][0]} <Kbd>ctrl enter</Kbd>
         </Button>
-        {props.children}
+        {isAsking ? (
+          <Button className="min-h-13 max-[359px]:px-2" onClick={decline} {...pressOnce}>
+            No, thanks
+          </Button>
+        ) : (
+          props.children
+        )}
       </Actions>
     </form>
   );
@@ -177,60 +253,7 @@ export function AnswerField(props: Props) {
 function submitByKey(event: KeyboardEvent<HTMLFormElement>): void {
   if (keyOf(event.nativeEvent) !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
   event.preventDefault();
-  if (!event.repeat) event.currentTarget.requestSubmit();
-}
-
-type RepliesProps = { replies: readonly string[]; text: string; onChange: (text: string) => void };
-
-function Replies({ replies, text, onChange }: RepliesProps): ReactNode {
-  const isInText = isAmong(sentenceTextsIn(text));
-  return replies.map((reply, at) => {
-    const rest = sentencesIn(reply)
-      .flatMap((one) => (isInText(one.text) ? [] : one.text))
-      .join('');
-    return (
-      <p key={at} className="mt-2 flex items-center gap-3 text-[0.9375rem] text-muted">
-        <span className="grow wrap-anywhere">You replied: “{reply}”</span>
-        <Button
-          size="small"
-          aria-label={`${rest ? 'Add' : 'Added'} reply ${at + 1}`}
-          aria-disabled={!rest}
-          onClick={() => rest && onChange(`${text.trimEnd()}\n${rest}`)}
-        >
-          {rest ? 'Add' : 'Added'}
-        </Button>
-      </p>
-    );
-  });
-}
-
-/** When the time is up, the clock counts on. */
-function Countdown({ seconds, taken }: { seconds: number; taken: number }) {
-  const left = seconds - taken;
-  return (
-    <>
-      <span role="timer" translate="no" aria-label={left < 0 ? 'Over time' : 'Time left'} className="tabular-nums">
-        {left < 0 ? `+${clock(-left)}` : clock(left)}
-      </span>
-      <span className="mt-1.5 h-[3px] w-full bg-line">
-        <span className="block h-full bg-ink" style={{ width: `${(100 * Math.max(0, left)) / seconds}%` }} />
-      </span>
-    </>
-  );
-}
-
-/** It appears late, so it shares the label's line, where it moves nothing. */
-function SpeechDownload({ speech: { state, install } }: { speech: Dictation }) {
-  if (state !== 'downloadable' && state !== 'installing') return null;
-  return (
-    <Button
-      variant="plain"
-      size="small"
-      className="-my-3 self-center"
-      aria-disabled={state === 'installing'}
-      onClick={install}
-    >
-      {state === 'installing' ? 'Downloading…' : 'Download dictation'}
-    </Button>
-  );
+  if (event.repeat) return;
+  dropSecondKey(event.nativeEvent);
+  event.currentTarget.requestSubmit();
 }

@@ -1,4 +1,4 @@
-// The learner edits their own text, with what is to fix and their replies at hand.
+// The learner edits their own text, with what is to fix at hand.
 import { type ReactNode, useEffect, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
@@ -44,15 +44,7 @@ export function Repair({ live, onClose }: { live: LiveInterview; onClose: () => 
   return (
     <CurrentStep title="Edit your answer">
       <FixList fixes={fixesOf(rubric, interview)} />
-      <AnswerField
-        draftName={draftName}
-        button="Save"
-        seconds={null}
-        rows={7}
-        initial={before}
-        replies={interview.replies.flatMap(({ turn }) => turn?.text ?? [])}
-        onDone={save}
-      >
+      <AnswerField draftName={draftName} button="Save" seconds={null} rows={7} initial={before} onDone={save}>
         <Button variant="plain" onClick={onClose}>
           Cancel
         </Button>

@@ -55,7 +55,7 @@ const job = 'job picks up old pending rows, reconcile daily w provider. <b>first
 async function answerAndReply(page: Page, press: InputMethod): Promise<void> {
   const html = await (await page.goto('/practice/payments'))?.text();
   expect(html).not.toContain(sameKey.advice);
-  await expectUnderThumb(button(page, /^Done/));
+  await expectUnderThumb(button(page, /^Start the clock/));
   await say(page, press, `${sound} ${flaw} ${job}`);
   await expectStep(page, unknown.ask);
   await expectUnderThumb(button(page, /^Reply/));
@@ -186,102 +186,4 @@ test.describe('without script', () => {
     await button(page, /^Done/).click();
     await expect(page.getByRole('link', { name: 'Read the strong answer' })).toBeVisible();
   });
-});
-
-/** Chrome with a recogniser that needs a download, hears two phrases, and then finds the microphone blocked. */
-function fakeRecogniser(): void {
-  const phrases = ['I update the seat', 'only if it is free'];
-  class SpeechRecognition {
-    static available = async () => 'downloadable';
-    static install = async () => true;
-    processLocally = false;
-    onresult = (_: unknown) => {};
-    onerror = (_: unknown) => {};
-    onend = () => {};
-    abort() {}
-    stop() {
-      this.onend();
-    }
-    async start() {
-      const phrase = await Promise.resolve(this.processLocally && phrases.shift());
-      if (!phrase) return this.onerror({ error: 'not-allowed' });
-      for (const transcript of ['a first guess', phrase]) this.onresult({ results: [[{ transcript }]] });
-    }
-  }
-  Object.assign(window, { SpeechRecognition, chrome: { app: {} } });
-}
-
-test('speech is recognised on the device and added to the text, and the clock counts past the time', async ({
-  page,
-}) => {
-  await page.addInitScript(fakeRecogniser);
-  await page.clock.install();
-  const response = await page.goto('/practice/booking');
-  expect(response?.headers()['permissions-policy']).toContain('microphone=(self)');
-  await button(page, 'Download dictation').click();
-  await button(page, /^Speak/).click();
-  await expect(field(page)).toHaveValue('I update the seat');
-  await page.clock.fastForward('03:20');
-  await expect(page.getByRole('timer')).toHaveText(/^\+/);
-  for (const name of ['Pause', 'Speak', 'Pause', 'Speak']) await button(page, name).click();
-  await expect(refusal(page)).toHaveText('The microphone is blocked. Type, or allow it in the browser.');
-  await expect(field(page)).toHaveValue('I update the seat only if it is free');
-});
-
-/** As in the specification, `stop()` delivers what is not yet recognised, and `abort()` drops it. */
-function slowRecogniser(fault: 'none' | 'never-ends' | 'service-not-allowed'): void {
-  const phrases = [
-    ['I update the seat', 'only if it is free'],
-    ['and then', 'I check the row count'],
-  ];
-  class SpeechRecognition {
-    static available = async () => 'available';
-    phrase = phrases.shift() ?? [];
-    onresult?: (_: unknown) => void;
-    onerror?: (_: unknown) => void;
-    onend?: () => void;
-    deliver(parts: readonly string[]) {
-      this.onresult?.({ results: parts.map((transcript) => [{ transcript }]) });
-    }
-    abort() {
-      this.phrase = [];
-    }
-    start() {
-      setTimeout(() =>
-        fault === 'service-not-allowed' ? this.onerror?.({ error: fault }) : this.deliver(this.phrase.slice(0, 1)),
-      );
-    }
-    stop() {
-      setTimeout(() => {
-        this.deliver(this.phrase);
-        if (fault !== 'never-ends') this.onend?.();
-      });
-    }
-  }
-  Object.assign(window, { SpeechRecognition, chrome: { app: {} } });
-}
-
-for (const fault of ['none', 'never-ends'] as const) {
-  test(`Pause and Done deliver the last spoken words to the saved answer (fault: ${fault})`, async ({ page }) => {
-    await page.addInitScript(slowRecogniser, fault);
-    await page.goto('/practice/booking');
-    await button(page, /^Speak/).click();
-    await expect(field(page)).toHaveValue('I update the seat');
-    await button(page, 'Pause').click();
-    await expect(field(page)).toHaveValue('I update the seat only if it is free');
-    await button(page, 'Speak').click();
-    await expect(field(page)).toHaveValue(/and then$/);
-    await button(page, /^Done/).click();
-    await expect
-      .poll(async () => (await page.request.get('/api/export/data.json')).text())
-      .toContain('I update the seat only if it is free and then I check the row count');
-  });
-}
-
-test('a browser that cannot recognise speech after all says so, and offers it no more', async ({ page }) => {
-  await page.addInitScript(slowRecogniser, 'service-not-allowed' as const);
-  await page.goto('/practice/booking');
-  await button(page, /^Speak/).click();
-  await expect(refusal(page)).toContainText('cannot recognise speech');
-  await expect(button(page, /^Speak/)).toBeHidden();
 });

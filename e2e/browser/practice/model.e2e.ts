@@ -48,7 +48,7 @@ const verdict = (page: Page) => page.locator('[data-verdict]');
 
 async function answer(page: Page): Promise<void> {
   await page.goto(`${site.address}/practice/booking`);
-  await hydrated(page.getByRole('button', { name: 'Done' }));
+  await hydrated(page.getByRole('textbox'));
   await page.getByRole('textbox').fill(text);
   await page.getByRole('button', { name: 'Done' }).click();
   await expect(currentStep(page)).toContainText('go to fake-70b at 127.0.0.1');

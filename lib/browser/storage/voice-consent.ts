@@ -1,0 +1,33 @@
+'use client';
+// Whether the learner lets this browser send their voice to its speech service.
+import { useSyncExternalStore } from 'react';
+import { readText, writeText } from './local-store.ts';
+import { makeSignal } from './signal.ts';
+
+/** Null until the learner has chosen. */
+export type VoiceConsent = 'allowed' | 'declined' | null;
+
+const key = 'fencepost.voice-consent';
+const changed = makeSignal();
+
+function current(): VoiceConsent {
+  const stored = readText(key);
+  return stored === 'allowed' || stored === 'declined' ? stored : null;
+}
+
+function subscribe(listener: () => void): () => void {
+  const unsubscribe = changed.subscribe(listener);
+  // Another tab can take it back.
+  addEventListener('storage', listener);
+  return () => {
+    unsubscribe();
+    removeEventListener('storage', listener);
+  };
+}
+
+export const useVoiceConsent = (): VoiceConsent => useSyncExternalStore(subscribe, current, () => null);
+
+export function setVoiceConsent(consent: NonNullable<VoiceConsent>): void {
+  writeText(key, consent);
+  changed.emit();
+}
