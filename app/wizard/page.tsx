@@ -1,15 +1,17 @@
-// The wizard: reads the answers from the address and shows the next question or the ending. It saves nothing.
+// The wizard: reads the answers from the address and shows the next question or the ending.
 import type { Metadata } from 'next';
 import { WizardFocus } from '#components/wizard/focus.tsx';
 import { NoAdvice, noAdviceTitle } from '#components/wizard/no-advice.tsx';
 import { Notices } from '#components/wizard/notices.tsx';
 import { WizardOutcome } from '#components/wizard/outcome.tsx';
 import { WizardQuestion, wizardTitle } from '#components/wizard/question.tsx';
+import { Recallable } from '#components/wizard/recallable.tsx';
 import { wizard } from '#content/wizard.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import type { Query } from '#lib/query.ts';
 import { parseAddress, type WizardAddress, wizardHref } from '#lib/wizard/address.ts';
 import { type WizardPage as Page, pageOf } from '#lib/wizard/page.ts';
+import { recallOf } from '#lib/wizard/recall.ts';
 
 type Props = { searchParams: Promise<Query> };
 
@@ -40,7 +42,7 @@ export default async function WizardPage(props: Props) {
   const address = await readAddress(props);
   const page = pageOf(wizard, address);
   const { answers } = address;
-  return (
+  const content = (
     <>
       <Notices notices={address.notices} />
       {page.kind === 'question' && <WizardQuestion tree={wizard} answers={answers} page={page} />}
@@ -52,6 +54,18 @@ export default async function WizardPage(props: Props) {
           outcome={page}
           lessonTitle={lessonBySlug(page.candidate.lesson)?.title ?? 'read on'}
         />
+      )}
+    </>
+  );
+  const recall = page.kind === 'question' ? null : recallOf(wizard, page);
+  return (
+    <>
+      {recall ? (
+        <Recallable key={recall.draftName} recall={recall}>
+          {content}
+        </Recallable>
+      ) : (
+        content
       )}
       <WizardFocus address={wizardHref(wizard, answers, address.ask ?? undefined)} />
     </>

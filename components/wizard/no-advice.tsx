@@ -6,7 +6,9 @@ import { PageHeader } from '#components/ui/page-header.tsx';
 import { Actions, MainLink } from '#components/ui/screen.tsx';
 import { wizardHref } from '#lib/wizard/address.ts';
 import type { NoAdvicePage } from '#lib/wizard/page.ts';
+import { stepsWithoutAdvice } from '#lib/wizard/recall.ts';
 import type { Answers, Tree } from '#lib/wizard/tree.ts';
+import { RecallButton } from './recallable.tsx';
 
 export const noAdviceTitle = 'The wizard has no advice for this case';
 
@@ -21,9 +23,9 @@ export function NoAdvice({ tree, answers, page }: Props): ReactNode {
         </p>
       </PageHeader>
       <ol className="list-decimal space-y-2 pl-6 font-serif text-lg/normal">
-        <li>Say in one sentence what must never happen.</li>
-        <li>Find the system that receives the last write. Can it refuse a wrong one?</li>
-        <li>Test your design: a client crashes, pauses, or sends its request twice.</li>
+        {stepsWithoutAdvice.map((step) => (
+          <li key={step}>{step}</li>
+        ))}
       </ol>
       <p className="mt-4 flex flex-wrap gap-x-6">
         <Link href={wizardHref(tree, answers, page.question.id)} className="inline-flex min-h-11 items-center">
@@ -40,6 +42,7 @@ export function NoAdvice({ tree, answers, page }: Props): ReactNode {
         <span data-silent-tonight="" className="contents">
           <MainLink href="/lessons/trade-offs">Read how to decide</MainLink>
         </span>
+        <RecallButton isMain={false} />
       </Actions>
     </article>
   );

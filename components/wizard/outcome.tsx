@@ -4,6 +4,7 @@ import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { StepEnd } from '#components/plan/step-end.tsx';
 import { SourceList } from '#components/sources/cite.tsx';
+import { buttonClass } from '#components/ui/button.tsx';
 import { Fold } from '#components/ui/fold.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Actions, MainLink } from '#components/ui/screen.tsx';
@@ -16,6 +17,7 @@ import type { Answers, Tree } from '#lib/wizard/tree.ts';
 import type { Recommendation } from '#lib/wizard/walk.ts';
 import { Example } from './example.tsx';
 import { PathDrawing } from './path-drawing.tsx';
+import { RecallButton } from './recallable.tsx';
 import { Rejections } from './rejections.tsx';
 
 type Props = {
@@ -125,14 +127,27 @@ function eyebrowOf({ path }: Recommendation, answers: Answers): string {
 function Onward({ outcome }: { outcome: Recommendation }): ReactNode {
   const { candidate, practice } = outcome;
   // During an evening, its next step takes the place of the link.
-  const href = practice ? practiceHref(practice) : `/lessons/${candidate.lesson}`;
-  const label = practice ? `Practise ${practice.isSimilar ? 'a similar case' : 'it'}` : 'Read the lesson';
   return (
     <Actions>
       <StepEnd kind="wizard" isMain isInBar />
-      <span data-silent-tonight="" className="contents">
-        <MainLink href={href}>{label}</MainLink>
-      </span>
+      {practice && (
+        <span data-silent-tonight="" className="contents">
+          <MainLink
+            href={practiceHref(practice)}
+          >{`Practise ${practice.isSimilar ? 'a similar case' : 'it'}`}</MainLink>
+        </span>
+      )}
+      <RecallButton isMain={!practice} />
+      {!practice && (
+        <Link
+          href={`/lessons/${candidate.lesson}`}
+          prefetch={false}
+          data-silent-tonight=""
+          className={`${buttonClass()} min-h-13 max-sm:px-3`}
+        >
+          Read the lesson
+        </Link>
+      )}
     </Actions>
   );
 }

@@ -5,6 +5,7 @@ import type { ReactNode } from 'react';
 import { wizardHref } from '#lib/wizard/address.ts';
 import type { Flip } from '#lib/wizard/flip.ts';
 import type { WizardAnswer } from '#lib/wizard/given.ts';
+import { shownOn } from '#lib/wizard/page.ts';
 import type { Answers, Candidate, Tree } from '#lib/wizard/tree.ts';
 
 type Props = {
@@ -29,10 +30,7 @@ const box = 'flex min-h-11 flex-col justify-center rounded-md border px-2 py-1 t
 const branchBox = `${box} border-dashed border-muted text-accent hover:bg-accent-soft`;
 
 export function PathDrawing({ tree, answers, path, asked, end, className }: Props): ReactNode {
-  const steps = path.filter(
-    ({ question, choice, source }) =>
-      source !== 'implied' && !(question.id === tree.opening?.question && choice.id === tree.opening.other),
-  );
+  const steps = shownOn(tree, path);
   if (steps.length === 0) return null;
   const flip = end?.flip;
   const fork = steps.findIndex(({ question }) => question.id === flip?.question.id);

@@ -36,6 +36,14 @@ export function askedOn(path: readonly WizardAnswer[], answers: Answers): readon
   return path.filter(({ question, source }) => source !== 'implied' && question.id in answers);
 }
 
+/** The part of a path that describes the learner's case. "Something else" says nothing about it. */
+export function shownOn({ opening }: Tree, path: readonly WizardAnswer[]): readonly WizardAnswer[] {
+  return path.filter(
+    ({ question, choice, source }) =>
+      source !== 'implied' && !(question.id === opening?.question && choice.id === opening.other),
+  );
+}
+
 export function pageOf(tree: Tree, { answers, ask }: WizardAddress): WizardPage {
   const step = walk(tree, answers);
   const show = (at: number, question: WizardQuestion, chosen: WizardChoice | null): QuestionPage => {

@@ -90,6 +90,8 @@ test('"Something else" asks what is protected, challenges a cheap duplicate paym
     await expect(heading).toHaveText(next);
   }
   await expect(drawing(page)).toContainText('corrected by your next answer');
+  await button(page, 'Say it from memory').click();
+  await button(page, 'Back to the wizard').click();
   await page.locator('[data-step-end]').getByRole('button').click();
   await expect(page).toHaveURL('/review');
 });
@@ -148,6 +150,73 @@ test('advice that no answer matches leads to Practice, and claims no match', asy
   await expect(page).toHaveURL('/practice');
 });
 
+const cronJob = '/wizard?need=best-effort&work=cron&twice=same';
+const button = (page: Page, name: string): Locator => page.getByRole('button', { name });
+
+test('a best-effort cron job is said from memory on a phone and compared, and a reload loses no word', async ({
+  page,
+}) => {
+  const main = page.getByRole('main');
+  const field = page.getByRole('textbox', { name: 'Your words' });
+  const own = page.getByRole('region', { name: 'Your words' });
+  const words = 'One key for each run, and it expires.';
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('/wizard');
+  for (const name of [/^Fast, best-effort/, /cron job/i, /^Yes/])
+    await answers(page).getByRole('link', { name }).click();
+  await button(page, 'Say it from memory').click();
+  for (const part of [field, button(page, 'I said it aloud')]) await expect(part).toBeInViewport({ ratio: 1 });
+  await field.click({ trial: true, position: { x: 9, y: (await field.boundingBox())!.height - 9 } });
+  await expect(main).toContainText('A cron job');
+  await expect(main).not.toContainText(/NX|expire/);
+  await field.fill(words);
+  await page.reload();
+  await expect(field).toHaveValue(words);
+  await expect(button(page, 'Compare')).toBeInViewport({ ratio: 1 });
+  await button(page, 'Compare').click();
+  await expect(own).toContainText(words);
+  await page.reload();
+  await expect(own).toContainText(words);
+  await expect(page.getByRole('region', { name: 'The wizard’s words' })).toContainText('let the key expire');
+  await expect(main).toContainText('not judged');
+  await expect(page).toHaveURL(cronJob);
+  await button(page, 'Say it again').click();
+  await expect(field).toHaveValue('');
+  await button(page, 'I said it aloud').click();
+  await expect(own).toContainText('no text');
+});
+
+test('the keyboard alone recalls a sentence, and unfinished words stay at their own end', async ({ page }) => {
+  const field = page.getByRole('textbox', { name: 'Your words' });
+  const heading = page.getByRole('heading', { level: 1 });
+  await page.goto(cronJob);
+  await hydrated(button(page, 'Say it from memory'));
+  await page.keyboard.press('Enter');
+  await expect(field).toBeFocused();
+  await page.keyboard.type('A key');
+  await page.keyboard.press('Control+Enter');
+  await expect(heading.filter({ hasText: 'the same thing' })).toBeFocused();
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Tab');
+  await expect(button(page, 'Back to the wizard')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(heading.filter({ hasText: 'A Redis lock' })).toBeFocused();
+
+  await button(page, 'Say it from memory').click();
+  await field.fill('Half a sentence');
+  await button(page, 'Back to the wizard').click();
+  await drawing(page)
+    .getByRole('link', { name: /^Instead/ })
+    .click();
+  await expect(heading).not.toHaveText(/A Redis lock/);
+  await button(page, 'Say it from memory').click();
+  await expect(field).toHaveValue('');
+  await page.goBack();
+  await expect(heading).toHaveText(/A Redis lock/);
+  await button(page, 'Say it from memory').click();
+  await expect(field).toHaveValue('Half a sentence');
+});
+
 test('a laptop shows one sentence to say, and its main button above the example', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
   await page.goto('/wizard?need=correctness&risk=sale&hold=moment');
@@ -200,6 +269,7 @@ test('the wizard works without script, and its address can be shared', async ({ 
   await plain.goto('/wizard');
   await walk(plain);
   const outcome = await plain.getByRole('heading', { level: 1 }).textContent();
+  await expect(button(plain, 'Say it from memory')).toHaveCount(0);
   await page.goto(plain.url());
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(outcome ?? '');
 });
