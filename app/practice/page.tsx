@@ -17,8 +17,8 @@ import { learnerDay } from '#lib/node/server/session/zone.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
 import { mockMinutes } from '#lib/plan/dates.ts';
 import { nextAnswerOf } from '#lib/plan/progress/next-steps.ts';
-import { type Help, helpAfter, nextQuestion } from '#lib/practice/interview/help.ts';
-import { isScored } from '#lib/practice/interview/score.ts';
+import { type Help, helpAfter, nextQuestion } from '#lib/practice/help.ts';
+import { isScored } from '#lib/practice/verdict/score.ts';
 
 export const metadata: Metadata = {
   title: 'Practice',

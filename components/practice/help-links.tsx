@@ -1,7 +1,7 @@
 // The three degrees of help with one question: template, own words, mock.
 import type { ReactNode } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
-import { type Help, helps } from '#lib/practice/interview/help.ts';
+import { type Help, helps } from '#lib/practice/help.ts';
 
 const helpNames: Readonly<Record<Help, string>> = { template: 'Template', words: 'Own words', mock: 'Mock' };
 const notes: Readonly<Record<Help, string>> = {

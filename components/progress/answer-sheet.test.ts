@@ -8,9 +8,9 @@ import { checked, finish } from '#lib/practice/interview/interview.fixture.ts';
 import { turnOf } from '#lib/practice/interview/interview.ts';
 import { beginInterview } from '#lib/practice/interview/moves.ts';
 import { noWay } from '#lib/practice/interview/picks.ts';
-import { scoreOf } from '#lib/practice/interview/score.ts';
 import { sheetAnswerOf } from '#lib/practice/sheet/sheet-answer.ts';
 import { blanksIn, textOfAnswer } from '#lib/practice/template/whole-answer.ts';
+import { scoreOf } from '#lib/practice/verdict/score.ts';
 import { AnswerSheet } from './answer-sheet.tsx';
 
 const htmlOf = (shown): string => renderToStaticMarkup(createElement(AnswerSheet, { answers: [shown], lead: '' }));

@@ -7,7 +7,7 @@ import { maxValues, ownDesignGap, repliesOf } from '#lib/practice/interview/inte
 import { advance, receiveReading } from '#lib/practice/interview/moves.ts';
 import { answerIdOf } from '#lib/practice/interview/own-words.ts';
 import { competingRepairsOf, transcriptOf } from '#lib/practice/interview/transcript.ts';
-import { canAnswer, verdictOf } from '#lib/practice/interview/verdict.ts';
+import { canAnswer, verdictOf } from '#lib/practice/verdict/verdict.ts';
 import { mergeInterviews } from './interview.ts';
 
 const ids = rubric.points.map(({ id }) => id);

@@ -11,13 +11,13 @@ import { learnerZone } from '#lib/node/server/session/zone.ts';
 import type { Attempt } from '#lib/node/store/attempts.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
 import { isFormer } from '#lib/practice/interview/interview.ts';
-import { countedPoints } from '#lib/practice/interview/score.ts';
-import { verdictOf } from '#lib/practice/interview/verdict.ts';
 import { type Level, levels } from '#lib/practice/rubric.ts';
 import { attemptHrefOf } from '#lib/practice/sheet/own-text.ts';
 import { storedChoicesIn } from '#lib/practice/template/address.ts';
 import { countOf, type Filling, fillingOf } from '#lib/practice/template/template.ts';
 import { textOfAnswer } from '#lib/practice/template/whole-answer.ts';
+import { countedPoints } from '#lib/practice/verdict/score.ts';
+import { verdictOf } from '#lib/practice/verdict/verdict.ts';
 import { dayMs } from '#lib/time.ts';
 
 /** Older attempts have none. */

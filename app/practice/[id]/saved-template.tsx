@@ -8,11 +8,11 @@ import type { CourseQuestion } from '#lib/node/course/practice/questions.ts';
 import type { Attempt } from '#lib/node/store/attempts.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
 import { describeDesign, titled } from '#lib/practice/attack/design.ts';
-import { describeScore, isScored } from '#lib/practice/interview/score.ts';
 import { inWords, levelNames, pointsHeading } from '#lib/practice/interview/wording.ts';
 import { isAbove, type Level } from '#lib/practice/rubric.ts';
 import { storedChoicesIn } from '#lib/practice/template/address.ts';
 import { formerWaysIn, isFormerTemplate } from '#lib/practice/template/former.ts';
+import { describeScore, isScored } from '#lib/practice/verdict/score.ts';
 import { levelOf, listedAttempts, savedFillingOf } from './interview-props.ts';
 import { TemplatePage } from './template-form.tsx';
 

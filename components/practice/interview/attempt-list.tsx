@@ -2,7 +2,7 @@
 // time.
 import { Anchor } from '#components/ui/anchor.tsx';
 import { clock } from '#lib/practice/clock.ts';
-import { describeScore, type Score } from '#lib/practice/interview/score.ts';
+import { describeScore, type Score } from '#lib/practice/verdict/score.ts';
 
 export type ListedAttempt = Score & {
   /** The positions of the points that counted. */

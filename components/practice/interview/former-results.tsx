@@ -3,7 +3,7 @@ import { type ReactNode, useEffect, useState } from 'react';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { liveDrafts } from '#lib/browser/drafts/store.ts';
 import { readerOf } from '#lib/practice/interview/own-words.ts';
-import { fixesOf, mistakesOf, verdictOf } from '#lib/practice/interview/verdict.ts';
+import { fixesOf, mistakesOf, verdictOf } from '#lib/practice/verdict/verdict.ts';
 import { valueIn } from '#lib/sync/draft.ts';
 import { Part } from './part.tsx';
 import { FixList } from './repair.tsx';

@@ -4,7 +4,7 @@ import { Button } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { useDrafts } from '#lib/browser/drafts/use-draft.ts';
 import { repairOf } from '#lib/practice/interview/interview.ts';
-import { fixesOf } from '#lib/practice/interview/verdict.ts';
+import { fixesOf } from '#lib/practice/verdict/verdict.ts';
 import { AnswerField } from './answer-field.tsx';
 import { CurrentStep } from './step.tsx';
 import type { LiveInterview } from './use-interview.ts';

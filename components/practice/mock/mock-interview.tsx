@@ -3,9 +3,9 @@
 import type { ReactNode } from 'react';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { isFormer } from '#lib/practice/interview/interview.ts';
-import { verdictOf } from '#lib/practice/interview/verdict.ts';
 import { askingInWords, untoldFactsOf } from '#lib/practice/mock/facts.ts';
 import { levelHeadingOf, reportOf } from '#lib/practice/mock/former-level.ts';
+import { verdictOf } from '#lib/practice/verdict/verdict.ts';
 import type { InterviewEnding } from '../interview/ending.tsx';
 import { Conversation } from '../interview/interview.tsx';
 import { Part } from '../interview/part.tsx';

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { checkReply } from '#lib/node/course/practice/grader.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { withReading } from '#lib/practice/interview/readings.ts';
-import { verdictOf } from '#lib/practice/interview/verdict.ts';
+import { verdictOf } from '#lib/practice/verdict/verdict.ts';
 import { loneAnswer } from './read.ts';
 import { newTrial, nextTrialAnswer, trialAnswers, trialMarkOf, trialResultOf } from './trial.ts';
 

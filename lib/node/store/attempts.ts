@@ -1,8 +1,8 @@
 // The table Attempt: saved answers to practice questions. The paragraph is stored, so an old attempt still reads the
 // same after the template changes.
 
-import type { Score } from '#lib/practice/interview/score.ts';
 import { inCurrentFormat, type StoredInterview } from '#lib/practice/interview/stored-format.ts';
+import type { Score } from '#lib/practice/verdict/score.ts';
 import { connect, type Owner, type Transaction } from './database.ts';
 import type { Attempt as AttemptRow } from './generated/client.ts';
 import { byDialect, inMs, storedTime } from './sql.ts';

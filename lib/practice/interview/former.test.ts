@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { interviewSchema } from '#lib/node/data-file/interview.ts';
+import { scoreOf } from '../verdict/score.ts';
+import { canAnswer, verdictOf } from '../verdict/verdict.ts';
 import { asFormer, begin, checked, finish, next, play, playFormer, rubric, say, tryMove } from './interview.fixture.ts';
-import { scoreOf } from './score.ts';
 import { inCurrentFormat, withFormerFields } from './stored-format.ts';
 import { transcriptOf } from './transcript.ts';
-import { canAnswer, verdictOf } from './verdict.ts';
 
 const all = rubric.points.slice(0, 5).map(({ id }) => id);
 const probe = { point: all[0], question: 'How many?', given: 1, right: 1, why: 'One wins.' };

@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { missedIn, scoreOf } from '../verdict/score.ts';
+import { canAnswer, fixesOf, verdictOf } from '../verdict/verdict.ts';
 import { findingsOf, isOpen } from './findings.ts';
 import { begin, dismissAll, finish, next, pick, play, repair, rubric, say, tryMove } from './interview.fixture.ts';
 import { latestAnswerOf, readResults } from './interview.ts';
 import { receiveReading } from './moves.ts';
 import { answerIdOf } from './own-words.ts';
 import { pickResults } from './picks.ts';
-import { missedIn, scoreOf } from './score.ts';
 import { transcriptOf } from './transcript.ts';
-import { canAnswer, fixesOf, verdictOf } from './verdict.ts';
 
 const ids = rubric.points.map(({ id }) => id);
 const id = 'expiring-hold';

@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest';
 import { allQuestions } from '#lib/node/course/practice/questions.ts';
 import { levels } from '../rubric.ts';
+import { countedPoints } from '../verdict/score.ts';
 import { begin, finish, hearing, rubric } from './interview.fixture.ts';
 import { turnOf } from './interview.ts';
 import { beginInterview } from './moves.ts';
-import { countedPoints } from './score.ts';
 import { transcriptOf } from './transcript.ts';
 import { whatIfsOf } from './what-ifs.ts';
 

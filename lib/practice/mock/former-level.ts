@@ -5,9 +5,9 @@ import { conditionOf, qualified } from '../interview/former-checks.ts';
 import { formerVerdictOf, wasLeftBroken } from '../interview/former-verdict.ts';
 import { beforeRepair, type Interview, isFormer } from '../interview/interview.ts';
 import type { MockFact, ReviewOutcome } from '../interview/mock.ts';
-import { verdictOf } from '../interview/verdict.ts';
 import { levelNames } from '../interview/wording.ts';
 import { isAbove, type Level, levels, type Rubric } from '../rubric.ts';
+import { verdictOf } from '../verdict/verdict.ts';
 
 const rightOption = 0;
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { begin, hearing, play, rubric, say } from '../interview/interview.fixture.ts';
 import { turnOf } from '../interview/interview.ts';
 import { withReading } from '../interview/readings.ts';
-import { mistakesOf } from '../interview/verdict.ts';
+import { mistakesOf } from '../verdict/verdict.ts';
 import { pickedTopicsIn } from './pick-facts.ts';
 import { breakingCase, replyFor, whatIf } from './reply.fixture.ts';
 import { readingRequest } from './request.ts';

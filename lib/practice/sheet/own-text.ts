@@ -1,8 +1,8 @@
 // A learner's own words. They never appear without who has read them, and the flaws that are known.
 import { beforeRepair, type Interview, latestAnswerOf } from '../interview/interview.ts';
 import { readerOfLatest } from '../interview/own-words.ts';
-import { mistakesOf } from '../interview/verdict.ts';
 import type { Rubric } from '../rubric.ts';
+import { mistakesOf } from '../verdict/verdict.ts';
 
 export type AnswerInOwnWords = { readonly text: string; readonly readBy: string; readonly flaws: readonly string[] };
 

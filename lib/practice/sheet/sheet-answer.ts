@@ -5,11 +5,11 @@ import { locks } from '../attack/design.ts';
 import { cluesOf } from '../interview/designs.ts';
 import { findingsOf, isMissed, mistakesIn } from '../interview/findings.ts';
 import { type Interview, isFormer } from '../interview/interview.ts';
-import { countedPoints, isScored, missedIn, type Score } from '../interview/score.ts';
 import { type Level, levels, type Point, type Rubric } from '../rubric.ts';
 import { picksIn, storedChoicesIn } from '../template/address.ts';
 import { openedChoices } from '../template/former.ts';
 import { blanksIn, nearestAnswer, type WholeAnswer } from '../template/whole-answer.ts';
+import { countedPoints, isScored, missedIn, type Score } from '../verdict/score.ts';
 import { type AnswerInOwnWords, attemptHrefOf, ownTextOf, unreadTextOf } from './own-text.ts';
 
 export type SheetAnswer = {

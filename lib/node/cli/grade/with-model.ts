@@ -7,7 +7,7 @@ import { readSettings } from '#lib/node/settings/read.ts';
 import { findingsOf, isOpen, isSettled, type PointFinding, wasCalledRight } from '#lib/practice/interview/findings.ts';
 import type { Interview } from '#lib/practice/interview/interview.ts';
 import { withReading } from '#lib/practice/interview/readings.ts';
-import { verdictOf } from '#lib/practice/interview/verdict.ts';
+import { verdictOf } from '#lib/practice/verdict/verdict.ts';
 import { UsageError } from '../usage-error.ts';
 import type { GradeReport } from './report.ts';
 

@@ -6,8 +6,8 @@ import { dateAt, type LocalDay } from '#lib/day.ts';
 import type { ListedScore } from '#lib/node/store/attempts.ts';
 import { assumedShare, weaknessOf } from '#lib/plan/question-choice.ts';
 import type { LastAnswer, Strength } from '#lib/plan/types.ts';
-import { isScored, type Score } from '#lib/practice/interview/score.ts';
 import type { Rubric } from '#lib/practice/rubric.ts';
+import { isScored, type Score } from '#lib/practice/verdict/score.ts';
 import type { QuestionStanding } from './standing.ts';
 
 export function strengthOf({ points }: Rubric, { ticked, mistakes }: Score, level: Depth): Strength {

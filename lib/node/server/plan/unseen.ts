@@ -5,7 +5,7 @@ import { chapters } from '#content/path.ts';
 import { dateAt } from '#lib/day.ts';
 import type { ListedScore } from '#lib/node/store/attempts.ts';
 import type { StoredEvening } from '#lib/node/store/evenings.ts';
-import { isScored } from '#lib/practice/interview/score.ts';
+import { isScored } from '#lib/practice/verdict/score.ts';
 import { readEvenings, readLessons, readScores } from '../request/reads.ts';
 
 /** Steps have no times, so their order tells whether the chapter or the cheat sheet came before the question. */

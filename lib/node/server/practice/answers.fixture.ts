@@ -7,7 +7,7 @@ import { transact } from '#lib/node/store/database.ts';
 import { finish } from '#lib/practice/interview/interview.fixture.ts';
 import { type Interview, turnOf } from '#lib/practice/interview/interview.ts';
 import { beginInterview } from '#lib/practice/interview/moves.ts';
-import { scoreOf } from '#lib/practice/interview/score.ts';
+import { scoreOf } from '#lib/practice/verdict/score.ts';
 
 export const fullAnswer = (questionId: string): string =>
   rubricOf(questionId)

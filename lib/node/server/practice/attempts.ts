@@ -6,13 +6,13 @@ import { templateOf } from '#lib/node/course/practice/templates.ts';
 import { addAttempt, findAttempt, type ListedScore, listScores, updateAttempt } from '#lib/node/store/attempts.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
-import type { Tried } from '#lib/practice/interview/help.ts';
-import { countedPoints } from '#lib/practice/interview/score.ts';
+import type { Tried } from '#lib/practice/help.ts';
 import type { Level } from '#lib/practice/rubric.ts';
 import { queryOfChoices, type TemplateChoices } from '#lib/practice/template/address.ts';
 import { formerWaysIn, unusedWordsIn } from '#lib/practice/template/former.ts';
 import { choicesIn, fillingOf, firstMissesIn } from '#lib/practice/template/template.ts';
 import { type BlankOption, textOfAnswer } from '#lib/practice/template/whole-answer.ts';
+import { countedPoints } from '#lib/practice/verdict/score.ts';
 import { bringPointCards } from './point-cards.ts';
 
 type SaveResult =

@@ -12,10 +12,10 @@ import { finish } from '#lib/practice/interview/interview.fixture.ts';
 import { turnOf } from '#lib/practice/interview/interview.ts';
 import { topics } from '#lib/practice/interview/mock.ts';
 import { beginInterview } from '#lib/practice/interview/moves.ts';
-import { canAnswer } from '#lib/practice/interview/verdict.ts';
 import { askingInWords } from '#lib/practice/mock/facts.ts';
 import { topicWords } from '#lib/practice/mock/wording.ts';
 import { textOfAnswer } from '#lib/practice/template/whole-answer.ts';
+import { canAnswer } from '#lib/practice/verdict/verdict.ts';
 import { allCases, caseByKey, changeOf, mockOf, outcomeOf, replayAsking } from './mocks.ts';
 
 test('every question is in a pair, and keys are distinct', () => {

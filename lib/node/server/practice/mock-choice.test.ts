@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { live } from '#lib/node/course/learner.fixture.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
-import { countedPoints } from '#lib/practice/interview/score.ts';
+import { countedPoints } from '#lib/practice/verdict/score.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { storeSettings } from '../plan/plan.ts';
 import { untaughtPoints } from '../plan/taught.ts';

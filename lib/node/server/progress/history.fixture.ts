@@ -17,7 +17,7 @@ import {
 import type { Interview } from '#lib/practice/interview/interview.ts';
 import { answerIdOf } from '#lib/practice/interview/own-words.ts';
 import { withReading } from '#lib/practice/interview/readings.ts';
-import { countedPoints } from '#lib/practice/interview/score.ts';
+import { countedPoints } from '#lib/practice/verdict/score.ts';
 import type { Site } from '../fresh-site.fixture.ts';
 import { storeLessonRead } from '../lessons/reading.ts';
 import { beginEvening } from '../plan/evenings.ts';

@@ -2,7 +2,7 @@
 import 'server-only';
 import { type Interview, isFormer } from '#lib/practice/interview/interview.ts';
 import { isRewritten, readerOfLatest } from '#lib/practice/interview/own-words.ts';
-import type { Shortfall } from '#lib/practice/interview/verdict.ts';
+import type { Shortfall } from '#lib/practice/verdict/verdict.ts';
 
 export const shortfallNotes = {
   flaw: 'Your last answer had a flaw. Answer again without it.',

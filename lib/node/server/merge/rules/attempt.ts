@@ -5,9 +5,9 @@ import { joinedTexts } from '#lib/cards/note.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import type { UserRow } from '#lib/node/store/whole-user/rows.ts';
 import { type Interview, maxValues, textsOf } from '#lib/practice/interview/interview.ts';
-import { scoreOf } from '#lib/practice/interview/score.ts';
 import { inCurrentFormat } from '#lib/practice/interview/stored-format.ts';
 import { maxAnswer } from '#lib/practice/rubric.ts';
+import { scoreOf } from '#lib/practice/verdict/score.ts';
 import { mergeInterviews } from '#lib/sync/interview.ts';
 import type { Context, Rule } from './rule.ts';
 

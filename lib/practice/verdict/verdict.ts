@@ -1,14 +1,14 @@
 // The verdict on an answer in the learner's own words. It praises only what was judged: a right pick says nothing about
 // the text, so a level needs a language model's reading of every point.
 
+import { findingsOf, isMissed, isOpen, mistakesIn, type PointFinding, standingIn } from '../interview/findings.ts';
+import { checkedMistakesOf, checkedPointsOf, checkedVerdictOf } from '../interview/former-checks.ts';
+import { formerMistakesOf, formerVerdictOf } from '../interview/former-verdict.ts';
+import { beforeRepair, firstTryOf, type Interview, type InterviewVerdict, isFormer } from '../interview/interview.ts';
+import { hasDisplacedOmission, readerOf, readerOfLatest, readingOf, revisionsOf } from '../interview/own-words.ts';
+import { isAmong, sentencesIn, sentenceTextsIn } from '../interview/sentences.ts';
+import { describeShare, inWords, pointsHeading } from '../interview/wording.ts';
 import { isAbove, type Rubric } from '../rubric.ts';
-import { findingsOf, isMissed, isOpen, mistakesIn, type PointFinding, standingIn } from './findings.ts';
-import { checkedMistakesOf, checkedPointsOf, checkedVerdictOf } from './former-checks.ts';
-import { formerMistakesOf, formerVerdictOf } from './former-verdict.ts';
-import { beforeRepair, firstTryOf, type Interview, type InterviewVerdict, isFormer } from './interview.ts';
-import { hasDisplacedOmission, readerOf, readerOfLatest, readingOf, revisionsOf } from './own-words.ts';
-import { isAmong, sentencesIn, sentenceTextsIn } from './sentences.ts';
-import { describeShare, inWords, pointsHeading } from './wording.ts';
 
 type Findings = readonly PointFinding[];
 type Counts = Omit<InterviewVerdict, 'heading' | 'basis'>;

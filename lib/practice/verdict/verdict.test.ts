@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { interviewSchema } from '#lib/node/data-file/interview.ts';
-import { cluesOf } from './designs.ts';
+import { cluesOf } from '../interview/designs.ts';
 import {
   begin,
   dismissAll,
@@ -15,9 +15,9 @@ import {
   say,
   textOn,
   tryMove,
-} from './interview.fixture.ts';
-import { latestAnswerOf, maxValues } from './interview.ts';
-import { pickResults } from './picks.ts';
+} from '../interview/interview.fixture.ts';
+import { latestAnswerOf, maxValues } from '../interview/interview.ts';
+import { pickResults } from '../interview/picks.ts';
 import { countedPoints, missedIn, scoreOf } from './score.ts';
 import { canAnswer, fixesOf, mistakesOf, verdictOf } from './verdict.ts';
 

@@ -1,12 +1,13 @@
 // The result of an answer before its repair, which cards and the plan go by.
+
+import { findingsOf, isMissed, isOpen, mistakesIn } from '../interview/findings.ts';
+import { checkedPointsOf, passes } from '../interview/former-checks.ts';
+import { formerGapsOf, formerMistakesOf } from '../interview/former-verdict.ts';
+import { firstTryOf, type Interview, isFormer, isSurelyHeard, turnsOf } from '../interview/interview.ts';
+import { picksOn } from '../interview/picks.ts';
+import { counted, describeShare } from '../interview/wording.ts';
 import { isAbove, type Level, levels, type Point, type Rubric } from '../rubric.ts';
-import { findingsOf, isMissed, isOpen, mistakesIn } from './findings.ts';
-import { checkedPointsOf, passes } from './former-checks.ts';
-import { formerGapsOf, formerMistakesOf } from './former-verdict.ts';
-import { firstTryOf, type Interview, isFormer, isSurelyHeard, turnsOf } from './interview.ts';
-import { picksOn } from './picks.ts';
 import { isMostlyHeard, mistakesOf } from './verdict.ts';
-import { counted, describeShare } from './wording.ts';
 
 /** `ticked` has positions in the rubric. `mistakes` is null for an answer that was not checked. */
 export type Score = { readonly ticked: readonly number[]; readonly mistakes: number | null };
