@@ -108,6 +108,14 @@ sound:
     name: A lock that only saves work
     section: redis#first-ask-what-it-is-for
     cards: [thirty-seconds-purposes, decide-cheap-lease, need-a-lock-in-front]
+  - id: correctness-lock
+    name: Choosing a lock for correctness
+    section: trade-offs#which-one-to-choose
+    cards: [trade-offs-needs-token, decide-cheap-lease]
+  - id: redlock-limits
+    name: What Redlock cannot promise
+    section: redlock-debate#summarising-the-debate
+    cards: [redlock-kleppmann-time, redlock-both-agree, redlock-antirez-tokens]
   - id: one-rebuilds
     name: One request rebuilds
     section: caches#stopping-a-cache-stampede

@@ -204,6 +204,20 @@ export const cases: Readonly<Record<string, WizardCase>> = {
       },
     ],
   },
+  'which-lock': {
+    puzzle: 'video-encoder',
+    answers: { guarded: 'file', harm: 'wrong', effects: 'none', store: 'service', run: 'etcd' },
+    changes: [
+      {
+        suppose: 'Now suppose we drop etcd and run only PostgreSQL. Both databases can still check a number.',
+        answers: { run: 'sql' },
+      },
+      {
+        suppose: 'Now suppose each bill becomes one file in object storage, which supports conditional puts.',
+        answers: { store: 'object' },
+      },
+    ],
+  },
   'cache-stampede': {
     puzzle: 'cache-rebuild',
     answers: { guarded: 'cache', entry: 'hot' },

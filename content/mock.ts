@@ -256,6 +256,35 @@ export const pairs: readonly CasePair[] = [
     ],
   },
   {
+    id: 'overlap',
+    prompt: 'Our workers get in each other’s way, and a colleague suggests Redlock. What would you use?',
+    deciding: ['what', 'harm', 'duration', 'store'],
+    differs: 'harm',
+    facts: {
+      what: 'Workers prepare each customer’s monthly bill, and two sometimes take the same one. An unfinished bill can be started again.',
+      duration: 'A bill takes a few minutes.',
+      store: 'We own two SQL databases, and can change both. We also run etcd and one Redis server.',
+      regions: oneRegion,
+      load: 'Twenty workers, each with one bill at a time. They do a few thousand a day.',
+      failures: 'Workers crash, or freeze for a minute. Any server can restart.',
+    },
+    cases: [
+      {
+        question: 'which-lock',
+        fact: 'A worker recalculates the bill with many writes to both databases, so no transaction covers it. If two overlap, the total is wrong. That must never happen.',
+        had: 'an overlap made the total wrong',
+        design: 'a lock in etcd or ZooKeeper, with a fencing token that both databases check',
+      },
+      {
+        question: 'redis-lock',
+        fact: 'A worker only renders the bill as a report, so a second run is costly but harmless. I want the details of how it gets a lock in Redis, keeps it and lets it go.',
+        duration: 'A report takes one to ten minutes.',
+        had: 'an overlap only wasted work',
+        design: 'one Redis lock with a short TTL and renewal, and no fencing',
+      },
+    ],
+  },
+  {
     id: 'crowd',
     prompt: 'At times our database gets too many requests at once. How would you handle them?',
     deciding: ['what', 'harm', 'store'],

@@ -21,7 +21,7 @@ export const chapters: readonly Chapter[] = [
   { lesson: 'use-cases', question: 'cron', help: 'words' },
   { lesson: 'sagas', question: 'order-saga', help: 'words' },
   { lesson: 'scale', question: 'flash-sale', help: 'words' },
-  { lesson: 'trade-offs', question: null, related: 'leader', help: 'words' },
+  { lesson: 'trade-offs', question: 'which-lock', help: 'words' },
   { lesson: 'common-mistakes', question: null, related: 'redis-lock', help: 'words' },
 ];
 

@@ -79,6 +79,7 @@ const picks: InterviewMove[] = [
   pick('expiring-hold', 'other'),
   ...missing.map((id) => pick(id, 'missing')),
 ];
+const whyNot: InterviewMove = { kind: 'next', to: 'why-not' };
 async function play(id: string, moves: InterviewMove[]): Promise<void> {
   for (const [at, move] of moves.entries()) expect(await send(id, at, move)).toMatchObject({ kind: 'saved' });
 }
@@ -107,12 +108,20 @@ test('a value has the id of its move, and the time at which the learner made it'
   expect(replies).toEqual([{ id: 'skip', at: 1234, to: whatIfs[0], turn: null }]);
 });
 
-test('a returning question asks one “what if” that is new', async () => {
+test('a return does not ask “Why not …?” twice', async () => {
   const first = await answer();
-  await play(first, picks);
-  const { whatIfs } = await stored(await answer());
-  expect(whatIfs).toHaveLength(1);
-  expect((await stored(first)).whatIfs).not.toContainEqual(whatIfs[0]);
+  await play(first, [...picks, whyNot]);
+  const gapsOf = async (id) => (await stored(id)).whatIfs.map(({ gap }) => gap);
+  expect((await gapsOf(first)).at(-1)).toBe('why-not');
+  expect(await gapsOf(await answer())).toEqual((await gapsOf(first)).slice(0, -1));
+});
+
+test('an empty answer is saved only if the learner has said it aloud', async () => {
+  const empty = { id: randomUUID(), questionId, text: ' ', seconds: 80 };
+  expect(await saveAnswer(empty)).toEqual({ kind: 'too-little' });
+  expect(await saveAnswer({ ...empty, text: 'asdf', isAloud: true })).toEqual({ kind: 'too-little' });
+  expect(await saveAnswer({ ...empty, isAloud: true })).toMatchObject({ kind: 'saved' });
+  expect(await row(empty.id)).toMatchObject({ paragraph: '', seconds: 80 });
 });
 
 test('a chain of waiting moves through both former formats is saved, and the learner goes on with picks', {
@@ -195,7 +204,9 @@ test.each(['finishes', 'moves on'])(
     await beginEvening(userId, day, [{ kind: 'answer', question: questionId, minutes: 8 }], day.start);
     const id = await answer();
     expect(await state()).toBe('open');
-    await (how === 'finishes' ? play(id, picks) : savers().step({ date: day.date, at: 0, outcome: 'moved' }));
+    await (how === 'finishes'
+      ? play(id, [...picks, whyNot])
+      : savers().step({ date: day.date, at: 0, outcome: 'moved' }));
     expect(await state()).toBe('done');
     expect(await cardsOf(id)).toContain('missed-point-booking-unique-constraint');
   },

@@ -2,12 +2,10 @@
 // Saves the first answer, from script or from a plain form.
 import { redirect } from 'next/navigation';
 import * as z from 'zod';
-import { findOpenAnswer } from '#lib/node/server/plan/evenings.ts';
-import { readAnswer } from '#lib/node/server/practice/grading.ts';
+import { readFirstAnswer } from '#lib/node/server/practice/grading.ts';
 import { questionIdSchema, textSchema } from '#lib/node/server/practice/inputs.ts';
 import { startInterview } from '#lib/node/server/practice/interviews.ts';
 import { action } from '#lib/node/server/session/action.ts';
-import { learnerDay } from '#lib/node/server/session/zone.ts';
 import { refusalOf, refusals } from '#lib/practice/interview/wording.ts';
 import { daySeconds } from '#lib/time.ts';
 
@@ -17,15 +15,14 @@ const answer = z
     questionId: questionIdSchema,
     text: textSchema,
     seconds: z.int().min(0).max(daySeconds).catch(0),
+    isAloud: z.boolean().optional(),
   })
-  .transform(async (given) => ({ ...given, hearing: await readAnswer(given) }));
+  .transform(async (given) => ({ ...given, hearing: await readFirstAnswer(given) }));
 
 const runAnswer = action(
   answer,
   async (viewer, input) => {
-    const now = Date.now();
-    const step = await findOpenAnswer(viewer.id, input.questionId, await learnerDay(now));
-    const id = await startInterview(viewer.id, { ...input, isRehearsal: step?.isRehearsal === true }, now);
+    const id = await startInterview(viewer.id, input, Date.now());
     return { kind: 'saved', href: `/practice/${input.questionId}/${id}` } as const;
   },
   ({ hearing }) => (hearing.tooLittle ? ({ kind: 'too-little' } as const) : null),

@@ -77,16 +77,18 @@ test.each([
   expect((await askInterviewer({ caseKey, inquiry: { text }, known: ['store'] })).reply).toMatch(reply);
 });
 
-test('first mocks vary between visitors, and between learners who have been taught nothing', async () => {
+test('first mocks are common cases, which vary between visitors, and between learners who have been taught nothing', async () => {
   for (const id of Object.keys(cases))
     untaught.set(
       id,
       rubricOf(id).points.map((point) => point.id),
     );
-  const learners = Array.from({ length: 30 }, (_, at) => `learner ${at}`);
+  const learners = Array.from({ length: 300 }, (_, at) => `learner ${at}`);
   for (const users of [learners, learners.map(() => null)]) {
     const mocks = await Promise.all(users.map((user) => nextMock(user)));
-    expect(new Set(mocks.map(({ key }) => caseByKey(key).questionId)).size).toBeGreaterThan(4);
+    expect(new Set(mocks.map(({ key }) => caseByKey(key).questionId))).toEqual(
+      new Set(['booking', 'payments', 'leader', 'cron', 'rate-limit', 'which-lock']),
+    );
   }
 });
 

@@ -2,7 +2,7 @@
 // The interviewer's replies at the start of a mock, and the design that turns it into an attempt.
 import * as z from 'zod';
 import { hearInquiry } from '#lib/node/course/practice/clarifying.ts';
-import { readAnswer } from '#lib/node/server/practice/grading.ts';
+import { readFirstAnswer } from '#lib/node/server/practice/grading.ts';
 import { textSchema } from '#lib/node/server/practice/inputs.ts';
 import { startInterview } from '#lib/node/server/practice/interviews.ts';
 import { caseByKey, mockOf, replayAsking } from '#lib/node/server/practice/mocks.ts';
@@ -39,6 +39,7 @@ const design = z
     inquiries: z.array(inquiry).max(maxInquiries).readonly(),
     text: textSchema,
     seconds: z.int().min(0).max(daySeconds).catch(0),
+    isAloud: z.boolean().optional(),
   })
   .transform(async (given) => {
     const hidden = caseByKey(given.caseKey)!;
@@ -46,7 +47,7 @@ const design = z
       ...given,
       hidden,
       questionId: hidden.questionId,
-      hearing: await readAnswer({ questionId: hidden.questionId, text: given.text }),
+      hearing: await readFirstAnswer({ ...given, questionId: hidden.questionId }),
     };
   });
 

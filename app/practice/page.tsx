@@ -31,8 +31,8 @@ const starts: Readonly<Record<Help, string>> = {
   mock: 'Start the mock',
 };
 
-/** For a learner who has read and tried nothing. Its answer has a lease, a heartbeat and fencing tokens. */
-const openingQuestion = 'leader';
+/** For a learner who has read and tried nothing. Its answer is the classic template, with fencing tokens. */
+const openingQuestion = 'which-lock';
 
 const anyMock = '/practice/mock';
 

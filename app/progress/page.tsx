@@ -123,8 +123,8 @@ function Answers({ rows, answers, answered, ready, mock }: Overview & { readonly
     <Section id="ready" title={`${ready} of ${rows.filter(({ question }) => question).length} questions ready${more}`}>
       <p className="text-pretty text-muted">
         This counts the chapters’ questions, and Practice has more. To get a question ready, answer it again on a later
-        day, without looking. The site must hear most points in your words, and your first choices or a second opinion
-        must confirm every point. {mock}
+        day, without looking. The site must hear the deciding points and most others in your words, and your first
+        choices or a second opinion must confirm every point. {mock}
       </p>
       <AnswerNotes answers={answers} />
     </Section>

@@ -35,6 +35,8 @@ const sharedWords = {
   'kubernetes-leader kubernetes-lease': [/Kubernetes Lease/, /idempotent/, /resourceVersion/],
   'leader etcd': [/etcd/, /revision/, /fencing token/],
   'leader zookeeper': [/ephemeral sequential/, /zxid/, /fencing token/],
+  'which-lock etcd': [/etcd/, /revision/, /fencing token/],
+  'which-lock zookeeper': [/ephemeral sequential/, /zxid/, /fencing token/],
   'leader lease-row': [/lease.*(row|store)/, /epoch|fencing token/],
 };
 

@@ -59,8 +59,8 @@ export function Done({
   const hasDate = interview !== null && interview > today;
   return (
     <BesideFence above={<PageHeader title="Done for tonight" />} fence={fence}>
-      {ending.results.map((result, at) => (
-        <EveningResult key={result.question} {...result} isFirst={at === 0} />
+      {ending.results.map((result) => (
+        <EveningResult key={result.question} {...result} />
       ))}
       {next === interview && <p>Your interview is tomorrow. The morning has a few cards and your cheat sheet.</p>}
       {posts[0] && <Tomorrow tomorrow={ending.tomorrow} post={posts[0]} />}

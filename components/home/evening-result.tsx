@@ -16,9 +16,9 @@ export function Part({ title, children }: { readonly title: string; readonly chi
   );
 }
 
-export function EveningResult({ isFirst, ...result }: QuestionResult & { readonly isFirst: boolean }): ReactNode {
-  // An evening's minutes count only one whole answer at its end.
-  if (!isFirst && result.toSay)
+export function EveningResult(result: QuestionResult): ReactNode {
+  // The verdict has just shown what to say.
+  if (result.toSay)
     return (
       <Fold heading={<span>{result.question}</span>} note="Answer" style={{ margin: '0 0 2.5rem' }}>
         <Answers {...result} />

@@ -32,9 +32,13 @@ function isInSight(element: HTMLElement): boolean {
   return bottom > 0 && top < window.innerHeight;
 }
 
-/** In a lesson, “Next step” would read as its next screen. */
-const skipWords = (step: ShownStep | undefined): string =>
-  step ? (step.kind === 'lesson' ? 'Skip lesson' : 'Next step') : 'Finish';
+/** In a lesson or an answer, “Next step” would read as its next screen. */
+const skips: Partial<Record<ShownStep['kind'], string>> = {
+  lesson: 'Skip lesson',
+  answer: 'Skip answer',
+  mock: 'Skip mock',
+};
+const skipWords = (step: ShownStep | undefined): string => (step ? (skips[step.kind] ?? 'Next step') : 'Finish');
 
 const hasUnsentProgress = (): boolean => hasUnsentSteps() || outbox.waiting().some(isPlace);
 

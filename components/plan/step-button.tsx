@@ -17,6 +17,8 @@ export type StepButtonProps = {
   readonly id?: string;
   /** The button is in the thumb's bar, and Enter presses it. */
   readonly isMain?: boolean;
+  /** Another button in the bar leads, so this one has few words. */
+  readonly isQuiet?: boolean;
 };
 
 /** The button's class in a bar, and the bar itself unless the caller has it. */
@@ -26,6 +28,7 @@ export function StepButton({
   kind,
   id = '',
   isMain = false,
+  isQuiet = false,
   barClass,
   Frame = Fragment,
 }: StepButtonProps & Bar): ReactNode {
@@ -52,13 +55,13 @@ export function StepButton({
       <p className={barClass ?? 'mt-8 font-sans print:hidden'} data-step-end="">
         <Button
           // Until an exercise is passed, its own buttons lead.
-          variant={kind === 'exercise' && !isMain ? 'quiet' : 'primary'}
+          variant={isQuiet || (kind === 'exercise' && !isMain) ? 'quiet' : 'primary'}
           data-enter={isMain ? '' : undefined}
           onClick={go}
           disabled={busy}
           className={`min-h-[3.25rem] w-full ${barClass ? 'py-1! leading-tight' : 'sm:w-auto'}`}
         >
-          {evening ? words(next, kind) : 'Back to tonight'} <Kbd>n</Kbd>
+          {isQuiet ? 'Go on' : evening ? words(next, kind) : 'Back to tonight'} <Kbd>n</Kbd>
         </Button>
         <span role="status" className={`block text-muted ${barClass ? '' : 'min-h-6'}`}>
           {isOffline && offlineWords}

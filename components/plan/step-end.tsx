@@ -6,6 +6,6 @@ import { StepButton, type StepButtonProps } from './step-button.tsx';
 
 /** `isInBar`: the caller has the bar. */
 export function StepEnd({ isInBar = false, ...step }: StepButtonProps & { readonly isInBar?: boolean }): ReactNode {
-  const barClass = step.isMain || isInBar ? mainButtonClass : undefined;
+  const barClass = step.isQuiet ? 'min-h-13' : step.isMain || isInBar ? mainButtonClass : undefined;
   return <StepButton {...step} barClass={barClass} Frame={step.isMain && !isInBar ? Actions : Fragment} />;
 }

@@ -342,6 +342,25 @@ const doubleCharge: AnswerDiagram = {
   ],
 };
 
+const whichLock: AnswerDiagram = {
+  point: 'fencing',
+  title: 'a frozen worker loses its bill',
+  caption: 'etcd numbers each grant, and both databases keep the old worker out.',
+  rows: ['etcd', 'a b', 'databases'],
+  boxes: {
+    etcd: { name: 'etcd', look: 'lock', note: '30 s TTL, renewed every 10 s' },
+    a: { name: 'Worker A', note: 'frozen for a minute', look: 'a' },
+    b: { name: 'Worker B', note: 'starts the bill again', look: 'b' },
+    databases: { name: 'Both databases', look: 'store', check: 'token ≥ the highest it has seen', blank: 'check' },
+  },
+  arrows: [
+    { step: 1, from: 'etcd', to: 'a', label: 'token 34' },
+    { step: 2, from: 'etcd', to: 'b', label: 'token 35' },
+    { step: 3, from: 'b', to: 'databases', label: 'writes token 35 before it reads' },
+    { step: 4, from: 'a', to: 'databases', label: 'writes with 34', fails: 'refused: 34 < 35' },
+  ],
+};
+
 export const answerDiagrams: Readonly<Record<string, AnswerDiagram>> = {
   booking,
   payments,
@@ -358,5 +377,6 @@ export const answerDiagrams: Readonly<Record<string, AnswerDiagram>> = {
   'lock-service': lockService,
   'kubernetes-leader': kubernetesLeader,
   'order-saga': orderSaga,
+  'which-lock': whichLock,
   'double-charge': doubleCharge,
 };

@@ -2,25 +2,29 @@ trap:
   point: expiring-hold
   ask: What if Ana’s payment arrives in minute eleven, just after Ben has picked the same seat?
   reply: Ana’s confirmation updates the seat only if her order still holds it and the hold hasn’t expired. No row changes, so Ben keeps the seat, and I void Ana’s card authorisation.
+deciding: [conditional-update, expiring-hold]
+whyNot:
+  ask: Why not lock each seat with Redlock?
+  reply: It needs several Redis servers, and a holder can still pause, lose the lock and write. So the database must check each sale anyway, and that check is enough.
 points:
   - id: no-lock-first
     idea: no-lock-needed
     label: One store decides
+    topic: how you decide between two buyers
     text: One store that all servers share refuses the second buyer, so safety does not rest on a lock.
     advice: Start by saying that the database can refuse the second buyer itself.
-    detail: With every outside lock and cache gone, the database must still refuse the second buyer.
+    detail: The database must refuse the second buyer even if every lock fails.
     case: A server pauses, loses its lock or trusts an old read, and writes anyway. Two buyers get seat 14A.
     level: mid
     weight: 2
-    ask: Ana and Ben want 14A, on different servers. Which part of your system decides, and what new infrastructure does that need?
+    ask: Ana and Ben want 14A, on different servers. What has the final say?
     reply: The database decides. Both servers write to the same database, so it can refuse the second buyer by itself. I don’t need a distributed lock or any new system.
     card:
       q: Two servers sell seats from one database. What do you ask before you add a lock?
       a: Can the database refuse the second buyer by itself?
-    lead: The final say on a seat belongs to
     ways:
       - id: database
-        says: the shared database, which refuses the second buyer
+        says: The shared database decides, and refuses the second buyer.
         words:
           - '(?:database|postgres|table|store|primary|dynamodb) (?:\S+ ){0,3}(?:decides?|refuses?|rejects?|settles?|arbitrates?|picks the winner|(?:last|final) (?:word|say)|source of truth|is enough)'
           - '(?:second|2 nd|other|loser|losing|later)(?: \S+){0,3} (?:gets|changes|matches|updates|hits|sees) (?:a )?(?:(?:no|zero|0) rows?|unique violation|duplicate key|conflict)'
@@ -32,24 +36,24 @@ points:
         also:
           - 'only (?:\S+ ){0,2}(?:if|when|where)|where|condition\w*|unique|primarykey|serializable|forupdate|version|cas|optimistic\w*|filter\w*'
       - id: owner
-        says: the store, which rejects writes from a flight’s former owner
+        says: The store decides, and rejects writes from a flight’s former owner.
         isUnlisted: true
         words:
           - '(?:one|single|an?) (?:\S+ ){0,2}(?:actor|durable object|consumer|writer|grain|workflow) ~~ (?:at a time|in order|sequential\w*|serial\w*|single threaded)'
         also: ['version|condition\w*|unique|epoch|fenc\w+|durable object|transaction\w*']
       - id: transaction
-        says: a short transaction in the shared database
+        says: A short transaction in the shared database decides.
         isUnlisted: true
         words: ['(?:forupdate|\w*advisory\w*|serializable) ~~ commit\w*', "begin ~ forupdate"]
         unless:
           - 'autocommit|(?<!never |not |never held |not held )(?:until|while|during) ~ (?:pay\w*|checkout)'
           - '(?:keep|hold|leave|stay)\w* (?:\S+ ){0,2}open|whole (?:ten|10) min\w*'
       - id: lock
-        says: a distributed lock, since only its holder writes
+        says: The seat’s distributed lock alone decides, and refuses the second buyer.
         flaw: A holder can pause and lose the lock, and then two buyers hear that the seat is theirs.
         design: { lock: redis, check: none }
       - id: replica
-        says: a fresh read of a cache or replica
+        says: A fresh read from a replica decides who may write.
         flaw: Several servers read “free” before any write shows, and each sells the seat.
         design: { lock: none, check: none }
         words:
@@ -57,17 +61,18 @@ points:
             '(?:check|read|verif)\w* ~ (?:replica|cache) ~ (?:free|available) ~ (?:update|write|book|sell)\w* (?:\S+ ){0,2}by (?:its )?id',
           ]
       - id: queued
-        says: a background job, after buyers hear “it’s yours”
+        says: I confirm both orders, and a background job picks one.
         flaw: Two requests for 14A arrive before the job runs, so both buyers hear that it is theirs.
       - id: in-memory
-        says: a mutex or seat map in the server’s memory
+        says: A mutex for each seat decides, inside the app server.
         flaw: Each of the two servers has its own memory, so each sells 14A.
   - id: conditional-update
     idea: conditional-write
     label: Only one buyer takes the seat
+    topic: how you stop the second buyer
     text: Of the buyers who pick a seat at once, one gets it and the others hear that it is taken.
     advice: Take the seat with one update that checks it is free.
-    detail: A plain transaction lets both buyers read “free”, and an update that matches nothing raises no error.
+    detail: An ordinary transaction stops neither buyer, and updating zero rows raises no error.
     case: Ana and Ben both see 14A as free, and both are told that it is theirs.
     level: mid
     weight: 3
@@ -96,15 +101,14 @@ points:
             passes: false,
           }
         - { case: Ana picks a seat that Ben has bought, values: { status: 13, until: 999, holder: 2 }, passes: false }
-    lead: To take the seat, I
     ways:
       - id: if-free
-        says: update it only if it’s free, and check the row count
+        says: I update only if it’s free, and check the row count.
         condition: status == free
         words:
           - '(?:\w*u[pd]{2}ate|write|take|mark|set|claim|flip|grab|cas|condition|sell|hold|book|reserv)\w* ~~ (?:where|wehre|if|iff|when|while|provided|condition\w*|guard\w*|filter\w*|requires?|as long as) ~ (?<!not )(?:free|available|unsold|unheld|open|vacant|empty|unclaimed|is null)'
       - id: insert
-        says: insert under the seat’s unique key, and stop on a conflict
+        says: Its insert hits the seat’s unique key, so it gives up.
         design: { check: unique }
         words:
           - '(?:second|2 nd|other|later|loser is|duplicate) insert ~ (?:fails?|rejected|refused|conflicts?|violat\w+)'
@@ -112,18 +116,20 @@ points:
           - 'exclusion (?:constraint|violation) ~ (?:taken|second|loser|refus\w+|reject\w*)'
         also: ['unique|primarykey|on conflict|not exists|exclu\w+']
       - id: in-turn
-        says: check and write using an existing seat row’s lock, versions or serializable
+        says: Its write hits a version conflict, as under serializable isolation.
         words:
           - '(?:update|write)\w* ~ (?:optimistic (?:concurrency|lock\w*)|occ|version check)'
         unless: ['autocommit|forupdate (?:and |then )+commit\w*|forupdate ~ replica']
+      - id: row-lock
+        says: I lock the seat’s row `FOR UPDATE`, then check and write.
       - id: not-sold
-        says: write my hold into its row unless it’s already sold
+        says: I write my hold only if the seat isn’t already sold.
         isUnlisted: true
         condition: status != sold
         flaw: "Ana picks a seat that Ben holds for five more minutes: your condition lets that through."
         design: { check: none }
       - id: no-count
-        says: update it only if it’s free, and go on unless that throws
+        says: I update only if it’s free, and no error means success.
         flaw: An update that matches no row raises no error, so the loser also hears that the seat is theirs.
         words:
           - "(?:if|when|as long as|unless) (?:the |it |that |there is )?(?:statement |update |query |sql )?(?:does not (?:throw|raise|error)|(?:throws|raises|gives) no|no (?:error|exception))"
@@ -131,7 +137,7 @@ points:
           - '(?:zero|0) rows (?:\S+ ){0,4}(?:is ignored|counts? as success|is (?:fine|ok)|still succe\w+)'
         unless: ['dynamodb|serializable|insert\w*|returning']
       - id: read-first
-        says: read “free”, then update by id, without holding a database lock or using serializable
+        says: One ordinary transaction checks the seat, then updates it by id.
         flaw: Two servers can both read “free” before either writes, and then both updates succeed.
         design: { lock: none, check: none }
         words:
@@ -139,82 +145,85 @@ points:
           - "forupdate ~ (?:autocommit|on (?:the|a) (?:read )?replica)"
           - "(?:plain|normal|ordinary|simple) (?:select|read) (?:(?:this|which|it|that|already) ){0,2}locks the row"
       - id: token
-        says: store my token, then write if it is free, and the table rejects stale tokens
+        says: I store my fencing token before checking, and the table rejects older tokens.
         isUnlisted: true
       - id: token-in-client
-        says: see that it is free, have etcd confirm my token, and then write by id
+        says: I see it’s free, have etcd confirm my fencing token, then write by id.
         isUnlisted: true
         flaw: The server can pause between etcd’s answer and its write, and overwrite the next buyer.
       - id: before-turn
-        says: check that it is free, then wait for my turn and write by id
+        says: I check that it’s free, then wait my turn and write by id.
         isUnlisted: true
         flaw: Both buyers see “free” before their turn, so the second overwrites the first.
       - id: any-expired
-        says: update any row whose expiry has passed, whatever its status
+        says: My update’s one condition is that the seat’s expiry has passed.
         flaw: A sold seat still has its old expiry. Ten minutes later, the next buyer takes it.
       - id: missing-row
-        says: rely on `FOR UPDATE` finding no booking, and then insert
+        says: My `FOR UPDATE` finds no booking, and blocks others while I insert.
         flaw: A row that does not exist cannot be locked. Without a unique key, both buyers find nothing and both insert.
   - id: unique-constraint
     idea: unique-key
     label: No second ticket, from any code
+    topic: how you rule out a second ticket
     text: The store itself cannot hold two tickets for one seat on one flight, whichever code writes to it.
     advice: Add a unique constraint on flight and seat to the tickets table.
-    detail: "The key must be exactly flight and seat: adding the buyer or order lets two tickets fit."
+    detail: The key must be flight and seat, with nothing added.
     case: Without that key, or with the buyer in it, two tickets for 14A fit. Without the flight, only one flight can sell a 14A.
     level: mid
     weight: 2
-    ask: Next year, an admin script issues tickets and skips your booking code. What stops a second ticket for 14A?
+    ask: Another team’s script issues a second ticket for 14A. What stops it?
     reply: The tickets table has a unique constraint on flight and seat. A second ticket for the same seat fails to insert, whichever code sends it.
     card:
       q: A script skips your booking code and inserts a second ticket for one seat. What should stop it?
       a: A unique constraint on flight and seat in the tickets table.
-    lead: As a safety net, tickets are
     ways:
       - id: flight-and-seat
-        says: unique on exactly flight and seat
+        says: Tickets are unique on exactly flight and seat.
         words:
           - '(?:uniq\w*|uq|primarykey|constraint|index|keyed|key is) ~ (?:fl(?:igh)?t\w* (?:id |no |number )?(?:and |\+ |plus |comma )?(?:the )?seat\w*|seat\w* (?:id |no |number )?(?:and |\+ |plus |per )?(?:the )?flight\w*)'
       - id: one-record
-        says: stored in the seat’s one record
+        says: The ticket is stored in the seat’s only record.
         words:
           - '(?:one|single) (?:\S+ )?(?:item|row|record|document|stream) (?:per|for each) (?:flight (?:and )?)?seat ~~ (?:key|unique|owner|only)'
       - id: with-customer
-        says: unique on flight and seat, plus customer, order or time
+        says: Tickets are unique on flight, seat and customer.
         flaw: Two sales make two different keys, so both buyers get a ticket for the seat.
         words:
           - '(?:unique|primarykey) (?:\S+ ){0,6}(?:flight|seat)\w* (?:id |no |number )?(?:and |\+ |plus )?(?:the )?(?:(?:customer|passenger|user|buyer|order|booking|request)(?:id| id)?|created at|timestamp)(?= and (?:seat|flight)| seat| flight|$| (?:so|as|which|too|to|in|on|for) )'
           - '(?:unique|primarykey) (?:constraint |index |key )?(?:on |over )?(?:tickets |bookings )?(?:customer|passenger|user|buyer|order)(?:id| id)? (?:and |\+ )?(?:flight\w* (?:id )?(?:and |\+ )?)?seat\w*'
+      - id: with-order
+        says: Tickets are unique on flight, seat and order id.
+        flaw: Two buyers have two orders, so the keys differ and both get a ticket for the seat.
       - id: ticket-id
-        says: unique on a ticket or request id
+        says: Each ticket has a unique id, such as an idempotency key.
         flaw: Every ticket has its own id, so two tickets for one seat both fit.
         words: ["unique (?:constraint|index|key) on (?:the )?(?:ticket|booking) (?:id|number|reference)"]
         unless: ['flight\w* (?:id )?(?:and |\+ )?seat\w*']
       - id: seat-only
-        says: unique on the seat number
+        says: Tickets are unique on the seat number.
         flaw: Once 14A is sold on one flight, no other flight can sell its 14A.
         words: ["unique (?:constraint |index |key )?on (?:the |just the )?seat (?:number|no|label) (?:alone|only)"]
       - id: in-code
-        says: checked for duplicates by my booking code
+        says: My booking code checks for duplicates before every insert.
         flaw: A script that skips your code inserts a second ticket, and the table accepts it.
   - id: expiring-hold
     idea: expiring-hold
     label: A hold that expires
+    topic: how you hold the seat during payment
     text: A buyer keeps the seat for ten minutes. Then it is free again, and a late payment cannot take it from the next buyer.
     advice: Store a hold with an expiry, and check it again when you confirm.
-    detail: Each write that sells or frees the seat must itself check that this same hold is still open.
+    detail: Each write that sells or frees the seat must check that same hold.
     case: Ana’s late payment takes Ben’s seat, or she loses a seat that she paid for in time. An open transaction makes other buyers wait.
     level: senior
     weight: 3
-    ask: A customer picks a seat, walks away and tries to pay after eleven minutes. What happens to the seat?
+    ask: Ana picks 14A and walks away. How long is it hers, and what if she pays late?
     reply: The row stores which order holds the seat and until when. After ten minutes, the next buyer can take it. I confirm only if this order still holds the seat and the hold has not expired, so the late customer picks again.
     card:
       q: How do you keep a seat for ten minutes of checkout without holding a lock?
       a: Store the order and an expiry in the row. Confirm only if that hold is still valid.
-    lead: While the customer pays, I keep
     ways:
       - id: stored
-        says: a ten-minute hold, and the confirming write checks it’s still theirs
+        says: She gets ten minutes, and confirming and any clean-up check it’s still her hold.
         words:
           - '(?:conf[ir]{2}m|finali[sz]|sold|sell|sale|convert|promot|pay|complet|purchase|checkout|issu)\w* ~~ (?:if|iff|when|while|where|condition\w*|check\w*|provided|requires?|as long as|verif\w+|guard\w*|match\w*|filter\w*|only for) (?:\S+ ){0,8}(?:mine|ours|theirs|yours|hers|unexpired|owns?|owning|belongs?|(?:my|our|their|this|same) (?:own )?(?:order|hold|user|customer|reservation|session|cart)|(?:holder|held by|order id|hold id) (?:=|is|matches)|still (?:valid|holds?|me))'
         also: ['ex[pi]{2}r\w+|\w*until|time\w*|ttl|deadline|timer|timeout|lapse\w*|(?:ten|10) min\w*|expiresat']
@@ -223,13 +232,13 @@ points:
           - '(?:confirm|sold)\w* ~~ (?:expires at|until) < now'
           - "before (?:showing|opening) the (?:card|payment)|when the (?:card|payment) (?:form|page) opens"
       - id: redis
-        says: a ten-minute Redis hold, checked as theirs before a conditional sale
+        says: I check her ten-minute Redis hold, then sell with a conditional write.
         words:
           - '(?:redis|setnx|nx) ~~ (?:(?:ten|10) min\w*|600|600000)'
         also:
           - '(?:update|write|sale|sell|confirm|book|sold)\w* ~~ (?:only (?:\S+ ){0,2}(?:if|when|where)|where) ~ (?:free|available|unsold|null|not sold)|conditional(?:ly)? (?:\S+ )?(?:update|write|insert)|unique (?:index|constraint|key|on)|optimistic\w*|version check'
       - id: any-hold
-        says: a hold, and the confirming write checks just the seat’s id or “held” status
+        says: She gets ten minutes, and my confirming write checks only for “held”.
         flaw: Ana’s hold expires and Ben holds the seat. Your write does not check whose hold it is, so Ana’s late payment takes it from him.
         words:
           - '(?:confirm|sold|booked)\w* ~~ (?:whoever (?:holds|has)|(?:regardless of|no matter) (?:who|whether|the hold|expiry)|expired or not|even (?:if|when|after) ~ (?:expired|lapsed|ran out))'
@@ -240,33 +249,37 @@ points:
           - 'set status = (?:sold|booked|confirmed) where (?:seat ?)?id =(?: \S+)?$'
           - '(?:sold|booked|confirmed) where (?:(?:flight|seat)\w* (?:id |no )?= \S+ and )+status = (?:held|reserved) and (?:\S+ ){1,2}> now(?! and)'
         unless: ['forupdate|lock\w* (?:\S+ ){0,2}row|serializable|advisory']
+      - id: by-id
+        says: She gets ten minutes, and a successful payment always confirms the seat.
+        flaw: Ana’s hold expires while she types, and Ben holds the seat. Her late payment then takes it from him.
       - id: short
-        says: a fixed hold of five minutes or less
+        says: Her hold expires after five minutes at most, and late payments fail.
         flaw: The customer was promised ten minutes, and loses the seat while still paying.
         words:
           - '(?:hold|reservation)s? (?:\S+ ){0,2}(?:expires?|lasts?|expiry|ttl|for) (?:after |in |of |is |for )?(?:(?:[1-5]|one|two|three|four|five) min\w*|(?:30|60|90|thirty|sixty) (?:s|sec\w*))'
           - '(?:expiry|deadline|until|expires at) (?:\S+ ){0,3}now (?:\+|plus) (?:interval )?(?:(?:[1-5]|one|two|three|four|five) min\w*|(?:30|60|90|thirty|sixty) (?:s|sec\w*))'
         unless: ['renew\w*|extend\w*|heartbeat|refresh\w*|(?:ten|10) min\w* (?:hold|expiry)']
       - id: open-transaction
-        says: the row locked until the payment ends
+        says: Her transaction keeps the row locked until she has paid.
         flaw: Each open checkout uses up a connection, and other buyers wait instead of hearing “taken”.
         design: { lock: open-transaction }
       - id: blind-release
-        says: a hold, and a timer later frees the seat without rechecking
+        says: After ten minutes, a timer frees the seat unconditionally.
         flaw: Ana pays just before the timer’s write. It frees her sold seat, and Ben picks it.
       - id: no-expiry
-        says: a hold until they pay or their browser cancels
+        says: It stays hers until her browser cancels the hold.
         flaw: A phone that goes offline cancels nothing, so its seat never goes back on sale.
   - id: payment-order
     idea: payment-order
     label: Charged once, and only with a seat
+    topic: how you take the payment
     text: A customer never pays twice, or for a seat that they did not get.
     advice: Authorise, confirm the seat, then capture. Repeat each call’s id on a retry.
-    detail: A retry must repeat the same idempotency key, and a lost seat needs a void or a refund.
+    detail: Retries must reuse the idempotency key, and a lost seat must cost nothing.
     case: A retry with a new id charges Ana twice. Or she pays and gets no seat, since a rollback never reaches the provider.
     level: senior
     weight: 1
-    ask: A customer’s payment times out and is retried, and by then the seat is gone. What are they charged?
+    ask: Ana’s payment times out, and her seat may be gone. How do you charge her?
     reply: I authorise the card, confirm the seat, and only then capture the money. If the seat is gone, I cancel the authorisation. Each payment call has its own id, an idempotency key, so a retry cannot charge twice.
     card:
       q: A seat hold may expire during payment. In what order do you handle the card and the seat?
@@ -275,20 +288,19 @@ points:
       [
         'auth|authori[sz]\w+|preauth\w*|capt[ur]{2}\w*|refund\w*|void\w*|(?:charg|money|card|pay)\w* ~ after ~ (?:confirm|sold|seat)\w*|confirm\w* ~ (?:then|before) ~ (?:charg\w+|money)',
       ]
-    lead: For the money, I
     ways:
       - id: authorise
-        says: authorise, confirm the seat, then capture, repeating idempotency keys on retries
+        says: I authorise, confirm the seat, then capture, reusing idempotency keys.
         words:
           - '(?:auth|authori[sz]\w+|preauth\w*) ~~ (?:conf[ir]{2}m|sold|sell|write|book|finali[sz])\w* ~~ capt[ur]{2}\w*'
       - id: refund
-        says: charge under one key, and refund if the seat’s gone
+        says: I charge under one idempotency key, and refund if the seat is gone.
         words:
           - '(?:token|hold|holder|seat) (?:\S+ )?(?:changed|lost|gone|expired) ~ refund\w*'
         also:
           - 'idempotency|duplicate (?:webhook|payment|callback)s?|dedup\w*'
       - id: capture-first
-        says: charge first and then confirm, so I need no refunds
+        says: I capture first, then confirm the seat, and never need refunds.
         flaw: The seat can be gone by then, and the customer has paid for nothing.
         words:
           - 'captur\w+ (?:the )?(?:money |payment |card |funds )?(?:first|before|and then|then) (?:\S+ ){0,3}(?:confirm|authori[sz])\w*'
@@ -300,39 +312,39 @@ points:
             '(?:confirm\w*|sold) ~~ captur\w+(?! (?:the \w+ )?(?:first|(?:and )?then (?:\S+ )?confirm))',
           ]
       - id: fresh-keys
-        says: give each retry its own key, random or timestamped
+        says: I authorise, confirm, then capture, with a fresh idempotency key per retry.
         flaw: The provider treats a new id as a new payment, so a retry charges again.
         words:
           - '(?:each|every) (?:retry|attempt|try) (?:\S+ ){0,3}(?:new|fresh|different|own|random) (?:\S+ )?(?:key|uuid)'
           - '(?:new|fresh|different) (?:\S+ ){0,2}(?:key|uuid) (?:for|on|per|with) (?:each |every |a )?(?:retry|attempt|try)'
         unless: ['only (?:when|if|after) ~ (?:declin\w+|card)|(?:different|another|new) card']
       - id: in-transaction
-        says: charge inside the seat’s transaction, and roll back if either step fails
+        says: I charge inside the seat’s transaction, so a rollback undoes both.
         flaw: A rollback does not reach the provider, so the customer pays and has no seat.
         words: ['rollback (?:\S+ ){0,2}(?:undoes|reverses|cancels) the (?:charge|payment)']
   - id: lock-optional
     idea: efficiency-lock
     label: A rush costs only speed
+    topic: how you handle the rush
     text: Anything in front of the store only reduces load. If it fails, sales are slower and still correct.
     advice: Say that a lock or queue in front only reduces load.
-    detail: When the lock or queue fails, the database’s own check must still refuse a second buyer.
+    detail: If the queue fails, the database must still refuse a second buyer.
     case: The lock or cache fails in the rush. If safety rests on it, every buyer gets through and seats sell twice.
     level: staff
     weight: 1
-    ask: Thousands of buyers want the same flight. Would you put anything in front of the database, and what if that fails?
-    reply: I might add a queue in front, but only to reduce contention. If it fails, requests get slower, and we still never sell a seat twice.
+    ask: Suppose you put a queue in front for the rush. What does it buy you?
+    reply: I’d add a queue in front only to reduce contention. If it fails, requests get slower, and we still never sell a seat twice.
     card:
       q: A conditional update already protects each seat. What does a Redis lock in front of it add?
       a: Only less contention. If the lock fails, requests slow down, but no seat is sold twice.
-    lead: In a rush, a lock or queue in front
     ways:
       - id: load
-        says: cuts contention, and the store checks each sale
+        says: It cuts contention, and the database still checks each sale.
       - id: safety
-        says: adds safety, since two conditional updates can both win
+        says: It adds safety, since two conditional updates can both win.
         flaw: The database runs one row’s updates in turn, so only one finds the seat free.
       - id: replaces
-        says: replaces the store’s check, which saves time
+        says: It admits one buyer per seat, which replaces the database’s check.
         flaw: When it fails, buyers reach a write that checks nothing, and seats sell twice.
 mistakes:
   - id: lock-alone

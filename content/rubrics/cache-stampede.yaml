@@ -2,31 +2,35 @@ trap:
   point: serve-stale
   ask: What if the query takes thirty seconds today, and visitors keep arriving all that time?
   reply: They keep getting the old list, which I store well past its refresh time. They never fall back to the database. If I use a ten-second lock, it expires and two or three extra queries start, which is bearable.
+deciding: [one-rebuilds, serve-stale]
+whyNot:
+  ask: Why not just add jitter to the TTL?
+  reply: Jitter helps when many keys expire together. This is one key, so it still expires for every reader at once, and ten thousand requests miss. I have to limit who runs the query.
 points:
   - id: one-rebuilds
     idea: one-rebuilds
     label: Few queries reach the database
+    topic: how you limit who runs the query
     text: When the list is due, one query rebuilds it, or a few, however many requests arrive.
     advice: Let one lock holder or one background job run the query.
-    detail: A lock picks one winner only if all requests compete for the same key, in one atomic step.
+    detail: With a lock, all requests must compete for one key, in one atomic step.
     case: Thousands of requests each decide to rebuild, and all run the two-second query at once.
     level: mid
     weight: 3
-    ask: The list is due for a refresh, and thousands of requests arrive on forty servers. Who queries the database?
+    ask: The list is due for a refresh, and thousands of requests arrive. Who queries the database?
     reply: Each tries to take a Redis lock for that entry, using SET with NX. Only the winner runs the query and refills the cache.
     card:
       q: A popular cache entry expires. How do you stop thousands of requests from running the same query?
       a: Take a lock for that entry. Only the winner rebuilds it.
-    lead: The query is run by
     ways:
       - id: lock-winner
-        says: the request that atomically wins one lock, shared by all servers
+        says: One request does, by winning `SET NX` on a key all servers share.
         words:
           - '(?:only|one|single|whoever|first) ~ (?:w[io]n|tak|get|grab|acquir|hold)\w* (?:\S+ ){0,3}(?:lock|lease) ~~ (?:rebuild|refresh|recomput|regenerat|refill|quer)\w*'
         also: ['(?<!local |process )\w*lock|lease|setnx|nx|redis mutex']
         unless: ["xx", 'lock (?:key )?(?:is )?(?:named|keyed|includes) ~ (?:host|server|pod|instance)\w*']
       - id: background
-        says: a scheduled job, never by a visitor’s request
+        says: A background job does, so visitors only read the cache.
         design: { lock: background-writer }
         words:
           - '(?:service|publisher|daemon|sidecar) (?:\S+ )?(?:computes|rebuilds|refreshes|recomputes|runs) ~ (?:each|every) (?:\S+ )?(?:minute|seconds?)'
@@ -36,27 +40,27 @@ points:
           - &shared-lock '(?<!(?:no|not|without|nor|versus|rather than) (?:\S+ ){0,3})(?:setnx|nx|(?:w[io]n|tak|get|grab|acquir|hold|under|behind)\w* (?:an?|the) (?:(?!local|process|cache)\S+ )?(?:lock|lease)|(?:redis|advisory|distributed|shared|try) lock(?! is| would)|(?:lock|lease) (?:holder|winner|ttl|expir\w+|has|with))'
           - '(?:each|every|all|forty|40) (?:\S+ ){0,2}(?:servers?|process\w*|instances?) (?:runs?|has|have|refresh\w*|rebuilds?)'
       - id: each-server
-        says: one request per server, so up to forty at once
+        says: One request per server does, through single flight, so up to forty.
         design: { lock: single-flight }
         words:
           - '(?:singleflight|coalesc\w+) ~ (?:each|every|per|in process)|(?:each|every|per|in process|local|cdn|proxy|nginx|varnish) ~~ (?:singleflight|coalesc\w+)|request collapsing|collapse\w* ~ (?:miss|request)\w*|proxy cache lock|refresh ?after ?write'
           - 'shar\w+ (?:one|a single|the same) ~ (?:query|promise|future|fetch)'
         unless: [*shared-lock]
       - id: early-by-chance
-        says: a few requests, picked at random before the entry expires
+        says: A few requests do, picked at random before the entry expires.
         isUnlisted: true
         design: { lock: early-refresh }
         words:
           - 'x ?fetch ~~ (?:early|before)|probabilistic\w* ~ (?:early|refresh\w*|recomput\w*|expir\w*)'
         unless: [*shared-lock]
       - id: flag
-        says: the request that reads no lock or “rebuilding” flag, and only then sets one
+        says: One request does, by reading a flag all servers share, then setting it.
         flaw: Several requests can find no flag before the first one sets it, and they all run the query.
         design: { lock: none, check: none }
         words: ['(?:get|check|read|look)\w* ~ (?:flag|marker) ~ (?:not|no|missing|absent|unset) ~ sets? it']
         unless: ['setnx|nx|lua|atomic\w*']
       - id: own-key
-        says: the winner of a lock named after the request id or visitor
+        says: One request does, by winning `SET NX` on a key named after that request.
         flaw: Requests that lock different keys all win, so they all run the query.
         design: { lock: none, check: none }
         words:
@@ -64,38 +68,38 @@ points:
           - "lock (?:is )?per (?:visitor|user|session|request)"
           - "lock (?:bestsellers?|list) (?:< )?(?:request|user|session) id(?! nx| ex| px| as)"
       - id: any-miss
-        says: each request that finds it missing or stale; jitter or longer TTLs soften that
+        says: Requests that miss do, but a longer TTL and jitter spread them apart.
         flaw: One key expires for all its readers at once, whatever its TTL. Ten thousand requests arrive during one rebuild, and all run the query.
       - id: host-lock
-        says: one request in total, thanks to a mutex or per-host lock
+        says: Exactly one in the fleet does, by winning its own host’s lock.
         flaw: Each server has its own lock, so forty queries run, not one. Accept forty, or share one lock in Redis.
   - id: serve-stale
     idea: serve-stale
     label: Visitors are served during a rebuild
+    topic: how visitors are served during a rebuild
     text: During a rebuild, visitors still get a list, and do not fall back to the database.
     advice: Keep the old copy, and serve it until the new one is ready.
-    detail: The old list must be stored past its refresh time, and no timeout may send visitors to the database.
+    detail: An old copy must outlive its refresh time. Waiting visitors must never query.
     case: The old list is gone and the new one is late. Thousands of visitors hang, or all query the database.
     level: mid
     weight: 3
-    ask: The rebuild takes two seconds, and ten thousand more requests arrive meanwhile. What do they get?
-    reply: They get the old copy, which I keep past its refresh time. If there is none, they wait briefly and check the cache again, with jitter and a deadline.
+    ask: Ten thousand more requests arrive during the two-second rebuild. What do they get?
+    reply: They get the old copy, which I keep past its refresh time. If there is none, they wait briefly for the new one, with jitter and a deadline.
     card:
       q: One request is rebuilding a popular cache entry. What do the other requests do?
       a: They serve the stale copy. If there is none, they wait briefly and check the cache again.
-    lead: During a rebuild, visitors get
     ways:
       - id: old-copy
-        says: the old list, which is stored well past its refresh time
+        says: They get the old list, from a key that outlives its refresh time.
         words:
           - '(?:others?|rest|losers?|else|every\w+|readers?|visitors?|users?|callers?|requests?) ~ (?:serv|get|return|read|see|receiv)\w* (?:\S+ ){0,3}(?:stale|old|older|previous|last|existing|cached)'
           - '(?:serv|return)\w* (?:\S+ ){0,2}(?:stale|old|previous) ~ (?:while|during|until|meanwhile|immediately)'
           - 'overwrit\w+ the (?:key|entry|value) ~ (?:no (?:ttl|expiry)|never expires)'
       - id: wait-briefly
-        says: the new list after a short wait, or else an error
+        says: They wait briefly for the new list, and get an error on a timeout.
         words: ['(?:wait|poll|sleep)\w* ~~ (?:deadline|timeout|up to|at most|bounded|briefly)']
       - id: expired-key
-        says: the old list, from a key that expires when the refresh is due
+        says: They get the old list, from a key that expires at its refresh time.
         flaw: Redis returns nothing for an expired key, so there is no old list to serve.
         words:
           - "(?:old|stale|previous) ~ from (?:the|that) (?:same )?expired (?:redis )?key"
@@ -104,12 +108,12 @@ points:
           - "(?:backup|stale (?:key|copy)) ~ (?:expires at|with|has) the same (?:60|ttl|expiry)"
           - '(?:ex|ttl) (?:of )?60 (?:s |seconds )?and (?:an? |the )?(?:fresh until|soft (?:ttl|expiry)) (?:\S+ ){0,2}60'
       - id: delete-first
-        says: whatever is cached after the rebuilder deletes the old entry
+        says: They keep reading the cache while the rebuilder deletes and refills the entry.
         flaw: Once the key is deleted, there is no old list to serve until the query ends.
         words:
           - '(?:delete|evict|clear|del)s? the (?:old |stale |cached? )?(?:entry|list|value|copy) (?:first )?(?:and then|and|then|before) (?:\S+ ){0,2}(?:quer|rebuild|recomput)\w*'
       - id: query-too
-        says: a query of their own, if the list doesn’t appear in time
+        says: They wait briefly for the new list, and query the database on a timeout.
         flaw: When the rebuild is slow, thousands of requests stop waiting and query the database together.
         design: { lock: none }
         words:
@@ -117,39 +121,39 @@ points:
           - '(?:losers?|who (?:\S+ )?not get (?:it|the lock)) (?:(?:just|simply|then|is) )?(?:(?:go|goes|fall back|falls back) to|quer(?:y|ies)|hits?) (?:the )?(?:database|db|mysql|postgres|origin)'
           - '(?:losers?|who (?:\S+ )?not get (?:it|the lock)) (?:\S+ )?(?:bypass|skip)\w* (?:the )?cache'
       - id: all-block
-        says: the new list, after waiting as long as it takes
+        says: They wait for the one rebuild, however long it takes.
         flaw: Five thousand more requests wait each second. During a slow rebuild, your servers run out of threads and connections.
   - id: lock-expires
     idea: lease
     label: Survives a crashed rebuilder
+    topic: how you recover from a crashed rebuild
     text: If the server that is rebuilding dies, the list is still refreshed soon.
     advice: Make sure that another server or run takes over soon after a crash.
-    detail: Another rebuilder must take over unaided. Any lock’s TTL must be set atomically with it, and outlast the query.
+    detail: Another rebuilder must take over unaided. A lock’s TTL must outlast the query.
     case: A dead server keeps the lock, and the list grows old. Or the lock expires during a healthy query, and more queries start.
     level: mid
     weight: 2
-    ask: The server that is rebuilding the entry dies halfway. How does the page ever get refreshed?
+    ask: The server rebuilding the list dies halfway. How does the list get refreshed?
     reply: The lock expires after ten seconds, well above the two that the query needs. The next request then takes it and rebuilds the entry.
     card:
       q: A cache rebuild takes two seconds. What TTL do you give its lock, and why?
       a: About ten seconds. That outlasts a slow rebuild and frees the lock soon after a crash.
     setsLease: true
-    lead: If the rebuilder dies,
     ways:
       - id: short-ttl
-        says: its lock, created with a TTL of ten seconds or so, expires
+        says: Its lock expires in about ten seconds, a TTL that I set atomically.
         words:
           - '(?<!no )(?:lock|lease|setnx|nx|mutex|flag|marker|claim)s? ~~ (?<!every )(?:[3-9]|[1-9]\d|three|four|five|six|eight|ten|twelve|fifteen|twenty|thirty) (?:s|secs?|seconds?)'
         also: ['\w*lock|lease\w*|setnx|nx|mutex|flag|marker|claim\w*']
         unless: ["advisory|(?:second|next|separate) (?:command|call)"]
       - id: session
-        says: its session ends, and that frees its lock
+        says: Its session ends, and that frees its lock.
         isUnlisted: true
         words:
           - '(?:crash|die)\w* ~ (?:free|releas)\w*|ephemeral'
         also: ["advisory|postgres|get lock|mysql|zookeeper|forupdate|skip locked"]
       - id: next-one
-        says: it leaves no lock, so the next run or request rebuilds
+        says: It held no lock, so the next refresh goes ahead as usual.
         words:
           - '(?:dies?|crash\w*|fails) ~ (?:repeated|runs? again|tried again)|(?:restarts|brings ~ back) ~ if it (?:crashes|dies)'
           - '(?:dies?|dead|crash\w*|fails|failed|killed) ~~ (?:next|other|another|second|standby|restart\w*|redeliver\w*|retr\w+|reschedul\w+|only affects)'
@@ -161,14 +165,14 @@ points:
           ]
         unless: [*shared-lock]
       - id: long-ttl
-        says: its lock expires after fifteen minutes or more
+        says: Its lock expires after a safe margin, at least fifteen minutes.
         flaw: After a crash, no server can rebuild until the lock expires, and the list may be only a few minutes old.
         words:
           - 'locks? (?:(?!entry|list|value|copy|data|cache|hard|stale|and)\S+ ){0,7}(?:(?:an?|one|two|six|twelve|\d+) (?:whole |full )?(?:hours?|h|days?)|(?:[2-9]\d|twenty|thirty|sixty) min\w*)'
           - "(?:hours?|day) (?:long )?(?:(?:ttl|expiry) (?:on|for) the )?lock"
           - '(?:setnx|nx) (?:with )?ex (?:[1-9]\d{3,})'
       - id: too-short
-        says: its lock expires within two seconds
+        says: Its lock expires in under two seconds, and another request takes over.
         flaw: The query takes two seconds, so the lock expires under a healthy holder and more queries start.
         words:
           - '(?:setnx|nx) (?:with )?(?:px (?:\d{1,3}|1,?000)|ex 1)'
@@ -176,34 +180,34 @@ points:
           - '(?<!^with a )(?:(?:one|1) (?:s|sec|second)|\d{1,3} ms) (?:(?:ttl|expiry) (?:on|for) the )?lock'
         unless: ['renew\w*|extend\w*|heartbeat\w*|watchdog']
       - id: cleanup
-        says: its `finally` block releases the lock, which needs no TTL
+        says: Its `finally` block releases the lock, which needs no TTL.
         flaw: A server that is killed runs no clean-up code, so you cannot count on that block.
       - id: next-deploy
-        says: the old list simply stays in place until our next deploy
+        says: The old list stays in place until our next deploy.
         isUnlisted: true
         flaw: That can take days, and the list may be only a few minutes old.
       - id: separate-expire
-        says: the `EXPIRE` sent after `SETNX`, separately or pipelined, frees its lock
+        says: Its lock expires, because I send `EXPIRE` right after `SETNX`.
         flaw: A server can die when only `SETNX` has arrived, even in a pipeline. That lock never expires, so the list is never rebuilt.
   - id: check-again
     idea: check-again
     label: A late winner does not rebuild again
+    topic: how a late request avoids another rebuild
     text: A request that gets the lock just after a rebuild does not run the query again.
     advice: After taking the lock, check the cache again before you query.
-    detail: Only a new read, made after winning the lock, shows whether another request has just rebuilt the list.
+    detail: Only a read after winning the lock shows whether the list was just rebuilt.
     case: The lock is free just after a rebuild, so each late request takes it and runs the query again.
     level: senior
     weight: 1
-    ask: A slow request sees a miss, then gets its turn just after another rebuild has finished. What does it do?
+    ask: A request misses the cache, and reaches the lock just after another’s rebuild ends. What does it do?
     reply: After taking the lock, it reads the cache again. The entry is fresh now, so it skips the query and releases the lock.
     card:
       q: You missed the cache and have just won the lock to rebuild the entry. What do you do first?
       a: Check the cache again. The previous holder may have just rebuilt the entry.
     onlyWith: lock
-    lead: A request that comes for the lock just after a rebuild
     ways:
       - id: under-lock
-        says: takes it, and then reads the cache again
+        says: It takes the lock, then checks the cache again before querying.
         words:
           - '(?:winner|holder|after|once|inside|under|wins?) ~~ (?:re ?(?:check|read)\w*|double check\w*|(?:check|read|look)\w* ~ (?:again|once more|second time|one more time))'
         unless:
@@ -211,10 +215,10 @@ points:
           - &old-read '(?:again|re ?check\w*|double check\w*) ~ (?:value|copy|variable) ~ (?:(?:read|got|fetched) (?:before|earlier)|(?:earlier|first) (?:get|read))'
           - &before-lock '(?:again|re ?check\w*|double check\w*) (?:\S+ ){0,3}before (?:\S+ )?(?:tak|acquir|tr[iy]|grab|get)\w* (?:\S+ ){0,3}(?:lock|setnx)'
       - id: never-released
-        says: finds it taken, since I leave it to expire
+        says: It finds the lock still taken, because I leave it to expire.
         words: ['(?:never|not) (?:releas|delet|unlock)\w* ~~ (?:expir\w+|runs? out|lapse\w*|ttl)']
       - id: before-lock
-        says: takes it, and goes by its check from before the lock
+        says: It checks the cache again before taking the lock, but not after.
         flaw: Another rebuild can finish between that read and the lock, so the query runs again.
         words:
           [
@@ -224,67 +228,70 @@ points:
           ]
         unless: ["(?:and|also) (?:again )?after(?! that)"]
       - id: just-rebuilds
-        says: rebuilds, since a free lock means a stale list
+        says: It takes the lock and queries, since a free lock means stale data.
         flaw: The lock is also free just after a rebuild, so each late request runs the query again.
         words: ['(?:without|not|no need to) (?:re ?check\w*|(?:check|read|look)\w* (?:\S+ ){0,3}again)']
   - id: best-effort
     idea: efficiency-lock
     label: A rare duplicate is harmless
+    topic: how you deal with a second rebuild
     text: The design accepts a rare second rebuild, which only wastes a query, and adds nothing to prevent it.
     advice: Say that a second rebuild only wastes a query, so one Redis is enough.
-    detail: A pause can outlast any TTL, and here a second rebuild costs less than preventing it.
+    detail: A pause can outlast any TTL, and a second rebuild costs one query.
     case: A pause can outlast any lock. The second rebuild wastes one query, so Redlock or fencing costs more than it saves.
     level: senior
     weight: 2
-    ask: After a pause, two servers rebuild the entry at once. How much would you spend to prevent that?
-    reply: Nothing. A second rebuild only wastes one query. The lock is for efficiency, so I don’t need Redlock or fencing tokens.
+    ask: The lock holder freezes for a minute. Do you need more protection against a second rebuild?
+    reply: No. A second rebuild only wastes one query. The lock is for efficiency, so I don’t need Redlock or fencing tokens.
     card:
       q: Why is a simple lock on one Redis enough for rebuilding a cache entry?
       a: If the lock fails, a second rebuild only wastes one query.
     onlyWith: lock
-    lead: Two rebuilds at once
     ways:
       - id: harmless
-        says: only waste a query, so I accept them
+        says: No, a second rebuild can run, but that only wastes one query.
         words:
           - '(?<!that a )(?:duplicate|double|second|two|twice|overlap)\w* ~~ (?:(?:is|are|be) harmless|(?:only|just) (?:\S+ ){0,2}(?:wast|cost|spare|extra)\w*)'
       - id: redlock
-        says: would corrupt the list, so I add Redlock or fencing tokens
+        says: Yes, a second rebuild could corrupt the list, and I’d use Redlock with fencing.
         flaw: Each server writes a whole, valid list. At worst, an older one stays until the next refresh, which is fine here.
       - id: impossible
-        says: cannot happen, because taking the lock is atomic
+        says: No, the lock is atomic, so only one rebuild can run.
         flaw: A holder can pause and lose its lock, and then a second server rebuilds too.
   - id: cap-load
     idea: load-limit
     label: Limits queries without Redis
+    topic: how you protect the database when Redis is down
     text: Even when Redis is down, only a few queries reach the database.
     advice: Let each server’s requests share one query, even when Redis is down.
-    detail: A lock, limit or old copy that lives in Redis is gone when Redis is down.
+    detail: A lock, limit or old copy in Redis is gone when Redis is down.
     case: Redis goes down with your lock and your old list. Five thousand requests a second now run the query.
     level: staff
     weight: 1
-    ask: Redis itself goes down at peak time. How many queries reach the database?
-    reply: At most forty at a time. Requests in each process share one running query, and the server keeps the result in memory for a few seconds.
+    ask: Redis itself goes down at peak time. How much load reaches the database?
+    reply: At most forty queries at a time. Requests in each process share one running query, and the server keeps the result in memory for a few seconds.
     card:
       q: Your Redis cache is down, and so are its rebuild locks. What protects the database from a stampede?
       a: Requests on each server share one running query for the entry. This is called single flight.
-    lead: If Redis is down,
     ways:
       - id: shared-query
-        says: each server lets one query run, and shares its result
+        says: It sees forty queries at once, since each server’s requests share one.
         words: ['shar\w+ (?:one|a single|the same) (?:\S+ )?(?:query|promise|future)']
       - id: local-copy
-        says: each server serves the last list from its memory
+        says: It sees almost none, since each server serves its own copy of the last list.
         words: ['(?:copy|list|value) in (?:\S+ )?memory ~ redis (?:is )?(?:down|fails|dies)']
       - id: limit
-        says: a limit outside Redis lets only a few queries run at once
+        says: It sees a few queries, since a limit outside Redis caps them.
         isUnlisted: true
       - id: fall-back
-        says: each request asks the database until Redis returns
+        says: It serves the requests directly, but only while Redis is down.
         flaw: Every request then runs the two-second query, which is the same stampede.
       - id: stale-key
-        says: requests still use the lock and the old list in their Redis keys
+        says: It sees one query, since the Redis lock and backup key still protect it.
         flaw: Those keys are down with Redis, so every request misses and nothing limits the queries.
+      - id: local-limit
+        says: It sees one query in total, since each process has a semaphore.
+        flaw: A semaphore covers one process, so forty servers still run forty queries. Plan for forty, or set the limit at the database.
 mistakes:
   - id: let-all-rebuild
     idea: no-safeguard

@@ -2,18 +2,23 @@ trap:
   point: run-key
   ask: What if tonight’s job takes one second, and another instance’s clock is three seconds behind?
   reply: The late instance tries to insert the same key, because it uses the scheduled time and not its own clock. The row is still there after the job ends, so the insert fails and it sends nothing.
+deciding: [run-key, each-mail]
+whyNot:
+  ask: Why not just use a Kubernetes CronJob?
+  reply: It would make a good trigger, with one clock instead of ten. But it can still start a job twice, or not at all, so I need my own record of what was sent.
 points:
   - id: run-key
     idea: unique-key
     section: use-cases#one-row-for-each-run
     label: A second start does nothing
+    topic: how you stop a second start
     text: Of all the instances that fire for one scheduled run, early or late, only one does each piece of its work.
     advice: Claim each run under a lasting key of job name and scheduled time.
-    detail: The claim must be one atomic write that outlasts the job, with the same key on every instance.
+    detail: The claim must be atomic, outlast the job, and use one key everywhere.
     case: A second instance finds no matching claim, and mails everyone again. Or tonight’s claim also blocks tomorrow’s run.
     level: mid
     weight: 3
-    ask: One instance starts at 02:00:00 and another at 02:00:03. What exactly stops the second one?
+    ask: One instance starts at 02:00:00 and another at 02:00:03. What keeps the second from mailing everyone again?
     reply: Both insert a row with a unique key on the job name and the scheduled time. The database refuses the second insert, so that instance skips the run. The row stays after the job ends.
     card:
       q: Ten instances schedule the same nightly job. Which unique key lets only one start it?
@@ -25,10 +30,9 @@ points:
       rows:
         - { case: The job last ran yesterday, values: { last: 1, slot: 2 }, passes: true }
         - { case: Another instance has just claimed tonight’s run, values: { last: 2, slot: 2 }, passes: false }
-    lead: To keep a second start harmless, an instance
     ways:
       - id: unique-row
-        says: atomically claims the scheduled date, in a lasting record that refuses others
+        says: It hits a lasting unique key on job and scheduled time, so it exits.
         words:
           - '(?:unique\w*|primarykey|pk|insert\w*|keyed|conflict|composite key|not exists) ~~ (?:(?:schedul\w+|planned|due|launch|logical|intended|nominal|business|billing|run|fire) (?:\S+ )?(?:time|date|day|slot|for|at|run|tick)|slot|tick|(?:job|name) (?:\S+ ){0,2}(?:date|day|night))'
         also: ['unique\w*|primarykey|pk|conflicts?|constraint|composite key|duplicate key|insert ignore|not exists']
@@ -36,7 +40,7 @@ points:
           - '(?:job|run) ~ (?:date|time) (?:and |plus |\+ )(?:the |its |a )?(?:instance|host|pod|node|server|uuid|random)\w*(?! (?:is |are )?(?:that|which|whose|only|as|in a|column))'
           - '(?:delet|remov|drop|clear)\w* (?:the|that|its) (?:run )?(?:row|key|record|marker)'
       - id: last-run
-        says: checks and advances the last run’s date in one step
+        says: One atomic step checks and advances the last run’s date, so nothing is due.
         isUnlisted: true
         design: { check: conditional }
         words:
@@ -45,7 +49,7 @@ points:
           - 'lock ~~ (?:column|cursor|watermark|last \w+) is (?:behind|older than|before) (?:the )?(?:current |scheduled |due )?(?:period|date|day|today|slot)'
           - "(?:cursor|watermark) ~ (?:transaction|write|update) (?:that )?only (?:succeeds|commits|applies) (?:while|if)"
       - id: named-run
-        says: starts a workflow named after the scheduled time
+        says: The workflow is named after the scheduled time, so a second start is refused.
         isUnlisted: true
         design: { check: unique }
         words:
@@ -53,7 +57,7 @@ points:
         also: ['temporal|workflow|step functions|dedup\w*|sqs|queue|cloud tasks|bull\w*|kubernetes|setnx|nx']
         unless: *other-key
       - id: each-statement
-        says: atomically claims each statement, unique on customer and date
+        says: Both run, but each claims a statement’s unique key before sending it.
         design: { check: unique }
         words:
           - '(?:unique\w*|primarykey|pk|keyed) (?:\S+ ){0,3}(?:customer|account|user|recipient)s? (?:\S+ ){0,3}(?:date|day|period|month|night)'
@@ -63,7 +67,7 @@ points:
           - 'every instance|duplicate\w* (?:triggers?|runs?|starts?) (?:is|are) harmless|all (?:ten|10|instances|of them) (?:may|can|run|start|fire)|(?:fire|run|start)s? twice|no (?:leader|lock|election|run (?:row|key))|not (?:elect|care)|let (?:all|every|them)|cron ?job'
         unless: ['(?:job|run) (?:\S+ ){0,2}(?:start|current) time']
       - id: own-key
-        says: claims a key that includes the current time or its host name
+        says: It hits a lasting unique key on job and current time, and exits.
         flaw: The key differs between instances, so every insert succeeds and every instance runs the job.
         design: { lock: none, check: none }
         words:
@@ -71,8 +75,11 @@ points:
           - 'insert\w* job (?:name )?now ~ unique'
           - "unique (?:on )?job (?:name )?(?:fired|started|woke) at ~~ (?:instance is|its own|local) clock"
         unless: ['round\w*|trunc\w*|floor\w*']
+      - id: per-host
+        says: It hits a lasting unique key on job, date and host name, and exits.
+        flaw: Each instance has its own host name, so all ten inserts succeed and every instance runs the job.
       - id: job-only
-        says: inserts a lasting row, unique on the job’s name alone
+        says: It hits a lasting row that is unique on the job’s name alone.
         isUnlisted: true
         flaw: Tonight’s row is still there tomorrow, so the job never runs again.
         words:
@@ -80,41 +87,41 @@ points:
             '(?:unique|primarykey|key) (?:\S+ ){0,3}(?:job (?:name )?(?:only|alone)(?! one| the| lets)|(?:only|just) (?:on )?the job (?:is )?name(?! and| plus| \+))',
           ]
       - id: freed
-        says: relies solely on a lock or row that expires quickly or is removed afterwards
+        says: A short-lived claim is enough, held only while the job runs.
         flaw: A one-second job frees its claim at 02:00:01. An instance with a slow clock then finds nothing, and runs the job again.
       - id: read-first
-        says: checks that tonight has no run yet, then records one separately
+        says: "A lookup is enough: it checks for tonight’s run before recording its own."
         flaw: Two instances both read “not run yet” before either writes, and both send the statements.
       - id: one-runner
-        says: runs only if it is the leader, with no record
+        says: Only the elected leader runs the job, so I need no record.
         flaw: The leader is replaced just after 02:00. The new one cannot tell whether the job ran, so it repeats or skips it.
       - id: overwrites
-        says: overwrites the run’s owner, as with an upsert
+        says: Each claims the run by upserting itself as owner, and continues if that succeeds.
         flaw: The write refuses no instance. Each sees its own name as the owner, and sends the statements.
   - id: lock-gap
     idea: lock-gap
     label: Why a lock alone fails
+    topic: how you explain why a lock alone fails
     text: Explains why a lock alone fails, both for a short job with clock skew and for a job that outlasts the TTL.
     advice: Explain how a lock fails for both a short and a long job.
-    detail: Even a lock that never expires early is free again when a one-second job ends.
+    detail: Even a renewed lock is free again when a one-second job ends.
     case: The job ends and unlocks at 02:00:01. A late instance finds the lock free at 02:00:03, and mails everyone again.
     level: senior
     weight: 2
-    ask: A colleague only wraps the job in a sixty-second Redis lock. What can go wrong?
+    ask: A colleague only wraps the job in a sixty-second Redis lock. Is that enough?
     reply: A one-second job releases the lock before an instance with a slow clock asks for it, so the job runs again. A twenty-minute job outlasts the TTL, so a second run can start beside it.
     card:
       q: In which two ways can a cron job run twice under a lock with a TTL?
       a: A short job releases it before a slow clock fires. A long job outlasts the TTL.
     onlyWith: lock
-    lead: The lock alone
     ways:
       - id: free-again
-        says: fails, since a late instance finds it released or expired
+        says: No, a quick job releases it, so a late instance runs the job too.
         words:
           - '(?:releas|unlock|free|gone)\w* ~ before ~ (?:slow|late|skew|lag)\w*'
           - '(?:late|slow\w*) (?:\S+ )?(?:instance|clock|node|host|server) ~ finds? (?:it|the lock) (?:free|released|unlocked)'
       - id: record-stays
-        says: fails, since it keeps no record of a run
+        says: No, a lock keeps no record that the job has run.
         isUnlisted: true
         words:
           - '(?:row|key|record|marker) (?:\S+ ){0,2}(?:stays|still there|remains|outlives) ~ (?:after|late\w*|slow\w*)'
@@ -125,53 +132,53 @@ points:
           - "(?:finished|completed|done) (?:period|run|slot|night) never (?:restarts|runs again|starts again) ~ clocks?"
           - '(?:late|slow)\w* (?:\S+ ){0,3}(?:gets|takes) the lock (?:and |but )?(?:finds|sees) ~ (?:done|due|finished|ran)'
       - id: renew
-        says: would do, if it lasts until the job ends and is then released
+        says: No, it can expire mid-job, but a heartbeat that renews it fixes that.
         flaw: A one-second job still releases it before a slow clock fires, and the job runs again.
         words: ['(?:renew\w*|heartbeat\w*) (?:\S+ ){0,3}(?:would |will )?(?:fix|solve)e?s? (?:both|it all|everything)']
       - id: clocks
-        says: would do, if NTP keeps the instances’ clocks close together
+        says: No, the clocks differ, but syncing them with NTP closes that gap.
         flaw: Timers and networks still make an instance late, and it then finds the lock free.
   - id: resume
     idea: resume
     label: A crashed run is finished
+    topic: how a crashed run gets finished
     text: If the instance dies halfway, the unfinished run is noticed and completed, and a healthy run is left alone.
     advice: Record start and end, and let another instance resume an overdue run.
-    detail: The rule for taking over must notice a dead instance, and leave a healthy twenty-minute run alone.
+    detail: A takeover must notice a dead instance, and leave a healthy twenty-minute run alone.
     case: The job dies at 02:07, and half the customers get nothing. Or a healthy run looks dead, and a second starts beside it.
     level: senior
     weight: 2
-    ask: The instance that runs the job dies at 02:07. How does your system notice, and what happens next?
+    ask: The instance running the job dies at 02:07. What happens to the unfinished run?
     reply: The run’s row records its start, its end and a heartbeat. If the heartbeat stops before the end, another instance takes over with a conditional update and resumes the run.
     card:
       q: How can other instances tell that a nightly job crashed halfway?
       a: Its row has a start time, but no end time by the deadline.
-    lead: If the instance dies halfway,
     ways:
       - id: overdue
-        says: another atomically takes over once its heartbeat stops
+        says: Another instance takes over with a conditional update once the heartbeat stops.
         words:
           - '(?:overdue|deadline|stale|heartbeat\w*|lease) ~~ (?:takeover|takes? (?:it )?over|taken over|resum\w+|reclaim\w*|picks? (?:it )?up)'
         unless: ["temporal|step functions|visibility timeout"]
       - id: platform
-        says: a workflow engine or queue restarts a failed run
+        says: My scheduler notices the failure and restarts the run.
         isUnlisted: true
         words:
           - 'quartz ~ recover\w*|requests ?recovery'
           - '(?:dies|crash\w*|visibility timeout) ~ redeliver\w*'
           - 'redeliver\w* (?:\S+ ){0,2}crash\w*'
       - id: sweep
-        says: other workers, a queue or a workflow engine reclaim abandoned statements
+        says: Its claims lapse by themselves, so the next worker takes the remaining statements.
         words:
           - "(?:dies|crashes) ~ rows? (?:unlock|are (?:unlocked|released|freed))"
           - '(?:crash\w*|dies) ~ leaves (?:\S+ )?(?:rows?|work) (?:for|to) (?:the )?others?'
           - '(?:crash\w*|dies) ~ next (?:tick|poll|leader|instance) (?:finishes|picks up|continues|resumes)'
       - id: done-at-start
-        says: the run already counts as done, so none repeats it
+        says: I mark the run as done when it starts, so it’s never repeated.
         flaw: A run that dies halfway looks finished, so the other customers never get their statements.
         words:
           - 'mark\w* (?:the (?:row|run|job) |it )(?:as )?(?:finished|done|complete\w*) (?:right |immediately |as soon )?(?:when it is (?:inserted|claimed)|as (?:it|the job) starts|at the start|up ?front|before (?:\S+ ){0,2}(?:start|run|send)\w*)'
       - id: too-soon
-        says: another takes over any run that started over a few minutes ago
+        says: Another instance claims it with a conditional update when the run is a few minutes old.
         flaw: A healthy run can take twenty minutes, so a second one starts beside it.
         words:
           - '(?:no end|not (?:finished|done|ended)|unfinished|still running) (?:\S+ ){0,2}(?:after|within|in) (?:[1-9]|10|a|one|two|three|five|ten|sixty|60|30|thirty) (?:s|seconds?) ~ (?:takeover|takes? over|resum\w+)'
@@ -179,122 +186,122 @@ points:
           - '(?:reassign|takeover|restart|reclaim|rerun)\w* ~ (?:started at|start time|started) (?:is )?(?:more than|over|older than) (?:[1-9]|10|one|two|three|five|ten) min\w*'
         unless: ['(?<!no |without |without a )(?:heartbeat|renew|progress)\w*|skip locked']
       - id: on-error
-        says: its error handler frees the run
+        says: Its error handler frees the run, and another instance claims the remaining work.
         flaw: A machine that dies runs no error handler. No instance takes over, and the remaining customers get nothing.
       - id: unclaimed
-        says: every instance that notices restarts it, claiming neither run nor statements
+        says: Every instance that sees it overdue restarts it, with no claim needed.
         flaw: Nine instances notice together and all restart the job, so several can reach the same customer at once.
   - id: each-mail
     idea: repeatable-work
     label: A rerun skips what was sent
+    topic: how a rerun knows what was sent
     text: A run that starts again does not mail the customers who already have tonight’s statement.
     advice: Record each customer’s statement, so that a second run skips it.
     detail: Save each mail’s record as you go, under the customer and the scheduled date.
     case: The rerun mails 500 customers again. Or their record has no date, and they never get another statement.
     level: mid
     weight: 3
-    ask: The job stops after 4,000 of 10,000 customers and is started again. What do those 4,000 receive?
-    reply: Nothing more. I keep a unique row for each customer and statement date, and mark it as sent. The second run skips the customers that are done.
+    ask: The job is restarted after mailing 4,000 customers. What keeps them from getting a second statement?
+    reply: I keep a unique row for each customer and statement date, and mark it as sent. The second run skips the customers that are done.
     card:
       q: How do you make a job that e-mails every customer safe to run again?
       a: Keep a unique row for each customer and run. Skip those marked as sent.
-    lead: A rerun knows what was sent from
     ways:
       - id: row-each
-        says: a record per customer and date, committed mail by mail
+        says: I save a record per customer and date, mail by mail.
         words:
           - '(?:row|record|marker|entry|key|keyed|unique|flag|status|log|ledger|table)s? ~ (?:customer|account|recipient|user)s? (?:id )?(?:and |plus |\+ )?(?:the )?(?:statement |billing |run )?(?:date|day|period|month|night|run|slot)'
         unless: ['(?:customer|account) (?:id )?(?:and |plus |\+ )(?:the )?(?:attempt|uuid|random|timestamp)']
       - id: provider-key
-        says: the mail provider, which drops a repeated key of customer and date
+        says: The mail provider drops repeats of my idempotency key, customer plus date.
         words:
           - '(?:idempotency|dedup\w*) (?:key|id) ~ (?:customer|account|user|recipient) ~ (?:date|day|period|month|night|run|slot)'
       - id: progress
-        says: a cursor that only the current owner can advance, mail by mail
+        says: Only the run’s current owner advances a stored cursor, after every mail.
         words:
           - '(?:cursor|checkpoint\w*|last (?:\S+ )?(?:customer|account) id) ~ after (?:each|every) (?:mail|email|send|customer|statement|one)'
       - id: customer-only
-        says: a lasting flag or key on the customer, with no date
+        says: I commit a lasting record per mail, unique on the customer id alone.
         flaw: Last night’s record is still there, so no customer ever gets another statement.
         words:
           - '(?:unique|keyed|key|primarykey) (?:\S+ ){0,3}(?:(?:customer|account) (?:id )?(?:alone|only(?! once| one| if))|(?:only|just) (?:on |by )?(?:the )?(?:customer|account)(?: id)?(?! (?:id )?(?:and|plus|\+)))'
       - id: at-end
-        says: progress that is only saved once a batch or the whole job has finished
+        says: I commit the sent records in one transaction, only after the whole batch.
         flaw: A crash loses the list, so the next run mails those customers again.
         words:
           - '(?:writ|sav|record|mark|commit|flush|insert)\w* (?:\S+ ){0,3}(?:all|list|customers|flags|rows|statements) ~ (?:at the (?:very )?end|(?:when|once|after) the (?:whole )?(?:job|run|batch) (?:ends|finishes|is done))'
       - id: per-attempt
-        says: a key per customer and attempt, or a random one
+        says: Each mail gets a unique idempotency key, which is new for each attempt.
         flaw: The rerun is a new attempt, so its keys match nothing and it mails every customer again.
         words:
           - '(?:mail|email|statement) ~ (?:idempotency|dedup\w*) key (?:is |= )?(?:a )?(?:new|fresh|random) uuid ~ (?:send time|each (?:attempt|try|send)|every (?:attempt|try|send))'
           - '(?:unique|keyed|key|row|record) (?:\S+ ){0,3}(?:customer|account) (?:id )?(?:and |plus |\+ )(?:the |a )?(?:attempt|send time\w*|current time\w*|(?:fresh |new |random )uuid)'
           - "(?:unique|keyed) (?:on |by )?(?:customer|account) (?:id )?attempt"
       - id: local
-        says: a list in the instance’s memory or on its disk
+        says: The instance keeps its own local list of the customers it has mailed.
         isUnlisted: true
         flaw: The instance that takes over cannot read that list, so it mails those customers again.
       - id: no-gap
-        says: a record after each mail, so crashes can’t cause duplicates
+        says: No crash can ever duplicate a mail, because I record each one immediately.
         flaw: The instance dies after a mail leaves and before its record. The rerun mails that customer again.
   - id: which-worse
     idea: skip-or-repeat
     label: Chooses between missing and double
+    topic: how you handle an e-mail that is in doubt
     text: Decides whether skipping this job or running it twice is worse.
     advice: "Say which is worse here: a missing statement or a duplicate."
-    detail: Recording first can lose a mail, and sending first can double it. Say which you accept.
+    detail: Recording first can lose a mail, and sending first can double it. Choose one.
     case: After a crash, one mail may or may not have left. Resending can double it, and skipping can lose it.
     level: staff
     weight: 1
-    ask: After a crash, you cannot tell whether one customer’s e-mail went out. What do you do, and why?
-    reply: I send it again, because a missing statement is worse than a duplicate. For a money transfer, I’d rather stop and check than pay twice.
+    ask: The instance crashes just as it sends one customer’s e-mail. What does the rerun do about that customer?
+    reply: It sends the e-mail again, because a missing statement is worse than a duplicate. For a money transfer, I’d rather stop and check than pay twice.
     card:
       q: After a crash, a job cannot tell whether it sent an e-mail. What decides whether to resend it?
       a: Which does more harm, a missing e-mail or a duplicate.
-    lead: Since a crash can leave one mail in doubt, I
     ways:
       - id: resend
-        says: send it again, as a missing statement is worse
+        says: It resends, because a missing statement is worse than a duplicate.
         words:
           - '(?:accept|prefer)\w* (?:an? |the )?(?:rare |occasional )?duplicate (?:\S+ )?(?:over|to|versus) (?:an? )?(?:miss\w*|gap|skip\w*|lost)'
       - id: hold-back
-        says: leave it for a check, as a duplicate is worse
+        says: It holds that mail for review, since a duplicate is worse.
         words:
           - '(?:duplicate|twice|double\w*) (?:\S+ )?is worse'
       - id: trust-flag
-        says: commit a “sent” flag together with the mail
+        says: It checks the “sent” flag, which commits in one transaction with the mail.
         flaw: The mail gateway is not part of your transaction, so the flag can be wrong after a crash.
       - id: servers-drop
-        says: send it again, as mail servers drop identical mails
+        says: It sends again, since mail servers drop a duplicate of the same statement.
         flaw: Mail servers promise no such thing, so the customer can get both.
       - id: mark-first
-        says: mark it as sent first, so that none is missed
+        says: It misses no one, since I mark each mail as sent before sending.
         flaw: A crash after the mark and before the mail leaves that customer without a statement.
         words:
           - '(?:mark|commit|record)\w* ~ as sent (?:first|before) ~~ (?:only (?:ever )?(?:give|cause|produce|mean)s? (?:a )?duplicates?|(?:so|gives|that is) at least once)'
   - id: no-promise
     idea: no-exactly-once
     label: Says exactly once cannot be promised
+    topic: how much you promise about exactly once
     text: Says that no scheduler can promise to run a job exactly once.
     advice: Say that you cannot promise exactly once, and name the remaining gap.
-    detail: No key or lock of yours can tell whether a mail left just before a crash.
+    detail: No key or lock can tell whether a mail left just before a crash.
     case: Support promises “never again”. Then a machine dies between sending and recording, and a customer gets two statements.
     level: staff
     weight: 1
-    ask: Support wants to tell customers that this can never happen again. What do you tell support?
+    ask: Support wants to promise that no customer will ever get two statements again. What do you tell them?
     reply: I can’t promise exactly once. A scheduler can fire twice or not at all, and we can crash between sending an e-mail and recording it. Duplicates will be rare, but still possible.
     card:
       q: A job records every e-mail after sending it. Why can it still not promise exactly once?
       a: It can crash after sending an e-mail and before recording it.
-    lead: Exactly once is
     ways:
       - id: gap-remains
-        says: more than I can promise, since sending and recording are two steps
+        says: I can’t promise that, because sending and recording are two steps.
       - id: unique-key
-        says: guaranteed, since my database refuses every duplicate
+        says: I can promise that, because my database commits each statement exactly once.
         flaw: The key guards your database. A mail can leave just before a crash, with nothing recorded.
       - id: consensus
-        says: out of reach, unless the scheduler is built on consensus
+        says: I can’t promise that until the scheduler runs on consensus, like Raft.
         flaw: Consensus can agree on who runs the job, but not on whether a mail left before a crash.
 mistakes:
   - id: lock-alone

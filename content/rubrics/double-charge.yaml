@@ -2,52 +2,57 @@ trap:
   point: fix-cause
   ask: What if, after your fix, the provider takes the money and its reply never reaches you?
   reply: The payment stays pending, and the retry sends the same idempotency key, so the provider returns the first result. If that key may have expired, I ask the provider instead of resending.
+deciding: [refund-once, stop-harm, fix-cause]
+whyNot:
+  ask: Why not a Redis lock around billing?
+  reply: It keeps two runs from overlapping. But a worker that retries after a lost reply holds the lock both times, and still charges twice.
 points:
   - id: stop-harm
     idea: stop-harm
     label: The harm stops first
+    topic: how you protect customers while you investigate
     text: No more customers are charged twice while you investigate.
     advice: Pause the billing job before you investigate.
-    detail: You do not know the cause yet, so a rollback or a lock may not stop it.
+    detail: Your first step must stop double charges, whatever their cause.
     case: You are still reading logs when the next run starts, and it charges more customers twice.
     level: mid
     weight: 3
-    ask: You do not know the cause yet, and the clock is ticking. What is your first action?
+    ask: You don’t know the cause yet. What happens to the next billing run?
     reply: I pause the billing job before its next run. A late charge is easy to make up for, and then I have time to investigate.
     card:
       q: A billing job charged customers twice, and it runs again soon. What do you do first?
       a: Pause it. A late charge is easier to repair than a double one.
-    lead: The next billing run
     ways:
       - id: pause
-        says: is paused first, until the fix is in
+        says: I pause it, and resume billing after the fix is in.
         words:
           - 'scale\w* ~ to (?:0|zero)|(?:run|job) (?:does|must|will|can) not (?:happen|start|run|fire)|no (?:more|further|new) charges|take\w* ~ offline'
       - id: no-retries
-        says: goes ahead on one worker, with no retries or reruns
+        says: It runs on one worker, with all retries and reruns turned off.
         words:
           ['(?:disabl\w+|(?:turn|switch)\w* off|stop|paus\w+) (?:\S+ ){0,2}retries|retries (?:\S+ )?(?:off|disabled)']
       - id: keep-running
-        says: goes ahead as usual, while I look for the cause
+        says: It runs on schedule, and I watch it closely while I investigate.
         flaw: The bug is still there, so the next run can charge more customers twice.
         words: ["(?:leave|keep|let)s? (?:the )?(?:billing job|job|billing|cron|next run) (?:running|run|go ahead|on)"]
         unless: ['retries (?:\S+ )?(?:off|disabled)|(?:disabl\w+|off|without|no) (?:\S+ ){0,2}retries']
       - id: restart
-        says: goes ahead on freshly restarted workers
+        says: It runs on schedule, after I restart the workers.
         isUnlisted: true
         flaw: A restart removes no bug, and can itself interrupt a charge that is then repeated.
       - id: rollback
-        says: goes ahead, once I have rolled back the deploy
+        says: It runs on schedule, after I roll back last night’s deploy.
         flaw: The cause may be a retry after a timeout, which the old code makes too. The next run then charges twice again.
       - id: quick-patch
-        says: goes ahead with a lock or one worker, still retrying timeouts
+        says: It runs under a lock, so one worker makes every charge and retry.
         flaw: One worker that retries after a lost reply still charges twice.
   - id: find-affected
     idea: scope-from-provider
     label: Every affected customer is found
+    topic: how you find every affected customer
     text: You find every extra charge, also those that your table and the complaints do not show.
     advice: Group the provider’s charges by invoice to find every extra one.
-    detail: Start from all the provider’s charges, and match them by id rather than by amount.
+    detail: Start from all the provider’s charges, and match by id.
     case: Your table and the complaints miss extra charges. Matching by amount also flags a customer with two real invoices.
     level: mid
     weight: 2
@@ -57,19 +62,18 @@ points:
       q: Customers were charged twice, but your table shows one payment each. How do you find them all?
       a: Export the provider’s charges, and group them by invoice.
     needs: ["provider|psp|gateway|stripe|adyen|processor|acquirer|settlement|bank"]
-    lead: To find the extra charges, I list
     ways:
       - id: by-invoice
-        says: all the provider’s charges, matched by invoice or charge id
+        says: I export the provider’s charges and match them by invoice id.
         words:
           - '(?:provider|psp|gateway|stripe|adyen|processor|acquirer|settlement) ~~ (?:group|match|join|count|compar|diff)\w* ~ (?:invoices?|order ids?|references?)'
       - id: unmatched
-        says: the provider’s charges whose ids our table lacks
+        says: I list the provider’s charges whose ids our table lacks.
         isUnlisted: true
         words:
           - '(?:provider|psp|gateway|stripe|adyen|processor|acquirer|settlement) ~~ (?:diff|match|join|compar)\w* (?:\S+ )?(?:against|with|to) our'
       - id: own-table
-        says: the duplicates in our own payments table
+        says: I query our payments table for invoices that have two charges.
         flaw: Our table shows one payment for each invoice. Only the provider recorded the extra charges.
         words:
           [
@@ -77,25 +81,26 @@ points:
           ]
         unless: ["provider|psp|gateway|stripe|adyen|processor|settlement"]
       - id: same-amount
-        says: the provider’s charges, grouped by customer, card or amount
+        says: I export the provider’s charges and match them by customer and amount.
         flaw: A customer can have two real invoices for the same amount, and you would refund one of them.
         words: ['(?:same|by) (?:customer|card|user)(?: id)? (?:and |\+ )?(?:the )?(?:same )?amount']
         unless: ['(?:by|same|per|against|to) (?:\S+ )?invoices?|candidates?|review\w*|by hand']
       - id: complaints
-        says: the customers who have written to support
+        says: I collect the support tickets and confirm each one with the provider.
         flaw: Many customers have not noticed yet, and they would never get their money back.
         words:
           ['refund\w* (?:only )?(?:\S+ ){0,2}(?:who|that|whoever) (?:complains?|complained|writes? in|calls?|asks?)']
         unless: ["provider|psp|gateway|stripe|adyen|processor|settlement"]
       - id: timeouts
-        says: the calls that timed out in our logs
+        says: I search the logs for every call that timed out.
         flaw: A timeout does not prove a second charge. And two overlapping workers can both charge without any timeout.
   - id: find-cause
     idea: cause-from-evidence
     label: Evidence shows the cause
+    topic: how you find the cause
     text: You tell a retry from two workers by evidence, before you choose the fix.
     advice: Compare the keys, times and workers of both charges in the logs.
-    detail: Timing proves nothing here. Find out who sent each of the two requests, and with which key.
+    detail: You need evidence of what sent each request.
     case: You guess the deploy and revert it. The cause was a retry, so the next timeout charges twice again.
     level: senior
     weight: 2
@@ -104,83 +109,85 @@ points:
     card:
       q: An invoice was charged twice. What evidence tells a retry from two overlapping workers?
       a: The keys, times and senders of its two requests.
-    lead: For the cause, I
     ways:
       - id: compare
-        says: trace both requests for an invoice, or reproduce it
+        says: I reconstruct what sent an invoice’s two requests, for example from logs.
         words:
           - '(?:compar|trac|check|look|read|inspect|correlat|follow|grep|dig|pull|examin)\w* ~~ (?:logs?|traces|request ids?|worker ids?)'
           - '(?:logs?|traces) ~ (?:show|tell|confirm|reveal)\w*|timeline|reproduc\w+'
       - id: blame-deploy
-        says: go by the timing, which points to the deploy or a race
+        says: "The timing settles it: last night’s deploy let two workers race."
         flaw: That is a guess. If a retry caused it, the bug stays, and the next timeout charges twice again.
         words: ['(?:obviously|clearly|must (?:be|have been)) (?:the |a )?(?:deploy\w*|race)']
         unless: ['confirm\w*|verif\w+|evidence|reproduc\w+|compar\w+|trac\w+']
       - id: blame-provider
-        says: take the timeouts as proof enough
+        says: The provider timed out that same night, so that’s the cause.
         flaw: A timeout alone charges no one twice. You still do not know whether a retry or another worker sent the second request.
   - id: refund-once
     idea: safe-repair
     label: Each extra charge is refunded once
+    topic: how you refund each extra charge once
     text: Customers get back exactly the extra charges, even if the repair crashes and runs again.
     advice: Refund each extra charge under a key made from its id.
-    detail: A second run of your script must pick the same charge, and see that it is already refunded.
+    detail: A rerun must pick the same charge, and see that it’s already refunded.
     case: The customer gets the money back twice, or also gets back the charge that they owed.
     level: mid
     weight: 3
-    ask: Your script that returns the money dies halfway through the list. What makes it safe to start again?
+    ask: Your refund script dies halfway, and you rerun it. How does everyone get the right amount?
     reply: Each refund names one extra charge, and has an idempotency key made from that charge’s id. A second run refunds nothing twice.
     card:
       q: How do you make a script that refunds double charges safe to run again?
       a: Tie each refund to the extra charge’s id, for example as its idempotency key.
     needs: ['refund\w*|void\w*|revers\w+|credit\w*|back|reimburs\w+']
-    lead: I refund
     ways:
       - id: keyed
-        says: each extra charge, with a key made from that charge’s id
+        says: Each refund’s idempotency key comes from the extra charge’s id.
         words:
           - '(?:refund|void|revers)\w* ~~ (?:using|by|with) (?:its|their) (?:own )?(?:charge |transaction )?ids?'
           - '(?:refund|void|revers)\w* ~~ (?:key\w*|unique|by its|by the|ticking off) ~ (?:charge|transaction|duplicate)(?: is)? ?ids?'
           - 'refunds? (?:\S+ ){0,3}(?:idempotency|keyed) ~ (?:per|by|for each) (?:\S+ )?(?:charge|duplicate|invoice)'
       - id: recorded
-        says: a fixed list of extra charge ids, checking each at the provider
+        says: I list the extra charges once, and check each at the provider before refunding.
         words:
           - '(?:finance|person|colleague) ~ review\w* ~ refund\w* ~ (?:by hand|manually|dashboard)'
       - id: newest
-        says: whichever charge is each customer’s latest when the script runs
+        says: The script looks up each affected customer’s latest charge, and refunds that.
         flaw: After a crash, the second run also refunds the rightful charge of customers that it had already done.
         words: ['refund\w* ~ (?:latest|newest|last|most recent) (?:\S+ )?(?:charge|payment)']
         unless: ['refund\w* ~~ (?:charge(?: is)? ?id|keyed)']
       - id: pay-out
-        says: an amount to each customer, with a fresh key each run, or none
+        says: I pay each amount back with a fresh UUID as its idempotency key.
         flaw: After a crash or a timeout, a second run pays some customers again.
         words: ['refund\w* ~ (?:fresh|new|random) (?:\S+ )?(?:uuid|key)']
         unless: ['(?:stor|sav|persist|record)\w* ~ (?:before|first)']
+      - id: start-over
+        says: The script starts again at the top, and sends each customer their amount.
+        flaw: The customers that the first run had already paid get their money a second time.
       - id: refund-all
-        says: both charges of each affected invoice
+        says: I refund both charges of each affected invoice, keyed by charge id.
         flaw: One of the two was owed, so those invoices are now unpaid while our table says paid.
         words: ['refund\w* both(?: charges| payments| of them)']
       - id: mark-after
-        says: each customer’s amount, and then mark them as done
+        says: I pay each customer their amount, then record that so reruns skip them.
         flaw: The script dies between a refund and its mark. The second run pays that customer again.
   - id: fix-cause
     idea: idempotency-key
     label: The cause is removed
+    topic: how you stop the next double charge
     text: Before billing resumes, neither a retry nor a second worker can charge an invoice again.
     advice: Send the same idempotency key with every charge of an invoice.
-    detail: The provider must get the same key from every retry, every worker and every later run.
+    detail: Any resend, from any worker or later run, must carry the same key.
     case: The retry looks new to the provider, so it charges again. Your table still shows one payment.
     level: mid
     weight: 2
-    ask: The logs show that a worker sent the charge again after a timeout. What do you change before billing resumes?
+    ask: Suppose a worker resent the charge after a timeout. What do you change before billing resumes?
     reply: Every charge sends its payment row’s id as its idempotency key. A retry then has the same key, and the provider returns the first result.
     card:
       q: A retry after a timeout charged invoices twice. What must change before billing resumes?
       a: Every try for an invoice sends the same idempotency key.
-    lead: The fix is
     ways:
       - id: invoice-key
-        says: one idempotency key per invoice, unchanged across retries and runs
+        says: Each invoice gets one idempotency key, the same across retries and runs.
         design: { check: idempotency-key }
         words:
           - '(?<!refund\w* ~ )(?:invoice|payment row|row whose|whose)(?: is)? ?(?:id|number) (?:\S+ ){0,3}(?:idempotency|key)'
@@ -189,7 +196,7 @@ points:
             'invoice ?(?:id )?(?:and|plus|\+) (?:the |a )?(?:current )?(?:timestamp|time|attempt|retry|worker|hostname|run|random|uuid)',
           ]
       - id: never-blind
-        says: one lasting claim per invoice, never resent when in doubt
+        says: Each invoice is claimed once, and never resent while its result is unknown.
         design: { check: idempotency-key }
         words:
           [
@@ -197,7 +204,7 @@ points:
           ]
         also: ['unique|claim\w*|conditional\w*']
       - id: changing
-        says: an idempotency key made per attempt, run, worker or date
+        says: The idempotency key is the invoice id plus something new, like a timestamp.
         flaw: A later retry or another worker makes a different key, so the provider charges again.
         design: { check: none }
         words:
@@ -205,28 +212,33 @@ points:
             'key ~ invoice ?(?:id )?(?:and|plus|\+) (?:the |a )?(?:current )?(?:timestamp|time|(?:attempt|retry) (?:number|count\w*)|worker ?id|hostname|run ?id)',
           ]
       - id: own-side
-        says: a lock or unique row, charging only if our table says unpaid
+        says: A lock per invoice is enough, with retries only while it’s unpaid.
         flaw: Our table already has one row for each invoice. A worker that retries after a lost reply still charges again.
         design: { check: none }
+      - id: unique-row
+        says: Our database’s unique constraint on the invoice id stops the second charge.
+        flaw: Our table already has one row for each invoice. The provider never sees that constraint, so the retry charges again.
+        design: { check: none }
       - id: longer-timeout
-        says: a longer timeout, or safer deploys
+        says: I raise the timeout, so slow charges finish before any retry.
         flaw: That makes it rarer. A reply can still be lost, and the retry then charges again.
         design: { check: none }
         words: ['fix (?:is |it |by |i |to ){0,3}(?:rais\w+|increas\w+|a longer|longer) (?:the )?timeout']
         unless: ["same (?:idempotency )?key|invoice ?id"]
       - id: broad
-        says: an idempotency key made from the customer or the amount
+        says: The idempotency key is a hash of the customer and the amount.
         isUnlisted: true
         flaw: A second real invoice gets the same key, so it is never paid.
       - id: replays-old
-        says: adding keys, then replaying last night’s timed-out calls
+        says: I add one idempotency key per invoice, then replay last night’s timed-out calls.
         flaw: The provider never saw those keys with the first charges, so each replay is a new charge.
   - id: detect-repeat
     idea: reconciliation
     label: You notice a repeat before customers do
+    topic: how you notice it next time
     text: A regular check against the provider’s records raises an alert if it happens again.
     advice: Reconcile with the provider after each run, and alert on differences.
-    detail: Your own table looked right last night, so the alert must read the provider’s records.
+    detail: The alert must read the provider’s records.
     case: It happens again. Your tables look right, the alert stays silent, and customers notice first.
     level: senior
     weight: 1
@@ -239,20 +251,19 @@ points:
       [
         'alert\w*|alarm\w*|pages?|paging|monitor\w*|daily|nightly|hourly|(?:every|each) (?:day|night|morning|hour|run)|regular\w*|periodic\w*|reconciliation|next time',
       ]
-    lead: From now on, we get an alert when
     ways:
       - id: reconcile
-        says: the provider’s records show a charge that ours lack
+        says: I alert when our payments don’t match the provider’s records.
         words:
           - '(?:daily|nightly|hourly|regular\w*|periodic\w*|automat\w+|scheduled|add an?) (?:\S+ ){0,2}reconcil\w+'
       - id: provider-events
-        says: the provider’s events show an invoice twice
+        says: I alert when the provider’s events show two charges for one invoice.
         isUnlisted: true
         words:
           - '(?:alert|alarm|page|monitor)\w* ~ (?:provider|psp|gateway|stripe|webhooks?) ~ (?:two|second|more than one|duplicate)'
           - '(?:alert|alarm|page|monitor)\w* ~ (?:two|second|more than one|duplicate) ~ (?:provider|psp|gateway|stripe|webhooks?)'
       - id: own-rows
-        says: our payments table has two rows for the same invoice
+        says: I alert when our database records two payments for one invoice.
         flaw: Last night our table looked right, so this alert would have stayed silent.
         words:
           [
@@ -260,7 +271,7 @@ points:
           ]
         unless: ['reconcil\w+|webhooks?']
       - id: job-errors
-        says: a billing run fails or reports errors
+        says: I alert whenever a billing run ends with a failed charge.
         flaw: A retry that charges again succeeds, so the run ends without an error.
 mistakes:
   - id: lock-suffices

@@ -2,29 +2,33 @@ trap:
   point: conditional-put
   ask: What if a worker freezes for ten minutes just before replacing the manifest, and another compacts that table meanwhile?
   reply: Its put still arrives, but with the ETag of the old manifest, so the store refuses it with a 412. The worker rereads the manifest, finds its input files gone, and stops. We only lose CPU time.
+deciding: [conditional-put]
+whyNot:
+  ask: Why not just take a ZooKeeper lock on the table?
+  reply: A worker can pause before its put, lose its session, and still overwrite the next commit. Only a check at the commit stops that. With that check, ZooKeeper would only save CPU.
 points:
   - id: lost-update
     idea: lost-update
     label: The later put erases the earlier one
+    topic: how you explain the lost data
     text: Identifies the race, in which two workers read the same object and the later put silently overwrites the earlier one.
     advice: Start by explaining how one put erased the other.
-    detail: Even a perfectly consistent store loses data if a worker writes back an outdated copy.
+    detail: Writing back an outdated copy loses data, even in a perfectly consistent store.
     case: Two workers read the same manifest. The later put erases the earlier one’s changes, even in a perfect store.
     level: mid
     weight: 2
-    ask: Both workers reported success last month. Step by step, how did the data vanish?
+    ask: Two workers compacted one table, and both reported success. How did the data vanish?
     reply: Both workers read the same manifest and each built a new one from its own copy. The later put silently overwrote the earlier one, so files added in between were no longer listed.
     card:
       q: Two workers read the same object, change it and write it back with plain puts. What happens?
       a: Both puts succeed, and the later one silently erases the earlier change.
-    lead: The data vanished because
     ways:
       - id: overwritten
-        says: two workers read one manifest, and the later put won
+        says: Both read one manifest, so the later put overwrote the earlier.
         words:
           - '(?:later|second|last|slower) (?:put|writ\w+|upload|worker|one|save) (?:\S+ )?(?:overwr|eras|clobber|wip)\w+ ~ (?:first|earlier|other)'
       - id: refuse-stale
-        says: nothing refused a put from an outdated copy
+        says: Nothing refused a put that was built from an outdated copy.
         isUnlisted: true
         words:
           - '(?:files|data|changes|commits|appends) (?:\S+ )?(?:appended|added|arrived|ingested|committed) ~~ (?:survives?|(?:can not|never) (?:get |be )?(?:lost|erased|overwritten))'
@@ -34,30 +38,30 @@ points:
         also:
           - 'ifmatch|condition\w*|cas|precondition|transaction'
       - id: mixed
-        says: two puts ran at once, and their bytes were mixed
+        says: Both wrote the same manifest together, and the two puts interleaved their bytes.
         flaw: A put replaces the whole object at once. The later manifest was whole, but built from an old copy.
         words: ['(?:puts|writes|uploads|bytes) (?:\S+ ){0,2}(?:interleaved|mixed)']
       - id: slow-store
-        says: the store is only eventually consistent, and still showed the old manifest
+        says: The store is eventually consistent, so one worker read an old manifest.
         flaw: Even when every read is current, two workers can read before either puts, and the later put wins.
   - id: conditional-put
     idea: conditional-write
     label: A stale commit is refused
+    topic: how you stop a stale commit
     text: A commit that was built on an outdated manifest is refused, and its worker reads again before it retries.
     advice: Commit only if the manifest is unchanged. Otherwise, read it again.
-    detail: The store must check the version that you built on, and every retry must rebuild from the new manifest.
+    detail: The store must check the version you built on, and every retry must rebuild.
     case: Your manifest comes from an old copy, and the store accepts it. The other worker’s files vanish from every query.
     level: mid
     weight: 3
-    ask: Two workers start from the same manifest and finish a second apart. What happens to the second upload?
-    reply: It writes with If-Match and the ETag it read, so the store refuses it with a 412. It reads the manifest again. If its input files are still listed, it reapplies its change. If its own new files are listed, an earlier attempt succeeded. Otherwise it drops its work.
+    ask: Two workers start from the same manifest and finish a second apart. How does the second commit?
+    reply: It writes with If-Match and the ETag it read, so the store refuses it with a 412. It reads the manifest again, and reapplies its change only if its input files are still listed.
     card:
       q: How do you replace a shared object in S3 without erasing another writer’s change?
       a: Put with `If-Match` and the ETag you read. After a 412, read again; redo the change if it is missing.
-    lead: To commit a manifest, I
     ways:
       - id: etag-read
-        says: send `If-Match` with the ETag I built on, and rebuild if refused
+        says: It sends `If-Match` with the ETag it built on, and rebuilds if refused.
         design: { check: conditional }
         words:
           - '(?:412|refused|conflict|loser|precondition fail\w*) ~ (?:re ?(?:read|load|base)\w*|read\w* (?:\S+ ){0,2}again|reads? the new\w* manifest)'
@@ -67,24 +71,24 @@ points:
           - 'catalog\w*|metastore|update \S+ set'
           - "last modified|etag of (?:the|my|its) (?:new|data|merged|output)"
       - id: next-number
-        says: create the next numbered one if absent, or else rebuild
+        says: It creates the next numbered manifest if absent, and rebuilds if refused.
         design: { check: conditional }
         words: [*numbered]
         also: ['ifmatch|if (?:\S+ ){0,2}(?:absent|not exist\w*)|create only|conditional\w*|exclusive']
       - id: pointer-row
-        says: swap a database pointer if unchanged, or else rebuild
+        says: It does a compare-and-swap on a database pointer, and rebuilds if refused.
         design: { check: conditional }
         words:
           - '(?:catalog\w*|metastore|postgres|dynamodb|database|etcd|row) ~~ (?:cas|condition\w*|only if|where (?:version|manifest))'
         also: ['pointer|current (?:version|manifest|snapshot) in|points? (?:at|to)|catalog\w*|metastore']
       - id: store-lease
-        says: read and put under a lease that the store itself checks
+        says: It reads and puts under a lease that the store itself checks.
         isUnlisted: true
         design: { check: conditional }
         words: ['lease id ~~ (?:412|reject\w*|refus\w+)|(?:store|storage|azure) (?:\S+ )?enforces ~ lease']
         also: ["blob|azure"]
       - id: fresh-etag
-        says: fetch only the latest ETag before the put, and send that in `If-Match`
+        says: It gets the latest ETag with `HEAD`, then commits its manifest with `If-Match`.
         flaw: A fresh ETag matches even if the manifest has changed since you read it, so you erase that change.
         design: { check: none }
         words:
@@ -97,123 +101,129 @@ points:
           - "(?:does|do|sends?|issues?) a head ~ (?:latest|current|fresh) etag (?:and |then )+(?:puts?|commits?)"
         unless: ['(?:manifest|body) (?:and|with) (?:its|the) etag ~~ (?:re ?appl|appl|rebas)\w*']
       - id: none-match
-        says: send `If-None-Match`, with my ETag or a random name
+        says: It sends `If-None-Match` with the ETag it built on, and rebuilds if refused.
         flaw: "`If-None-Match` with an old ETag or a random name does not test that the manifest is unchanged, so it cannot pick out a stale commit."
         design: { check: none }
         typed: 'if.?none.?match\W+(?:(?:header|set|to|with|on|the|and|my|its|old|that)\W+){0,5}e.?tag'
         words: ["ifmatch ~ etag"]
+      - id: random-name
+        says: It creates a manifest named by a unique UUID, and readers take the newest.
+        flaw: Each worker picks a different name, so both puts succeed. The newest manifest was built from the old copy, and lacks the other worker’s change.
       - id: plain-put
-        says: use a plain put or rename, behind a lock or my own check
+        says: It does an ordinary put, but only after a check, such as still holding the lock.
         flaw: A worker can pause just before its write, while any lock expires and another worker commits. The store accepts the late write, which erases that commit.
       - id: resend
-        says: resend the same one after a 412, with the new ETag or none
+        says: After a 412, it resends the same manifest with the new ETag.
         flaw: Your manifest was built from the old copy. The retry gets it past the store’s check, and erases the other worker’s change.
   - id: immutable-files
     idea: immutable-files
     label: Queries never see half a change
+    topic: how you write the merged files
     text: A query sees the old table or the new one, even if a worker crashes or loses the race.
     advice: Write new files under new names, then switch only the manifest.
-    detail: Finish your files under unique names before you commit. Keep them after a timeout, since the commit may have succeeded.
+    detail: Upload under unique names before committing. A commit that times out may have succeeded.
     case: A query finds a listed file half written, overwritten by the losing worker, or deleted after a commit that only seemed to fail.
     level: senior
     weight: 2
-    ask: A worker crashes after writing three of its five files. What does a query see?
-    reply: The old table. Data files are immutable, and output goes under new names. It becomes visible only when we swap the manifest in one atomic step.
+    ask: A worker can crash at any step while queries run. How do you write the merged files?
+    reply: Data files are immutable, and output goes under new names. It becomes visible only when we swap the manifest in one atomic step, so until then queries see the old table.
     card:
       q: How do you change several files in an object store so that readers see all the changes or none?
       a: Write new files under new names, then conditionally replace one pointer to them.
-    lead: The merged files are written
     ways:
       - id: new-names
-        says: under unique names before the commit, leaving the small files untouched
+        says: I upload them under new, unique names, then commit, leaving other files alone.
         words:
           - "(?:data )?files (?:are |is |stay )?(?:immutable|write once|never (?:modified|changed|overwritten))"
         unless: ['overwrit\w+ (?:\S+ ){0,3}in place|immutable (?:except|apart)']
       - id: manifest-first
-        says: under new names, after the commit
+        says: I commit, then upload them under unique names, so losers leave no garbage.
         flaw: A query or a crash in between finds a manifest that lists files that do not exist.
         words:
           - '(?:commit|swap|put|writ|publish|updat|upload|replac)\w* the (?:new )?manifest (?:first )?(?:and )?(?:then|afterwards|before) (?:i |we )?(?:upload|writ)\w* (?:\S+ ){0,4}files'
           - '(?:once|after|when) the (?:manifest )?(?:put|commit|swap) (?:succeeds|lands|is done|wins) (?:i |we )?upload\w* ~ files'
       - id: fixed-names
-        says: under fixed names, such as the day or version number
+        says: I upload them under deterministic names, like the day, then commit.
         flaw: A worker that loses the race has already overwritten files that the winner’s manifest lists.
         words:
           - '(?:output|merged|compacted)\w* ~~ overwrit\w+ (?:whatever|what) is there'
           - '(?:output|merged files?) (?:\S+ ){0,4}(?:fixed|the same) (?:file )?(?:names?|keys?|paths?)(?! prefix)'
           - "the same (?:file )?name for (?:whichever|every|each|any|all) workers?"
       - id: in-place
-        says: and the small files are overwritten or deleted, before the commit
+        says: I overwrite the small files in place, then commit the manifest.
         flaw: The current manifest still lists those files. A query or a crash in between finds rows twice, or not at all.
+      - id: delete-inputs
+        says: I upload them, delete the small files, and then commit.
+        flaw: The current manifest still lists the small files. A query or a crash before the commit finds them gone.
       - id: deleted-on-error
-        says: first, and deleted after any commit error or timeout
+        says: I upload them first, and delete them after any commit error, including timeouts.
         flaw: A commit can succeed although its reply is lost. You then delete files that the current manifest lists.
   - id: lock-saves-work
     idea: efficiency-lock
     label: An overlap only costs CPU
+    topic: how much your design depends on the lock
     text: Two workers on one table only waste CPU, so the data does not depend on any lock.
     advice: Say that a lock only saves CPU, and losing it is harmless.
-    detail: A holder can lose its lock without noticing, so even the holder’s commit needs the store’s check.
+    detail: A holder can lose its lock unnoticed, so its commit needs checking too.
     case: A worker loses its lock without knowing, and its put erases the next worker’s commit.
     level: senior
     weight: 2
-    ask: Suppose each table has a lock, and a failover gives it to two workers. What does that cost you?
-    reply: Four minutes of CPU. The lock is only there to avoid duplicate work, so losing it loses no data. The conditional put refuses the second manifest.
+    ask: Suppose each table has a lock. What if two workers still compact the same table?
+    reply: That costs four minutes of CPU. The lock is only there to avoid duplicate work, so losing it loses no data. The conditional put refuses the second manifest.
     card:
       q: A conditional put already protects the result of a long job. What does a lock add?
       a: It saves duplicate work. Losing the lock costs CPU time but no data.
     onlyWith: lock
-    lead: Two compactions of one table
     ways:
       - id: only-cpu
-        says: only waste CPU, since the store checks every commit
+        says: We waste CPU, but the store checks the condition on every commit.
         words:
           - '(?:lock|lease) ~ (?:only|just|purely) ~ (?:sav|avoid)\w* ~ (?:cpu|work|wast\w+|duplicate\w*|twice)'
         unless: &skips
           - '(?:hold|have|under|with)\w* the lock ~ (?:skip|drop|omit)\w* (?:the )?(?:condition\w*|ifmatch|etag)'
           - '(?:lock )?holder (?:can |may |just )?(?:skips?|drops?) (?:the )?(?:condition\w*|ifmatch|etag)'
       - id: holder-skips
-        says: are kept apart by the lock, so its holder skips the condition
+        says: The lock holder wins, and only the other worker’s commit needs a condition.
         flaw: A holder can lose its lock without knowing, and its plain put then erases the next worker’s commit.
         design: { check: none }
         words: *skips
       - id: never-two
-        says: cannot happen, because only one is granted the lock
+        says: They can’t, because the lock is granted atomically to one worker.
         flaw: A pause or a failover can still give the table to a second worker.
   - id: lease-renewal
     idea: renewal
     label: A crash does not block the table
+    topic: how long a table stays locked
     text: A table’s lock lasts through a compaction, and is free soon after its holder dies.
     advice: Give a TTL and a renewal interval, and stop if renewal fails.
-    detail: The lock must last through four busy minutes, and end by itself soon after a crash.
+    detail: The lock must last four busy minutes, and end soon after a crash.
     case: The lock expires during a healthy compaction, and a second worker starts. Or a dead worker blocks its table for hours.
     level: senior
     weight: 1
-    ask: Suppose a worker locks a table for a four-minute job and then dies. How soon can another start, and why?
-    reply: Within thirty seconds. I’d use a thirty-second TTL and renew every ten, so a crash frees the table quickly and one missed heartbeat is fine. A worker that cannot renew stops.
+    ask: A worker locks a table for four minutes of work, and may crash. When does the lock end?
+    reply: Within thirty seconds of a crash. I’d use a thirty-second TTL and renew every ten, so one missed heartbeat is fine. A worker that cannot renew stops.
     card:
       q: A job takes four minutes. How can its lock last that long and still be free soon after a crash?
       a: Use a 30-second TTL and renew every 10 seconds. Stop working if renewal fails.
     onlyWith: lock
     setsLease: true
-    lead: A table’s lock
     ways:
       - id: renewed
-        says: has a short TTL or session, renewed well before it ends
+        says: It’s a short lease, which I renew well before it expires.
         words:
           - '(?:renew|extend|refresh|heartbeat|keepalive|topped)\w* ~ (?:every|each|third|half|periodic\w*|while)'
         when: "!(lease > 900) && !(renewal >= lease)"
       - id: fixed
-        says: has one TTL, some minutes longer than the job
+        says: It has one fixed TTL, some minutes longer than the job.
         when: lease > 240 && lease <= 1800 && renewal == null
       - id: session
-        says: ends together with its holder’s session
+        says: It ends together with its holder’s session.
         isUnlisted: true
         words:
           - '(?:free|releas|goes|dies|drop|vanish)\w* ~ (?:connection|session)'
         also: ["advisory|ephemeral|zookeeper|get lock"]
       - id: too-short
-        says: has one unrenewed TTL of under four minutes
+        says: It has one fixed TTL under four minutes, so crashes clear quickly.
         flaw: A compaction takes four minutes, so the lock expires under a healthy worker and saves no work.
         words:
           [
@@ -222,49 +232,49 @@ points:
         unless: ['(?:renew|extend|heartbeat|refresh)\w* ~ every|(?:can|could|does) not (?:renew|extend)']
         when: lease < 240 && renewal == null
       - id: too-long
-        says: has a TTL of hours, to cover even the slowest compaction
+        says: It has a TTL of hours, which covers the slowest compaction.
         flaw: A worker that crashes then blocks its table for hours.
         words:
           - '(?:lock|lease) (?:(?!files?|delet\w+|vacuum\w*|clean\w*|gc)\S+ ){0,10}(?:ttl|expir\w+|lasts) (?:(?:is|of|after|in|to|=) )?(?:(?:a|one|1) day|(?:[3-9]|\d\d|six|twelve) (?:hours|h))'
           - '(?:(?:one|1) day|(?:[3-9]|\d\d|six|twelve) (?:hour|h)) (?:ttl|lease|lock)(?! (?:on|for) (?:old|the old|unref))'
       - id: slow-renewal
-        says: is renewed once per TTL, or less often
+        says: It’s a short lease, with at least a full TTL between renewals.
         flaw: The lock expires before each renewal, so another worker starts on the same table.
         words:
           - '(?:ttl|lease) (?:of )?(?:10|15|20|30|ten|twenty|thirty) (?:s|seconds?) ~ (?:renew|extend|refresh)\w* (?:it )?every (?:(?:45|60|90|sixty) (?:s|seconds?)|minute)'
       - id: cleanup
-        says: has no expiry, and is released by its holder
+        says: It ends only when its holder releases it, in a `finally` block.
         flaw: A worker that is killed runs no clean-up code, so its table stays locked.
       - id: taken-away
-        says: is deleted by the next worker that asks
+        says: It ends when the next worker asks for it and deletes it.
         isUnlisted: true
         flaw: That worker cannot tell a dead holder from a busy one, so it also deletes healthy workers’ locks.
   - id: late-cleanup
     idea: late-cleanup
     label: Old files are deleted later
+    topic: how you clean up old files
     text: Deletes old files only when no worker or query can still need them.
     advice: Keep unused files until every job and query that needs them has ended.
-    detail: Count a file’s grace period from when it left the manifest, and spare uploads that may still be committed.
+    detail: Count the grace period from when a file left the manifest. Spare uncommitted uploads.
     case: You delete files that a running query still reads, or that a worker is about to list.
     level: staff
     weight: 1
-    ask: The new manifest is in place. What happens to the small files that it no longer lists?
+    ask: The new manifest is in place. When do you delete the files that it doesn’t list?
     reply: They stay for now, because a running query may still read them. A cleanup job deletes files only after they have been unreferenced for longer than any query or compaction can run.
     card:
       q: A compaction has replaced a table’s small files. When can you delete them?
       a: Only when no running query or job can still need them.
-    lead: I delete unlisted files
     ways:
       - id: later
-        says: once no running query or compaction can need them
+        says: I wait until they’ve been unlisted for longer than queries and compactions take.
       - id: at-once
-        says: right after the commit that replaces them
+        says: I delete them as soon as the store confirms that my commit succeeded.
         flaw: A query that loaded the old manifest is still reading those files.
       - id: sweep-all
-        says: only in an hourly sweep, but whatever their age
+        says: An hourly sweep checks the current manifest, and deletes every unlisted file it finds.
         flaw: The sweep also deletes files that a running worker has written and is about to list.
       - id: by-creation
-        says: as soon as their creation time is old enough
+        says: A sweep deletes each unlisted file once its creation time is old enough.
         flaw: A month-old file may have left the manifest a second ago, while a running query still reads it.
 mistakes:
   - id: lock-alone

@@ -2,17 +2,22 @@ trap:
   point: limit-crowd
   ask: What if all million people press “buy” exactly once, in the very same second?
   reply: A limit per buyer wouldn’t help, since each presses once. A waiting room at the edge admits about a hundred a second, which the database can serve. Once the stock is gone, the rest get a cached “sold out” page.
+deciding: [decrement, limit-crowd]
+whyNot:
+  ask: Why not put a Redis lock around the stock?
+  reply: Every buyer would queue for one lock, with extra round trips. A holder that pauses past the TTL can still oversell, so the database must check anyway.
 points:
   - id: decrement
     idea: conditional-write
     label: No overselling
+    topic: how you prevent overselling
     text: Buyers who arrive at once never take more units than are left.
     advice: Lower the stock with one update that checks some is left.
-    detail: The database must refuse at zero, and an update that matches nothing raises no error.
+    detail: The database must refuse at zero, and updating no rows raises no error.
     case: Two buyers both get the last console, or one buys at stock 0. You sell more than you have.
     level: mid
     weight: 3
-    ask: One console is left, and two servers try to sell it at once. What stops the second?
+    ask: Two servers try to sell the last console at once. What stops the second?
     reply: One update subtracts a unit only where the stock is above zero. The second update changes no row, so that buyer sees “sold out”.
     card:
       q: How do you prevent overselling a stock count without a distributed lock?
@@ -29,17 +34,15 @@ points:
       rows:
         - { case: Ann buys when nothing is left, values: { stock: 0, sold: 1, total: 1 }, passes: false }
         - { case: Ann buys the last console, values: { stock: 1, sold: 0, total: 1 }, passes: true }
-    lead: To sell a console, I
     ways:
       - id: some-left
-        says: decrement in PostgreSQL `WHERE stock > 0`, and check the row count
+        says: PostgreSQL decrements `WHERE stock > 0`, and I check the row count.
         condition: stock > 0
         words:
           - '(?:update|subtract|decrement|lower|take|reduc|minus|increment|deduct|condition|decreas|knock|decr)\w* ~~ (?:if|when|where|while|condition\w*|provided|as long as|guard\w*|requires?) ~ (?:(?:stock|some|any|one|units?|something|enough) (?:is |are )?(?:still )?(?:left|available|remain\w*)|>= 1|(?:above|than|over|>) (?:zero|0)|at least (?:one|1)|positive|is (?:still )?(?:stock|some)|(?:below|under|less than|<) (?:the |a )?(?:total|1000|thousand))'
         unless: ['writ\w+ back|earlier read|atomicinteger|own (?:mutex|copy)']
       - id: row-lock
-        says: read the stock `FOR UPDATE`, then check and lower it before I commit
-        isUnlisted: true
+        says: I read the stock `FOR UPDATE`, and decrement before committing.
         design: { lock: sql }
         words:
           [
@@ -48,25 +51,25 @@ points:
         unless:
           - 'forupdate (?:and |then )+commit\w*|(?:second|separate|another) transaction|autocommit|commit\w* after the check|redis lock|redlock'
       - id: units
-        says: atomically claim one free row of a thousand
+        says: Each console is a row, which one buyer claims atomically.
         design: { check: conditional }
         words:
           - '(?:claim|take|grab|pick|assign|update|lock|select)\w* ~~ skip locked'
       - id: refused
-        says: let a database constraint, or a check under a row lock, stop at zero
+        says: A database constraint refuses any sale beyond the stock.
         words:
           - '(?:one|single|an?) (?:\S+ )?(?:consumer|writer|actor|durable object) ~~ (?:one by one|at a time|single threaded|sequential\w*)'
         also: ['postgres|database|check (?:constraint|stock|qty|sold)|transaction\w*|durabl\w+|persist\w*']
         unless: ['writ\w+ back']
       - id: not-negative
-        says: decrement in PostgreSQL `WHERE stock >= 0`, and check the row count
+        says: PostgreSQL decrements `WHERE stock >= 0`, and I check the row count.
         condition: stock >= 0
         flaw: "Ann buys when nothing is left: your condition lets that through."
         design: { check: none }
         words:
           - '(?:subtract|decrement|lower)\w* ~~ (?:if|when|where|while|as long as) ~ (?:is (?:zero|0) or more|at least (?:zero|0)|(?:count|n) >= 0)'
       - id: read-first
-        says: read the stock or count orders, and write without a row lock
+        says: I check the stock with an ordinary `SELECT`, then update it by id.
         flaw: Many buyers read the same stock. A plain write then oversells, and a version check makes all but one of them retry.
         design: { lock: none, check: none }
         words:
@@ -74,82 +77,82 @@ points:
           - "forupdate ~ (?:autocommit|on (?:the|a) (?:read )?replica)"
           - 'set (?:stock|qty|quantity) = (?:new|old|read|current|computed)\w*(?: \S+)? (?:- 1 )?where(?!.* (?:version|(?:stock|qty|quantity) = ))'
       - id: before-turn
-        says: check the stock first, then wait for my turn and lower it unchecked
+        says: I check the stock first, then wait my turn and subtract one.
         isUnlisted: true
         flaw: Many buyers see the last unit before their turn, and then each of them takes it.
       - id: no-count
-        says: decrement `WHERE stock > 0`, and go on unless that throws
+        says: PostgreSQL decrements `WHERE stock > 0`, and no error means success.
         flaw: An update that matches no row raises no error, so orders keep coming after the stock is gone.
       - id: redis-decides
-        says: decrement atomically in Redis, and PostgreSQL records the orders unchecked
+        says: Redis alone guards the stock, and its decrement refuses the second sale.
         flaw: A Redis failover can lose decrements. Nothing else checks the stock, so you sell those consoles again.
   - id: limit-crowd
     idea: load-limit
     label: Keeps the crowd off the database
+    topic: how you keep the crowd off the database
     text: Only as many buyers reach the database as it can serve.
     advice: Add a waiting room, and turn buyers away early once you sell out.
-    detail: "The limit must cap all buyers together: a million people who click once pass any limit per buyer."
+    detail: Your limit must cap all buyers together, even if each clicks only once.
     case: A million requests queue for a few hundred database connections, and the site goes down.
     level: mid
     weight: 3
-    ask: A million people press “buy” at noon, and PostgreSQL has two hundred connections. How does it stay up?
+    ask: A million people press “buy” at noon. How does PostgreSQL stay up?
     reply: A waiting room admits buyers in small batches that the database can serve. Once the stock is gone, the rest get a cached “sold out” page.
     card:
       q: A million buyers want a thousand items. How do you keep the database from overloading?
       a: A waiting room admits only as many as it can serve, and closes when the stock is gone.
-    lead: To keep the crowd off the database,
     ways:
       - id: waiting-room
-        says: a waiting room or queue admits buyers at the database’s pace
+        says: A waiting room queues buyers, and admits them in small batches.
         words:
           - '(?:waiting room|queue|lobby|admission control) ~~ (?:batch\w*|a few|limited|at a time|(?:a|per) second|rate|pace|only as many|trickle\w*)'
       - id: gate
-        says: a Redis count or lottery admits a few thousand at most
+        says: A gate, like an atomic Redis counter, admits only a few thousand.
         words:
           - '(?:shuffl\w+|lottery|raffle|random draw) ~ (?:ranked|winners|first (?:thousand|1000))'
       - id: all-at-noon
-        says: a waiting room holds everyone until noon, and then opens for all
+        says: A waiting room queues early buyers, and admits them all at noon.
         flaw: The whole crowd still reaches the database in the same second.
         words:
           [
             '(?:waiting room|queue|lobby) ~ (?:lets?|admits?|releases?) (?:everybody|everyone|them all|all (?:of them|buyers|users)) (?:\S+ )?(?:at (?:once|noon|12)|together)',
           ]
       - id: per-buyer
-        says: I rate-limit each user or IP address
+        says: A rate limiter at the edge caps each buyer’s requests.
         flaw: A million buyers with one request each are still a million requests.
       - id: replicas
-        says: I add app servers, connections or read replicas
+        says: I scale out with more servers and read replicas.
         flaw: Every sale still writes to the primary, so the crowd queues there.
       - id: cached-flag
-        says: every click goes through until a cached flag says “sold out”
+        says: Clicks reach the database only until a cached flag says “sold out”.
         flaw: The million clicks arrive before the last console sells, so they are already queuing for the database.
   - id: one-each
     idea: unique-key
     label: One order per customer
+    topic: how you limit each customer to one console
     text: A customer who presses “buy” twice at once gets one console, and uses up only one.
     advice: Insert the order under a unique key on sale and customer.
-    detail: Two devices share only the customer’s id, and a refused order must not use up a console.
+    detail: Devices share only the customer’s id, and a refused order must take no stock.
     case: One customer gets two consoles. Or the second order is refused, and its console is never sold.
     level: mid
     weight: 2
-    ask: A customer presses “buy” on two devices at the same moment. Why don’t they get two consoles?
+    ask: A customer presses “buy” on two devices at once. What stops the second order?
     reply: Orders have a unique constraint on sale and customer. The second insert fails, and its decrement rolls back because both are in one transaction.
     card:
       q: How do you limit each customer to one item in a flash sale?
       a: Put a unique constraint on sale and customer. Insert the order and decrement in one transaction.
-    lead: A customer’s second order is stopped by
     ways:
       - id: unique
-        says: a key unique per customer, in the stock’s transaction
+        says: Orders are unique per customer, inside the stock’s transaction.
         words:
           - '(?:uniq\w*|primarykey|on conflict|keyed (?:on|by)|constraint) ~ (?:customer|user|buyer|account|person|shopper|owner)\w*'
       - id: one-step
-        says: a look-up under a database lock that both orders need
+        says: I take a database lock first, then look for the customer’s earlier orders.
         words:
           - 'consumer ~~ skip\w* (?:customers|buyers|users) (?:it has )?already'
           - "forupdate ~~ only if ~~ (?:customer|buyer|user) has (?:none|no (?:order|hold|reservation))"
       - id: with-order
-        says: a unique key that includes the session, device, request or order id
+        says: Orders are unique on customer plus a per-request id.
         flaw: A second device or press makes a different key, so both orders fit.
         words:
           - '(?:unique|primarykey) (?:\S+ ){0,5}(?:customer|user|buyer)(?:id| id)? (?:and |\+ |plus )?(?:the )?(?:(?:order|request|session|device|cart) ?id|timestamp|created at|order time)(?! (?:and \S+ )?(?:is|are) )'
@@ -157,144 +160,150 @@ points:
           - "(?:per customer|one each|second (?:order|click)) ~ unique (?:constraint |index |key )?on (?:the )?(?:order|request|session|device|cart) ?id"
           - "unique (?:constraint |index |key )?on (?:the )?sale (?:id )?(?:and )?(?:order|request|session|device|cart)(?: ?id)?"
         unless: ["(?:another|second|also a|and a) unique"]
+      - id: with-session
+        says: Orders are unique per session, inside the stock’s transaction.
+        flaw: Each device has its own session, so both orders fit.
       - id: after-commit
-        says: a key unique per customer, inserted after the decrement commits
+        says: Orders are unique per customer, inserted once the decrement has committed.
         flaw: The second order is refused, but its unit has already left the stock and is never sold.
         words:
           - '(?:decrement|update|subtract)\w* ~ commit\w* ~ (?:then|after that|afterwards) (?:i |we )?insert\w* the order'
           - 'insert\w* (?:the )?order (?:\S+ ){0,2}in (?:a|its) (?:separate|second|own) transaction'
         unless: ['compensat\w+|(?:fails?|violat\w+|duplicate|conflict) ~ (?:back|incr\w*|return\w*)']
       - id: look-up
-        says: a look-up before the sale, or a disabled button
+        says: I look for earlier orders before the purchase starts.
         flaw: Two devices both pass that check before either order is saved, so both go ahead.
   - id: reservation
     idea: expiring-hold
     label: Unpaid reservations expire
+    topic: how unpaid consoles go back on sale
     text: A unit that is not paid for in time goes back on sale once, and a late payment cannot take it.
     advice: Reserve the unit with an expiry, and return it if payment never comes.
-    detail: Both the payment and the clean-up must check, in their own write, that the reservation is still open.
+    detail: Payment and clean-up must each check, while writing, that the reservation is still open.
     case: A console returns twice, or is resold and then paid late, so you oversell. Or it returns too early, or never.
     level: senior
     weight: 2
-    ask: Two hundred buyers reach the payment page and close the tab. What happens to their consoles?
-    reply: Each is a reservation that expires after five minutes. One transaction cancels it if it’s still unpaid and adds the unit back, so it returns to stock only once.
+    ask: One buyer never pays, and another pays too late. What happens to their consoles?
+    reply: Each reservation expires after five minutes. One transaction cancels it if it’s still unpaid and adds the unit back, so it returns to stock only once. A late payment can’t confirm it.
     card:
       q: A flash-sale buyer reserves an item and never pays. How does it get back on sale?
       a: The reservation expires. One atomic step cancels it and returns its unit.
-    lead: An unpaid console goes back on sale
     ways:
       - id: cancel
-        says: after five minutes, atomically if still unpaid, and late payments fail
+        says: After five minutes, only the transaction changing “pending” to “cancelled” restocks, and late payments fail.
         words:
           - '(?:expir|unpaid|lapse|cancel|timeout|sweep)\w* ~~ (?:return|back|releas|restock|increment)\w* ~ (?:once|one time|same transaction|one transaction|atomically)'
       - id: takeover
-        says: after five minutes, and a payment checks who holds it
+        says: After five minutes another buyer can claim it, and payment checks who holds it.
         isUnlisted: true
         words:
           - '(?:unpaid|expired|lapsed|abandoned) (?:\S+ )?(?:is|are) (?:reassigned|claimable)'
       - id: late-payment
-        says: after five minutes, and any successful payment still confirms its order
+        says: After five minutes, one transaction restocks the order, and late payments still confirm it.
         flaw: The unit is sold again, and then the late payment buys it a second time.
         words:
           - 'late (?:payments?|payers?) (?:\S+ ){0,2}(?:still|always) (?:be )?(?:accepted|counts?|confirms?|honou?red|goes through|gets?)'
           - '(?:confirm|accept|mark\w* ~ paid)\w* ~~ (?:expired or not|even (?:if|when|after) ~ (?:expired|lapsed|ran out|cancel+ed))'
       - id: returns-twice
-        says: when a job restocks expired orders, and closes them separately or never
+        says: A job restocks expired orders first, and closes them in another commit.
         flaw: Two clean-up runs find the same expired order, and both add its unit back.
         words:
           - '(?:each|every) (?:app )?(?:server|instance|pod|node) ~ (?:cleaner|sweeper|clean ?up|cron|job) ~~ (?:add|increment)\w* ~~ then (?:delet|mark|cancel)\w*'
           - '(?:add|return|increment)\w* ~~ (?:leaves? (?:the )?(?:orders?|reservations?|them) (?:as|untouched|unchanged|in place)|without (?:marking|changing|cancel+ing|deleting))'
         unless: ["skip locked|forupdate"]
       - id: short
-        says: after three minutes or less
+        says: Within three minutes, unpaid orders are cancelled and restocked, and late payments fail.
         flaw: The buyer was promised five minutes, and loses the console while still paying.
         words:
           - '(?:hold|reservation)s? (?:\S+ ){0,2}(?:expires?|lasts?|expiry|ttl|for) (?:after |in |of |is |for )?(?:(?:[1-3]|one|two|three) min\w*|(?:30|60|90|thirty|sixty) (?:s|sec\w*))'
         unless: ['renew\w*|extend\w*|heartbeat|refresh\w*']
       - id: closed-tab
-        says: when the browser or a Redis expiry event says so
-        flaw: A lost event leaves the console unsold. An event that several servers hear returns it several times.
+        says: The browser reports the closed tab, and I restock immediately.
+        flaw: A phone that goes offline reports nothing, so its console is never sold.
         words:
           [
             '(?:return|releas|back)\w* ~ (?:when|if|on) ~ (?:(?:browser|client|frontend) (?:sends|calls|tells|says)|beforeunload)',
           ]
         unless: ['sweep\w*|job|cron|expir\w+|ttl']
+      - id: expiry-event
+        says: Every expiry message, such as Redis’s key event, adds a console back.
+        flaw: A message that arrives twice, or at several servers, returns the console more than once. A lost one leaves it unsold.
       - id: blind-release
-        says: when a timer cancels the order, without rechecking its status
+        says: After five minutes, a timer cancels the order unconditionally.
         flaw: The buyer pays just before the timer’s write. Their console goes back on sale, and you sell it again.
   - id: hot-row
     idea: hot-row
     label: One hot row is no surprise
+    topic: how you cope with one hot row
     text: The design allows for one row serving one transaction at a time, or has no such row.
     advice: Estimate what one row can serve, and split the stock if needed.
-    detail: One row serves one transaction at a time, and split rows must add up to the real stock.
+    detail: A row serves one transaction at a time, and split stock must add up.
     case: Buyers queue on one row, and more connections only lengthen the queue. Copying the stock into ten rows sells it ten times.
     level: senior
     weight: 1
-    ask: You double the app servers, but sales stay at two hundred a second. Why, and what would help?
-    reply: Every sale updates the same row, one at a time. At five milliseconds each, that’s two hundred a second. I’d shorten the transaction or split the stock across several rows.
+    ask: Every sale needs the same stock row. How do you handle that contention?
+    reply: Every sale updates the same row, one at a time. At five milliseconds each, that’s two hundred a second, which is enough. For more, I’d split the stock across several rows.
     card:
       q: In a flash sale, every order updates the same stock row. How do you get more sales per second?
       a: Shorten the transaction, batch several sales into one update, or split the stock across rows.
-    lead: To cope with one hot row,
     ways:
       - id: one-row
-        says: sales take turns on it, for milliseconds each
+        says: Sales take turns on it, for milliseconds each.
         words:
           - '(?:one|single) (?:\S+ )?(?:consumer|writer|actor) ~~ (?:batch\w*|(?:no|nobody) (?:\S+ )?(?:contention|fights?|contends?))'
           - '(?:one|single) (?:\S+ )?(?:row|object|actor|consumer|counter) ~ (?:bottleneck|seriali[sz]es)'
         unless: ["skip locked"]
       - id: split
-        says: I divide the stock among several rows
+        says: I use several rows, each with its own share of the stock.
         words:
           - '(?:split|shard|divid|spread|partition)\w* ~ (?:stock|count|counter|inventory|it) ~ (?:rows|buckets|shards)'
       - id: units
-        says: each console has a row, and buyers skip locked ones
+        says: Each console gets a row, and buyers use `SKIP LOCKED`.
         words:
           - "skip locked"
           - "(?:stock row|counter) is (?:not|no longer) (?:used|needed)"
           - '(?:slot|serial|unit) (?:numbers? )?(?:\S+ ){0,3}as (?:the )?primarykey'
       - id: copies
-        says: I copy the full stock into several rows
+        says: I use several rows, each with a copy of the stock.
         flaw: Every row sells the whole stock, so ten rows sell ten thousand consoles.
         words:
           - '(?:each|every) (?:row |bucket |shard |one )?(?:starts? (?:with|at)|holds?|gets?|has|with|seeded with|initiali[sz]ed (?:to|with)) (?:a copy of )?(?:the )?(?:full|whole|entire|all) (?:\S+ )?(?:thousand|1000|stock|count)'
       - id: connections
-        says: I add servers or connections that can update it in parallel
+        says: With more connections, PostgreSQL runs those short updates in parallel.
         flaw: A row serves one transaction at a time, however many connections wait for it.
         words:
           - "(?:runs|applies) (?:updates|writes) (?:to|on) (?:the )?(?:same|one|single) row in parallel"
           - "(?:updates|writes) (?:to|on) (?:the )?(?:same|one|single) row (?:run|happen) in parallel"
       - id: lowest-unit
-        says: every buyer waits for the lowest free unit row
+        says: Each console gets a row, and every buyer locks the lowest free one.
         isUnlisted: true
         flaw: All buyers then queue for the same row, which is as hot as a single stock row.
       - id: payment-inside
-        says: each buyer locks it until their payment finishes
+        says: Buyers take turns, each locking it until they’ve paid.
         flaw: Every other buyer waits for that payment. At a minute each, a thousand sales take over sixteen hours.
   - id: db-decides
     idea: source-of-truth
     label: A lost Redis write sells nothing twice
+    topic: how you recover when Redis loses sales
     text: A count in Redis can drift, so a durable store has the final say on each sale.
     advice: Keep the final check in the database, and rebuild cached counts from it.
-    detail: Redis can forget sales, so the database must check its own stock before a buyer hears “it’s yours”.
+    detail: Redis can forget sales, so the database must check its own stock.
     case: A failover loses the last fifty sales in Redis, and you sell those consoles again.
     level: staff
     weight: 1
-    ask: Suppose Redis shows twenty consoles left after a failover, and PostgreSQL shows none. What happens next?
+    ask: After a failover, Redis shows twenty consoles left and PostgreSQL shows none. Which count wins?
     reply: The database is the source of truth, so it refuses those twenty buyers. Redis is only a filter, and I rebuild its count from the database.
     card:
       q: You count flash-sale stock down in Redis. Why must the database still check each sale?
       a: A Redis failover can lose decrements, which leaves its count too high.
-    lead: The final say belongs to
     ways:
       - id: database
-        says: the database’s own stock, checked on each sale
+        says: The database wins, since it checks its own stock on each sale.
       - id: redis
-        says: a count in Redis, since its decrement is atomic
+        says: Redis wins, since its decrement is atomic and sees each sale first.
         flaw: A failover can lose decrements, so you sell those units again.
       - id: copied
-        says: a count in Redis, saved to the database each second
+        says: Redis wins, and a job copies its count to PostgreSQL every second.
         flaw: A failover loses the latest decrements, and the copy then spreads the wrong count.
         words:
           - '(?:sets?|resets?|overwrit\w+) the (?:postgres|database) (?:is )?(?:stock|count) (?:to|from|with) the redis (?:value|count\w*)'

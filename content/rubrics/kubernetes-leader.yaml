@@ -2,66 +2,71 @@ trap:
   point: stable-key
   ask: What if a pod freezes just before its create call, and sends it after another pod has finished that resource?
   reply: The call reaches the cloud, because the Lease can’t stop it. But both pods derive the same idempotency key from the resource’s UID, so the provider returns the first database.
+deciding: [stable-key]
+whyNot:
+  ask: Why not elect the leader with ZooKeeper?
+  reply: "It’s another cluster to run, and Kubernetes already offers Leases. It wouldn’t fix this bug either: a frozen pod can still call the cloud, so the provider must recognise the repeat."
 points:
   - id: lease
     idea: lease
     label: Another pod takes over
+    topic: how another pod takes over
     text: The pods agree on who does the work, and another pod carries on when that one dies.
     advice: Elect one replica with the Lease that Kubernetes already offers.
-    detail: A leader renews well inside the lease. A standby waits for expiry, then takes over with a conditional write.
+    detail: Any leader renews early, and standbys take over after expiry, with a conditional write.
     case: The active pod dies, and nothing is reconciled for a long time. Or two pods both take over.
     level: mid
     weight: 2
-    ask: All three pods start together. Which one does the work, and what happens when it dies?
+    ask: Which of the three pods does the work, and what happens when it dies?
     reply: They compete for a Kubernetes Lease through client-go, and only the holder reconciles. It renews the fifteen-second Lease every two seconds. If it dies, a standby takes over after about fifteen to twenty-four seconds.
     card:
       q: How do the replicas of a Kubernetes operator choose a leader without another service?
       a: They compete for a Lease object. The holder renews it, and the others wait for it to expire.
     setsLease: true
-    lead: The work is done by
     ways:
       - id: kubernetes-lease
-        says: the holder of a short lease, renewed well before it expires
+        says: One pod holds a short lease, renewed several times per TTL, and standbys await expiry.
         words:
           - '(?:lease|leader elect\w*) ~ (?:client go|controller runtime|kubebuilder)'
         when: "!(lease >= 1800) && !(renewal >= lease)"
         unless: ['renew deadline (?:of |is |= )?(?:[2-9]\d|twenty|thirty|sixty)']
       - id: other-lock
-        says: the lock’s holder, until the lock expires and a standby takes it
+        says: One pod holds a lock, and a standby takes it when it expires.
         isUnlisted: true
         words:
           - '(?:active|leader|elect\w*) ~~ (?:advisory lock|zookeeper|consul|dynamodb|lease row|blob lease|redis (?:lock|lease))'
         also: ['(?:(?:renew|heartbeat|refresh|exten[ds]|ping|prolong)\w*)|expir\w+|session|takeover|ttl']
       - id: no-leader
-        says: any pod, since every step is safe to repeat
+        says: All three work, with no election, so the others carry on.
         words:
           - 'not (?:really )?(?:choose|pick|elect|need) (?:one(?! (?:\S+ )?(?:by|with|through))|an? (?:active pod|leader))'
           - "all (?:three|3) (?:pods |replicas )?(?:are )?(?:active|reconcile)"
         also: ["idempotency|uid|unique|client ?token"]
         design: { lock: none }
       - id: one-replica
-        says: a single replica, so two pods never overlap
+        says: I run exactly one replica, so two pods never overlap.
         flaw: A rolling update starts the new pod before it stops the old one.
         design: { lock: none }
       - id: at-once
-        says: a leader that Kubernetes replaces the instant it dies
+        says: One pod renews a short lease, which Kubernetes reassigns instantly when it dies.
         flaw: Kubernetes never reassigns a lease. A standby has to wait until it has expired.
         words: ['(?:crash\w*|dies) ~ takeover (?:instantly|immediately|at once)']
       - id: long-lease
-        says: the holder of a lease that outlasts any pause
+        says: One pod holds a very long lease, which survives even if it freezes.
         flaw: After a crash, no pod reconciles until that long lease ends.
         when: lease >= 1800
       - id: late-renewal
-        says: the holder of a lease, renewed once per duration or less often
+        says: One pod holds a short lease, renewed at most once per TTL.
         flaw: The lease runs out before its renewal arrives, so a standby replaces a healthy leader.
   - id: split-brain
     idea: split-brain
     label: Expects two active pods
+    topic: how you allow for two active pods
     text: The design expects that a replaced pod can wake up and act, since no election can prevent that.
     advice: Say that a paused leader can still act after it is replaced.
     onlyWith: lock
-    detail: A frozen pod cannot exit, and neither the API server nor the cloud checks who leads.
-    case: A frozen pod can neither exit nor check its Lease. It wakes up and calls the cloud, which knows nothing of your election.
+    detail: You say that a frozen pod can still act after it is replaced.
+    case: A frozen pod can neither exit nor check its Lease. It wakes up and calls the cloud beside its successor.
     level: mid
     weight: 2
     ask: Suppose the election has no bugs. How many pods can be reconciling at once?
@@ -69,47 +74,46 @@ points:
     card:
       q: A Kubernetes Lease names one holder. How can two pods still act as leader?
       a: The old holder was paused, and continues before it notices that it lost the Lease.
-    lead: Two active pods are
     ways:
       - id: can-overlap
-        says: possible, since a frozen one wakes up and carries on
+        says: Two can, because the old leader may be frozen when it loses its role.
         words:
           - "(?:not trust|not guaranteed?) ~ exclusive|best effort"
       - id: harmless
-        says: expected, so the second one’s calls must be harmless
+        says: Two can, so the second pod’s calls have to be harmless.
         isUnlisted: true
         words:
           - '(?:old|frozen|paused|stale|former|zombie) (?:pod|leader) ~ (?:wak\w+|repeats?|gets?|sends?) ~ (?:already ?exists|same (?:create|call|key|name|database))'
       - id: one-holder
-        says: impossible, since the Lease or the API server blocks the old one
-        flaw: The lease only names a holder. Nothing compares it with a pod’s calls, least of all the cloud.
+        says: Only one can, because the API server enforces who holds the Lease.
+        flaw: The Lease only names a holder. A frozen pod has not seen that name change, and carries on when it wakes up.
         words: ['two (?:\S+ ){1,2}can (?:never|not) (?:both |ever )?(?:think|believe|act|be active)']
       - id: exits-first
-        says: impossible, since the old one notices or is killed in time
+        says: Only one can, because the old pod exits before the Lease expires.
         flaw: A frozen pod cannot exit. When it wakes up, its call can leave before it notices.
         words:
           ['old (?:pod|leader) (?:has |is |will )?(?:always|guaranteed to) (?:have )?(?:exit|stop|gone)\w* ~ before']
       - id: clocks-only
-        says: possible only if the pods’ clocks disagree
+        says: Two can, but only if the pods’ clocks drift apart.
         flaw: A pod with a perfect clock can still freeze after its last check, and call when it wakes up.
   - id: stable-key
     idea: idempotency-key
     label: One database for each resource
+    topic: how you prevent a second database
     text: Two create calls for one resource make one database, whichever pods send them and however late.
     advice: Give the cloud call an idempotency key derived from the resource’s UID.
-    detail: The cloud itself must refuse the repeat, by a key that survives takeovers, retries and edits.
+    detail: The cloud itself refuses repeats, by a key that survives takeovers, retries and edits.
     case: The old pod’s late call looks new to the cloud, and the customer gets a second database.
     level: senior
     weight: 3
-    ask: Two pods both ask the cloud to create the database for one resource. Why do you get only one?
+    ask: A replaced pod wakes up, about to create a database that now exists. What prevents a duplicate?
     reply: Both send the same idempotency key, derived from the resource’s UID. The provider recognises the repeat and returns the first database. If it enforces unique names, a name built from the UID works too.
     card:
       q: Two operator pods call a cloud API for the same resource. Where should the idempotency key come from?
       a: From the resource’s UID and the operation, so every pod and every retry sends the same key.
-    lead: To prevent a second database, each pod
     ways:
       - id: uid-key
-        says: sends an idempotency key made from the resource’s UID alone
+        says: The idempotency key comes from the resource’s UID, with nothing that changes.
         words:
           - '(?:key|token|clienttoken|request id|dedup\w*) ~ (?:(?<!pod |pod is )u ?id|(?:resource|cr) (?:is )?(?:id|uuid))'
         unless:
@@ -117,7 +121,7 @@ points:
             '(?:(?<!pod |pod is )u ?id|(?:resource|cr) (?:is )?(?:id|uuid)) (?:together )?(?:(?:and|\+|plus|with) )?(?:(?:the|a|its|current|leader|is|os|getenv) ){0,3}(?:term|epoch|time|lease ?transitions|pod (?:is )?(?:name|uid|id)|podname|hostname|holder\w*|leader (?:is )?(?:id|identity|name)|timestamp|attempt|retry count|random|resourceversion)(?! (?:on|for|in|check|precondition) )|(?:random|timestamp) suffix|append\w*',
           ]
       - id: unique-name
-        says: uses the resource’s one fixed database name; the cloud refuses duplicates
+        says: Each resource has one fixed database name, and the cloud refuses duplicates.
         words:
           - "(?:name[ds]?|identifier|instance id) ~ (?:(?:(?<!pod |pod is )u ?id|(?:resource|cr) (?:is )?(?:id|uuid))|(?:from|by|after) the (?:custom )?(?:resource|cr))"
         also:
@@ -130,68 +134,74 @@ points:
           ]
         design: { check: unique }
       - id: saved-key
-        says: sends the one key saved on the resource before any call
+        says: Every pod sends the key that was first saved on the resource.
         words:
           - '(?:creat|call|send|us)\w* ~ (?:that|the) (?:same )?(?:saved|recorded|stored|persisted) (?:name|token|key|uuid)'
         also: ["before|first|once|step one"]
         design: { check: idempotency-key }
         unless: ["in memory"]
       - id: changing-key
-        says: builds the key or name with a version, generation, term or pod
+        says: The idempotency key combines the UID with something current, like `resourceVersion`.
         flaw: Part of that key changes with a takeover or an edit. The provider sees another key, and creates a second database.
         words:
           - '(?:key|token|clienttoken|name[ds]?) ~~ (?:(?<!pod |pod is )u ?id|(?:resource|cr) (?:is )?(?:id|uuid)) (?:together )?(?:and|\+|plus|with) (?:(?:the|a|its|current|resource|leader|is|object|cr) ){0,3}(?:term|epoch|time|lease ?transitions|pod (?:is )?(?:name|uid|id)|podname|hostname|holder\w*|leader (?:is )?(?:id|identity|name)|timestamp|attempt|retry count|random|resourceversion)(?! (?:on|for|in|check|precondition|guards?|protects?|is|goes|jitter|backoff)\b)'
           - "(?:idempotency key|client ?token) (?:(?:is|=|built|made|derived|from|of|the|a|its|hash) ){1,6}(?:pod (?:is )?(?:name|uid|id)|holder ?identity|resourceversion)"
           - '(?:key|token|name) ~ u ?id \+ (?:\S+ ){0,2}pod (?:is )?(?:uid|name|id)'
         design: { check: none }
+      - id: pod-key
+        says: The idempotency key combines the UID with the leading pod’s identity.
+        flaw: The two pods have different identities. The provider sees two keys, and creates two databases.
       - id: look-first
-        says: relies on checking the cloud, status or Lease just before creating
+        says: A check right before the create call tells the pod to skip it.
         flaw: A pod can freeze after its check, and send its create after the next pod’s.
         design: { check: client }
       - id: random-key
-        says: makes a fresh key or name for each reconcile or attempt
+        says: The idempotency key comes from a fresh UUID for each attempt.
         flaw: The two pods send different keys, so the provider creates two databases.
       - id: cloud-fences
-        says: relies on the Lease, its fencing token or a status conflict
-        flaw: The cloud checks none of these. It accepts the old pod’s call, and creates a second database.
+        says: Kubernetes fences off the old pod’s call, with the Lease and `resourceVersion` checks.
+        flaw: The cloud checks no Lease, fencing token or `resourceVersion`. It accepts the old pod’s call, and creates a second database.
   - id: resource-version
     idea: conditional-write
     label: A stale status does not stay
+    topic: how you handle a stale status write
     text: A status that a pod worked out from an old copy does not replace a newer one for good.
     advice: Send the resourceVersion with each update, and read again after a conflict.
-    detail: After a conflict, work the status out again. A new version on old content erases newer work.
+    detail: After a conflict, you recompute the status instead of resending it.
     case: The old pod’s “creating” replaces the new pod’s “ready”, and stays there.
     level: senior
     weight: 2
-    ask: A pod writes a status from a minute-old copy of the resource, which has changed since. What happens?
+    ask: A pod writes a status from an outdated copy of the resource. What happens?
     reply: The update carries the resourceVersion that the pod read, so the API server rejects it with a conflict. The pod then reads the object again and decides from the fresh state.
     card:
       q: An operator’s update fails because its `resourceVersion` is stale. What should it do next?
       a: Read the object again and decide again. It must not force its old change through.
-    lead: A stale status write
     ways:
       - id: conflict
-        says: conflicts on its `resourceVersion`, so the pod rereads and recomputes
+        says: Its `resourceVersion` conflicts, so the pod rereads and recomputes the status.
         words:
           - '(?:resourceversion|optimistic\w*|cas) ~~ (?:re(?:read|fetch|queue|get|load|do|run)\w*|start\w* (?:over|again)|re (?:queue|fetch|get)\w*|recomput\w+|(?:read|get|fetch)\w* (?:\S+ ){0,2}again|fresh read)'
         also: ['\w*version\w*|optimistic\w*|cas|stale|status|409']
         unless:
           ['(?:same|old|original) (?:status|update|body|payload)|(?:copy|copies|swap\w*) (?:in )?the (?:new|latest)']
       - id: rebuilt
-        says: is repaired by the next reconcile, from the cloud’s state
+        says: The stale status lands, but the next reconcile corrects it from the cloud.
         words:
           [
             'status ~ (?:recomput|rebuil|deriv|comput)\w* ~ from (?:\S+ ){0,2}(?:cloud|provider|observed) ~ (?:every|each|next)',
           ]
       - id: resend
-        says: is resent unchanged with the latest `resourceVersion`, or forced through
+        says: Its `resourceVersion` conflicts, so the pod resends that status with the latest version.
         flaw: The stale status then passes the check, and erases the newer one.
         words:
           - '(?:latest|new|newest|fresh|current) resourceversion ~ (?:resend|resubmit|retr|send|writ|reappl|put)\w* (?:\S+ ){0,2}(?:same|old|original|own) (?:status|update|object|copy|body|payload|change)'
           - '(?:clear|strip|blank|omit|remov)\w* (?:out )?(?:the )?resourceversion'
           - "(?:copy|copies|put|puts) the (?:new|latest|fresh) resourceversion (?:on|onto|into) (?:the|my|its) (?:old|stale|same)"
+      - id: forced
+        says: I force the write, so it never conflicts and that status stands.
+        flaw: Nothing checks the version, so the stale status erases the newer one.
       - id: lease-checked
-        says: is refused by the API server, since that pod no longer leads
+        says: The API server rejects it, because that pod no longer holds the Lease.
         flaw: The API server compares only the object’s version. It does not ask who holds the lease.
         words:
           [
@@ -200,9 +210,10 @@ points:
   - id: idempotent-reconcile
     idea: repeatable-work
     label: Reconcile is safe to repeat
+    topic: how the next pod finishes half-done work
     text: A pod can repeat or continue half-finished work, and only what is missing gets created.
     advice: Make each reconcile compare desired and actual state, so repeats are harmless.
-    detail: A pod can die between a cloud call and noting it, so only the cloud knows what exists.
+    detail: Your design survives a crash between a cloud call and recording it.
     case: The next pod finds no note of the finished step, and creates that part a second time.
     level: mid
     weight: 2
@@ -211,65 +222,64 @@ points:
     card:
       q: What lets a new operator leader safely repeat a half-finished reconcile?
       a: Each run compares desired with actual state and does only the missing steps, each safe to repeat.
-    lead: After a crash, the next pod
     ways:
       - id: compare
-        says: compares the spec with the cloud, and adds what is missing
+        says: It compares the spec with the cloud, and adds what is missing.
         words:
           - 'reconcil\w+ (?:loop )?(?:is |must be |has to be )?(?:idempotency(?! key)|level (?:triggered|based))|idempotency reconcil\w+'
         unless: ["in memory"]
       - id: replay
-        says: runs all steps again, since each is safe to repeat
+        says: It runs all steps again, since each is idempotent.
         words:
           - '(?:treat|count)\w* ~ (?:error|already ?exists|conflict) as (?:a )?success'
           - 'activit(?:y|ies) (?:can|may) run twice ~~ same (?:\S+ )?(?:identifier|key|name|token)'
           - 'crash\w* ~ next (?:leader|pod) (?:sees|finds) ~ and (?:finishes|continues)'
       - id: from-status
-        says: trusts the status alone to say which steps are done
+        says: It compares the spec with the saved status, and adds what is missing.
         flaw: A pod can die between a step and its note. The next pod then creates that part twice, or skips it.
       - id: from-memory
-        says: continues from progress kept in memory
+        says: It resumes from the operator’s in-memory record of finished steps.
         flaw: That memory dies with the pod, so the next one starts again and creates parts twice.
         words: ["(?:keeps?|tracks?|remembers?|stores?|records?) ~ (?:steps?|progress|created) ~ in memory"]
       - id: on-event
-        says: handles only new events, since each is processed once
+        says: It starts at the next event, since each is handled exactly once.
         flaw: The dead pod had already taken that event, so its half-built database is never finished.
   - id: stop-on-loss
     idea: step-down
     label: A cut-off leader stops in time
+    topic: how a cut-off leader stops
     text: A leader that cannot renew stops before a standby may take over. On shutdown, it stops its work before it releases.
     advice: Exit when renewal fails. On shutdown, stop the work before releasing.
     onlyWith: lock
-    detail: The renew deadline must be shorter than the Lease, and all work must stop before any release.
+    detail: Your renew deadline is shorter than the Lease, and work stops before any release.
     case: A standby takes over while the old leader is still working, and both call the cloud.
     level: staff
     weight: 1
-    ask: The leader can reach the cloud, but not the Kubernetes API server. What should it do, and when?
+    ask: The leader can reach the cloud, but not the Kubernetes API server. When does it stop working?
     reply: It exits after failing to renew for ten seconds, before the others may take the fifteen-second Lease. client-go only reports the loss, so my code has to stop the work.
     card:
       q: client-go reports that your pod has lost its Lease. What stops the work that is still running?
       a: Your own code must, usually by exiting the process.
-    lead: A leader that cannot renew exits
     ways:
       - id: exits
-        says: at a renew deadline that is shorter than the lease
+        says: It exits at a renew deadline that is shorter than the Lease.
         words:
           - '(?:exit|quit|terminat)\w* ~ (?:can not|fail\w*) (?:\S+ ){0,2}renew\w*'
       - id: drains-queue
-        says: once it has finished its running and queued reconciles
+        says: It exits cleanly, once its running and queued reconciles have finished.
         flaw: A standby takes over in the meantime, and both pods reconcile.
         words:
           [
             '(?:los[et]\w*|loss of) (?:the |its )?(?:lease|leadership) ~ (?:finish|drain|complet)\w* (?:\S+ ){0,3}queue\w*',
           ]
       - id: until-told
-        says: only when it sees a new leader; it has no renew deadline
+        says: It exits as soon as it sees that another pod holds the Lease.
         flaw: A pod that cannot reach the API server sees nothing, and keeps calling the cloud.
         words:
           - "(?:keeps?|continues?|carries on) ~ until ~ (?:hears?|told|learns?|sees|notified) ~ (?:new|another|replaced|successor)"
           - '(?:on ?stopped ?leading|los[et]\w* (?:the )?(?:lease|leadership)) ~ (?:just|only) logs?'
       - id: late-deadline
-        says: at a renew deadline that is longer than the lease
+        says: It exits at a renew deadline that is longer than the Lease.
         flaw: A standby can take over as soon as the lease ends, so both pods work until that deadline.
         words:
           - "lease ?(?:duration)? (?:of |is |= )?(?:10|15) (?:s|seconds?) (?:and )?renew ?deadline (?:of |is |= )?(?:20|25|30|45|60)"

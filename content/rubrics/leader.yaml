@@ -2,75 +2,82 @@ trap:
   point: epoch-check
   ask: What if the coordinator confirms that it leads, freezes for forty seconds, and then sends its write?
   reply: The write goes out, but it carries the old fencing token. The new coordinator has already stored a higher one, so the store rejects it. That comparison and the write are one atomic step.
+deciding: [epoch-check]
+whyNot:
+  ask: Why not Redlock?
+  reply: Redlock depends on timing, and gives me no rising number to fence with. A frozen coordinator could still write. I’d run five Redis servers and still need the check in the store.
 points:
   - id: lease-timing
     idea: lease
     label: A dead leader is replaced in time
+    topic: how a dead coordinator is replaced
     text: When the leader dies, another node takes over within a time that you can state. A healthy leader keeps its role.
     advice: Name the timeout, the heartbeat interval and the takeover time.
-    detail: Heartbeats must come well inside the timeout, and a takeover waits for that timeout.
+    detail: You renew well inside the timeout, and a takeover waits for that timeout.
     case: No node assigns partitions for minutes, or a healthy leader is replaced. Or the network splits, and each side picks a leader.
     level: mid
     weight: 2
-    ask: The coordinator’s machine loses power. How long until another node takes over, and why?
+    ask: The coordinator loses power. How does another node take over, and how soon?
     reply: The coordinator holds a lease in etcd with a fifteen-second TTL and renews it every five seconds. After a crash the lease has to expire first, so we have no coordinator for up to about fifteen seconds.
     card:
       q: A leader renews a 15 s lease every 5 s, then crashes. When can another node take over?
       a: After 10 to 15 s, when the lease expires.
     setsLease: true
-    lead: Another node takes over
     ways:
       - id: lease
-        says: when a short lease, renewed several times per TTL, expires
+        says: A standby waits out a short lease, renewed several times per TTL.
         when: lease <= 120 && !(renewal >= lease)
         words:
           - '(?:lease|ttl|session)s? ~~ (?:(?:renew|heartbeat|refresh|exten[ds]|ping|prolong)\w*)'
         unless: ['takeover ~ (?:instant\w*|immediately|within a second|milliseconds)']
       - id: vote
-        says: when over half of all voters elect it, after a timeout
+        says: After a timeout, a strict majority of all voters elects a successor.
         words:
           [
             '(?:raft|paxos) ~~ election timeout ~ (?:\d+|two|three|four|five|six|eight|ten|twelve|fifteen|twenty|thirty|forty|sixty|ninety)',
           ]
       - id: at-once
-        says: the instant that the leader dies
+        says: A standby takes over within moments, because the crash itself frees the lock.
         flaw: A machine that loses power closes nothing. The others must wait for a timeout.
         words:
           - '(?:takeover|failover) is (?:instant|immediate)\w*'
           - '(?:crash\w*|dies) ~ takeover (?:instantly|immediately|at once|right away)'
         unless: ['shutdown|sigterm|planned|graceful\w*|deploy\w*|resign\w*|releas\w+']
       - id: long-lease
-        says: after a very long lease, or a manual release
-        flaw: After a crash, no node assigns partitions until that long lease ends or a person steps in.
+        says: A standby waits out a very long lease, sized to outlast any freeze.
+        flaw: After a crash, no node assigns partitions until that long lease ends.
         when: lease >= 1800
+      - id: manual-release
+        says: The lock stays held until an on-call engineer confirms the crash and releases it.
+        flaw: No node assigns partitions until a person steps in, which can take hours at night.
       - id: own-view
-        says: when the nodes it can reach agree, even three of six
+        says: After a timeout, the reachable nodes elect a successor, even three of the six.
         flaw: When the network splits, each side picks its own leader.
       - id: late-renewal
-        says: when a lease, renewed once per TTL or less often, expires
+        says: A standby waits out a short lease, renewed at most once per TTL.
         flaw: The lease runs out before its renewal arrives, so a healthy leader is replaced.
   - id: split-brain
     idea: split-brain
     label: Expects two leaders at once
+    topic: how you allow for two coordinators at once
     text: The design expects that a replaced leader can wake up and act, since no election can prevent that.
     advice: Say that a frozen leader can still act after any election.
-    detail: A leader can freeze right after its last check, even with perfect clocks.
+    detail: You say that a leader can freeze after any check, even with perfect clocks.
     case: The frozen leader never hears of the election. It wakes up and assigns partitions beside its successor.
     level: mid
     weight: 2
-    ask: Suppose your election has no bugs. How many nodes can be acting as coordinator at once?
+    ask: Suppose your election has no bugs. How many nodes can believe that they lead at once?
     reply: More than one. The election records one winner, but a frozen coordinator doesn’t know it was replaced and wakes up still thinking it leads. An election makes split brain rare. It can’t prevent it.
     card:
       q: Why can a correct leader election still leave two active leaders?
       a: A paused leader does not know that it was replaced. It wakes up and continues.
-    lead: Two leaders at once are
     ways:
       - id: can-overlap
-        says: possible, since a frozen one wakes up and tries to write
+        says: Two can, because the old leader may be frozen when it loses its role.
         words:
           - '(?:can|may|will|could|might|still|wakes?|back) ~ (?:think|believ)\w* ~ (?:leads?|leader|coordinator|charge)'
       - id: refused
-        says: expected, so the store must refuse the replaced one
+        says: Two can, so the store has to refuse the replaced one.
         isUnlisted: true
         words:
           - '(?:frozen|paused|stalled|old|deposed|stale|zombie) ~ (?:wak\w+|woke|resum\w+|comes back) ~~ (?:fails?|bounces?|refus\w+|reject\w*)'
@@ -79,26 +86,29 @@ points:
         unless:
           - "leader(?:ship)? check|checks? (?:that |whether |if )?it (?:is )?still"
       - id: majority
-        says: impossible, since only one node wins the election
+        says: Only one can, because a quorum commits exactly one winner for each term.
         flaw: A majority picks the new leader, but the frozen one has not heard of that vote.
         words: ['two (?:\S+ ){1,2}can (?:never|not) (?:both |ever )?(?:think|believe|act)']
       - id: checks-first
-        says: impossible, since the old one checks first, or notices in time
+        says: Only one can, because a leader checks its lease and steps down in time.
         flaw: The leader can freeze just after any check. When it wakes up, its write can leave before anything stops it.
       - id: clocks-only
-        says: possible only if the nodes’ clocks disagree
+        says: Two can, but only if the nodes’ clocks drift apart.
         flaw: A leader with a perfect clock can still freeze after its last check, and write when it wakes up.
   - id: epoch-check
     idea: fencing-check
+    needs:
+      - '(?:refus|reject|ignor|discard|bounc|den[iy]|drop|block|check|compar|validat|verif|enforc|condition|match|accept|fenc|guard|revok)\w*|cas|(?:turn|throw)\w* (?:\S+ )?(?:down|away|out)|only (?:\S+ ){0,3}(?:if|when|while)|where|(?:writes?|updates?|saves?|commits?) (?:\S+ ){0,2}fails?|(?:no|zero|0) rows?'
     label: The store refuses the old leader
+    topic: how you stop the old leader’s write
     text: Once a new leader has taken over at the store, the store refuses the old leader’s writes, in the same step as the write.
     advice: Number each leader, and make the store refuse writes with a lower number.
-    detail: The write itself must check a number that never resets, and that an old leader cannot refresh.
+    detail: The write itself checks a number that never resets and old leaders cannot refresh.
     case: The old leader’s late write overwrites the new assignment. Its number can look current if it is local, freshly fetched, or from before a reset.
     level: mid
     weight: 3
-    ask: A write from the old coordinator reaches the store forty seconds late. What happens to it?
-    reply: Every write carries an epoch, a number that goes up with each new coordinator. The store remembers the highest epoch and refuses a lower one, in the same atomic step as the write. The other nodes check commands the same way.
+    ask: The old coordinator wakes up after its successor has written, and starts a write. What stops it?
+    reply: Every write carries a fencing token, an epoch that goes up with each new coordinator. The store remembers the highest epoch and refuses a lower one, in the same atomic step as the write.
     card:
       q: A replaced leader wakes up and writes. How does the store know to refuse it?
       a: The write’s epoch is lower than the highest one the store has seen.
@@ -109,10 +119,9 @@ points:
       rows:
         - { case: "The store has seen epoch 8, and a write has 7", values: { mine: 7, seen: 8 }, passes: false }
         - { case: "The store has seen epoch 8, and a write has 2", values: { mine: 2, seen: 8 }, passes: false }
-    lead: The metadata store
     ways:
       - id: refuses-lower
-        says: atomically rejects lower epochs, each fixed at election, like etcd’s revision
+        says: The store rejects lower fencing tokens, which come from the election, like etcd’s revision.
         words:
           - '(?:(?:refus|reject|drop|ignor|discard|bounc|block)\w*|(?:turn|throw)\w* (?:down|away|out)) ~ (?:lower|lesser|superseded|previous|older|smaller|stale|old|below|less|outdated|earlier|<)(?! (?:than )?or equal) ~ (?:(?:(?:epoch|term|token|generation|revision|c?zxid|number|fence)s?)|ones?|highest|max\w*|seen|last|latest|stored)'
         also: ["(?:(?:epoch|term|token|generation|revision|c?zxid|number|fence)s?)|counter"]
@@ -122,7 +131,7 @@ points:
           ]
         condition: mine >= seen
       - id: still-current
-        says: atomically checks a term, session or version that old leaders cannot refresh
+        says: The write is conditional on something that the takeover changed, like the lease row.
         words:
           - '(?:writes?|assignments?|transaction|updates?) ~~ (?:if|conditional on|cas on|unless|where|compar\w+) ~ (?:leader (?:key|row)|lease row|version|etag|create revision)'
           - "writes? ~ (?:same|that) (?:connection|session) ~ lock"
@@ -139,7 +148,7 @@ points:
             "random uuid|node id|own counter|local counter|(?:fresh|new|latest|current) (?:token|epoch|term) (?:on|for|before) (?:every|each)|adopts?|before (?:each|every) write",
           ]
       - id: refuses-higher
-        says: rejects any token above the one that it has stored
+        says: The store rejects any fencing token above the one that it has stored.
         isUnlisted: true
         flaw: The new leader has the higher number, so the store refuses it and obeys the old one.
         condition: mine <= seen
@@ -148,15 +157,18 @@ points:
           - 'accepts? only (?:\S+ ){0,4}(?:lower|older|smaller)'
         design: { check: none }
       - id: leader-compares
-        says: takes any write; the lock or a separate check stops old leaders
+        says: It checks that it still leads, and then sends the write.
         flaw: The leader can freeze between its last check and its write. The store then accepts that late write.
         words:
           [
             '(?:coordinator|leader|it) (?:first )?(?:reads|fetches|selects) the (?:\S+ )?(?:(?:epoch|term|token|generation|revision|c?zxid|number|fence)s?) ~ compares? ~ then (?:\S+ ){0,2}writes?',
           ]
         design: { check: client }
+      - id: election-stops
+        says: The election has already replaced it, so the store needs no check.
+        flaw: The store knows nothing about the election. It accepts the late write, which overwrites the new assignment.
       - id: latest-epoch
-        says: rejects lower epochs; leaders fetch a fresh one per write or retry
+        says: The store rejects lower fencing tokens, and leaders fetch the latest for each write.
         flaw: The old leader fetches its successor’s number or a higher one, so its write passes.
         words:
           - '(?:each|every) write ~ (?:fetch|read|get|look)\w* (?:up )?the (?:current|latest|newest) (?:(?:epoch|term|token|generation|revision|c?zxid|number|fence)s?) ~ (?:attach|send|us|stamp|put)\w*'
@@ -164,7 +176,7 @@ points:
           - '(?:refused|rejected) ~ (?:fetch|read|get)\w* the (?:current|latest|new\w*) (?:(?:epoch|term|token|generation|revision|c?zxid|number|fence)s?) ~ retr\w+'
         design: { check: none }
       - id: own-number
-        says: orders leaders by timestamp, lease id or each node’s own counter
+        says: The store rejects lower fencing tokens, which each node picks itself, such as its timestamp.
         flaw: Clocks, ids and local counters do not follow the order of elections, so the old leader can have the higher number.
         words:
           - "(?:epoch|token|term) (?:is|=|comes from) (?:(?:just|simply|the|a|its|each|node|leader|coordinator|is|own|current|unix) ){0,5}(?:wall clock|timestamp|system time|local counter|random|uuid)"
@@ -172,33 +184,33 @@ points:
           - "(?:each|every) node (?:keeps|has|maintains) its own counter ~~ (?:is|as) (?:its|the) (?:epoch|term|token)"
         design: { check: none }
       - id: redis-counter
-        says: compares epochs that are kept in Redis or in memory
-        flaw: A failover or restart can lose the latest epoch. The old leader’s number then looks current, and both leaders write.
+        says: The store atomically rejects lower fencing tokens, which come from a Redis counter.
+        flaw: A Redis failover or restart can lose the latest token. The old leader’s number then looks current, and both leaders write.
       - id: refuses-equal
-        says: rejects lower epochs, and equal ones too
+        says: The store atomically rejects lower fencing tokens, and equal ones too.
         flaw: A leader keeps one epoch for its whole term. Once that epoch is stored, the store rejects the leader’s own writes.
   - id: epoch-first
     idea: token-first
     label: No old write after the first read
+    topic: how a new coordinator starts safely
     text: The old leader cannot change the assignment unnoticed between the new leader’s read and its first write.
     advice: Have the new leader record its epoch before it reads anything.
-    detail: A separate store accepts the old leader until the new one has written its epoch there.
+    detail: Your new leader fences the store before reading, or detects changes since its read.
     case: The old leader writes while the new one is planning. The new plan then overwrites a change that it never saw.
     level: staff
     weight: 1
-    ask: The new coordinator has read the assignment and is still planning. The old one writes now. How do you prevent that?
+    ask: A new coordinator is elected while the old one is still writing. How does the new one start?
     reply: The new coordinator writes its epoch to the store first, before it reads anything. From then on the store refuses the old epoch, so the assignment it reads can’t change while it plans.
     card:
       q: Why does a new leader write its epoch to the store before it reads?
       a: Otherwise the store could still accept the old leader’s write after that read.
-    lead: A new leader
     ways:
       - id: seal
-        says: fences the old one at the store, and then reads
+        says: It records its fencing token in the store, then reads and plans.
         words:
           - '(?:writ|record|bump|rais|seal|stamp|revok)\w* ~ (?:(?:(?:epoch|term|token|generation|revision|c?zxid|number|fence)s?)|store|login) ~ (?:before (?:\S+ ){0,2}|(?:and )?(?:only )?then )(?:read|load)\w*'
       - id: read-first
-        says: reads and plans, then stores its epoch with its first write
+        says: It reads and plans, then records its fencing token in the same write.
         flaw: The store still accepts the old leader meanwhile, so the plan overwrites a change that it never saw.
         words:
           [
@@ -208,29 +220,29 @@ points:
         unless:
           - "cas|conditional on|version|re ?reads?|reads? (?:it )?again"
       - id: election-suffices
-        says: just starts, since an election outside the store has fenced the old one
+        says: It reads right away, because the election outside the store has fenced the old one.
         flaw: A separate store does not see the election. It accepts the old leader until it hears from the new one.
       - id: version-read
-        says: commits its plan only if what it read is unchanged
+        says: It reads right away, but its write fails when the assignment has changed since.
   - id: step-down
     idea: step-down
     label: A cut-off leader stops in time
+    topic: how a cut-off coordinator stops
     text: A leader that cannot confirm its role stops by itself, before another node can take over.
     advice: If renewal fails, stop the leader’s work before its lease expires.
     onlyWith: lock
-    detail: Count from sending the last successful renewal, on a monotonic clock, and stop before the TTL.
+    detail: If it can still write, it stops before the TTL, timed monotonically from sending its last successful renewal.
     case: The lease ends and another node takes over, while the cut-off leader is still assigning partitions.
     level: senior
     weight: 1
-    ask: The coordinator is healthy but cannot reach the election service. What should it do, and when?
+    ask: The coordinator is healthy but cannot reach the election service. When does it stop working?
     reply: It counts on a monotonic clock from when it sent its last successful renewal. If it can’t renew, it cancels its work and steps down a few seconds before the lease expires.
     card:
       q: A leader cannot renew its lease. When should it stop, and which clock tells it?
       a: Before the lease expires, timed on a monotonic clock from sending the last successful renewal.
-    lead: A leader that cannot renew stops
     ways:
       - id: before-expiry
-        says: before the TTL is up, by its own monotonic timer
+        says: It stops before the TTL is up, timed on its monotonic clock.
         words:
           - '(?:(?:stop|exit|quit|cancel|abort|halt|demot|terminat|resign)\w*|steps? down|stands? down) ~~ (?:before|ahead of) (?:\S+ ){0,3}(?:expir\w+|lease|ttl|session|deadline)'
         unless:
@@ -238,55 +250,57 @@ points:
             'wall clock|currenttimemillis|date now|system time|(?:from|when) (?:\S+ ){0,3}(?:reply|ack|response|received?)',
           ]
       - id: on-doubt
-        says: as soon as a renewal times out or it disconnects
+        says: It stops at the first sign of trouble, such as a failed renewal.
         words:
           - '(?:pauses|stops|suspends|steps down) on (?:a )?(?:disconnect\w*|connection loss|suspended)'
+      - id: same-store
+        says: It can’t write anyway, because its lease is a row in the store itself.
       - id: until-told
-        says: only if the election service notifies it, however late
+        says: It stops as soon as the election service reports that it has lost.
         flaw: A leader that is cut off hears nothing, so it works beside its successor.
         words:
           [
             "(?:keeps?|continues?|carries on) ~ until ~ (?:hears?|told|learns?|sees|notified|confirms?) ~ (?:new|another|replaced|successor)",
           ]
       - id: grace
-        says: after retries or remaining work that can outlast the TTL
+        says: It stops after a grace period beyond the TTL, to ride out short outages.
         flaw: Another node can lead as soon as the lease ends, while the old leader is still working.
         words:
           [
             '(?:(?:stop|exit|quit|cancel|abort|halt|demot|terminat|resign)\w*|steps? down|stands? down) (?:\S+ ){0,3}(?:seconds?|s|period|ttl) after (?:the |its )?(?:lease|ttl|session) (?:has )?(?:expir|end|r[au]n)\w*',
           ]
       - id: from-reply
-        says: one full TTL after the last renewal’s reply arrived
+        says: It stops one TTL after the last renewal’s reply, on its monotonic clock.
         flaw: The service started counting before its reply arrived, so the lease ends before the leader stops.
         words:
           [
             'count\w* (?:\S+ ){0,3}from (?:when |the moment )?(?:\S+ ){0,3}(?:reply|ack|response) (?:arriv|came|comes)\w*',
           ]
       - id: wall-clock
-        says: when its wall clock reaches the expiry time
+        says: It stops when its system clock reaches the lease’s expiry time.
         flaw: A wall clock can be behind or jump back, so the leader keeps working after its lease has ended.
   - id: hand-over
     idea: hand-over
     label: Clean shutdown and alerts
+    topic: how the coordinator hands over in a deploy
     text: A planned shutdown hands over quickly and without overlap, and a person hears of refused writes.
     advice: On shutdown, finish the work and then release. Alert on refused writes.
     onlyWith: lock
-    detail: The last write must finish before the release, and the release needs an explicit call.
+    detail: Your last write finishes before the release, and the release is an explicit call.
     case: Each deploy leaves you with two leaders, or with none until the lease ends. Refused writes go unnoticed.
     level: staff
     weight: 1
-    ask: You deploy every day. How does the coordinator shut down, and what would you monitor?
+    ask: You deploy every day. How does the coordinator hand over when it shuts down?
     reply: On a planned shutdown it finishes its work first and then releases the lease, so the next node doesn’t wait for the TTL. I’d alert on refused writes, which show an old coordinator still running, a delayed write, or epochs that went backwards.
     card:
       q: A leader is shutting down for a deployment. When does it release its lease?
       a: After its work has finished. Otherwise that work overlaps with the next leader’s.
-    lead: On a planned shutdown, the leader
     ways:
       - id: finish-first
-        says: finishes its work, then releases the lease
+        says: It finishes its writes, then releases the lease for a clean handover.
         words: ['(?:finish|drain|flush|complet)\w* ~ (?:then|before) (?:\S+ ){0,2}(?:releas|resign|revok)\w*']
       - id: release-first
-        says: releases the lease, then finishes its work
+        says: It releases the lease for a quick handover, then finishes its writes.
         flaw: The next leader starts while the old one is still assigning partitions.
         words:
           [
@@ -294,7 +308,7 @@ points:
             '(?:revok|releas|resign)\w* (?:its |the )?(?:lease )?first (?:and )?then ~ (?:writ|flush|finish|drain)\w*',
           ]
       - id: just-exit
-        says: drops its connection, which frees the lease at once
+        says: It exits with no release, since a dropped connection cuts the lease’s TTL short.
         flaw: A lease or session outlives its connection, so each deploy leaves you without a leader until it ends.
 mistakes:
   - id: one-leader

@@ -2,25 +2,29 @@ trap:
   point: resource-fences
   ask: What if a client checks that it holds the lock, freezes for ten minutes, and then writes to its own database?
   reply: My service never sees that write, so the team’s database has to stop it. The next holder has stored a higher fencing token there, and the database rejects the old one as part of the write.
+deciding: [resource-fences, majority-log]
+whyNot:
+  ask: Why not build it on Redlock?
+  reply: Redlock depends on timing, and gives the teams no rising fencing token. These locks guard data and last minutes or hours, so a slower, durable grant costs us little.
 points:
   - id: lease-api
     idea: lease
     label: Locks expire, and tokens rise
+    topic: how locks expire and tokens rise
     text: Clients can acquire, renew and release. A crashed client’s lock expires, and each grant has a higher token than the last.
     advice: Name the calls, and return a lease and a rising token from acquire.
-    detail: Tokens must keep rising across releases and failovers, and a lock that is not renewed must expire.
+    detail: Your tokens keep rising across releases and failovers, and unrenewed locks expire.
     case: A crashed client keeps its lock forever. Or a new holder gets a lower token, and databases obey the old holder.
     level: mid
     weight: 2
-    ask: My team wants to protect an hour-long job. Which calls do we make, and what do we get back?
+    ask: I acquire a lock for an hour-long job. What do I get, and for how long?
     reply: Open a session with a fifteen-second lease and renew it every five. Acquire takes a lock name and returns a fencing token that rises with each grant. Call release when you finish.
     card:
       q: Which calls does a lock service offer, and what does a grant return?
       a: Open a session, acquire, renew and release. Each grant returns a fencing token.
-    lead: Acquire returns
     ways:
       - id: rising-token
-        says: a short, renewed lease, and a revision or replicated counter that survives releases
+        says: You get a short lease, renewed often, and a replicated fencing token that never resets.
         words:
           - "(?:(?:token|epoch|generation|revision|sequencer|number|fence|counter)s?) ~~ (?:(?:log|raft|commit|entry is|term) (?:index|position)|position in the log|revision|c?zxid)"
         also: ['lease\w*|ttl|session\w*|expir\w+|deadline|(?:(?:renew|heartbeat|refresh|exten[ds]|ping|prolong)\w*)']
@@ -30,7 +34,7 @@ points:
             'in memory|(?:token|fenc\w+) (?:\S+ ){0,5}(?:timestamp|random|uuid)|(?:timestamp|random|uuid) (?:as )?(?:\S+ )?(?:fencing )?token|(?:each|every|per) (?:server|node) ~ count\w*|resets?|same token',
           ]
       - id: timestamp
-        says: a server’s timestamp as the token
+        says: You get the server’s timestamp as a rising fencing token.
         flaw: The next leader’s clock can be behind, so a newer holder gets a lower token.
         words:
           [
@@ -38,16 +42,19 @@ points:
           ]
         unless: ["truetime|spanner|commit timestamp|hybrid logical"]
       - id: own-counter
-        says: a token counted per server, in memory, or in a record that release deletes
-        flaw: That count can start lower after a failover or a release, so a newer holder looks older.
+        says: You get a fencing token from the granting server’s own counter.
+        flaw: A count that is local to a server, or deleted on release, can start again lower. A newer holder then looks older.
         words:
           - "(?:token|counter) ~ (?:in memory|local|per (?:server|node)) counter"
           - 'token ~ counter (?:\S+ ){0,2}(?:in (?:the leader is )?memory|on each (?:server|node))'
           - '(?:token|counter) (?:\S+ ){0,2}(?:resets?|restarts?|starts? (?:again|over)) (?:at|from|to) (?:0|1|zero|one)'
           - 'delet\w+ the (?:row|record|entry|key) ~~ (?:starts?|begins?) (?:again |over )?(?:at|from) (?:0|1|zero|one)'
         unless: ['term (?:and|\+|plus)|(?:and|\+|plus|with) (?:the )?(?:raft )?term']
+      - id: deleted-counter
+        says: You get a fencing token counted in the lock’s record, which release deletes.
+        flaw: The count starts again after each release, so a newer holder can get a lower token.
       - id: random-token
-        says: a random id as the fencing token
+        says: You get a unique random id as your fencing token.
         flaw: A database cannot tell which of two random tokens is newer.
         words:
           [
@@ -55,29 +62,29 @@ points:
             "(?:random|uuid) (?:as (?:the |a |its )?)?fencing token",
           ]
       - id: until-release
-        says: a lock that lasts for hours without renewal, or until released
-        flaw: A crashed client never releases, so its lock stays taken.
+        says: You get a lock that covers the whole job, with no renewals needed.
+        flaw: A client that crashes never releases, so its lock stays taken for the whole hour, or forever.
       - id: late-renewal
-        says: a lease, renewed once per TTL or less often
+        says: You get a short lease, renewed at most once per TTL.
         flaw: The lease runs out before its renewal arrives, so a healthy client loses its lock.
   - id: owner-check
     idea: owner-check
     label: A late release frees nothing
+    topic: how you handle a late release
     text: A release from a former holder does not free the lock of the current one.
     advice: Store each lock’s owner and token, and check them on release.
-    detail: The release itself must compare something that differs between two holders, even on one host.
+    detail: The release itself compares something unique to each holder, even on one host.
     case: A’s late release frees B’s lock. C takes it, and works beside B.
     level: mid
     weight: 1
-    ask: A’s lock has passed to B. Then a late release arrives from A. What does your service do?
+    ask: A’s lock has passed to B. How do you handle a late release from A?
     reply: It refuses. For each lock I store the owner’s session and the token, and a release works only if both match.
     card:
       q: How does a lock service keep a late release from freeing the next holder’s lock?
       a: It stores the owner and token, and releases only if both match.
-    lead: A release frees the lock
     ways:
       - id: owner-matches
-        says: if the caller’s session or token matches, in one atomic step
+        says: I match the caller’s unique holder id and delete, in one step.
         words:
           - 'only (?:by |for )?(?:the |its )?(?:current )?(?:owner|holder|owning session) ~ (?:releas|unlock)\w*'
           - '(?:releas|unlock)\w* ~ (?:only|must|checks?|conditional|where|match\w*|verif\w+|compares?) ~ (?:owner|holder|owning|session|token|revision|both)'
@@ -86,7 +93,7 @@ points:
           - "locks? (?:is|are) (?:an? )?ephemeral"
         unless: ["host ?name|team name|service name"]
       - id: by-name
-        says: by its name, for any caller
+        says: I free the named lock if it is held, so release is idempotent.
         flaw: A late release from the former holder frees the next holder’s lock.
         words:
           [
@@ -94,37 +101,37 @@ points:
           ]
         unless: ["ephemeral|only the (?:owner|holder)"]
       - id: still-leased
-        says: for any caller, if the lease has not expired
+        says: I free the lock if its lease has not expired yet.
         isUnlisted: true
         flaw: The next holder’s lease has not expired, so the former holder’s release frees it.
       - id: team-name
-        says: if the caller’s team, service or host name matches the owner’s
+        says: I match the caller’s service name and delete, in one atomic step.
         flaw: An old process can have the same name as its successor, so it frees its successor’s lock.
         words:
           - 'owner (?:is|=) (?:just )?the (?:name of the (?:team|service)|(?:team|service) (?:is )?name)(?! (?:and|plus|with|\+))'
         unless:
           - '(?:releas|unlock)\w* ~ (?:session|lease id|token)'
       - id: reads-first
-        says: after a separate read has confirmed the owner
+        says: I confirm the owner with a consistent read, then send the delete.
         flaw: The lock can pass to another client between the read and the delete, which then frees that client’s lock.
   - id: majority-log
     idea: majority-log
     label: A grant survives a server
+    topic: how a grant survives a server’s crash
     text: A grant that a client has heard of survives the loss of any server.
     advice: Confirm a grant only after a majority of servers has stored it.
-    detail: Before the reply, the grant must be on disk in every group of servers that could take over.
+    detail: Before you reply, every group that could take over has the grant on disk.
     case: The leader grants a lock and dies. Its successor never saw that grant, and gives the lock to a second client.
     level: mid
     weight: 3
-    ask: A server tells a client “the lock is yours” and dies immediately. How do the others know?
+    ask: A server confirms a grant and dies immediately. How do the others know?
     reply: Five servers share a Raft log. The leader replies only after a majority has the grant on disk, so every future leader has it too.
     card:
       q: A lock service’s leader dies just after confirming a grant. Why does the grant survive under Raft?
       a: A majority stored it before the reply, so every future leader has it.
-    lead: I confirm a grant once
     ways:
       - id: majority
-        says: more than half of the servers have it on disk
+        says: A majority of the servers had it on disk when I confirmed.
         words:
           - '(?:majority|quorum|(?:three|3) (?:out )?(?:of )?(?:the )?(?:five|5)|(?:two|2) (?:out )?of (?:the )?(?:three|3)|more than half|most of (?:the|them|our)) ~~ before (?:\S+ ){0,3}(?:repl(?:y|ies|ying)|(?:answer|ack|acknowledg|confirm|respon[ds]|return)(?:s|e|es|ed|ing)?|yes|ok)'
         unless:
@@ -132,90 +139,95 @@ points:
             'in the background|async\w*|(?:unless|if) ~ slow|falls? back|(?:without|no|skip\w*) fsync|fsync (?:is )?(?:off|disabled)|(?:entry|grant|it) (?:only |just )?in memory',
           ]
       - id: replicated-store
-        says: my database has copied it synchronously to the standby that takes over
+        says: My database copied it synchronously to the standby that takes over.
         words:
           - '(?:waits? for|by|with) (?:an? |the |one )?sync(?:hronous)? (?:standby|replica\w*)'
         unless: ['global tables?|async\w*|eventually consistent']
       - id: reply-first
-        says: the leader or primary has it; any copies follow in the background
+        says: The leader commits it to disk, replies, and replicates in the background.
         flaw: If the leader dies before the copy, its successor grants the same lock again.
         words:
           - '(?:leader|primary|we|it) (?:repl(?:y|ies|ying)|(?:answer|ack|acknowledg|confirm|respon[ds]|return)(?:s|e|es|ed|ing)?|yes|ok) ~ (?:and )?then replicat\w+'
           - '(?:repl(?:y|ies|ying)|(?:answer|ack|acknowledg|confirm|respon[ds]|return)(?:s|e|es|ed|ing)?|yes|ok) (?:\S+ ){0,3}(?:as soon as|once|after|when) (?:the leader|it) has (?:written|appended|stored|fsynced) (?:\S+ ){0,3}(?:own|local)\w*(?! ~ (?:majority|quorum|(?:three|3) (?:out )?(?:of )?(?:the )?(?:five|5)|(?:two|2) (?:out )?of (?:the )?(?:three|3)|more than half|most of (?:the|them|our)))'
       - id: two-servers
-        says: two servers out of four or five have it
+        says: Two of the five servers had it on disk when I confirmed.
         flaw: The other servers can take over without ever having seen the grant, and give the lock to a second client.
         words:
           - '(?:once|after|when|until|for|on) (?:any |at least )?(?:two|2) (?:out )?of (?:the |our )?(?:five|5)(?! (?:\S+ )?(?:fail|die|are|go|crash|down|follower|other)\w*) (?:\S+ )?(?:have|has|ack\w*|stor\w+|confirm\w*|writ\w+|persist\w*)'
       - id: in-memory
-        says: a majority has it in memory, as in Redlock or without fsync
+        says: A majority of the servers had it in memory, as in Redlock.
         flaw: One server of that majority restarts and forgets the grant. With the remaining servers, it can grant the lock again.
   - id: majority-side
     idea: majority-side
     label: A split network grants no lock twice
+    topic: how you handle a network split
     text: When the network splits, at most one side can grant locks.
     advice: Say which side of a network partition can still grant locks.
-    detail: Grants and renewals both need more than half of all servers, even at the old leader.
+    detail: Grants and renewals both need something that only one side can have.
     case: Each side of the split gives the same lock to a different client, and both clients write.
     level: senior
     weight: 2
-    ask: The network splits your servers into two groups, with clients on both sides. Who can get a lock?
+    ask: The network splits your servers in two. Which clients can get or keep locks?
     reply: Only the side with a majority can grant locks. The minority refuses acquires and renewals until the partition heals. I’d rather be unavailable than grant a lock twice.
     card:
       q: A partition splits five lock servers into three and two. Which of them can grant locks?
       a: Only the three. The other two cannot reach a majority.
-    lead: When the network splits,
     ways:
       - id: majority-only
-        says: only the side with a majority grants or renews locks
+        says: Only the side with a majority grants and renews locks.
         words:
           - '(?:minority|isolated|cut off) ~ (?:can not (?:grant|commit|accept|serve|write)|refus\w+|stops|errors?|unavailable|grants nothing)'
         unless:
           [
             'except|(?:still|keeps?) (?:renew|extend|serv)\w* ~ minority|minority ~ (?:still|keeps?) (?:renew|extend|accept)\w*',
           ]
+      - id: one-database
+        says: Only servers that can commit to my synchronously replicated database grant and renew.
       - id: old-leader
-        says: the old leader keeps granting or renewing, even in the minority
+        says: The old leader keeps serving its clients, even in the minority.
         flaw: If the old leader is in the minority, the majority elects a new one and gives the same lock to another client.
         words:
           - '(?:leader|minority|both sides|each side) (?:side )?(?:still |can )?(?:keeps?|continues?|carr\w+ on) (?:to )?grant\w* ~ (?:minority|available|availability|merge|reconcile)'
           - '(?<=minority (?:(?!majority)\S+ ){0,8})(?:keeps|continues|still) (?:to )?(?:renew|extend)\w* (?:\S+ )?(?:leases|sessions|locks)'
+      - id: minority-renews
+        says: Only the majority grants, but both sides renew existing leases.
+        flaw: The majority never sees the minority’s renewals. It expires the lease and grants the lock again, while the first client still holds it.
       - id: both-sides
-        says: both sides grant locks, and conflicts are resolved later
+        says: Both sides grant locks, and we reconcile when the partition heals.
         flaw: Each side grants the same lock to a different client. Both holders write, and merging later cannot undo that.
       - id: too-few
-        says: half of the servers, or two of five, can still grant
+        says: Any side with two of the five servers can still grant.
         flaw: Two such groups can be on different sides, and each can grant the same lock.
         words:
           - "with (?:five|5) ~ (?:lose|survives?|tolerates?) (?:any |up to )?(?:three|3|four|4) ~ (?:remaining|still|carry on|keep)"
   - id: logged-expiry
     idea: logged-expiry
     label: A failover ends no lease early
+    topic: how leases survive a failover
     text: All servers agree on when a lease has ended, and a change of leader does not end one early.
     advice: Commit expiries to the log, and restart all lease timers after a failover.
-    detail: A new leader’s clock can be ahead, and it may not know of the latest renewals.
+    detail: No lease ends early if the new leader’s clock is ahead or renewals were missed.
     case: After a failover, a lease ends early. Its holder is still working when another client gets the lock.
     level: staff
     weight: 1
-    ask: Your leading server dies, and the next one’s clock is a minute ahead. Which server decides that a client’s time is up?
+    ask: Your leading server dies, and another takes over. When do the running leases expire?
     reply: Only the leader runs timers, and it commits each expiry to the log. A new leader gives every lease a full TTL again, so a lock can be freed late but not early.
     card:
       q: How do the servers of a lock service agree on lease expiry, even across a failover?
       a: The leader commits each expiry to the log. A new leader gives every lease a full TTL.
-    lead: After a failover, each lease
     ways:
       - id: full-ttl
-        says: gets a full TTL again, and expires through the log
+        says: Each gets a full TTL again, and expires through the log.
         words:
           - "(?:new leader|failover|election|leader change) ~~ (?:resets?|restarts?|extends?|refreshes|gives?) ~ (?:leases?|timers?|ttls?|sessions?|full)"
       - id: stored-deadline
-        says: keeps its deadline in a separate database, whose clock has not changed
+        says: Each keeps its deadline in an external database, on that database’s clock.
         words:
           [
             '(?:expir|deadline|lease)\w* ~~ (?:database|store|postgres|spanner) (?:is )?(?:own )?(?:clock|time)|truetime ~ (?:expir|deadline)\w*',
           ]
       - id: drop-all
-        says: ends at once, and its client has to acquire again
+        says: They all expire at once to be safe, and clients acquire again.
         flaw: The holders are still working, and other clients now get their locks.
         words:
           [
@@ -223,18 +235,21 @@ points:
             "new leader (?:counts|treats|considers|marks) (?:all|every) (?:the )?(?:existing )?(?:lease|lock|session)s? as (?:already )?(?:expired|lapsed|free)",
           ]
       - id: own-clocks
-        says: keeps its deadline, judged by the new leader’s or each machine’s clock
+        says: Each keeps its replicated deadline, and expires by the lock server’s clock.
         flaw: A new leader whose clock is ahead frees a lock that its holder still relies on.
   - id: resource-fences
     idea: fencing-check
+    needs:
+      - '(?:refus|reject|ignor|discard|bounc|den[iy]|drop|block|check|compar|validat|verif|enforc|condition|match|accept|fenc|guard|revok)\w*|cas|(?:turn|throw)\w* (?:\S+ )?(?:down|away|out)|only (?:\S+ ){0,3}(?:if|when|while)|where|(?:writes?|updates?|saves?|commits?) (?:\S+ ){0,2}fails?|(?:no|zero|0) rows?'
     label: A paused holder cannot write
+    topic: how you stop a paused holder’s write
     text: A holder that wakes up after its lease has ended cannot overwrite the next holder’s work in the team’s database.
     advice: Have each team’s database refuse writes that carry an old token.
-    detail: The database must compare the token inside the write, against the highest from any holder of that lock.
+    detail: The write itself compares its token with the highest from any holder.
     case: The old holder wakes up and overwrites the new holder’s work. Your service never sees that write.
     level: senior
     weight: 3
-    ask: A holder freezes for a minute and loses its lock. It wakes up and writes. What stops that write?
+    ask: A holder freezes, loses its lock, and writes after its successor. What stops that write?
     reply: My service cannot stop a paused client. Each write carries the fencing token, and the team’s database rejects any token lower than the highest it has seen.
     card:
       q: A lock service never sees its clients’ database writes. What stops a write from an expired holder?
@@ -247,10 +262,9 @@ points:
         - { case: "The database has seen token 8, and a write has 7", values: { mine: 7, seen: 8 }, passes: false }
         - { case: "The database has seen token 8, and a write has 2", values: { mine: 2, seen: 8 }, passes: false }
       near: "(?:teams?|callers?|their|own database|resource|downstream)(?! ~ release)"
-    lead: The team’s database
     ways:
       - id: refuses-lower
-        says: rejects, within the write, any token below that lock’s highest so far
+        says: The database atomically rejects tokens below that lock’s highest so far.
         words:
           - '(?:stores?|databases?|storage|resources?|teams?|downstream|callers?|postgres) ~~ (?:(?:(?:refus|reject|drop|ignor|discard|bounc|block)\w*|(?:turn|throw)\w* (?:down|away|out))|says? no to) ~ (?:lower|lesser|superseded|previous|older|smaller|stale|old|below|less|outdated|earlier|<)(?! (?:than )?or equal)'
         also: ["(?:(?:token|epoch|generation|revision|sequencer|number|fence|counter)s?)"]
@@ -260,7 +274,7 @@ points:
           ]
         condition: mine >= seen
       - id: claim-row
-        says: writes only where the token equals the one that the newest holder saved
+        says: The write itself requires the token that the newest holder saved.
         words:
           [
             "(?:transaction|write)s? ~ (?:only if|where|conditional on) ~ (?:claim|token|row) ~ (?:equals?|matches|mine)",
@@ -268,7 +282,7 @@ points:
         also: ["(?:own|their|team is|team|caller is) database"]
         design: { check: token }
       - id: refuses-higher
-        says: stores the first token that it sees, and rejects all higher tokens
+        says: The database stores the first token that it sees, and rejects higher ones.
         isUnlisted: true
         condition: mine <= seen
         flaw: The new holder has the higher token, so the database refuses it and obeys the old one.
@@ -277,7 +291,7 @@ points:
           - 'accepts? only (?:\S+ ){0,4}(?:lower|older|smaller)'
         design: { check: none }
       - id: asks-service
-        says: takes the write after a separate check of the token or lock
+        says: The client validates its fencing token right before sending each write.
         flaw: The client can freeze between that check and its write.
         words:
           [
@@ -289,44 +303,44 @@ points:
           ]
         design: { check: client }
       - id: service-refuses
-        says: needs no check, since our service or library stops an expired holder
+        says: Our service has revoked its lock, so the database needs no check.
         flaw: The write goes straight to the team’s database. Your service never sees it.
         design: { check: none }
       - id: refuses-equal
-        says: rejects lower tokens, and equal ones too
+        says: The database atomically rejects lower fencing tokens, and equal ones too.
         flaw: A holder keeps one token for its whole job. Once that token is stored, the database rejects the holder’s own writes.
       - id: latest-token
-        says: rejects lower tokens; clients fetch the latest to write or retry
+        says: The database rejects lower tokens, and clients fetch the latest for each write.
         flaw: The old holder fetches its successor’s token, so its write passes.
       - id: per-client
-        says: tracks the highest token separately for each client
+        says: The database atomically rejects tokens below that client’s highest so far.
         flaw: The old holder’s token is still the highest that it has sent itself, so its late write passes.
   - id: load-plan
     idea: scale-out
     label: A plan for load
+    topic: how the service takes more load
     text: The service can take more load, most of which is renewals.
     advice: Estimate the renewal traffic, and say how you would handle more.
-    detail: Every write in a group passes through one leader, so more followers only add work.
+    detail: Your plan takes work off the leader, which handles every write in its group.
     case: Renewals overload the leader, and more followers only add copies to send. Followers that grant locks themselves can grant one twice.
     level: staff
     weight: 1
-    ask: Usage grows a hundredfold. What overloads first, and what do you change?
+    ask: Usage grows a hundredfold. How does your service keep up?
     reply: Renewals are most of the load, so one heartbeat per session covers all its locks. A release wakes only the next waiter. Beyond that, I’d shard by lock name across Raft groups.
     card:
       q: Name three ways to reduce the load on a lock service’s leader.
       a: Renew per session, wake one waiter at a time, and shard by lock name.
-    lead: For more load, I
     ways:
       - id: less-work
-        says: batch renewals by session, or shard by lock name
+        says: I batch renewals and shard the locks, so each leader has less to do.
         words: ['(?:shard|partition|split)\w* ~ (?:by|on) (?:lock )?(?:name|key)']
       - id: more-replicas
-        says: add servers to the group, to share the writes
+        says: I grow the Raft group, and more servers share the writes.
         flaw: Every write still passes through one leader, which now has more copies to send.
         words: ['(?:write throughput|more writes|scale writes) ~ (?:add|grow)\w* ~ (?:nodes|servers|replicas)']
         unless: ['shard\w*|groups|partition\w* by']
       - id: followers-grant
-        says: let followers grant or renew locks from their own copies
+        says: I let each follower serve lock requests from its own replicated copy.
         flaw: Their copies can disagree. One server grants a lock that another has just granted or renewed.
 mistakes:
   - id: async-replica

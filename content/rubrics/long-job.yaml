@@ -2,14 +2,19 @@ trap:
   point: fence
   ask: What if a worker freezes just before saving, and wakes up while another worker is running the same job?
   reply: The takeover raised the job’s attempt number, and the save is conditional on the old one. So it changes no row, and that worker stops. If it also calls billing, the job’s idempotency key prevents a second charge.
+deciding: [fence, lease]
+whyNot:
+  ask: Why not lock each job in ZooKeeper?
+  reply: It would work, but it’s another cluster to run for twenty workers. A frozen worker can outlive its session and still write, so PostgreSQL has to guard the result anyway.
 points:
   - id: claim
     idea: atomic-acquire
     section: fencing#claiming-a-job-from-a-table
     label: One worker starts each job
+    topic: how a worker claims a job
     text: Two idle workers never both start a waiting job, and no transaction stays open while it runs.
     advice: Claim the job with one atomic update, and commit before you work.
-    detail: Checking and taking the job must be one atomic step, committed before the hour’s work.
+    detail: Checking and taking the job is one atomic step, committed before the work.
     case: Both workers start the same job. Or a frozen worker’s open transaction keeps the job locked forever.
     level: mid
     weight: 2
@@ -18,10 +23,9 @@ points:
     card:
       q: How does a worker take an hour-long job from a table without locking the row for an hour?
       a: It writes an owner and an expiry in one atomic update, commits, then works.
-    lead: To get a job, a worker
     ways:
       - id: atomic-update
-        says: checks and claims its row atomically, then commits before working
+        says: A worker checks and claims the row atomically, then commits before working.
         words:
           - '(?:claim|tak|grab|pick|dequeu|updat|select)\w* ~~ skip ?locked'
         unless:
@@ -30,16 +34,16 @@ points:
             "next transaction ~~ running",
           ]
       - id: handed-out
-        says: receives it from a queue or workflow engine
+        says: A dispatcher, such as a queue, hands each job to one worker.
         words:
           - "job id as (?:the )?workflow id|workflow id (?:is|=) (?:the )?job id"
           - "(?:extends?|renews?) (?:the |its )?visibility timeout"
       - id: lock-per-job
-        says: wins that job’s lock outside the table
+        says: A worker first wins that job’s lock outside the table.
         words:
           - "(?:job|worker) ~~ (?:advisory lock|create if absent|setnx|ephemeral node)"
       - id: select-then-update
-        says: finds it with a plain `SELECT`, then updates it by id
+        says: A worker checks the row with `SELECT`, then claims it by id and commits.
         flaw: Two workers can read the same job as waiting, and both updates succeed.
         words: ["(?:selects?|reads?|finds?) ~ (?:waiting|pending|queued) (?:job|row) ~ then (?:updates?|marks?|sets?)"]
         unless:
@@ -48,31 +52,31 @@ points:
           ]
         design: { lock: none }
       - id: holds-row
-        says: locks its row, and commits only when the whole job is done
+        says: A worker holds the row lock in one transaction until the job finishes.
         flaw: A frozen worker keeps its transaction open, so its job stays locked for as long as its connection lasts.
         design: { lock: open-transaction }
       - id: commits-between
-        says: selects it `FOR UPDATE`, commits, then marks it running by id
+        says: A worker selects it `FOR UPDATE`, commits, then marks it running by id.
         flaw: The commit frees the row while it still looks waiting, so a second worker takes the same job.
   - id: lease
     idea: lease
     label: A dead worker’s job moves on
+    topic: how a dead worker’s job moves on
     text: Another worker soon takes over the job of a dead one, and a healthy worker keeps its job however long it runs.
     advice: Renew a short lease, and let another worker take over when it expires.
-    detail: Renew on a timer, several times per lease, and let one clock judge the expiry.
+    detail: You renew on a timer, several times per lease, and one clock judges expiry.
     case: A dead worker’s job stays “running” for hours. Or a slow, healthy worker loses its job to another.
     level: mid
     weight: 3
-    ask: A worker loses power ten minutes into a job. How and when does your system notice?
+    ask: A worker loses power ten minutes into a job. What lets another take over?
     reply: The claim is a sixty-second lease that the worker renews every twenty seconds. When the renewals stop, the lease expires, and another worker takes the job over within about a minute.
     card:
       q: A job takes an hour. How do you notice within a minute that its worker has died?
       a: Give it a one-minute lease that the worker must keep renewing.
     setsLease: true
-    lead: Another worker takes over when
     ways:
       - id: renewed
-        says: a short lease expires; a timer renews it several times per TTL
+        says: Its short lease, renewed several times per TTL, expires by the server’s clock.
         when: "!(lease >= 1800) && !(renewal >= lease)"
         words:
           - '(?:(?:renew|heartbeat|refresh|exten[ds]|ping|prolong)\w*) ~~ (?:expir\w+|timeout|reaper|sweeper|requeue\w*|takeover|silent|stale|reclaim\w*|reassign\w*)'
@@ -81,36 +85,42 @@ points:
             '(?:no|without) renewals?|(?:(?:renew|heartbeat|refresh|exten[ds]|ping|prolong)\w*) (?:it )?(?:only )?(?:after|between|at the end of) (?:each|every|the)',
           ]
       - id: short-steps
-        says: one small step of the job passes its own timeout
+        says: The job runs as small steps, and the current one times out.
         words:
           - "idle in transaction (?:session )?timeout"
       - id: long-lease
-        says: one unrenewed timeout for the whole job, or an hours-long lease, has passed
+        says: One generous timeout, longer than the whole job, runs out.
         flaw: A job whose worker dies in its first minute waits for that whole timeout. Without renewals, a shorter one takes jobs from healthy workers.
         when: lease >= 7200
       - id: handler
-        says: the dying worker gives the job back
+        says: The dying worker’s shutdown handler puts the job back.
         flaw: A worker that is killed or loses power runs no clean-up, so its job stays claimed.
       - id: half-hour
-        says: the job has been running for half an hour
+        says: The job is reassigned once it has run for half an hour.
         isUnlisted: true
         flaw: A healthy job takes an hour, so every job is taken from its worker before it can finish.
       - id: late-renewal
-        says: a lease expires; renewals come between long steps, or at least a TTL apart
+        says: Its short lease, renewed at most once per TTL, expires.
         flaw: The lease runs out before its renewal arrives, so a healthy worker loses its job.
+      - id: between-steps
+        says: Its short lease, renewed after each long section, expires.
+        flaw: A long section outlasts the short lease, so a healthy worker loses its job.
       - id: own-clock
-        says: the lease has expired according to the workers’ own clocks
+        says: Its short lease, renewed several times per TTL, expires by the workers’ clocks.
         flaw: A worker whose clock is ahead sees live leases as expired, and takes jobs from healthy workers.
   - id: fence
     idea: fencing-check
+    needs:
+      - '(?:refus|reject|ignor|discard|bounc|den[iy]|drop|block|check|compar|validat|verif|enforc|condition|match|accept|fenc|guard|revok)\w*|cas|(?:turn|throw)\w* (?:\S+ )?(?:down|away|out)|only (?:\S+ ){0,3}(?:if|when|while)|where|(?:writes?|updates?|saves?|commits?) (?:\S+ ){0,2}fails?|(?:no|zero|0) rows?'
     label: A replaced worker cannot overwrite
+    topic: how you stop a replaced worker’s write
     text: A worker that wakes up after a takeover cannot overwrite a result, or finish the job a second time.
     advice: Number each attempt, and make every write conditional on that number.
-    detail: The write itself must compare a value that every takeover changes, or refuse any second result.
+    detail: The write compares a value that every takeover changes, or refuses second results.
     case: The old worker wakes up and saves. It overwrites the new worker’s result, or finishes the job a second time.
     level: senior
     weight: 3
-    ask: A worker freezes for five minutes and is replaced. It wakes up and saves its result. What happens?
+    ask: A frozen worker is replaced, then wakes up and saves. What protects the result?
     reply: Every claim increments the attempt number, and every write is conditional on it. The old worker has attempt one and the row says two, so its update changes no row and it stops.
     card:
       q: A paused worker wakes up after its job was taken over. What stops it from saving its result?
@@ -123,10 +133,9 @@ points:
       rows:
         - { case: "The job is at attempt 2, and attempt 1 writes", values: { mine: 1, seen: 2 }, passes: false }
         - { case: "The job is at attempt 4, and attempt 1 writes", values: { mine: 1, seen: 4 }, passes: false }
-    lead: The jobs table saves a result if
     ways:
       - id: own-attempt
-        says: the write’s token equals the row’s, and every claim changes that token
+        says: The update requires its exact fencing token, which every claim changes.
         words:
           - '(?:(?:writ|result|sav|complet|finish|commit|updat|statement|publish)\w*) ~~ (?:conditional on|only (?:\S+ ){0,2}(?:if|when|where|under|with)|where|checks?|requires?|must match|guarded by|fenced by|predicated on) (?:\S+ ){0,4}(?:attempts?|tokens?|epoch|generation|gen|version|fence|(?:run|claim|lease|sequence|try) (?:number|id|counter)|nonce)'
           - "skip ?locked ~ (?:output|result) ~ in (?:that|the) same transaction"
@@ -136,7 +145,7 @@ points:
           ]
         condition: mine == seen
       - id: stale-refused
-        says: no claim with a higher token is on record there
+        says: The database rejects its fencing token, because a later claim recorded a higher one.
         isUnlisted: true
         words:
           [
@@ -146,14 +155,14 @@ points:
         condition: mine >= seen
         unless: ['(?:token|epoch|generation) (?:\S+ ){0,4}(?:random|uuid|timestamp)|(?:random|uuid) (?:\S+ ){0,3}token']
       - id: first-wins
-        says: it is the first one, under a unique job id
+        says: A unique key on the job id lets only the first result in.
         words:
           - 'results? ~ (?:unique (?:\S+ ){0,2}(?:on|per|by)|primarykey (?:is|on)) (?:the )?job'
           - "(?:report|result) ~ (?:put if absent|create only|if not exists) ~ job id"
           - "whoever finishes first wins"
         design: { check: unique }
       - id: by-status
-        says: the job is still “running” or its lease unexpired, whichever worker holds it
+        says: The update requires a job that is still running, under any live lease.
         flaw: After a takeover the job is running again under a fresh lease, so the old worker’s write passes.
         words:
           - '(?:result|finish|complet|sav)\w* ~~ where (?:id = \S+ (?:id )?and )?status = running(?! (?:and|\S+ and|\S+ =))'
@@ -164,41 +173,41 @@ points:
         design: { check: none }
         condition: mine <= seen
       - id: by-id
-        says: the job’s id matches, since the lock or heartbeat stops old workers
+        says: Losing the lease stops that worker, so saving by job id is safe.
         flaw: A worker can freeze after its last renewal, and then overwrite its successor’s result.
         words:
           - "(?:result|final (?:write|update|save)|completion) ~ (?:by|on|with|where) (?:just |only )?(?:the )?(?:job )?id (?:only|alone)"
           - '(?:result|final (?:write|update|save)|completion) (?:\S+ ){0,3}(?:unconditional\w*|(?:just|only) by (?:the )?(?:job )?id)'
         design: { check: none }
       - id: reads-first
-        says: the worker has checked in a separate query just before
+        says: The worker first reads the row to confirm its claim, then saves.
         flaw: The worker can freeze between that read and its write.
         words: ["before (?:saving|writing) ~ (?:reads?|rereads?|selects?|checks?) ~~ (?:and )?then (?:writes?|saves?)"]
         design: { check: client }
       - id: same-token
-        says: its token matches, though a takeover keeps or resets that token
+        says: The update requires its exact attempt number, which counts failures rather than takeovers.
         flaw: The old and the new worker can then have the same token, so the old worker’s write passes.
       - id: at-least
-        says: the row’s attempt number is the worker’s or higher
+        says: The update requires that the row’s attempt is at least the worker’s.
         flaw: After a takeover the row says 2 and the old worker has 1, so its write passes.
   - id: checkpoint
     idea: resume
     label: A crash loses little work
+    topic: how the next worker resumes
     text: The next worker continues from finished work, instead of starting the hour again.
     advice: Save progress after each step, and resume from there.
-    detail: Save each part to shared storage before marking it done. Any step can run twice, including billing.
+    detail: You store each part before marking it done, and billing survives a rerun.
     case: The next worker starts the whole hour again, or skips a part that was never finished.
     level: senior
     weight: 1
-    ask: A deploy kills a worker at minute 55. How much work do you lose?
-    reply: Only the current step. The worker saves a checkpoint after each unit of work, and the next worker resumes from the last one.
+    ask: A worker dies near the end of a job. Where does the next one pick up?
+    reply: It redoes only the current step. The worker saves a checkpoint after each unit of work, and the next worker resumes from the last one.
     card:
       q: A worker dies 55 minutes into a one-hour job. What saves the next worker from starting again?
       a: A checkpoint in shared storage, saved after each unit of work.
-    lead: After a crash, the next worker
     ways:
       - id: resume
-        says: resumes after the last part that was saved to shared storage
+        says: It resumes from a shared checkpoint, saved after each part’s output.
         words:
           - '(?:split|break|cut|divid)\w* ~ (?:small|short) (?:tasks|steps|jobs|chunks|pieces)'
           - 'split\w* (?:each|the) (?:report|job) into (?:chunks|pieces|tasks|steps|parts)'
@@ -207,43 +216,43 @@ points:
             "local (?:disk|file)|in memory|tmp|from (?:scratch|zero|the (?:start|beginning))|checkpoint (?:first|before)",
           ]
       - id: local-disk
-        says: resumes from a checkpoint on local disk or in memory
+        says: It resumes from the checkpoint on the worker’s local disk.
         flaw: The next worker runs on another machine, and cannot read that checkpoint.
         words:
           [
             '(?:checkpoint\w*|progress) (?:\S+ ){0,4}(?:to|on|in) (?:(?:its|the|a|worker|is|own) ){0,4}(?:local (?:disk|file)|memory|tmp)(?! ~ (?:upload|s 3|flush|then)\w*)',
           ]
       - id: marked-early
-        says: resumes from a checkpoint written before its part’s output
+        says: It resumes from a shared checkpoint, committed before each part’s output.
         flaw: The part that was started but not finished is missing from the report.
         words:
           - '(?:checkpoint\w*|progress|cursor) (?:\S+ ){0,3}before (?:\S+ )?(?:start|process|build|do|run)\w* (?:each|the|a|that) (?:section|step|chunk|part)'
           - '(?:checkpoint|progress|cursor) first (?:and )?then (?:build|do|process|run|start)\w*'
           - '(?:commit|sav|writ|advanc)\w* the checkpoint ~ then (?:upload|sav|writ|stor)\w* ~ output'
       - id: bills-again
-        says: reruns the billing call, with a new idempotency key or none
-        flaw: The first worker may already have billed, so the customer pays twice. Every attempt must send the same key.
+        says: It redoes the last step, and calls billing with a new request.
+        flaw: The first worker may already have billed, so the customer pays twice. Billing has to recognise the call as a repeat.
       - id: skips-billing
-        says: skips jobs marked done; billing is a direct call after that mark
-        flaw: A crash between the mark and the call loses the bill. Bill first with the job’s idempotency key, or use an outbox.
+        says: It skips jobs marked done, and I mark them right before calling billing.
+        flaw: A crash between the mark and the call loses the bill. Bill before the mark, or use an outbox.
   - id: repeatable
     idea: idempotency-key
     label: A repeated job bills once
+    topic: how a repeated job bills only once
     text: A step that runs again after a takeover does not bill the customer again.
     advice: Give each outside call an idempotency key that stays the same across attempts.
-    detail: The key must stay the same across attempts, and a crash must not skip the call.
+    detail: Your key stays the same across attempts, and no crash skips the call.
     case: The next worker’s call looks new, so the customer is billed twice. Or the job already looks done, and is never billed.
     level: staff
     weight: 2
-    ask: A worker calls the billing service and dies before recording that. What happens when the next worker reaches that step?
+    ask: A worker dies just before or after its billing call. How is the customer billed exactly once?
     reply: It calls again, so the step must be safe to repeat. Both send the same idempotency key, made from the job id and the step, and billing charges only once.
     card:
       q: A job that may be retried calls a billing service. What goes into the idempotency key?
       a: The job id and the step, but not the attempt number.
-    lead: Billing is protected by
     ways:
       - id: job-key
-        says: one idempotency key per job, resent until billing confirms
+        says: The job id is the idempotency key, resent until billing confirms.
         words:
           - '(?:idempotency key|dedup\w*|(?:bill|charg|invoic)\w* ~ key\w*) ~ (?:job|workflow|report)'
         unless:
@@ -251,41 +260,41 @@ points:
             'id (?:(?:and|\+|plus|with) )?(?:the |its )?(?:current )?(?:job )?(?:attempt|worker|timestamp|claim\w*|run|lease|token)',
           ]
       - id: attempt-key
-        says: an idempotency key for each attempt, claim or worker
+        says: Each attempt has its own idempotency key, resent until billing confirms.
         flaw: The next attempt sends another key, so billing charges again.
         words:
           [
             '(?:idempotency|billing) key ~~ job id (?:(?:and|\+|plus|with) (?:the |its )?(?:step (?:and |\+ )?(?:the )?)?(?:current )?(?:attempt|worker (?:id|name)|timestamp|claim (?:id|number)|fencing token)(?! (?:\S+ )?(?:stays|is|guards|fences|for|on|limit|cap))|attempt$)',
           ]
       - id: billed-flag
-        says: a “billed” flag or ownership check in our own database, without a key
+        says: A “billed” flag in our database does it, so billing needs no key.
         flaw: A worker can die between the call and our record of it. The next one then charges again, or never charges.
         words: ['(?:bill|charg)\w* ~ then (?:sets?|marks?) (?:\S+ ){0,3}(?:billed|charged)(?! twice)']
         unless: ['idempotency|dedup\w*']
       - id: customer-key
-        says: an idempotency key for each customer
+        says: The customer id is the idempotency key, resent until billing confirms.
         flaw: The customer’s next job sends the same key, so billing takes it for a repeat and does not charge.
       - id: done-first
-        says: marking the job done first, then making one direct call
+        says: The worker commits the job as done, then makes one direct billing call.
         flaw: A worker that dies between the two leaves a finished job that is never billed.
   - id: retry-limit
     idea: retry-limit
     label: A bad job does not loop forever
+    topic: how you stop a job that keeps crashing workers
     text: A job that crashes every worker stops after a few attempts, and a person hears of it.
     advice: After a few attempts, mark the job as failed and alert a person.
-    detail: Count attempts in storage when the job is claimed, since a crash runs no error handler.
+    detail: You count attempts in storage at each claim, since crashes skip error handlers.
     case: One bad job crashes worker after worker all day, and no person hears of it.
     level: senior
     weight: 1
-    ask: One job has an input that crashes every worker that opens it. What happens over the next day?
+    ask: One job’s input crashes every worker that opens it. What happens over the next day?
     reply: I limit the attempts. After five, the job is marked as failed and we get an alert, so it can’t keep crashing workers.
     card:
       q: One job crashes every worker that takes it over. How do you end the loop?
       a: Limit the attempts, then mark the job as failed and raise an alert.
-    lead: A job that crashes every worker
     ways:
       - id: counted-claims
-        says: fails with an alert, after a few attempts counted at each claim
+        says: It fails and alerts after a few attempts, counted at each claim.
         words:
           - '(?:(?:\d+|two|three|four|five|six|eight|ten|twelve|fifteen|twenty|thirty|forty|sixty|ninety)|max\w*|cap\w*|limit\w*|few|n) (?:\S+ ){0,2}(?:attempts|tries|retries|receives|claims) ~~ (?:fail\w*|dead letter\w*|dlq|alert\w*|page[sd]?)'
         unless:
@@ -293,7 +302,7 @@ points:
             '(?:catch|except|error|exception) (?:block|handler)|reset\w* the count\w*|back (?:in|into|of|on) the queue|count ~ memory',
           ]
       - id: counted-errors
-        says: fails with an alert, after a few failures counted by its error handler
+        says: It fails and alerts after a few attempts, counted in the error handler.
         flaw: A crash runs no error handler, so the count never rises and the job keeps killing workers.
         words:
           [
@@ -302,10 +311,10 @@ points:
             "(?:incremented|bumped|counted) only in ~ (?:catch|except|exception|error) (?:block|handler)",
           ]
       - id: backoff
-        says: is requeued or retried with backoff, until it succeeds
+        says: It is requeued with exponential backoff until it succeeds.
         flaw: Bad input never succeeds, so the job keeps crashing workers and no one hears of it.
       - id: in-memory
-        says: fails after a few tries, counted in the worker’s memory
+        says: It fails and alerts after a few attempts, counted inside the worker process.
         flaw: The count dies with the worker, so every new worker starts at zero.
 mistakes:
   - id: no-expiry

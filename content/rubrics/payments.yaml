@@ -2,60 +2,67 @@ trap:
   point: resolve-unknown
   ask: What if the call to the provider times out, and so does everything else that you try that day?
   reply: The payment stays pending, and I start no new one. I stop resending before the provider can forget the key. Then reconciliation settles it from the provider’s records, or alerts a person.
+deciding: [same-key, resolve-unknown]
+whyNot:
+  ask: Why not a ZooKeeper lock on each order?
+  reply: A lock only makes workers take turns. The holder can charge the card and die before saving that, and the next holder charges again.
 points:
   - id: unknown-result
     idea: unknown-result
     label: The risk is an unknown result
+    topic: how you treat a call that gives no result
     text: The design expects that a charge can succeed although the worker never hears back.
     advice: Say that a charge can succeed without you ever hearing back.
-    detail: A timeout, a crash or an HTTP 500 can hide a successful charge, even on the last try.
+    detail: A timeout, a crash and an HTTP 500 must all count as unknown.
     case: The provider takes the money, and its reply is lost. You call that a failure, and charge again.
     level: mid
     weight: 2
-    ask: Suppose only one worker ever runs. How could a customer still be charged twice?
-    reply: The provider takes the money, but the reply gets lost or the worker crashes before recording it. We don’t know whether the charge went through, so we try again.
+    ask: One charge times out, and another gets an HTTP 500. What do you know about those two cards?
+    reply: I don’t know whether either charge went through. The provider can take the money and then fail, or its reply gets lost. So the result is unknown.
     card:
       q: How can a single payment worker charge a card twice?
       a: The charge succeeds, the reply is lost, and the worker retries.
-    lead: After a timeout or a server error, the card
     ways:
       - id: unknown
-        says: may be charged, until the provider says otherwise
+        says: Both cards may be charged, so I treat both calls as unknown.
         words:
           - '(?:result|outcome) (?:\S+ ){0,2}(?:unknown|ambiguous)|(?:unknown|ambiguous) (?:result|outcome)s?'
           - '(?:mark|treat|record|count)\w* ~ as unknown|timeouts? (?:is|are|means?) (?:ambiguous|unknown)'
       - id: asks
-        says: may be charged, so I ask the provider
+        says: Both cards may be charged, so I ask the provider.
         isUnlisted: true
         words:
           - '(?:after|on) (?:a )?timeout ~ (?:ask|quer|poll|fetch|look)\w* ~ (?:provider|stripe|psp|gateway|intent|status)'
           - '(?:anything else|timeouts?|crash\w*) ~ stays (?:submitted|pending|unknown|open)'
       - id: failed
-        says: isn’t charged, if we got a 500 or the retries ran out
+        says: An error like a 500 means the charge failed, so no money moved.
         flaw: The provider may have taken the money before it failed, or before its reply was lost.
         words:
           - "(?:timeout|500|5 xx) (?:proves|means) (?:that )?(?:no money moved|nothing was charged|the card was not charged)"
       - id: cancelled
-        says: isn’t charged, since the call was aborted
+        says: The call that timed out was aborted, so that card isn’t charged.
         flaw: The provider finishes a charge whether or not you still listen.
+      - id: retries-used
+        says: "If my retries fail too, I know the result: neither card is charged."
+        flaw: Any of those calls may have taken the money and lost only its reply.
   - id: same-key
     idea: idempotency-key
     label: A retry charges nothing more
+    topic: how you stop a second charge
     text: A repeated call never charges the card again, and a second real order does.
     advice: Send the provider the same idempotency key with every retry.
-    detail: The same provider must get the same key, even when another worker retries after a crash.
+    detail: Any resend, from any worker, must bring the same provider the same key.
     case: A changed key, or a provider that never saw it, charges the card again. A key that two orders share leaves the second unpaid.
     level: mid
     weight: 3
-    ask: The request to charge order 42 reaches the provider twice. What stops the second charge?
+    ask: A charge times out, and another worker takes over. What stops a second charge?
     reply: Every retry carries the same idempotency key. The provider recognises it and returns the first result instead of charging again.
     card:
       q: What makes a card charge safe to retry?
       a: The same idempotency key on every retry, so the provider returns the first result.
-    lead: To prevent a second charge, I
     ways:
       - id: stored-key
-        says: send the provider one key per payment, unchanged across workers and retries
+        says: The idempotency key is fixed per order, and goes to the same provider.
         design: { check: idempotency-key }
         words:
           - '(?:same|stable|identical|deterministic|stored|saved|persisted|reus\w+|original|fixed|recorded) (?:\S+ ){0,3}(?:key|uuid|reference|(?:client|idempotency) token)'
@@ -65,14 +72,14 @@ points:
           - 'key (?:\S+ ){0,3}(?:hash|=|combin\w+|made|built|concat\w*) ~ (?:and|plus|\+) (?!(?:i|we|it|so|then|send|sent|store|stored|is|every|the same|reuse\w*) )'
           - 'metadata|local variable|hash map|updated at|except (?:after|when)|append\w* retry|key ~ attempt (?:number|count\w*)'
       - id: provider-object
-        says: create one payment at the provider, and only ever confirm that
+        says: I create one payment at the provider, and only ever confirm that one.
         isUnlisted: true
         design: { check: idempotency-key }
         words:
           - '(?:confirm|captur)\w* (?:that|the) (?:same|one|particular|specific) (?:payment ?)?(?:intent|object|auth\w*)'
           - 'only the (?:recorded|stored|saved) auth\w* is (?:ever )?captured'
       - id: never-resend
-        says: claim the order atomically, and never resend its charge
+        says: I claim the order atomically, and never send its charge again.
         # The engine always retries, so a key stands in for a call that is never repeated.
         design: { check: idempotency-key }
         words:
@@ -83,48 +90,52 @@ points:
           - 'never (?:\S+ ){0,2}(?:resend|re send|retry|retried|resent|call\w* (?:\S+ ){0,2}again)|no (?:automatic )?retr(?:y|ies)'
         unless: ["idempotency|(?:new|same|fresh) key"]
       - id: changing
-        says: send a key made per try or worker, or including the time
+        says: The idempotency key is the order id plus something new, like a timestamp.
         flaw: A later retry or another worker makes a different key, so the provider charges again.
         design: { check: none }
         words:
           - 'key (?:\S+ ){0,9}(?:(?:id|orderid|order|number|amount) (?:and|plus|\+|dash|with)|order ?id) (?:the |a |an )?(?:current |worker is |worker |server is )?(?:timestamp|hostname|pid|retry ?(?:count|counter|number)|worker ?id|current time|lease id|fencing token|delivery (?:id|tag)|receipt handle|updated at|pod name)(?! (?:is|are|go|goes) )'
           - "key (?:is|=|from|as) (?:the |a )?(?:current )?(?:timestamp|hostname|worker ?id|delivery (?:id|tag)|receipt handle|fencing token|run id)"
           - '(?:generat|creat|mint)\w* ~ (?:key|uuid) ~ (?:in memory|(?:when|each time|every time) ~ picks? (?:\S+ ){0,2}up|inside the retry loop)'
+      - id: per-worker
+        says: Each worker generates an idempotency key, and keeps it for all its retries.
+        flaw: The next worker generates a different key, so the provider charges again.
+        design: { check: none }
       - id: broad
-        says: send a key made from the customer, card or amount
+        says: The idempotency key is a hash of the customer and the amount.
         flaw: A second real order gets the same key, so it is never paid.
         words:
           - 'key (?:which )?(?:is |= |from |as )?(?:just )?(?:the |a )?(?:(?:hash|sha 256|md 5) (?:of )?)?(?:the )?(?:customer|user|card)(?: is)? ?(?:id|number|and (?:the )?amount|\+ amount)(?! (?:and |plus |\+ )?(?:the )?order)'
           - "(?:customer|user) ?id as (?:the )?(?:idempotency )?key"
         unless: ['(?:order|payment|invoice) ?id (?:and|plus|\+)']
       - id: own-check
-        says: resend unless our table or a provider search shows “paid”
+        says: I check whether the order shows as paid, and otherwise charge it afresh.
         flaw: A charge whose reply was lost, or that is still on its way, can look unpaid. You then charge again.
         design: { check: none }
       - id: one-worker
-        says: rely solely on a lock or queue to admit one worker
+        says: Admitting one worker at a time is enough, say with a lock.
         flaw: That one worker charges the card and loses the reply. Its retry, or the next worker, charges again.
       - id: other-provider
-        says: reuse the key, at a backup provider if the first one times out
+        says: The same idempotency key, fixed per order, goes to a backup provider.
         flaw: The backup provider has never seen that key, so both providers can charge the card.
   - id: record-first
     idea: record-first
     label: A started charge is on record
+    topic: how you record a charge that has started
     text: Before the provider is called, one durable record for the order shows that a charge has started.
     advice: Commit a unique payment row before you call the provider.
-    detail: Commit the record before the call, and keep it unique even after the order is paid.
+    detail: The record must commit before the call, and stay unique after payment.
     case: The card is charged, and the worker dies. The next worker sees no started charge, and starts its own.
     level: senior
     weight: 2
-    ask: A worker dies in the middle of the call. How does the next one know that a charge was started?
+    ask: Workers can die mid-call, or overlap. What do you record about a charge, and when?
     reply: Before calling the provider, I commit a pending row. A unique index allows one pending or charged row per order, so the next worker finds it and continues that attempt.
     card:
       q: What do you store before you call a payment provider?
       a: A pending row, whose id is the idempotency key. Allow one pending or charged row per order.
-    lead: My record of a charge is
     ways:
       - id: pending-row
-        says: committed before the call, one per order, pending or paid
+        says: Before the call, I commit a row that blocks a second, even once paid.
         words:
           - "(?:rows?|roll|record|attempt|intent|pending|item|entry|payments?) ~~ (?:before|beforehand|first|prior|ahead|up front|then (?:i |we )?(?:call|charge))"
         also:
@@ -132,17 +143,17 @@ points:
           - '(?:insert|commit|writ|sav|stor|creat|persist|record)\w* ~ (?:rows?|roll|record|attempt|intent|pending|payments?|item|entry)|(?:pending|attempt|payment) (?:\S+ )?(?:row|record)|put ?item|(?:persist|sav|stor)\w* ~ id|attempt ~ (?:saved|inserted|committed)'
         unless: ["unique on (?:the )?(?:customer|card|amount)"]
       - id: claim
-        says: the order itself, atomically moved from “due” to “charging” before the call
+        says: I atomically move the order from “due” to “charging” before the call.
         isUnlisted: true
         words:
           - 'auth\w* id ~ (?:writes?|saves?|stores?) it on the order only if ~ (?:empty|null)'
         also: ['conditional\w*|where|only if|cas']
       - id: log
-        says: one durable workflow or task for each order
+        says: Before the call, the order’s one workflow saves the attempt.
         words:
           - '(?:workflow|history) ~~ (?:record\w*|persist\w*) ~ before'
       - id: uncommitted
-        says: committed together with the result, after the call
+        says: After the call, I commit a unique row, atomically with the result.
         flaw: A crash during the call leaves no row, so nothing shows that the card may be charged.
         words:
           - 'commit\w* (?:it |the row |that row |the record )?(?:only )?(?:once|after|when) the (?:call|provider|charge|response|reply)'
@@ -150,27 +161,28 @@ points:
           - '(?:once|after|when) the (?:call|provider) (?:returns|answers|responds|replies) ~ insert\w* (?:the|a) payment (?:row|record) ~ with (?:that|the) key'
         unless: ['commit\w* ~ before|commit\w* (?:it )?(?:and |then )*call']
       - id: row-each
-        says: a new row and key for each worker or retry
+        says: Before the call, each worker commits its own row and key.
         flaw: Two workers insert two rows with two keys, and both charge.
         words:
           - '(?:each|every) (?:worker|retry) (?:insert|creat|writ)\w* (?:its own|a new|a fresh) (?:\S+ ){0,2}(?:row|record)'
           - "(?:row|record) ~ (?:with no|without an?|without) unique (?:index|constraint|key)"
       - id: pending-only
-        says: a row and key, unique per order only while still pending
+        says: Before the call, I commit a row and key, which block a second only while pending.
         flaw: Once the row says “charged”, a late worker can insert a new one. That row has a new key, so it charges again.
       - id: volatile
-        says: kept in memory, or in a Redis key that expires
+        says: Before the call, I cache the attempt, say in Redis with a TTL.
         flaw: After a restart or the expiry, nothing shows that a charge was started. The next worker starts its own.
   - id: conditional-state
     idea: conditional-write
     label: A late worker changes nothing
+    topic: how you save a payment’s result
     text: A late worker cannot overwrite a payment’s result, and no transaction waits for the provider.
     advice: Call outside any transaction, then update the row only if it’s still pending.
-    detail: The update itself must check for “pending”, or a late “failed” can overwrite “charged”.
+    detail: The write itself must refuse to replace a result that is already saved.
     case: A late “failed” overwrites “charged”, and the order is charged again. Or open transactions use up your connections while the provider is slow.
     level: senior
     weight: 1
-    ask: A slow call returns after another worker has finished the payment. What do your database writes and transactions look like?
+    ask: A slow call returns after another worker has finished the payment. How does your code save a result?
     reply: I make the call outside any transaction. Afterwards I mark the row as charged, but only if it’s still pending, so the late worker changes nothing.
     card:
       q: How do you save a payment’s result so that a late worker cannot overwrite it?
@@ -185,20 +197,19 @@ points:
       rows:
         - { case: A worker saves the result of a pending payment, values: { status: 11 }, passes: true }
         - { case: A late worker saves “failed” over a charged payment, values: { status: 12 }, passes: false }
-    lead: I save the result
     ways:
       - id: if-pending
-        says: after the call, with an update that requires “still pending”
+        says: After the call, one `UPDATE` saves it only if the row is still pending.
         condition: status == pending
         words:
           - '(?:updat|mark|set|sav|writ|mov|flip)\w* ~~ (?:only (?:if|when|while|from)|if|where) ~ (?:still|=) (?:pending|charging|processing)'
       - id: once
-        says: as an event that can be appended only once
+        says: I append the result as an event that is unique per payment.
         words:
           - "workflow whose id is the order"
           - 'insert\w* into (?:a|the) ledger keyed (?:by|on) (?:the )?(?:charge|payment) id'
       - id: overwrite
-        says: by the row’s id, whatever its status is by then
+        says: After the call, one `UPDATE` saves it by id, so the latest result wins.
         flaw: A slow worker saves “failed” over “charged”, and the order is charged again.
         words:
           - '(?:last|latest) (?:write|writer|reply|response|result|webhook) (?:\S+ )?wins'
@@ -206,57 +217,58 @@ points:
           - '(?:writ|sav|stor|set)\w* whatever (?:\S+ ){0,3}(?:came|comes|returns?|returned|says|said)'
         unless: ['still pending|only if|conditional\w*|workflow|version']
       - id: in-transaction
-        says: in a transaction that holds the row’s lock during the call
+        says: I hold the row’s lock from before the call, and commit the result atomically.
         flaw: A slow provider ties up your connections, and a rollback erases your record but not the charge.
       - id: read-first
-        says: after a separate read of the status
+        says: After the call, an ordinary `SELECT` checks for “pending”, and then I update.
         flaw: Another worker saves “charged” between your read and your write, and your “failed” overwrites it.
   - id: resolve-unknown
     idea: reconciliation
     label: Every unknown result gets settled
+    topic: how you settle a payment that gets no answer
     text: A payment with an unknown result stays open until the provider says what happened.
     advice: Settle unknown results with the provider, and add a reconciliation job.
-    detail: Only the provider can settle it, and resending is safe only while it remembers the key.
+    detail: Only the provider can settle it, and resends must stop before the key expires.
     case: The first call did charge, so a fresh payment or an expired key charges again. Or you assume success, and ship unpaid.
     level: senior
     weight: 2
-    ask: A charge timed out an hour ago and you have heard nothing since. What happens to that order?
-    reply: It stays pending while I retry with the same key or ask the provider what happened. A reconciliation job compares our records with theirs and settles the rest.
+    ask: A charge timed out, and two days later you still have no answer. What happens to that payment?
+    reply: It stays pending. I stop resending before the provider can forget the key, and ask the provider what happened. A reconciliation job compares our records with theirs and settles the rest.
     card:
       q: A card charge times out. How do you find out what happened?
       a: Retry with the same key or ask the provider. A reconciliation job catches the rest.
-    lead: A payment without an answer
     ways:
       - id: ask
-        says: stays open until the provider confirms, with no resend after the key expires
+        says: It stays pending until the provider confirms, and I’m no longer resending.
         words:
           - '(?:timeout|stuck|pending|unknown|job|cron|sweeper|retrying) ~~ (?:ask|quer|poll|fetch|look)\w* (?:\S+ ){0,2}(?:provider|stripe|psp|gateway|intent)'
       - id: told
-        says: stays open until a webhook or settlement report comes
+        says: It stays pending until the provider reports the result, for example by webhook.
         isUnlisted: true
         words: ['(?:webhooks?|settlement (?:report|file)s?) ~~ (?:settl|resolv|tell|reconcil|clos)\w*']
       - id: new-attempt
-        says: counts as failed after enough tries or time, so we start afresh
+        says: I’ve marked it as failed by then, so a fresh payment can start.
         flaw: The first call may have charged the card, and the new attempt has a new key.
         words:
           - '(?:after|if|on|when) ~ (?:timeouts?|no (?:reply|response|answer)|still pending) ~ (?:mark|set|treat|consider)\w* ~ failed ~ (?:new|fresh|another) (?:attempt|key|payment|row)'
           - 'pending (?:\S+ ){0,2}(?:older|longer|more) than ~ (?:mark|set)\w* (?:as |to )?failed'
         unless: ["(?:provider|stripe) (?:says|confirms|has no|reports)"]
       - id: late-retry
-        says: is resent with the same key, even if that is days later
+        says: It stays pending until the provider confirms, and I’m still retrying with the same key.
         flaw: The provider can drop a key after a day, so the late retry is a new charge.
         words:
           - '(?:weekly|monthly|once a (?:week|month)|every (?:week|month)|(?:a|one) (?:week|month) later|after (?:a week|(?:[2-9]|30|two|three|seven) days|(?:48|72) hours)) ~ (?:retr|resend|re send|replay|resubmit)\w*'
           - '(?:retr|resend|replay)\w* ~~ (?:for (?:up to )?|after )(?:a (?:week|month)|(?:[2-9]|30|two|three|seven) days|(?:48|72) hours)'
       - id: assume-paid
-        says: counts as paid, unless a decline comes back
+        says: I mark it as paid, because the provider would have reported a decline.
         flaw: Some of those requests never arrived, so their orders ship unpaid.
   - id: no-fencing
     idea: fencing-limits
     label: Fencing cannot work here
+    topic: how you judge fencing tokens here
     text: The design does not count on fencing tokens, because the provider does not check them.
     advice: Explain that the provider does not check fencing tokens.
-    detail: A token only protects a store that checks it, and the provider checks none.
+    detail: Your design must not count on the provider checking a fencing token.
     case: The provider never compares your tokens, so it accepts the paused worker’s charge too.
     level: staff
     weight: 1
@@ -266,17 +278,16 @@ points:
       q: Why can a fencing token not prevent a second card charge?
       a: The resource must check the token, and a payment provider does not.
     onlyWith: lock
-    lead: A fencing token would stop
     ways:
       - id: nothing
-        says: no charge, since the provider does not check it
+        says: They won’t stop a charge, because the provider never checks them.
       - id: old-worker
-        says: a paused worker’s charge, since its token is lower
+        says: They stop the paused worker, because the provider refuses its lower token.
         flaw: The provider never compares your tokens, so it accepts the old worker’s charge.
         words:
           - "(?:fencing|token) ~~ provider will (?:reject|refuse) ~ (?:stale worker|(?:lower|older) (?:number|token))"
       - id: own-database
-        says: the second charge, if my database checks it
+        says: They stop the second charge, as long as our database checks them.
         flaw: Your database can refuse the record, but the card is charged by then.
 mistakes:
   - id: lock-suffices

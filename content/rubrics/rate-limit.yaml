@@ -2,37 +2,41 @@ trap:
   point: atomic-count
   ask: What if a server dies halfway through counting a customer’s first request, and that customer keeps sending?
   reply: The increment and the expiry are one Lua script, which Redis finishes even if my server dies. Either both happened or neither did, so the counter still resets and the customer isn’t blocked by mistake.
+deciding: [atomic-count, redis-down]
+whyNot:
+  ask: Why not count in PostgreSQL, which never loses a count?
+  reply: Every API call would wait for a durable write, and a busy customer’s calls would queue on one row. A lost count only lets some extra requests through, which is harmless here.
 points:
   - id: no-lock
     idea: no-lock-needed
     label: One limit, and no lock
+    topic: how fifty servers apply one limit
     text: All servers apply one limit, and no request waits for a lock that a crashed server could keep.
     advice: Say that a lock would make a customer’s requests wait for each other.
-    detail: A customer’s requests must add up in one place, whichever server or address they come through.
+    detail: A customer’s requests must add up in one place, whichever server they reach.
     case: Fifty separate counts allow five thousand requests. Or a server dies with the lock, and blocks that customer.
     level: mid
     weight: 2
-    ask: A colleague wants a lock around each customer’s counter. What do you tell them?
-    reply: I wouldn’t use one. A lock makes a customer’s requests wait for each other and adds two round trips. If the holder crashes, that customer is blocked until the lock expires.
+    ask: A customer sends a burst to your fifty servers. Where do you count it, and do you lock?
+    reply: All servers share one count per customer, and I wouldn’t use a lock. A lock makes requests wait for each other and adds two round trips, and a crashed holder blocks that customer.
     card:
       q: What does a lock around a rate limiter’s counter cost?
       a: Requests queue, each needs two more round trips, and a crashed holder blocks the customer.
-    lead: The fifty servers use
     ways:
       - id: atomic
-        says: one shared count or bucket per customer, without a lock
+        says: The servers share one count per customer, and take no lock.
         words:
           - '(?:no|not (?:use|need|take|want) an?|without an?|skip the|not) (?:distributed )?(?:lock|locks|locking) ~~ (?:atomic\w*|wait\w*|queue\w*|latency|round trips?|slow\w*|contention|serial\w+)'
       - id: owner
-        says: routing that sends each customer to one server
+        says: I route each customer to one server, and it keeps their count.
         words:
           - '(?:load balancer|gateway|rout\w+) ~ (?:consistent hash\w*|sticky|hash\w*) (?:on|by) (?:the )?customer ~~ (?:same|one) (?:app |api )?(?:server|instance|process)'
       - id: short-lock
-        says: a short lock around each customer’s count
+        says: The servers share one count per customer, under a short lock.
         flaw: A customer’s requests wait for each other, and a crashed holder blocks them until its lock ends.
         design: { lock: redis }
       - id: own-count
-        says: their own unshared counts, each up to the limit
+        says: Each server keeps its own count, and allows the full hundred.
         flaw: Fifty servers that each allow a hundred requests allow five thousand.
         words:
           - '(?:key|counter) (?:is |per |for each |of |= |on |by )+(?:the )?(?:customer|user)(?: ?id)? (?:and |\+ |plus |per )(?:the )?(?:server|hostname|host|instance|pod)(?: ?id)?'
@@ -40,29 +44,29 @@ points:
           - 'key (?:\S+ ){0,3}(?:customer|user)(?: ?id)? (?:\+ minute \+ |and )?(?:hostname|server (?:name|id)|pod name|instance id)'
         unless: ['sum\w*|total|add\w* (?:them )?up|gossip\w*|merg\w+']
       - id: split-limit
-        says: a fixed fiftieth of the limit each
+        says: Each server allows up to a fiftieth of the limit.
         flaw: A customer whose requests reach one server is blocked after two, far below their limit.
       - id: by-address
-        says: one shared count per IP address
+        says: The servers share one count per IP address, and take no lock.
         flaw: Customers behind one address block each other, while a customer with many addresses gets the limit many times.
   - id: atomic-count
     idea: atomic-counter
     label: Counts add up, and reset
+    topic: how you count a request
     text: Requests that arrive at once are all counted, and no crash leaves a count that never resets.
     advice: In one Redis script, increment and set the expiry if the key is new.
-    detail: Simultaneous requests must each count, and the allowance must return even after a crash or while the customer keeps retrying.
+    detail: Every request must count, and neither crashes nor retries may prevent the reset.
     case: Two servers overwrite each other’s count. Or a count never resets, and blocks a customer who is within the limit.
     level: mid
     weight: 3
-    ask: Two servers get a customer’s first requests at once, and either may crash. How exactly do they count?
+    ask: Two servers get a customer’s first requests at once, and either may crash. How exactly do you count them?
     reply: One Lua script that increments the counter and sets the expiry if the key is new. Redis runs it as one step, so no increment is lost and every counter resets.
     card:
       q: Which two things must a rate limiter do in one atomic Redis step?
       a: Increment the counter, and set its expiry if the key is new.
-    lead: I count a request with
     ways:
       - id: one-step
-        says: one atomic step that increments, and sets the expiry only on new keys
+        says: One Lua script increments, and sets the expiry only on a new key.
         design: { check: atomic }
         words:
           - '(?:[ph]?expir\w*|ttl|timer|lifetime|ex 60) ~~ (?:lua|script|multi|eval|atomically|(?:one|single|same|in a) (?:atomic )?(?:step|command|operation|transaction|call|shot))'
@@ -70,26 +74,26 @@ points:
           - 'pipelin\w+ ~ atomic\w*|atomic\w* ~ pipelin\w+'
           - "(?:after|once) the script|script returns|exec p?expire|setex|hgetall|earlier read|in the app|durable object"
       - id: minute-key
-        says: "`INCR` on a key that names the customer and the minute"
+        says: I send `INCR` on a key named after the customer and the current minute.
         design: { check: atomic }
         words:
           - 'key (?:\S+ ){0,5}(?:customer|user|client)\w* (?:id )?(?:and |\+ |plus |per )?(?:the )?(?:current )?(?:minute|window)'
         also: ['incr\w*']
       - id: owner
-        says: one step in the memory of the customer’s owner
+        says: The one server that owns the customer counts atomically in its memory.
         isUnlisted: true
         design: { lock: owner }
         words:
           - '(?:load balancer|gateway|rout\w+) ~ (?:consistent hash\w*|sticky|hash\w*) (?:on|by) (?:the )?customer ~~ (?:same|one) (?:app |api )?(?:server|instance|process)'
           - "consumer partitioned by customer ~~ counts?"
       - id: pipeline
-        says: "`INCR` on the customer’s one key, then plain `EXPIRE`, separately or pipelined"
+        says: I send `INCR`, then `EXPIRE`, on a key named after the customer alone.
         flaw: Even a pipeline is not atomic. A crash can leave a counter without an expiry, and resending `EXPIRE` with every request keeps it from resetting too.
         words: ['(?:incr\w*|expire) ~ pipelin\w+', 'pipelin\w+ ~ incr\w* ~ expire']
         unless:
           ['multi|lua|script|transaction\w*|(?:current|per|and|\+) (?:minute|window)|(?:minute|window) ~ in the key']
       - id: restarts
-        says: a script or `MULTI` that increments the customer’s one key and restarts its expiry
+        says: One Lua script increments a key named after the customer alone, and always resets its expiry.
         flaw: A steady customer’s counter never resets, so you block them below their limit.
         words:
           - '(?<!(?:check|read|return|get)s? (?:the |its )?)(?:p?expire|expiry|ttl) (?:\S+ ){0,4}(?:on |with |for |after )?(?:every|each) (?:single )?(?:call|request|hit|time|increment|incr)'
@@ -98,20 +102,23 @@ points:
         unless:
           - 'never (?:got a )?resets?|but it is not|early build|check\w* the ttl|remaining ttl|sorted set|zadd|zset|gcra|refill\w*|nx|is new|new key|(?:current|and|\+) (?:minute|window)|(?:minute|window) ~ in the key|(?:script|lua) ~ bucket|bucket ~ (?:script|lua)'
       - id: get-set
-        says: a read and a separate write back
+        says: Each server reads the count, checks it, and writes the new value.
         flaw: Two servers read the same count or bucket and overwrite each other, so requests go uncounted.
         design: { check: none }
       - id: bucket-script
-        says: one script that updates a token bucket, or logs unique request ids
+        says: One atomic script updates the customer’s token bucket, and takes a token.
+      - id: request-log
+        says: One script adds to a sorted set, with a request id as member.
       - id: same-member
-        says: a sorted set, with the timestamp as both score and member
+        says: One script adds to a sorted set, with the timestamp as member.
         flaw: Requests with the same timestamp become one member, so a burst counts as a single request.
   - id: window-edge
     idea: window-edge
     label: The burst between two windows
+    topic: how you handle a burst between two windows
     text: The design limits the burst around a reset, or accepts it knowingly.
     advice: Explain the double burst around a reset, or use a token bucket.
-    detail: Any fixed window allows a double burst. A bucket must refill at 100 a minute, about 1.7 a second.
+    detail: Fixed windows allow a double burst, and buckets must refill 100 a minute.
     case: Two hundred requests pass in two seconds, to your surprise. Or your numbers allow far more or fewer than a hundred a minute.
     level: senior
     weight: 2
@@ -120,34 +127,33 @@ points:
     card:
       q: A fixed window allows 100 requests a minute. How can a client send 200 in two seconds?
       a: It sends 100 just before the counter resets and 100 just after.
-    lead: A burst around the reset is
     ways:
       - id: accepted
-        says: up to double the limit, which I accept
+        says: My fixed window allows all two hundred, which does no harm here.
         words:
           - "(?:200|two hundred|double|twice|2 x) ~~ (?:boundary|edge|border|resets?|rollover|transition|back to back|two windows)"
         unless: ['(?:no|not|never) (?:\S+ ){0,2}(?:double|burst)|gcra|sorted set']
       - id: bucket
-        says: smoothed by a bucket that refills at 100 a minute, keeping fractions
+        says: My token bucket limits them, refilling 100 a minute and keeping fractions.
         words:
           - '(?:token|leaky) bucket|bucket ~ refill\w*'
         unless:
           - "refills? to full"
           - '(?:one|1) token ~ (?:every|per|a|each) (?:minute|second|sec)|(?:capacity|size) (?:of |is )?(?:[5-9]00|\d{4,})'
       - id: sliding
-        says: limited by a sliding sixty-second window
+        says: My sliding sixty-second window refuses most of the second hundred.
         words:
           - "(?:sliding|rolling) (?:60 s )?(?:window|log|minute|counter)"
         unless: ["(?:like|into|gives you) a (?:sliding|rolling) window"]
       - id: aligned
-        says: prevented by fixed windows that are atomic, or aligned to the clock
+        says: My fixed window is atomic and clock-aligned, and never allows all two hundred.
         flaw: A customer can still send a hundred just before the window resets and a hundred just after.
         words:
           - '(?:burst|spike) ~ (?:goes away|disappears|solved|fixed|avoided|prevented) ~ (?:align|sync)\w*'
           - '(?:align|synchroni[sz])\w* ~~ (?:prevents?|removes?|avoids?|stops?|fixes|so (?:there is )?no) (?:\S+ ){0,2}(?:burst|spike)s?'
           - "aligned ~ no (?:sixty|60) (?:second|s) (?:span|window|period) can"
       - id: fast-refill
-        says: smoothed by a bucket that refills at 100 a second
+        says: My token bucket limits them, refilling steadily at 100 a second.
         flaw: That allows a hundred requests a second, which is sixty times the limit.
         words:
           [
@@ -155,7 +161,7 @@ points:
             "(?:100|hundred) tokens (?:a|per|every|each) (?:second|sec)",
           ]
       - id: long-window
-        says: evened out by an hour’s expiry, or one token a minute
+        says: The allowance takes an hour to come back, which evens out bursts.
         isUnlisted: true
         flaw: A hundred requests then have to last an hour or more, so you block customers far below their limit.
         words: ['(?:expire|expiry|ttl|ex) (?:\S+ ){0,3}(?:3600|86400|(?:an|one|1|24) hours?|(?:a|one|1) day)']
@@ -164,35 +170,35 @@ points:
             'sorted set|zadd|zset|gcra|refill\w*|bucket|(?:current|and|\+|per) (?:minute|window)|(?:minute|window) ~ in the key',
           ]
       - id: rounds-down
-        says: smoothed by a bucket that rounds each request’s refill down
+        says: My token bucket limits them, refilling on each request and dropping fractions.
         flaw: Each request throws away the rest of its refill. A steady customer earns too few tokens, and is blocked below the limit.
   - id: redis-down
     idea: outage-choice
     label: An outage blocks no customer
+    topic: how you handle an outage of the counters
     text: When the store that counts is down, customers within their limit are still served.
     advice: Allow requests while Redis is down, and raise an alert.
-    detail: Failing open needs a timeout of milliseconds, and any local fallback must allow a customer’s whole limit.
+    detail: Time out within milliseconds, and let any fallback allow a customer’s whole limit.
     case: Redis goes down, and customers within their limit are refused or left waiting. The limiter takes the API down.
     level: senior
     weight: 2
-    ask: The store that holds your counts stops answering for five minutes. What do your customers see?
-    reply: Nothing unusual. If Redis doesn’t answer within a few milliseconds, I allow the request and raise an alert, because extra requests do no harm. For login attempts, I’d refuse instead.
+    ask: The store that holds your counts stops answering for five minutes. What happens to requests?
+    reply: If Redis doesn’t answer within a few milliseconds, I allow the request and raise an alert, because extra requests do no harm. For login attempts, I’d refuse instead.
     card:
       q: The Redis behind your API’s rate limiter is down. Do you allow requests or refuse them?
       a: Allow them and raise an alert. Refuse only where extra requests are dangerous, such as logins.
-    lead: If the count cannot be reached, a server
     ways:
       - id: allow
-        says: fails open, and allows the request within milliseconds
+        says: I time out after a few milliseconds, fail open and raise an alert.
         words:
           - 'fail\w* open'
         unless: ['open (?:by |and )?return\w* (?:a )?(?:429|503)']
       - id: local
-        says: counts locally, up to the customer’s whole limit
+        says: Each server counts locally, up to the customer’s whole limit.
         words:
           - "(?:down|unreachable|unavailable|dies|outage|away|not available) ~~ (?:generous|keep serving|full (?:bucket|limit))"
       - id: refuse
-        says: refuses the request, as it may be over the limit
+        says: I return a 429 until it recovers, which keeps the API protected.
         flaw: The limiter’s outage becomes the API’s, and customers are blocked by mistake.
         words:
           [
@@ -200,14 +206,14 @@ points:
             'fail\w* open (?:that is|meaning|which means) (?:we |i )?return\w* (?:a )?(?:429|503)',
           ]
       - id: wait
-        says: waits or retries for seconds, and then allows it
+        says: I retry for a few seconds, fail open and raise an alert.
         flaw: Every request hangs that long, so your servers fill up and the API is down anyway.
         words:
           - "(?:[2-9]|[1-6]0|15|two|three|five|ten|thirty|sixty) (?:s|sec|seconds?) timeout|timeout (?:of |is |to )?(?:[2-9]|[1-6]0|15|two|three|five|ten|thirty|sixty) (?:s|sec|seconds?)"
           - '(?:retr|wait|block|queue)\w* ~ until (?:redis|it) (?:is back|comes back|recovers|reconnects|answers)'
         unless: ["circuit|breaker|ms|milliseconds?"]
       - id: share
-        says: counts locally, up to a fiftieth of the limit
+        says: Each server counts locally, up to its fiftieth of the limit.
         flaw: A customer whose requests reach one server is blocked after two.
         words:
           [
@@ -217,9 +223,10 @@ points:
   - id: scale-out
     idea: scale-out
     label: A way to scale
+    topic: how you scale past one Redis
     text: The limiter keeps up when one store can no longer count every request.
     advice: Shard the counters by customer, or give servers small local budgets.
-    detail: Each node must take only part of the traffic, while each customer’s total stays in one place.
+    detail: Each node must take part of the traffic, without splitting a customer’s total.
     case: One node still counts every request, and falls behind. Or several nodes each give one customer the whole limit.
     level: staff
     weight: 1
@@ -228,18 +235,17 @@ points:
     card:
       q: One Redis can no longer count all of your API’s requests. What are two ways to scale the limiter?
       a: Shard the counters by customer, or let each server spend a small budget locally.
-    lead: When one node cannot keep up, I
     ways:
       - id: shards
-        says: shard the counters by customer
+        says: I shard the counters across Redis nodes by customer.
       - id: replicas
-        says: spread the increments over read replicas
+        says: I add read replicas, and spread the increments over them.
         flaw: Replicas take no writes, so the primary still counts every request.
       - id: redlock
-        says: count on all nodes, and go by the majority
+        says: I count on every node, and go by the majority, as Redlock does.
         flaw: Every node then handles every request, so the load on each stays the same.
       - id: by-server
-        says: spread the requests over nodes by API server, or at random
+        says: I shard the counters across Redis nodes by API server.
         flaw: A customer’s requests are counted on several nodes, and each allows the whole limit.
         words:
           - "(?:each|every) (?:api|app) server (?:is )?(?:pinned|assigned|mapped) to one"
@@ -247,7 +253,7 @@ points:
         unless:
           - 'sum\w*|merg\w+|shard\w* (?:\S+ ){0,2}(?:by|on) customer'
       - id: budgets
-        says: give servers small batches, and reclaim unused ones before refusing a request
+        says: Each server takes a small batch of tokens, which I reclaim when another runs out.
 mistakes:
   - id: lock-counter
     idea: needless-lock

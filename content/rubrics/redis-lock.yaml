@@ -2,41 +2,45 @@ trap:
   point: safe-release
   ask: What if a worker freezes for fifteen minutes just as it finishes a report, and then carries on?
   reply: Its key expires, and another worker may render the report again, which is harmless. When it wakes, its release script no longer finds its own value in the key, so it deletes nothing.
+deciding: [safe-release, atomic-acquire]
+whyNot:
+  ask: Why not Redlock?
+  reply: Redlock survives the loss of a server, but it needs several independent ones, and a paused worker still outlives its lock. A second render is harmless here, so one Redis is enough.
 points:
   - id: atomic-acquire
     idea: atomic-acquire
     label: One winner, and no stuck lock
+    topic: how a worker takes the lock
     text: Of the workers that ask at once, only one gets the report, and a crash at any moment does not block it forever.
     advice: Create the key and its expiry in one command, only if absent.
-    detail: All workers must compete for the same key, and one atomic step must create it with its expiry.
+    detail: One atomic step must create the shared key with its expiry.
     case: Two workers both get the report. Or one dies before setting the expiry, and the report stays locked forever.
     level: mid
     weight: 3
-    ask: Two workers want the lock at once, and either could crash at any moment. What exactly do they send?
+    ask: Two workers want the same report, and either could crash. How do they take the lock?
     reply: One SET with NX and PX. It creates the key only if it is absent and sets the expiry in the same command. One worker wins, and a crash cannot leave the lock stuck.
     card:
       q: Why do `NX` and `PX` belong in the same `SET` when you acquire a Redis lock?
       a: A crash between two separate commands would leave a lock that never expires.
-    lead: I acquire the lock with
     ways:
       - id: one-set
-        says: one `SET` on the report’s key, with `NX` and a TTL
+        says: Each sends `SET NX PX` on a key named after the report.
         words:
           - '(?:setnx|nx|an ex) (?:(?!then|next|second|after|followed)\S+ ){0,4}(?:px|ex|pee ex)|(?:px|ex) (?:\S+ ){0,3}nx'
         also: ['px|ex|ttl|expir\w+|lifetime|timeout|duration']
         unless: ['pipelin\w+ ~ (?:setnx|p?expire)']
       - id: script
-        says: a library or script that checks, sets and adds the expiry atomically
+        says: One Lua script, like Redisson’s, creates the missing key with its TTL.
         words:
           - '(?:use|using|with|take) ~ (?:redisson|redsync|redis py) ~~ (?:\w*lock)'
       - id: stream
-        says: a stream that hands each job to one worker, and reclaims idle jobs
+        says: A Redis stream hands each report to one worker, and idle ones are reclaimed.
         isUnlisted: true
         design: { lock: queue }
         words: ["xreadgroup|consumer group|b?lmove|b?rpoplpush"]
         also: ['x(?:auto)?claim|reclaim\w*|requeue\w*|reaper|sweeper']
       - id: two-commands
-        says: "`SETNX` and then `EXPIRE`, in two calls or one pipeline"
+        says: Each sends `SETNX`, then a second command, `EXPIRE`, right behind it.
         flaw: Two commands are not atomic, even in a pipeline. If only the first arrives, the lock never expires.
         words:
           - 'setnx ~~ (?:followed by|and then|then) p?expire ~ (?:round trip|batch\w*)'
@@ -44,12 +48,15 @@ points:
           - 'pipelin\w+ (?:\S+ ){0,2}setnx (?:\S+ ){0,3}p?expire'
         unless: ["multi|lua ~ setnx"]
       - id: without-nx
-        says: a `SET` with a TTL, either plain or with `XX`
-        flaw: Without `NX`, a `SET` overwrites a held lock, so two workers can both win. Checking first leaves a gap, and `XX` cannot even take a free lock.
+        says: Each sends one atomic `SET XX PX` on the report’s key.
+        flaw: Without `NX`, any worker can overwrite a held lock. `XX` writes only a key that exists, so no worker can even take a free one.
         words: ['set (?:\S+ ){0,10}xx (?:and |with )?(?:px|ex|an? ttl|an expiry)|set ~ (?:px|ex) (?:\S+ )?xx']
         unless: ["nx|setnx"]
+      - id: plain-set
+        says: Each takes the free key with an ordinary `SET PX`, which is atomic.
+        flaw: Without `NX`, a `SET` overwrites a held lock, so two workers can both win. Checking first still leaves a gap.
       - id: own-key
-        says: "`SET NX PX` on a key whose name includes the worker’s own id"
+        says: Each sends `SET NX PX` on a key named after report and worker.
         flaw: Each worker locks a different key, so all of them succeed.
         design: { lock: none, check: none }
         words:
@@ -59,26 +66,26 @@ points:
           - "(?:one|a|own) (?:lock )?key (?:per|for each) worker"
         unless: ["(?:heartbeat|liveness) key"]
       - id: no-ttl
-        says: "`SETNX` without a TTL, and let workers remove old locks"
+        says: Each sends `SETNX` with no TTL, and workers clear out old locks.
         flaw: Redis never frees a crashed holder’s key. Workers that judge its age by their own clocks can remove a live lock.
   - id: unique-value
     idea: unique-value
     label: A worker knows its own lock
+    topic: how a worker recognises its own lock
     text: A worker can tell its own lock from that of any other holder, even on the same host.
     advice: Put a new random value in the key for each attempt.
-    detail: Two holders must never share a value, even in one process or in the same second.
+    detail: Two holders must never share a value, even in one process.
     case: Two holders store the same value. The late one takes the other’s lock for its own, and deletes it.
     level: mid
     weight: 2
-    ask: Two workers on one host take the same lock in turn. What does each store in the key, and why?
+    ask: Two workers take the same lock in turn. What does each store in the key?
     reply: A random value, such as a UUID, that is new for each attempt. It lets a worker tell its own lock from the next holder’s.
     card:
       q: Why is the host name a poor value for a Redis lock?
       a: Two attempts on one host could release each other’s locks. Use a random value for each attempt.
-    lead: The key holds
     ways:
       - id: random
-        says: a new random value for each attempt
+        says: Each stores a random UUID, new for every attempt.
         words:
           - '(?:u?random\w*|unique|fresh|new|one time|unguessable) (?:(?!holder|owner|delay|wait|time|sleep|backoff|interval|jitter)\S+ ){0,2}(?:value|token|id|string|uuid|nonce|bytes)'
           - '(?:value|token) (?:\S+ ){0,3}(?:random|uuid|nonce|ulid)'
@@ -86,24 +93,24 @@ points:
           - "redisson"
           - '(?:uuid|token|value|id) ~ (?:at (?:\S+ )?(?:start ?up|boot|start)|per (?:process|worker|host|deploy\w*)|config\w*|hard ?coded|constant)'
       - id: counter
-        says: the next number from a shared counter
+        says: Each stores the next number from a shared `INCR` counter.
         isUnlisted: true
         words:
           - '(?:hincrby|incr\w*) (?:its|the|a) generation'
       - id: holder-name
-        says: a number or name that no other thread or process ever has
+        says: Each stores a per-thread id, like client UUID plus thread id.
         words:
           - '(?:uuid|client id) (?:and|plus|\+) (?:the )?thread id'
           - "consumer name ~ unique|unique consumer name"
           - "xreadgroup ~~ records the (?:owner|consumer)"
       - id: at-start
-        says: a random value from startup, shared by all threads
+        says: Each stores its process’s unique UUID, shared by all its threads.
         flaw: Two attempts in one process store the same value, so the late one can delete the other’s lock.
         words:
           - '(?:uuid|token|value) ~ (?:once|at (?:\S+ )?(?:start ?up|boot)) ~~ (?:all|every|shared?|reus\w+) (?:\S+ ){0,3}(?:threads?|attempts?|locks?|workers|acqui\w+)'
         unless: ["thread id|counter|attempt number"]
       - id: host
-        says: the host name, the process id, the report id or a constant like “locked”
+        says: Each stores an existing id, like its host name.
         flaw: Two workers can then store the same value, so each can delete the other’s lock.
         words:
           [
@@ -111,8 +118,11 @@ points:
             'value (?:is|=) (?:just |only )?the (?:report|job) id(?! (?:and|plus|with|\+))',
           ]
         unless: ["uuid|nonce|random (?:value|token|suffix)"]
+      - id: report-id
+        says: Each stores the report’s id, which is unique.
+        flaw: Every holder of this report then stores the same value, so each can delete the other’s lock.
       - id: clock
-        says: the current time
+        says: Each stores the current timestamp, which is always new.
         flaw: Two workers can read the same time, and then neither can tell whose lock it is.
         words:
           [
@@ -122,21 +132,21 @@ points:
   - id: safe-release
     idea: owner-check
     label: A late release does no harm
+    topic: how a worker releases the lock
     text: A worker that finishes late never deletes the next holder’s lock.
     advice: Delete the key only if it holds your value, in one step.
-    detail: Redis itself must check your value as it deletes. A pipeline, or `MULTI` without `WATCH`, does not do that.
+    detail: Redis must check your value as it deletes. A pipeline doesn’t do that.
     case: A’s lock expires, and B takes it. A’s late release deletes B’s lock, so C renders beside B.
     level: mid
     weight: 3
-    ask: A finishes late, and the lock already belongs to B. What does A’s release do?
+    ask: Worker A finishes late, and B already holds the lock. What does A’s release do?
     reply: Nothing. Release is a Lua script that compares the value and deletes the key only if it is still mine, in one atomic step.
     card:
       q: How do you release a Redis lock that may already have passed to another worker?
       a: Compare the value and delete in one step, with a Lua script or `DELEX … IFEQ`.
-    lead: To release the lock, I
     ways:
       - id: one-step
-        says: compare my value and delete, in one script or command
+        says: One Lua script deletes the key if it holds A’s value.
         design: { check: owner }
         # Lua’s “not equal” is lost in the words.
         typed: '^(?![^]*~=[^\n]{0,30}then\s+(?:return\s+)?redis\.p?call\(.del)'
@@ -149,19 +159,19 @@ points:
           - 'pipelin\w+ ~ (?:del|get)|del ~ pipelin\w+'
           - '(?:script|eval) ~~ (?:client|worker) (?:then )?(?:issues|sends|calls) ~ del|second (?:eval|script) ~ delet\w+|(?:differs|not match|!=) ~ (?<!not |never |nothing |else |otherwise )del'
       - id: watch
-        says: "`WATCH` the key, compare my value, and delete in `MULTI`"
+        says: A sends `WATCH`, compares its value, then deletes inside `MULTI`.
         design: { check: owner }
         words: ['watch(?:es)? ~~ (?:del\w* ~ multi|multi ~ del\w*)']
       - id: no-delete
-        says: stop renewing it, and let it expire
+        says: A never deletes the key, and lets it expire.
         design: { check: owner }
         words:
           - "xack"
           - "never (?:(?:renew|extend) or (?:delete|release)|(?:delete|release) or (?:renew|extend))"
         unless: ['(?:lua|script) ~~ del\w*']
       - id: two-calls
-        says: "`GET` the key, compare my value in my code, and then send `DEL`"
-        flaw: The `DEL` does not depend on what the key holds at that moment, so it can delete the next holder’s lock.
+        says: A sends `GET`, compares the value in its own code, then sends `DEL`.
+        flaw: Another worker can take the lock between your `GET` and `DEL`, and you delete its key. `MULTI` without `WATCH` doesn’t prevent that.
         design: { check: none }
         words:
           - '(?:get|compar\w+|check\w*) ~~ (?:del|delet\w+) ~ (?:pipelin\w+|multi)'
@@ -169,105 +179,106 @@ points:
           - 'get ~ compares? ~ in the (?:app\w*|client|code) (?:and )?then (?:sends |calls )?del'
         unless: ["watch(?:es|ed)?(?! dog)"]
       - id: exists
-        says: delete the key if it exists, in one script
+        says: One Lua script atomically deletes the key if it still exists.
         flaw: The next holder’s key exists too, so a late worker deletes it.
         design: { check: none }
         words:
           - '(?:script|lua) ~ check\w* (?:\S+ ){0,4}exists? (?:and|then) (?:then )?del\w*'
           - '(?:script|lua) ~ del\w* (?:\S+ ){0,3}if (?:it|the key) (?:still )?exists(?! and| with)'
       - id: plain-delete
-        says: send a plain `DEL` when I finish
+        says: A sends a single `DEL`, which Redis runs atomically.
         flaw: If the lock has passed to another worker, that `DEL` removes the other worker’s lock.
         design: { check: none }
   - id: renewal
     idea: renewal
     label: Long renders, quick recovery
+    topic: how your lock handles long renders and crashes
     text: The lock lasts through a ten-minute render, is free soon after a crash, and a worker that has lost it stops.
     advice: Extend a short TTL while you work, and stop if that fails.
-    detail: Renewals must check the owner, and run even while rendering blocks the thread. `EX` takes seconds, and `PX` milliseconds.
+    detail: Renewals must check the owner and beat the expiry. `EX` takes seconds, `PX` milliseconds.
     case: The lock expires during a render, or outlasts a crash by far. Or a late worker renews another’s lock, and both keep rendering.
     level: senior
     weight: 2
-    ask: One report takes ten minutes. Another worker crashes after two seconds. How does your lock handle both?
+    ask: One render takes ten minutes. Another crashes after two seconds. How does your lock handle both?
     reply: I use a thirty-second TTL, and a watchdog extends it every ten seconds if the value is still mine. If the extension fails, the worker stops. After a crash, the key expires quickly.
     card:
       q: Work under a Redis lock takes one to ten minutes. How do you set the TTL?
       a: Keep it short and extend it with an ownership check. Stop if the extension fails.
     setsLease: true
-    lead: During a render, I
     ways:
       - id: extend-own
-        says: renew well before expiry if the value is mine, and otherwise stop
+        says: A watchdog renews well before expiry if it’s mine, and otherwise I stop.
         words:
           - '(?:exten[ds]|renew|refresh|watch ?dog|heartbeat|p?expire|push|bump|top|reset|prolong)\w* ~~ (?:if|while|as long as|provided|when|after) ~ (?:mine|ours|match\w*|own\w*|(?:my|our|its|same) (?:\S+ )?(?:value|token|uuid|id|number|nonce))'
         when: "!(renewal >= lease)"
         unless: ['take it back|(?:keeps?|carr\w+ on|continues?) (?:on )?(?:render|work|going)\w* anyway']
       - id: library
-        says: let a library’s watchdog renew it, and stop if it is lost
+        says: A library’s watchdog renews the lock, and I stop if it’s lost.
         isUnlisted: true
         words: ['watchdog (?:\S+ ){0,2}(?:renew|extend)\w*']
         also: ["redisson"]
       - id: blind
-        says: renew with a plain `PEXPIRE` or `SET XX`
-        flaw: That command does not check the owner. A worker that has lost the lock extends the next holder’s key, and keeps rendering.
+        says: I renew whenever the key exists, as `PEXPIRE` and `SET XX` do.
+        flaw: Those commands don’t check the owner. A worker that has lost the lock extends the next holder’s key, and keeps rendering.
         words:
           - '(?:heartbeat|watchdog|timer|renew\w*|extend\w*) ~ set (?:\S+ ){0,3}xx'
           - '(?<!(?:never|not) (?:\S+ )?)(?:p?expire|renews?|extends?) ~~ (?:without|no need to|not) (?:check|look|compar|read)\w* (?:\S+ ){0,2}(?:value|token|owner\w*)'
           - "(?:sends?|calls?|does|runs?|(?:renews?|extends?) (?:it )?with) (?:a )?(?:plain|bare|unconditional) p?expire"
           - 'every \S+ (?:s|seconds?) (?:\S+ )?set (?:\S+ ){0,2}xx'
       - id: takes-back
-        says: renew, and if that is refused, overwrite the key or carry on
-        flaw: The key may be another worker’s by then, so both render. Overwriting the key also steals that worker’s lock.
+        says: A watchdog renews well before expiry, and I keep rendering even if refused.
+        flaw: The key may be another worker’s by then, so both render. Setting the key again also steals that worker’s lock.
         words:
           - '(?:exten|renew)\w* fails? ~ (?:sets? (?:the key|it) again|overwrit\w+)(?! with nx)'
       - id: long-ttl
-        says: rely on a TTL of an hour or more
+        says: I set a TTL of at least an hour, outlasting any render.
         flaw: A worker that crashes after two seconds then blocks its report for the whole TTL.
         words:
           - '(?:setnx|nx) ex (?:3[6-9]\d\d|[4-9]\d{3}|\d{5,})'
           - '(?:ttl|expiry) (?:is|of|to|=) (?:an?|one|two|six|\d+) (?:hours?|h|days?)(?! would| blocks| means| is)'
         unless: ['cap\w*|at most|max\w*|(?:done|result|finished) (?:marker|key)']
       - id: short-ttl
-        says: rely on one unrenewed TTL of under ten minutes
+        says: I set one fixed TTL under ten minutes, so crashes clear quickly.
         flaw: A ten-minute render outlasts that TTL, so a second worker starts beside a healthy one.
       - id: late-heartbeat
-        says: renew once per TTL, or less often
+        says: I renew if it’s mine, with at least a full TTL between heartbeats.
         flaw: The key expires before its renewal arrives, so a healthy worker loses the lock.
   - id: best-effort
     idea: efficiency-lock
     label: A rare duplicate is acceptable
+    topic: how you deal with a second render
     text: Says that a pause or a lost key can still let two workers run, and accepts this because a duplicate only wastes work.
     advice: Say how two workers can still run, and why that is acceptable.
-    detail: A frozen process stops its heartbeat too, and neither replicas nor Redlock change that.
+    detail: A pause stops the heartbeat too, and neither replicas nor Redlock change that.
     case: You promise one render at a time. A worker freezes past its expiry, wakes up and renders beside the next holder.
     level: staff
     weight: 2
-    ask: The team asks whether a report can ever be rendered twice. What can you promise, and is that enough here?
+    ask: The team asks whether a report can ever be rendered twice. What do you tell them?
     reply: It is best effort. A long pause or a Redis restart can still let two workers run. That only wastes one render, so I accept it. I would not protect money with this lock.
     card:
       q: A pause or restart can give a Redis lock two holders. When is it still a good choice?
       a: When a duplicate only wastes work and cannot damage data.
-    lead: A second render is
     ways:
       - id: accept
-        says: possible after a pause or restart, which I accept
+        says: A long pause can cause that, and so can a Redis crash, which I accept.
       - id: never-two
-        says: impossible, since the lock is atomic and I keep it alive
+        says: It can’t, because the lock is atomic and my heartbeat renews it.
         flaw: A pause stops any heartbeat too, so the key expires. The worker then wakes up and renders beside the next holder.
       - id: redlock
-        says: possible after a pause, unless I use Redlock
+        says: A long pause can cause that, and Redlock’s majority would rule it out.
         flaw: A paused worker’s lock expires on five servers just as it does on one.
       - id: replica
-        says: possible after a restart, unless I add a replica
+        says: A pause can cause that, but with a replica, a Redis crash can’t.
         flaw: Replication is asynchronous, so a failover can lose the key. A pause can still outlast the TTL too.
         words:
           - "replica ~ failover can never lose (?:a|the) (?:lock|key)"
   - id: backoff
     idea: backoff
     label: Waiting workers cost little
+    topic: how the other workers wait
     text: Workers that find the lock taken neither flood Redis nor wait forever.
     advice: Say what a worker does when the lock is taken.
-    detail: A crashed holder announces nothing, so a waiting worker needs its own deadline.
+    detail: A crashed holder announces nothing, so a waiting worker needs a deadline.
     case: Nineteen workers flood Redis with retries, or wait forever for a release that never comes.
     level: senior
     weight: 1
@@ -276,25 +287,24 @@ points:
     card:
       q: Your `SET … NX` returns nil because the Redis lock is taken. How should you retry?
       a: After a random delay, and only up to a deadline.
-    lead: Workers that find the lock taken
     ways:
       - id: retry-later
-        says: wait between tries, up to a deadline
+        says: They retry with backoff and jitter, until a deadline.
         words:
           - '(?:retr\w+|back\w* ?off|sleep\w*) ~ (?:jitter\w*|random\w*) ~~ (?:deadline|give up|limit|max\w*|timeout)'
       - id: other-work
-        says: move on to another report
+        says: They pick another report, so no worker sits idle.
         words:
           - '(?:others?|losers?|loses|workers?|taken|busy|held) ~ (?:tak|pick|mov|skip|go|tr[iy]|grab|block)\w* (?:\S+ ){0,3}(?:another|next|different|other) (?:report|job|work|task|one|entry)'
       - id: notified
-        says: wait for a release message, with a timeout
+        says: They wait for a release message, with a timeout.
         isUnlisted: true
         words: ['(?:subscrib\w+|pub ?sub|blpop|keyspace) ~~ (?:timeout|give up|deadline)']
       - id: spin
-        says: retry at once, so that the lock is never idle
+        says: They retry immediately, and take the lock the moment it’s free.
         flaw: Nineteen workers then flood Redis for ten minutes and render nothing.
       - id: message-only
-        says: wait for a release message, however long it takes
+        says: They wait for the release message, however long it takes.
         flaw: A holder that crashes publishes nothing, so the waiters sleep forever.
         words: ['(?:subscrib\w+|pub ?sub) ~~ (?:no timeout|without (?:a |any )?timeout|indefinitely|forever)']
 mistakes:

@@ -2,44 +2,48 @@ trap:
   point: guarded-debit
   ask: What if Ann has 100, and pays two different shops 80 each in the same millisecond?
   reply: Both debits need Ann’s row, so the database runs them in turn. The first leaves 20. The second subtracts only if the balance covers 80, so it changes no row, and I credit nothing.
+deciding: [guarded-debit, transfer-id, one-transaction]
+whyNot:
+  ask: Why not Redlock on both accounts?
+  reply: Redlock can expire while its holder is paused, and it rolls nothing back after a crash. I’d still need the database’s transaction and checks, so it only adds servers and round trips.
 points:
   - id: one-transaction
     idea: one-transaction
     label: A crash loses no money
+    topic: how a transfer survives a crash
     text: A crash between the debit and the credit loses no money.
     advice: Put the debit and the credit in one transaction.
-    detail: A crash runs no error handler, so the debit’s commit must include the credit or a durable task for it.
+    detail: The debit’s commit must include the credit, or a durable task for it.
     case: The server dies after taking 50 from Ann. Bob never gets it, and the money is gone.
     level: mid
     weight: 3
-    ask: The server dies after taking 50 from Ann and before giving it to Bob. Where is the money?
-    reply: Still with Ann. The debit and the credit are in one transaction, so both commit or neither does.
+    ask: The server dies between taking 50 from Ann and giving it to Bob. What keeps that money from vanishing?
+    reply: The debit and the credit are in one transaction, so both commit or neither does. After the crash, Ann still has her 50.
     card:
       q: Two accounts are in one database. What keeps a crash during a transfer from losing money?
       a: The debit and the credit commit in one transaction.
-    lead: The debit and the credit are saved
     ways:
       - id: together
-        says: in one database transaction, with one commit
+        says: "One transaction is enough: the debit and the credit commit together."
         words:
           - '(?:debit|credit|both|transfer|everything|updates|legs)\w* ~~ (?:one|single|same|1) (?:\S+ ){0,2}transaction(?! each)'
         unless: ['credit\w* ~ (?:afterwards|later|async\w*|after (?:the )?commit)']
       - id: one-entry
-        says: as a single entry in a ledger
+        says: The debit and the credit are a single entry in a ledger.
         isUnlisted: true
         words:
           - '(?:one|single) (?:\S+ )?(?:ledger|journal) (?:row|entry)'
       - id: pending-credit
-        says: "in turn: the debit’s commit includes an outbox row, credited once"
+        says: The debit commits with an outbox row, which a worker credits once.
         words: ["debit ~ (?:outbox|pending (?:credit|transfer)) ~~ (?:one|same|single) transaction"]
         also: ['idempotency|exactly once|dedup\w*|unique']
       - id: refund
-        says: in turn, and my error handler refunds the debit if the credit fails
+        says: If the credit doesn’t commit, my error handler refunds the debit.
         flaw: A server that dies after the debit runs no error handler, so the money is gone.
         words: ['credit fails ~ (?:catch|handler|refund\w*) ~ (?:debit|sender|payer|money)']
         unless: ['(?:one|single|same) (?:\S+ )?transaction|outbox|saga|workflow']
       - id: two-commits
-        says: back to back, each with its own commit
+        says: The debit commits atomically in a short transaction, and the credit in a second.
         flaw: A crash after the first commit leaves the debit without its credit.
         words:
           - 'credit\w* ~ in (?:a|its|an) ?(?:second|separate|own|other) transaction(?! ~ (?:crash|los)\w*)'
@@ -47,18 +51,19 @@ points:
           - 'debit\w* ~~ commit\w* ~~ then credit\w* ~ commit\w* again'
         unless: ["outbox|pending|saga|workflow"]
       - id: publish-after
-        says: "in turn: I commit the debit, then publish the credit"
+        says: I commit the debit, then publish an event, which a worker turns into the credit.
         flaw: The server dies after the commit and before it publishes. Nothing records the credit, so the money is gone.
   - id: guarded-debit
     idea: conditional-write
     label: No overdraft
+    topic: how you prevent an overdraft
     text: Transfers that arrive at once never take a balance below zero.
     advice: Debit with one update that checks the balance is high enough.
-    detail: The balance must not change between check and debit, and a refused debit must stop the credit.
+    detail: Nothing may come between check and debit, and a refusal must stop the credit.
     case: Both transfers pass, and Ann ends at −60. Or the debit changes nothing, and Bob is credited anyway.
     level: mid
     weight: 3
-    ask: Ann has 100. Two servers each send 80 from her account at the same moment. What stops the second?
+    ask: Ann has 100, and two servers each send 80 of it at once. What stops the second?
     reply: The update subtracts the amount only if the balance is high enough. The second one waits for the row, finds 20 and changes nothing, so I roll back.
     card:
       q: How do you stop two concurrent transfers from overdrawing one account?
@@ -70,34 +75,35 @@ points:
       rows:
         - { case: Ann has 1 and sends 100, values: { balance: 1, amount: 100 }, passes: false }
         - { case: Ann has 100 and sends 30, values: { balance: 100, amount: 30 }, passes: true }
-    lead: To prevent an overdraft, I
     ways:
       - id: covers
-        says: debit `WHERE balance >= amount`, and stop if no row changes
+        says: I debit `WHERE balance >= amount`, and stop if no row changes.
         condition: balance >= amount
         words:
           - '(?:only (?:\S+ ){0,2}(?:if|when|where)|where|condition\w*) ~ (?:balance|funds|saldo|it) ~ (?:enough|covers?|sufficient|(?:at least|>=|equal|gte) ~ amount)'
         unless: ['unconditional\w*|balance is (?:above zero|positive)']
       - id: row-lock
-        says: lock the sender in PostgreSQL until commit, then read and check
+        says: I lock her account in PostgreSQL, say `FOR UPDATE`, before reading the balance.
         words:
           - '(?:forupdate|for no key update|advisory (?:\S+ )?locks?|row locks?|lock\w* (?:\S+ ){0,3}(?:rows?|accounts)) ~~ (?:(?:check|verif|compar|validat)\w* ~ (?:balance|funds|enough)|then (?:check|read|look)\w*)'
           - "(?:single|one) (?:consumer|writer) ~~ one at a time"
         unless: ['for share|replica|cached?|second transaction|lock\w* (?:only )?the (?:receiver|recipient|payee)']
         also: ["balances?|funds|enough|money"]
       - id: refused-by-database
-        says: subtract in SQL under a `CHECK`, or use versions or serializable
+        says: The second write hits a version conflict, as under serializable isolation, and retries.
         words:
           - "(?:serializable|repeatable read) ~~ (?:balance|funds|retr(?:y|ies))"
           - '(?:changed|conflict)\w* ~ serialization (?:error|failure)'
         unless: ["read committed"]
+      - id: check-constraint
+        says: I subtract in SQL, and `CHECK (balance >= 0)` aborts the overdraft.
       - id: positive
-        says: debit `WHERE balance > 0`, and stop if no row changes
+        says: I debit `WHERE balance > 0`, and stop if no row changes.
         condition: balance > 0
         flaw: "Ann has 1 and sends 100: your condition lets that through."
         design: { check: none }
       - id: read-first
-        says: check or compute balances from an unlocked, unversioned read, at default isolation
+        says: "An ordinary transaction is enough: I read the balance, check it, then write."
         flaw: At the default isolation level, every transfer reads the same balance and passes the check.
         words:
           [
@@ -107,7 +113,7 @@ points:
         unless: ['again|recheck\w*|re check\w*|serializable|version|constraint|where']
         design: { lock: none, check: none }
       - id: count-ignored
-        says: debit `WHERE balance >= amount`, and credit unless that throws
+        says: I debit `WHERE balance >= amount`, and credit unless that throws.
         flaw: An update that changes no row is no error, so the credit commits without its debit.
         words:
           - '(?<!(?:never|not) (?:\S+ ){0,4})without (?:check|look|read)\w* (?:at )?(?:the )?(?:row ?count|affected rows|rows affected)'
@@ -115,47 +121,47 @@ points:
           - 'credit\w* ~ (?:regardless|either way|anyway)'
         unless: ["constraint|balance >= (?:0|zero)|forupdate"]
       - id: before-turn
-        says: check the balance first, and start the transaction only to debit
+        says: I check the balance first, and then start the transaction that debits it.
         isUnlisted: true
         flaw: Two transfers both see enough money before their transactions start, and then both debit.
       - id: outside-lock
-        says: rely solely on a Redis lock or mutex around the check
+        says: A lock outside the database is enough, like a Redis lock per account.
         flaw: A Redis lock can expire during a pause, and a mutex covers one server. Two transfers then spend the same balance.
   - id: lock-order
     idea: lock-order
     label: Opposite transfers both finish
+    topic: how two opposite transfers both finish
     text: When two people pay each other at once, both transfers finish.
     advice: Lock the lower account id first, or retry after a deadlock.
-    detail: "Plain updates lock rows too: both directions need the same first account, or a retry after the deadlock."
+    detail: Updates lock rows too, so check for one order or a retry after deadlock.
     case: Ann’s transfer holds her row, and Bob’s holds his. Each waits for the other, until the database aborts one.
     level: senior
     weight: 2
-    ask: Ann pays Bob at the very moment that Bob pays Ann. How do you make sure both transfers finish?
+    ask: Ann pays Bob just as Bob pays Ann. How do you make sure both transfers finish?
     reply: I always lock the account with the lower id first, whichever way the money goes. One transfer waits for the other, so they can’t deadlock.
     card:
       q: Why can transfers deadlock if each locks its sender first?
       a: Opposite transfers each hold the row that the other needs. Lock the lower id first.
-    lead: When two people pay each other at once,
     ways:
       - id: by-id
-        says: both lock the accounts in id order
+        says: Both transfers lock their accounts in id order, the lower first.
         words:
           - '(?:low|lower|lowest|smaller|smallest|higher|minor|ascending|increasing|sort\w*|order by|ordered by|order of) (?:\S+ ){0,2}(?:ids?|uuids?|primarykey|account numbers?)'
         unless: ["locks? then sort"]
       - id: retry
-        says: the database may abort one, and I retry it
+        says: If they deadlock, the database aborts one, and my code retries it.
         words:
           - '(?:deadlock|40 p 01|40001|serialization)\w* ~~ (?:retr(?:y|ies|ied)|reruns?|run it again)'
           - '(?:retr(?:y|ies|ied)|reruns?) ~ (?:deadlock|40001|serialization)\w*'
           - '(?:postgres|database) aborts one (?:and )?(?:we |i )?retr\w+'
       - id: no-cycle
-        says: each transaction locks or updates one account at most
+        says: No transaction locks a second account, not even by updating it.
         words:
           - 'lock\w* (?:only|just) (?:the )?(?:payer|sender|source|one)|only (?:one|the (?:payer|sender) is) (?:row|account) (?:is )?(?:ever )?locked'
           - '(?:single|one) (?:consumer|writer|thread) ~~ (?:one at a time|deadlock|serial\w*)'
         also: ['ledger|append\w*|insert\w*|consumer|writer|journal']
       - id: sender-first
-        says: each always takes its sender first, or always its receiver, without retries
+        says: Each transfer locks its sender first, so there’s no deadlock to retry.
         flaw: Ann’s transfer holds her row and Bob’s holds his, and each waits for the other.
         words:
           - '(?:locks?|orders?|takes?) ~ (?:sender|payer|source)(?: \S+){0,2} first(?! or)'
@@ -166,7 +172,7 @@ points:
             '(?:can|would|will|could|may) (?:end up )?(?:deadlock|wait\w* for (?:the|each) other)',
           ]
       - id: by-balance
-        says: both lock the accounts in order of balance
+        says: Both transfers lock the account with the larger balance first.
         flaw: Balances change, so two transfers can pick opposite orders and deadlock.
         words:
           [
@@ -174,31 +180,31 @@ points:
             '(?:sort|order)\w* (?:\S+ ){0,2}by (?:their )?balance',
           ]
       - id: turn-away
-        says: I reject the later one, to avoid a clash
+        says: I reject the later transfer, so that the two never clash.
         isUnlisted: true
         flaw: Both payments are valid, and one of them never happens.
       - id: unsorted
-        says: one unsorted statement takes both rows, so they can’t deadlock
+        says: One statement locks both rows atomically, so their order doesn’t matter.
         flaw: A statement locks rows one by one, as it finds them. Two statements can take opposite orders, and one transfer fails.
   - id: transfer-id
     idea: idempotency-key
     section: sql#when-the-phone-retries
     label: A retry moves no money
+    topic: how you recognise a retried transfer
     text: A retry of a transfer that has committed moves no money, and a second real transfer does.
     advice: Store a unique transfer id from the client in the same transaction.
-    detail: The id must survive a resend, differ for a second real payment, and commit with the money.
+    detail: The id must survive resends, differ between real payments, and commit with the money.
     case: The phone’s retry moves the money again, and Ann pays twice. Or her second real payment looks like a retry, and is dropped.
     level: senior
     weight: 2
-    ask: The transfer commits, but Ann’s phone gets no reply and sends it again. What happens?
+    ask: The transfer commits, but Ann’s phone gets no reply and resends it. What stops a second payment?
     reply: The phone sends the same transfer id. I insert it under a unique constraint in the same transaction, so the repeat is rejected and I return the first result.
     card:
       q: What stops a retried transfer from moving the money twice?
       a: The client’s transfer id, inserted under a unique constraint in the same transaction.
-    lead: I recognise a retry by
     ways:
       - id: client-id
-        says: the phone’s repeated id, whose unique constraint stops the whole transaction
+        says: The phone repeats its id, and a unique constraint rolls back the whole repeat.
         words:
           - '(?:client|phone|mobile|app|caller|device)\w* ~ (?:id|key|uuid|identifier|nonce|token|reference|primarykey)'
         also: ['unique\w*|primarykey|on conflict']
@@ -207,7 +213,7 @@ points:
             "(?:each|every) (?:resend|retry|attempt) ~ (?:new|fresh)|id on each|carry on|in redis|(?:separate|own|earlier) transaction",
           ]
       - id: server-id
-        says: a unique id that the server gives each request
+        says: The server gives each request a unique id, which commits with the money.
         isUnlisted: true
         flaw: The retry gets a new id, so the money moves again.
         words:
@@ -220,38 +226,39 @@ points:
             "(?:phone|client|app) ~ (?:first|repeats?|reuses?|resends?|confirms?|sends? (?:it|that|the same))|intent|two step",
           ]
       - id: fresh-id
-        says: an id made for each attempt or request
+        says: Each request gets a new unique id, which commits with the money.
         flaw: The retry has a new id, so the money moves again.
         words:
           [
             '(?:new|fresh) (?:\S+ )?(?:id|key|uuid) (?:for|on|with|per) (?:every |each )?(?:attempt|retry|resend|try)(?! (?:would|will|defeats|breaks))',
           ]
       - id: same-fields
-        says: a key made of sender, receiver and amount
+        says: A unique constraint on sender, receiver and amount refuses the second transfer atomically.
         flaw: A second real transfer of the same amount looks like a retry, and is dropped.
         words:
           [
             '(?:key|unique|hash|dedup\w*) (?:(?:is|=|on|of|by|a|the|hash|from|made|built|constraint|index) ){0,5}(?:sender|payer|from) (?:\S+ ){0,2}(?:receiver|recipient|payee|to) (?:\+ |and )?amount(?! (?:and |\+ )?(?:\S+ ){0,2}(?:nonce|id|uuid))',
           ]
       - id: saved-after
-        says: the phone’s id, saved in Redis or a separate commit
+        says: The phone repeats its id, which I store outside the transfer’s transaction, say in Redis.
         flaw: A crash separates the id from the money. The retry then moves the money again, or is dropped although nothing moved.
         words:
           - 'after (?:the )?commit\w* ~ (?:stor|sav|record|writ|insert)\w* (?:\S+ ){0,3}(?:id|key)'
           - '(?:id|key) ~ (?:stor|sav|record|writ|insert)\w* (?:\S+ ){0,3}(?:after|once) (?:the )?(?:transaction |transfer )?(?:has )?commit\w*'
         unless: ["(?:id|key) ~~ same transaction"]
       - id: look-up
-        says: an id look-up, with no lock or unique constraint
+        says: The phone repeats its id, and I look it up beforehand instead of adding a constraint.
         flaw: The retry arrives while the first request is still running. Both find no id, and both move the money.
       - id: conflict-ignored
-        says: a unique id whose conflict is ignored, so the rest still commits
+        says: I insert the phone’s id `ON CONFLICT DO NOTHING`, then always debit and credit.
         flaw: On a retry, only the insert is skipped. The debit and the credit commit again.
   - id: database-suffices
     idea: no-lock-needed
     label: No distributed lock needed
+    topic: how you coordinate the app servers
     text: The design adds no lock service, since the one database already coordinates all servers.
     advice: Say why one database needs no distributed lock.
-    detail: Row locks and constraints live in the database, so they already apply to every server.
+    detail: Say that the database’s locks and constraints already apply to every server.
     case: A Redis lock can expire during a transfer, and a mutex covers only one server. The database already coordinates all six.
     level: senior
     weight: 1
@@ -260,14 +267,13 @@ points:
     card:
       q: Why does a transfer within one database need no distributed lock?
       a: Row locks apply to every server, and a transaction that loses them cannot commit.
-    lead: To work across six servers, this needs
     ways:
       - id: database
-        says: the shared database’s own locks and constraints
+        says: The database’s locks and constraints are enough for any number of servers.
         words:
           - "(?:no|not need an?|without an?|without) (?:distributed|redis|external) (?:locks?|locking)|no lock service"
       - id: transactions
-        says: only transactions and constraints, and no new service
+        says: I add no new service, because transactions and constraints are enough.
         isUnlisted: true
         words:
           - '(?:one|single|same|serializable) (?:\S+ )?(?:transaction|statement)|forupdate|advisory lock|per transaction'
@@ -276,17 +282,18 @@ points:
         unless:
           - 'redis\w*|redlock|zookeeper|etcd|consul|hazelcast|dynamodb|mutex\w*|synchroni[sz]ed|semaphore|(?:distributed|global|external|process) lock\w*|lock (?:service|server|manager)|lease'
       - id: redis-too
-        says: a distributed lock too, since row locks cover only one server
+        says: I add a distributed lock, because the database’s row locks cover only one server.
         flaw: Row locks live in the database, so they already apply to every server.
       - id: mutex
-        says: a mutex for each account
+        says: I add a mutex per account, so that its transfers take turns.
         flaw: The other servers do not see that mutex.
   - id: limit-waiting
     idea: hot-row
     label: Keep busy accounts moving
+    topic: how you keep a busy account moving
     text: One busy account does not make transfers pile up.
     advice: Keep the transaction short, and batch or split a busy account’s credits.
-    detail: One row serves one transaction at a time, so only shorter or fewer transactions on it help.
+    detail: Your fix must mean shorter or fewer transactions on the busy row.
     case: Transfers queue on the shop’s row and use up the connections, so every other payment waits too.
     level: staff
     weight: 1
@@ -295,17 +302,18 @@ points:
     card:
       q: Transfers queue up on one busy account’s row. What are three fixes?
       a: Shorten the transaction, batch the credits, or split the balance across rows.
-    lead: For a busy account, I
     ways:
       - id: short
-        says: keep transactions short, or batch or split its credits
+        says: I keep transactions short, and batch the shop’s credits.
         words:
           - 'keep\w* (?:the )?transactions? short'
+      - id: split-balance
+        says: I split the shop’s balance into sub-accounts, each with its own row.
       - id: more-servers
-        says: add servers or connections, so that more updates run at once
+        says: I spread the shop’s transactions across more database connections.
         flaw: A row serves one transaction at a time, however many servers wait for it.
       - id: redis-lock
-        says: put a Redis lock in front, since that is faster
+        says: I queue them behind a Redis lock, so database transactions stay short.
         flaw: The transfers still take turns, and each now pays for two more round trips.
 mistakes:
   - id: check-then-write

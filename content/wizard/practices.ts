@@ -46,9 +46,9 @@ export const practices: readonly PracticeRule[] = [
   { candidates: ['job-claim'], when: { guarded: ['rows', 'input'] }, ...similar('long-job', 'lease-row') },
   { candidates: ['kubernetes-lease'], when: { writes: ['objects'] }, ...same('kubernetes-leader', 'kubernetes-lease') },
   { candidates: ['etcd'], when: { guarded: ['role'] }, ...same('leader', 'etcd') },
-  { candidates: ['etcd'], ...similar('leader', 'etcd') },
+  { candidates: ['etcd'], ...similar('which-lock', 'etcd') },
   { candidates: ['zookeeper'], when: { guarded: ['role'] }, ...same('leader', 'zookeeper') },
-  { candidates: ['zookeeper'], ...similar('leader', 'zookeeper') },
+  { candidates: ['zookeeper'], ...similar('which-lock', 'zookeeper') },
   { candidates: ['lease-row', 'store-lease'], when: { guarded: ['role'] }, ...same('leader', 'lease-row') },
   { candidates: ['lease-row', 'store-lease'], ...similar('leader', 'lease-row') },
 ];

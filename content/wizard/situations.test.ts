@@ -172,7 +172,7 @@ it('is right for 17 of 20 public situations, and wrong for none', () => {
 });
 
 it('a file with a token check opens a question whose store checks one', () => {
-  expect(answer('file wrong none service etcd').practice).toMatchObject({ question: 'leader', isSimilar: true });
+  expect(answer('file wrong none service etcd').practice).toMatchObject({ question: 'which-lock', isSimilar: true });
 });
 
 it('a flash sale calls locks wrong rather than costly', () => {

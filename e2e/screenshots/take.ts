@@ -9,7 +9,7 @@ import { allSent } from '../support/outbox.ts';
 import { paceBrowser } from '../support/pace.ts';
 import { findProgram } from '../support/programs.ts';
 import { hydrated } from '../support/scripts.ts';
-import { finishConversation } from '../support/site/conversation.ts';
+import { finishConversation, pressInStep } from '../support/site/conversation.ts';
 import { root, startSite } from '../support/site/own-site.ts';
 import { passTemplate } from '../support/site/template.ts';
 import { becomeVisitor } from '../support/visitor.ts';
@@ -20,6 +20,7 @@ const pictures = path.join(root, 'content', 'pictures');
 const answer =
   'A timeout does not tell me whether the card was charged. ' +
   'So I send an idempotency key, made of the order id and today’s date.';
+const reply = 'The call that timed out may have charged the card. The 500 failed, so I can retry it.';
 
 async function capture(page: Page, name: string): Promise<void> {
   await page.evaluate(() => document.fonts.ready);
@@ -58,6 +59,9 @@ async function walk(page: Page): Promise<void> {
   await hydrated(page.getByRole('textbox'));
   await page.getByRole('textbox').fill(answer);
   await press(/^Done/);
+  await hydrated(page.getByLabel('Your reply'));
+  await page.getByLabel('Your reply').fill(reply);
+  await pressInStep(page, /^Reply/);
   await finishConversation(page, undefined, 'findings');
   await capture(page, 'judged-answer');
 

@@ -14,7 +14,7 @@ test('without a network a reply counts as given but unread, also after a reload,
   store.press({ kind: 'next', to: second });
   store.press(pick('expiring-hold'));
   vi.clearAllTimers();
-  const shown = { stage: 'findings', replies: [{ turn: { text: 'a reply' } }, { turn: null }], picks: [{}] };
+  const shown = { stage: 'follow-up', replies: [{ turn: { text: 'a reply' } }, { turn: null }], picks: [{}] };
   for (const one of [store, await open()]) expect(one.read()).toMatchObject({ isUnread: true, interview: shown });
   server.isUp = true;
   await (await openTab()).outbox.flush();

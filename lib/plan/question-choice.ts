@@ -3,10 +3,10 @@
 import { daysBetween } from '#lib/day.ts';
 import type { LastAnswer, PracticeQuestion, Progress, Step, Strength, Weakness } from './types.ts';
 
-/** The answer, two what-ifs, a pick for each point, the verdict, and the evening's ending with its model answer. */
-const minutesToAnswer = 8;
-/** The same conversation, without what-ifs and with less to read after a right pick. */
-const minutesToRehearse = 5;
+/** The answer, a follow-up with its pick for each point, “Why not …?” and the verdict. */
+const minutesToAnswer = 7;
+/** The answer, follow-ups only on the deciding point and on what was missed, and the verdict. */
+const minutesToRehearse = 4;
 
 const weakShare = 0.5;
 const strongShare = 0.8;
@@ -54,7 +54,9 @@ export const firstAnswerOf = ({ id }: PracticeQuestion): Step => ({
 
 export function rehearsalOf({ id, said }: Answered): Step {
   const weakness = weaknessOf(said);
-  return { kind: 'answer', question: id, minutes: minutesToRehearse, isRehearsal: true, ...(weakness && { weakness }) };
+  // A return asks every point that was missed, which is then most of them.
+  const minutes = weakness === 'few-points' ? minutesToAnswer : minutesToRehearse;
+  return { kind: 'answer', question: id, minutes, isRehearsal: true, ...(weakness && { weakness }) };
 }
 
 /** The questions after an evening with these steps. */

@@ -1,5 +1,8 @@
 // Formats times for the practice pages: 161 seconds as "2:41".
 
+/** The time to aim for in an answer. */
+export const answerSeconds = 90;
+
 export function clock(seconds: number): string {
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
 }

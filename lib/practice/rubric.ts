@@ -26,7 +26,7 @@ type Entry = {
 export type Way = {
   /** Permanent, because attempts store it. */
   readonly id: string;
-  /** It completes the `lead` of its point. */
+  /** One design in one sentence, as its confident author would reply to the point's `ask`. */
   readonly says: string;
   /** The grader reads it and attempts name it, but a learner is not offered it, since another way covers it. */
   readonly isUnlisted?: boolean | undefined;
@@ -68,14 +68,14 @@ export type Point = Entry & {
   readonly text: string;
   /** Without one of these patterns, the words do not surely state it. */
   readonly needs: readonly string[];
-  /** The start of a sentence, which each way completes. */
-  readonly lead: string;
+  /** It completes “There is a flaw in …” and “You left out …”. */
+  readonly topic: string;
   /** It decides the numbers of the lease, so a run of the engine can speak against it. */
   readonly setsLease?: boolean | undefined;
   /** The first one is the strong answer's. At least two are wrong, and as long and concrete as the right ones. */
   readonly ways: readonly Way[];
   readonly condition?: RowTest | undefined;
-  /** The detail that usually breaks it. It follows every pick. */
+  /** The detail that usually breaks it. The verdict asks the learner to check it in their words. */
   readonly detail: string;
   /** What breaks without it. */
   readonly case: string;
@@ -87,9 +87,6 @@ export type Point = Entry & {
   readonly weight: number;
   readonly card: { readonly q: string; readonly a: string };
 };
-
-/** A way as a whole sentence, with code in backticks. */
-export const sentenceOfWay = ({ lead }: Pick<Point, 'lead'>, { says }: Pick<Way, 'says'>): string => `${lead} ${says}.`;
 
 export type Mistake = Entry & {
   readonly correction: string;
@@ -106,7 +103,11 @@ export const isMistake = (entry: Point | Mistake): entry is Mistake => 'fixedBy'
 export type Rubric = {
   readonly points: readonly Point[];
   readonly mistakes: readonly Mistake[];
-  /** The question's usual trap, which a first answer is asked about. */
+  /** The points that an answer must state to be enough. A return always asks the first. */
+  readonly deciding: readonly string[];
+  /** The last follow-up, about the nearest rival. */
+  readonly whyNot: { readonly ask: string; readonly reply: string };
+  /** The question's usual trap. `fencepost grade` asks it, and so did the attempts from before the chain. */
   readonly trap: { readonly point: string; readonly ask: string; readonly reply: string };
 };
 

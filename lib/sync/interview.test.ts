@@ -13,6 +13,7 @@ import { mergeInterviews } from './interview.ts';
 const ids = rubric.points.map(({ id }) => id);
 const begun = begin(...ids);
 const [first, second] = begun.whatIfs.map(({ gap }) => gap);
+const faultOnFirst = rubric.mistakes.find(({ fixedBy }) => fixedBy.includes(first)).id;
 const add = (start, move, at) => advance(rubric, start, { to: first, ...move }, { id: `at-${at}`, at });
 const merged = (one, other) => mergeInterviews(rubric, one, other);
 const readingOf = (interview, read) => ({ answerId: answerIdOf(interview), model: null, points: { [ids[0]]: read } });
@@ -57,7 +58,7 @@ const replied = (...words) => finish(rubric, add(begun, say(...words), 5));
 const withPaste = (start, read) => play(start, paste(start, read));
 
 test.each([
-  ['a fault', () => replied('lock-alone')],
+  ['a fault', () => finish(rubric, add(begun, say(faultOnFirst), 5))],
   ['a flaw', () => withPaste(replied('a bad idea'), { result: 'flawed', quote: 'On a bad idea', breakingCase: 'No.' })],
   ['an omission', () => withPaste(replied('more'), { result: 'missing', quote: '' })],
 ])('an earlier reply from another device does not turn %s into a pass', (_, make) => {
@@ -85,10 +86,10 @@ test('each reply stays under its own question, when only one device has had a pr
   const proposal = { whatIf: 'What if it rains?', whatIfReply: 'I stay in.', points: {} };
   const read = receiveReading(rubric, begun, { ...readingOf(begun), ...proposal });
   const laptop = add(add(read, { ...next, isRead: true }, 1), { ...say('rain'), to: ownDesignGap }, 2);
-  const reply = { ...say('trap'), to: second };
+  const reply = { ...say('second'), to: second };
   for (const both of [add(laptop, reply, 3), merged(add(begun, reply, 3), laptop)])
     expect(transcriptOf(rubric, both).slice(1)).toMatchObject([
       { question: proposal.whatIf, reply: 'On rain.' },
-      { question: rubric.trap.ask, reply: 'On trap.', isLate: true },
+      { question: rubric.points[1].ask, reply: 'On second.', isLate: false },
     ]);
 });

@@ -6,6 +6,7 @@ import {
   type MoveStamp,
   maxValues,
   ownDesignGap,
+  type WhatIf,
   whatIfOn,
 } from '#lib/practice/interview/interview.ts';
 import { hasMove, withDismissal, withPick, withRepair, withReply, withStage } from '#lib/practice/interview/moves.ts';
@@ -28,12 +29,11 @@ function bothReadings(
   return [...all.values()].slice(0, maxValues.readings);
 }
 
+/** Only one copy may have had a language model's question. */
 function withQuestionsOf(own: Interview, other: Interview): Interview {
-  const [, second] = own.whatIfs;
-  const [, theirs] = other.whatIfs;
-  if (!second || !theirs || second.gap === theirs.gap) return own;
-  if (second.gap === ownDesignGap) return { replacedWhatIf: theirs, ...own };
-  return theirs.gap === ownDesignGap ? { ...own, whatIfs: own.whatIfs.with(1, theirs), replacedWhatIf: second } : own;
+  const proposedIn = ({ whatIfs }: Interview): WhatIf | undefined => whatIfs.find(({ gap }) => gap === ownDesignGap);
+  const proposed = proposedIn(other);
+  return proposed && !proposedIn(own) ? { ...own, whatIfs: [...own.whatIfs, proposed] } : own;
 }
 
 /** The union of their lists, as far as there is room. */
@@ -55,7 +55,7 @@ export function mergeInterviews(rubric: Rubric, own: Interview, other: Interview
 
   merged = withQuestionsOf(merged, other);
   addAll(
-    other.replies.filter(({ to }) => whatIfOn(merged, to.gap)),
+    other.replies.filter(({ to }) => whatIfOn(rubric, merged, to.gap)),
     withReply,
   );
   addAll(other.picks, withPick);

@@ -8,6 +8,7 @@ import type { ReviewAnswer } from '#lib/practice/code/result.ts';
 import type { Interview } from '#lib/practice/interview/interview.ts';
 import type { AddressedMove } from '#lib/practice/interview/moves.ts';
 import type { Level } from '#lib/practice/rubric.ts';
+import type { ShownVerdict } from '#lib/practice/verdict/rows.ts';
 import type { Prediction } from '#lib/quiz/prediction.ts';
 import type { QuizResponse } from '#lib/quiz/quiz.ts';
 import type { Sureness } from '#lib/quiz/sureness.ts';
@@ -72,7 +73,15 @@ export type CardState = { readonly version: number; readonly memory: Memory | nu
 /** `saved`, or why not. The other fields depend on the operation. */
 export type Receipt =
   | ({ readonly kind: 'saved' | 'stale' } & CardState)
-  | { readonly kind: string; readonly brought?: number; readonly text?: string; readonly interview?: Interview };
+  | {
+      readonly kind: string;
+      readonly brought?: number;
+      readonly text?: string;
+      readonly interview?: Interview;
+      /** Of a saved template, and of the words that were said from memory. */
+      readonly id?: string;
+      readonly verdict?: ShownVerdict | undefined;
+    };
 
 /** An operation, with the server's receipt once there is one. */
 export type Change = Operation & { readonly answer?: Receipt };

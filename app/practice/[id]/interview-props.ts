@@ -15,7 +15,6 @@ import { type Level, levels } from '#lib/practice/rubric.ts';
 import { attemptHrefOf } from '#lib/practice/sheet/own-text.ts';
 import { storedChoicesIn } from '#lib/practice/template/address.ts';
 import { countOf, type Filling, fillingOf } from '#lib/practice/template/template.ts';
-import { textOfAnswer } from '#lib/practice/template/whole-answer.ts';
 import { countedPoints } from '#lib/practice/verdict/score.ts';
 import { verdictOf } from '#lib/practice/verdict/verdict.ts';
 import { dayMs } from '#lib/time.ts';
@@ -24,13 +23,13 @@ import { dayMs } from '#lib/time.ts';
 export const levelOf = ({ interview, blanks }: Attempt): Level | undefined =>
   interview?.level ?? levels.find((level) => level === blanks.level);
 
-/** Null for an answer in own words, and for one that today's template would word differently. */
+/** Null for an answer in own words, and for one whose choices do not fill today's template. */
 export function savedFillingOf(attempt: Attempt): Filling | null {
   const question = questionById(attempt.questionId);
   const level = levelOf(attempt);
   if (attempt.isSpoken || !question || !level) return null;
   const filling = fillingOf(templateOf(question, level), storedChoicesIn(attempt.blanks));
-  return !filling.open && textOfAnswer(filling.answer) === attempt.paragraph ? filling : null;
+  return filling.open ? null : filling;
 }
 
 export const addressOf = (attempt: Attempt): string => attemptHrefOf(attempt.questionId, attempt);

@@ -37,7 +37,7 @@ function Starters(): ReactNode {
   return (
     <ol
       aria-label="Sentence starters"
-      className="mt-5 max-w-[46rem] space-y-1 border-l-2 border-accent pl-4 font-serif text-[1.0625rem]"
+      className="mt-2 max-w-[46rem] space-y-1 border-l-2 border-accent pl-4 font-serif text-[1.0625rem]"
     >
       {answerStarters.map((sentence) => (
         <li key={sentence}>
@@ -53,7 +53,7 @@ export default async function QuestionPage({ params, searchParams }: Props) {
   if (!question) notFound();
   const query = await searchParams;
   if (formerNames.some((name) => query[name])) return <TemplatePage question={question} query={query} />;
-  const { id, asks, prompt, seconds, points } = question;
+  const { id, asks, prompt, points } = question;
   const who = await viewer();
   const attempts = who ? await listAttempts(who.id, id) : [];
   const unfinished =
@@ -68,17 +68,18 @@ export default async function QuestionPage({ params, searchParams }: Props) {
     chapters.some((one) => one.question === id && one.help === 'template');
   return (
     <article className="page">
-      <Heading>{asks}</Heading>
-      <p className="mt-3 font-serif text-[1.0625rem] text-muted sm:text-[1.1875rem]">{prompt.replace(asks, '')}</p>
-      {isTonight && hasStarters && <Starters />}
+      <Heading isLong>{asks}</Heading>
+      <p className="mt-2 font-serif text-base/[1.35] text-muted sm:mt-3 sm:text-[1.1875rem]/normal">
+        {prompt.replace(asks, '')}
+      </p>
       <FirstAnswer
         id={randomUUID()}
         questionId={id}
-        seconds={seconds}
         latestHref={latestAnswerHrefOf(attempts)}
         save={saveAnswer}
         post={postAnswer}
       />
+      {isTonight && hasStarters && <Starters />}
       {!isTonight && unfinished && (
         <Anchor
           href={addressOf(unfinished)}

@@ -12,6 +12,8 @@ import { inWords, levelNames, pointsHeading } from '#lib/practice/interview/word
 import { isAbove, type Level } from '#lib/practice/rubric.ts';
 import { storedChoicesIn } from '#lib/practice/template/address.ts';
 import { formerWaysIn, isFormerTemplate } from '#lib/practice/template/former.ts';
+import { countOf } from '#lib/practice/template/template.ts';
+import { textOfAnswer } from '#lib/practice/template/whole-answer.ts';
 import { describeScore, isScored } from '#lib/practice/verdict/score.ts';
 import { levelOf, listedAttempts, savedFillingOf } from './interview-props.ts';
 import { TemplatePage } from './template-form.tsx';
@@ -32,7 +34,8 @@ export async function SavedTemplate({ userId, question, attempt }: Props): Promi
   const choices = storedChoicesIn(blanks);
   const level = levelOf(attempt);
   const recalled = typeof blanks.recalled === 'string' ? blanks.recalled : undefined;
-  if (level && savedFillingOf(attempt))
+  const filling = savedFillingOf(attempt);
+  if (level && filling && textOfAnswer(filling.answer) === paragraph)
     return <TemplatePage question={question} saved={{ id: attempt.id, level, choices, recalled }} />;
   const { expected } = (await listedAttempts(userId, [attempt]))[0]!;
   const bar = levelNames[level ?? (await findDepth(userId))];
@@ -50,7 +53,7 @@ export async function SavedTemplate({ userId, question, attempt }: Props): Promi
   };
   return (
     <article className="page">
-      <Heading>{heading}</Heading>
+      <Heading>{filling ? countOf(filling).join(' ') : heading}</Heading>
       {isScored(attempt) && <p className="mt-2 text-lg">{describeScore(attempt, expected)}</p>}
       <p className="mt-2 text-muted">
         {question.asks} You answered in an earlier template.

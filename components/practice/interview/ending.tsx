@@ -6,45 +6,56 @@ import { Anchor } from '#components/ui/anchor.tsx';
 import { Button, buttonClass } from '#components/ui/button.tsx';
 import { Fold } from '#components/ui/fold.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
+import { pressOnce } from '#components/ui/press-once.ts';
 import { Actions, MainButton, MainLink } from '#components/ui/screen.tsx';
 import type { Figure as Shown } from '#lib/diagram/diagram.ts';
 import { cluesOf } from '#lib/practice/interview/designs.ts';
-import { findingsOf } from '#lib/practice/interview/findings.ts';
 import { isFormer } from '#lib/practice/interview/interview.ts';
 import { takesRepair } from '#lib/practice/interview/moves.ts';
 import { readerOf, readingOf } from '#lib/practice/interview/own-words.ts';
 import { counted } from '#lib/practice/interview/wording.ts';
 import { nearestAnswer, type WholeAnswer } from '#lib/practice/template/whole-answer.ts';
+import { verdictRowsOf } from '#lib/practice/verdict/rows.ts';
 import { missedIn } from '#lib/practice/verdict/score.ts';
 import { verdictOf } from '#lib/practice/verdict/verdict.ts';
 import { AnswerText, RightWords } from '../whole-answer.tsx';
-import { LessonLink, PointRow } from './findings.tsx';
+import { Strong } from './follow-up.tsx';
 import { FormerResults } from './former-results.tsx';
 import { OutlineAttack } from './outline-attack.tsx';
 import { Part } from './part.tsx';
+import { rowActionsOf } from './row-actions.tsx';
 import { CurrentStep } from './step.tsx';
+import { Transcript } from './transcript.tsx';
 import type { LiveInterview } from './use-interview.ts';
-import { Strong } from './what-ifs.tsx';
+import { LessonLink, Verdict } from './verdict.tsx';
 
 export type InterviewEnding = {
+  readonly title: string;
   readonly asks: string;
   readonly prompt: string;
   readonly answers: readonly WholeAnswer[];
   readonly figure: Shown;
 };
 
-/** A mock's own verdict, and what follows it. */
-export type MockEnding = { readonly heading: string; readonly report: ReactNode; readonly more?: ReactNode };
+/** A mock's own verdict, the questions that it opened with, and what follows it. */
+export type MockEnding = {
+  readonly heading: string;
+  readonly report: ReactNode;
+  readonly opening: ReactNode;
+  readonly more?: ReactNode;
+};
 
 type Props = InterviewEnding & {
   live: LiveInterview;
   mock: MockEnding | undefined;
   isTonight: boolean;
-  onRepair: () => void;
+  isSaidAgain: boolean;
+  onSayAgain: () => void;
   onChange: (pointId: string) => void;
 };
 
-export function Ending({ live, mock, answers, figure, isTonight, onRepair, onChange }: Props): ReactNode {
+export function Ending(props: Props): ReactNode {
+  const { live, mock, answers, figure, isTonight, onChange } = props;
   const { questionId, rubric, interview } = live;
   const { heading, basis, unlearnt } = verdictOf(rubric, interview);
   // Only a former attempt shows a verdict before its end, and a strong answer would give its picks away.
@@ -53,47 +64,17 @@ export function Ending({ live, mock, answers, figure, isTonight, onRepair, onCha
   const reading = readingOf(interview);
   const nearest = nearestAnswer(answers, cluesOf(rubric, interview));
   const missed = missedIn(rubric, interview);
+  const rows = isFormer(interview) ? [] : verdictRowsOf(rubric, interview, answers);
   return (
     <>
-      <CurrentStep title={mock?.heading ?? heading}>
-        <div data-verdict="" aria-live="polite" className="mt-1">
-          {mock?.report ?? basis}
-        </div>
-        {isFormer(interview) ? (
-          <FormerResults live={live} />
-        ) : (
-          <ul aria-label="Findings" className="mt-3 text-[0.9375rem]">
-            {findingsOf(rubric, interview).map((finding) => (
-              <li key={finding.point.id}>
-                <PointRow live={live} answers={answers} finding={finding} onChange={() => onChange(finding.point.id)} />
-              </li>
-            ))}
-          </ul>
-        )}
-      </CurrentStep>
-      {isFinished && (
-        <StrongAnswer isTonight={isTonight}>
-          <AnswerText
-            answer={nearest}
-            show={(blank) => <RightWords blank={blank} isMissed={missed.some(({ id }) => blank.points.includes(id))} />}
-          />
-        </StrongAnswer>
-      )}
-      <p className="mb-3 flex flex-wrap items-center gap-x-4 text-sm">
-        {takesRepair(interview) && (
-          <Button size="small" onClick={onRepair}>
-            Edit my answer
-          </Button>
-        )}
-        <Anchor href={`/practice/${questionId}/model`} className="py-3">
-          Sources
-        </Anchor>
-        {!isTonight && (
-          <Anchor href="/cheat-sheet" className="py-3">
-            Cheat sheet
-          </Anchor>
-        )}
-      </p>
+      <Verdict
+        heading={mock?.heading ?? heading}
+        basis={mock?.report ?? basis}
+        rows={rows}
+        actions={rowActionsOf(live, onChange)}
+      >
+        {isFormer(interview) && <FormerResults live={live} />}
+      </Verdict>
       {unlearnt.length > 0 && (
         <Part title="New to you" className="mb-4">
           {unlearnt.map((point) => (
@@ -114,34 +95,29 @@ export function Ending({ live, mock, answers, figure, isTonight, onRepair, onCha
           </Part>
         )}
       {mock?.more}
-      {isFinished && nearest === answers[0] && (
-        <Fold heading="On the whiteboard" note={null} style={{ margin: 0 }}>
-          <Figure figure={figure} />
+      {isFinished && (
+        <Fold heading={<h2>A strong answer</h2>} note={null} style={{ margin: 0 }}>
+          <AnswerText
+            answer={nearest}
+            show={(blank) => <RightWords blank={blank} isMissed={missed.some(({ id }) => blank.points.includes(id))} />}
+          />
+          {nearest === answers[0] && <Figure figure={figure} />}
+          <p className="question-links">
+            <Anchor href={`/practice/${questionId}/model`}>Sources</Anchor>
+            {!isTonight && <Anchor href="/cheat-sheet">Cheat sheet</Anchor>}
+          </p>
         </Fold>
       )}
+      <Transcript live={live} opening={mock?.opening} />
       {interview.formerFormat !== 1 && <OutlineAttack live={live} />}
       {cards && <p className="mt-4 text-sm text-muted">Added to your next review: {cards}.</p>}
-      <Onward live={live} isTonight={isTonight} />
+      <Onward {...props} hasGap={rows.some(({ isGap }) => isGap)} />
     </>
   );
 }
 
-/** An evening folds it, because the picks have shown its sentences and the evening ends on a whole answer. */
-function StrongAnswer({ isTonight, children }: { isTonight: boolean; children: ReactNode }): ReactNode {
-  const title = 'A strong answer';
-  return isTonight ? (
-    <Fold heading={<h2>{title}</h2>} note={null} style={{ margin: '0 0 0.75rem' }}>
-      {children}
-    </Fold>
-  ) : (
-    <Part title={title} className="mb-2">
-      {children}
-    </Part>
-  );
-}
-
 /** Unread words may change the verdict or open a pick, so this has no verdict and no strong answer. */
-export function UnreadEnding({ live, isTonight, onRepair }: Pick<Props, 'live' | 'isTonight' | 'onRepair'>): ReactNode {
+export function UnreadEnding(props: Props): ReactNode {
   return (
     <>
       <CurrentStep title="Your result needs the network">
@@ -149,20 +125,17 @@ export function UnreadEnding({ live, isTonight, onRepair }: Pick<Props, 'live' |
           The site has not checked your latest words yet. They are sent when the server can be reached, and your result
           then appears on this page. You can go on meanwhile.
         </p>
-        {takesRepair(live.interview) && (
-          <Button size="small" className="mt-3" onClick={onRepair}>
-            Edit my answer
-          </Button>
-        )}
       </CurrentStep>
-      <Onward live={live} isTonight={isTonight} />
+      <Transcript live={props.live} opening={props.mock?.opening} />
+      <Onward {...props} hasGap={false} />
     </>
   );
 }
 
-function Onward({ live, isTonight }: Pick<Props, 'live' | 'isTonight'>): ReactNode {
-  const { questionId, isSaved, press } = live;
-  const { stage, mock } = live.interview;
+/** Saying it again leads, until it is done. An evening has minutes for that only if the answer has a gap. */
+function Onward({ live, isTonight, isSaidAgain, hasGap, onSayAgain }: Props & { hasGap: boolean }): ReactNode {
+  const { questionId, interview, isSaved, press } = live;
+  const { stage, mock } = interview;
   // Its waiting moves must be saved first.
   if (stage !== 'end')
     return (
@@ -172,13 +145,32 @@ function Onward({ live, isTonight }: Pick<Props, 'live' | 'isTonight'>): ReactNo
         </MainButton>
       </Actions>
     );
-  if (isTonight) return mock ? <StepEnd kind="mock" isMain /> : <StepEnd kind="answer" id={questionId} isMain />;
+  const canSayAgain = takesRepair(interview);
+  const leads = canSayAgain && !isSaidAgain && (hasGap || !isTonight);
+  const step = mock ? ({ kind: 'mock' } as const) : ({ kind: 'answer', id: questionId } as const);
+  const [href, name] = mock ? ['/practice/mock', 'Another mock'] : ['/practice', 'All questions'];
   return (
-    <Actions>
-      <MainLink href="/practice">All questions</MainLink>
-      <Anchor href={mock ? '/practice/mock' : `/practice/${questionId}?again`} className={buttonClass('plain')}>
-        {mock ? 'Another mock' : 'Say it again'}
-      </Anchor>
-    </Actions>
+    <div className="contents" {...pressOnce}>
+      <Actions hasEdge>
+        {leads && <MainButton onClick={onSayAgain}>Say it again</MainButton>}
+        {isTonight && <StepEnd {...step} isInBar isMain={!leads} isQuiet={leads} />}
+        {!isTonight && !leads && <MainLink href={href}>{name}</MainLink>}
+        {!isTonight && leads && (
+          <Anchor href={href} className={buttonClass('plain')}>
+            {name}
+          </Anchor>
+        )}
+        {!leads && canSayAgain && (
+          <Button variant="plain" onClick={onSayAgain}>
+            Say it again
+          </Button>
+        )}
+        {!canSayAgain && !isTonight && !mock && (
+          <Anchor href={`/practice/${questionId}?again`} className={buttonClass('plain')}>
+            Say it again
+          </Anchor>
+        )}
+      </Actions>
+    </div>
   );
 }

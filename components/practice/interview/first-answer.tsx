@@ -6,21 +6,22 @@ import { Anchor } from '#components/ui/anchor.tsx';
 import { refreshMe } from '#lib/browser/me.ts';
 import { fetchJson } from '#lib/browser/offline/fetch-json.ts';
 import { onReturn } from '#lib/browser/offline/on-return.ts';
+import { answerSeconds } from '#lib/practice/clock.ts';
 import { refusals } from '#lib/practice/interview/wording.ts';
 import { UnusedDrafts } from '../unused-drafts.tsx';
 import { AnswerField } from './answer-field.tsx';
 
-type SpokenAnswer = { id: string; questionId: string; text: string; seconds: number };
+type SpokenAnswer = { id: string; questionId: string; text: string; seconds: number; isAloud: boolean };
 type Posted = { readonly message: string; readonly text: string } | null;
 
-type Props = Omit<SpokenAnswer, 'text'> & {
+type Props = Pick<SpokenAnswer, 'id' | 'questionId'> & {
   /** Of the latest answer to this question when the page was rendered. */
   readonly latestHref: string | undefined;
   readonly save: (answer: SpokenAnswer) => Promise<{ kind: 'saved'; href: string } | { kind: keyof typeof refusals }>;
   readonly post: (before: Posted, form: FormData) => Promise<Posted>;
 };
 
-export function FirstAnswer({ id, questionId, seconds, latestHref, save, post }: Props) {
+export function FirstAnswer({ id, questionId, latestHref, save, post }: Props) {
   const router = useRouter();
   const [posted, action] = useActionState(post, null);
   const [newerHref, setNewerHref] = useState<string>();
@@ -34,7 +35,7 @@ export function FirstAnswer({ id, questionId, seconds, latestHref, save, post }:
   );
 
   async function send(text: string, taken: number): Promise<string | null> {
-    const result = await save({ id, questionId, text, seconds: taken });
+    const result = await save({ id, questionId, text, seconds: taken, isAloud: text === '' });
     if (result.kind !== 'saved') return refusals[result.kind];
     refreshMe();
     router.push(result.href);
@@ -46,7 +47,7 @@ export function FirstAnswer({ id, questionId, seconds, latestHref, save, post }:
       <UnusedDrafts prefix={`${questionId}.unused`} />
       <AnswerField
         draftName={`${questionId}.spoken`}
-        seconds={seconds}
+        seconds={answerSeconds}
         rows={7}
         news={
           newerHref && (
@@ -59,6 +60,7 @@ export function FirstAnswer({ id, questionId, seconds, latestHref, save, post }:
           )
         }
         onDone={send}
+        onAloud={(taken) => send('', taken)}
         action={action}
         initial={posted?.text}
         refusal={posted?.message}

@@ -6,7 +6,7 @@ import { readerOf } from '#lib/practice/interview/own-words.ts';
 import { fixesOf, mistakesOf, verdictOf } from '#lib/practice/verdict/verdict.ts';
 import { valueIn } from '#lib/sync/draft.ts';
 import { Part } from './part.tsx';
-import { FixList } from './repair.tsx';
+import { FixList } from './say-again.tsx';
 import { ownWordsClass } from './step.tsx';
 import type { LiveInterview } from './use-interview.ts';
 

@@ -1,148 +1,204 @@
 'use client';
-// An answer in the learner's own words, as one conversation: the “what if” questions, the picks and the verdict.
+// An answer in the learner's own words: the chain of follow-ups, and then the verdict.
 import { Fragment, type ReactNode, useEffect, useState } from 'react';
+import { RoundHead } from '#components/question/round-head.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
-import { Heading } from '#components/ui/screen.tsx';
+import { Fold } from '#components/ui/fold.tsx';
 import { useDrafts } from '#lib/browser/drafts/use-draft.ts';
 import { showProgress, useEvening } from '#lib/browser/evening.ts';
 import { currentStep } from '#lib/plan/shown.ts';
-import { cluesOf } from '#lib/practice/interview/designs.ts';
-import { findingsOf, isOpen, type PointFinding } from '#lib/practice/interview/findings.ts';
-import { isFormer, openWhatIfOf, progressOf, stampsOf } from '#lib/practice/interview/interview.ts';
+import { chainOf, type FollowUp } from '#lib/practice/interview/chain.ts';
+import {
+  closingGaps,
+  isFormer,
+  isSaidAloud,
+  latestAnswerOf,
+  progressOf,
+  stampsOf,
+} from '#lib/practice/interview/interview.ts';
+import { type PickResult, picksOn } from '#lib/practice/interview/picks.ts';
 import { questionOf, strongReplyTo } from '#lib/practice/interview/transcript.ts';
 import type { OfferedModel } from '#lib/practice/model/service.ts';
-import { nearestAnswer } from '#lib/practice/template/whole-answer.ts';
+import type { Point } from '#lib/practice/rubric.ts';
+import { verdictRowsOf } from '#lib/practice/verdict/rows.ts';
 import { ReadAloud } from '../interviewer/read-aloud.tsx';
 import { ConsentLine, ConsentStep, useConsent } from './consent.tsx';
 import { Ending, type InterviewEnding, type MockEnding, UnreadEnding } from './ending.tsx';
-import { AfterPick, pieceOf, WhichIsYours } from './pick.tsx';
+import { AfterReply, OpenWhatIf, useShownWhatIf } from './follow-up.tsx';
+import { Part } from './part.tsx';
+import { AfterMiss, pieceOf, WhichIsYours } from './pick.tsx';
 import { ReadingStep } from './reading-step.tsx';
-import { Repair } from './repair.tsx';
+import { SayAgain } from './say-again.tsx';
 import { SecondOpinion } from './second-opinion.tsx';
-import { Transcript } from './transcript.tsx';
+import { CurrentStep } from './step.tsx';
+import { LeftDrafts, OwnWords } from './transcript.tsx';
 import { type LiveInterview, type SavedInterview, useInterview } from './use-interview.ts';
 import { type ReadingState, useReading } from './use-reading.ts';
-import { AfterReply, OpenWhatIf, useShownWhatIf } from './what-ifs.tsx';
 
 export function SpokenInterview({ saved, ending }: { saved: SavedInterview; ending: InterviewEnding }): ReactNode {
   return <Conversation live={useInterview(saved)} ending={ending} />;
 }
 
-/** A mock's `opening` stands above the answer. */
-type Props = {
-  live: LiveInterview;
-  ending: InterviewEnding;
-  mock?: MockEnding & { readonly opening: ReactNode; readonly afterAnswer?: ReactNode };
+/** A mock's `facts` are those that the follow-ups assume and that the learner has not been told, if any. */
+type Props = { live: LiveInterview; ending: InterviewEnding; mock?: MockEnding & { readonly facts: ReactNode } };
+
+/** The point that the learner has just picked for, or whose pick they are changing. */
+type Picked = { readonly point: Point; readonly isChanging?: boolean };
+
+/** These picks need no screen of their own, so the next question begins with a line on them. */
+const pickNews: Partial<Record<PickResult, string>> = {
+  right: 'That way works. The interviewer asks',
+  other: 'The site cannot judge your way. The interviewer asks',
 };
 
-/** The point whose pick the learner is changing, or whose feedback they are reading. */
-type ShownPoint = { readonly id: string; readonly isPicking: boolean; readonly before?: ShownPoint | undefined };
+const factsTitle = 'You need these facts for the follow-ups';
 
 export function Conversation({ live, ending, mock }: Props): ReactNode {
   const { questionId, attemptId, rubric, interview, isSaved, isUnread } = live;
   const stage = isFormer(interview) ? 'former' : interview.stage;
+  const chain = stage === 'former' ? [] : chainOf(rubric, interview);
   const isTonight = useTonight(live);
-  const [shown, show] = useState<ShownPoint>();
-  const [isEditing, setEditing] = useState(false);
+  const [picked, setPicked] = useState<Picked>();
+  const [again, setAgain] = useState<'saying' | 'said'>();
   const [pastes, setPastes] = useState(0);
+  const [hasReadFacts, setHasReadFacts] = useState(false);
   const drafts = useDrafts(`${attemptId}.`);
-  const [asked, ask] = useShownWhatIf(stage === 'follow-up' ? openWhatIfOf(interview) : undefined, (gap) =>
+  const hasWords = !isSaidAloud(latestAnswerOf(interview));
+  const model = useConsent(stage === 'former' || !hasWords ? null : live.model);
+  const needsConsent = model?.isAllowed === null && stage !== 'end';
+  // A finished answer stays so, even if the question has changed since.
+  const open = stage === 'end' ? [] : chain;
+  const reading = useReading(live, model, open);
+  const due = useDueFollowUp(open, stampsOf(interview).length, reading);
+  const [asked, ask] = useShownWhatIf(due?.needs === 'reply' ? due.whatIf : undefined, (gap) =>
     drafts.some(({ name }) => name === `${attemptId}.${gap}`),
   );
-  const whatIf = asked?.reply === undefined ? asked?.whatIf : undefined;
-  const hasFindings = stage !== 'former' && !asked;
-  const findings = hasFindings ? findingsOf(rubric, interview) : [];
-  const model = useConsent(stage === 'former' ? null : live.model);
-  const needsConsent = model?.isAllowed === null && stage !== 'end';
-  const reading = useReading(live, model);
-  const due = useDuePick(findings, stampsOf(interview).length, reading);
-  const current = findings.find(({ point }) => point.id === shown?.id);
-  const End = isUnread ? UnreadEnding : Ending;
+  const lastResult = picked && picksOn(interview, picked.point).at(-1)?.result;
+  const missed = !picked?.isChanging && (lastResult === 'flawed' || lastResult === 'missing') && picked?.point;
+  // Above the first question, the facts would push it off a phone's screen.
+  const tellsFacts = Boolean(mock?.facts) && asked !== undefined && interview.replies.length === 0 && !hasReadFacts;
+  const isAsking = asked && asked.reply === undefined && !missed && !needsConsent && !tellsFacts;
   const step = stepBeforeVerdict();
+  const place = chain.findIndex(({ whatIf, finding }) =>
+    missed ? finding?.point === missed : whatIf.gap === (asked ?? due)?.whatIf.gap,
+  );
+  const isInChain = step && again !== 'saying';
+  const End = isUnread ? UnreadEnding : Ending;
 
   function stepBeforeVerdict(): ReactNode {
-    if (isEditing) return <Repair live={live} onClose={() => setEditing(false)} />;
-    if (needsConsent) return <ConsentStep model={model} />;
-    if (asked?.reply !== undefined)
+    if (again === 'saying') {
+      const mends = isUnread ? [] : verdictRowsOf(rubric, interview, ending.answers).flatMap(({ mend }) => mend ?? []);
       return (
-        <AfterReply
-          question={questionOf(rubric, asked.whatIf)}
-          reply={asked.reply}
-          strong={strongReplyTo(rubric, asked.whatIf)}
-          isOtherDesign={nearestAnswer(ending.answers, cluesOf(rubric, interview)) !== ending.answers[0]}
-          onNext={() => ask(undefined)}
-        />
-      );
-    if (asked) return <OpenWhatIf key={asked.whatIf.gap} live={live} {...asked} onChange={ask} />;
-    const finding = current ?? due;
-    if (finding) return pickStep(finding);
-    return model && reading.isAwaited && <ReadingStep name={model.name} onGoOn={reading.goOn} />;
-  }
-
-  function afterPaste(): void {
-    show(undefined);
-    setEditing(false);
-    setPastes(pastes + 1);
-  }
-
-  function pickStep(finding: PointFinding): ReactNode {
-    const { point } = finding;
-    const { id } = point;
-    if (current?.pick && !shown?.isPicking)
-      return (
-        <AfterPick
+        <SayAgain
           live={live}
-          answers={ending.answers}
-          finding={finding}
-          onChange={() => show({ id, isPicking: true, before: shown })}
-          onNext={() => show(undefined)}
+          asks={ending.asks}
+          mends={mends}
+          onClose={(isSaid) => setAgain(isSaid ? 'said' : undefined)}
         />
       );
-    const asked = findings.filter((one) => one === finding || one.pick || isOpen(one));
-    const place = shown?.isPicking
-      ? { onCancel: () => show(shown.before) }
-      : { pieces: asked.map((one) => (one === finding ? 'now' : pieceOf(one))) };
+    }
+    if (needsConsent) return <ConsentStep model={model} />;
+    if (tellsFacts)
+      return (
+        <CurrentStep title={factsTitle} onNext={() => setHasReadFacts(true)}>
+          <div className="mt-3">{mock?.facts}</div>
+        </CurrentStep>
+      );
+    if (missed)
+      return <AfterMiss live={live} point={missed} answers={ending.answers} onNext={() => setPicked(undefined)} />;
+    if (asked) return questionStep(asked);
+    const point = picked?.isChanging ? picked.point : due?.finding?.point;
+    if (!point) return null;
+    if (model && reading.isAwaited) return <ReadingStep name={model.name} onGoOn={reading.goOn} />;
+    const cancel = picked?.isChanging ? () => setPicked(undefined) : undefined;
     return (
-      <WhichIsYours key={id} live={live} point={point} {...place} onPicked={() => show({ id, isPicking: false })} />
+      <WhichIsYours key={point.id} live={live} point={point} onPicked={() => setPicked({ point })} onCancel={cancel} />
     );
   }
 
+  function questionStep({ whatIf, reply, isSending = false }: NonNullable<typeof asked>): ReactNode {
+    if (reply !== undefined) {
+      const said = { question: questionOf(rubric, whatIf), reply, strong: strongReplyTo(rubric, whatIf) };
+      return <AfterReply {...said} onNext={() => ask(undefined)} />;
+    }
+    return (
+      <OpenWhatIf
+        key={whatIf.gap}
+        live={live}
+        whatIf={whatIf}
+        isSending={isSending}
+        news={lastResult && pickNews[lastResult]}
+        onChange={ask}
+        onReplied={(text) => {
+          setPicked(undefined);
+          ask(closingGaps.includes(whatIf.gap) ? { whatIf, reply: text } : undefined);
+        }}
+      />
+    );
+  }
+
+  function afterPaste(): void {
+    setPicked(undefined);
+    setAgain(undefined);
+    setPastes(pastes + 1);
+  }
+
+  const offersOpinion = stage !== 'former' && hasWords && !asked && !needsConsent && !reading.isAwaited;
   return (
-    <article className="page" data-saved={isSaved} data-stage={stage}>
+    <article className={`page page-round ${isInChain ? 'page-wide' : ''}`} data-saved={isSaved} data-stage={stage}>
       <EnterClicksMainButton />
-      <Heading isLong isOpening>
-        {ending.asks}
-      </Heading>
-      {mock?.opening}
-      <Transcript live={live} gap={whatIf?.gap} shows={!step ? 'all' : hasFindings ? 'own-words' : 'answer'} />
-      {mock?.afterAnswer}
-      <p role="status" className="text-sm text-muted not-empty:my-3">
-        {isUnread && step && 'The site has not checked your latest words yet. You can go on.'}
-      </p>
-      {model && (
-        <p role="status" className="text-sm text-muted wrap-anywhere not-empty:my-3">
-          {hasFindings && statusOf(model, reading)}
-        </p>
-      )}
-      {/* A pasted reply starts the step again, which brings it into view. */}
-      <Fragment key={pastes}>
-        {step || (
-          <End
-            {...ending}
-            live={live}
-            mock={mock}
-            isTonight={isTonight}
-            onRepair={() => setEditing(true)}
-            onChange={(id) => show({ id, isPicking: true })}
-          />
-        )}
-      </Fragment>
-      {mock && whatIf && !needsConsent && <ReadAloud text={questionOf(rubric, whatIf)} />}
-      {hasFindings && !needsConsent && !reading.isAwaited && (
-        <SecondOpinion live={live} prompt={ending.prompt} onRead={afterPaste} />
-      )}
-      {model && !needsConsent && (model.isAllowed || hasFindings) && <ConsentLine model={model} />}
+      <RoundHead
+        name={isInChain ? 'Follow-ups' : 'Your answer'}
+        about={ending.title}
+        place={isInChain && place >= 0 && `${place + 1} of ${chain.length}`}
+        pieces={isInChain ? chain.map((one, at) => (at === place && !missed ? 'now' : pieceOf(one))) : []}
+        leave="/practice"
+      />
+      <div className={isInChain ? 'grid items-start gap-x-12 lg:grid-cols-[minmax(0,1fr)_22rem]' : undefined}>
+        <div className="min-w-0">
+          {/* A pasted reply starts the step again, which brings it into view. */}
+          <Fragment key={pastes}>
+            {step || (
+              <End
+                {...ending}
+                live={live}
+                mock={mock}
+                isTonight={isTonight}
+                isSaidAgain={again === 'said' || interview.repairs.length > 0}
+                onSayAgain={() => setAgain('saying')}
+                onChange={(id) => setPicked({ point: rubric.points.find((one) => one.id === id)!, isChanging: true })}
+              />
+            )}
+          </Fragment>
+          <p role="status" className="text-sm text-muted not-empty:my-3">
+            {isUnread && step && 'The site has not checked your latest words yet. You can go on.'}
+          </p>
+          {model && (
+            <p role="status" className="text-sm text-muted wrap-anywhere not-empty:my-3">
+              {statusOf(model, reading)}
+            </p>
+          )}
+          {mock && isAsking && <ReadAloud text={questionOf(rubric, asked.whatIf)} />}
+          {offersOpinion && <SecondOpinion live={live} prompt={ending.prompt} onRead={afterPaste} />}
+        </div>
+        <div className="min-w-0">
+          <LeftDrafts live={live} gap={isAsking ? asked.whatIf.gap : undefined} />
+          {isInChain && <OwnWords interview={interview} />}
+          {mock?.facts && !tellsFacts && (
+            <Part title={factsTitle} className="mb-4">
+              {mock.facts}
+            </Part>
+          )}
+          {step && (
+            <Fold heading="The whole question" note={null} style={{ margin: 0 }}>
+              <p className="pb-3 font-serif">{ending.prompt}</p>
+              {mock?.opening}
+            </Fold>
+          )}
+          {model && !needsConsent && (model.isAllowed || !asked) && <ConsentLine model={model} />}
+        </div>
+      </div>
       <noscript>
         <p className="mt-4">
           The next steps need JavaScript. <a href={`/practice/${questionId}/model`}>Read the strong answer</a>
@@ -168,17 +224,16 @@ function statusOf({ name }: OfferedModel, { failure, tryAgain, isPending, isLate
   return isPending && isLate && `${name} is still reading.`;
 }
 
-/** The next pick. If a late reading settles the one on the screen, it stays there until the next move. */
-function useDuePick(
-  findings: readonly PointFinding[],
+/** The next follow-up. If a late reading settles the pick on the screen, it stays there until the next move. */
+function useDueFollowUp(
+  chain: readonly FollowUp[],
   moves: number,
   { isPending, isAwaited }: ReadingState,
-): PointFinding | undefined {
-  const [shown, setShown] = useState<{ readonly id: string; readonly moves: number }>();
-  if (isAwaited) return undefined;
-  if (shown?.moves === moves) return findings.find(({ point }) => point.id === shown.id);
-  const due = findings.find(isOpen);
-  if (due && isPending) setShown({ id: due.point.id, moves });
+): FollowUp | undefined {
+  const [shown, setShown] = useState<{ readonly pick: FollowUp; readonly moves: number }>();
+  if (shown?.moves === moves) return shown.pick;
+  const due = chain.find(({ needs }) => needs);
+  if (due?.needs === 'pick' && isPending && !isAwaited) setShown({ pick: due, moves });
   return due;
 }
 

@@ -1,30 +1,27 @@
-// “Which is yours?” for one point, and what follows the pick. The point's label waits, since it can name the right way.
+// The ways under a point's question, and what follows a miss. The point's label waits, since it can name the right way.
 import type { ReactNode } from 'react';
 import { Options } from '#components/question/options.tsx';
-import { type Piece, Strip } from '#components/question/round-head.tsx';
+import type { Piece } from '#components/question/round-head.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
-import type { PointFinding } from '#lib/practice/interview/findings.ts';
-import { isRehearsal } from '#lib/practice/interview/interview.ts';
+import type { FollowUp } from '#lib/practice/interview/chain.ts';
+import { cluesOf } from '#lib/practice/interview/designs.ts';
+import { isMissed } from '#lib/practice/interview/findings.ts';
+import { repliesTo } from '#lib/practice/interview/interview.ts';
 import { answerIdOf } from '#lib/practice/interview/own-words.ts';
-import { mayLackLock, noWay, type PickResult, picksOn, waysToPick } from '#lib/practice/interview/picks.ts';
+import { mayLackLock, noWay, picksOn, waysToPick } from '#lib/practice/interview/picks.ts';
 import type { Point } from '#lib/practice/rubric.ts';
+import { nearestAnswer, type WholeAnswer } from '#lib/practice/template/whole-answer.ts';
 import { PickedWay } from '../picked-way.tsx';
-import { PointFeedback, type PointProps } from './findings.tsx';
+import { Replied, Strong } from './follow-up.tsx';
 import { CurrentStep } from './step.tsx';
 import type { LiveInterview } from './use-interview.ts';
 
-/** `pieces` is absent when the learner changes a pick, which they can cancel. */
-type Props = {
-  live: LiveInterview;
-  point: Point;
-  pieces?: readonly Piece[];
-  onPicked: () => void;
-  onCancel?: () => void;
-};
+/** `onCancel` is for a learner who changes a pick. */
+type Props = { live: LiveInterview; point: Point; onPicked: () => void; onCancel?: (() => void) | undefined };
 
-export function WhichIsYours({ live, point, pieces, onPicked, onCancel }: Props): ReactNode {
+export function WhichIsYours({ live, point, onPicked, onCancel }: Props): ReactNode {
   const { rubric, interview, attemptId, press } = live;
 
   function pick(way: string): void {
@@ -33,32 +30,17 @@ export function WhichIsYours({ live, point, pieces, onPicked, onCancel }: Props)
   }
 
   return (
-    <CurrentStep
-      title={
-        <span className="flex items-center gap-3">
-          Which is yours?{' '}
-          {pieces && (
-            <>
-              <span className="ml-auto w-1/4">
-                <Strip pieces={pieces} />
-              </span>
-              <span className="shrink-0 font-sans text-sm font-normal text-muted">{`${pieces.indexOf('now') + 1} of ${pieces.length}`}</span>
-            </>
-          )}
-        </span>
-      }
-    >
+    <CurrentStep title={point.ask} isLong>
       <div className="touch-manipulation" {...pressOnce}>
-        <p className="mt-1 font-serif text-lg/snug">
-          <InlineCode text={`${point.lead} …`} />
-        </p>
+        <Replied reply={repliesTo(interview, point.id).findLast(({ turn }) => turn)?.turn?.text} />
+        <p className="mt-2 text-sm text-muted">Which is yours? Pick what you said.</p>
         <Options
           options={waysToPick(rubric, interview, point, attemptId).map(({ id, says }) => ({ id, text: says }))}
           onPick={pick}
         />
         <p className="mt-1.5 flex flex-wrap gap-1.5 *:grow *:rounded-lg *:px-2! sm:mt-2 sm:gap-2">
           <Button size="small" onClick={() => pick(noWay.missing)}>
-            I left this out
+            I had nothing
           </Button>
           <Button size="small" onClick={() => pick(noWay.other)}>
             Another way
@@ -79,30 +61,34 @@ export function WhichIsYours({ live, point, pieces, onPicked, onCancel }: Props)
   );
 }
 
-export function pieceOf({ pick, state }: PointFinding): Piece {
-  if (!pick) return 'open';
-  if (state === 'flawed' || state === 'missing') return 'wrong';
-  return state === 'right' ? 'right' : 'done';
+export function pieceOf({ finding, needs }: FollowUp): Piece {
+  if (needs) return 'open';
+  if (finding && isMissed(finding)) return 'wrong';
+  return finding?.state === 'right' ? 'right' : 'done';
 }
 
-const titles: Readonly<Record<PickResult, string>> = {
-  right: 'That way works',
-  flawed: 'That way has a flaw',
-  missing: 'Say this next time',
-  other: 'The site cannot judge your way',
-  'no-lock': 'This applies only with a lock',
-};
+type MissProps = { live: LiveInterview; point: Point; answers: readonly WholeAnswer[]; onNext: () => void };
 
-export function AfterPick({ onNext, ...props }: PointProps & { onNext: () => void }): ReactNode {
-  const { point, faults, flaw, pick, state } = props.finding;
-  const result = picksOn(props.live.interview, point).at(-1)?.result ?? 'other';
-  const isContradicted = result !== 'flawed' && [...faults, flaw].some((one) => one && !one.isDismissed);
-  // The sentence would repeat the pick, and the learner has read it before.
-  const isBrief = state === 'right' && isRehearsal(props.live.interview);
+export function AfterMiss({ live: { rubric, interview }, point, answers, onNext }: MissProps): ReactNode {
+  const way = picksOn(interview, point).at(-1)?.way;
+  const isOtherDesign = nearestAnswer(answers, cluesOf(rubric, interview)) !== answers[0];
   return (
-    <CurrentStep title={isContradicted ? 'Your words have a flaw to check' : titles[result]} onNext={onNext}>
-      {state === 'right' && result === 'right' && !isContradicted && pick?.way && <PickedWay says={pick.way.says} />}
-      <PointFeedback {...props} isBrief={isBrief} />
+    <CurrentStep
+      lead={<InlineCode text={point.ask} />}
+      title={way ? 'That way has a flaw' : 'Say this next time'}
+      onNext={onNext}
+    >
+      {way?.flaw ? (
+        <PickedWay says={way.says} flaw={way.flaw} />
+      ) : (
+        <p className="mt-2">
+          <b className="font-medium">Without it:</b> <InlineCode text={point.case} />
+        </p>
+      )}
+      <Strong text={point.reply} />
+      {isOtherDesign && (
+        <p className="mt-1 text-sm text-muted">It is written for the usual design. Yours may need another reply.</p>
+      )}
     </CurrentStep>
   );
 }

@@ -6,7 +6,7 @@ import { Button } from '#components/ui/button.tsx';
 import { copyTextOf } from '#lib/browser/copy.ts';
 import { readDraft } from '#lib/browser/drafts/store.ts';
 import { useDraft } from '#lib/browser/drafts/use-draft.ts';
-import { answerIdOf } from '#lib/practice/interview/own-words.ts';
+import { answerIdIn, answerIdOf } from '#lib/practice/interview/own-words.ts';
 import { maxReply, readingRequest } from '#lib/practice/model/request.ts';
 import type { LiveInterview } from './use-interview.ts';
 
@@ -14,7 +14,7 @@ const hints = {
   Ready: 'Your own AI chat can look for flaws.',
   Copied: 'Copied. Paste it into your AI chat.',
   Selected: 'The text is selected. Copy it into your AI chat.',
-  Edited: 'Copied, without your edits. To include them, save them and copy again.',
+  Edited: 'Copied, without your new answer. To include it, send it and copy again.',
 } as const;
 
 /** Null while the field is closed. */
@@ -49,7 +49,7 @@ export function SecondOpinion({ live, prompt, onRead }: Props): ReactNode {
   async function send(reply: string): Promise<string | null> {
     if (reply === '') return 'Paste your chat’s reply first.';
     if (reply.length > maxReply) return 'This is too long. Paste only your chat’s last reply.';
-    const refusal = await live.say({ kind: 'paste', text: reply, answerId });
+    const refusal = await live.say({ kind: 'paste', text: reply, answerId: answerIdIn(reply, live.interview) });
     if (refusal) return refusal;
     drop({ reply: null });
     setText('');

@@ -2,23 +2,15 @@
 import type { ReactNode } from 'react';
 import { Fold } from '#components/ui/fold.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
-import { type Interview, isFormer, repairOf, repliesTo, textsOf, whatIfOn } from '#lib/practice/interview/interview.ts';
+import { chainOf } from '#lib/practice/interview/chain.ts';
+import { type Interview, isFormer, latestAnswerOf, repairOf, textsOf } from '#lib/practice/interview/interview.ts';
 import { takesRepair } from '#lib/practice/interview/moves.ts';
 import { type AskedAndReplied, competingRepairsOf, transcriptOf } from '#lib/practice/interview/transcript.ts';
 import type { Rubric } from '#lib/practice/rubric.ts';
 import { UnusedDrafts } from '../unused-drafts.tsx';
+import { Said, Strong } from './follow-up.tsx';
+import { ownWordsClass } from './step.tsx';
 import type { LiveInterview } from './use-interview.ts';
-import { Said, Strong } from './what-ifs.tsx';
-
-/** The answer comes last, next to the ways that the learner compares it with. */
-function ownWordsOf(interview: Interview, withReplies: boolean): readonly AskedAndReplied[] {
-  const repair = repairOf(interview);
-  const replies = interview.replies.flatMap(({ turn }) => (turn ? { question: 'You replied', reply: turn.text } : []));
-  return [
-    ...(withReplies && !repair ? replies : []),
-    { question: 'You said', reply: (repair ?? interview.answer).text },
-  ];
-}
 
 function everythingIn(rubric: Rubric, interview: Interview): readonly AskedAndReplied[] {
   const { text } = interview.answer;
@@ -27,36 +19,65 @@ function everythingIn(rubric: Rubric, interview: Interview): readonly AskedAndRe
   return [
     { question: 'You said', reply: text },
     ...transcriptOf(rubric, interview),
-    ...competing.map((one) => ({ question: 'You also saved this edit. The later one below counts.', reply: one.text })),
-    ...(edited === text && competing.length === 0 ? [] : [{ question: 'Your edited answer', reply: edited }]),
+    ...competing.map((one) => ({ question: 'You also said this. The later answer below counts.', reply: one.text })),
+    ...(edited === text && competing.length === 0 ? [] : [{ question: 'You said it again', reply: edited }]),
   ];
 }
 
-/** `gap` is that of the question whose field is on the screen. */
-type Props = { live: LiveInterview; shows: 'answer' | 'own-words' | 'all'; gap: string | undefined };
+/** Beside the follow-ups. It has no strong replies, since a learner could match the ways against them. */
+export function OwnWords({ interview }: { interview: Interview }): ReactNode {
+  const replies = interview.replies.flatMap(({ turn }) => turn?.text ?? []);
+  const { text } = latestAnswerOf(interview);
+  if (!text && replies.length === 0) return null;
+  return (
+    <section aria-label="You said" className="raised-sheet mb-3 space-y-3 sm:px-5 sm:py-4">
+      <p className="text-sm text-muted">You said</p>
+      {[text || [], replies].flat().map((said, at) => (
+        <p key={at} data-own-words="" className={ownWordsClass}>
+          {said}
+        </p>
+      ))}
+    </section>
+  );
+}
 
-/** Before the verdict it has no strong replies, since a learner could match the ways against them. */
-export function Transcript({ live: { attemptId, rubric, interview }, shows, gap }: Props): ReactNode {
-  const said = shows === 'all' ? everythingIn(rubric, interview) : ownWordsOf(interview, shows === 'own-words');
-  const earlier = interview.repairs.filter(({ text }) => !said.some(({ reply }) => reply === text));
+/** `gap` is that of the question whose field is on the screen. */
+export function LeftDrafts({ live, gap }: { live: LiveInterview; gap: string | undefined }): ReactNode {
+  const { attemptId, rubric, interview } = live;
 
   function hasField(name: string): boolean {
     if (isFormer(interview)) return false;
     if (name === 'repair') return takesRepair(interview);
-    return name === gap || (whatIfOn(interview, name) !== undefined && repliesTo(interview, name).length === 0);
+    return (
+      name === gap || chainOf(rubric, interview).some(({ whatIf, needs }) => whatIf.gap === name && needs === 'reply')
+    );
   }
 
-  const drafts = [attemptId, ...(interview.otherIds ?? [])].map((id) => (
+  return [attemptId, ...(interview.otherIds ?? [])].map((id) => (
     <UnusedDrafts
       key={id}
       prefix={`${id}.`}
       isUsed={(name, text) => textsOf(interview).includes(text) || (id === attemptId && hasField(name))}
     />
   ));
+}
+
+/** It opens by itself where the verdict does not show the words, or where those of two devices compete. */
+export function Transcript({
+  live: { rubric, interview, isUnread },
+  opening,
+}: {
+  live: LiveInterview;
+  opening: ReactNode;
+}): ReactNode {
+  const said = everythingIn(rubric, interview);
+  const earlier = interview.repairs.filter(({ text }) => !said.some(({ reply }) => reply === text));
+  const isOpen =
+    isUnread || isFormer(interview) || said.some(({ isLate }) => isLate) || competingRepairsOf(interview).length > 0;
   return (
-    <>
-      {shows !== 'all' && drafts}
-      <dl className="my-4 space-y-3">
+    <Fold heading="All that you said" note={null} open={isOpen} style={{ margin: 0 }}>
+      {opening}
+      <dl className="mb-4 space-y-3">
         {said.map(({ question, reply, isLate, strong }, at) => (
           <div key={at}>
             <dt className="text-[0.9375rem] text-muted wrap-anywhere">
@@ -66,24 +87,22 @@ export function Transcript({ live: { attemptId, rubric, interview }, shows, gap 
               <Said reply={reply} />
               {isLate && (
                 <p className="mt-1 text-sm text-muted">
-                  This reply earns no points, because another window had already shown a strong reply.
+                  This reply earns no points, because another window had already gone on.
                 </p>
               )}
               {strong && <Strong {...strong} />}
             </dd>
           </div>
         ))}
-      </dl>
-      {shows === 'all' && earlier.length > 0 && (
-        <Fold heading="Earlier edits" note={null} style={{ margin: 0 }}>
-          <div className="space-y-3 pb-3">
-            {earlier.map(({ id, text }) => (
-              <Said key={id} reply={text} />
-            ))}
+        {earlier.map(({ id, text }) => (
+          <div key={id}>
+            <dt className="text-[0.9375rem] text-muted">In between, you said</dt>
+            <dd>
+              <Said reply={text} />
+            </dd>
           </div>
-        </Fold>
-      )}
-      {shows === 'all' && drafts}
-    </>
+        ))}
+      </dl>
+    </Fold>
   );
 }

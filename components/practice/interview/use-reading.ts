@@ -3,9 +3,9 @@ import { useRouter } from 'next/navigation';
 import { useEffect, useState } from 'react';
 import { useRetry } from '#components/ui/use-retry.ts';
 import { waitForReading } from '#lib/browser/model.ts';
-import { isFormer } from '#lib/practice/interview/interview.ts';
-import { takesProposal } from '#lib/practice/interview/moves.ts';
-import { answerIdOf, readingOf } from '#lib/practice/interview/own-words.ts';
+import type { FollowUp } from '#lib/practice/interview/chain.ts';
+import { isFormer, whyNotGap } from '#lib/practice/interview/interview.ts';
+import { answerIdOf, firstAnswerOnly, firstReadingOf, readingOf } from '#lib/practice/interview/own-words.ts';
 import { type ModelFailure, modelFailures, type OfferedModel } from '#lib/practice/model/service.ts';
 import { keepStepInPlace } from './step.tsx';
 import type { LiveInterview } from './use-interview.ts';
@@ -28,20 +28,22 @@ const pagesWithVerdicts = ['/', '/cheat-sheet', '/progress', '/practice'];
 export function useReading(
   { questionId, attemptId, interview, isOld, isUnread, receive }: LiveInterview,
   model: OfferedModel | null,
+  chain: readonly FollowUp[],
 ): ReadingState {
   const router = useRouter();
-  const { stage, readings } = interview;
-  const answerId = answerIdOf(interview);
+  const { stage } = interview;
+  // Each reply changes the words, so until the last one only the first answer is read.
+  const isReplying = chain.some(({ needs, whatIf }) => needs === 'reply' && whatIf.gap !== whyNotGap);
+  const words = isReplying ? firstAnswerOnly(interview) : interview;
+  const answerId = answerIdOf(words);
   const [retriedId, setRetriedId] = useState<string>();
   const isRetry = retriedId === answerId;
-  const stored = readingOf(interview);
+  const stored = readingOf(words);
   const reading = isRetry && stored?.failure ? undefined : stored;
   const [failed, setFailed] = useState<{ readonly answerId: string; readonly failure: ModelFailure }>();
   const [lateId, setLateId] = useState<string>();
   const [retries, setRetries] = useState(0);
-  // During the last “what if” there is no question left to propose, and a reply is about to change the words.
-  const isUseful = stage !== 'follow-up' || takesProposal(interview);
-  const isWanted = model?.isAllowed === true && isUseful && !reading && (!isOld || isRetry) && !isFormer(interview);
+  const isWanted = model?.isAllowed === true && !reading && (!isOld || isRetry) && !isFormer(interview);
   const isPending = isWanted && !isUnread;
   const unstored = isPending && failed?.answerId === answerId ? failed.failure : undefined;
 
@@ -75,9 +77,10 @@ export function useReading(
   }
 
   const isLate = lateId === answerId;
-  // Nobody should wait again for a model that has just failed.
-  const isAwaited = isPending && stage === 'findings' && !isLate && !unstored && !readings?.at(-1)?.failure;
-  if (isWanted && stage !== 'follow-up' && !isAwaited && !isLate) setLateId(answerId);
+  const isPicking = chain.find(({ needs }) => needs)?.needs === 'pick';
+  // The learner waits once at most, for the reading that can spare them picks.
+  const isAwaited = isPending && isPicking && !firstReadingOf(interview) && lateId === undefined && !unstored;
+  if (isWanted && (isPicking || stage === 'end') && !isAwaited && !isLate) setLateId(answerId);
   const failure = unstored ? modelFailures[unstored] : reading?.failure;
   const canTryAgain = model?.isAllowed && (reading?.failure || unstored === 'busy');
   return {

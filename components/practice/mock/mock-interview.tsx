@@ -1,5 +1,5 @@
 'use client';
-// A mock after its design: the usual conversation, with the learner's questions above it and the facts below.
+// A mock after its design: the usual conversation, with the learner's questions and the facts.
 import type { ReactNode } from 'react';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { isFormer } from '#lib/practice/interview/interview.ts';
@@ -8,7 +8,6 @@ import { levelHeadingOf, reportOf } from '#lib/practice/mock/former-level.ts';
 import { verdictOf } from '#lib/practice/verdict/verdict.ts';
 import type { InterviewEnding } from '../interview/ending.tsx';
 import { Conversation } from '../interview/interview.tsx';
-import { Part } from '../interview/part.tsx';
 import { type LiveInterview, type SavedInterview, useInterview } from '../interview/use-interview.ts';
 import { FactList } from './fact-list.tsx';
 import { MockExtras } from './mock-extras.tsx';
@@ -21,9 +20,10 @@ export function MockInterview({ saved, ending, puzzle }: Props): ReactNode {
   const { rubric, interview } = live;
   const { heading, basis } = verdictOf(rubric, interview);
   const lines = isFormer(interview) ? reportOf(rubric, interview) : [basis, askingInWords(interview.mock!)];
+  const needed = untoldFactsOf(interview.mock!).filter(({ isDeciding }) => isDeciding);
   const mock = {
     opening: <Opening live={live} />,
-    afterAnswer: <NeededFacts live={live} />,
+    facts: interview.stage !== 'end' && needed.length > 0 && <FactList facts={needed} />,
     heading: isFormer(interview) ? levelHeadingOf(rubric, interview) : heading,
     report: lines.map((line) => (
       <p key={line} className="mt-1">
@@ -41,20 +41,6 @@ function Opening({ live }: { live: LiveInterview }): ReactNode {
   return (
     <div className="mt-4">
       <FactList facts={facts.filter(({ found }) => found !== 'no')} />
-    </div>
-  );
-}
-
-/** The next questions assume these facts, so they scroll into view with the first. */
-function NeededFacts({ live }: { live: LiveInterview }): ReactNode {
-  const { stage, mock, replies } = live.interview;
-  const needed = untoldFactsOf(mock!).filter(({ isDeciding }) => isDeciding);
-  if (stage === 'end' || needed.length === 0) return null;
-  return (
-    <div data-failed={replies.length === 0 ? '' : undefined}>
-      <Part title="You need these facts for the questions below" className="mb-2">
-        <FactList facts={needed} />
-      </Part>
     </div>
   );
 }

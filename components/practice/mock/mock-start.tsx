@@ -11,6 +11,7 @@ import { useDraft, useDrafts } from '#lib/browser/drafts/use-draft.ts';
 import { showProgress } from '#lib/browser/evening.ts';
 import { refreshMe } from '#lib/browser/me.ts';
 import { askModel } from '#lib/browser/model.ts';
+import { answerSeconds } from '#lib/practice/clock.ts';
 import type { MockTopic } from '#lib/practice/interview/mock.ts';
 import { refusals } from '#lib/practice/interview/wording.ts';
 import { type Exchange, type Inquiry, knownFactsOf, maxInquiries, questionOf } from '#lib/practice/mock/asking.ts';
@@ -31,9 +32,14 @@ import {
 } from './mock-drafts.ts';
 import { Questions } from './questions.tsx';
 
-const secondsToDesign = 180;
-
-type Design = { id: string; caseKey: string; inquiries: readonly Inquiry[]; text: string; seconds: number };
+type Design = {
+  id: string;
+  caseKey: string;
+  inquiries: readonly Inquiry[];
+  text: string;
+  seconds: number;
+  isAloud: boolean;
+};
 
 type Props = {
   readonly id: string;
@@ -134,7 +140,7 @@ export function MockStart({
 
   async function send(text: string, seconds: number): Promise<string | null> {
     const inquiries = exchanges.slice(0, maxInquiries).map(({ inquiry }) => inquiry);
-    const result = await save({ id, caseKey, inquiries, text, seconds });
+    const result = await save({ id, caseKey, inquiries, text, seconds, isAloud: text === '' });
     if (result.kind !== 'saved') return refusals[result.kind];
     drop();
     refreshMe();
@@ -155,10 +161,11 @@ export function MockStart({
             </div>
             <AnswerField
               draftName={`${draftName}.design`}
-              seconds={secondsToDesign}
+              seconds={answerSeconds}
               rows={7}
               label="Your design"
               onDone={send}
+              onAloud={(seconds) => send('', seconds)}
             >
               <Button variant="plain" onClick={() => change({ isDesigning: false })}>
                 Ask more

@@ -1,16 +1,18 @@
 'use client';
-// The template: fill its blanks one by one, say the answer from memory, and compare. The last blank saves the attempt,
-// and the recalled words are added to it.
+// The template: fill its blanks one by one, say the answer from memory, and read the verdict. The last blank saves the
+// attempt, and the recalled words are added to it.
 import { type FormEvent, type ReactNode, useActionState, useEffect, useRef, useState } from 'react';
 import { type Piece, RoundHead } from '#components/question/round-head.tsx';
 import { OtherDrafts } from '#components/sync/other-drafts.tsx';
-import { Button } from '#components/ui/button.tsx';
+import { Anchor } from '#components/ui/anchor.tsx';
+import { Button, buttonClass } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
-import { Actions, MainLink, mainButtonClass } from '#components/ui/screen.tsx';
+import { Actions, MainButton, mainButtonClass } from '#components/ui/screen.tsx';
 import { useDraft, useDrafts } from '#lib/browser/drafts/use-draft.ts';
 import { save } from '#lib/browser/save.ts';
 import { newId } from '#lib/browser/storage/id.ts';
+import { answerSeconds } from '#lib/practice/clock.ts';
 import { parseChoices, queryOfChoices, type TemplateChoices, withPick } from '#lib/practice/template/address.ts';
 import { openedChoices, unusedWordsIn } from '#lib/practice/template/former.ts';
 import { foreseenIn, paragraphOf, placeOf } from '#lib/practice/template/paragraph.ts';
@@ -21,14 +23,17 @@ import {
   type Filling,
   fillingOf,
 } from '#lib/practice/template/template.ts';
+import type { ShownVerdict } from '#lib/practice/verdict/rows.ts';
+import type { WorkInputs } from '#lib/sync/operation.ts';
 import { OtherHelps } from '../help-links.tsx';
 import { AnswerField } from '../interview/answer-field.tsx';
 import { useStopwatch } from '../stopwatch.ts';
 import { BuiltAnswer, BuiltDesign, ChoicesVerdict } from './built-answer.tsx';
 import { CaseFacts } from './case-facts.tsx';
+import { FromMemory, FromMemoryResult } from './from-memory.tsx';
 import { HiddenFields, OpenBlank } from './open-blank.tsx';
 import { ParagraphSheet } from './paragraph-sheet.tsx';
-import { Comparison, Recall } from './recall.tsx';
+import { useSavedTemplate } from './use-saved-template.ts';
 
 export type RefusedRecall = { readonly message: string; readonly text: string } | null;
 
@@ -37,6 +42,7 @@ export type TemplateState = {
   readonly choices: TemplateChoices;
   readonly id?: string | undefined;
   readonly isRecalling?: boolean;
+  /** Empty if it was only said aloud. */
   readonly recalled?: string | undefined;
 };
 
@@ -44,6 +50,8 @@ type Props = {
   readonly template: AnswerTemplate;
   /** From the address or a saved attempt. */
   readonly given: TemplateState;
+  /** On the recalled words of a saved attempt. */
+  readonly verdict?: ShownVerdict | undefined;
   /** The blank that a form without script has just answered. */
   readonly picked?: string | undefined;
   /** The attempt's id for a form without script. */
@@ -74,7 +82,7 @@ function pieceOf({ misses, isFilled }: AskedBlank, isCurrent: boolean): Piece {
   return isCurrent ? 'now' : 'open';
 }
 
-export function Editor({ template, given, picked, serverId, post }: Props): ReactNode {
+export function Editor({ template, given, verdict, picked, serverId, post }: Props): ReactNode {
   const { questionId, level } = template;
   const watch = useStopwatch();
   // After a reload, the draft goes on from the choices in the address.
@@ -93,7 +101,7 @@ export function Editor({ template, given, picked, serverId, post }: Props): Reac
   const [refused, action] = useActionState(post, null);
   const [turns, setTurns] = useState(0);
   const [lastPicked, setLastPicked] = useState(picked);
-  const [savedId, setSavedId] = useState<string>();
+  const [saved, send] = useSavedTemplate(given.id && verdict ? { id: given.id, verdict } : undefined);
   const step = useRef<HTMLDivElement>(null);
 
   const { choices, id, isRecalling, recalled } = draft.value;
@@ -119,8 +127,8 @@ export function Editor({ template, given, picked, serverId, post }: Props): Reac
 
   // A reload then opens the saved attempt.
   useEffect(() => {
-    if (id && id === savedId) history.replaceState(history.state, '', `/practice/${questionId}/${id}`);
-  }, [id, savedId, questionId]);
+    if (id && saved) history.replaceState(history.state, '', `/practice/${questionId}/${saved.id}`);
+  }, [id, saved, questionId]);
 
   /** A draft is kept only while there is something to lose. */
   function show(next: TemplateState, isDraft: boolean): void {
@@ -133,17 +141,13 @@ export function Editor({ template, given, picked, serverId, post }: Props): Reac
     setTurns(turns + 1);
   }
 
-  function record(filled: Filling, attemptId = newId(), words?: string): string {
-    const input = {
-      id: attemptId,
-      questionId,
-      level,
-      choices: queryOfChoices(choicesIn(filled)),
-      seconds: watch.seconds,
-    };
-    void save({ kind: 'template', input: { ...input, ...(words && { recalled: words }) } }).then(
-      (receipt) => receipt?.kind === 'saved' && setSavedId(attemptId),
-    );
+  function inputOf(filled: Filling, attemptId: string): WorkInputs['template'] {
+    return { id: attemptId, questionId, level, choices: queryOfChoices(choicesIn(filled)), seconds: watch.seconds };
+  }
+
+  function record(filled: Filling): string {
+    const attemptId = newId();
+    void send(inputOf(filled, attemptId));
     return attemptId;
   }
 
@@ -157,8 +161,15 @@ export function Editor({ template, given, picked, serverId, post }: Props): Reac
     show({ choices: next, id: filled.open ? undefined : record(filled) }, filled.open !== undefined);
   }
 
+  function recall(): void {
+    show({ choices, id: id ?? record(filling), isRecalling: true }, true);
+    turn();
+  }
+
   async function compare(text: string): Promise<null> {
-    show({ choices, id: record(filling, id, text), recalled: text }, false);
+    const attemptId = id ?? newId();
+    if (text) await send({ ...inputOf(filling, attemptId), recalled: text });
+    show({ choices, id: attemptId, recalled: text }, false);
     turn();
     return null;
   }
@@ -199,31 +210,34 @@ export function Editor({ template, given, picked, serverId, post }: Props): Reac
   }
 
   function finishedStep(): ReactNode {
-    if (recalled)
+    if (recalled !== undefined)
       return (
         <>
-          <Comparison filling={filling} recalled={recalled} />
-          <Actions>
-            <MainLink href="/practice">All questions</MainLink>
+          <FromMemoryResult filling={filling} recalled={recalled} verdict={recalled ? saved?.verdict : undefined} />
+          <Actions hasEdge>
+            <MainButton onClick={recall}>Say it again</MainButton>
+            <Anchor href="/practice" className={buttonClass('plain')}>
+              All questions
+            </Anchor>
           </Actions>
         </>
       );
     if (isRecalling)
       return (
-        <Recall template={template} filling={filling}>
+        <FromMemory template={template} filling={filling}>
           <AnswerField
             draftName={`${questionId}.recalled`}
-            seconds={null}
+            seconds={answerSeconds}
             rows={6}
-            button="Compare"
             onDone={compare}
+            onAloud={() => compare('')}
             action={action}
             initial={refused?.text}
             refusal={refused?.message}
           >
             {fields}
           </AnswerField>
-        </Recall>
+        </FromMemory>
       );
     return (
       <div className="template-columns lg:grid-cols-[minmax(0,1fr)_22rem]">
@@ -231,8 +245,7 @@ export function Editor({ template, given, picked, serverId, post }: Props): Reac
           action={action}
           onSubmit={(event) => {
             event.preventDefault();
-            show({ choices, id: id ?? record(filling), isRecalling: true }, true);
-            turn();
+            recall();
           }}
         >
           <ChoicesVerdict filling={filling} />

@@ -6,7 +6,8 @@ import { allCards } from '#lib/node/course/cards.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { allQuestions } from '#lib/node/course/practice/questions.ts';
 import type { ShownEvening } from '#lib/plan/shown.ts';
-import type { Interview } from '#lib/practice/interview/interview.ts';
+import { answerSeconds } from '#lib/practice/clock.ts';
+import { whyNotGap } from '#lib/practice/interview/interview.ts';
 import type { InterviewMove } from '#lib/practice/interview/moves.ts';
 import { textOfAnswer } from '#lib/practice/template/whole-answer.ts';
 import { countedPoints } from '#lib/practice/verdict/score.ts';
@@ -23,6 +24,8 @@ const quizAnswers = 4;
 const secondsPerQuiz = 100;
 const screens = 25;
 const secondsPerScreen = 20;
+/** The other follow-ups are answered aloud. */
+const writtenReplies = 2;
 /** In each part, the learner looks at another app once, and the tab catches up this long after the part began. */
 const returnSecond = 200;
 /** The learner pauses at each card, screen and question. The touch after that catches up, and this often in full. */
@@ -105,15 +108,17 @@ function interviewFrom(start: number, learner: number): readonly EveningRequest[
   const id = randomUUID();
   const points = countedPoints(question, 'senior');
   const sentences = textOfAnswer(question.answers[0]!).split('\n\n');
-  const answer = { id, questionId, text: sentences.slice(0, -1).join(' '), seconds: 180 };
-  const reply = sentences.at(-1)!;
+  const answer = { id, questionId, text: sentences.slice(0, -1).join(' '), seconds: answerSeconds };
   const repair = sentences.join(' ');
   const answered = start + answer.seconds;
   const attempt = `/api/attempt?question=${questionId}&id=${id}`;
-  const pauses = every(secondsPerScreen, answered, start + 340);
-  let gaps: readonly string[] = [];
-  function move(second: number, kind: 'save' | 'graded', made: () => InterviewMove): EveningRequest {
-    const input = (): object => ({ questionId, attemptId: id, id: randomUUID(), at: Date.now(), move: made() });
+  const chainEnd = start + 280;
+  const repaired = start + 340;
+  const gaps = [...points.map((point) => point.id), whyNotGap];
+  const secondsPerGap = (chainEnd - answered) / gaps.length;
+  const pauses = every(secondsPerScreen, answered, repaired);
+  function move(second: number, kind: 'save' | 'graded', made: InterviewMove): EveningRequest {
+    const input = (): object => ({ questionId, attemptId: id, id: randomUUID(), at: Date.now(), move: made });
     return { ...save(second, () => ({ kind: 'move', input: input() }), kind), isNeeded: true };
   }
   return [
@@ -122,25 +127,26 @@ function interviewFrom(start: number, learner: number): readonly EveningRequest[
     ...typing(start, answered, `${questionId}.spoken`, answer.text),
     { second: answered, kind: 'graded', isNeeded: true, send: (client) => client.act('saveAnswer', answer, '"saved"') },
     get(answered, `/practice/${questionId}/${id}`),
-    read(answered, attempt, ({ interview }: { interview: Interview }) => {
-      gaps = interview.whatIfs.map(({ gap }) => gap);
-    }),
-    ...pauses.map((second) => get(second, attempt)),
+    ...[answered, ...pauses].map((second) => get(second, attempt)),
     // Two parts of the page watch these drafts.
     ...[answered, ...pauses].flatMap((second) => [0, 1].map(() => getDrafts(second, `${id}.`))),
-    getDrafts(start + returnSecond, () => `${id}.${gaps[0]}`),
-    ...[0, 1].flatMap((at) => {
-      const sent = answered + 30 * (at + 1);
-      return [
-        ...typing(sent - 30, sent, () => `${id}.${gaps[at]}`, reply),
-        move(sent, 'graded', () => ({ kind: 'say', to: gaps[at], text: reply })),
-      ];
+    getDrafts(start + returnSecond, `${id}.${gaps[0]}`),
+    ...gaps.flatMap((to, at) => {
+      const asked = answered + at * secondsPerGap;
+      const sent = asked + (2 / 3) * secondsPerGap;
+      const point = points[at];
+      const replying =
+        point && at < writtenReplies
+          ? [
+              ...typing(asked, sent, `${id}.${to}`, point.reply),
+              move(sent, 'graded', { kind: 'say', to, text: point.reply }),
+            ]
+          : [getDrafts(asked, `${id}.${to}`), move(sent, 'save', { kind: 'next', to })];
+      if (!point) return replying;
+      return [...replying, move(asked + secondsPerGap, 'save', { kind: 'choose', point: to, way: point.ways[0]!.id })];
     }),
-    ...points.map(({ id: point, ways }, at) =>
-      move(start + 250 + 10 * at, 'save', () => ({ kind: 'choose', point, way: ways[0]!.id })),
-    ),
-    ...typing(start + 300, start + 340, `${id}.repair`, repair),
-    move(start + 340, 'graded', () => ({ kind: 'repair', text: repair, basedOn: null })),
+    ...typing(chainEnd, repaired, `${id}.repair`, repair),
+    move(repaired, 'graded', { kind: 'repair', text: repair, basedOn: null }),
   ];
 }
 

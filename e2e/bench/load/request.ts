@@ -42,20 +42,20 @@ export const save = (second: number, operation: Lazy<object>, kind: RequestKind 
   send: (client) => client.save(resolved(operation)),
 });
 
-export const getDrafts = (second: number, prefix: Lazy<string>): EveningRequest => ({
+export const getDrafts = (second: number, prefix: string): EveningRequest => ({
   second,
   kind: 'data',
-  send: (client) => client.send(`/api/drafts?from=${encodeURIComponent(resolved(prefix))}`),
+  send: (client) => client.send(`/api/drafts?from=${encodeURIComponent(prefix)}`),
 });
 
 /** Null deletes the draft. */
-export function saveDraft(second: number, name: Lazy<string>, writer: string, value: object | null): EveningRequest {
+export function saveDraft(second: number, name: string, writer: string, value: object | null): EveningRequest {
   const rows = [{ writer, at: Date.now() + Math.round(second * 1000), value: value && JSON.stringify(value) }];
-  return save(second, () => ({ kind: 'draft', input: { name: resolved(name), rows } }), 'draft');
+  return save(second, { kind: 'draft', input: { name, rows } }, 'draft');
 }
 
 /** A field opens, saves its growing text at each pause, and deletes it once the text is sent at `end`. */
-export function typing(start: number, end: number, name: Lazy<string>, text: string): readonly EveningRequest[] {
+export function typing(start: number, end: number, name: string, text: string): readonly EveningRequest[] {
   const writer = randomUUID();
   const pauses = Math.floor((end - start) / secondsPerDraft);
   const drafts = Array.from({ length: pauses }, (_, at) => {

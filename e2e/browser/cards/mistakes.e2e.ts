@@ -112,7 +112,7 @@ async function pickFlawed(page: Page, label: string): Promise<string> {
   await field.press('Control+Enter');
   await finishConversation(page, undefined, 'findings');
   const way = await pickWay(page, 'flawed');
-  return booking.points.find(({ ways }) => ways.includes(way)).lead;
+  return booking.points.find(({ ways }) => ways.includes(way)).ask;
 }
 
 test('a wrong answer in a chapter returns each day, until it is right on a later day', async ({ browser }) => {
@@ -268,7 +268,7 @@ test('a wrong pick comes back from an abandoned template', async ({ browser }) =
   await hydrated(pickGroup(page));
   await pickOption(page, says);
   await expect(pickGroup(page)).toContainText('Wrong.');
-  await meetAndClose(page, 'plan', booking.points.find(({ id }) => id === point).lead);
+  await meetAndClose(page, 'plan', booking.points.find(({ id }) => id === point).ask);
 });
 
 test('a card that was graded in a chapter comes back, whether it was missed or known', async ({ browser }) => {

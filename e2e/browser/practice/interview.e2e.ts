@@ -2,13 +2,16 @@
 import { expect, type Page } from '@playwright/test';
 import { cardOfMiss } from '#lib/node/course/misses/course-card.ts';
 import { courseCardById } from '#lib/node/course/misses/question-cards.ts';
+import { questionById } from '#lib/node/course/practice/questions.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
+import { offeredPicks } from '../../support/answers/pick.ts';
+import { shownText } from '../../support/answers/shown-text.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { byKeyboard, byTouch, type InputMethod } from '../../support/input-methods.ts';
 import { collectErrors, holdScripts, hydrated } from '../../support/scripts.ts';
 import { currentStep, finishConversation, pickWay, pressInStep, stepTitle } from '../../support/site/conversation.ts';
 import { test } from '../../support/test.ts';
-import { expectUnderThumb } from './thumb.fixture.ts';
+import { expectFieldInSight, expectUnderThumb } from './thumb.fixture.ts';
 
 const weak =
   'um so i would take a redis lock on the seat with a ttl of thirty seconds then read the seat and write the booking and the lock ' +
@@ -19,7 +22,10 @@ const mended = point('conditional-update').reply;
 
 const field = (page: Page) => page.getByRole('main').getByRole('textbox');
 const button = (page: Page, name: RegExp | string) => page.getByRole('button', { name }).first();
-const region = (page: Page, name: string) => page.getByRole('region', { name });
+const fold = (page: Page, name: string) => page.locator('details', { has: page.getByText(name, { exact: true }) });
+const points = (page: Page) => page.getByRole('list', { name: 'Points' });
+const row = (page: Page, label: string) => points(page).getByRole('listitem').filter({ hasText: label });
+const ways = (page: Page) => offeredPicks(currentStep(page));
 const verdict = (page: Page) => page.locator('[data-verdict]');
 const refusal = (page: Page) => page.getByRole('main').getByRole('alert');
 const saved = (page: Page) => expect(page.locator('[data-saved=true]')).toBeVisible();
@@ -30,7 +36,7 @@ async function say(page: Page, press: InputMethod, text: string): Promise<void> 
   await expect(field(page)).toBeFocused();
   await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.insertText(text);
-  await (press === byTouch ? button(page, /^(Done|Reply|Save)/).tap() : page.keyboard.press('Control+Enter'));
+  await (press === byTouch ? button(page, /^(Done|Reply)/).tap() : page.keyboard.press('Control+Enter'));
 }
 
 async function expectStep(page: Page, title: RegExp | string): Promise<void> {
@@ -50,50 +56,88 @@ const [unknown, sameKey, record, state, settled] = payments.points;
 const sound =
   'insert a pending payment row first, unique per order, its id is the idempotency key. retry with same key.';
 const flaw = 'if it still times out after 3 tries i mark it failed and start a fresh payment.';
+const mendedFlaw = 'after a timeout it stays pending and i ask the provider what happened.';
 const job = 'job picks up old pending rows, reconcile daily w provider. <b>first one in stays</b>';
+
+async function expectNoStrongReply(page: Page): Promise<void> {
+  for (const { reply } of payments.points) await expect(page.getByRole('main')).not.toContainText(shownText(reply));
+}
+
+async function expectQuestion(page: Page, ask: string): Promise<void> {
+  await expect(field(page)).toHaveValue('');
+  await expectStep(page, shownText(ask));
+  await expectFieldInSight(page);
+  await expect(ways(page)).toHaveCount(0);
+  await expectNoStrongReply(page);
+}
+
+async function expectWays(page: Page, { ask, label }: typeof unknown): Promise<void> {
+  await expect(ways(page).first()).toBeVisible();
+  await expectStep(page, shownText(ask));
+  await expect(currentStep(page)).not.toContainText(label);
+  await expectNoStrongReply(page);
+}
 
 async function answerAndReply(page: Page, press: InputMethod): Promise<void> {
   const html = await (await page.goto('/practice/payments'))?.text();
   expect(html).not.toContain(sameKey.advice);
   await expectUnderThumb(button(page, /^Start the clock/));
   await say(page, press, `${sound} ${flaw} ${job}`);
-  await expectStep(page, unknown.ask);
-  await expectUnderThumb(button(page, /^Reply/));
-  await say(page, press, 'charge goes thru but the response never comes back so we send it again');
-  await expectSeen(page, unknown.reply);
-  await pressInStep(page, /^Next/, press);
-  await expect(stepTitle(page)).toHaveText(payments.trap.ask);
+  await expectQuestion(page, unknown.ask);
+  const reply = 'charge goes thru but the response never comes back so we send it again';
+  await say(page, press, reply);
+  await expectSeen(page, reply);
+  await saved(page);
   await page.reload();
-  await pressInStep(page, /^Skip/, press);
-  await expectSeen(page, payments.trap.reply);
-  await pressInStep(page, /^Next/, press);
+  await expectSeen(page, reply);
 }
 
-async function pickWays(page: Page, press: InputMethod): Promise<void> {
-  await expectStep(page, 'Which is yours? 1 of 5');
-  for (const one of [unknown, sameKey, record, state, settled]) {
-    for (const part of [stepTitle(page), button(page, 'Another way')]) await expect(part).toBeInViewport();
-    await expect(currentStep(page)).not.toContainText(one.label);
+async function followChain(page: Page, press: InputMethod): Promise<void> {
+  for (const [one, next] of [
+    [unknown, sameKey],
+    [sameKey, record],
+    [record, state],
+    [state, settled],
+  ]) {
+    await expectWays(page, one);
+    await expect(button(page, 'Another way')).toBeInViewport();
     await pickWay(page, 'right', press);
-    await expectSeen(page, one.detail);
-    await pressInStep(page, one === settled ? /^Mine was different/ : /^Next/, press);
+    await expectQuestion(page, next.ask);
+    await expectSeen(page, 'That way works.');
+    await pressInStep(page, /^I said it aloud/, press);
   }
+  await expectWays(page, settled);
   await expectSeen(page, (await pickWay(page, 'flawed', press)).flaw);
   await expectStep(page, 'That way has a flaw');
+  await expectSeen(page, settled.reply);
+  await pressInStep(page, /^Next/, press);
+  await expectQuestion(page, payments.whyNot.ask);
+  await expect(page.getByRole('main')).not.toContainText(payments.whyNot.reply);
+  await pressInStep(page, /^I said it aloud/, press);
+  await expectSeen(page, payments.whyNot.reply);
   await pressInStep(page, /^Next/, press);
 }
 
-async function editAndKeep(page: Page, press: InputMethod): Promise<void> {
-  await expectStep(page, '4 of 5 choices are right');
-  await expect(region(page, 'A strong answer').locator('mark').first()).toBeVisible();
-  await press(page, button(page, 'Edit my answer'));
+async function sayAgainAndKeep(page: Page, press: InputMethod): Promise<void> {
+  await expectStep(page, `There is a flaw in ${settled.topic}`);
+  await expect(verdict(page)).toHaveText(/^4 of 5 choices are right\./);
+  await press(page, fold(page, 'A strong answer').locator('summary'));
+  await expect(fold(page, 'A strong answer').locator('mark').first()).toBeVisible();
+  await expectUnderThumb(button(page, /^Say it again/));
+  await press(page, button(page, /^Say it again/));
+  await expectQuestion(page, questionById('payments').asks);
+  await expect(fold(page, 'Show what to mend')).toBeVisible();
+  await expect(page.getByRole('list', { name: 'To fix' })).toBeHidden();
+  await press(page, button(page, 'Start from my last words'));
   await expect(field(page)).toHaveValue(`${sound} ${flaw} ${job}`);
-  await say(page, press, `${sound} ${job}`);
-  await expect(stepTitle(page)).toHaveText('4 of 5 choices are right');
-  await expect(verdict(page)).toContainText('No one has read your words.');
+  await say(page, press, `${sound} ${mendedFlaw} ${job}`);
+  await expectStep(page, 'You said it again. Now check your words');
+  await expect(row(page, settled.label).locator('q')).toContainText(mendedFlaw);
+  await expect(points(page)).not.toContainText(flaw);
+  await expect(verdict(page)).toHaveText(/^4 of 5 choices are right\. No one has read your words\./);
   await saved(page);
   await page.goto('/cheat-sheet');
-  await expect(page.getByRole('main')).toContainText(`${sound} ${job}`);
+  await expect(page.getByRole('main')).toContainText(`${sound} ${mendedFlaw} ${job}`);
   await page.goto('/review/deck');
   await expect(page.getByRole('main')).toContainText(
     courseCardById(cardOfMiss({ kind: 'point', id: settled.id, of: 'payments' })).question,
@@ -108,14 +152,68 @@ for (const [name, press, device] of [
 ] as const) {
   test.describe(name, () => {
     test.use(device);
-    test('the learner finds a flaw that no rule reads, by its detail, and edits the answer', async ({ page }) => {
+    test('ways follow the reply, only a flawed pick has a screen, and “Say it again” ends without picks', async ({
+      page,
+    }) => {
       test.slow();
       const errors = collectErrors(page);
-      for (const part of [answerAndReply, pickWays, editAndKeep]) await part(page, press);
+      for (const part of [answerAndReply, followChain, sayAgainAndKeep]) await part(page, press);
       expect(errors).toEqual([]);
     });
   });
 }
+
+test.describe('on a phone', () => {
+  test.use(phone);
+
+  test('right picks do not hide unheard fencing, and a marked sentence outlasts a reload', async ({ page }) => {
+    const fencing = rubricOf('leader').points.find(({ id }) => id === 'epoch-check')!;
+    const lease = 'The coordinator holds a lease in etcd with a TTL of fifteen seconds, and renews it every five.';
+    const takeover = 'If it dies, the lease expires and another node takes over.';
+    await page.goto('/practice/leader');
+    await say(page, byTouch, `${lease} ${takeover}`);
+    await finishConversation(page, byTouch);
+    await expectStep(page, `The site did not hear ${fencing.topic}`);
+    await expect(verdict(page)).toHaveText(/^Your four choices are right, but an interviewer hears only what you say/);
+    await expect(row(page, fencing.label)).toContainText('Not heard');
+    await row(page, fencing.label).getByRole('button', { name: 'I did say this' }).tap();
+    expect(await objectionsInBothThemes(page, { within: 'main' })).toEqual([]);
+    await row(page, fencing.label).getByRole('button', { name: takeover }).tap();
+    await expect(row(page, fencing.label)).toContainText(`Marked by you: ${takeover}`);
+    await saved(page);
+    await page.reload();
+    await expect(row(page, fencing.label)).toContainText(`Marked by you: ${takeover}`);
+    await expect(verdict(page)).toContainText('You marked one point as said, which the site did not hear.');
+  });
+
+  test('an answer that is only said aloud ends as practised, and a double tap passes one screen', async ({ page }) => {
+    const { points: asked, whyNot } = rubricOf('booking');
+    const tapTwice: InputMethod = (_, target) => target.dblclick();
+    const main = page.locator('[data-bottom-bar] [type=submit]');
+    await page.goto('/practice/booking');
+    await hydrated(main);
+    await expect(main).toHaveText(/^Start the clock/);
+    await main.dblclick();
+    await expect(button(page, 'Pause')).toBeVisible();
+    await expect(main).toHaveText(/^I said it aloud/);
+    await main.dblclick();
+    for (const { ask } of asked.slice(0, 5)) {
+      await expect(stepTitle(page)).toHaveText(shownText(ask));
+      await pressInStep(page, /^I said it aloud/, tapTwice);
+      await expect(stepTitle(page)).toHaveText(shownText(ask));
+      await pickWay(page, 'right', tapTwice);
+    }
+    await pressInStep(page, /^I said it aloud/, tapTwice);
+    await expectSeen(page, whyNot.reply);
+    await pressInStep(page, /^Next/, tapTwice);
+    await expectStep(page, 'Practised aloud');
+    await expect(verdict(page)).toContainText('does not count towards “Ready”');
+    await expect(points(page)).not.toContainText('Not heard');
+    await saved(page);
+    await page.reload();
+    await expect(stepTitle(page)).toHaveText('Practised aloud');
+  });
+});
 
 test('the text survives hydration, a refusal, a failed save and a closed tab', async ({ page, context }) => {
   const wake = await holdScripts(page);
@@ -144,9 +242,7 @@ test('a fault that a rule has read is named, and the attack names the design tha
   await page.goto('/practice/booking');
   await say(page, byKeyboard, weak);
   await finishConversation(page);
-  await expect(page.getByRole('list', { name: 'Findings' })).toContainText(
-    /only one server can sell it.*Found by the site/,
-  );
+  await expect(points(page)).toContainText(/only one server can sell it.*Found by the site/);
   await expect(verdict(page)).toContainText('rules found');
   await page.locator('summary', { hasText: 'Redis lock, 30 s' }).click();
   await expect(page.locator('details[open]').last()).toContainText('sold twice');
@@ -166,12 +262,12 @@ test('a pick can be changed at the end, and a worse one outlasts a visit to its 
   );
   await finishConversation(page);
   await expect(stepTitle(page)).toHaveText('Your five choices are right');
-  await currentStep(page).locator('summary').first().click();
-  for (const name of [/^Mine was different/, /^I left this out/]) await pressInStep(page, name);
+  for (const name of [/^Mine was different/, /^I had nothing/, /^Next/]) await pressInStep(page, name);
   await page.getByRole('link', { name: /^Lesson:/ }).click();
   await page.waitForURL(/lessons/);
   await page.goBack();
-  await expect(stepTitle(page)).toHaveText('4 of 5 choices are right');
+  await expect(stepTitle(page)).toHaveText(`You left out ${point('no-lock-first').topic}`);
+  await expect(verdict(page)).toHaveText(/^4 of 5 choices are right\./);
 });
 
 test.describe('without script', () => {

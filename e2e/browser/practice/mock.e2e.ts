@@ -5,9 +5,9 @@ import { questionById } from '#lib/node/course/practice/questions.ts';
 import { textOfAnswer } from '#lib/practice/template/whole-answer.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { collectErrors, hydrated } from '../../support/scripts.ts';
-import { finishConversation, stepTitle } from '../../support/site/conversation.ts';
+import { finishConversation, pressInStep, stepTitle } from '../../support/site/conversation.ts';
 import { test } from '../../support/test.ts';
-import { expectUnderThumb } from './thumb.fixture.ts';
+import { expectFieldInSight, expectUnderThumb } from './thumb.fixture.ts';
 
 const heading = (page: Page) => page.getByRole('heading', { level: 1 });
 const button = (page: Page, name: RegExp | string) => page.getByRole('button', { name }).first();
@@ -67,8 +67,13 @@ test('a mock asks back, and ends with the usual verdict and the facts that did n
   const address = page.url();
   await page.goto('/practice/mock');
   await expect(page).toHaveURL(address);
+  await page.getByText('The whole question').click();
   await expect(replies(page)).toHaveCount(5);
   await expectAccessible(page);
+  await page.setViewportSize({ width: 390, height: 664 });
+  await pressInStep(page, /^Next/);
+  await expectFieldInSight(page);
+  await expect(page.getByRole('region', { name: 'You need these facts' })).toContainText('PostgreSQL');
 
   await finishConversation(page);
   await expect(stepTitle(page)).toHaveText(/choices are right/);

@@ -3,13 +3,22 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { expect, type Page } from '@playwright/test';
+import Sqlite from 'better-sqlite3';
+import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { byLabel, type FakeModel, fakeKey, quotaError, startFakeModel } from '#lib/node/model/fake-server.fixture.ts';
+import { ownDesignGap } from '#lib/practice/interview/interview.ts';
 import { breakingCase, replyFor, whatIf, whatIfReply } from '#lib/practice/model/reply.fixture.ts';
 import { pickGroup } from '../../support/answers/pick.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { test } from '../../support/pace.ts';
 import { hydrated } from '../../support/scripts.ts';
-import { currentStep, finishConversation, pressInStep, stepTitle } from '../../support/site/conversation.ts';
+import {
+  currentStep,
+  finishConversation,
+  pressInStep,
+  stepTitle,
+  writeReply,
+} from '../../support/site/conversation.ts';
 import { type OwnSite, runFencepost, startSite } from '../../support/site/own-site.ts';
 
 test.describe.configure({ mode: 'default', timeout: 120_000 });
@@ -43,7 +52,10 @@ test.afterAll(async () => {
 
 const text =
   'One update takes the seat only if it is still free, and I check how many rows changed. The hold expires after ten minutes.';
-const findings = (page: Page) => page.getByRole('list', { name: 'Findings' });
+const { points, whyNot } = rubricOf('booking');
+const firstReply = 'The database decides, since both servers write to it.';
+const aloud = /^I said it aloud/;
+const findings = (page: Page) => page.getByRole('list', { name: 'Points' });
 const verdict = (page: Page) => page.locator('[data-verdict]');
 
 async function answer(page: Page): Promise<void> {
@@ -54,11 +66,14 @@ async function answer(page: Page): Promise<void> {
   await expect(currentStep(page)).toContainText('go to fake-70b at 127.0.0.1');
 }
 
-async function reachFindings(page: Page, choice = /Allow/): Promise<void> {
+async function reachFirstPick(page: Page, choice = /Allow/): Promise<void> {
   await answer(page);
-  for (const name of [choice, /Skip/, /^Next/, /Skip/, /^Next/]) await pressInStep(page, name);
+  for (const name of [choice, aloud]) await pressInStep(page, name);
   await expect(page.locator('[data-saved=true]')).toBeVisible();
 }
+
+const nextReading = (page: Page): Promise<unknown> =>
+  page.waitForResponse(async (one) => one.url().endsWith('/api/model') && (await one.json()).kind === 'read');
 
 test('the model asks, settles points, can be overruled, and reads the repair', async ({ page }) => {
   const markup = '<img src=x> pays late. <b>Ben</b> loses his seat.';
@@ -71,24 +86,28 @@ test('the model asks, settles points, can be overruled, and reads the repair', a
   await answer(page);
   expect(await objectionsInBothThemes(page)).toEqual([]);
   expect(fake.requests).toEqual([]);
-  const isRead = page.waitForResponse(
-    async (one) => one.url().endsWith('/api/model') && (await one.json()).kind === 'read',
-  );
+  const isRead = nextReading(page);
   await pressInStep(page, /Allow/);
   await isRead;
-  await page.getByRole('textbox').fill('The database decides, since both servers write to it.');
-  await pressInStep(page, /Reply/);
-  await pressInStep(page, /^Next/);
+  await writeReply(page, firstReply);
+  // Each point is asked, but only the one without a true quote gets its ways.
+  for (const { ask } of points.slice(1, 5)) {
+    await expect(stepTitle(page)).toHaveText(ask);
+    await pressInStep(page, aloud);
+  }
+  for (const name of [/I had nothing/, /^Next/]) await pressInStep(page, name);
   await expect(stepTitle(page)).toHaveText(whatIf);
-  await page.getByRole('textbox').fill('She tries again and sees her own hold.');
-  await pressInStep(page, /Reply/);
+  expect(fake.requests).toHaveLength(1);
+  await writeReply(page, 'She tries again and sees her own hold.');
   await expect(currentStep(page)).toContainText(`A reply by fake-70b, not reviewed: ${whatIfReply}`);
   await pressInStep(page, /^Next/);
+  await expect(stepTitle(page)).toHaveText(whyNot.ask);
+  await writeReply(page, 'Five more servers would still not stop a paused holder.');
+  await pressInStep(page, /^Next/);
 
-  await expect(stepTitle(page)).toHaveText('Which is yours? 1 of 1');
-  for (const name of [/I left this out/, /^Next/]) await pressInStep(page, name);
-  expect(JSON.stringify(fake.requests[1])).toContain('sees her own hold');
   await expect(findings(page)).toContainText(`Found by fake-70b: ${markup}`);
+  expect(fake.requests).toHaveLength(2);
+  expect(JSON.stringify(fake.requests[1])).toMatch(/both servers write to it.+sees her own hold/);
   expect(await objectionsInBothThemes(page)).toEqual([]);
   await findings(page)
     .getByRole('listitem')
@@ -97,13 +116,13 @@ test('the model asks, settles points, can be overruled, and reads the repair', a
     .click();
   await expect(verdict(page)).toContainText('You dismissed one finding');
 
-  await page.getByRole('button', { name: 'Edit my answer' }).click();
+  await page.getByRole('button', { name: 'Say it again' }).click();
   fake.reply = replyFor;
   await page
     .getByRole('textbox')
     .fill(`${text.replace('One update', 'A guarded update')} I capture the payment only once the ticket exists.`);
-  await pressInStep(page, /^Save/);
-  await expect(stepTitle(page)).toHaveText('All five points for a senior, after your edit');
+  await pressInStep(page, /^Done/);
+  await expect(stepTitle(page)).toHaveText('All five points for a senior, the second time');
   await page.reload();
   await expect(verdict(page)).toContainText('read by fake-70b');
   expect(fake.requests).toHaveLength(3);
@@ -115,8 +134,58 @@ test('the model asks, settles points, can be overruled, and reads the repair', a
     expect(seen.includes(fakeKey)).toBe(false);
 });
 
+test('a reply that is written during the first reading costs neither that reading nor its question', async ({
+  page,
+}) => {
+  fake.hold();
+  await answer(page);
+  await pressInStep(page, /Allow/);
+  await expect.poll(() => fake.requests.length).toBe(1);
+  await writeReply(page, firstReply);
+  await page.reload();
+  await expect(stepTitle(page)).toHaveText('fake-70b is reading it…');
+  fake.release();
+  for (const { ask, reply } of points.slice(1, 5)) {
+    await expect(stepTitle(page)).toHaveText(ask);
+    await writeReply(page, reply);
+  }
+  await expect(stepTitle(page)).toHaveText(whatIf);
+  expect(fake.requests).toHaveLength(1);
+  await finishConversation(page);
+  await expect(verdict(page)).toContainText('Your answer was read by fake-70b.');
+  expect(fake.requests).toHaveLength(2);
+  expect(JSON.stringify(fake.requests[1])).toContain(firstReply);
+});
+
+test('an open attempt from before the chain goes on to the model’s question, with its reading', async ({ page }) => {
+  await answer(page);
+  const isRead = nextReading(page);
+  await pressInStep(page, /Allow/);
+  await isRead;
+  const address = page.url();
+  await page.goto('about:blank');
+  const to = { gap: 'lock-alone', question: 'What if your server freezes?' };
+  const proposed = { gap: ownDesignGap, question: whatIf, modelReply: { writer: 'fake-70b', text: whatIfReply } };
+  const earlier = {
+    whatIfs: [to, proposed],
+    replacedWhatIf: { gap: 'expiring-hold', isTrap: true },
+    replies: [{ id: 'skip', at: 1, to, turn: null }],
+  };
+  const database = new Sqlite(site.file);
+  database
+    .prepare('UPDATE Attempt SET interview = json_patch(interview, ?) WHERE id = ?')
+    .run(JSON.stringify(earlier), address.split('/').at(-1));
+  database.close();
+  await page.goto(address);
+  await expect(stepTitle(page)).toHaveText(whatIf);
+  await finishConversation(page);
+  await expect(verdict(page)).toContainText('Your answer was read by fake-70b.');
+  await expect(page.getByRole('main')).toContainText(to.question);
+  expect(fake.requests).toHaveLength(1);
+});
+
 test('a learner who declines sends nothing, and can allow it later', async ({ page }) => {
-  await reachFindings(page, /No, thanks/);
+  await reachFirstPick(page, /No, thanks/);
   await finishConversation(page);
   await expect(verdict(page)).toContainText('No one has read your words.');
   expect(fake.requests).toEqual([]);
@@ -126,30 +195,32 @@ test('a learner who declines sends nothing, and can allow it later', async ({ pa
 
 test('a hanging model holds up no save, and its late reading leaves the learner’s picks and step', async ({ page }) => {
   fake.hold();
-  await reachFindings(page);
+  await reachFirstPick(page);
   await page.reload();
   await expect(stepTitle(page)).toHaveText('fake-70b is reading it…');
   await pressInStep(page, /Go on/);
-  for (const name of [/I left this out/, /^Next/]) await pressInStep(page, name);
+  for (const name of [/I had nothing/, /^Next/, aloud]) await pressInStep(page, name);
   await expect(page.getByText('is still reading')).toBeVisible();
   await expect(page.locator('[data-saved=true]')).toBeVisible();
-  const lead = await pickGroup(currentStep(page)).textContent();
+  const ways = await pickGroup(currentStep(page)).textContent();
   const { y } = await stepTitle(page).boundingBox();
   fake.release();
   await expect(page.getByText('is still reading')).toBeHidden();
-  await expect(pickGroup(currentStep(page))).toHaveText(lead);
+  await expect(pickGroup(currentStep(page))).toHaveText(ways);
   expect(Math.abs((await stepTitle(page).boundingBox()).y - y)).toBeLessThan(2);
   await finishConversation(page);
-  await expect(stepTitle(page)).toHaveText('You missed one point');
+  await expect(stepTitle(page)).toHaveText(`You left out ${points[0].topic}`);
+  await expect(verdict(page)).toContainText('You missed one point');
   expect(fake.requests).toHaveLength(1);
 });
 
 test('a flaw that arrives after the learner has left shows on the page with their verdict', async ({ page }) => {
   fake.hold();
   fake.reply = (prompt) => replyFor(prompt, { 'conditional-update': 'flawed' });
-  await reachFindings(page);
+  await reachFirstPick(page);
   await pressInStep(page, /Go on/);
   await finishConversation(page);
+  await page.getByRole('heading', { name: 'A strong answer' }).click();
   await page.getByRole('main').getByRole('link', { name: 'Cheat sheet' }).click();
   await expect(page).toHaveURL(/cheat-sheet/);
   await expect(page.getByRole('main')).toContainText(text);
@@ -159,7 +230,7 @@ test('a flaw that arrives after the learner has left shows on the page with thei
 
 test('a failing model gives one line and the usual picks', async ({ page }) => {
   fake.reply = () => 'Nice design!';
-  await reachFindings(page);
+  await reachFirstPick(page);
   await expect(page.getByText('The model’s reply could not be used. You go on without it.')).toBeVisible();
   await finishConversation(page);
   await expect(verdict(page)).toContainText('No one has read your words.');
@@ -167,7 +238,7 @@ test('a failing model gives one line and the usual picks', async ({ page }) => {
 
 test('a busy model can be asked again about the same words', async ({ page }) => {
   fake.reply = () => new Response('', { status: 503 });
-  await reachFindings(page);
+  await reachFirstPick(page);
   const again = page.getByRole('button', { name: 'Ask it again' });
   await again.click();
   await expect.poll(() => fake.requests.length).toBe(6);
@@ -199,22 +270,24 @@ test('in a mock the model picks the fact, and the saved attempt keeps it', async
   await page.getByRole('button', { name: 'Give my design' }).click();
   await page.getByRole('textbox').fill(text);
   await page.getByRole('button', { name: 'Done' }).click();
-  for (const name of [/Skip/, /^Next/, /Skip/, /^Next/]) await pressInStep(page, name);
-  await expect(page.locator('main ol').first()).toContainText(fact);
+  await finishConversation(page);
+  await page.getByText('All that you said').click();
+  await expect(page.locator('main ol').getByText(fact)).toBeVisible();
   await expect(verdict(page)).toContainText('read by fake-70b');
 });
 
 test('a kill -9 during a reading loses nothing', async ({ page }) => {
   fake.hold();
-  await reachFindings(page);
+  await reachFirstPick(page);
   await expect.poll(() => fake.requests.length).toBe(1);
   await site.stop('SIGKILL');
-  await pressInStep(page, /I left this out/);
+  await pressInStep(page, /I had nothing/);
   fake.release();
   site = await startSite(site.file, { port: site.port, env: fake.env });
   await page.reload();
-  await expect(findings(page)).toContainText('Left out', { timeout: 40_000 });
+  await nextReading(page);
   await finishConversation(page);
+  await expect(findings(page)).toContainText('Left out');
   await expect(verdict(page)).toContainText('read by fake-70b');
   await expect(page.getByRole('main')).toContainText(text);
   expect(fake.requests).toHaveLength(2);

@@ -17,9 +17,37 @@ const region = (page: Page, name: string): Locator => page.getByRole('region', {
 const paragraph = (page: Page): Locator => region(page, 'Your design in words');
 const button = (page: Page, name: string): Locator => page.getByRole('button', { name });
 const missed = (page: Page): Locator => pickGroup(page).getByRole('listitem').filter({ hasText: 'Wrong.' });
-const besideRelease = (page: Page): Locator => page.locator('dt', { hasText: /^To release/ }).locator('+ dd');
+const points = (page: Page): Locator => page.getByRole('list', { name: 'Points' }).getByRole('listitem');
+const ownWords = (page: Page): Locator => points(page).locator('q');
+const quoting = (page: Page, words: string): Locator => ownWords(page).filter({ hasText: words }).first();
 const attemptAddress = /\/practice\/redis-lock\/[0-9a-f-]{36}/;
 const flawedRecall = 'To release the lock, I compare my value after a GET, and then send a plain <b>DEL</b>.';
+
+const spoken = {
+  address:
+    '/practice/leader/build?lock=etcd&because=correctness&ttl=15&heartbeat=5&lease-timing=lease&step-down=before-expiry' +
+    '&split-brain=can-overlap&epoch-check=refuses-lower&epoch-first=seal&hand-over=finish-first',
+  text:
+    "so i'd go with etcd since it's consensus backed and i care about being right here fifteen second lease keep alive " +
+    'every five if the leader dies somebody else picks it up you can still get two leaders after a gc pause so each one ' +
+    'gets a number that only goes up and the store throws away anything with an older number',
+};
+
+async function sayFromMemory(page: Page, start: string, text: string): Promise<void> {
+  await hydrated(button(page, start));
+  await button(page, start).click();
+  await expect(page.getByLabel('Your answer')).toHaveValue('');
+  await page.getByLabel('Your answer').fill(text);
+  await button(page, 'Done').click();
+}
+
+async function expectFlawQuoted(page: Page): Promise<void> {
+  await expect(page.getByRole('heading', { name: /^There may be a flaw in how a worker releases/ })).toBeVisible();
+  await expect(points(page).first()).toContainText('I compare my value after a GET, and then send a plain <b>DEL</b>');
+  await expect(points(page).first()).not.toContainText('Not heard');
+  await page.getByText('All that you said').click();
+  await expect(page.getByText(flawedRecall)).toBeVisible();
+}
 
 async function open(page: Page, address: string): Promise<void> {
   await page.goto(address);
@@ -52,7 +80,7 @@ test('it opens on the general form, and each flawed pick gets its case and count
   await expect(region(page, 'Your attempts').getByRole('listitem')).toHaveText([/^7 of 9 right on the first try/]);
 });
 
-test('the answer from memory outlasts a reload, stands beside the built one, and ends', async ({ page }) => {
+test('the answer from memory outlasts a reload, and ends on a verdict that quotes it', async ({ page }) => {
   await open(page, '/practice/redis-lock/build?lock=redis');
   await passTemplate(page, 'redis-lock');
   await page.keyboard.press('Enter');
@@ -64,13 +92,49 @@ test('the answer from memory outlasts a reload, stands beside the built one, and
   await expect(page).toHaveURL(attemptAddress);
   await page.reload();
   await expect(page.getByLabel('Your answer')).toHaveValue(flawedRecall);
-  await button(page, 'Compare').click();
-  await expect(besideRelease(page)).toHaveText(`You said: ${flawedRecall}`);
+  await button(page, 'Done').click();
+  await expectFlawQuoted(page);
+  await expect(page.locator('[data-verdict]')).toContainText('not whether you got them right');
   await expect(verdictOn(page)).toHaveCount(0);
-  await expectUnderThumb(page.getByRole('link', { name: 'All questions' }));
-  await allSent(page);
+  await page.getByText('The answer that you built').click();
+  await expect(paragraph(page)).toBeVisible();
+  await expectUnderThumb(button(page, 'Say it again'));
+  await expect(page.getByRole('link', { name: 'All questions' })).toBeInViewport({ ratio: 1 });
+});
+
+test('a dictated answer from memory is shown with its words, also after a reload and a second try', async ({
+  page,
+}) => {
+  const again = 'Every write carries a fencing token, and the store refuses a lower one in the same atomic step.';
+  await open(page, spoken.address);
+  for (const [start, text, heard] of [
+    ['Say it from memory', spoken.text, ['fifteen second lease', 'two leaders', 'an older number']],
+    ['Say it again', again, [again]],
+  ] as const) {
+    await sayFromMemory(page, start, text);
+    for (const words of heard) await expect(quoting(page, words)).toBeVisible();
+    expect(await objectionsInBothThemes(page, { within: 'main' })).toEqual([]);
+    const shown = await ownWords(page).allTextContents();
+    await page.reload();
+    await expect(ownWords(page)).toHaveText(shown);
+  }
+  await expect(quoting(page, 'two leaders')).toHaveCount(0);
+});
+
+test('an answer from memory that is said offline gets its verdict when the network returns', async ({
+  page,
+  context,
+}) => {
+  await open(page, spoken.address);
+  await context.setOffline(true);
+  await sayFromMemory(page, 'Say it from memory', spoken.text);
+  await expect(page.locator('[data-verdict]')).toHaveText('The site has not heard your words yet.');
+  await expect(page.getByText(spoken.text)).toBeVisible();
+  await expect(paragraph(page)).toBeVisible();
+  await context.setOffline(false);
+  await expect(quoting(page, 'an older number')).toBeVisible();
   await page.reload();
-  await expect(besideRelease(page)).toHaveText(`You said: ${flawedRecall}`);
+  await expect(quoting(page, 'an older number')).toBeVisible();
 });
 
 test('the keyboard alone fills a template', async ({ page }) => {
@@ -121,8 +185,8 @@ test('the template works without script, and only its owner sees the attempt', a
   await expect(verdictOn(page)).toContainText('8 of 9');
   await button(page, 'Say it from memory').click();
   await page.getByLabel('Your answer').fill(flawedRecall);
-  await button(page, 'Compare').click();
-  await expect(besideRelease(page)).toContainText(flawedRecall);
+  await button(page, 'Done').click();
+  await expectFlawQuoted(page);
   await expect(page).toHaveURL(attemptAddress);
   await open(other, '/practice/redis-lock/build');
   await passTemplate(other, 'redis-lock');

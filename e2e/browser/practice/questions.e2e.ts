@@ -10,10 +10,11 @@ import { skimToEnd } from '../../support/lesson-page.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { finishConversation } from '../../support/site/conversation.ts';
 import { test } from '../../support/test.ts';
-import { expectUnderThumb } from './thumb.fixture.ts';
+import { expectFieldInSight, expectUnderThumb } from './thumb.fixture.ts';
 
 test.use({ viewport: { width: 390, height: 844 } });
 
+const smallPhone = { width: 390, height: 664 };
 const link = (within: Locator | Page, name: RegExp | string): Locator => within.getByRole('link', { name });
 const next = (page: Page): Locator => page.getByRole('region', { name: 'Your next question' });
 const row = (page: Page, name: string): Locator =>
@@ -28,13 +29,13 @@ test('the first screen names the template, and help fades with each attempt', as
   expect(await objectionsInBothThemes(page, { within: 'main' })).toEqual([]);
   await expectUnderThumb(link(page, 'Start with the template'));
   await link(page, 'Start with the template').click();
-  await expect(page).toHaveURL('/practice/leader/build');
+  await expect(page).toHaveURL('/practice/which-lock/build');
   await hydrated(page.locator('#step'));
   expect(await page.evaluate(() => Object.keys(localStorage).filter((key) => key.includes('draft')))).toEqual([]);
 
   await link(page, 'Own words').click();
-  await expect(page).toHaveURL('/practice/leader');
-  const points = rubricOf('leader').points.slice(0, 5);
+  await expect(page).toHaveURL('/practice/which-lock');
+  const points = rubricOf('which-lock').points.slice(0, 4);
   for (const [said, main] of [
     [points.slice(0, 1), 'Answer in your own words'],
     [points, 'Start the mock'],
@@ -79,6 +80,22 @@ test('every question has a page for the template, for own words and for a mock',
       expect(await (await request.get(`/practice/${address}`)).text(), address).toMatch(/<main.*<h1.*<form/s);
 });
 
+test('a small phone shows the whole field and its button, for every question and its first follow-up', async ({
+  page,
+}) => {
+  test.slow();
+  await page.setViewportSize(smallPhone);
+  const aloud = page.getByRole('button', { name: 'I said it aloud' });
+  for (const { id } of allQuestions()) {
+    await page.goto(`/practice/${id}`);
+    await hydrated(aloud);
+    await expectFieldInSight(page);
+    await aloud.click();
+    await hydrated(page.getByLabel('Your reply'));
+    await expectFieldInSight(page);
+  }
+});
+
 // lib/node/server/practice/mock-cases.test.ts checks the case of every question.
 for (const { id, title, asks } of [allQuestions()[0], allQuestions().at(-1)]) {
   test(`${id} opens in the template, in own words and as a mock with its own facts`, async ({ page }) => {
@@ -115,4 +132,6 @@ test('the first evening’s answer has sentence starters, and no link that leads
   await page.waitForURL('**/practice/booking');
   await expect(starters).toHaveCount(3);
   await expect(link(page, /Mock|Own words/)).toHaveCount(0);
+  await page.setViewportSize(smallPhone);
+  await expectFieldInSight(page);
 });

@@ -1,50 +1,102 @@
 // The learner's own chat reads an answer, also over plain HTTP.
 
-import { expect } from '@playwright/test';
-import { breakingCase, replyFor } from '#lib/practice/model/reply.fixture.ts';
+import { expect, type Page } from '@playwright/test';
+import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
+import { breakingCase, replyFor, whatIf } from '#lib/practice/model/reply.fixture.ts';
 import { address, insecureHost } from '../../support/settings.ts';
-import { finishConversation, pressInStep, stepTitle } from '../../support/site/conversation.ts';
+import { finishConversation, pickWay, pressInStep, stepTitle, writeReply } from '../../support/site/conversation.ts';
 import { test } from '../../support/test.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-test('one tap copies the request, and the pasted reply settles the points', async ({ page }) => {
-  await page.goto(`${address.replace('localhost', insecureHost)}/practice/booking`);
-  expect(await page.evaluate(() => navigator.clipboard)).toBeUndefined();
-  await page.getByRole('textbox').fill('A Redis lock.');
+const { points } = rubricOf('booking');
+const findings = (page: Page) => page.getByRole('list', { name: 'Points' });
+
+async function answer(page: Page, text: string, question = 'booking'): Promise<void> {
+  await page.goto(`${address.replace('localhost', insecureHost)}/practice/${question}`);
+  await page.getByRole('textbox').fill(text);
   await page.getByRole('button', { name: 'Done' }).tap();
   await finishConversation(page, undefined, 'findings');
-  async function copy(): Promise<string> {
-    await page.getByRole('button', { name: 'Copy for a second opinion' }).tap();
-    await expect(page.getByText('Copied. Paste it')).toBeVisible();
-    await page.evaluate(() => document.body.appendChild(document.createElement('textarea')).focus());
-    await page.keyboard.press('ControlOrMeta+V');
-    return page.locator('body > textarea').inputValue();
-  }
-  const request = await copy();
+}
+
+async function copy(page: Page): Promise<string> {
+  await page.getByRole('button', { name: 'Copy for a second opinion' }).tap();
+  await expect(page.getByText('Copied. Paste it')).toBeVisible();
+  await page.evaluate(() => document.body.appendChild(document.createElement('textarea')).focus());
+  await page.keyboard.press('ControlOrMeta+V');
+  return page.locator('body > textarea').evaluate((field: HTMLTextAreaElement) => {
+    field.remove();
+    return field.value;
+  });
+}
+
+async function paste(page: Page, reply: string): Promise<void> {
+  await page
+    .getByLabel('Your chat’s reply')
+    .fill(`Here you go:\n\`\`\`json\n${reply.replace(/"(.*?)"/g, '“$1”')}\n\`\`\`\nGood luck!`);
+  await page.getByRole('button', { name: 'Use this reply' }).tap();
+}
+
+test('one tap copies the request, and the pasted reply settles the points', async ({ page }) => {
+  await answer(page, 'A Redis lock.');
+  expect(await page.evaluate(() => navigator.clipboard)).toBeUndefined();
+  const request = await copy(page);
   expect(request).toContain('in one code block');
   expect(request).toMatch(/\n## The question\n.+\n## The requirements\n- .+\nA Redis lock\./s);
 
   // A phone may reload the page while the learner is in their chat.
   await page.reload();
-  async function paste(reply: string): Promise<void> {
-    await page
-      .getByLabel('Your chat’s reply')
-      .fill(`Here you go:\n\`\`\`json\n${reply.replace(/"(.*?)"/g, '“$1”')}\n\`\`\`\nGood luck!`);
-    await page.getByRole('button', { name: 'Use this reply' }).tap();
-  }
-  await paste(replyFor(request, {}, { answerId: 'answer-other' }));
+  await paste(page, replyFor(request, {}, { answerId: 'answer-other' }));
   await expect(page.getByText('This reply is about another answer')).toBeVisible();
-  await paste(replyFor(request, { 'no-lock-first': 'flawed', 'expiring-hold': 'flawed' }));
-  await expect(stepTitle(page)).toHaveText('Your answer has a flaw to check');
-  await expect(page.getByRole('list', { name: 'Findings' })).toContainText(`Found by your chat: ${breakingCase}`);
+  await paste(page, replyFor(request, { 'no-lock-first': 'flawed', 'expiring-hold': 'flawed' }));
+  for (const { ask } of points.slice(1, 5)) {
+    await expect(stepTitle(page)).toHaveText(ask);
+    await pressInStep(page, /^I said it aloud/);
+  }
+  await expect(stepTitle(page)).toHaveText(whatIf);
+  await finishConversation(page);
+  await expect(stepTitle(page)).toHaveText(`There may be a flaw in ${points[3].topic}`);
+  await expect(findings(page)).toContainText(`Found by your chat: ${breakingCase}`);
 
-  await page.getByRole('button', { name: 'Edit my answer' }).tap();
+  await page.getByRole('button', { name: 'Say it again' }).tap();
   await page.getByRole('textbox').fill('One update takes the seat only if it is still free.');
-  await pressInStep(page, /^Save/);
-  await expect(stepTitle(page)).toHaveText('Your answer has a flaw to check');
-  await paste(replyFor(await copy()));
-  await expect(stepTitle(page)).toHaveText('All five points for a senior, after your edit');
+  await pressInStep(page, /^Done/);
+  await expect(findings(page)).toContainText(`Suspected by your chat: ${breakingCase}`);
+  const newRequest = await copy(page);
+  await paste(page, replyFor(request));
+  await expect(page.getByText('an earlier version of yours')).toBeVisible();
+  await paste(page, replyFor(newRequest));
+  await expect(stepTitle(page)).toHaveText('All five points for a senior, the second time');
+  await expect(page.locator('[data-verdict]')).toContainText('read by your chat');
+});
+
+test('the learner can write replies before and after a paste, and all that the chat found stays', async ({ page }) => {
+  await answer(page, 'One update takes the seat only if it is still free.');
+  const request = await copy(page);
+  await pickWay(page, 'right');
+  await writeReply(page, points[1].reply);
+  await paste(page, replyFor(request, { 'no-lock-first': 'missing', 'expiring-hold': 'flawed' }));
+  await expect(stepTitle(page)).toHaveText(points[2].ask);
+  await writeReply(page, points[2].reply);
+  await expect(stepTitle(page)).toHaveText(points[3].ask);
+  await finishConversation(page);
+  await expect(findings(page)).toContainText(`by your chat: ${breakingCase}`);
+  await expect(findings(page).getByRole('listitem').filter({ hasText: points[0].label })).toContainText(
+    'Not found in your words.',
+  );
+  await expect(page.locator('[data-verdict]')).toContainText('no one has read what you said after that');
+});
+
+test('a chat that finds a lock after all takes no verdict away', async ({ page }) => {
+  await answer(page, 'The first request recomputes the value, and the others get the stale copy.', 'cache-stampede');
+  const noLock = page.getByRole('button', { name: 'I use no lock' });
+  while (!(await noLock.isVisible())) {
+    await pickWay(page, 'right');
+    await pressInStep(page, /^I said it aloud/);
+  }
+  await pressInStep(page, /^I use no lock/);
+  await finishConversation(page);
+  await paste(page, replyFor(await copy(page)));
   await expect(page.locator('[data-verdict]')).toContainText('read by your chat');
 });
 

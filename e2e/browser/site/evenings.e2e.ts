@@ -60,6 +60,7 @@ async function comeBack(page: Page, moment: number): Promise<void> {
   await page.goto('/');
 }
 
+const openAnswer = (page: Page) => byTouch(page, page.locator('summary', { hasText: /Answer$/ }));
 const title = (page: Page) => page.getByRole('heading', { level: 1 });
 
 /** Does these steps, and compares their promised minutes with what their screens and the ending show. */
@@ -135,6 +136,8 @@ test('a learner on a phone does four of fourteen evenings, and ends the plan', a
     '/practice/booking',
   ]);
   await expect(page.getByText('1 of 14 evenings done')).toBeVisible();
+  await expect(toSay).toBeHidden();
+  await openAnswer(page);
   await expect(toSay).toContainText('Your own words');
   await expect(toSay.getByText('Learn the underlined')).toBeHidden();
   await expect(page.getByRole('region', { name: 'Tomorrow’s question' })).toContainText('move money');
@@ -143,7 +146,12 @@ test('a learner on a phone does four of fourteen evenings, and ends the plan', a
   await comeBack(page, at(7, 20));
   const steps = await readTonight(page, 8);
   expect(steps.join()).toContain('Answer again');
-  expect(await doInTime(page, steps, byEnter)).toEqual(['/review', '/practice/booking', '/lessons/redlock-debate']);
+  expect(await doInTime(page, steps, byEnter)).toEqual([
+    '/review',
+    '/practice/booking',
+    '/practice/transfer',
+    '/lessons/redlock-debate',
+  ]);
 
   await study(
     page,
@@ -157,6 +165,7 @@ test('a learner on a phone does four of fourteen evenings, and ends the plan', a
     '/lessons/scale',
     '/practice/flash-sale',
   ]);
+  await openAnswer(page);
   await expect(toSay.getByText('Learn the underlined')).toBeVisible();
 
   // It begins earlier than the one before, and yesterday's cards are due all the same.
@@ -164,6 +173,7 @@ test('a learner on a phone does four of fourteen evenings, and ends the plan', a
   expect(await doInTime(page, await readTonight(page, 1), byTouch)).toEqual([
     '/review',
     '/practice/flash-sale',
+    '/practice/payments',
     '/practice/mock',
   ]);
   await expect(page.getByText('4 of 14 evenings done')).toBeVisible();
@@ -171,8 +181,9 @@ test('a learner on a phone does four of fourteen evenings, and ends the plan', a
   await expect(page.getByText('✓ Done')).toHaveCount(4);
   await page.goBack();
   await byTouch(page, page.getByRole('link', { name: 'Progress' }));
-  await expect(page.getByRole('heading', { name: '1 of 9 questions ready, 8 more answered' })).toBeVisible();
-  await expect(chapterRows(page, 'Seat 14A')).toContainText('Answer: ready');
+  // The mock was about the seat, and its weak design has ended that question's readiness.
+  await expect(page.getByRole('heading', { name: '2 of 10 questions ready, 8 more answered' })).toBeVisible();
+  await expect(chapterRows(page, 'Locks in the database')).toContainText('Answer: ready');
   await expect(page.getByRole('region', { name: /questions ready/ })).toContainText(/Ready.*No one has read/);
   await expect(page.getByText(/Find the bug: 0 of 18/)).toBeVisible();
 
@@ -244,6 +255,6 @@ test('without the network the place is kept, and a finished evening can continue
   await page.goto('/');
   await button(page, /^Do more, \d+ min/).click();
   await expect(bar).toContainText(/\d+ min left/);
-  await expect(bar.getByRole('button', { name: /^(Next step|Skip lesson)/ })).toBeVisible();
+  await expect(bar.getByRole('button', { name: /^(Next step|Skip (lesson|answer))/ })).toBeVisible();
   await page.context().close();
 });

@@ -2,13 +2,18 @@
 import { expect, type Page } from '@playwright/test';
 import { mainLessons } from '#content/path.ts';
 import { live } from '#lib/node/course/learner.fixture.ts';
+import { wordsIn } from '#lib/node/course/mdx/minutes.ts';
+import { allQuestions } from '#lib/node/course/practice/questions.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { offeredWays } from '#lib/practice/template/options.ts';
+import { textOfAnswer } from '#lib/practice/template/whole-answer.ts';
 import { byEnter } from '../../support/input-methods.ts';
 import { skimToEnd } from '../../support/lesson-page.ts';
-import { doStep, rightChoices } from '../../support/site/evening-steps.ts';
+import { hydrated } from '../../support/scripts.ts';
+import { currentStep, finishConversation } from '../../support/site/conversation.ts';
+import { button, doStep, rightChoices } from '../../support/site/evening-steps.ts';
 import { markRead } from '../../support/site/given-work.ts';
-import { takeMinutes, watchScreensOf } from '../../support/site/screen-time.ts';
+import { takeMinutes, takeShown, watchScreensOf } from '../../support/site/screen-time.ts';
 import { beginEveningWith } from '../../support/site/shown-evening.ts';
 import { test } from '../../support/test.ts';
 
@@ -39,17 +44,36 @@ test('each chapter takes the minutes that its evening promises', async ({ page }
   }
 });
 
-test('the first answer with the most text fits its minutes', async ({ page }) => {
-  const lengthOf = ({ question }): number =>
-    rubricOf(question)
-      .points.flatMap((point) => [point.detail, ...offeredWays(point).map(({ says }) => says)])
-      .join().length;
-  const [{ kind, question, minutes }] = plannedSteps()
-    .filter((step) => step.kind === 'answer' && !step.isRehearsal && !step.weakness)
-    .sort((one, other) => lengthOf(other) - lengthOf(one));
+const wordsOf = (question: string): number => {
+  const { points, whyNot } = rubricOf(question);
+  const asked = points.filter(({ level }) => level !== 'staff');
+  const texts = asked.flatMap((one) => [one.ask, one.label, one.detail, ...offeredWays(one).map(({ says }) => says)]);
+  return wordsIn([...texts, whyNot.ask, whyNot.reply].join(' '));
+};
+
+test('the first answer with the most text fits its minutes, and so does its return', async ({ page }) => {
+  const answers = plannedSteps().filter((step) => step.kind === 'answer' && !step.weakness);
+  const [{ kind, question, minutes }] = answers
+    .filter((step) => !step.isRehearsal)
+    .sort((one, other) => wordsOf(other.question) - wordsOf(one.question));
   const href = `/practice/${question}`;
   await markRead(page, mainLessons);
   await open(page, { kind, id: question, href });
   await doStep(page, byEnter, href);
   expect(await takeMinutes(page), question).toBeLessThan(minutes + 1);
+  await page.goto(href);
+  await doStep(page, byEnter, href);
+  expect(await takeMinutes(page), question).toBeLessThan(answers.find((step) => step.isRehearsal).minutes + 1);
+});
+
+test('with right picks, a learner reads at most 700 words after the answer with the most text', async ({ page }) => {
+  const [{ id, answers }] = allQuestions().toSorted((one, other) => wordsOf(other.id) - wordsOf(one.id));
+  await page.goto(`/practice/${id}`);
+  await hydrated(page.getByRole('textbox'));
+  await page.getByRole('textbox').fill(textOfAnswer(answers[0]));
+  await button(page, /^Done/).click();
+  await expect(currentStep(page)).toBeVisible();
+  await takeShown(page);
+  await finishConversation(page);
+  expect(wordsIn((await takeShown(page)).texts.join(' ')), id).toBeLessThanOrEqual(700);
 });

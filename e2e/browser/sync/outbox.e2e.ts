@@ -62,14 +62,14 @@ test('the moves of an interview outlast their tab', async ({ page, context }) =>
   await stopSaves(context);
   await hydrated(currentStep(page).getByRole('textbox'));
   await currentStep(page).getByRole('textbox').fill('No idea');
-  for (const name of [/^Reply/, /^Next/, /^Skip/, /^Next/, /^I left this out/]) await pressInStep(page, name);
+  for (const name of [/^Reply/, /^I had nothing/, /^Next/, /^I said it aloud/]) await pressInStep(page, name);
   await expect(notice(page, 'Not saved yet')).toBeVisible();
   const userId = await viewerOf(page);
   await comeBack(context);
   const saved = () => withDatabase((db) => db.attempt.findFirstOrThrow({ where: { userId } }));
   await expect
     .poll(async () => JSON.parse((await saved()).interview))
-    .toMatchObject({ replies: [{ turn: { text: 'No idea' } }, { turn: null }], picks: [{}], stage: 'findings' });
+    .toMatchObject({ replies: [{ turn: { text: 'No idea' } }, { turn: null }], picks: [{}], stage: 'follow-up' });
 });
 
 const failures = [

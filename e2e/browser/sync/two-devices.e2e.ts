@@ -4,13 +4,14 @@ import { lessonBar, partEnd, scrollToEnd, skimToEnd } from '../../support/lesson
 import { test } from '../../support/pace.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { insecureHost, port } from '../../support/settings.ts';
-import { currentStep, finishConversation, pressInStep } from '../../support/site/conversation.ts';
+import { finishConversation, pickWay, pressInStep, writeReply } from '../../support/site/conversation.ts';
 import { button } from '../../support/site/evening-steps.ts';
 import { pause, touchAfterPause } from '../../support/site/pause.ts';
 
 const baseURL = `http://${insecureHost}:${port}`;
 const field = (page: Page) => page.getByRole('textbox');
 const screen = (page: Page, number: number) => page.locator(`[data-screen="${number}"]`);
+const place = (page: Page) => page.locator('[data-place]');
 const nextStep = (page: Page) => page.locator('[data-next-step]');
 const allSent = (page: Page) => page.waitForFunction(() => !Object.keys(localStorage).join().includes('outbox'));
 
@@ -69,28 +70,26 @@ test('an evening changes device in a lesson, in a draft and between two replies,
     await changeDevice(phone, laptop);
     await expect(field(laptop)).toHaveValue(answer);
     await button(laptop, /^Done/).click();
-    await expect(currentStep(laptop)).toContainText('1 of 2');
+    await expect(place(laptop)).toHaveText(/^1 of/);
     await phone.reload();
-    await expect(currentStep(phone)).toContainText('1 of 2');
+    await expect(place(phone)).toHaveText(/^1 of/);
   });
 
   const first = 'The hold expires after ten minutes, and the next buyer takes the seat.';
   const inTunnel = 'In a tunnel I say that a unique constraint refuses the second booking.';
   const atDesk = 'At my desk I say that the payment carries an idempotency key.';
   await test.step('between two replies', async () => {
-    await field(laptop).fill(first);
-    await pressInStep(laptop, /^Reply/);
-    await pressInStep(laptop, /^Next/);
+    await writeReply(laptop, first);
+    await pickWay(laptop, 'right');
     await hydrated(field(phone));
     await changeDevice(laptop, phone);
-    await expect(currentStep(phone)).toContainText('2 of 2');
+    await expect(place(phone)).toHaveText(/^2 of/);
   });
 
   await test.step('offline, while the laptop has words for the same question', async () => {
     await phone.context().setOffline(true);
-    await field(phone).fill(inTunnel);
-    await pressInStep(phone, /^Reply/);
-    await pressInStep(phone, /^Next/);
+    await writeReply(phone, inTunnel);
+    await pickWay(phone, 'right');
     await field(laptop).fill(atDesk);
     await phone.context().setOffline(false);
     await changeDevice(phone, laptop);

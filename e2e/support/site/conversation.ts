@@ -36,10 +36,10 @@ export async function pickWay(page: Page, kind: 'right' | 'flawed', press: Input
   return way;
 }
 
-/** Skips the what-ifs and picks right ways, up to the verdict or, for `findings`, up to the first pick. */
+/** Replies aloud and picks right ways, up to the verdict or, for `findings`, up to the next pick. */
 export async function finishConversation(page: Page, press: InputMethod = byClick, until = 'end'): Promise<void> {
   const verdict = page.locator('[data-verdict]');
-  const onward = /^(Skip$|Next)/;
+  const onward = /^(I said it aloud|Next)/;
   for (;;) {
     await hydrated(
       verdict
@@ -52,4 +52,12 @@ export async function finishConversation(page: Page, press: InputMethod = byClic
     await (isPicking ? pickWay(page, 'right', press) : pressInStep(page, onward, press));
   }
   await expect(page.locator('[data-saved=true]')).toBeVisible();
+}
+
+/** Writes a reply to the question on the screen, and waits for the next step. */
+export async function writeReply(page: Page, text: string): Promise<void> {
+  const field = currentStep(page).getByRole('textbox');
+  await hydrated(field);
+  await field.fill(text);
+  await pressInStep(page, /^Reply/);
 }

@@ -2,14 +2,15 @@
 import type { Page } from '@playwright/test';
 import { playingSeconds } from '#content/playing-times.ts';
 import { added, minutesToDo, wordsIn } from '#lib/node/course/mdx/minutes.ts';
+import { answerSeconds } from '#lib/practice/clock.ts';
 
-export type Shown = { readonly texts: readonly string[]; readonly decisions: number };
+export type Shown = { readonly texts: readonly string[]; readonly decisions: number; readonly replies: number };
 
 /** Runs in the page. It looks at the screen before each press, and keeps each paragraph or label once. */
 function watchScreens(): void {
   const key = 'shown-in-test';
   // The learner does not read their own words again. A live demo's picture and sentences count by its playing time.
-  const unread = '.sr-only, textarea, [data-stage] dd > :first-child, [aria-label="Live demo"] div:has(> [data-said])';
+  const unread = '.sr-only, textarea, [data-own-words], [aria-label="Live demo"] div:has(> [data-said])';
   const choice =
     '[role=group] button, fieldset button, [role=switch], [data-skip], button[data-option], input[type=radio]';
 
@@ -30,9 +31,13 @@ function watchScreens(): void {
     return [...blocks.values()].filter((text) => !/^\d+ of \d+$/.test(text));
   }
 
-  function look(decided: number): Shown {
-    const { texts = [], decisions = 0 }: Partial<Shown> = JSON.parse(sessionStorage.getItem(key) ?? '{}');
-    const shown = { texts: [...new Set([...texts, ...visibleTexts()])], decisions: decisions + decided };
+  function look(decided: number, replied = 0): Shown {
+    const { texts = [], decisions = 0, replies = 0 }: Partial<Shown> = JSON.parse(sessionStorage.getItem(key) ?? '{}');
+    const shown = {
+      texts: [...new Set([...texts, ...visibleTexts()])],
+      decisions: decisions + decided,
+      replies: replies + replied,
+    };
     sessionStorage.setItem(key, JSON.stringify(shown));
     return shown;
   }
@@ -40,7 +45,8 @@ function watchScreens(): void {
   function onPress({ target }: Event): void {
     const pressed = target as Element;
     // Home comes before the first step, and the button to the next step is pressed after a step is measured.
-    if (location.pathname !== '/' && !pressed.closest('[data-step-end]')) look(pressed.closest(choice) ? 1 : 0);
+    if (location.pathname === '/' || pressed.closest('[data-step-end]')) return;
+    look(pressed.closest(choice) ? 1 : 0, pressed.closest('[data-stage] form [type=submit]') ? 1 : 0);
   }
 
   addEventListener('click', onPress, { capture: true });
@@ -61,16 +67,18 @@ export const takeShown = (page: Page): Promise<Shown> => page.evaluate('takeShow
 /** The words that a learner types where a screen has this text. A test types more, or skips. */
 const typing: readonly (readonly [RegExp, number])[] = [
   [/^Your answer, in one sentence/, added.firstTry.typed],
-  [/^You said$/, 55],
-  [/^What if(, \d of \d)?$/, 12],
   [/^Give my design/, 30],
 ];
 
-/** The minutes that a learner needs for what the page has shown since the last call. */
+/** A spoken reply to a follow-up has about 25 words. */
+const replySeconds = 10;
+
+/** The minutes that a learner needs for what the page has shown since the last call. They speak their answers. */
 export async function takeMinutes(page: Page): Promise<number> {
-  const { texts, decisions } = await takeShown(page);
+  const { texts, decisions, replies } = await takeShown(page);
+  const spoken = replies > 0 ? answerSeconds + replies * replySeconds : 0;
   const typed = texts.reduce((sum, text) => sum + (typing.find(([asks]) => asks.test(text))?.[1] ?? 0), 0);
   const hasDemo = texts.some((text) => /^(Break it for me|Freeze)/.test(text));
   const seconds = (hasDemo && playingSeconds[new URL(page.url()).pathname.replace('/lessons/', '')]) || 0;
-  return minutesToDo({ words: wordsIn(texts.join(' ')), typed, decisions, seconds });
+  return minutesToDo({ words: wordsIn(texts.join(' ')), typed, decisions, seconds: seconds + spoken });
 }

@@ -295,7 +295,7 @@ describe.each(depths)('14 evenings of 25 minutes at %s level', (level) => {
 
   test('practise on the thirteenth, and have their only mock on the last', () => {
     // A puzzle takes the minutes that few due cards leave.
-    expect(evenings[12].map(({ kind }) => kind).join(' ')).toMatch(/^cards answer answer answer wizard( puzzle)?$/);
+    expect(evenings[12].map(({ kind }) => kind).join(' ')).toMatch(/^cards( answer){4} wizard( puzzle)?$/);
     expect(evenings.flatMap((steps, at) => (namesIn(steps).includes('mock') ? at : []))).toEqual([13]);
   });
 });
@@ -316,9 +316,8 @@ describe.each(minutesOffered.flatMap((minutes) => depths.map((level) => ({ minut
       for (const { plan } of lived.evenings) expect(plan.leftOut).toMatchObject({ lessons: [], questions: unasked });
     });
 
-    test('have an answer on the first evening that can hold one, with time for its repair', () => {
-      const { tonight } = lived.evenings[settings.minutes < 25 ? 1 : 0].plan;
-      expect(tonight[1]).toEqual({ kind: 'answer', question: 'booking', minutes: 8 });
+    test('have an answer on the first evening, with time for its follow-ups', () => {
+      expect(lived.evenings[0].plan.tonight[1]).toEqual({ kind: 'answer', question: 'booking', minutes: 7 });
     });
 
     test('end with a mock', () => {
@@ -326,8 +325,8 @@ describe.each(minutesOffered.flatMap((minutes) => depths.map((level) => ({ minut
     });
 
     if (settings.minutes === 25)
-      test('ask six questions a second time', () => {
-        expect(new Set(namesIn(rehearsalsIn(steps))).size).toBeGreaterThanOrEqual(6);
+      test('ask eight questions a second time', () => {
+        expect(new Set(namesIn(rehearsalsIn(steps))).size).toBeGreaterThanOrEqual(8);
       });
 
     if (settings.minutes >= 40)
@@ -386,9 +385,9 @@ test.each([
 );
 
 test.each([
-  [12, 15, 7],
+  [12, 15, 8],
   [10, 25, chapterQuestions.length],
-  [7, 25, 6],
+  [7, 25, 7],
   [7, 15, 3],
   [4, 25, 3],
 ])('%i evenings of %i minutes ask %i questions, and cut about what the first names', (days, minutes, count) => {
@@ -440,7 +439,7 @@ test.each([2, 3, 4, 7, 11, 14].flatMap((days) => [15, 25].map((minutes) => [days
     const lived = live({ days, minutes, level: 'senior' });
     expect(keysReadIn(stepsOf(lived))).toEqual(expect.arrayContaining(essentialChapters.flatMap(coreOf)));
     if (minutes === 15 && days < 3) return;
-    expect(namesIn(lived.evenings[minutes === 15 ? 1 : 0].plan.tonight)).toContain('booking');
+    expect(namesIn(lived.evenings[0].plan.tonight)).toContain('booking');
   },
 );
 
@@ -575,9 +574,7 @@ describe('a beginner', () => {
       'gets the essential cores first, the sheet only on the day, and uses %i minutes',
       (minutes) => {
         const { tonight } = planIn(days, minutes);
-        // Beside the sheet and three cores, 45 minutes hold only one answer.
-        const expected = first.filter((name) => name !== 'redis-lock' || days > 0 || minutes > 45);
-        expect(namesIn(tonight).slice(0, expected.length)).toEqual(expected);
+        expect(namesIn(tonight).slice(0, first.length)).toEqual(first);
         expect(namesIn(tonight).indexOf('sheet')).toBe(days === 0 ? tonight.length - 1 : -1);
         expect(minutes - minutesOf(tonight)).toSatisfy((spare) => spare >= 0 && spare < 8);
         expect([...cardsIn(tonight), ...cardsReadIn(progress, tonight)]).toContain('recall-redlock');

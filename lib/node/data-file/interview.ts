@@ -5,6 +5,7 @@ import { checkResults, maxFollowUps, sources } from '#lib/practice/interview/for
 import {
   currentStages,
   findingKinds,
+  knownResults,
   maxValues,
   openWhatIfOf,
   readResults,
@@ -174,7 +175,8 @@ const current = inAnyFormat
   .extend({
     format: z.literal(3),
     formerFormat: z.literal([1, 2]).optional(),
-    whatIfs: list(whatIf, maxFollowUps),
+    known: byName(z.enum(knownResults)).optional(),
+    whatIfs: list(whatIf, maxValues.whatIfs),
     replacedWhatIf: whatIf.optional(),
     otherIds: list(name, maxValues.otherIds).optional(),
     replies: list(stamp.extend({ to: whatIf, turn: turn.nullable() }), maxValues.replies),
@@ -183,8 +185,8 @@ const current = inAnyFormat
     dismissals: list(stamp.extend({ of: z.enum(findingKinds), gap: name, quote: words }), maxValues.dismissals),
   })
   .refine(({ formerFormat, stage, ...asked }) => {
-    const isAsking = openWhatIfOf(asked) !== undefined;
-    return formerFormat || (currentStages.some((one) => one === stage) && isAsking === (stage === 'follow-up'));
+    const canAsk = stage !== 'follow-up' || openWhatIfOf(asked) !== undefined;
+    return formerFormat || (currentStages.some((one) => one === stage) && canAsk);
   });
 
 export const interviewSchema = z.union([current, former]);

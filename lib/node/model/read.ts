@@ -1,8 +1,8 @@
 // Has a language model read an answer: the request, the reply and its validation. The site and both commands use this.
 import { checkReply, hearAnswer } from '#lib/node/course/practice/grader.ts';
 import type { CourseQuestion } from '#lib/node/course/practice/questions.ts';
+import { beginInterview } from '#lib/practice/interview/begin.ts';
 import { type Interview, type ModelReading, turnOf } from '#lib/practice/interview/interview.ts';
-import { beginInterview } from '#lib/practice/interview/moves.ts';
 import { answerIdOf } from '#lib/practice/interview/own-words.ts';
 import { readingRequest } from '#lib/practice/model/request.ts';
 import type { ValidatedReply } from '#lib/practice/model/validate.ts';

@@ -36,7 +36,7 @@ export type MinutesOffer = { readonly minutes: number; readonly saves: keyof typ
 export type OfferedMinutes = MinutesOffer | null | undefined;
 
 /** A longer evening can pack its steps worse than a shorter one, so the search also looks this far below its result. */
-const maxGap = 6;
+const maxGap = 10;
 
 /**
  * The fewest minutes above `minutes` that save the chapters, or else their cores. Second answers are offered once the

@@ -15,6 +15,8 @@ export type Occasion = {
   readonly dueMinutes: number;
   /** What the cards keep from every other step. */
   readonly keptMinutes: number;
+  /** Short evenings keep little for cards, so the rest of an earlier chapter waits for all that are due. */
+  readonly restsWait: boolean;
   /** What the open mistakes would take. Only chapters and first answers come before those beyond `keptMinutes`. */
   readonly mistakeMinutes: number;
   /** This evening's chapters with their answers. */
@@ -55,8 +57,10 @@ function extrasWithin(progress: Progress, dealt: ReadonlySet<string>, minutes: n
 }
 
 /** The evening's chapters, then what earlier chapters still lack: their rest, and their first answer. */
-function chapterSteps({ date, minutes, keptMinutes, chapters, dealt, progress }: Occasion): readonly Step[] {
+function chapterSteps(occasion: Occasion): readonly Step[] {
+  const { date, minutes, dueMinutes, keptMinutes, restsWait, chapters, dealt, progress } = occasion;
   const room = minutes - keptMinutes;
+  const forRests = restsWait ? Math.min(room, minutes - dueMinutes) : room;
   const begun = progress.chapters.filter((chapter) => !lacksCore(chapter) && !dealt.has(chapter.lesson));
   // The rest of a chapter uses the terms of those before it.
   const gap = progress.chapters.findIndex((one) => lacksCore(one) && !lessonsIn(chapters).includes(one.lesson));
@@ -67,7 +71,7 @@ function chapterSteps({ date, minutes, keptMinutes, chapters, dealt, progress }:
       ? within(missedAnswers({ ...afterSteps(progress, steps, date), chapters: begun }), room - minutesOf(steps))
       : [];
   // The answers get their minutes first, although they follow the reading.
-  const read = [...chapters, ...within(rests, room - minutesOf([...chapters, ...answersAfter(chapters)]))];
+  const read = [...chapters, ...within(rests, forRests - minutesOf([...chapters, ...answersAfter(chapters)]))];
   return [...read, ...answersAfter(read)];
 }
 

@@ -103,7 +103,9 @@ export function forecast(start: Progress, outlook: Outlook): readonly Filled[] {
       minutes: minutesAt(outlook, at),
       dueMinutes: minutesFor(dueSeconds),
       keptMinutes: keptForCards(outlook, at),
-      mistakeMinutes: at === 0 ? minutesFor(outlook.mistakeSeconds) : 0,
+      restsWait: !isLastMinute && settings.minutes < defaultMinutes,
+      // Mistakes come before second answers, and a short evening has no fewer of them.
+      mistakeMinutes: at === 0 ? minutesFor(outlook.mistakeSeconds) : wholeMinutes(settings.minutes * shareForCards),
       chapters: chapters[at]!,
       dealt: new Set(lessonsIn(chapters.slice(at).flat())),
       isLast: settings.interview !== null && at === load.length - 1,

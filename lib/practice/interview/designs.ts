@@ -4,14 +4,7 @@ import { type Design, emptyDesign, isLeased, isLock, type Lock, lacksLock } from
 import { designOf } from '../attack/design-of.ts';
 import { lockTools, meanings } from '../attack/meanings.ts';
 import type { HeardWay, Point, Rubric, Way } from '../rubric.ts';
-import {
-  type AnswerSentence,
-  type DesignClues,
-  isBlank,
-  rightSentenceOf,
-  type WholeAnswer,
-} from '../template/whole-answer.ts';
-import { findingsOf, isOpen } from './findings.ts';
+import type { DesignClues } from '../template/whole-answer.ts';
 import { type Interview, latestAnswerOf, type Subject, saidIn, type Turn } from './interview.ts';
 import { picksOn } from './picks.ts';
 
@@ -83,20 +76,4 @@ export function cluesOf(rubric: Rubric, interview: Interview): DesignClues {
     ...named.map((idea) => meanings[idea]?.lock).filter((lock) => lock !== 'lease'),
   ];
   return { ways: Object.fromEntries(known.map(({ point, way }) => [point.id, way?.id])), lock: locks.find(Boolean) };
-}
-
-/** The right sentence for the learner's design. It leaves out the words of any point that is still to pick. */
-export function sentenceAfterPick(
-  rubric: Rubric,
-  interview: Interview,
-  answers: readonly WholeAnswer[],
-  point: Point,
-): string {
-  const open = findingsOf(rubric, interview).filter(isOpen);
-  const givesAway = (sentence: AnswerSentence): boolean => {
-    const ids = sentence.filter(isBlank).flatMap(({ points }) => points);
-    return ids.includes(point.id) && open.some((one) => ids.includes(one.point.id));
-  };
-  const safe = answers.filter(({ paragraphs }) => !paragraphs.flat().some(givesAway));
-  return rightSentenceOf(safe, point, cluesOf(rubric, interview));
 }

@@ -1,10 +1,19 @@
 // What is known about each point: the learner's pick, the faults that rules have read, and a language model's reading.
 import type { Evidence } from '../claim.ts';
-import { isAbove, type Point, type Rubric } from '../rubric.ts';
-import type { Interview, ModelReading, ReadPoint, SeenFinding, Turn } from './interview.ts';
-import { type AnswerRevision, hasWords, revisionsOf } from './own-words.ts';
+import { closersOf, gapById, isAbove, type Point, type Rubric } from '../rubric.ts';
+import {
+  type Interview,
+  latestAnswerOf,
+  type ModelReading,
+  type ReadPoint,
+  repliesOf,
+  type SeenFinding,
+  type Turn,
+} from './interview.ts';
+import { type AnswerRevision, backAt, hasWords, revisionsOf } from './own-words.ts';
 import { countedPickOn, isAsked, type JudgedPick, type PickResult } from './picks.ts';
 import { flawsAt, type ModelFlaw } from './readings.ts';
+import { markedIn, type PointWords, wordsOn } from './said.ts';
 import { isSameQuote } from './sentences.ts';
 
 /** A mistake or a flawed way that a rule has read. `gap` is the id of the mistake, or of the way's point. */
@@ -27,7 +36,11 @@ export type PointFinding = {
   readonly isExpected: boolean;
   /** The reading settles it, and not a pick. */
   readonly isRead: boolean;
+  /** The last attempt has settled it, and this one did not ask. */
+  readonly isKnown: boolean;
   readonly pick: JudgedPick | undefined;
+  /** In the latest answer, without the replies. */
+  readonly words: PointWords | undefined;
   /** From the latest words that were read. */
   readonly read: ReadPoint | undefined;
   readonly faults: readonly (ReadFault & Dismissible)[];
@@ -51,15 +64,34 @@ export function faultsIn({ points, mistakes }: Rubric, { hearing }: Turn): reado
   return [...named, ...flawed];
 }
 
+/**
+ * A reply affects only the point that it was asked about. If the grader hears that point in it too, it cannot tell the
+ * point from its opposite, and the pick decides.
+ */
+function ownFaultsIn(rubric: Rubric, { replies }: Interview, turn: Turn): readonly ReadFault[] {
+  const reply = replies.find((one) => one.turn === turn);
+  if (!reply) return faultsIn(rubric, turn);
+  const asked = gapById(rubric, reply.to.gap);
+  const point = asked && closersOf(asked)[0];
+  if (!point || turn.hearing.points.some(({ id }) => id === point)) return [];
+  return faultsIn(rubric, turn).flatMap((fault) =>
+    closersOf(gapById(rubric, fault.gap)!).includes(point) ? { ...fault, point } : [],
+  );
+}
+
 /** A typo is enough to hide a fault from a rule. So it stays until a language model calls later words right. */
-function namedFaultsOf(rubric: Rubric, revisions: readonly AnswerRevision[]): readonly ReadFault[] {
+function namedFaultsOf(
+  rubric: Rubric,
+  interview: Interview,
+  revisions: readonly AnswerRevision[],
+): readonly ReadFault[] {
   const standing = revisions.flatMap(({ turns, reading: own }, at) => {
     const later = revisions.slice(at + 1).filter(({ reading }) => reading !== own);
     return turns
-      .flatMap((turn) => faultsIn(rubric, turn))
+      .flatMap((turn) => ownFaultsIn(rubric, interview, turn))
       .filter(({ point }) => !later.some(({ reading }) => reading?.points[point]?.result === 'right'));
   });
-  return [...new Map(standing.map((fault) => [fault.gap, fault])).values()];
+  return [...new Map(standing.map((fault) => [`${fault.point} ${fault.gap}`, fault])).values()];
 }
 
 export const wasCalledRight = (read: ReadPoint | undefined): boolean =>
@@ -88,14 +120,20 @@ function outweighs(pick: JudgedPick | undefined, reading: ModelReading | undefin
 export function findingsOf(rubric: Rubric, interview: Interview): readonly PointFinding[] {
   const revisions = revisionsOf(interview);
   const first = revisions[0]!;
-  const lastRead = revisions.findLast(({ reading }) => reading) ?? first;
-  const named = namedFaultsOf(rubric, revisions);
+  const beforeReplies = { ...first, reading: first.earlier };
+  const repliesAt = (answerId: string | undefined): number => repliesOf(backAt(interview, answerId)).length;
+  const named = namedFaultsOf(rubric, interview, revisions);
+  const latest = latestAnswerOf(interview);
   const hasNoLock =
     !interview.answer.hearing.hasLock &&
     rubric.points.some((point) => countedPickOn(interview, point)?.result === 'no-lock');
 
   return rubric.points.flatMap((point): PointFinding | [] => {
     const { id } = point;
+    const pick = countedPickOn(interview, point);
+    // Each reply changes the words, and must not undo a reading. Only a pick for those later words replaces it.
+    const isPickedSince = pick && first.earlier && repliesAt(pick.answerId) > repliesAt(first.earlier.answerId);
+    const lastRead = revisions.findLast(({ reading }) => reading) ?? (isPickedSince ? first : beforeReplies);
     const read = lastRead.reading?.points[id];
     const faults = named
       .filter((fault) => fault.point === id)
@@ -110,18 +148,20 @@ export function findingsOf(rubric: Rubric, interview: Interview): readonly Point
     // A flaw spoils the design at any level.
     if (!isExpected && !flaw && faults.length === 0) return [];
 
-    const pick = countedPickOn(interview, point);
-    const byPick = pick?.result ?? (point.onlyWith && hasNoLock ? 'no-lock' : undefined);
+    const known = interview.known?.[id];
+    const byPick = pick?.result ?? (point.onlyWith && hasNoLock ? 'no-lock' : known);
     const byReading = resultByReading(lastRead, point);
     const omission = byReading === 'missing' ? dismissible(interview, 'omission', id) : undefined;
     const isOverruled = (byReading === 'flawed' ? flaw : omission)?.isDismissed === true;
     const isAdded = read?.result === 'right' && !hasWords(first.turns, read.quote);
     const isRead = byReading !== undefined && !isOverruled && !outweighs(pick, lastRead.reading, isAdded);
     // Neither an edit nor a dismissal starts another round of picks.
-    const needsPick = isExpected && !revisions.some((one) => resultByReading(one, point));
+    const needsPick = isExpected && ![beforeReplies, ...revisions].some((one) => resultByReading(one, point));
     const result = isRead ? byReading : (byPick ?? (needsPick ? 'open' : 'other'));
     const state = result !== 'open' && [...faults, flaw].some(stands) ? 'flawed' : result;
-    return { point, state, isExpected, isRead, pick, read, faults, flaw, omission };
+    const isKnown = known !== undefined && !pick && !isRead;
+    const words = wordsOn(rubric, latest, point, { read, marked: markedIn(interview, latest, point) });
+    return { point, state, isExpected, isRead, isKnown, pick, words, read, faults, flaw, omission };
   });
 }
 

@@ -2,12 +2,15 @@
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import type { Hearing, Rubric } from '../rubric.ts';
 import { offeredWays } from '../template/options.ts';
-import { findingsOf, isOpen, standingIn } from './findings.ts';
+import { beginInterview } from './begin.ts';
+import { chainOf, nextFollowUpOf } from './chain.ts';
+import { findingsOf, standingIn } from './findings.ts';
 import type { CheckResult } from './former-format.ts';
 import { advanceFormer } from './former-moves.ts';
-import { type Interview, type MoveStamp, nextTimeOf, openWhatIfOf, turnOf, turnsOf } from './interview.ts';
-import { advance, beginInterview, type HeardMove } from './moves.ts';
+import { type Interview, type MoveStamp, nextTimeOf, turnOf, turnsOf } from './interview.ts';
+import { advance, type HeardMove } from './moves.ts';
 import { noWay, type PickResult } from './picks.ts';
+import { whatIfsOf } from './what-ifs.ts';
 
 export const rubric = rubricOf('booking');
 
@@ -42,21 +45,35 @@ function stampOn(interview: Interview): MoveStamp {
   return { id: `move-${at}`, at };
 }
 
+const openQuestionOf = (own: Rubric, interview: Interview): string | undefined =>
+  chainOf(own, interview).find(({ needs }) => needs === 'reply')?.whatIf.gap;
+
 /** A reply or a skip is for the open question, unless it names one. Null if the move is refused. */
 export const tryMove = (start: Interview, move: HeardMove, own: Rubric = rubric): Interview | null =>
-  advance(own, start, { to: openWhatIfOf(start)?.gap, ...move }, stampOn(start));
+  advance(own, start, { to: openQuestionOf(own, start), ...move }, stampOn(start));
 
 export const play = (start: Interview, ...moves: HeardMove[]): Interview =>
   moves.reduce((now, move) => tryMove(now, move) ?? now, start);
 
+/** Replies aloud to every question that is left, and picks nothing. */
+export const replyToAll = (start: Interview, own: Rubric = rubric): Interview =>
+  openQuestionOf(own, start) ? replyToAll(tryMove(start, next, own), own) : start;
+
+/** A begun interview as it was stored before the chain, with two questions. */
+export const beforeChain = (begun: Interview, own: Rubric = rubric): Interview => ({
+  ...begun,
+  whatIfs: whatIfsOf(own, begun).map(({ point: _, ...whatIf }) => whatIf),
+});
+
 const isHeard = (interview: Interview, id: string): boolean =>
   turnsOf(interview).some((turn) => turn.hearing.points.some((one) => one.id === id));
 
-/** For any question: skips the what-ifs. A point without a result is picked right if it was heard, or else left out. */
+/** For any question: replies aloud. A point without a result is picked right if it was heard, or else left out. */
 export function finish(own: Rubric, start: Interview, results: Record<string, PickResult> = {}): Interview {
   if (start.stage === 'end') return start;
-  if (start.stage === 'follow-up') return finish(own, tryMove(start, next, own), results);
-  const { id } = findingsOf(own, start).find(isOpen).point;
+  const { needs, finding } = nextFollowUpOf(own, start);
+  if (needs === 'reply') return finish(own, tryMove(start, next, own), results);
+  const { id } = finding.point;
   return finish(
     own,
     tryMove(start, pick(id, results[id] ?? (isHeard(start, id) ? 'right' : 'missing'), own), own),
@@ -65,10 +82,10 @@ export function finish(own: Rubric, start: Interview, results: Record<string, Pi
 }
 
 /** A begun interview as a former format began it. */
-export const asFormer = (begun: Interview, formerFormat: 1 | 2): Interview =>
+export const asFormer = (begun: Interview, formerFormat: 1 | 2, own: Rubric = rubric): Interview =>
   formerFormat === 1
     ? { ...begun, formerFormat, stage: 'findings', whatIfs: [] }
-    : { ...begun, formerFormat, whatIfs: begun.whatIfs.slice(0, 1) };
+    : { ...begun, formerFormat, whatIfs: beforeChain(begun, own).whatIfs.slice(0, 1) };
 
 export const playFormer = (start: Interview, moves: object[], own: Rubric = rubric): Interview =>
   moves.reduce((now, move) => advanceFormer(own, now, move, stampOn(now)), start);
@@ -80,7 +97,7 @@ export function checked(begun: Interview, results: Record<string, CheckResult> =
     id,
     result: results[id] ?? (isHeard(begun, id) ? 'yes' : 'missing'),
   }));
-  return playFormer(asFormer(begun, 2), [next, next, ...checks, { kind: 'keep' }], own);
+  return playFormer(asFormer(begun, 2, own), [next, next, ...checks, { kind: 'keep' }], own);
 }
 
 /** Dismisses every finding that stands. */

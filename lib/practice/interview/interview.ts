@@ -38,9 +38,12 @@ export type Turn = FormerTurnParts & { readonly text: string; readonly hearing: 
 
 /** The gap of a question that a language model proposed. */
 export const ownDesignGap = 'own-design';
+export const whyNotGap = 'why-not';
+/** The questions that follow the points, in their order. */
+export const closingGaps: readonly string[] = [ownDesignGap, whyNotGap];
 
 export type WhatIf = {
-  /** The id of a point or a mistake, or `ownDesignGap`. An attempt asks about each at most once. */
+  /** The id of a point or a mistake, or one of `closingGaps`. An attempt asks about each at most once. */
   readonly gap: string;
   /** Only the oldest attempts lack it. */
   readonly question?: string | undefined;
@@ -55,7 +58,7 @@ export type MoveStamp = { readonly id: string; readonly at: number };
 export const byTime = (one: MoveStamp, two: MoveStamp): number =>
   one.at - two.at || Number(one.id > two.id) - Number(one.id < two.id);
 
-/** `turn` is null after a skip. */
+/** `turn` is null if the learner said it aloud, or skipped it. */
 export type WhatIfReply = MoveStamp & { readonly to: WhatIf; readonly turn: Turn | null };
 
 /** `way` is the id of a way, or one of `noWay`. `answerId` names the words that the learner had then. */
@@ -64,15 +67,20 @@ export type WayPick = MoveStamp & { readonly point: string; readonly way: string
 /** `basedOn` is the repair that was edited, or null for the first answer. Without it, that is the repair before. */
 export type AnswerRepair = MoveStamp & Turn & { readonly basedOn?: string | null | undefined };
 
-/** A rule finds a fault. A language model finds a flaw or an omission. */
-export const findingKinds = ['fault', 'flaw', 'omission'] as const;
+/**
+ * A rule finds a fault. A language model finds a flaw or an omission. The learner dismisses `unheard` by marking the
+ * sentence that says the point, which is then its quote.
+ */
+export const findingKinds = ['fault', 'flaw', 'omission', 'unheard'] as const;
 
 /** Names a finding that the learner has seen, so that dismissing it clears no other. */
 export type SeenFinding = { readonly of: (typeof findingKinds)[number]; readonly gap: string; readonly quote: string };
 
 /** For one attempt. There is room for a reading of every text. */
 export const maxValues = {
-  replies: 10,
+  whatIfs: 12,
+  repliesToOne: 3,
+  replies: 36,
   picks: 100,
   repairs: 10,
   dismissals: 100,
@@ -80,6 +88,9 @@ export const maxValues = {
   pastes: 50,
   otherIds: 20,
 } as const;
+
+export const knownResults = ['right', 'no-lock'] as const;
+export type KnownResult = (typeof knownResults)[number];
 
 export const currentStages = ['follow-up', 'findings', 'end'] as const;
 export const stages = [...currentStages, ...formerStages] as const;
@@ -96,13 +107,15 @@ export type Interview = FormerInterviewParts & {
   /** The ids of the points that the learner had not been taught then. They do not count. */
   readonly untaught?: readonly string[];
   readonly answer: Turn;
-  /** Chosen at the start. A language model's question can replace the second. */
+  /** Only in a return: the points that it does not ask again, with their result of last time. */
+  readonly known?: Readonly<Record<string, KnownResult>> | undefined;
+  /** Chosen at the start. A language model can add one. */
   readonly whatIfs: readonly WhatIf[];
-  /** The one that was replaced. A device without the reading still asks it. */
+  /** Only in older attempts, where the model's question replaced this one. */
   readonly replacedWhatIf?: WhatIf | undefined;
   readonly replies: readonly WhatIfReply[];
   readonly picks: readonly WayPick[];
-  /** Each is the whole answer after an edit. */
+  /** Each is the whole answer, said again or edited. */
   readonly repairs: readonly AnswerRepair[];
   readonly dismissals: readonly (MoveStamp & SeenFinding)[];
   /** Oldest first. The site's model adds them without a move. */
@@ -135,8 +148,8 @@ export const subjectOf = (rubric: Rubric, target: Target): Subject => ({ rubric,
 
 export const isFormer = ({ formerFormat }: Pick<Interview, 'formerFormat'>): boolean => formerFormat !== undefined;
 
-/** Only a question that returns in an evening has no what-if. */
-export const isRehearsal = ({ whatIfs }: Interview): boolean => whatIfs.length === 0;
+/** The learner has said it aloud, and has given no text. */
+export const isSaidAloud = ({ text }: Turn): boolean => text === '';
 
 export const turnOf = (text: string, hearing: Hearing): Turn => ({ text, hearing, corrections: {} });
 
@@ -172,18 +185,27 @@ export function repliesTo<Reply extends Pick<WhatIfReply, 'to'>>(
   return replies.filter(({ to }) => to.gap === gap || (pair.includes(to.gap) && pair.includes(gap)));
 }
 
-/** The first reply or skip shows the strong reply. So a later one earns nothing, though its mistakes count. */
+/** The first reply shows the ways or the strong reply. So a later one earns nothing, though its mistakes count. */
 export const isLateReply = (interview: Interview, reply: WhatIfReply): boolean =>
   repliesTo(interview, reply.to.gap)[0] !== reply;
 
+/** A reply to “Why not …?” is about a design that the learner rejects, so nobody judges it. */
+export const isAboutOwnDesign = ({ to }: WhatIfReply): boolean => to.gap !== whyNotGap;
+
 export const repliesOf = (interview: Interview): readonly Turn[] =>
-  interview.replies.flatMap((one) => (one.turn && !isLateReply(interview, one) ? one.turn : []));
+  interview.replies.flatMap((one) =>
+    one.turn && isAboutOwnDesign(one) && !isLateReply(interview, one) ? one.turn : [],
+  );
 
 export const openWhatIfOf = (interview: Asked<Pick<WhatIfReply, 'to'>>): WhatIf | undefined =>
   interview.whatIfs.find(({ gap }) => repliesTo(interview, gap).length === 0);
 
-export const whatIfOn = ({ whatIfs, replacedWhatIf }: Interview, gap: string | undefined): WhatIf | undefined =>
-  [...whatIfs, replacedWhatIf].find((one) => one?.gap === gap);
+/** Any point can be asked, also if the attempt has not stored its question. */
+export function whatIfOn({ points }: Rubric, interview: Interview, gap: string | undefined): WhatIf | undefined {
+  const stored = [...interview.whatIfs, interview.replacedWhatIf].find((one) => one?.gap === gap);
+  const point = points.find(({ id }) => id === gap);
+  return stored ?? (point && { gap: point.id, question: point.ask });
+}
 
 /** All that the learner has typed and sent. */
 export const textsOf = ({ answer, replies, repairs, rounds }: Interview): readonly string[] => [
@@ -205,14 +227,16 @@ export const latestAnswerOf = (interview: Interview): Turn => repairOf(interview
 
 export const beforeRepair = (interview: Interview): Interview => ({ ...interview, repairs: [] });
 
-/** “I have fixed this” says nothing for the first answer, so only dismissals from before any edit count for it. */
+/** “I have fixed this” says nothing for the first answer, so only marks and earlier dismissals count for it. */
 export function firstTryOf(interview: Interview): Interview {
   const [edit] = interview.repairs;
   if (!edit) return interview;
-  return { ...beforeRepair(interview), dismissals: interview.dismissals.filter(({ at }) => at < edit.at) };
+  const dismissals = interview.dismissals.filter(({ at, of }) => at < edit.at || of === 'unheard');
+  return { ...beforeRepair(interview), dismissals };
 }
 
 /** The finished part, from 0 to 1. */
-export function progressOf({ stage, replies, picks }: Interview): number {
-  return stage === 'end' ? 0.95 : Math.min(0.9, 0.3 + 0.12 * replies.length + 0.07 * picks.length);
+export function progressOf({ stage, whatIfs, replies, picks }: Interview): number {
+  const share = (replies.length + picks.length) / (2 * Math.max(1, whatIfs.length));
+  return stage === 'end' ? 0.95 : 0.3 + 0.6 * Math.min(1, share);
 }

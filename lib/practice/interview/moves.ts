@@ -1,7 +1,7 @@
 // What the learner can do in an interview. A move names what it is about, so it applies whatever other devices have
 // done. The browser applies it at once, and the server applies it again to the stored attempt.
-import { gapById, type Hearing, type Level, type Rubric } from '../rubric.ts';
-import { findingsOf, isOpen } from './findings.ts';
+import { gapById, type Hearing, type Rubric } from '../rubric.ts';
+import { chainOf } from './chain.ts';
 import { checkedStageOf } from './former-checks.ts';
 import {
   type AnswerRepair,
@@ -11,22 +11,20 @@ import {
   type ModelReading,
   type MoveStamp,
   maxValues,
-  openWhatIfOf,
   ownDesignGap,
   repliesTo,
   type SeenFinding,
   stampsOf,
-  type Turn,
   turnOf,
   type WayPick,
-  type WhatIf,
   type WhatIfReply,
   whatIfOn,
+  whyNotGap,
 } from './interview.ts';
 import { answerIdOf, firstReadingOf, readerOf } from './own-words.ts';
 import { mayLackLock, noWay } from './picks.ts';
 import { withReading } from './readings.ts';
-import { whatIfsOf } from './what-ifs.ts';
+import { isAmong, sentenceTextsIn } from './sentences.ts';
 
 /** The words that the learner had in view. See `answerIdOf`. */
 type ForWords = { readonly answerId?: string | undefined };
@@ -34,13 +32,13 @@ type ForWords = { readonly answerId?: string | undefined };
 type PickPress = ForWords & { readonly kind: 'choose'; readonly point: string; readonly way: string };
 
 type ToWhatIf = {
-  /** The gap of the “what if” that the learner had in view. */
+  /** The gap of the question that the learner had in view. */
   readonly to?: string | undefined;
   /** The browser had the first reading, so it goes on with the question that this proposes. */
   readonly isRead?: true | undefined;
 };
 
-/** `next` skips a question, and `continue` goes on with a former attempt. */
+/** `next` goes on without a written reply, and `continue` goes on with a former attempt. */
 export type Press =
   | PickPress
   | { readonly kind: 'dismiss'; readonly finding: SeenFinding }
@@ -84,31 +82,14 @@ export const hasMove = (interview: Interview, id: string): boolean => stampsOf(i
 export const takesRepair = (interview: Interview): boolean =>
   !isFormer(interview) && interview.repairs.length < maxValues.repairs;
 
-/** `earlier` has the “what if” questions of the learner's earlier attempts, oldest first. */
-export function beginInterview(
-  rubric: Rubric,
-  answer: Turn,
-  level: Level,
-  rest: Pick<Interview, 'untaught' | 'mock'> = {},
-  earlier: readonly WhatIf[] = [],
-): Interview {
-  const first = { level, answer, ...rest };
-  const whatIfs = whatIfsOf(rubric, first, earlier).map(({ point: _, ...whatIf }) => whatIf);
-  const lists = { replies: [], picks: [], repairs: [], dismissals: [], rounds: [] };
-  return { format: 3, version: 0, stage: 'follow-up', ...first, whatIfs, ...lists, cards: null };
-}
-
-/** A question that returns in an evening goes straight to its picks, if it has any. Its minutes hold no what-if. */
-export const asRehearsal = (rubric: Rubric, begun: Interview): Interview =>
-  findingsOf(rubric, begun).some(isOpen) ? { ...begun, stage: 'findings', whatIfs: [] } : begun;
-
 export function withStage(rubric: Rubric, interview: Interview): Interview {
   if (isFormer(interview)) {
     const isChecking = interview.formerFormat === 2 && interview.stage === 'findings';
     return isChecking ? { ...interview, stage: checkedStageOf(rubric, interview) } : interview;
   }
-  if (openWhatIfOf(interview)) return { ...interview, stage: 'follow-up' };
-  return { ...interview, stage: findingsOf(rubric, interview).some(isOpen) ? 'findings' : 'end' };
+  const open = chainOf(rubric, interview).filter(({ needs }) => needs);
+  const isAsking = open.some(({ needs, whatIf }) => needs === 'reply' && interview.whatIfs.includes(whatIf));
+  return { ...interview, stage: isAsking ? 'follow-up' : open.length > 0 ? 'findings' : 'end' };
 }
 
 /** A repeat changes nothing. Null if the move names something unknown, or its list is full. */
@@ -141,7 +122,7 @@ function applyMove(rubric: Rubric, interview: Interview, move: HeardMove, stamp:
     case 'say':
     case 'next': {
       const asked = move.isRead || move.to === ownDesignGap ? withProposal(interview, move) : interview;
-      const to = whatIfOn(asked, move.to);
+      const to = whatIfOn(rubric, asked, move.to);
       const turn = move.kind === 'say' ? turnOf(move.text, move.hearing) : null;
       return to ? withReply(asked, { ...stamp, to, turn }) : null;
     }
@@ -154,22 +135,29 @@ function applyMove(rubric: Rubric, interview: Interview, move: HeardMove, stamp:
     case 'paste':
       return withReading(interview, { ...move.reading, pastes: [stamp] });
     case 'dismiss':
-      return gapById(rubric, move.finding.gap) ? withDismissal(interview, { ...stamp, ...move.finding }) : null;
+      return isDismissible(rubric, interview, move.finding)
+        ? withDismissal(interview, { ...stamp, ...move.finding })
+        : null;
     case 'continue':
       return { ...interview, formerFormat: undefined };
   }
 }
 
-/** Whether a language model's question can still come in time to replace the second one. */
-export const takesProposal = ({ whatIfs, replies }: Interview): boolean => whatIfs.length > 1 && replies.length === 0;
-
+/** A return has no time for a language model's question, and none comes after “Why not …?”. */
 function withProposal(interview: Interview, { to }: ToWhatIf): Interview {
+  const { whatIfs, known, stage } = interview;
   const reading = firstReadingOf(interview);
-  const [, second] = interview.whatIfs;
-  if (!second || [ownDesignGap, to].includes(second.gap) || !reading?.whatIf || !reading.whatIfReply) return interview;
+  const isInTime = to === ownDesignGap || (!known && stage !== 'end' && to !== whyNotGap);
+  if (!isInTime || whatIfs.some(({ gap }) => gap === ownDesignGap) || !reading?.whatIf || !reading.whatIfReply)
+    return interview;
   const modelReply = { writer: readerOf(reading), text: reading.whatIfReply };
-  const whatIfs = interview.whatIfs.with(1, { gap: ownDesignGap, question: reading.whatIf, modelReply });
-  return { ...interview, whatIfs, replacedWhatIf: second };
+  return { ...interview, whatIfs: [...whatIfs, { gap: ownDesignGap, question: reading.whatIf, modelReply }] };
+}
+
+/** A mark is a whole sentence of the learner's, or empty. */
+function isDismissible(rubric: Rubric, { answer, repairs }: Interview, { of, gap, quote }: SeenFinding): boolean {
+  const isOwn = (): boolean => isAmong([answer, ...repairs].flatMap(({ text }) => sentenceTextsIn(text)))(quote);
+  return gapById(rubric, gap) !== undefined && (of !== 'unheard' || quote === '' || isOwn());
 }
 
 function isOffered({ points }: Rubric, { answer }: Interview, { point: id, way }: PickPress): boolean {
@@ -180,8 +168,8 @@ function isOffered({ points }: Rubric, { answer }: Interview, { point: id, way }
 
 /** Each question has its share of the limit, so replies to one never block the first reply to another. */
 export function withReply(interview: Interview, reply: WhatIfReply): Interview | null {
-  const { whatIfs, replies } = interview;
-  const isFull = repliesTo(interview, reply.to.gap).length >= Math.floor(maxValues.replies / whatIfs.length);
+  const { replies } = interview;
+  const isFull = repliesTo(interview, reply.to.gap).length >= maxValues.repliesToOne;
   return isFull || replies.length >= maxValues.replies
     ? null
     : { ...interview, replies: [...replies, reply].sort(byTime) };

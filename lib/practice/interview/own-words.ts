@@ -3,6 +3,7 @@ import { hashOf } from '#lib/seeded-random.ts';
 import {
   beforeRepair,
   type Interview,
+  isAboutOwnDesign,
   isLateReply,
   type ModelReading,
   repairOf,
@@ -44,9 +45,9 @@ export function readingOf(interview: Interview): ModelReading | undefined {
   return interview.readings.find(({ answerId }) => answerId === id);
 }
 
-/** Of the first answer without its replies. */
-export const firstReadingOf = (interview: Interview): ModelReading | undefined =>
-  readingOf({ ...beforeRepair(interview), replies: [] });
+export const firstAnswerOnly = (interview: Interview): Interview => ({ ...beforeRepair(interview), replies: [] });
+
+export const firstReadingOf = (interview: Interview): ModelReading | undefined => readingOf(firstAnswerOnly(interview));
 
 export const readerOf = ({ model }: ModelReading): string => model ?? 'your chat';
 
@@ -57,7 +58,12 @@ export function readerOfLatest(interview: Interview): string | undefined {
 }
 
 /** The learner's words at one time, with their reading unless that has failed. */
-export type AnswerRevision = { readonly turns: readonly Turn[]; readonly reading: ModelReading | undefined };
+export type AnswerRevision = {
+  readonly turns: readonly Turn[];
+  readonly reading: ModelReading | undefined;
+  /** Only for the first: its latest reading from before some of the replies. */
+  readonly earlier?: ModelReading | undefined;
+};
 
 /** The interview before any repair, and after each. */
 const historyOf = (interview: Interview): readonly Interview[] =>
@@ -66,17 +72,37 @@ const historyOf = (interview: Interview): readonly Interview[] =>
     repairs: interview.repairs.slice(0, count),
   }));
 
-/** Without the repairs that came after these words. */
+/** The interview before each written reply. */
+const beforeRepliesOf = (interview: Interview): readonly Interview[] =>
+  interview.replies.flatMap(({ turn }, count) =>
+    turn ? { ...beforeRepair(interview), replies: interview.replies.slice(0, count) } : [],
+  );
+
+/** Without the replies and repairs that came after these words. */
 export const backAt = (interview: Interview, answerId: string | undefined): Interview =>
-  historyOf(interview).findLast((then) => answerIdOf(then) === answerId) ?? interview;
+  [...beforeRepliesOf(interview), ...historyOf(interview)].findLast((then) => answerIdOf(then) === answerId) ??
+  interview;
+
+/** The words that a chat's reply is about. The chain can go on between copy and paste, but a repair outdates it. */
+export function answerIdIn(reply: string, interview: Interview): string {
+  const earlier = repairOf(interview) ? [] : beforeRepliesOf(interview);
+  return [...earlier, interview].map(answerIdOf).findLast((id) => reply.includes(id)) ?? answerIdOf(interview);
+}
+
+function usableReadingOf(interview: Interview): ModelReading | undefined {
+  const reading = readingOf(interview);
+  return reading?.failure ? undefined : reading;
+}
 
 /** The first answer with all its replies, since a mistake in a late one counts too, and then each repair. */
 export function revisionsOf(interview: Interview): readonly AnswerRevision[] {
-  const first = [interview.answer, ...interview.replies.flatMap(({ turn }) => turn ?? [])];
-  return historyOf(interview).map((then, at) => {
-    const reading = readingOf(then);
-    return { turns: at === 0 ? first : turnsOf(then), reading: reading?.failure ? undefined : reading };
-  });
+  const replies = interview.replies.filter(isAboutOwnDesign).flatMap(({ turn }) => turn ?? []);
+  const earlier = beforeRepliesOf(interview).map(usableReadingOf).findLast(Boolean);
+  return historyOf(interview).map((then, at) => ({
+    turns: at === 0 ? [interview.answer, ...replies] : turnsOf(then),
+    reading: usableReadingOf(then),
+    ...(at === 0 && { earlier }),
+  }));
 }
 
 /** Whether a reading missed a point, and a reply from another device has changed the words since. */

@@ -2,12 +2,12 @@
 import { expect, test } from 'vitest';
 import { allQuestions } from '#lib/node/course/practice/questions.ts';
 import { levels } from '../rubric.ts';
-import { habits } from '../template/habits.fixture.ts';
+import { habits, learntHabit } from '../template/habits.fixture.ts';
 import { offeredWays } from '../template/options.ts';
+import { beginInterview } from './begin.ts';
 import { findingsOf, isOpen, isSettled } from './findings.ts';
 import { begin, hearing, next, rubric, tryMove } from './interview.fixture.ts';
 import { turnOf } from './interview.ts';
-import { beginInterview } from './moves.ts';
 import { waysToPick } from './picks.ts';
 
 const seeds = Array.from({ length: 20 }, (_, at) => `attempt-${at}`);
@@ -44,6 +44,19 @@ test.each(['first', 'last'])('“%s” never gets all points, even of a single o
       for (const level of levels) expect(getsAllPoints(question, level, habits[name], seed)).toBe(false);
       expect(getsAllPoints(question, 'staff', habits[name], seed, untaught)).toBe(false);
     }
+});
+
+test('word counts from the other questions pick a right way at most 15 points more often than chance', () => {
+  const results = allQuestions().flatMap((question) => {
+    const habit = learntHabit(
+      allQuestions().flatMap((one) => (one === question ? [] : one.points.flatMap(offeredWays))),
+    );
+    return question.points.map(offeredWays).map((ways) => {
+      const chance = ways.filter(({ flaw }) => !flaw).length / ways.length;
+      return Number(!habit(ways).flaw) - chance;
+    });
+  });
+  expect(results.reduce((sum, lead) => sum + lead) / results.length).toBeLessThanOrEqual(0.15);
 });
 
 test('every offered way is shown, in an order that differs between attempts', () => {

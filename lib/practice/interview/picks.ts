@@ -2,7 +2,7 @@
 import { drawnBy } from '#lib/seeded-random.ts';
 import { isAbove, type Point, type Rubric, type Way } from '../rubric.ts';
 import { offeredWays, shuffledBy } from '../template/options.ts';
-import { beforeRepair, type Interview, isSurelyHeard, type Turn, turnsOf, type WayPick } from './interview.ts';
+import { type Interview, isSurelyHeard, type Turn, type WayPick } from './interview.ts';
 
 /** What can be picked besides a way. No way can have such an id. */
 export const noWay = { missing: '(left out)', other: '(another way)', 'no-lock': '(no lock)' } as const;
@@ -23,7 +23,7 @@ function judged({ ways }: Point, { way: id, answerId }: WayPick): JudgedPick {
 export const picksOn = ({ picks }: Interview, point: Point): readonly JudgedPick[] =>
   picks.flatMap((pick) => (pick.point === point.id ? judged(point, pick) : []));
 
-/** The first pick shows the right sentence, so a later one counts only if it is no better. */
+/** The first pick shows whether it was right, so a later one counts only if it is no better. */
 export function countedPickOn(interview: Interview, point: Point): JudgedPick | undefined {
   const picks = picksOn(interview, point);
   const worst = picks.toSorted((one, two) => pickResults.indexOf(one.result) - pickResults.indexOf(two.result)).at(-1);
@@ -35,20 +35,19 @@ export function countedPickOn(interview: Interview, point: Point): JudgedPick | 
 export const mayLackLock = (answer: Turn, point: Point): boolean =>
   point.onlyWith !== undefined && !(answer.hearing.hasLock && isSurelyHeard(answer, point));
 
-/** Outside a mock, an untaught point counts only if the learner brings it up. */
+/** Outside a mock, an untaught point counts only if the learner brings it up in their answer. */
 export function isAsked(interview: Interview, point: Point): boolean {
   const { level, mock, untaught } = interview;
   if (isAbove(point.level, level)) return false;
   if (mock || !untaught?.includes(point.id)) return true;
-  // The reply that brought it up may have become a late one, which must not clear a miss.
-  if (picksOn(interview, point).some(({ result }) => result === 'flawed' || result === 'missing')) return true;
-  return turnsOf(beforeRepair(interview)).some((turn) => isSurelyHeard(turn, point));
+  // In an older attempt, a reply could bring it up too.
+  return isSurelyHeard(interview.answer, point) || picksOn(interview, point).length > 0;
 }
 
 /** Shuffled by `seed`. Some point starts with a flawed way and some point ends with one, so neither habit passes. */
 export function waysToPick({ points }: Rubric, interview: Interview, point: Point, seed: string): readonly Way[] {
   const orders = new Map(points.map((one) => [one.id, [...shuffledBy(offeredWays(one), `${one.id} ${seed}`)]]));
-  const asked = points.filter((one) => isAsked(interview, one));
+  const asked = points.filter((one) => isAsked(interview, one) && !interview.known?.[one.id]);
   const forAnyDesign = asked.filter(({ onlyWith }) => !onlyWith);
   const lists = (forAnyDesign.length > 0 ? forAnyDesign : asked).map(({ id }) => orders.get(id)!);
   const drawn = lists.length > 0 ? drawnBy(seed, lists) : [];

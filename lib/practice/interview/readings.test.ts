@@ -3,17 +3,29 @@ import { expect, test } from 'vitest';
 import { missedIn, scoreOf } from '../verdict/score.ts';
 import { canAnswer, fixesOf, verdictOf } from '../verdict/verdict.ts';
 import { findingsOf, isOpen } from './findings.ts';
-import { begin, dismissAll, finish, next, pick, play, repair, rubric, say, tryMove } from './interview.fixture.ts';
+import {
+  begin,
+  dismissAll,
+  finish,
+  next,
+  pick,
+  play,
+  repair,
+  replyToAll,
+  rubric,
+  say,
+  tryMove,
+} from './interview.fixture.ts';
 import { latestAnswerOf, readResults } from './interview.ts';
 import { receiveReading } from './moves.ts';
-import { answerIdOf } from './own-words.ts';
+import { answerIdOf, backAt } from './own-words.ts';
 import { pickResults } from './picks.ts';
 import { transcriptOf } from './transcript.ts';
 
 const ids = rubric.points.map(({ id }) => id);
 const id = 'expiring-hold';
 const breakingCase = 'Ana pays late. She takes Ben’s seat.';
-const asked = play(begin(...ids), next, next);
+const asked = replyToAll(begin(...ids));
 
 function readingFor(interview, results = {}, model = 'big') {
   const points = ids.map((one) => [
@@ -83,21 +95,24 @@ test.each(['flawed', 'missing'])(
 test('a late flaw takes the praise from a right pick', () => {
   const late = read(finish(rubric, asked), { [id]: 'flawed' });
   expect([late.stage, findingOn(late).state]).toEqual(['end', 'flawed']);
-  expect(verdictOf(rubric, late)).toMatchObject({ isMet: false, heading: 'Your answer has a flaw to check' });
+  expect(verdictOf(rubric, late)).toMatchObject({
+    isMet: false,
+    heading: expect.stringMatching(/^There may be a flaw in/),
+  });
 });
 
 test('a rule’s fault stands against the model’s “right”, until it is dismissed or new words are read', () => {
   const contested = read(play(begin(...ids, rubric.mistakes[0].id), next, next));
   expect(verdictOf(rubric, contested).isMet).toBe(false);
   expect(verdictOf(rubric, dismissAll(contested)).heading).toContain('on your own word');
-  expect(verdictOf(rubric, read(play(contested, repair(...ids)))).heading).toContain('after your edit');
+  expect(verdictOf(rubric, read(play(contested, repair(...ids)))).heading).toContain('the second time');
 });
 
 test('an edit asks for no picks, and has no level until it is read', () => {
   const unread = play(read(asked), repair(...ids, 'more'));
   expect(verdictOf(rubric, unread)).toMatchObject({
-    heading: '5 of 5 points before your edit',
-    basis: expect.stringContaining('no one has read your edit'),
+    heading: 'You said it again. Now check your words',
+    basis: expect.stringMatching(/^5 of 5 points in your first answer.*no one has read what you said after that/),
   });
   expect([unread.stage, read(unread, { [id]: 'unsure' }).stage]).toEqual(['end', 'end']);
 });
@@ -170,22 +185,37 @@ test('a dismissed flaw stays so after an edit elsewhere', () => {
   expect(fixesOf(rubric, read(edited(dismissAll(read(done, flawed))), flawed))).toEqual([]);
 });
 
-test('a proposed question has its writer’s reply, and is not asked without one', () => {
+test('a proposed question comes before “Why not …?”, with its writer’s reply, and is not asked without one', () => {
   const begun = begin(...ids);
-  const second = (start) => transcriptOf(rubric, play(start, { ...say(id), isRead: true }, next))[1];
-  expect(second(read(begun)).strong).toEqual({ writer: 'big', text: 'I stay in.' });
-  const bare = receiveReading(rubric, begun, { ...readingFor(begun), whatIfReply: undefined });
-  expect(second(bare).question).toBe(rubric.trap.ask);
+  const closing = (start) => transcriptOf(rubric, finish(rubric, play(start, { ...say(id), isRead: true }))).slice(5);
+  expect(closing(read(begun))).toMatchObject([
+    { question: 'What if it rains?', strong: { writer: 'big', text: 'I stay in.' } },
+    { question: rubric.whyNot.ask },
+  ]);
+  expect(closing(receiveReading(rubric, begun, { ...readingFor(begun), whatIfReply: undefined }))).toHaveLength(1);
 });
 
-test('the proposed question is the second “what if”, unless the browser went on before it had the reading', () => {
-  const second = (move) => play(read(begin(...ids)), move).whatIfs[1].question;
-  expect([{ ...say(id), isRead: true }, { ...next, isRead: true }, say(id), next].map(second)).toEqual([
-    'What if it rains?',
-    'What if it rains?',
-    rubric.trap.ask,
-    rubric.trap.ask,
+test('no question is proposed to a browser without the reading, after the last one, or in a return', () => {
+  const isProposed = (move, begun = begin(...ids)) => play(read(begun), move).whatIfs.length > begun.whatIfs.length;
+  const withReading = { ...next, isRead: true };
+  expect([withReading, next, { ...withReading, to: 'why-not' }].map((move) => isProposed(move))).toEqual([
+    true,
+    false,
+    false,
   ]);
+  expect(isProposed(withReading, { ...begin(...ids), known: {} })).toBe(false);
+});
+
+test('a reply brings back no pick that the first reading has spared, and is not called read', () => {
+  const replied = replyToAll(play(read(begin(...ids), { [id]: 'unsure' }), say('more')));
+  expect(openIn(replied)).toEqual([id]);
+  expect(verdictOf(rubric, finish(rubric, replied)).basis).toContain('no one has read what you said after that');
+  expect(answerIdOf(backAt(replied, answerIdOf(asked)))).toBe(answerIdOf(asked));
+});
+
+test('a reading that finds the deciding point only in a reply does not make the answer enough', () => {
+  const replied = replyToAll(play(begin(...ids.filter((one) => one !== id)), { ...say(id), to: id }));
+  expect([findingOn(read(replied)).state, canAnswer(rubric, read(replied))]).toEqual(['right', false]);
 });
 
 test('whenever a reading arrives, the presses made without it apply and their misses stand', { tags: 'slow' }, () => {

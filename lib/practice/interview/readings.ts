@@ -55,7 +55,7 @@ export function flawsAt(
 ): readonly ModelFlaw[] {
   const latest = revisions.at(-1)!;
   return readings.flatMap((source) => {
-    const flaw = flawIn(source, pointId, latest.reading);
+    const flaw = flawIn(source, pointId, latest.reading ?? latest.earlier);
     if (!flaw) return [];
     const { quote } = flaw;
     const foundAt = Math.max(

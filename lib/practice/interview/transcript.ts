@@ -1,11 +1,11 @@
 // What the interviewer asked after the first answer, and what the learner replied.
 import { gapById, type Rubric } from '../rubric.ts';
-import { type AnswerRepair, type Interview, isLateReply, repliesTo, type WhatIf } from './interview.ts';
+import { type AnswerRepair, type Interview, isLateReply, repliesTo, type WhatIf, whyNotGap } from './interview.ts';
 
 /** One with a `writer` comes from a language model, and was not reviewed. */
 export type StrongReply = { readonly text: string; readonly writer?: string };
 
-/** `reply` is null after a skip. */
+/** `reply` is null if it was said aloud, or skipped. */
 export type AskedAndReplied = {
   readonly question: string;
   readonly reply: string | null;
@@ -18,6 +18,7 @@ export const questionOf = (rubric: Rubric, { gap, question }: WhatIf): string =>
   question ?? gapById(rubric, gap)?.ask ?? 'A follow-up';
 
 export function strongReplyTo(rubric: Rubric, { gap, isTrap, modelReply }: WhatIf): StrongReply | undefined {
+  if (gap === whyNotGap) return { text: rubric.whyNot.reply };
   const text = (isTrap && gap === rubric.trap.point ? rubric.trap : gapById(rubric, gap))?.reply;
   return text ? { text } : modelReply;
 }

@@ -1,10 +1,10 @@
-// Chooses the “what if” questions of an answer: its most important gap, and then the question's usual trap.
+// Two questions on an answer, for `fencepost grade` and former attempts: its most important gap, and the usual trap.
 import { closersOf, type Gap, gapById, isAbove, type Mistake, type Point, type Rubric } from '../rubric.ts';
 import { faultsIn } from './findings.ts';
 import { type Interview, isSurelyHeard, saidIn, type Turn, type WhatIf } from './interview.ts';
 
 type Candidate = WhatIf & { readonly point: string; readonly question: string };
-type FirstAnswer = Pick<Interview, 'answer' | 'level' | 'untaught' | 'mock'>;
+type FirstAnswer = Pick<Interview, 'answer' | 'level' | 'untaught'>;
 
 /** In falling order of importance. A good answer is asked about its heaviest point whose way no rule has read. */
 function urgencyOf({ mistakes }: Rubric, { answer, level, untaught }: FirstAnswer, point: Point): number {
@@ -22,35 +22,16 @@ function urgencyOf({ mistakes }: Rubric, { answer, level, untaught }: FirstAnswe
   return reasons.reduce((sum, isTrue) => 2 * sum + Number(isTrue), 0);
 }
 
-/** The best come first. If the trap is the most important gap, the next one goes before it. */
-function candidatesOf(rubric: Rubric, first: FirstAnswer): readonly Candidate[] {
+/** If the trap is the most important gap, the next one goes before it. */
+export function whatIfsOf(rubric: Rubric, first: FirstAnswer): readonly Candidate[] {
   const { trap, points } = rubric;
-  const { answer, level, untaught } = first;
   const about = (gap: Gap): Candidate => ({ gap: gap.id, point: closersOf(gap)[0]!, question: gap.ask });
-  const faults = faultsIn(rubric, answer).map(({ gap }) => gapById(rubric, gap)!);
+  const faults = faultsIn(rubric, first.answer).map(({ gap }) => gapById(rubric, gap)!);
   const ranked = points.toSorted((one, two) => urgencyOf(rubric, first, two) - urgencyOf(rubric, first, one));
-  const fitting = ranked.filter(
-    (point) =>
-      (!point.onlyWith || answer.hearing.hasLock) && !isAbove(point.level, level) && !untaught?.includes(point.id),
-  );
   return [
     [...faults, ...ranked].map(about).find(({ point }) => point !== trap.point)!,
     { gap: trap.point, point: trap.point, question: trap.ask, isTrap: true },
-    ...[...faults, ...fitting].map(about),
   ];
-}
-
-/**
- * Two, about different points. `earlier` has those of earlier attempts, oldest first: new ones go before them, and
- * outside a mock one is then enough.
- */
-export function whatIfsOf(rubric: Rubric, first: FirstAnswer, earlier: readonly WhatIf[] = []): readonly Candidate[] {
-  const lastAsked = ({ gap, isTrap }: WhatIf): number =>
-    earlier.findLastIndex((one) => one.gap === gap && one.isTrap === isTrap);
-  return candidatesOf(rubric, first)
-    .toSorted((one, two) => lastAsked(one) - lastAsked(two))
-    .filter(({ point }, at, all) => all.findIndex((one) => one.point === point) === at)
-    .slice(0, earlier.length > 0 && !first.mock ? 1 : 2);
 }
 
 /** Whether a reply addresses the gap without a mistake that a rule can read. It may still be wrong. */

@@ -3,6 +3,8 @@ import { drawnBy } from '#lib/seeded-random.ts';
 
 type Candidate = {
   readonly questionId: string;
+  /** Lower for a question that interviewers ask more often. */
+  readonly rank: number;
   /** The share of the points up to the learner's level that they have not been taught. */
   readonly untaught: number;
   /** Their last answer to this question was weak. */
@@ -14,13 +16,18 @@ type Candidate = {
 /** About one point of a question. The mock asks it too, as an interviewer would. */
 const maxUntaughtOfNew = 0.25;
 
-/** `seed` differs by learner and by their number of mocks. */
+/** Up to this rank, a question is a common case. */
+export const maxCommonRank = 55;
+
+/** `lastQuestionId` is that of their last mock. `seed` differs by learner and by their number of mocks. */
 export function chooseCase<One extends Candidate>(
   all: readonly One[],
   lastQuestionId: string | undefined,
   seed: string,
 ): One {
   const wishes: readonly ((one: Candidate) => boolean)[] = [
+    // The first mock is often the only one, so it rehearses what an interviewer is likely to ask.
+    ({ rank }) => lastQuestionId !== undefined || rank <= maxCommonRank,
     // A known answer would be recited, not designed.
     ({ answeredAt, untaught }) => answeredAt === 0 && untaught <= maxUntaughtOfNew,
     // Finer steps would give all new learners the same case.

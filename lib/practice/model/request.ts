@@ -1,6 +1,6 @@
 // The request that has an answer read. The site's language model and the learner's own chat get the same task. It has
 // nothing about the learner but their words, and none of the site's findings, which would sway the reader.
-import { type Interview, openWhatIfOf, readResults } from '../interview/interview.ts';
+import { type Interview, readResults, repliesTo } from '../interview/interview.ts';
 import { answerIdOf, turnsToRead } from '../interview/own-words.ts';
 import { questionOf } from '../interview/transcript.ts';
 import type { Rubric } from '../rubric.ts';
@@ -41,13 +41,13 @@ function wordsOf(rubric: Rubric, interview: Interview, answerId: string): readon
   const turns = turnsToRead(interview);
   // The id depends on the text, so a text cannot simply close its own tag.
   const tagged = (text: string): string => `<${answerId}>\n${text}\n</${answerId}>`;
-  const open = [openWhatIfOf(interview) ?? []].flat();
+  const open = interview.whatIfs.filter(({ gap }) => repliesTo(interview, gap).length === 0);
   return [
     tagged(turns[0]!.text),
     ...interview.replies.flatMap(({ to, turn }) =>
       turn && turns.includes(turn) ? [`Interviewer: ${questionOf(rubric, to)}`, tagged(turn.text)] : [],
     ),
-    ...open.map((one) => `The interviewer is now asking this, so ask about something else: ${questionOf(rubric, one)}`),
+    ...open.map((one) => `The interviewer also asks this, so ask about something else: ${questionOf(rubric, one)}`),
   ];
 }
 

@@ -12,7 +12,7 @@ export function whoRead(interview: Interview): string {
   const reader = readerOfLatest(interview);
   if (reader) return `Your words were read by ${reader}.`;
   const earlier = readerOfLatest(beforeRepair(interview));
-  return earlier ? `Your first answer was read by ${earlier}, but no one has read your edit.` : unread;
+  return earlier ? `Your first answer was read by ${earlier}, but no one has read what you said after that.` : unread;
 }
 
 export const ownTextOf = (rubric: Rubric, interview: Interview): AnswerInOwnWords => ({

@@ -4,7 +4,7 @@
 import { locks } from '../attack/design.ts';
 import { cluesOf } from '../interview/designs.ts';
 import { findingsOf, isMissed, mistakesIn } from '../interview/findings.ts';
-import { type Interview, isFormer } from '../interview/interview.ts';
+import { type Interview, isFormer, isSaidAloud, latestAnswerOf } from '../interview/interview.ts';
 import { type Level, levels, type Point, type Rubric } from '../rubric.ts';
 import { picksIn, storedChoicesIn } from '../template/address.ts';
 import { openedChoices } from '../template/former.ts';
@@ -89,6 +89,7 @@ function textIn(
   { isSpoken, interview, paragraph, blanks }: StoredAttempt,
   level: Level,
 ): AnswerInOwnWords | null {
+  if (isSpoken && interview && isSaidAloud(latestAnswerOf({ level, ...interview }))) return null;
   if (isSpoken) return interview ? ownTextOf(rubric, { level, ...interview }) : unreadTextOf(paragraph);
   return typeof blanks.recalled === 'string' && blanks.recalled ? unreadTextOf(blanks.recalled) : null;
 }

@@ -2,7 +2,7 @@
 // attempts and waiting work still have them.
 import { locks } from '../attack/design.ts';
 import { spokenLock } from '../design/sentence.ts';
-import { type Rubric, sentenceOfWay } from '../rubric.ts';
+import type { Rubric } from '../rubric.ts';
 import { picksIn, type TemplateChoices, typedNames } from './address.ts';
 import type { BlankOption } from './whole-answer.ts';
 
@@ -26,7 +26,7 @@ export function unusedWordsIn(choices: TemplateChoices, used: TemplateChoices = 
 export function formerWaysIn({ points }: Rubric, choices: TemplateChoices): readonly BlankOption[] {
   return points.flatMap((point) => {
     const way = point.ways.find(({ id }) => id === choices[point.id]);
-    return way ? { id: way.id, says: sentenceOfWay(point, way), flaw: way.flaw, point: point.id } : [];
+    return way ? { id: way.id, says: way.says, flaw: way.flaw, point: point.id } : [];
   });
 }
 

@@ -25,3 +25,19 @@ export const habits: Readonly<Record<string, Habit>> = {
   last: (options) => options.at(-1)!,
   ...habitsByWords,
 };
+
+const wordsOf = (says: string): readonly string[] => says.toLowerCase().match(/[a-z0-9]+/g) ?? [];
+
+/** Picks the option whose words were right most often in `seen` (naive Bayes, with add-one smoothing). */
+export function learntHabit(seen: readonly WayOption[]): Habit {
+  const vocabulary = new Set(seen.flatMap(({ says }) => wordsOf(says)));
+  const [inRight, inFlawed] = [false, true].map((isFlawed) => {
+    const words = seen.flatMap(({ says, flaw }) => (Boolean(flaw) === isFlawed ? wordsOf(says) : []));
+    const counts = new Map<string, number>();
+    for (const word of words) counts.set(word, (counts.get(word) ?? 0) + 1);
+    return (word: string): number => Math.log(((counts.get(word) ?? 0) + 1) / (words.length + vocabulary.size));
+  });
+  return highest((says) =>
+    wordsOf(says).reduce((sum, word) => (vocabulary.has(word) ? sum + inRight!(word) - inFlawed!(word) : sum), 0),
+  );
+}

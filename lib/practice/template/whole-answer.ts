@@ -1,7 +1,7 @@
 // A reviewed answer to a question. The template cuts its blanks out of it, and the model answer and the cheat sheet
 // show it whole. Plain JSON, with code in backticks.
 import { type Design, isLock, type Lock } from '../attack/design.ts';
-import { type Point, sentenceOfWay } from '../rubric.ts';
+import type { Point } from '../rubric.ts';
 import type { WayOption } from './options.ts';
 
 export type BlankOption = WayOption & {
@@ -78,7 +78,7 @@ export function nearestAnswer(answers: readonly WholeAnswer[], { ways, lock }: D
 export function rightSentenceOf(answers: readonly WholeAnswer[], point: Point, clues: DesignClues): string {
   const own = point.ways.find(({ id, flaw }) => !flaw && id === clues.ways[point.id]);
   const fitting = answers.filter(({ ways }) => (own ? ways[point.id] === own.id : ways[point.id]));
-  if (fitting.length === 0) return sentenceOfWay(point, own ?? point.ways[0]!);
+  if (fitting.length === 0) return (own ?? point.ways[0]!).says;
   const sentences = nearestAnswer(fitting, clues).paragraphs.flat();
   return textOfSentence(
     sentences.find((parts) => parts.filter(isBlank).some(({ points }) => points.includes(point.id)))!,

@@ -3,10 +3,12 @@
 import { findingsOf, isMissed, isOpen, mistakesIn } from '../interview/findings.ts';
 import { checkedPointsOf, passes } from '../interview/former-checks.ts';
 import { formerGapsOf, formerMistakesOf } from '../interview/former-verdict.ts';
-import { firstTryOf, type Interview, isFormer, isSurelyHeard, turnsOf } from '../interview/interview.ts';
+import { firstTryOf, type Interview, isFormer, isSaidAloud, isSurelyHeard, repliesTo } from '../interview/interview.ts';
 import { picksOn } from '../interview/picks.ts';
+import { isHeard } from '../interview/said.ts';
 import { counted, describeShare } from '../interview/wording.ts';
 import { isAbove, type Level, levels, type Point, type Rubric } from '../rubric.ts';
+import { unheardDecidingIn } from './gaps.ts';
 import { isMostlyHeard, mistakesOf } from './verdict.ts';
 
 /** `ticked` has positions in the rubric. `mistakes` is null for an answer that was not checked. */
@@ -30,10 +32,11 @@ function outcomesOf(rubric: Rubric, first: Interview): readonly Outcome[] {
       isTicked: !flaw && passes(state),
     }));
   const findings = findingsOf(rubric, first);
-  const isHeard = isMostlyHeard(rubric, first);
+  const isAllSaid = isSaidAloud(first.answer) || isMostlyHeard(rubric, first);
+  const unheard = unheardDecidingIn(rubric, first, findings);
   return findings.map((one) => {
-    const { point, state, isRead, isExpected } = one;
-    const isSaid = isHeard || isRead || state === 'no-lock' || isSurelyHeard(first.answer, point);
+    const { point, state, isRead, isExpected, words } = one;
+    const isSaid = !unheard.includes(one) && (isAllSaid || isRead || state === 'no-lock' || isHeard(words));
     const hasFailed = isMissed(one) || mistakesIn(one).length > 0;
     return {
       point,
@@ -45,14 +48,15 @@ function outcomesOf(rubric: Rubric, first: Interview): readonly Outcome[] {
 }
 
 /**
- * A tick says that the plan need not ask for the point again, so “Another way” and a needless point have one too. In an
- * answer that says little, a pick alone earns none.
+ * A tick says that the plan need not ask for the point again, so “Another way” and a needless point have one too. A
+ * pick alone earns none for a deciding point, or in an answer that says little. One said aloud goes by its picks.
  */
 export function scoreOf(rubric: Rubric, interview: Interview): Score {
   if (interview.formerFormat === 1) return formerScoreOf(rubric, interview);
   const first = firstTryOf(interview);
   const outcomes = outcomesOf(rubric, first);
-  if (first.stage === 'follow-up' || outcomes.some((one) => one.isOpen)) return { ticked: [], mistakes: null };
+  const isAsking = isFormer(first) && first.stage === 'follow-up';
+  if (isAsking || outcomes.some((one) => one.isOpen)) return { ticked: [], mistakes: null };
   return {
     ticked: outcomes.flatMap(({ point, isTicked }) => (isTicked ? rubric.points.indexOf(point) : [])),
     mistakes: mistakesOf(rubric, first).length,
@@ -62,8 +66,11 @@ export function scoreOf(rubric: Rubric, interview: Interview): Score {
 /** The missed points. Where the learner left before a pick, those that were not heard. */
 export function missedIn(rubric: Rubric, interview: Interview): readonly Point[] {
   const first = firstTryOf(interview);
+  const { answer } = first;
   const mayBeFine = (point: Point): boolean =>
-    (point.onlyWith && !first.answer.hearing.hasLock) || turnsOf(first).some((turn) => isSurelyHeard(turn, point));
+    isSaidAloud(answer) ||
+    (point.onlyWith && !answer.hearing.hasLock) ||
+    [answer, repliesTo(first, point.id)[0]?.turn].some((turn) => turn && isSurelyHeard(turn, point));
   return outcomesOf(rubric, first)
     .filter((one) => one.isMissed || (one.isOpen && !mayBeFine(one.point)))
     .map(({ point }) => point)

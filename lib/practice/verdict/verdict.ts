@@ -4,31 +4,37 @@
 import { findingsOf, isMissed, isOpen, mistakesIn, type PointFinding, standingIn } from '../interview/findings.ts';
 import { checkedMistakesOf, checkedPointsOf, checkedVerdictOf } from '../interview/former-checks.ts';
 import { formerMistakesOf, formerVerdictOf } from '../interview/former-verdict.ts';
-import { beforeRepair, firstTryOf, type Interview, type InterviewVerdict, isFormer } from '../interview/interview.ts';
+import {
+  beforeRepair,
+  firstTryOf,
+  type Interview,
+  type InterviewVerdict,
+  isFormer,
+  isSaidAloud,
+  latestAnswerOf,
+} from '../interview/interview.ts';
 import { hasDisplacedOmission, readerOf, readerOfLatest, readingOf, revisionsOf } from '../interview/own-words.ts';
-import { isAmong, sentencesIn, sentenceTextsIn } from '../interview/sentences.ts';
+import { isHeard, markedIn, wordsOn } from '../interview/said.ts';
 import { describeShare, inWords, pointsHeading } from '../interview/wording.ts';
 import { isAbove, type Rubric } from '../rubric.ts';
+import { answerGapsOf, headingOfGap, isSerious, unheardDecidingIn } from './gaps.ts';
 
 type Findings = readonly PointFinding[];
 type Counts = Omit<InterviewVerdict, 'heading' | 'basis'>;
 
 const isCounted = ({ isExpected, state }: PointFinding): boolean => isExpected && state !== 'no-lock';
 
-/** The site shows each point's goal. A sentence that only repeats one says nothing about a design. */
-function heardCountOf({ answer }: Interview, findings: Findings): number {
-  const isGoal = isAmong(findings.flatMap(({ point }) => [point.label, ...sentenceTextsIn(point.text)]));
-  const own = sentencesIn(answer.text).filter(({ text }) => !isGoal(text));
-  const heard = answer.hearing.points.filter(
-    ({ sure, evidence }) =>
-      sure && evidence.some(({ start, end }) => own.some((one) => one.start < end && start < one.end)),
-  );
-  return findings.filter((one) => isCounted(one) && heard.some(({ id }) => id === one.point.id)).length;
-}
-
 /** In the first answer itself, before any question or way could prompt the learner. */
-const hearsMost = (interview: Interview, findings: Findings): boolean =>
-  2 * heardCountOf(interview, findings) > findings.filter(isCounted).length;
+const heardIn = (rubric: Rubric, { answer }: Interview, findings: Findings): Findings =>
+  findings.filter((one) => isCounted(one) && isHeard(wordsOn(rubric, answer, one.point)));
+
+/** The learner's marks count too, unless the grader has heard nothing at all. */
+function hearsMost(rubric: Rubric, interview: Interview, findings: Findings): boolean {
+  const counted = findings.filter(isCounted);
+  const heard = heardIn(rubric, interview, findings);
+  const said = counted.filter((one) => heard.includes(one) || markedIn(interview, interview.answer, one.point));
+  return heard.length > 0 && 2 * said.length > counted.length;
+}
 
 const isAllRead = (findings: Findings): boolean => findings.filter(isCounted).every(({ isRead }) => isRead);
 
@@ -45,7 +51,9 @@ function countsOf(rubric: Rubric, interview: Interview, findings = findingsOf(ru
     (point) => !isAbove(point.level, level) && !findings.some((one) => one.isExpected && one.point === point),
   );
   const mistakes = findings.flatMap(mistakesIn).length;
-  const isSaid = isAllRead(findings) || hearsMost(interview, findings);
+  const isSaid =
+    (isAllRead(findings) || hearsMost(rubric, interview, findings)) &&
+    unheardDecidingIn(rubric, interview, findings).length === 0;
   const isMet = isSaid && earned.length === expected.length && unlearnt.length + mistakes === 0;
   const isRepaired = isMet && repairs.length > 0 && !countsOf(rubric, beforeRepair(interview)).isMet;
   return { level, isMet, isUnchecked: findings.some(isOpen), isRepaired, expected, earned, unlearnt, mistakes };
@@ -53,9 +61,9 @@ function countsOf(rubric: Rubric, interview: Interview, findings = findingsOf(ru
 
 /** “Another way” is left out of the count. Empty if no pick was judged. */
 function choicesOf(findings: Findings): string {
-  const picked = findings.filter((one) => isCounted(one) && !one.isRead);
-  const right = picked.filter(({ state }) => state === 'right').length;
-  const judged = right + picked.filter(isMissed).length;
+  const picked = findings.filter((one) => isCounted(one) && !one.isRead && !one.isKnown);
+  const right = picked.filter(({ pick }) => pick?.result === 'right').length;
+  const judged = right + picked.filter(({ pick }) => pick?.result === 'flawed' || pick?.result === 'missing').length;
   const are = right === 1 ? 'is' : 'are';
   if (judged === 0) return '';
   if (right < judged) return `${right} of ${judged} ${judged === 1 ? 'choice is' : `choices ${are}`} right`;
@@ -64,36 +72,54 @@ function choicesOf(findings: Findings): string {
     : `You made ${inWords(right, 'right choice')}`;
 }
 
-const fewHeard = (count: number): string =>
-  `The site heard ${count === 0 ? 'none of the points' : `only ${inWords(count, 'point')}`} in your first answer`;
+function fewHeardIn(rubric: Rubric, interview: Interview, findings: Findings): string | undefined {
+  if (isSaidAloud(interview.answer) || !findings.some(isCounted) || hearsMost(rubric, interview, findings)) return;
+  const count = heardIn(rubric, interview, findings).length;
+  return `The site heard ${count === 0 ? 'none of the points' : `only ${inWords(count, 'point')}`} in your first answer`;
+}
 
-function headingOf(interview: Interview, findings: Findings, counts: Counts): string {
-  const { level, isUnchecked, isRepaired, expected, earned, unlearnt } = counts;
+/** What the picks and the readings come to. */
+function tallyOf(rubric: Rubric, interview: Interview, findings: Findings, counts: Counts): string {
+  const { level, isRepaired, expected, earned, unlearnt } = counts;
   const reader = readerOfLatest(interview);
-  const isHeard = hearsMost(interview, findings);
   const ifDismissed = dismissedCountOf(findings) > 0 ? ', on your own word' : '';
-  if (isUnchecked) return 'Not checked yet';
-  if (findings.flatMap(standingIn).some(({ of }) => of !== 'omission')) return 'Your answer has a flaw to check';
   if (expected.length === 0) return 'This question is new to you';
   if (isAllRead(findings)) {
     const share = describeShare(earned.length, expected.length);
-    if (!reader) return `${share} before your edit${ifDismissed}`;
-    if (!isHeard && !isRepaired) return `${share}, according to ${reader}`;
+    if (!reader) return `${share} in your first answer${ifDismissed}`;
+    const isSaid =
+      hearsMost(rubric, interview, findings) && unheardDecidingIn(rubric, interview, findings).length === 0;
+    if (!isSaid && !isRepaired) return `${share}, according to ${reader}`;
     const points = pointsHeading(earned.length, expected.length, unlearnt.length > 0 ? null : level);
-    return `${points}${ifDismissed || (isRepaired ? ', after your edit' : '')}`;
+    return `${points}${ifDismissed || (isRepaired ? ', the second time' : '')}`;
   }
   const missed = findings.filter(isMissed);
-  if (missed.length === 0 && !isHeard) return fewHeard(heardCountOf(interview, findings));
   const isPartlyRead = findings.some((one) => isCounted(one) && one.isRead);
   if (isPartlyRead && missed.length > 0) return `You missed ${inWords(missed.length, 'point')}`;
   return choicesOf(findings) || `${isPartlyRead ? 'Part of your design' : 'Your design'} was not judged`;
 }
 
+/** What must be said before the tally, which could pass for praise of the words. */
+function leadOf(rubric: Rubric, interview: Interview, findings: Findings): string | undefined {
+  if (findings.some(isOpen)) return 'Not checked yet';
+  const [worst] = answerGapsOf(rubric, interview, findings);
+  if (worst && isSerious(worst)) return headingOfGap(worst);
+  if (interview.repairs.length > 0 && (worst?.kind === 'earlier' || !readerOfLatest(interview)))
+    return 'You said it again. Now check your words';
+  if (isSaidAloud(latestAnswerOf(interview))) return 'Practised aloud';
+  return isAllRead(findings) ? undefined : fewHeardIn(rubric, interview, findings);
+}
+
 function whoHasRead(interview: Interview, findings: Findings): string {
-  const reading = revisionsOf(interview).findLast((one) => one.reading)?.reading;
-  if (!reading) return 'No one has read your words';
+  const revisions = revisionsOf(interview);
+  const readRevision = revisions.findLast((one) => one.reading);
+  const reading = readRevision?.reading ?? (findings.some(({ isRead }) => isRead) ? revisions[0]!.earlier : undefined);
+  if (!reading)
+    return isSaidAloud(latestAnswerOf(interview))
+      ? 'The site could not hear you, so this does not count towards “Ready”'
+      : 'No one has read your words';
   const read = `Your answer was read by ${readerOf(reading)}`;
-  if (!readerOfLatest(interview)) return `${read}, but no one has read your edit`;
+  if (!readerOfLatest(interview)) return `${read}, but no one has read what you said after that`;
   const right = findings.filter((one) => isCounted(one) && one.isRead && one.state === 'right').length;
   return isAllRead(findings) ? read : `${read}, which confirmed ${inWords(right, 'point')}`;
 }
@@ -103,22 +129,26 @@ export function verdictOf(rubric: Rubric, interview: Interview): InterviewVerdic
   if (interview.formerFormat === 2) return checkedVerdictOf(rubric, interview);
   const findings = findingsOf(rubric, interview);
   const counts = countsOf(rubric, interview, findings);
-  const heading = headingOf(interview, findings, counts);
-  const few = fewHeard(heardCountOf(interview, findings));
+  const tally = !counts.isUnchecked && tallyOf(rubric, interview, findings, counts);
+  const lead = leadOf(rubric, interview, findings);
+  const few = fewHeardIn(rubric, interview, findings);
   const unjudged = findings.filter((one) => isCounted(one) && one.state === 'other').length;
+  const marked = findings.filter(({ words }) => words?.by === 'marked').length;
   const dismissed = dismissedCountOf(findings);
   const faults = findings.flatMap(standingIn).filter(({ of }) => of === 'fault').length;
+  const isAboutWords = lead?.startsWith('The site') && counts.earned.length > 0 && !isAllRead(findings);
   const sentences = [
-    heading === few && choicesOf(findings) && `${choicesOf(findings)}, but an interviewer hears only what you say`,
+    lead && tally && (isAboutWords ? `${tally}, but an interviewer hears only what you say` : tally),
     faults > 0 && `The site’s rules found ${inWords(faults, 'mistake')}, and can miss others`,
     whoHasRead(interview, findings),
-    heading !== few && counts.expected.length > 0 && !hearsMost(interview, findings) && few,
+    few !== lead && few,
+    marked > 0 && `You marked ${inWords(marked, 'point')} as said, which the site did not hear`,
     unjudged > 0 && `The site cannot judge your way on ${inWords(unjudged, 'point')}, but a second opinion can`,
     findings.some(({ pick }) => pick?.result === 'no-lock') && 'You said that you use no lock or lease',
-    interview.repairs.length > 0 && !readerOfLatest(interview) && 'Your edit is saved, and does not change this result',
+    interview.repairs.length > 0 && 'Only a first answer counts towards “Ready”',
     dismissed > 0 && `You dismissed ${inWords(dismissed, 'finding')}`,
   ];
-  return { ...counts, heading, basis: `${sentences.filter(Boolean).join('. ')}.` };
+  return { ...counts, heading: lead ?? String(tally), basis: `${sentences.filter(Boolean).join('. ')}.` };
 }
 
 /** Each fault, flaw and flawed pick that stands, in words. */
@@ -145,14 +175,18 @@ export const fixesOf = (rubric: Rubric, interview: Interview): readonly string[]
 ];
 
 export const isMostlyHeard = (rubric: Rubric, interview: Interview): boolean =>
-  hearsMost(interview, findingsOf(rubric, beforeRepair(interview)));
-
-/** `unasked`: a point was untaught, or above the level of that time. `unproven`: it rests on the learner's own word. */
-export type Shortfall = 'flaw' | 'left-out' | 'open' | 'few-heard' | 'unasked' | 'another-way' | 'unproven';
+  hearsMost(rubric, interview, findingsOf(rubric, beforeRepair(interview)));
 
 /**
- * Why the first answer was not enough. Null if most points were heard in it, and right first picks or a reading settle
- * all of them. A dismissal and a former “Yes” prove nothing.
+ * `unheard` is about a deciding point. `unasked`: a point was untaught, or above the level of that time. `unproven`: it
+ * rests on the learner's own word.
+ */
+export type Shortfall =
+  'flaw' | 'left-out' | 'open' | 'aloud' | 'unheard' | 'few-heard' | 'unasked' | 'another-way' | 'unproven';
+
+/**
+ * Why the first answer was not enough. Null if it has the deciding points and most of the others, and right first picks
+ * or a reading settle all of them. A dismissal and a former “Yes” prove nothing.
  */
 export function shortfallOf(rubric: Rubric, interview: Interview): Shortfall | null {
   const first = firstTryOf(interview);
@@ -165,14 +199,17 @@ export function shortfallOf(rubric: Rubric, interview: Interview): Shortfall | n
   const isLeftOut = has('missing') || findingsOf(rubric, interview).some((one) => one.isExpected && isMissed(one));
   if (isFormer(interview) ? isIncomplete : isLeftOut) return 'left-out';
   if (then.isUnchecked && interview.stage !== 'end') return 'open';
+  if (isSaidAloud(interview.answer)) return 'aloud';
   if (isFormer(interview) && !(then.isMet && countsOf(rubric, first, findings).isMet)) return 'unproven';
-  if (!hearsMost(first, findings)) return 'few-heard';
+  if (!hearsMost(rubric, first, findings)) return 'few-heard';
+  if (unheardDecidingIn(rubric, first, findings).length > 0) return 'unheard';
   if (then.isUnchecked || then.unlearnt.length > 0) return 'unasked';
   const { checks, hearing } = interview.answer;
   const deniesLock =
     hearing.hasLock && findings.some(({ state }) => state === 'no-lock') && readingOf(first)?.usesLock !== false;
   // The former checks showed right ways, so the picks after them are not first picks.
-  if (interview.dismissals.length > 0 || deniesLock || (checks && !isFormer(interview))) return 'unproven';
+  if (interview.dismissals.some(({ of }) => of !== 'unheard') || deniesLock || (checks && !isFormer(interview)))
+    return 'unproven';
   if (hasDisplacedOmission(interview)) return 'unproven';
   return has('other') ? 'another-way' : null;
 }

@@ -4,7 +4,7 @@ import { anyOf, find, type Span, sentencesOf, spanOf, textOf } from '../language
 import { isInDoubt, isProposed, isWarning } from '../language/proposal.ts';
 import { type Mood, type Parsed, shareOf, stanceAt } from '../language/stance.ts';
 import { changesSubject, wordsIn } from '../reading/signs.ts';
-import { type HeardWay, type Point, type RowValues, sentenceOfWay, type Way } from '../rubric.ts';
+import type { HeardWay, Point, RowValues, Way } from '../rubric.ts';
 import { conditionsIn } from './conditions.ts';
 import { evaluate } from './expression.ts';
 
@@ -100,8 +100,7 @@ export function readWay(read: ReadText, point: Point): WayReading {
     .filter(({ condition }) => !condition || written.length === 0)
     .flatMap((way): FoundWay[] => {
       const evidence = evidenceOf(read, way);
-      const { id, flaw } = way;
-      const says = sentenceOfWay(point, way);
+      const { id, says, flaw } = way;
       return evidence
         ? [{ point: point.id, id, says, ...(flaw && { flaw }), evidence: [evidence], isEnough: true }]
         : [];

@@ -25,8 +25,8 @@ export default async function AttemptPage({ params }: Props) {
   if (!question || !who || !attempt) notFound();
   if (attempt.interview?.mock) redirect(addressOf(attempt));
   if (!attempt.isSpoken) return <SavedTemplate userId={who.id} question={question} attempt={attempt} />;
-  const { asks, prompt, answers } = question;
-  const ending = { asks, prompt, answers, figure: answerFigure(question.id) };
+  const { title, asks, prompt, answers } = question;
+  const ending = { title, asks, prompt, answers, figure: answerFigure(question.id) };
   const saved = await savedInterview(who.id, attempt);
   return <SpokenInterview saved={saved} ending={ending} />;
 }

@@ -15,7 +15,6 @@ import { answerFigure } from '#lib/node/course/diagrams/drawings.ts';
 import { renderOnce } from '#lib/node/course/mdx/render.ts';
 import { pointCard } from '#lib/node/course/practice/point-cards.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
-import { sentenceOfWay } from '#lib/practice/rubric.ts';
 import { offeredWays } from '#lib/practice/template/options.ts';
 import { blanksIn } from '#lib/practice/template/whole-answer.ts';
 
@@ -85,7 +84,7 @@ export default async function ModelPage({ params }: Props) {
                   .filter(({ flaw }) => !flaw)
                   .map(({ id, says }) => (
                     <li key={id}>
-                      <InlineCode text={sentenceOfWay(point, { says })} />
+                      <InlineCode text={says} />
                     </li>
                   ))}
               </ul>

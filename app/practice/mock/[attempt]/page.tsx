@@ -18,7 +18,13 @@ export default async function MockAttemptPage({ params }: { params: Promise<{ at
   const question = attempt && questionById(attempt.questionId);
   if (!who || !attempt?.interview?.mock || !question) notFound();
   const { prompt } = attempt.interview.mock;
-  const ending = { asks: prompt, prompt, answers: question.answers, figure: answerFigure(question.id) };
+  const ending = {
+    title: 'Mock interview',
+    asks: prompt,
+    prompt,
+    answers: question.answers,
+    figure: answerFigure(question.id),
+  };
   const saved = await savedInterview(who.id, attempt);
   return <MockInterview saved={saved} ending={ending} puzzle={cases[question.id]!.puzzle} />;
 }

@@ -4,7 +4,6 @@ import { reasons, situations } from '#content/misses/predictions.ts';
 import { exerciseById } from '#content/puzzles/exercises.ts';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { type Miss, questionCardId } from '#lib/cards/miss.ts';
-import { sentenceOfWay } from '#lib/practice/rubric.ts';
 import { offeredWays } from '#lib/practice/template/options.ts';
 import { seedOf } from '#lib/quiz/history.ts';
 import { pose } from '#lib/quiz/prediction.ts';
@@ -41,10 +40,10 @@ function ofPoint(questionId: string, pointId: string): Choice {
   const ways = offeredWays(point).filter(({ flaw }, at) => flaw || at === 0);
   return {
     situation: `${title}. ${brief}`,
-    question: `${point.lead} …`,
+    question: point.ask,
     options: ways.map(({ says, flaw }) => ({ text: says, correct: !flaw, why: flaw ?? point.text })),
     depth: point.level,
-    remember: `${title}: ${sentenceOfWay(point, ways[0]!)}`,
+    remember: `${title}: ${point.ask} ${ways[0]!.says}`,
     place: point.section,
   };
 }

@@ -39,12 +39,14 @@ function modelOf(questionId: string): GraderModel {
 export function contextOf(questionId: string): ReadingContext {
   const question = questionById(questionId);
   if (!question) throw new Error(`There is no question '${questionId}'`);
-  const { id, prompt, points, mistakes, trap } = question;
+  const { id, prompt, points, mistakes, deciding, whyNot, trap } = question;
   return {
     id,
     prompt,
     points,
     mistakes,
+    deciding,
+    whyNot,
     trap,
     ideas: allIdeas(),
     workSeconds: targets[id]?.workSeconds,

@@ -14,13 +14,14 @@ const lessons = existsSync('content/lessons')
   ? readdirSync('content/lessons').map((name) => name.replace(/^\d{3}-|\.mdx$/g, ''))
   : [];
 
-test('the six use cases come first, and no two questions share a rank', () => {
-  expect(questions.slice(0, 6).map(({ id }) => id)).toEqual([
+test('the six use cases and the choice of a lock come first, and no two questions share a rank', () => {
+  expect(questions.slice(0, 7).map(({ id }) => id)).toEqual([
     'booking',
     'payments',
     'leader',
     'cron',
     'rate-limit',
+    'which-lock',
     'file',
   ]);
   expect(new Set(questions.map(({ rank }) => rank)).size).toBe(questions.length);

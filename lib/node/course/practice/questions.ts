@@ -23,7 +23,6 @@ const questionSchema = wholeAnswersSchema.extend({
   /** The interviewer's words. */
   prompt: sentence.max(600),
   brief: sentence.max(100),
-  seconds: z.int().min(30).max(900),
   lessons: z.array(slug).min(1),
   cites: z.array(slug).min(1),
 });
@@ -34,8 +33,6 @@ export type CourseQuestion = Rubric & {
   readonly prompt: string;
   /** The main facts of the prompt, in two lines of a phone. */
   readonly brief: string;
-  /** The time to aim for in a first answer. */
-  readonly seconds: number;
   /** The question in one sentence that makes sense alone. */
   readonly asks: string;
   /** Lower for a question that interviewers ask more often. */

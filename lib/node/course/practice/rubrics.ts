@@ -26,7 +26,7 @@ const values = z.record(z.string(), z.union([z.number(), z.boolean(), z.null()])
 
 const way = z.strictObject({
   id: slug,
-  says: words(15),
+  says: words(20).endsWith('.'),
   isUnlisted: z.boolean().optional(),
   flaw: words(28).optional(),
   condition: text.optional(),
@@ -50,7 +50,7 @@ const point = z.strictObject({
   /** Where this question's use of the idea is taught, if that is not the idea's own section. */
   section: sectionAddress.optional(),
   needs: patterns,
-  lead: words(12),
+  topic: words(10).startsWith('how '),
   setsLease: z.boolean().optional(),
   ways: z.array(way).min(3).max(12),
   condition: rowTest.optional(),
@@ -75,6 +75,8 @@ const mistake = z.strictObject({
 const rubricSchema = z
   .strictObject({
     trap: z.strictObject({ point: slug, ask: words(24).endsWith('?'), reply: words(40) }),
+    whyNot: z.strictObject({ ask: words(14).startsWith('Why not ').endsWith('?'), reply: words(40) }),
+    deciding: z.array(slug).min(1),
     points: z.array(point).min(4).max(8),
     mistakes: z.array(mistake).min(1),
   })
@@ -88,7 +90,15 @@ const rubricSchema = z
       mistakes.flatMap(({ fixedBy }) => fixedBy).every((id) => points.some((one) => one.id === id)),
     'fixedBy names an unknown point',
   )
-  .refine(({ points, trap }) => points.some(({ id }) => id === trap.point), 'the trap names an unknown point');
+  .refine(({ points, trap }) => points.some(({ id }) => id === trap.point), 'the trap names an unknown point')
+  .refine(
+    ({ points, deciding }) => deciding.every((id) => points.some((one) => one.id === id && !one.onlyWith)),
+    'a deciding point is unknown, or applies only with a lock',
+  )
+  .refine(
+    ({ points, deciding }) => points.every(({ id, weight }) => weight < 3 || deciding.includes(id)),
+    'a point of weight 3 is not listed as deciding',
+  );
 
 export function readRubric(name: string, file: string): Rubric {
   const parsed = rubricSchema.safeParse(parseYamlOnce(file));
@@ -100,7 +110,7 @@ export function readRubric(name: string, file: string): Rubric {
     return found;
   };
   return {
-    trap: parsed.data.trap,
+    ...parsed.data,
     points: parsed.data.points.map((one) => {
       const { section } = ideaOf(one.idea, 'sound');
       return { ...one, section: one.section ?? section };

@@ -6,10 +6,9 @@ import { type Level, levels } from '#lib/practice/rubric.ts';
 import { choicesOfQuery, parseChoices } from '#lib/practice/template/address.ts';
 import { openedChoices, unusedWordsIn } from '#lib/practice/template/former.ts';
 import { habits } from '#lib/practice/template/habits.fixture.ts';
-import { alignedRecall, wordsAround } from '#lib/practice/template/recall.ts';
 import { completed } from '#lib/practice/template/template.fixture.ts';
 import { choicesIn, fillingOf, firstMissesIn } from '#lib/practice/template/template.ts';
-import { blanksIn, textOfSentence } from '#lib/practice/template/whole-answer.ts';
+import { blanksIn } from '#lib/practice/template/whole-answer.ts';
 import { allQuestions, questionById } from './questions.ts';
 import { templateOf } from './templates.ts';
 
@@ -59,17 +58,6 @@ describe.each(questions)('$id', (question) => {
     );
     for (const lock of locks)
       for (const way of sound) expect(firstMissesIn(opened(id, `lock=${lock}&${way}`))).toEqual([]);
-  });
-
-  test('a perfect recall stands beside its sentences, also backwards', { tags: 'slow' }, () => {
-    for (const { paragraphs } of answers) {
-      const sentences = paragraphs.flat().map(textOfSentence);
-      for (const order of [sentences, sentences.toReversed()])
-        expect(alignedRecall(paragraphs.flat().map(wordsAround), order.join(' '))).toEqual({
-          beside: sentences,
-          rest: '',
-        });
-    }
   });
 });
 
@@ -163,11 +151,3 @@ test('a TTL that was right for an older link’s design is not called wrong in t
   const choices = completed(template, openedChoices(choicesOfQuery('lock=redis&ttl=30')));
   expect([firstMissesIn(fillingOf(template, choices)), choices.numbers]).toEqual([[], 'a TTL of 30 s']);
 });
-
-test.each(['GET and compare then plain DEL.', 'get it, check its mine, del'])(
-  '“%s” stands beside the release',
-  (recalled) => {
-    const sentences = questionById('redis-lock').answers[0].paragraphs.flat().map(wordsAround);
-    expect(sentences[alignedRecall(sentences, recalled).beside.indexOf(recalled)]).toMatch(/^To release/);
-  },
-);

@@ -3,10 +3,10 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { beginInterview } from '#lib/practice/interview/begin.ts';
 import { cluesOf } from '#lib/practice/interview/designs.ts';
 import { faultsIn } from '#lib/practice/interview/findings.ts';
 import { finish } from '#lib/practice/interview/interview.fixture.ts';
-import { beginInterview } from '#lib/practice/interview/moves.ts';
 import { answerIdOf } from '#lib/practice/interview/own-words.ts';
 import { withReading } from '#lib/practice/interview/readings.ts';
 import { levels } from '#lib/practice/rubric.ts';

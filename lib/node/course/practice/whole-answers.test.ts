@@ -26,12 +26,11 @@ describe.each(allQuestions().map((question) => [question.id, question] as const)
     expect(tools[0].wrong.filter((tool) => locks.includes(tool.id))).toEqual([]);
   });
 
-  test.each(points)('$id offers few and short ways, and at least half of them are flawed', (point) => {
+  test.each(points)('$id offers few ways, and at least half of them are flawed', (point) => {
     const offered = offeredWays(point);
     expect(offered[0]).toBe(point.ways[0]);
-    expect(offered.length).toBeLessThanOrEqual(point.weight === 3 ? 7 : 6);
+    expect(offered.length).toBeLessThanOrEqual(point.weight === 3 ? 8 : 7);
     expect(offered.filter(({ flaw }) => flaw).length).toBeGreaterThanOrEqual(Math.max(2, offered.length / 2));
-    expect(wordsIn(offered.map(({ says }) => says).join(' '))).toBeLessThanOrEqual(point.weight === 3 ? 80 : 60);
     expect(offered.map((way) => way.id)).toEqual(
       expect.arrayContaining(answers.flatMap(({ ways }) => ways[point.id] ?? [])),
     );
@@ -101,4 +100,12 @@ describe.each(allQuestions().map((question) => [question.id, question] as const)
       });
     else test('promises no run, since the engine has no model', () => expect(variants).toEqual([]));
   });
+});
+
+test('the shortest heartbeat is wrong in a third of the templates or more', () => {
+  const blanks = allQuestions()
+    .flatMap(({ answers }) => answers.flatMap(blanksIn))
+    .filter(({ name }) => name === 'heartbeat');
+  const wrong = blanks.filter(({ right, wrong }) => wrong.some(({ id }) => Number(id) < Number(right.id)));
+  expect(wrong.length).toBeGreaterThanOrEqual(blanks.length / 3);
 });

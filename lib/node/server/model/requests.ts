@@ -7,7 +7,7 @@ import { readByModel } from '#lib/node/model/read.ts';
 import { type Attempt, findAttempt } from '#lib/node/store/attempts.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
 import type { Interview } from '#lib/practice/interview/interview.ts';
-import { answerIdOf, readingOf } from '#lib/practice/interview/own-words.ts';
+import { answerIdOf, backAt, readingOf } from '#lib/practice/interview/own-words.ts';
 import { factsRequest, pickedTopicsIn } from '#lib/practice/model/pick-facts.ts';
 import {
   type AttemptToRead,
@@ -38,9 +38,11 @@ async function findUnread(
 ): Promise<Unread | ModelProgress> {
   const attempt = await findAttempt(userId, questionId, attemptId);
   const interview = attempt && openInterview(attempt, await findDepth(userId));
-  if (!attempt || !interview || interview.formerFormat === 1 || answerIdOf(interview) !== answerId)
-    return failed('stale');
-  return readingOf(interview) ? { kind: 'read', interview } : { kind: 'unread', attempt, interview };
+  if (!attempt || !interview || interview.formerFormat === 1) return failed('stale');
+  // The first answer is read while the learner is already replying.
+  const then = interview.stage === 'end' ? interview : backAt(interview, answerId);
+  if (answerIdOf(then) !== answerId) return failed('stale');
+  return readingOf(then) ? { kind: 'read', interview } : { kind: 'unread', attempt, interview: then };
 }
 
 async function read(userId: string, model: LanguageModel, { attempt, interview }: Unread): Promise<void> {

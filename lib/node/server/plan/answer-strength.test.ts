@@ -61,7 +61,7 @@ const stepOn = async (user: string, day: number) =>
 
 test('a strong answer returns until it was given again in own words, unseen, and checked', async () => {
   const user = await newLearner();
-  const again = { kind: 'answer', question: 'cron', minutes: 5, isRehearsal: true };
+  const again = { kind: 'answer', question: 'cron', minutes: 4, isRehearsal: true };
   await answer(user, 0, everyPoint);
   await answer(user, 2, everyPoint, template);
   await answer(user, 2.01, everyPoint);
@@ -116,5 +116,5 @@ test('an answer that came before its lesson is not weak, and the question is ask
   await answer(user, 0, [], { interview: JSON.stringify({ untaught: ['run-key'] }) });
   expect(await weaknessOn(user, 3)).toBeUndefined();
   const steps = (await planOn(user, 1)).later.flatMap((evening) => evening.steps);
-  expect(steps).toContainEqual({ kind: 'answer', question: 'cron', minutes: 8 });
+  expect(steps).toContainEqual({ kind: 'answer', question: 'cron', minutes: 7 });
 });

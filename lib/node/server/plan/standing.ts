@@ -5,7 +5,7 @@ import { allQuestions, type CourseQuestion } from '#lib/node/course/practice/que
 import { findAttempts, type ListedScore } from '#lib/node/store/attempts.ts';
 import type { Interview } from '#lib/practice/interview/interview.ts';
 import { isScored } from '#lib/practice/verdict/score.ts';
-import { canAnswer, shortfallOf } from '#lib/practice/verdict/verdict.ts';
+import { shortfallOf } from '#lib/practice/verdict/verdict.ts';
 import { readScores } from '../request/reads.ts';
 import { sharedRead } from '../request/shared-read.ts';
 import { unseenAttempts } from './unseen.ts';
@@ -45,7 +45,11 @@ async function loadStanding(
     if (!counted) continue;
     last ??= counted;
     const interview = isRepeated && isScored(score) && (await load(score.id));
-    if (!interview || !canAnswer(question, interview)) break;
+    if (!interview) break;
+    const shortfall = shortfallOf(question, interview);
+    // Practising aloud proves nothing, and takes nothing away.
+    if (shortfall === 'aloud') continue;
+    if (shortfall) break;
     if (unseen.has(score.id)) return { ...known, last, isReady: true };
   }
   return { ...known, last: last ?? spoken.findLast(isScored), isReady: false };

@@ -4,9 +4,9 @@ import { hearAnswer } from '#lib/node/course/practice/grader.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { addAttempt } from '#lib/node/store/attempts.ts';
 import { transact } from '#lib/node/store/database.ts';
+import { beginInterview } from '#lib/practice/interview/begin.ts';
 import { finish } from '#lib/practice/interview/interview.fixture.ts';
 import { type Interview, turnOf } from '#lib/practice/interview/interview.ts';
-import { beginInterview } from '#lib/practice/interview/moves.ts';
 import { scoreOf } from '#lib/practice/verdict/score.ts';
 
 export const fullAnswer = (questionId: string): string =>

@@ -3,7 +3,7 @@
 import 'server-only';
 import type { FormerPress } from '#lib/practice/interview/former-moves.ts';
 import { type Interview, isFormer, nextTimeOf, openWhatIfOf } from '#lib/practice/interview/interview.ts';
-import { type AddressedMove, hasMove, type InterviewMove, takesProposal } from '#lib/practice/interview/moves.ts';
+import { type AddressedMove, hasMove, type InterviewMove } from '#lib/practice/interview/moves.ts';
 import { maxBatch } from '#lib/sync/operation.ts';
 
 /** From a page of any release. */
@@ -30,7 +30,7 @@ export function completedMove(interview: Interview, sent: ReceivedMove): Receive
   if (move.kind !== 'say' && move.kind !== 'next') return timed;
   const hadAllReplies = isNext && replies.every(({ id, at }) => at === 0 || moveIds.includes(id));
   const to = move.to ?? (hadAllReplies && openWhatIfOf(interview)?.gap);
-  const isRead = move.kind === 'say' ? takesProposal(interview) || undefined : move.isRead;
+  const isRead = move.kind === 'say' ? replies.length === 0 || undefined : move.isRead;
   return to ? { ...timed, move: { ...move, to, isRead } } : null;
 }
 

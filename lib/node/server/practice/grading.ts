@@ -4,6 +4,7 @@ import 'server-only';
 import { checkReply, hearAnswer } from '#lib/node/course/practice/grader.ts';
 import { perProcess } from '#lib/node/per-process.ts';
 import type { Interview } from '#lib/practice/interview/interview.ts';
+import { nothingHeard } from '#lib/practice/interview/moves.ts';
 import type { ValidatedReply } from '#lib/practice/model/validate.ts';
 import type { Hearing } from '#lib/practice/rubric.ts';
 
@@ -38,6 +39,11 @@ const read: AnswerReader = (job) => (slot.read ?? readInPlace)(job);
 
 export const readAnswer = ({ questionId, text, replyTo }: AnswerToRead): Promise<Hearing> =>
   read({ questionId, text, replyTo }) as Promise<Hearing>;
+
+/** An answer that was only said aloud has no text, and is no less an answer for that. */
+export const readFirstAnswer = async (
+  answer: AnswerToRead & { readonly isAloud?: boolean | undefined },
+): Promise<Hearing> => (answer.isAloud && answer.text === '' ? nothingHeard : readAnswer(answer));
 
 /** For a reply of the site's language model, or of the learner's chat. */
 export const readReply = (questionId: string, interview: Interview, reply: string): Promise<ValidatedReply> =>

@@ -14,10 +14,10 @@ beforeAll(async () => {
 });
 afterAll(() => site.close());
 
-test('a rehearsal begins at its picks, is saved once if it is sent twice, and fits a data file', async () => {
+test('an answer that was said aloud is saved once if it is sent twice, and fits a data file', async () => {
   const user = await site.newUser();
-  const answer = { questionId: 'cron', text: 'A lock.', seconds: 1, hearing: nothingHeard, isRehearsal: true };
+  const answer = { questionId: 'cron', text: '', seconds: 1, hearing: nothingHeard };
   for (const id of [randomUUID(), randomUUID()]) await startInterview(user, { ...answer, id }, Date.now());
   const stored = (await listAttempts(user)).map(({ interview }) => interviewSchema.parse(interview));
-  expect(stored).toMatchObject([{ stage: 'findings', whatIfs: [] }]);
+  expect(stored).toMatchObject([{ stage: 'follow-up', answer: { text: '' } }]);
 });

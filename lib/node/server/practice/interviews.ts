@@ -8,10 +8,11 @@ import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { type Attempt, addAttempt, findAttempt, listAttempts, updateAttempt } from '#lib/node/store/attempts.ts';
 import { type Transaction, transact } from '#lib/node/store/database.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
+import { beginInterview } from '#lib/practice/interview/begin.ts';
 import { repeatedFlawsOf } from '#lib/practice/interview/findings.ts';
 import { type Interview, type ModelReading, turnOf } from '#lib/practice/interview/interview.ts';
 import type { Mock } from '#lib/practice/interview/mock.ts';
-import { asRehearsal, beginInterview, receiveReading } from '#lib/practice/interview/moves.ts';
+import { receiveReading } from '#lib/practice/interview/moves.ts';
 import type { AttemptToRead } from '#lib/practice/model/service.ts';
 import type { Hearing } from '#lib/practice/rubric.ts';
 import { returningIn, scoreOf, wronglyPickedIn } from '#lib/practice/verdict/score.ts';
@@ -26,8 +27,6 @@ type SpokenAnswer = {
   readonly seconds: number;
   readonly hearing: Hearing;
   readonly mock?: Mock;
-  /** It is tonight's “Answer again”. */
-  readonly isRehearsal?: boolean;
 };
 
 const maxRepeatMs = 60 * 60_000;
@@ -47,13 +46,13 @@ export async function startInterview(userId: string, answer: SpokenAnswer, now: 
   const { questionId, text, seconds, hearing, mock } = answer;
   const untaught = (await untaughtPoints(userId)).get(questionId) ?? [];
   const rubric = rubricOf(questionId);
-  const earlier = (await listAttempts(userId, questionId)).toReversed().flatMap((one) => one.interview ?? []);
-  const asked = earlier.flatMap(({ replies }) => replies.map(({ to }) => to));
   const level = await findDepth(userId);
-  const begun = beginInterview(rubric, turnOf(text, hearing), level, { untaught, ...(mock && { mock }) }, asked);
-  const readings = earlier.slice(-1).flatMap((last) => repeatedFlawsOf(rubric, { level, ...last }, begun.answer));
-  const whole = { ...begun, ...(readings.length > 0 && { readings }) };
-  const interview = answer.isRehearsal ? asRehearsal(rubric, whole) : whole;
+  const earlier = (await listAttempts(userId, questionId))
+    .toReversed()
+    .flatMap((one) => (one.interview ? { level, ...one.interview } : []));
+  const begun = beginInterview(rubric, turnOf(text, hearing), level, { untaught, ...(mock && { mock }) }, earlier);
+  const readings = earlier.slice(-1).flatMap((last) => repeatedFlawsOf(rubric, last, begun.answer));
+  const interview = { ...begun, ...(readings.length > 0 && { readings }) };
   const score = scoreOf(rubric, interview);
   const attempt = { questionId, seconds, blanks: null, paragraph: text, interview, ...score, at: new Date(now) };
   return transact(userId, async (tx) => {

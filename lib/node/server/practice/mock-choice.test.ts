@@ -3,13 +3,18 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { live } from '#lib/node/course/learner.fixture.ts';
+import { turnOf } from '#lib/node/course/practice/grader.fixture.ts';
+import { questionById } from '#lib/node/course/practice/questions.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
+import { beginInterview } from '#lib/practice/interview/begin.ts';
+import { maxCommonRank } from '#lib/practice/mock/choose.ts';
 import { countedPoints } from '#lib/practice/verdict/score.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { storeSettings } from '../plan/plan.ts';
 import { untaughtPoints } from '../plan/taught.ts';
+import { storeInterview } from '../practice/answers.fixture.ts';
 import { storeAttempt } from './attempts.ts';
-import { caseByKey, nextMock } from './mocks.ts';
+import { caseByKey, mockOf, nextMock } from './mocks.ts';
 
 let site: Site;
 beforeAll(async () => {
@@ -17,7 +22,7 @@ beforeAll(async () => {
 });
 afterAll(() => site.close());
 
-test.each([14, 12])('the last of %i evenings has a mock on a question that is new and taught', async (days) => {
+test.each([14, 12])('the last of %i evenings has a mock on a common case, and the next ones are new', async (days) => {
   const level = 'senior';
   const userId = await site.newUser();
   const { evenings } = live({ days, minutes: 25, level, start: 365 });
@@ -38,14 +43,21 @@ test.each([14, 12])('the last of %i evenings has a mock on a question that is ne
   expect(evenings.at(-1).plan.tonight.map(({ kind }) => kind)).toContain('mock');
 
   const untaught = await untaughtPoints(userId);
-  // The second one is what “Another mock” opens.
+  const untaughtIn = (questionId: string) =>
+    countedPoints(rubricOf(questionId), level).filter(({ id }) => untaught.get(questionId).includes(id));
+  const first = caseByKey((await nextMock(userId)).key);
+  expect(questionById(first.questionId).rank).toBeLessThanOrEqual(maxCommonRank);
+  expect(untaughtIn(first.questionId)).toEqual([]);
+  const turn = turnOf(first.questionId, 'One conditional update takes the row.');
+  const mock = mockOf(first, [], { ...turn, id: '' });
+  const interview = beginInterview(questionById(first.questionId), turn, level, { mock });
+  await storeInterview(userId, first.questionId, Date.now(), interview);
+
+  // These are what “Another mock” opens.
   for (const maxUntaught of [0, 1]) {
     const { questionId } = caseByKey((await nextMock(userId)).key);
-    const unknown = countedPoints(rubricOf(questionId), level).filter(({ id }) =>
-      untaught.get(questionId).includes(id),
-    );
     expect(answered).not.toContain(questionId);
-    expect(unknown.length).toBeLessThanOrEqual(maxUntaught);
+    expect(untaughtIn(questionId).length).toBeLessThanOrEqual(maxUntaught);
     await answer(questionId);
   }
 });

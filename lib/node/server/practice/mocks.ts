@@ -7,7 +7,7 @@ import { cases } from '#content/mock-cases.ts';
 import { wizard } from '#content/wizard.ts';
 import { defaultDepth } from '#lib/cards/depth.ts';
 import { hearInquiry } from '#lib/node/course/practice/clarifying.ts';
-import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
+import { questionById } from '#lib/node/course/practice/questions.ts';
 import { givingWay } from '#lib/node/give-way.ts';
 import { listScores } from '#lib/node/store/attempts.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
@@ -74,8 +74,8 @@ export const openableCases: readonly HiddenCase[] = [
 export const caseByKey = (key: unknown): HiddenCase | undefined => openableCases.find((one) => one.key === key);
 
 /**
- * Without `chosen`, any question can come. `number` counts the mocks, from 1. `userId` is null for a visitor, whose
- * question is drawn anew each time.
+ * Without `chosen`, the first mock has a common case, and later ones have any. `number` counts the mocks, from 1.
+ * `userId` is null for a visitor, whose question is drawn anew each time.
  */
 export async function nextMock(userId: string | null, chosen?: string): Promise<{ key: string; number: number }> {
   const [level, scores, untaught] = userId
@@ -85,10 +85,11 @@ export async function nextMock(userId: string | null, chosen?: string): Promise<
   const allowed = allCases.filter(({ questionId }) => chosen === undefined || questionId === chosen);
   const candidates = allowed.map(({ key, questionId }) => {
     const result = results[questionId];
-    const own = countedPoints(rubricOf(questionId), level);
+    const question = questionById(questionId)!;
+    const own = countedPoints(question, level);
     const unknown = own.filter(({ id }) => untaught?.get(questionId)?.includes(id));
     const past = { isWeak: result?.isWeak ?? false, answeredAt: result?.last.getTime() ?? 0 };
-    return { key, questionId, untaught: unknown.length / own.length, ...past };
+    return { key, questionId, rank: question.rank, untaught: unknown.length / own.length, ...past };
   });
   const mocks = scores.filter(({ isMock }) => isMock);
   const seed = `${mocks.length} ${userId ?? chosen ?? randomUUID()}`;
@@ -122,6 +123,6 @@ export function mockOf(hidden: HiddenCase, exchanges: readonly Exchange[], answe
     facts,
     change: changeOf(one, drawnBy(answer.id, one.changes)),
     wizardHref: wizardHref(wizard, one.answers),
-    ...(hidden.hidesRace && { race: raceOutcome(facts, answer) }),
+    ...(hidden.hidesRace && answer.text !== '' && { race: raceOutcome(facts, answer) }),
   };
 }

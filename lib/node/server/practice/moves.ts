@@ -4,7 +4,7 @@ import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { findAttempt } from '#lib/node/store/attempts.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
 import { advanceFormer, type FormerPress } from '#lib/practice/interview/former-moves.ts';
-import { type Interview, isFormer, nextTimeOf, openWhatIfOf, ownDesignGap } from '#lib/practice/interview/interview.ts';
+import { closingGaps, type Interview, isFormer, nextTimeOf, openWhatIfOf } from '#lib/practice/interview/interview.ts';
 import {
   type AddressedMove,
   advance,
@@ -67,6 +67,6 @@ async function withHearing(
   }
   const replyTo = kind === 'say' ? (move.to ?? openWhatIfOf(interview)?.gap) : undefined;
   const hearing = await readAnswer({ questionId, text, replyTo });
-  // The grader does not know the model's question, so it cannot tell that a reply is beside the point.
-  return { ...move, hearing: replyTo === ownDesignGap ? { ...hearing, tooLittle: text === '' } : hearing };
+  // The grader does not know a closing question, so it cannot tell that a reply is beside the point.
+  return { ...move, hearing: closingGaps.includes(replyTo ?? '') ? { ...hearing, tooLittle: text === '' } : hearing };
 }

@@ -1,16 +1,20 @@
 // Checks and saves a filled template. The server judges its choices again.
 import 'server-only';
 import * as z from 'zod';
-import { questionById } from '#lib/node/course/practice/questions.ts';
+import { type CourseQuestion, questionById } from '#lib/node/course/practice/questions.ts';
 import { templateOf } from '#lib/node/course/practice/templates.ts';
-import { levels, maxAnswer } from '#lib/practice/rubric.ts';
-import { choicesOfQuery, maxBlankText } from '#lib/practice/template/address.ts';
+import { turnOf } from '#lib/practice/interview/interview.ts';
+import { type Level, levels, maxAnswer } from '#lib/practice/rubric.ts';
+import { choicesOfQuery, maxBlankText, type TemplateChoices } from '#lib/practice/template/address.ts';
 import { formerWaysIn, isFormerTemplate } from '#lib/practice/template/former.ts';
 import { fillingOf } from '#lib/practice/template/template.ts';
+import { fromMemoryVerdictOf } from '#lib/practice/verdict/from-memory.ts';
+import type { ShownVerdict } from '#lib/practice/verdict/rows.ts';
 import type { WorkInputs } from '#lib/sync/operation.ts';
 import { daySeconds } from '#lib/time.ts';
 import { action } from '../session/action.ts';
 import { storeAttempt } from './attempts.ts';
+import { readAnswer } from './grading.ts';
 
 export const filledTemplate = z.object({
   id: z.uuid(),
@@ -21,12 +25,35 @@ export const filledTemplate = z.object({
   recalled: z.string().trim().min(1).max(maxAnswer).optional(),
 });
 
-export function templateSaver(
-  at: number,
-): (input: WorkInputs['template']) => Promise<{ readonly kind: string; readonly id?: string }> {
+/** Undefined for choices that fill no template of today. */
+export async function recalledVerdictOf(
+  question: CourseQuestion,
+  level: Level,
+  choices: TemplateChoices,
+  text: string,
+): Promise<ShownVerdict | undefined> {
+  const { open, answer } = fillingOf(templateOf(question, level), choices);
+  if (open) return undefined;
+  return fromMemoryVerdictOf(
+    question,
+    answer,
+    level,
+    turnOf(text, await readAnswer({ questionId: question.id, text })),
+  );
+}
+
+type TemplateReceipt = { readonly kind: string; readonly id?: string; readonly verdict?: ShownVerdict | undefined };
+
+export function templateSaver(at: number): (input: WorkInputs['template']) => Promise<TemplateReceipt> {
   return action(
     filledTemplate,
-    (viewer, input) => storeAttempt(viewer.id, { ...input, choices: choicesOfQuery(input.choices) }, at),
+    async (viewer, input): Promise<TemplateReceipt> => {
+      const { questionId, level, recalled } = input;
+      const choices = choicesOfQuery(input.choices);
+      const saved = await storeAttempt(viewer.id, { ...input, choices }, at);
+      if (saved.kind !== 'saved' || !recalled) return saved;
+      return { ...saved, verdict: await recalledVerdictOf(questionById(questionId)!, level, choices, recalled) };
+    },
     ({ questionId, level, choices, recalled }) => {
       const question = questionById(questionId);
       if (!question) return { kind: 'no-such-question' } as const;

@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { dayAt } from '#lib/day.ts';
 import type { Step } from '#lib/plan/types.ts';
+import { beginInterview } from '#lib/practice/interview/begin.ts';
 import {
   asFormer,
   begin,
@@ -15,6 +16,8 @@ import {
   textOn,
 } from '#lib/practice/interview/interview.fixture.ts';
 import type { Interview } from '#lib/practice/interview/interview.ts';
+import { turnOf } from '#lib/practice/interview/interview.ts';
+import { nothingHeard } from '#lib/practice/interview/moves.ts';
 import { answerIdOf } from '#lib/practice/interview/own-words.ts';
 import { withReading } from '#lib/practice/interview/readings.ts';
 import { countedPoints } from '#lib/practice/verdict/score.ts';
@@ -40,12 +43,17 @@ const begun = begin(...all);
 const good = finish(rubric, begun);
 const weak = finish(rubric, begin(...all.slice(1)));
 const other = finish(rubric, begun, { [all[0]]: 'other' });
+const unheard = finish(rubric, begin(...all.filter((id) => id !== rubric.deciding[0])), rightPicks(rubric));
+const mark = { of: 'unheard', gap: rubric.deciding[0], quote: textOn(all[0]) } as const;
 const leftAfter = (result) => play(begun, next, next, pick(all[0], result));
 
 export const interviews = {
   good,
   weak,
   other,
+  unheard,
+  marked: play(unheard, { kind: 'dismiss', finding: mark }),
+  aloud: finish(rubric, beginInterview(rubric, turnOf('', nothingHeard), 'senior'), rightPicks(rubric)),
   repaired: play(weak, repair(...all)),
   flawed: finish(rubric, begun, { [all[0]]: 'flawed' }),
   'flawed-untaught': finish(rubric, { ...begun, untaught: all }, { [all[0]]: 'flawed' }),

@@ -8,10 +8,12 @@ export const shortfallNotes = {
   flaw: 'Your last answer had a flaw. Answer again without it.',
   'left-out': 'Your last answer did not cover every point. Answer again, with all of them.',
   open: 'Your last answer is not finished.',
+  aloud: 'You practised it aloud. For “Ready”, dictate or type your answer on a later day.',
+  unheard: 'The site did not hear a deciding point. Answer again and say it, or mark the sentence that says it.',
   'few-heard': 'No choice was wrong, but the site heard too few points in your words. Answer again, and say each one.',
   unasked: 'Your level has points that you were not asked about. Answer again after their lessons.',
   'another-way': 'You chose “Another way”, which the site cannot judge. It needs a second opinion.',
-  unconfirmed: 'No reading has confirmed your own way. Answer again, and get a second opinion before you edit.',
+  unconfirmed: 'No reading has confirmed your own way. Answer again, and get a second opinion before you repeat it.',
   unproven: 'You dismissed a finding, or denied a lock that the site heard. Answer again, and spell that part out.',
   former: 'You answered before the site asked “Which is yours?”. Answer again, so that it can check your choices.',
 } as const;

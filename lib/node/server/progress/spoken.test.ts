@@ -6,9 +6,9 @@ import { hearAnswer } from '#lib/node/course/practice/grader.ts';
 import { allQuestions } from '#lib/node/course/practice/questions.ts';
 import { listAttempts } from '#lib/node/store/attempts.ts';
 import { weaknessOf } from '#lib/plan/question-choice.ts';
+import { beginInterview } from '#lib/practice/interview/begin.ts';
 import { finish } from '#lib/practice/interview/interview.fixture.ts';
 import { turnOf } from '#lib/practice/interview/interview.ts';
-import { beginInterview } from '#lib/practice/interview/moves.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { loadPlan, loadProgress } from '../plan/plan.ts';
 import { storeInterview } from '../practice/answers.fixture.ts';
@@ -52,6 +52,12 @@ test.each([
   ['good | good | template unchecked left-right', 'ready'],
   ['good | good | left-flawed', 'again'],
   ['good | good | left-missing unchecked', 'again'],
+  ['unheard | unheard', 'again'],
+  ['good | marked', 'ready'],
+  ['aloud', 'once'],
+  ['aloud | aloud | aloud', 'again'],
+  ['aloud | good', 'ready'],
+  ['good | good | aloud', 'ready'],
   ['said-yes | said-yes', 'again'],
   ['said-yes | good', 'ready'],
   ['good | other-confirmed', 'ready'],
@@ -76,6 +82,8 @@ test.each([
   ['flaw-found', 'flaw', 'mistake'],
   ['repaired', 'left-out', null],
   ['no-design', 'few-heard', 'few-points'],
+  ['unheard', 'unheard', null],
+  ['aloud', 'aloud', null],
   ['other', 'another-way', null],
   ['other-unsure', 'unconfirmed', null],
   ['said-yes', 'former', null],
@@ -104,7 +112,8 @@ function isReadyAfter(days: readonly string[][]): boolean {
   let wasAnswered = false;
   for (const [at, event] of days.flatMap((events) => [...events.entries()])) {
     if (['template', 'unchecked', 'left-right'].includes(event)) continue;
-    isReady = ['good', 'other-confirmed'].includes(event) && (isReady || (wasAnswered && at === 0));
+    if (event !== 'aloud')
+      isReady = ['good', 'marked', 'other-confirmed'].includes(event) && (isReady || (wasAnswered && at === 0));
     wasAnswered ||= !event.startsWith('left-');
   }
   return isReady;

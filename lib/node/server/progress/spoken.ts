@@ -25,15 +25,16 @@ function resultOf({ question, isReady }: QuestionStanding, attempt: Attempt | un
   if (!attempt?.interview) return null;
   const interview = { level, ...attempt.interview };
   const shortfall = shortfallOf(question, { ...interview, level });
-  const reason = shortfall && reasonOf(shortfall, interview);
+  const reason = shortfall && !isReady ? reasonOf(shortfall, interview) : null;
+  const isMarked = interview.dismissals.some(({ of, quote }) => of === 'unheard' && quote !== '');
   const noteIfMet = isReady
-    ? `${interview.picks.length > 0 ? 'No choice was wrong. ' : ''}${whoRead(interview)}`
+    ? `${interview.picks.length > 0 ? 'No choice was wrong. ' : ''}${whoRead(interview)}${isMarked ? ' You marked a point as said.' : ''}`
     : 'Answer it again on a later day, without looking.';
   return {
     note: reason ? shortfallNotes[reason] : noteIfMet,
     share: strengthOf(question, attempt, level).share,
     correction: mistakesOf(question, interview)[0] ?? null,
-    opinionHref: reason === 'another-way' ? attemptHrefOf(question.id, attempt) : null,
+    opinionHref: reason === 'another-way' || reason === 'unheard' ? attemptHrefOf(question.id, attempt) : null,
   };
 }
 

@@ -1,9 +1,7 @@
-// The “what if” questions with the learner's replies and strong ones. No reply is judged.
-
+// The interviewer's question with the field for the reply, and the strong reply to a closing question.
 import { type ReactNode, useEffect, useState } from 'react';
-import { Button } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
-import { pressOnce } from '#components/ui/press-once.ts';
+import { headingId } from '#components/ui/screen.tsx';
 import { repliesTo, type WhatIf } from '#lib/practice/interview/interview.ts';
 import { firstReadingOf } from '#lib/practice/interview/own-words.ts';
 import { type AskedAndReplied, questionOf, type StrongReply } from '#lib/practice/interview/transcript.ts';
@@ -12,8 +10,23 @@ import { CurrentStep, ownWordsClass } from './step.tsx';
 import type { LiveInterview } from './use-interview.ts';
 
 export function Said({ reply }: Pick<AskedAndReplied, 'reply'>): ReactNode {
+  if (!reply) return <p className="mt-1 border-l-2 border-line pl-3 text-muted">Nothing written</p>;
   return (
-    <p className={`mt-1 border-l-2 border-line pl-3 ${reply ? ownWordsClass : 'text-muted'}`}>{reply ?? 'Skipped'}</p>
+    <p data-own-words="" className={`mt-1 border-l-2 border-line pl-3 ${ownWordsClass}`}>
+      {reply}
+    </p>
+  );
+}
+
+/** A long reply scrolls by itself, so that what follows stays in view. */
+export function Replied({ reply }: { reply: string | null | undefined }): ReactNode {
+  return (
+    reply && (
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: a keyboard must be able to scroll it
+      <section aria-label="You replied" tabIndex={0} className="mt-1 max-h-[12svh] overflow-y-auto">
+        <Said reply={reply} />
+      </section>
+    )
   );
 }
 
@@ -28,7 +41,7 @@ export function Strong({ text, writer }: StrongReply): ReactNode {
   );
 }
 
-/** `reply` is set once the learner has replied in this tab, and is null after a skip. */
+/** `reply` is set once the learner has replied to a closing question in this tab, and is null without text. */
 export type ShownWhatIf = { readonly whatIf: WhatIf; readonly isSending?: boolean; readonly reply?: string | null };
 
 /** The open question. One that is answered in another window stays while something is typed for it. */
@@ -42,70 +55,59 @@ export function useShownWhatIf(
   return [shown, show];
 }
 
-type OpenProps = ShownWhatIf & { live: LiveInterview; onChange: (next: ShownWhatIf) => void };
+type OpenProps = ShownWhatIf & {
+  live: LiveInterview;
+  /** What became of the pick before. */
+  news: string | undefined;
+  onChange: (next: ShownWhatIf) => void;
+  onReplied: (reply: string | null) => void;
+};
 
-export function OpenWhatIf({ live, whatIf, isSending, onChange }: OpenProps): ReactNode {
+export function OpenWhatIf({ live, whatIf, isSending, news, onChange, onReplied }: OpenProps): ReactNode {
   const { attemptId, rubric, interview, press, say } = live;
-  const { whatIfs } = interview;
   const to = whatIf.gap;
   const about = { to, ...(firstReadingOf(interview) && { isRead: true as const }) };
-  const place = to === interview.replacedWhatIf?.gap ? 1 : whatIfs.findIndex(({ gap }) => gap === to);
-  const count = whatIfs.length > 1 ? `, ${place + 1} of ${whatIfs.length}` : '';
   const isAnswered = !isSending && repliesTo(interview, to).length > 0;
-  // What has arrived from the other window pushes the field down.
+  // What has arrived from the other window can push the field down.
   useEffect(() => {
-    if (isAnswered) document.querySelector('[data-current]')?.scrollIntoView({ block: 'end' });
+    if (isAnswered) document.querySelector('[data-current] textarea')?.scrollIntoView({ block: 'nearest' });
   }, [isAnswered]);
 
   async function reply(text: string): Promise<string | null> {
     onChange({ whatIf, isSending: true });
     const refusal = await say({ kind: 'say', ...about, text });
-    onChange(refusal ? { whatIf } : { whatIf, reply: text.trim() });
+    if (refusal) onChange({ whatIf });
+    else onReplied(text.trim());
     return refusal;
   }
 
-  function skip(): void {
-    if (isSending) return;
+  async function replyAloud(): Promise<null> {
     if (!isAnswered) press({ kind: 'next', ...about });
-    onChange({ whatIf, reply: null });
+    onReplied(null);
+    return null;
   }
 
   return (
-    <CurrentStep lead={`What if${count}`} title={<InlineCode text={questionOf(rubric, whatIf)} />}>
+    <CurrentStep lead={news ?? 'The interviewer asks'} title={questionOf(rubric, whatIf)} titleId={headingId}>
       <AnswerField
         draftName={`${attemptId}.${to}`}
         label="Your reply"
         button="Reply"
         seconds={null}
         rows={3}
-        news={
-          isAnswered && 'You answered or skipped this in another window. If you reply here, this reply is kept too.'
-        }
+        news={isAnswered && 'You answered this in another window. If you reply here, this reply is kept too.'}
         onDone={reply}
-      >
-        <Button variant="plain" {...pressOnce} onClick={skip}>
-          Skip
-        </Button>
-      </AnswerField>
+        onAloud={replyAloud}
+      />
     </CurrentStep>
   );
 }
 
-/** `isOtherDesign`: the rubric's replies are written for another tool than the learner's. */
-type AfterReplyProps = AskedAndReplied & { isOtherDesign: boolean; onNext: () => void };
-
-/** A long reply scrolls by itself, so that the strong one stays in view. */
-export function AfterReply({ question, reply, strong, isOtherDesign, onNext }: AfterReplyProps): ReactNode {
+export function AfterReply({ question, reply, strong, onNext }: AskedAndReplied & { onNext: () => void }): ReactNode {
   return (
-    <CurrentStep title={<InlineCode text={question} />} onNext={onNext}>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a keyboard must be able to scroll it */}
-      <section aria-label="You replied" tabIndex={0} className="max-h-[22svh] overflow-y-auto">
-        <Said reply={reply} />
-      </section>
+    <CurrentStep title={question} onNext={onNext}>
+      <Replied reply={reply} />
       {strong && <Strong {...strong} />}
-      {strong && !strong.writer && isOtherDesign && (
-        <p className="mt-1 text-sm text-muted">It is written for the usual design. Yours may need another reply.</p>
-      )}
     </CurrentStep>
   );
 }

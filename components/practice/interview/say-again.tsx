@@ -1,0 +1,74 @@
+// The learner says the whole answer again, with its mends folded away. No pick follows.
+import { type ReactNode, useEffect, useState } from 'react';
+import { Button } from '#components/ui/button.tsx';
+import { Fold } from '#components/ui/fold.tsx';
+import { InlineCode } from '#components/ui/inline-code.tsx';
+import { headingId } from '#components/ui/screen.tsx';
+import { useDrafts } from '#lib/browser/drafts/use-draft.ts';
+import { answerSeconds } from '#lib/practice/clock.ts';
+import { repairOf } from '#lib/practice/interview/interview.ts';
+import { AnswerField } from './answer-field.tsx';
+import { CurrentStep } from './step.tsx';
+import type { LiveInterview } from './use-interview.ts';
+
+export function FixList({ fixes }: { fixes: readonly string[] }): ReactNode {
+  return (
+    <ul aria-label="To fix" className="mt-2 mb-3 list-disc space-y-1 pl-5 text-[0.9375rem] wrap-anywhere">
+      {fixes.map((fix) => (
+        <li key={fix}>
+          <InlineCode text={fix} />
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+type Props = {
+  live: LiveInterview;
+  asks: string;
+  mends: readonly string[];
+  /** `isSaid` is false after “Cancel”. */
+  onClose: (isSaid: boolean) => void;
+};
+
+export function SayAgain({ live, asks, mends, onClose }: Props): ReactNode {
+  const { attemptId, interview, say } = live;
+  // Another device may save an answer while this one is open.
+  const [base] = useState(repairOf(interview));
+  const before = (base ?? interview.answer).text;
+  const draftName = `${attemptId}.repair`;
+  const hasDraft = useDrafts(draftName).length > 0;
+  const isOutdated = !hasDraft && repairOf(interview)?.id !== base?.id;
+  useEffect(() => {
+    if (isOutdated) onClose(true);
+  }, [isOutdated, onClose]);
+
+  async function save(text: string): Promise<string | null> {
+    const isNew = text !== '' && text.trim() !== before;
+    const refusal = isNew ? await say({ kind: 'repair', text, basedOn: base?.id ?? null }) : null;
+    if (!refusal) onClose(true);
+    return refusal;
+  }
+
+  return (
+    <CurrentStep lead="Say it again" title={asks} titleId={headingId}>
+      <AnswerField
+        draftName={draftName}
+        seconds={answerSeconds}
+        rows={6}
+        earlier={before}
+        onDone={save}
+        onAloud={() => save('')}
+      >
+        <Button variant="plain" onClick={() => onClose(false)}>
+          Cancel
+        </Button>
+      </AnswerField>
+      {mends.length > 0 && (
+        <Fold heading="Show what to mend" note={null} style={{ margin: '0.5rem 0 0' }}>
+          <FixList fixes={[...new Set(mends)]} />
+        </Fold>
+      )}
+    </CurrentStep>
+  );
+}
