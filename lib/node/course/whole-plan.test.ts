@@ -404,6 +404,23 @@ test.each([
   }
 });
 
+test.each(depths)('14 evenings of 15 minutes begin no whole chapter on the last two, at %s level', (level) => {
+  for (const seed of [1, 2, 3]) {
+    const { evenings } = live({ days: 14, minutes: 15, level, seed });
+    for (const { passages = [] } of stepsOf({ evenings: evenings.slice(-2) }))
+      expect(passages).not.toEqual(expect.arrayContaining(['intro', 'check-yourself']));
+  }
+});
+
+test.each([2, 5, 9])('without evening %i of 14, second answers wait for the cards that fade', (missed) => {
+  const { evenings } = live({ days: 14, minutes: 25, level: 'senior', missed: [missed] });
+  for (const { at, plan, progress } of evenings.filter(({ at }) => at > missed && at < 13)) {
+    const urgent = dueIn(progress).filter(({ isMistake, memory }) => at === 12 || isMistake || memory.reps === 1);
+    if (rehearsalsIn(plan.tonight).length > 0)
+      expect(25 - minutesOf(withoutCards(plan.tonight))).toBeGreaterThanOrEqual(Math.round(secondsOfAll(urgent) / 60));
+  }
+});
+
 test('evenings of 15 minutes stop at the break, and go on with the rest and the answer', () => {
   const { evenings } = live({ days: 24, minutes: 15, level: 'senior' });
   const taught = evenings.map(({ plan }) => withoutRehearsals(withoutCards(plan.tonight)));

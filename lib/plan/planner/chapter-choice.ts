@@ -146,9 +146,11 @@ function chooseInOrder(
   const atBreak = manner !== 'unbroken' ? [] : byRank.filter((chapter) => isAtBreak(chapter, progress));
   const attempt = (chosen: Sizes, hasEnd = rooms.hasEnd): ChapterSchedule =>
     deal(portionsOf(chosen, { ...progress, chapters: inOrder }), { ...rooms, hasEnd });
+  const lateMinutes = ({ evenings }: ChapterSchedule): number => minutesOf(evenings.slice(rooms.withRests).flat());
   if (manner === 'unbroken') {
     const everything = attempt(new Map([...unread, ...atBreak].map((chapter) => [chapter, sizes.whole])));
-    if (everything.left.length === 0 || !rooms.hasEnd) return { evenings: everything.evenings, hasAllCores: true };
+    const fits = everything.left.length === 0 && lateMinutes(everything) === 0;
+    if (fits || !rooms.hasEnd) return { evenings: everything.evenings, hasAllCores: true };
   }
 
   let chosen: Sizes = new Map(unread.filter(({ isEssential }) => isEssential).map((chapter) => [chapter, sizes.core]));
@@ -162,7 +164,8 @@ function chooseInOrder(
     const dealt = attempt(more, isUrgent && rooms.hasEnd);
     const losesFirstAnswer = !hasAnswered && answersTonight(best) && !answersTonight(dealt);
     const isInVain = size === sizes.answer && answersIn(dealt) <= answersIn(best) && chosen.has(chapter);
-    if (dealt.left.length > best.left.length || losesFirstAnswer || isInVain) return false;
+    const takesFromCards = (size === sizes.text || size === sizes.whole) && lateMinutes(dealt) > lateMinutes(best);
+    if (dealt.left.length > best.left.length || losesFirstAnswer || isInVain || takesFromCards) return false;
     chosen = more;
     best = dealt;
     return true;

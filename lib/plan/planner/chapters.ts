@@ -15,6 +15,8 @@ export type EveningCapacity = {
   readonly usual: number;
   /** Whether the interview follows the last of these evenings, so that what is left then is lost. */
   readonly hasEnd: boolean;
+  /** How many of the evenings may grow by the rest of a chapter. The later ones need that time for cards. */
+  readonly withRests: number;
   /** The most chapters that an evening reads without any answer. */
   readonly maxUnanswered?: number;
 };

@@ -1,4 +1,4 @@
-// Fills one evening. Cards keep their share. The rest goes to chapters, first answers, further mistakes and second
+// Fills one evening. Cards keep their share. The rest goes to chapters, first answers, further urgent cards and second
 // answers, in this order. An evening that teaches then adds extras, and the last ones add practice.
 import { addDays } from '#lib/day.ts';
 import { afterSteps, withoutSteps } from '../adjusted.ts';
@@ -17,8 +17,8 @@ export type Occasion = {
   readonly keptMinutes: number;
   /** Short evenings keep little for cards, so the rest of an earlier chapter waits for all that are due. */
   readonly restsWait: boolean;
-  /** What the open mistakes would take. Only chapters and first answers come before those beyond `keptMinutes`. */
-  readonly mistakeMinutes: number;
+  /** For cards that must not wait. Only chapters and first answers come before those beyond `keptMinutes`. */
+  readonly urgentMinutes: number;
   /** This evening's chapters with their answers. */
   readonly chapters: readonly Step[];
   /** The slugs of the chapters of this evening and of later ones. */
@@ -75,8 +75,8 @@ function chapterSteps(occasion: Occasion): readonly Step[] {
   return [...read, ...answersAfter(read)];
 }
 
-const besideCards = ({ minutes, keptMinutes, mistakeMinutes }: Occasion): number =>
-  minutes - Math.max(keptMinutes, mistakeMinutes);
+const besideCards = ({ minutes, keptMinutes, urgentMinutes }: Occasion): number =>
+  minutes - Math.max(keptMinutes, urgentMinutes);
 
 /** The steps of the course itself. Second answers open them, since reading could give an answer away. */
 function mainSteps(occasion: Occasion, beforeReturns: readonly Step[] = []): readonly Step[] {

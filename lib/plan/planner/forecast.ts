@@ -19,6 +19,8 @@ export type Outlook = {
   readonly teaching: number;
   /** For tonight's open mistakes, which are part of the load. */
   readonly mistakeSeconds: number;
+  /** For the other cards that wait tonight and were graded only once. */
+  readonly firstReviewSeconds: number;
   /** For the cards that fade before the interview, if they were all asked tonight. */
   readonly fadedSeconds: number;
   /** Whether tonight is all the time that the plan has. */
@@ -66,7 +68,13 @@ function chaptersOf(progress: Progress, outlook: Outlook): readonly (readonly St
       forMistakes: at === 0 ? Math.min(forCards, minutesFor(mistakeSeconds)) : forCards,
     };
   });
-  const rooms = { evenings, usual: settings.minutes - usualForCards(outlook), hasEnd: settings.interview !== null };
+  const rooms = {
+    evenings,
+    usual: settings.minutes - usualForCards(outlook),
+    hasEnd: settings.interview !== null,
+    // Short evenings put off many cards, and the last ones are their only chance.
+    withRests: settings.minutes < defaultMinutes ? teaching : load.length,
+  };
   return chooseChapters(progress, rooms, isLastMinute);
 }
 
@@ -89,10 +97,21 @@ function mockOf(
   return chapters.length === 0 || minutesOf(chapters) + dueMinutes + mock.minutes <= minutes ? [mock] : [];
 }
 
+/** Tonight's cards that come before second answers. */
+function urgentSecondsOf(
+  { load, teaching, mistakeSeconds, firstReviewSeconds }: Outlook,
+  chapters: readonly (readonly Step[])[],
+): number {
+  if (lessonsIn(chapters.slice(teaching).flat()).length === 0) return mistakeSeconds;
+  // The last evenings must teach, so they have little time to catch up. Cards that were graded once fade fastest.
+  return teaching > 0 ? mistakeSeconds + firstReviewSeconds : load[0]!;
+}
+
 export function forecast(start: Progress, outlook: Outlook): readonly Filled[] {
   const { settings, teaching, isLastMinute } = outlook;
   const load = [...outlook.load];
   const chapters = chaptersOf(start, outlook);
+  const urgentSeconds = urgentSecondsOf(outlook, chapters);
   let progress: Progress = { ...start, cards: [] };
   let { fadedSeconds } = outlook;
   return load.map((_, at): Filled => {
@@ -105,7 +124,7 @@ export function forecast(start: Progress, outlook: Outlook): readonly Filled[] {
       keptMinutes: keptForCards(outlook, at),
       restsWait: !isLastMinute && settings.minutes < defaultMinutes,
       // Mistakes come before second answers, and a short evening has no fewer of them.
-      mistakeMinutes: at === 0 ? minutesFor(outlook.mistakeSeconds) : wholeMinutes(settings.minutes * shareForCards),
+      urgentMinutes: at === 0 ? minutesFor(urgentSeconds) : wholeMinutes(settings.minutes * shareForCards),
       chapters: chapters[at]!,
       dealt: new Set(lessonsIn(chapters.slice(at).flat())),
       isLast: settings.interview !== null && at === load.length - 1,

@@ -112,7 +112,7 @@ function planWithQuickRecall(progress: Progress, frame: Frame): Plan {
   return planWithin({ ...progress, passedOver: [...cards, ...progress.passedOver] }, frame);
 }
 
-type Frame = Omit<Outlook, 'load' | 'fadedSeconds' | 'mistakeSeconds'> & {
+type Frame = Omit<Outlook, 'load' | 'fadedSeconds' | 'mistakeSeconds' | 'firstReviewSeconds'> & {
   readonly evenings: number;
   /** When the cards must be known. */
   readonly morning: number;
@@ -136,6 +136,7 @@ function planWithin(progress: Progress, frame: Frame): Plan {
       evenings,
     ).with(0, secondsOfAll(waiting)),
     mistakeSeconds: secondsOfAll(mistakes),
+    firstReviewSeconds: secondsOfAll(waiting.filter(({ isMistake, memory }) => !isMistake && memory?.reps === 1)),
     fadedSeconds: secondsOfAll(faded),
   }) as [Filled, ...Filled[]];
   const isAllRead = !progress.chapters.some(lacksCore) && steps.every(({ kind }) => kind !== 'lesson');
