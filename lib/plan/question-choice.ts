@@ -8,6 +8,10 @@ const minutesToAnswer = 7;
 /** The answer, follow-ups only on the deciding point and on what was missed, and the verdict. */
 const minutesToRehearse = 4;
 
+/** Below this share nearly every point was missed, and a return asks all of those. */
+const minShareOfShortReturn = 1 / 3;
+const minutesToRehearseAll = 6;
+
 const weakShare = 0.5;
 const strongShare = 0.8;
 const daysUntilAgain = { weak: 3, fair: 5, strong: 8 };
@@ -54,10 +58,16 @@ export const firstAnswerOf = ({ id }: PracticeQuestion): Step => ({
 
 export function rehearsalOf({ id, said }: Answered): Step {
   const weakness = weaknessOf(said);
-  // A return asks every point that was missed, which is then most of them.
-  const minutes = weakness === 'few-points' ? minutesToAnswer : minutesToRehearse;
+  const minutes = said.share < minShareOfShortReturn ? minutesToRehearseAll : minutesToRehearse;
   return { kind: 'answer', question: id, minutes, isRehearsal: true, ...(weakness && { weakness }) };
 }
+
+/** A forecast leaves a fifth of each evening to mistakes, and a long return is paid from that. */
+export const withShortReturns = (questions: readonly PracticeQuestion[]): readonly PracticeQuestion[] =>
+  questions.map((one) => ({
+    ...one,
+    said: one.said && { ...one.said, share: Math.max(one.said.share, minShareOfShortReturn) },
+  }));
 
 /** The questions after an evening with these steps. */
 export function afterAnswers(

@@ -52,7 +52,7 @@ const wordsOf = (question: string): number => {
 };
 
 test('the first answer with the most text fits its minutes, and so does its return', async ({ page }) => {
-  const answers = plannedSteps().filter((step) => step.kind === 'answer' && !step.weakness);
+  const answers = plannedSteps().filter((step) => step.kind === 'answer');
   const [{ kind, question, minutes }] = answers
     .filter((step) => !step.isRehearsal)
     .sort((one, other) => wordsOf(other.question) - wordsOf(one.question));
@@ -61,9 +61,10 @@ test('the first answer with the most text fits its minutes, and so does its retu
   await open(page, { kind, id: question, href });
   await doStep(page, byEnter, href);
   expect(await takeMinutes(page), question).toBeLessThan(minutes + 1);
+  const returnMinutes = Math.min(...answers.map((step) => step.minutes));
   await page.goto(href);
   await doStep(page, byEnter, href);
-  expect(await takeMinutes(page), question).toBeLessThan(answers.find((step) => step.isRehearsal).minutes + 1);
+  expect(await takeMinutes(page), question).toBeLessThan(returnMinutes + 1);
 });
 
 test('with right picks, a learner reads at most 700 words after the answer with the most text', async ({ page }) => {

@@ -4,6 +4,7 @@ import { addDays, daysBetween } from '#lib/day.ts';
 import { afterSteps } from '../adjusted.ts';
 import { middleOf, mockMinutes } from '../dates.ts';
 import { minutesOf, wholeMinutes } from '../minutes.ts';
+import { withShortReturns } from '../question-choice.ts';
 import { cardsReadIn, defaultMinutes, lessonsIn, type PlanSettings, type Progress, type Step } from '../types.ts';
 import { chooseChapters } from './chapter-choice.ts';
 import { type Filled, type Occasion, practise, rehearse, teach } from './evening.ts';
@@ -146,6 +147,7 @@ export function forecast(start: Progress, outlook: Outlook): readonly Filled[] {
         ? fadedSeconds + ((learnt + missed) * secondsKnown + missed * extraSecondsOfPoint) / 2
         : fadedSeconds / 2;
     progress = afterSteps(progress, [...steps, ...mock], date);
+    if (at === 0) progress = { ...progress, questions: withShortReturns(progress.questions) };
     return { reviewMinutes, steps: [...steps, ...mock] };
   });
 }
