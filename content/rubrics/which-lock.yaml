@@ -190,7 +190,7 @@ points:
     case: One Redis server’s clock jumps, so two workers each win a majority. The databases cannot tell which of them is newer.
     level: mid
     weight: 2
-    ask: Your colleague insists that five Redis servers are enough. What speaks against Redlock here, if anything?
+    ask: Your colleague insists that five Redis servers are enough. What is wrong with Redlock for these bills, if anything?
     reply: Redlock depends on timing, and it gives no fencing token. Kleppmann showed that one clock jump can make two holders. Antirez replied that well-run clocks don’t jump, and that a pause hurts every expiring lock. That’s fair, but I won’t bet a bill on clocks.
     card:
       q: Why not Redlock, when an overlap would corrupt data?

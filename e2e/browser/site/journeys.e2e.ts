@@ -26,7 +26,7 @@ test('a chapter ends on its question with its help, its cards and, where it fits
   await expect(link(page, 'Wizard')).toHaveAttribute('href', '/wizard');
   expect(await objectionsInBothThemes(page)).toEqual([]);
   await link(page, 'Now answer it').click();
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(questionById('leader')!.asks);
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(questionById('which-lock')!.asks);
 });
 
 test('a newcomer gets the cards of a lesson that has no question, also before its scripts arrive', async ({ page }) => {
