@@ -180,9 +180,8 @@ test('a learner on a phone does four of fourteen evenings, and ends the plan', a
   await expect(page.getByText('✓ Done')).toHaveCount(4);
   await page.goBack();
   await byTouch(page, page.getByRole('link', { name: 'Progress' }));
-  // The mock was about the seat, and its weak design has ended that question's readiness.
-  await expect(page.getByRole('heading', { name: '1 of 10 questions ready, 9 more answered' })).toBeVisible();
-  await expect(chapterRows(page, 'Locks in the database')).toContainText('Answer: ready');
+  await expect(page.getByRole('heading', { name: '2 of 10 questions ready, 8 more answered' })).toBeVisible();
+  await expect(chapterRows(page, 'Seat 14A')).toContainText('Answer: ready');
   await expect(page.getByRole('region', { name: /questions ready/ })).toContainText(/Ready.*No one has read/);
   await expect(page.getByText(/Find the bug: 0 of 18/)).toBeVisible();
 
