@@ -36,6 +36,8 @@ function isInSight(element: HTMLElement): boolean {
 const skips: Partial<Record<ShownStep['kind'], string>> = {
   lesson: 'Skip lesson',
   answer: 'Skip answer',
+  template: 'Skip template',
+  quiz: 'Skip quiz',
   mock: 'Skip mock',
 };
 const skipWords = (step: ShownStep | undefined): string => (step ? (skips[step.kind] ?? 'Next step') : 'Finish');

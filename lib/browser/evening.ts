@@ -67,6 +67,13 @@ export const usePageStep = (): SeenStep | null =>
     () => null,
   );
 
+/** Whether this page is that step of the evening under way. */
+export function useIsStep(kind: ShownStep['kind'], id = ''): boolean {
+  const evening = useEvening();
+  const step = usePageStep();
+  return evening !== null && step?.kind === kind && step.id === id;
+}
+
 function seenNow(): SeenStep | null {
   const evening = underWay();
   return evening && seenAt(evening, currentStep(evening));

@@ -23,6 +23,7 @@ export function withoutSteps(progress: Progress, moved: readonly Step[]): Progre
     extras: progress.extras.filter((extra) => !isAmong(moved, extra)),
     questions: progress.questions.filter(({ id }) => !asks(moved, id)),
     hadSheet: progress.hadSheet || has(moved, 'sheet'),
+    hasTemplate: progress.hasTemplate || has(moved, 'template'),
     puzzles: has(moved, 'puzzle') ? [] : progress.puzzles,
     lastMock: has(moved, 'mock') ? progress.today.date : progress.lastMock,
   };
@@ -49,6 +50,7 @@ export function afterSteps(progress: Progress, steps: readonly Step[], date = pr
     cards: progress.cards.filter(({ id }) => isLeft(id)),
     passedOver: progress.passedOver.filter(({ id }) => isLeft(id)),
     puzzles: progress.puzzles.filter((id) => !steps.some((step) => step.kind === 'puzzle' && step.puzzle === id)),
+    hasTemplate: progress.hasTemplate || has(steps, 'template'),
     lastMock: has(steps, 'mock') ? date : progress.lastMock,
   };
 }

@@ -34,6 +34,9 @@ export const topicsOf = (steps: readonly Step[]): readonly string[] => [
 const plainWords = {
   puzzle: 'break a lock',
   exercise: 'find the bug',
+  template: 'the answer template',
+  quiz: 'a quiz',
+  break: 'a break',
   wizard: 'the wizard',
   mock: 'a mock interview',
   sheet: 'the cheat sheet',
@@ -52,7 +55,7 @@ export function postOf({ date, steps }: Evening, names: Names, isDone = false): 
     state: isDone ? 'done' : 'coming',
     cards: minutesOf(steps, 'cards'),
     lesson: minutesOf(steps, 'lesson', 'wizard', 'sheet'),
-    answer: minutesOf(steps, 'answer', 'puzzle', 'exercise', 'mock'),
+    answer: minutesOf(steps, 'answer', 'template', 'quiz', 'puzzle', 'exercise', 'mock'),
     parts: steps.flatMap((step) => (step.kind === 'cards' ? [] : stepInWords(step, names))),
   };
 }

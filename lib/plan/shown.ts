@@ -61,7 +61,11 @@ export function indexOfStep({ date, steps }: ShownEvening, seen: SeenStep): numb
 }
 
 /** A step can continue on a page below its own, for example that of a saved answer. */
-export const isAt = (path: string, { href }: ShownStep): boolean => `${path}/`.startsWith(`${href.split('#')[0]}/`);
+export function isAt(path: string, { kind, href }: ShownStep): boolean {
+  const page = href.split(/[?#]/)[0]!;
+  // A saved template has its address beside the empty one.
+  return `${path}/`.startsWith(`${kind === 'template' ? page.replace(/\/build$/, '') : page}/`);
+}
 
 /** Whole minutes left for tonight; at least 1 while a step is open. */
 export function minutesLeft({ steps }: ShownEvening): number {

@@ -16,7 +16,14 @@ const flag = z.literal(true).optional();
 const firstTry = z.string().max(maxFirstTry).optional();
 
 export const stepSchema = z.union([
-  z.object({ ...common, kind: z.literal('cards'), cards: z.array(text), areNew: flag, since: z.number().optional() }),
+  z.object({
+    ...common,
+    kind: z.literal('cards'),
+    cards: z.array(text),
+    areNew: flag,
+    isMisses: flag,
+    since: z.number().optional(),
+  }),
   z.object({ ...common, kind: z.literal('lesson'), slug: text, passages: z.array(text), firstTry }),
   z.object({
     ...common,
@@ -34,8 +41,10 @@ export const stepSchema = z.union([
     isRehearsal: flag,
     isFirst: flag,
   }),
+  z.object({ ...common, kind: z.literal('template'), question: text }),
+  z.object({ ...common, kind: z.literal('quiz'), questions: z.array(text) }),
   // A puzzle.
   z.object({ ...common, kind: z.literal('level'), level: text }),
   z.object({ ...common, kind: z.literal('exercise'), exercise: text }),
-  z.object({ ...common, kind: z.enum(['wizard', 'mock', 'sheet']) }),
+  z.object({ ...common, kind: z.enum(['wizard', 'mock', 'sheet', 'break']) }),
 ]);

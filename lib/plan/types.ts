@@ -129,6 +129,8 @@ export type Progress = {
   readonly quickRecall: readonly string[];
   /** Whether the cheat sheet was among today's steps already. */
   readonly hadSheet: boolean;
+  /** Whether the learner has filled a template, or has skipped that step for good. */
+  readonly hasTemplate: boolean;
   /** The date of the last mock interview. */
   readonly lastMock: string | null;
   /** Whether the learner has read any passage. */
@@ -143,6 +145,8 @@ export type Step = { readonly minutes: number } & (
       readonly cards: readonly string[];
       /** For a step that was added to a begun evening: grades count from then, so it can ask a card missed since. */
       readonly since?: number | undefined;
+      /** The step also asks every card that is missed during its evening. */
+      readonly isMisses?: true | undefined;
       /** Only in the evenings of older releases, which had a step for new cards. */
       readonly areNew?: true | undefined;
     }
@@ -156,9 +160,11 @@ export type Step = { readonly minutes: number } & (
       /** Only in the evenings of older releases, which planned a short first answer as a rehearsal. */
       readonly isFirst?: true | undefined;
     }
+  | { readonly kind: 'template'; readonly question: string }
+  | { readonly kind: 'quiz'; readonly questions: readonly string[] }
   | { readonly kind: 'puzzle'; readonly puzzle: string }
   | { readonly kind: 'exercise'; readonly exercise: string }
-  | { readonly kind: 'wizard' | 'mock' | 'sheet' }
+  | { readonly kind: 'wizard' | 'mock' | 'sheet' | 'break' }
 );
 
 export const cardsIn = (steps: readonly Step[]): readonly string[] =>

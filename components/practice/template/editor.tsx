@@ -2,6 +2,7 @@
 // The template: fill its blanks one by one, say the answer from memory, and read the verdict. The last blank saves the
 // attempt, and the recalled words are added to it.
 import { type FormEvent, type ReactNode, useActionState, useEffect, useRef, useState } from 'react';
+import { StepEnd } from '#components/plan/step-end.tsx';
 import { type Piece, RoundHead } from '#components/question/round-head.tsx';
 import { OtherDrafts } from '#components/sync/other-drafts.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
@@ -10,6 +11,7 @@ import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.t
 import { pressOnce } from '#components/ui/press-once.ts';
 import { Actions, MainButton, mainButtonClass } from '#components/ui/screen.tsx';
 import { useDraft, useDrafts } from '#lib/browser/drafts/use-draft.ts';
+import { useIsStep } from '#lib/browser/evening.ts';
 import { save } from '#lib/browser/save.ts';
 import { newId } from '#lib/browser/storage/id.ts';
 import { answerSeconds } from '#lib/practice/clock.ts';
@@ -85,6 +87,7 @@ function pieceOf({ misses, isFilled }: AskedBlank, isCurrent: boolean): Piece {
 export function Editor({ template, given, verdict, picked, serverId, post }: Props): ReactNode {
   const { questionId, level } = template;
   const watch = useStopwatch();
+  const isTonight = useIsStep('template', questionId);
   // After a reload, the draft goes on from the choices in the address.
   const mayOpen = (stored: TemplateState): boolean =>
     (!given.id || given.id === stored.id) &&
@@ -215,10 +218,21 @@ export function Editor({ template, given, verdict, picked, serverId, post }: Pro
         <>
           <FromMemoryResult filling={filling} recalled={recalled} verdict={recalled ? saved?.verdict : undefined} />
           <Actions hasEdge>
-            <MainButton onClick={recall}>Say it again</MainButton>
-            <Anchor href="/practice" className={buttonClass('plain')}>
-              All questions
-            </Anchor>
+            {isTonight ? (
+              <>
+                <StepEnd kind="template" id={questionId} isMain isInBar />
+                <Button variant="plain" onClick={recall}>
+                  Say it again
+                </Button>
+              </>
+            ) : (
+              <>
+                <MainButton onClick={recall}>Say it again</MainButton>
+                <Anchor href="/practice" className={buttonClass('plain')}>
+                  All questions
+                </Anchor>
+              </>
+            )}
           </Actions>
         </>
       );

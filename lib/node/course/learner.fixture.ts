@@ -134,6 +134,7 @@ export function live({ days, minutes, level, missed = [], seed = 1, start = 0 }:
   const played = new Set<'puzzle' | 'wizard'>();
   const exercised = new Set<string>();
   let lastMock: string | null = null;
+  let hasTemplate = false;
 
   function progressAt(now: number): Progress {
     const begun = new Set([...deck].flatMap(([id, { memory }]) => (memory.reps > 0 ? id : [])));
@@ -143,6 +144,7 @@ export function live({ days, minutes, level, missed = [], seed = 1, start = 0 }:
       ...openPath({ taught, begun, said, played, exercised }),
       kept: [],
       hadSheet: false,
+      hasTemplate,
       now,
       today,
       startedOn,
@@ -177,6 +179,10 @@ export function live({ days, minutes, level, missed = [], seed = 1, start = 0 }:
     if (step.kind === 'exercise') exercised.add(step.exercise);
     if (step.kind === 'lesson') return wrongAmong(askedIn(step.slug, step.passages));
     if (step.kind === 'answer') return answer(step.question, progress.today.date);
+    if (step.kind === 'template') {
+      hasTemplate = true;
+      return wrongAmong(picksOf(step.question, level));
+    }
     if (step.kind !== 'mock') return [];
     lastMock = progress.today.date;
     const cases = progress.questions.filter(({ needs }) => needs.length === 0);

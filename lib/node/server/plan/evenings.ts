@@ -84,7 +84,9 @@ async function loadEvening(owner: Owner, day: Day): Promise<EveningNow | null> {
     isOwnId(id) ? !own.includes(id) : !courseCardById(id) || !available.includes(id);
   const isOver = (id: string, since = startedAt): boolean =>
     isFinished(cards.get(id) ?? unstarted, since) || isGone(id);
-  const answers = said.filter(({ interview }) => !interview?.mock);
+  const isTemplateStep = ({ questionId, isSpoken }: Attempt): boolean =>
+    !isSpoken && evening.steps.some((step) => step.kind === 'template' && step.question === questionId);
+  const answers = said.filter((one) => !one.interview?.mock && !isTemplateStep(one));
   const isDone = (step: Step, outcome: StepOutcome | undefined): boolean => {
     // An interview keeps its step open until it ends, or until the learner moves on.
     const isEnded = (attempt: Attempt): boolean => outcome !== undefined || !isUnfinished(attempt);
@@ -102,7 +104,7 @@ async function loadEvening(owner: Owner, day: Day): Promise<EveningNow | null> {
       case 'answer':
         return answers.some((one) => one.questionId === step.question && isEnded(one));
       case 'mock':
-        return said.some((one) => !answers.includes(one) && !isUnfinished(one));
+        return said.some((one) => one.interview?.mock && !isUnfinished(one));
       case 'puzzle':
         return won.some((win) => win.puzzle === step.puzzle);
       case 'exercise':

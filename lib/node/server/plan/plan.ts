@@ -126,6 +126,8 @@ export async function loadProgress(userId: string, now: number, today: LocalDay,
     ...path,
     kept: kept.map((id) => (removedChapters.has(id) ? slugNow(id) : id)),
     hadSheet: settledOn(evenings, ({ kind }) => kind === 'sheet') === today.date,
+    hasTemplate:
+      scores.some(({ isSpoken }) => !isSpoken) || settledOn(evenings, ({ kind }) => kind === 'template') !== undefined,
     now,
     today,
     startedOn,

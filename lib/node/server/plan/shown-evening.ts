@@ -10,6 +10,7 @@ import { questionById } from '#lib/node/course/practice/questions.ts';
 import type { ShownEvening, ShownStep } from '#lib/plan/shown.ts';
 import { intro, type Step, type Weakness } from '#lib/plan/types.ts';
 import { puzzleListHref } from '#lib/puzzles/listed.ts';
+import { retryAddress, usualRound } from '#lib/quiz/address.ts';
 import type { EveningNow, StepNow } from './evenings.ts';
 import { tasksOf } from './task.ts';
 
@@ -30,6 +31,7 @@ const pages = {
   },
   mock: { name: 'Mock interview', href: '/practice/mock', title: 'Mock interview', about: 'Ask first, then design.' },
   sheet: { name: 'Cheat sheet', href: '/cheat-sheet', title: 'Read your cheat sheet', about: '' },
+  break: { name: 'Break', href: '/plan/break', title: 'Take a break', about: '' },
 } as const;
 
 function lessonWords({ slug, passages }: Extract<Step, { kind: 'lesson' }>, isDone: boolean): Words {
@@ -71,6 +73,22 @@ function wordsOf({ step, state, cardsLeft }: StepNow): Words {
         ...(step.isRehearsal && { isRehearsal: true }),
       };
     }
+    case 'template':
+      return {
+        id: step.question,
+        title: `${isDone ? 'Built' : 'Build'} your answer`,
+        name: 'Template',
+        about: questionById(step.question)?.asks ?? '',
+        href: `/practice/${step.question}/build`,
+      };
+    case 'quiz':
+      return {
+        id: '',
+        title: `${isDone ? 'Took' : 'Take'} a quiz`,
+        name: 'Quiz',
+        about: 'Only on what you have read.',
+        href: retryAddress({ ...usualRound, seed: 1 }, step.questions),
+      };
     case 'puzzle': {
       const name = breakPuzzleById(step.puzzle)?.title ?? 'a lock';
       return {

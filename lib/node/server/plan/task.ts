@@ -11,6 +11,7 @@ function partsOf(step: Step): readonly string[] {
     case 'lesson':
       return [step.slug, step.passages.toSorted().join()];
     case 'answer':
+    case 'template':
       return [step.question];
     case 'puzzle':
       return [step.puzzle];
