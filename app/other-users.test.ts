@@ -54,6 +54,7 @@ const inputs: Readonly<Record<string, readonly unknown[]>> = {
   'plan savePlan': form({ none: 'on', minutes: '25', level: 'senior' }),
   'plan acceptOffer': form({ offer: '31' }),
   'plan startEvening': [],
+  'plan startSitting': form({ minutes: '60', level: 'senior' }),
   'plan endPlan': form({ next: 'stop' }).slice(-1),
   'outbox first-try': [{ date: today.date, slug: 'seat-14a', text: 'A lock' }],
   'outbox step': [{ date: today.date, at: 0, outcome: 'done' }],

@@ -5,6 +5,7 @@ import * as z from 'zod';
 import type { OfferReply } from '#components/plan/offer-form.tsx';
 import type { PlanFault } from '#components/plan/setup-form.tsx';
 import { depths } from '#lib/cards/card.ts';
+import { addDays } from '#lib/day.ts';
 import { storeEnding, storeMinutes, storeSettings } from '#lib/node/server/plan/plan.ts';
 import { replanTonight, startTonight } from '#lib/node/server/plan/tonight.ts';
 import { action } from '#lib/node/server/session/action.ts';
@@ -93,6 +94,25 @@ export async function startEvening(form?: FormData): Promise<void> {
   const evening = await runStart({ mayAdd: !(form instanceof FormData && form.get('round') === 'current') });
   if (!evening || !('steps' in evening)) return;
   redirect(evening.steps[currentStep(evening)]?.href ?? '/');
+}
+
+const runSitting = action(settings.omit({ kept: true }), async (viewer, input) => {
+  const now = Date.now();
+  const day = await learnerDay(now);
+  const { kept = [] } = (await findSettings(viewer.id)) ?? {};
+  await storeSettings(viewer.id, { ...input, kept, zone: await learnerZone() }, now);
+  await replanTonight(viewer.id, now, day);
+  return startTonight(viewer.id, now, day, { mayAdd: false });
+});
+
+/** Makes tomorrow the interview's date, and opens the first step of the sitting. Returns only to say why it failed. */
+export async function startSitting(_before: PlanFault | null, form: FormData): Promise<PlanFault | null> {
+  if (!(form instanceof FormData)) return notUnderstood;
+  const interview = addDays((await learnerDay(Date.now())).date, 1);
+  const wanted = { interview, minutes: Number(form.get('minutes')), level: form.get('level') };
+  const result = await runSitting(wanted as Parameters<typeof runSitting>[0]);
+  if (!('steps' in result)) return notUnderstood;
+  redirect(result.steps[currentStep(result)]?.href ?? '/');
 }
 
 const runEnd = action(

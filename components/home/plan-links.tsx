@@ -1,6 +1,7 @@
 // The quiz, the demos and Progress are one press from home, beside the way to the plan.
 import type { ReactNode } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
+import { sittingHref } from '#lib/plan/shown.ts';
 import { quizAddress } from '#lib/quiz/address.ts';
 
 export function HomeLinks({ children }: { readonly children?: ReactNode }): ReactNode {
@@ -14,12 +15,18 @@ export function HomeLinks({ children }: { readonly children?: ReactNode }): Reac
   );
 }
 
-export function PlanLinks({ hasEvenings }: { readonly hasEvenings: boolean }): ReactNode {
+export const SittingLink = (): ReactNode => <Anchor href={sittingHref}>My interview is tomorrow</Anchor>;
+
+/** `isLate`: the plan is a sitting already, or the interview is today. */
+type Props = { readonly hasEvenings: boolean; readonly isLate?: boolean | undefined };
+
+export function PlanLinks({ hasEvenings, isLate }: Props): ReactNode {
   return (
     <HomeLinks>
       <Anchor href={hasEvenings ? '/plan/evenings' : '/plan'}>
         {hasEvenings ? 'The whole plan' : 'Change the plan'}
       </Anchor>
+      {!isLate && <SittingLink />}
     </HomeLinks>
   );
 }

@@ -8,7 +8,15 @@ import { type AcceptOffer, OfferForm } from '#components/plan/offer-form.tsx';
 import { StartButton } from '#components/plan/start-button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import type { OfferedMinutes } from '#lib/plan/planner/cuts.ts';
-import { type Break, breakInWords, daysLeft, fitInWords, type Names, postsOf } from '#lib/plan/posts.ts';
+import {
+  type Break,
+  breakInWords,
+  daysLeft,
+  fitInWords,
+  type Names,
+  postsOf,
+  sittingInWords,
+} from '#lib/plan/posts.ts';
 import { minutesLeft, type ShownEvening } from '#lib/plan/shown.ts';
 import { type Evening, hasCuts, type Plan, type PlanSettings } from '#lib/plan/types.ts';
 import { BesideFence } from './beside-fence.tsx';
@@ -32,7 +40,7 @@ type TonightProps = {
 /** How long until the interview, and what a break has changed. */
 function Lead({
   settings: { interview },
-  plan: { leftOut },
+  plan: { leftOut, isSitting },
   evening: { date },
   pause,
   names,
@@ -44,6 +52,7 @@ function Lead({
       </p>
     );
   }
+  if (isSitting) return <p>{`Your interview is ${interview === date ? 'today' : 'tomorrow'}. ${sittingInWords}`}</p>;
   if (interview === date) return <p>Your interview is today.</p>;
   return (
     <p>
@@ -82,7 +91,7 @@ export function Tonight(props: TonightProps): ReactNode {
   );
   return (
     <BesideFence above={steps} fence={props.fence}>
-      <PlanLinks hasEvenings={isAhead} />
+      <PlanLinks hasEvenings={isAhead && !plan.isSitting} isLate={plan.isSitting || interview === evening.date} />
       <OfferForm
         leftOut={plan.leftOut}
         offer={begun ? undefined : findOffer()}
@@ -90,7 +99,7 @@ export function Tonight(props: TonightProps): ReactNode {
         isLast={plan.later.length === 0}
         accept={accept}
       />
-      {isAhead && (
+      {isAhead && !plan.isSitting && (
         <EveningPosts
           posts={postsOf(plan, evening.date, names, finished)}
           startedOn={startedOn}

@@ -7,6 +7,7 @@ import { defaultMinutes } from '#lib/plan/types.ts';
 import { quizAddress } from '#lib/quiz/address.ts';
 import { FirstMinute } from './first-minute.tsx';
 import { LinkRows } from './link-rows.tsx';
+import { SittingLink } from './plan-links.tsx';
 
 const journeys = [
   { href: '/lessons', action: 'Study lessons', why: 'From the first race to the Redlock debate.' },
@@ -36,6 +37,9 @@ function Introduction(): ReactNode {
         <HoverPrefetchLink href="/demos" className={buttonClass()}>
           Demos
         </HoverPrefetchLink>
+      </p>
+      <p className="-mb-2.5 text-[0.9375rem] *:inline-block *:py-2.5 sm:mt-2 sm:text-base">
+        <SittingLink />
       </p>
     </header>
   );

@@ -20,7 +20,15 @@ import {
 } from '#lib/browser/evening.ts';
 import { onReturn } from '#lib/browser/offline/on-return.ts';
 import { outbox } from '#lib/browser/outbox/outbox.ts';
-import { currentStep, indexOfStep, isAt, minutesLeft, type ShownEvening, type ShownStep } from '#lib/plan/shown.ts';
+import {
+  currentStep,
+  indexOfStep,
+  isAt,
+  minutesLeft,
+  type ShownEvening,
+  type ShownStep,
+  sittingHref,
+} from '#lib/plan/shown.ts';
 import { isPlace } from '#lib/sync/operation.ts';
 import { offlineWords, useGoOn } from './use-go-on.ts';
 
@@ -74,7 +82,8 @@ export function EveningBar() {
   }, [here]);
   const at = evening ? currentStep(evening) : -1;
   const step = evening?.steps[at];
-  const isShown = evening !== null && here !== '/';
+  // An evening is entered on these pages, before the server has begun it.
+  const isShown = evening !== null && here !== '/' && here !== sittingHref;
   const pageStep = usePageStep();
   const own = pageStep ? evening?.steps[indexOfStep(evening, pageStep)] : step;
   // The page's step is over or has left the plan, so the button must not skip one that the learner has not seen.

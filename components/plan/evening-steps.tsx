@@ -40,7 +40,7 @@ export function EveningSteps({ steps }: { steps: readonly ShownStep[] }) {
               {title}
             </h2>
             <span className="text-muted tabular-nums @3xl:col-start-3">
-              {state === 'open' ? `${left} min` : state === 'done' ? 'Done' : 'Another evening'}
+              {state === 'open' ? `${left} min` : state === 'done' ? 'Done' : 'Skipped'}
             </span>
             {about && !isOver && (
               <p

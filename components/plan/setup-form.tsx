@@ -23,9 +23,10 @@ import { type Depth, depths } from '#lib/cards/card.ts';
 import { depthNames } from '#lib/cards/depth.ts';
 import { addDays } from '#lib/day.ts';
 import { isImminent } from '#lib/plan/dates.ts';
+import { inHours } from '#lib/plan/minutes.ts';
 import { minutesToSave } from '#lib/plan/planner/cuts.ts';
 import { planFor } from '#lib/plan/planner/plan.ts';
-import { fitInWords, type Names, postsOf } from '#lib/plan/posts.ts';
+import { fitInWords, type Names, postsOf, sittingInWords } from '#lib/plan/posts.ts';
 import { dateFault, defaultSitting, maxDays, minutesOffered, sittingsOffered, startFor } from '#lib/plan/settings.ts';
 import { defaultMinutes, hasCuts, type Plan, type PlanSettings, type Progress } from '#lib/plan/types.ts';
 import { Choice, formRow } from './choice.tsx';
@@ -33,7 +34,7 @@ import { EveningPosts } from './evening-posts.tsx';
 import { LeftOut, LinkToLeftOut } from './left-out.tsx';
 
 export type PlanFault = { readonly field: 'interview' | 'form'; readonly message: string };
-type SavePlan = (before: PlanFault | null, form: FormData) => Promise<PlanFault | null>;
+export type SavePlan = (before: PlanFault | null, form: FormData) => Promise<PlanFault | null>;
 
 type Props = {
   /** The present moment, at which a sitting begins. */
@@ -53,9 +54,6 @@ type Props = {
   readonly save: SavePlan;
   readonly children?: ReactNode;
 };
-
-const inHours = (minutes: number): string =>
-  minutes >= 60 && minutes % 30 === 0 ? `${minutes / 60} h` : `${minutes} min`;
 
 /** The choices, with the one that was saved. */
 const offering = (offered: readonly number[], saved: number): readonly number[] =>
@@ -96,13 +94,19 @@ export function SetupForm(props: Props) {
     const planWith = (all: number): Plan =>
       planFor(from, { interview: date, minutes: all, level }, { minutes: Math.max(0, isSoon ? all : all - taken) });
     const plan = planWith(minutes);
-    return { posts: postsOf(plan, from.today.date, names), leftOut: plan.leftOut, minutes, planWith };
+    return {
+      posts: postsOf(plan, from.today.date, names),
+      leftOut: plan.leftOut,
+      isSitting: plan.isSitting,
+      minutes,
+      planWith,
+    };
   }, [isPlanned, isSoon, progress, taken, present, today, date, minutes, level, names]);
   // The search makes many plans, so the posts are drawn first.
   const settled = useDeferredValue(preview);
   const offer = useMemo(
     () =>
-      settled && hasCuts(settled.leftOut)
+      settled && !settled.isSitting && hasCuts(settled.leftOut)
         ? minutesToSave(settled.minutes, settled.leftOut, settled.planWith)
         : undefined,
     [settled],
@@ -184,7 +188,8 @@ export function SetupForm(props: Props) {
       <p aria-live="polite" className="mt-1.5 -mb-4 min-h-6 text-sm">
         {preview && (
           <>
-            {fitInWords(preview.leftOut)} <LinkToLeftOut leftOut={preview.leftOut} />
+            {preview.isSitting ? sittingInWords : fitInWords(preview.leftOut)}{' '}
+            <LinkToLeftOut leftOut={preview.leftOut} />
           </>
         )}
       </p>

@@ -1,6 +1,7 @@
 'use client';
 // The result of a round: the score, and by chapter a sentence to remember for each miss. The weakest chapter is first.
 import { type ReactNode, useEffect, useRef } from 'react';
+import { StepEnd } from '#components/plan/step-end.tsx';
 import { OptionMark } from '#components/question/option.tsx';
 import { ComesBack } from '#components/sync/comes-back.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
@@ -9,6 +10,7 @@ import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.t
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
 import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
+import { useIsStep } from '#lib/browser/evening.ts';
 import { anotherAddress, type RoundAddress, retryAddress } from '#lib/quiz/address.ts';
 import { surenessThen } from '#lib/quiz/calibration.ts';
 import {
@@ -45,6 +47,8 @@ export function RoundEnd({ questions, state, focus, round, nextLesson, forget }:
     window.scrollTo(0, 0);
     title.current?.focus();
   }, [focus]);
+  // A sitting asks the misses again in a step of its own.
+  const isTonight = useIsStep('quiz');
   const missed = missedOf(questions, state);
   const late = state.answers.filter((answer) => answer.late).length;
   // In the round's order, so that a retry does not reverse a pair.
@@ -101,15 +105,18 @@ export function RoundEnd({ questions, state, focus, round, nextLesson, forget }:
         {onward && main !== onward && <a href={onward.href}>{onward.words}</a>}
       </p>
       <Actions hasEdge>
-        <a
-          href={main.href}
-          data-enter=""
-          onClick={main === retry ? forget : undefined}
-          className={`${buttonClass('primary')} ${mainButtonClass} text-center leading-tight`}
-        >
-          {main.words} <Kbd>enter</Kbd>
-        </a>
-        {main !== another && (
+        {isTonight && <StepEnd kind="quiz" isMain isInBar />}
+        {!isTonight && (
+          <a
+            href={main.href}
+            data-enter=""
+            onClick={main === retry ? forget : undefined}
+            className={`${buttonClass('primary')} ${mainButtonClass} text-center leading-tight`}
+          >
+            {main.words} <Kbd>enter</Kbd>
+          </a>
+        )}
+        {!isTonight && main !== another && (
           <a href={another.href} className={`${buttonClass()} min-h-13`}>
             {another.words}
           </a>

@@ -43,6 +43,7 @@ const plainWords = {
 };
 
 export function stepInWords(step: Step, names: Names): string {
+  if (step.kind === 'cards' && step.isMisses) return 'your misses';
   if (step.kind === 'cards') return step.areNew ? `learn ${cardsOf(step.cards.length)}` : 'recall cards';
   if (step.kind === 'lesson') return `“${names[step.slug] ?? step.slug}”`;
   if (step.kind !== 'answer') return plainWords[step.kind];
@@ -103,6 +104,9 @@ export function fitInWords({ lessons, shortened, questions, askedOnce }: Cuts): 
   if (questions.length > 0) return `${counted(questions, 'question')} left out.`;
   return askedOnce.length > 0 ? 'There is time for every chapter.' : 'All chapters and questions fit.';
 }
+
+/** A sitting leaves out most chapters by design, so it does not lead with their count. */
+export const sittingInWords = 'One sitting has what interviewers ask most.';
 
 /** `“Sagas”, “Redis” and 3 more`. A list of up to `max` titles is whole. */
 export function titlesInWords(ids: readonly string[], names: Names, max: number): string {

@@ -7,7 +7,10 @@ import { defaultDays, defaultMinutes, type PlanSettings } from './types.ts';
 /** The choices on the page. An older plan may have another number. */
 export const minutesOffered = [15, 25, 40, 60] as const;
 /** For an interview today or tomorrow, `minutes` is all the time that the learner has. */
-export const sittingsOffered = [45, 60, 90, 120, 180] as const;
+export const sittingsOffered = [30, 60, 120] as const;
+/** The longest is not offered. Its parts fill the minutes that a learner's earlier work frees. */
+export const sittingLengths = [...sittingsOffered, 180] as const;
+export type SittingLength = (typeof sittingLengths)[number];
 export const defaultSitting = 60;
 export const maxMinutes = 180;
 

@@ -1,5 +1,8 @@
 // How long the cheat sheet takes to read: ten minutes at most.
 
+/** A sitting ends on the first page alone. */
+export const minutesForFirstPage = 4;
+
 /** With as many open mistakes as the first page holds. */
 const minutesBeforeAnswers = 5;
 /** An answer takes a minute. The sheet folds any further ones. */

@@ -42,6 +42,11 @@ export type ShownEvening = {
   readonly steps: readonly ShownStep[];
 };
 
+export const sittingHref = '/plan/tomorrow';
+
+/** The evening that a sitting of these minutes would be. */
+export type OfferedSitting = { readonly minutes: number; readonly evening: ShownEvening };
+
 /** The index of the current step; -1 when all are over. */
 export const currentStep = ({ steps }: ShownEvening): number => steps.findIndex(({ state }) => state === 'open');
 

@@ -3,6 +3,7 @@
 import type { Depth } from '#lib/cards/card.ts';
 import type { Memory } from '#lib/cards/schedule/schedule.ts';
 import type { Day } from '#lib/day.ts';
+import type { SittingPart } from './sitting-part.ts';
 
 /** The settings that a learner chooses once. */
 export type PlanSettings = {
@@ -72,6 +73,8 @@ export type LastAnswer = Strength & {
   readonly on: string;
   /** On how many days the answer was weak since it was last good. */
   readonly weakDays?: number | undefined;
+  /** The learner has filled its template, but not answered in their own words. */
+  readonly isOnlyTemplate?: boolean | undefined;
   /** Whether the question was ever answered again on a later day, unseen. */
   readonly isRepeated?: boolean | undefined;
   /** Whether such an answer did not fall short, and none has since. */
@@ -117,6 +120,8 @@ export type Progress = {
   /** Every chapter in order, also those that are read. */
   readonly chapters: readonly OpenChapter[];
   readonly extras: readonly Extra[];
+  /** For an interview today or tomorrow, in order. */
+  readonly sitting: readonly SittingPart[];
   /** Chapters and questions that the learner wants, even if a more common one must go. */
   readonly kept: readonly string[];
   readonly questions: readonly PracticeQuestion[];
@@ -210,4 +215,6 @@ export type Plan = {
   /** One for each evening after tonight and before the interview; empty without a date. */
   readonly later: readonly Evening[];
   readonly leftOut: Cuts;
+  /** Tonight is the fixed sitting for an interview today or tomorrow. */
+  readonly isSitting?: boolean;
 };

@@ -201,9 +201,7 @@ test('a learner on a phone does four of fourteen evenings, and ends the plan', a
   await page.context().close();
 });
 
-test('with the interview tomorrow the form asks for the time, and two chapters with their answers come first', async ({
-  browser,
-}) => {
+test('with the interview tomorrow the form asks for the time, and gives that sitting', async ({ browser }) => {
   const look = { timezoneId: 'Europe/Berlin', viewport: { width: 390, height: 844 } };
   const now = evening(1, 18, 0, look.timezoneId);
   await site.moveTo(now);
@@ -214,7 +212,7 @@ test('with the interview tomorrow the form asks for the time, and two chapters w
   await page.getByRole('group', { name: 'How much time do you have?' }).getByText('2 h').click();
   await button(page, /^Plan my time/).click();
   await expect(title(page)).toHaveText(/^Tonight, (11\d|120) minutes$/);
-  await expect(page.getByRole('main').locator('ol > li')).toContainText([/Read/, /Answer/, /Read/, /Answer/]);
+  await expect(page.getByRole('main').locator('ol > li')).toContainText([/Read/, /Answer/, /Mock/, /misses/, /sheet/]);
   await page.context().close();
 });
 

@@ -17,6 +17,7 @@ const lessonsOfEachKind = ['redis', 'zookeeper', 'use-cases', 'trade-offs'].map(
 
 const ofEachKind = [
   '/',
+  '/plan/tomorrow',
   '/lessons',
   '/review',
   '/practice',

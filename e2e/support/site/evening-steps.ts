@@ -2,7 +2,9 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { quizzesOf } from '#lib/node/course/lessons.ts';
 import { pathLessons } from '#lib/node/course/path.ts';
+import { questionById } from '#lib/node/course/practice/questions.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
+import { textOfAnswer } from '#lib/practice/template/whole-answer.ts';
 import { shownOrder } from '#lib/quiz/quiz.ts';
 import { cardGrades, giveGrade, gradeCard, shownCard } from '../answers/card.ts';
 import { byEnter, byKeyboard, byTouch, type InputMethod } from '../input-methods.ts';
@@ -11,6 +13,7 @@ import { solvePuzzle } from '../puzzle-page.ts';
 import { hydrated } from '../scripts.ts';
 import { reviewCode } from './code-review.ts';
 import { currentStep, finishConversation } from './conversation.ts';
+import { passTemplate } from './template.ts';
 
 export const button = (page: Page, name: RegExp | string): Locator => page.getByRole('button', { name });
 
@@ -92,6 +95,16 @@ async function walkWizard(page: Page, press: InputMethod): Promise<void> {
   await expect(page.getByText(/^Recommendation after/)).toBeVisible();
 }
 
+async function buildAnswer(page: Page, press: InputMethod): Promise<void> {
+  const id = new URL(page.url()).pathname.split('/')[2]!;
+  await hydrated(page.locator('#step'));
+  await passTemplate(page, id);
+  await press(page, button(page, 'Say it from memory'));
+  await say(page, press, 'Your answer', textOfAnswer(questionById(id)!.answers[0]!));
+  await press(page, button(page, /^Done/));
+  await expect(button(page, 'Say it again')).toBeVisible();
+}
+
 /** Does a step that is no lesson, up to the button to the next step. */
 export async function doStep(page: Page, press: InputMethod, path: string): Promise<void> {
   if (path === '/review') await reviewCards(page, press);
@@ -99,6 +112,7 @@ export async function doStep(page: Page, press: InputMethod, path: string): Prom
   else if (path === '/wizard') await walkWizard(page, press);
   else if (path.startsWith('/demos/break/')) await solvePuzzle(page, press);
   else if (path.startsWith('/practice/code/')) await reviewCode(page, press, true);
+  else if (path.endsWith('/build')) await buildAnswer(page, press);
   else if (path.startsWith('/practice/')) await answerAloud(page, press);
 }
 

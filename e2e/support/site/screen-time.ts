@@ -10,7 +10,9 @@ export type Shown = { readonly texts: readonly string[]; readonly decisions: num
 function watchScreens(): void {
   const key = 'shown-in-test';
   // The learner does not read their own words again. A live demo's picture and sentences count by its playing time.
-  const unread = '.sr-only, textarea, [data-own-words], [aria-label="Live demo"] div:has(> [data-said])';
+  // A template's paragraph changes by one blank at a time, and counts once, as the built answer.
+  const unread = `.sr-only, textarea, [data-own-words], [aria-label="Live demo"] div:has(> [data-said]),
+    .template-sheet section`;
   const choice =
     '[role=group] button, fieldset button, [role=switch], [data-skip], button[data-option], input[type=radio]';
 
@@ -76,7 +78,7 @@ const replySeconds = 10;
 /** The minutes that a learner needs for what the page has shown since the last call. They speak their answers. */
 export async function takeMinutes(page: Page): Promise<number> {
   const { texts, decisions, replies } = await takeShown(page);
-  const spoken = replies > 0 ? answerSeconds + replies * replySeconds : 0;
+  const spoken = replies > 0 || texts.includes('Show the words') ? answerSeconds + replies * replySeconds : 0;
   const typed = texts.reduce((sum, text) => sum + (typing.find(([asks]) => asks.test(text))?.[1] ?? 0), 0);
   const hasDemo = texts.some((text) => /^(Break it for me|Freeze)/.test(text));
   const seconds = (hasDemo && playingSeconds[new URL(page.url()).pathname.replace('/lessons/', '')]) || 0;

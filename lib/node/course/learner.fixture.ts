@@ -33,6 +33,7 @@ import { courseCardById } from './misses/question-cards.ts';
 import { openPath } from './open-path.ts';
 import { lessonsOfPath } from './path.ts';
 import { questionById } from './practice/questions.ts';
+import { openSitting } from './sitting.ts';
 
 export type Life = Omit<PlanSettings, 'interview'> & {
   readonly days: number;
@@ -103,7 +104,7 @@ function saveMiss(deck: Deck, miss: Miss, now: number): string {
 }
 
 /** The quizzes and predictions of these passages. */
-function askedIn(slug: string, anchors: readonly string[]): readonly Miss[] {
+export function askedIn(slug: string, anchors: readonly string[]): readonly Miss[] {
   const { tree, headings, passages } = lessonBySlug(slug)!;
   const starts = headings.filter(({ anchor }) => passages.some((passage) => passage.anchor === anchor));
   const isRead = (node: MdxNode): boolean =>
@@ -142,6 +143,7 @@ export function live({ days, minutes, level, missed = [], seed = 1, start = 0 }:
     const entries = [...deck.values()].map((entry) => withMistake(entry, entry.missedAt, today));
     return {
       ...openPath({ taught, begun, said, played, exercised }),
+      sitting: openSitting(taught, new Set()),
       kept: [],
       hadSheet: false,
       hasTemplate,
@@ -185,7 +187,7 @@ export function live({ days, minutes, level, missed = [], seed = 1, start = 0 }:
     }
     if (step.kind !== 'mock') return [];
     lastMock = progress.today.date;
-    const cases = progress.questions.filter(({ needs }) => needs.length === 0);
+    const cases = progress.questions.filter(({ needs }) => needs.every(({ id }) => taught.has(id)));
     return wrongAmong(picksOf(cases[draw(cases.length)]!.id, level));
   }
 

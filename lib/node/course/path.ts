@@ -100,7 +100,7 @@ export const pathChapters = perCourse((): readonly OpenChapter[] =>
 );
 
 /** A puzzle breaks a lease with a pause, and the wizard chooses among the tools of the essential chapters. */
-const needsToPlay = (): readonly string[] => essentialChapters.flatMap(coreOf);
+export const needsToPlay = (): readonly string[] => essentialChapters.flatMap(coreOf);
 
 /** What further reading takes for granted of a chapter. */
 const textOf = (slug: string): readonly string[] => keysOf(slug, (one) => isDealt(one) && one.anchor !== closingQuiz);

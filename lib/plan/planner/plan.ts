@@ -28,6 +28,7 @@ import { cutsOf } from './cuts.ts';
 import type { Filled } from './evening.ts';
 import { forecast, type Outlook } from './forecast.ts';
 import { loadOf } from './review-load.ts';
+import { sittingOf } from './sitting.ts';
 import { distinct, isClosedQuestion, mistakesOf, spareCards, waitingCards } from './waiting-cards.ts';
 
 const cardsOnTheDay = 10;
@@ -69,6 +70,10 @@ export function planFor(
   const days = interview === null ? 1 : daysBetween(today.date, interview);
   // A learner who starts at the last minute, or has not studied until then, gets the best use of one sitting.
   const isLastMinute = isImminent(interview, today.date) && (startedOn === today.date || isBeginner(progress));
+  if (isLastMinute) {
+    const sitting = { tonight: sittingOf(progress, minutesTonight, morning ?? now, isExtra), later: [] };
+    return { ...sitting, leftOut: cutsOf(progress, sitting), isSitting: true };
+  }
   if (days === 0 && !isLastMinute) return { tonight: morningOf(progress, minutesTonight), later: [], leftOut: noCuts };
 
   const evenings = Math.min(Math.max(1, days), maxEvenings);

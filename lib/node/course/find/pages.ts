@@ -65,6 +65,7 @@ const pages: readonly (readonly [href: string, title: string, text: string, name
   ['/decisions', 'Software design notes', 'decisions how this site is built and why'],
   ['/', 'Home', '', 'start page, tonight'],
   ['/plan', 'Plan my evenings', '', 'plan, study plan, study schedule, planner, interview date'],
+  ['/plan/tomorrow', 'My interview is tomorrow', '', 'tomorrow, crash course, cram, last minute, one hour'],
   ['/quiz/placement', 'Placement test', '', 'placement, assessment, level test'],
   ['/sign-up', 'Create an account', '', 'sign up, register, registration, create account, new account'],
   ['/sign-in', 'Sign in', '', 'log in, log on'],

@@ -51,7 +51,10 @@ export function lastAnswers(
       // A template puts off the question's return only for its own day.
       const isToday = dateAt(last.at.getTime(), zone) === date;
       const on = isToday ? date : dateAt((own.findLast(({ isSpoken }) => isSpoken) ?? last).at.getTime(), zone);
-      return [[question.id, { ...lastStrength(question, own, level, zone), on, isRepeated, isReady }] as const];
+      const kind = own.some(({ isSpoken }) => isSpoken) ? {} : { isOnlyTemplate: true };
+      return [
+        [question.id, { ...lastStrength(question, own, level, zone), ...kind, on, isRepeated, isReady }] as const,
+      ];
     }),
   );
 }

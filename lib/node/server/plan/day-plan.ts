@@ -58,7 +58,7 @@ export function stepsLeft(steps: readonly Step[], entries: readonly CandidateCar
   const lengthOf = (ids: readonly string[]): number =>
     ids.reduce((sum, id) => sum + secondsToGrade(byId.get(id) ?? { id }, false), 0);
   return steps.flatMap((step): readonly Step[] => {
-    if (step.kind !== 'cards') return [step];
+    if (step.kind !== 'cards' || step.isMisses) return [step];
     const cards = step.cards.filter((id) => !finished.has(id));
     const minutes = wholeMinutes((step.minutes * lengthOf(cards)) / lengthOf(step.cards));
     return cards.length > 0 ? [{ ...step, cards, minutes }] : [];

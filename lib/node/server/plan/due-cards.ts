@@ -13,7 +13,8 @@ import { readSettings } from '../request/reads.ts';
 import { sharedRead } from '../request/shared-read.ts';
 import { type CandidateCard, type Candidates, loadCandidates } from './candidates.ts';
 import { dayPlan, stepsLeft } from './day-plan.ts';
-import { eveningNow, isOpen } from './evenings.ts';
+import { isOpen } from './evening-now.ts';
+import { eveningNow } from './evenings.ts';
 
 /** `tonight` has the cards of each open step. */
 type Today = Candidates & { readonly learner: Learner; readonly tonight: readonly (readonly string[])[] };
@@ -22,7 +23,8 @@ async function findToday(userId: string, today: LocalDay): Promise<Today> {
   const settings = await readSettings(userId);
   const running = await eveningNow(userId, today);
   const next = running?.steps.find((step) => isOpen(step) && step.cardsLeft.length > 0);
-  const begun = next && cardsIn([next.widened ?? next.step]);
+  const step = next?.widened ?? next?.step;
+  const begun = step && cardsIn([step]);
   const steps = settings && !running ? (await dayPlan(userId, today, settings)).tonight : [];
   const found = await loadCandidates(userId, today, settings, begun ?? cardsIn(steps));
   const isAsked = (id: string): boolean => found.entries.some(({ card, aside }) => card.id === id && !aside);
@@ -30,7 +32,7 @@ async function findToday(userId: string, today: LocalDay): Promise<Today> {
   const planned = {
     date: today.date,
     cards: (begun ?? cardsIn(unbegun ? [unbegun] : [])).filter(isAsked),
-    since: (next?.step.kind === 'cards' ? next.step.since : undefined) ?? running?.startedAt ?? today.start,
+    since: (step?.kind === 'cards' ? step.since : undefined) ?? running?.startedAt ?? today.start,
     ...(settings?.interview && !settings.isStopped && { interview: settings.interview }),
     ...(settings?.isStopped && { isStopped: true, stoppedAt: await findStoppedAt(userId) }),
   };

@@ -14,7 +14,8 @@ import { intro, keysReadIn, passageKey, type Step, summary } from '#lib/plan/typ
 import type { EveningEnding, QuestionResult } from '#lib/practice/sheet/evening-ending.ts';
 import { sheetAnswerOf } from '#lib/practice/sheet/sheet-answer.ts';
 import { readEvenings } from '../request/reads.ts';
-import { eveningNow, type StepNow } from './evenings.ts';
+import type { StepNow } from './evening-now.ts';
+import { eveningNow } from './evenings.ts';
 import { passagesRead } from './taught.ts';
 
 const maxResults = 2;

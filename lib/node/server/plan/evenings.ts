@@ -5,7 +5,6 @@ import { isDeepStrictEqual } from 'node:util';
 import { mainLessons } from '#content/path.ts';
 import { type Depth, isOwnId } from '#lib/cards/card.ts';
 import { defaultDepth } from '#lib/cards/depth.ts';
-import { secondsToGrade } from '#lib/cards/schedule/effort.ts';
 import { isFinished } from '#lib/cards/schedule/review.ts';
 import type { Day } from '#lib/day.ts';
 import { readingNow } from '#lib/node/course/former-reading.ts';
@@ -23,40 +22,14 @@ import {
 } from '#lib/node/store/evenings.ts';
 import { filterOwnIds } from '#lib/node/store/own-cards.ts';
 import { countRows } from '#lib/node/store/whole-user/rows.ts';
-import { wholeMinutes } from '#lib/plan/minutes.ts';
 import { maxEvenings } from '#lib/plan/step-schema.ts';
 import { closingQuiz, type Step } from '#lib/plan/types.ts';
-import {
-  readActivity,
-  readExerciseResults,
-  readLessons,
-  readMistakes,
-  readPuzzlesWon,
-  readSettings,
-} from '../request/reads.ts';
+import { readExerciseResults, readLessons, readPuzzlesWon, readSettings } from '../request/reads.ts';
 import { sharedRead } from '../request/shared-read.ts';
+import { type EveningNow, isOpen, type StepNow } from './evening-now.ts';
+import { withOpeningMistakes, withTonightsMisses } from './late-mistakes.ts';
 import { availableCards } from './studied-cards.ts';
 import { passagesIn, passagesToFinish } from './taught.ts';
-
-export type StepNow = {
-  readonly step: Step;
-  /** The opening cards with the mistakes made since. `step` stays as stored, because its cards name its task. */
-  readonly widened?: Step;
-  /** For a lesson: its slug and passages as stored. They differ from the step's if the text has moved since. */
-  readonly planned?: { readonly slug: string; readonly passages: readonly string[] };
-  /** For a lesson that an older release planned: the headings at which it starts and stops. */
-  readonly from?: string | null;
-  readonly until?: string | null;
-  readonly state: 'open' | StepOutcome;
-  /** For an answer: its interview has begun, and has not ended. */
-  readonly isUnderWay?: boolean;
-  /** The finished part, from 0 to 1. */
-  readonly done: number;
-  /** For a step with cards: the cards still to be asked tonight. */
-  readonly cardsLeft: readonly string[];
-};
-
-export type EveningNow = { readonly date: string; readonly startedAt: number; readonly steps: readonly StepNow[] };
 
 /** A lesson that is still to be read follows its text, which an upgrade may have moved. */
 export function plannedStep({ outcome, ...step }: StoredStep, level: Depth): Step {
@@ -92,7 +65,7 @@ async function loadEvening(owner: Owner, day: Day): Promise<EveningNow | null> {
     const isEnded = (attempt: Attempt): boolean => outcome !== undefined || !isUnfinished(attempt);
     switch (step.kind) {
       case 'cards':
-        return step.cards.every((id) => isOver(id, step.since));
+        return !step.isMisses && step.cards.every((id) => isOver(id, step.since));
       case 'lesson': {
         const open = read.has(step.slug)
           ? passagesToFinish(lessonBySlug(step.slug), read.get(step.slug)?.level ?? level)
@@ -142,41 +115,11 @@ async function loadEvening(owner: Owner, day: Day): Promise<EveningNow | null> {
   };
 }
 
-/** Mistakes made while the opening cards are unfinished come first among them. A later step would overrun. */
-async function withNewMistakes(owner: Owner, day: Day, evening: EveningNow | null): Promise<EveningNow | null> {
-  const opening = evening?.steps[0];
-  if (!evening || opening?.step.kind !== 'cards' || !isOpen(opening)) return evening;
-  const { step } = opening;
-  const since = step.since ?? evening.startedAt;
-  const failed = [...(await readMistakes(owner, day))]
-    .filter(([, at]) => at >= since)
-    .sort((one, two) => one[1] - two[1]);
-  if (failed.length === 0) return evening;
-  // A card that was only failed with Again has had its turn tonight.
-  const activity = await readActivity(owner, day);
-  const missed = failed.filter(([id]) => activity.get(id)?.[3]);
-  if (missed.length === 0) return evening;
-  const ids = missed.map(([id]) => id);
-  const states = await findStates(owner, ids);
-  const waiting = missed.filter(([id, missedAt]) => !isFinished({ ...(states.get(id) ?? unstarted), missedAt }, since));
-  const cards = [...new Set([...ids, ...step.cards])];
-  const cardsLeft = [...new Set([...waiting.map(([id]) => id), ...opening.cardsLeft])];
-  const added = ids.filter((id) => !step.cards.includes(id));
-  const seconds = added.reduce((sum, id) => sum + secondsToGrade(courseCardById(id) ?? { id }, true), 0);
-  const minutes = wholeMinutes(step.minutes + seconds / 60);
-  const done = 1 - cardsLeft.length / cards.length;
-  return {
-    ...evening,
-    steps: evening.steps.with(0, { ...opening, widened: { ...step, cards, minutes }, cardsLeft, done }),
-  };
-}
-
 /** The evening of this day with its progress; null if it was not begun. */
-export const eveningNow = sharedRead(async (owner: Owner, day: Day) =>
-  withNewMistakes(owner, day, await loadEvening(owner, day)),
-);
-
-export const isOpen = ({ state }: StepNow): boolean => state === 'open';
+export const eveningNow = sharedRead(async (owner: Owner, day: Day): Promise<EveningNow | null> => {
+  const evening = await loadEvening(owner, day);
+  return evening && withTonightsMisses(owner, day, await withOpeningMistakes(owner, day, evening));
+});
 
 /** Any open step counts, because the browser opens a question before the server has heard that the last step ended. */
 export async function findOpenAnswer(

@@ -3,6 +3,7 @@
 import 'server-only';
 import { removedChapters } from '#content/path.ts';
 import { breakPuzzles } from '#content/puzzles/index.ts';
+import { sittingQuiz } from '#content/sitting.ts';
 import { defaultDepth } from '#lib/cards/depth.ts';
 import { isNew } from '#lib/cards/schedule/queue.ts';
 import { isBegunToday } from '#lib/cards/schedule/share.ts';
@@ -10,9 +11,11 @@ import { dateAt, type LocalDay } from '#lib/day.ts';
 import { slugNow } from '#lib/node/course/moved.ts';
 import { openPath } from '#lib/node/course/open-path.ts';
 import { lessonsOfPath } from '#lib/node/course/path.ts';
+import { openSitting } from '#lib/node/course/sitting.ts';
 import { transact } from '#lib/node/store/database.ts';
 import type { StoredEvening, StoredStep } from '#lib/node/store/evenings.ts';
 import { findSettings, type StoredSettings, saveSettings } from '#lib/node/store/plans.ts';
+import { listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
 import { afterSteps, withoutSteps } from '#lib/plan/adjusted.ts';
 import { isImminent } from '#lib/plan/dates.ts';
 import { planCards } from '#lib/plan/plan-cards.ts';
@@ -101,18 +104,21 @@ export async function loadProgress(userId: string, now: number, today: LocalDay,
   const settings = await readSettings(userId);
   const { level = defaultDepth, kept = [], startedOn = today.date } = settings ?? {};
   const { entries, learner } = deck ?? (await loadCandidates(userId, today, settings));
-  const [evenings, scores, won, results, known] = await Promise.all([
+  const [evenings, scores, won, results, known, quizAnswers] = await Promise.all([
     readEvenings(userId),
     readScores(userId),
     readPuzzlesWon(userId),
     readExerciseResults(userId),
     knownIdeas(userId),
+    listQuizAnswers(userId, sittingQuiz),
   ]);
   const read = await passagesRead(userId, level, evenings);
   const mock = scores.findLast(({ isMock }) => isMock);
   const mocks = [mock && dateAt(mock.at.getTime(), today.zone), settledOn(evenings, ({ kind }) => kind === 'mock')];
+  const taught = new Set([...read, ...passagesKnown(known)]);
+  const wasRight = new Map(quizAnswers.map(({ quizId, correct }) => [quizId, correct]));
   const path = openPath({
-    taught: new Set([...read, ...passagesKnown(known)]),
+    taught,
     begun: new Set(entries.flatMap((entry) => (entry.aside || !isNew(entry) ? entry.card.id : []))),
     said: lastAnswers(await readStandings(userId, level, today.zone), level, today),
     played: new Set(
@@ -124,6 +130,7 @@ export async function loadProgress(userId: string, now: number, today: LocalDay,
   });
   return {
     ...path,
+    sitting: openSitting(taught, new Set(sittingQuiz.filter((id) => wasRight.get(id)))),
     kept: kept.map((id) => (removedChapters.has(id) ? slugNow(id) : id)),
     hadSheet: settledOn(evenings, ({ kind }) => kind === 'sheet') === today.date,
     hasTemplate:

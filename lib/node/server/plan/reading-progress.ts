@@ -6,7 +6,7 @@ import { listDrafts } from '#lib/node/store/drafts.ts';
 import { furthestScreen, shareAt } from '#lib/plan/reading-place.ts';
 import { placePrefix } from '#lib/sync/draft.ts';
 import { placesIn } from '#lib/sync/places.ts';
-import type { StepNow } from './evenings.ts';
+import type { StepNow } from './evening-now.ts';
 
 export async function withReadingProgress(userId: string, steps: readonly StepNow[]): Promise<readonly StepNow[]> {
   const drafts = await listDrafts(userId, placePrefix);

@@ -7,11 +7,12 @@ import type { Day } from '#lib/day.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { slugNow } from '#lib/node/course/moved.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
+import { minutesForFirstPage } from '#lib/plan/sheet-minutes.ts';
 import type { ShownEvening, ShownStep } from '#lib/plan/shown.ts';
-import { intro, type Step, type Weakness } from '#lib/plan/types.ts';
+import { closingQuiz, intro, type Step, summary, type Weakness } from '#lib/plan/types.ts';
 import { puzzleListHref } from '#lib/puzzles/listed.ts';
 import { retryAddress, usualRound } from '#lib/quiz/address.ts';
-import type { EveningNow, StepNow } from './evenings.ts';
+import type { EveningNow, StepNow } from './evening-now.ts';
 import { tasksOf } from './task.ts';
 
 const whyAgain: Readonly<Record<Weakness, string>> = {
@@ -34,19 +35,25 @@ const pages = {
   break: { name: 'Break', href: '/plan/break', title: 'Take a break', about: '' },
 } as const;
 
+const misses = { id: '', name: 'Your misses', about: 'All that you get wrong tonight, once more.', href: '/review' };
+
 function lessonWords({ slug, passages }: Extract<Step, { kind: 'lesson' }>, isDone: boolean): Words {
   const lesson = lessonBySlug(slugNow(slug));
   const name = lesson?.title ?? slug;
   const isFirst = passages.includes(intro);
   const about = isFirst ? lesson?.question : lesson?.headings.find(({ anchor }) => passages.includes(anchor))?.text;
-  const verb = isFirst || isDone ? 'Read' : 'Continue';
-  return { id: slug, title: `${verb} “${name}”`, name, about: about ?? '', href: `/lessons/${slug}`, passages };
+  const page = { id: slug, name, href: `/lessons/${slug}`, passages };
+  // A sitting deals the summary of a chapter that it has no time for, with at most a few sections.
+  if (!isFirst && passages.includes(summary) && !passages.includes(closingQuiz))
+    return { ...page, title: `Read “${name}”`, about: 'Only its main points.' };
+  return { ...page, title: `${isFirst || isDone ? 'Read' : 'Continue'} “${name}”`, about: about ?? '' };
 }
 
 function wordsOf({ step, state, cardsLeft }: StepNow): Words {
   const isDone = state === 'done';
   switch (step.kind) {
     case 'cards': {
+      if (step.isMisses) return { ...misses, title: `${isDone ? 'Went' : 'Go'} over your misses` };
       const count = cardsOf(state === 'open' ? cardsLeft.length : step.cards.length);
       const verb = (step.areNew ? ['Learn', 'Learnt'] : ['Recall', 'Recalled'])[Number(isDone)];
       return {
@@ -111,6 +118,12 @@ function wordsOf({ step, state, cardsLeft }: StepNow): Words {
     }
     case 'lesson':
       return lessonWords(step, isDone);
+    case 'sheet':
+      return {
+        id: '',
+        ...pages.sheet,
+        ...(step.minutes <= minutesForFirstPage && { about: 'Its first page is enough.' }),
+      };
     default:
       return { id: '', ...pages[step.kind] };
   }

@@ -131,21 +131,12 @@ describe('the settings', () => {
     await storeLessonRead(user, 'seat-14a', now);
     await storeSettings(user, { ...(await findSettings(user))!, interview: interview.date, minutes: 180 }, then);
     const begun = await startTonight(user, then, tomorrow);
-    expect(begun.steps.slice(0, 3).map(({ kind, id }) => id || kind)).toEqual(['redis', 'redis-lock', 'fencing']);
-    expect(minutesLeft(begun)).toBeGreaterThan(170);
+    expect(begun.steps.slice(0, 3).map(({ kind, id }) => id || kind)).toEqual(['booking', 'redis', 'redis-lock']);
+    expect(minutesLeft(begun)).toBeGreaterThan(150);
     const { evening: morning } = await loadTonight(user, interview.start + 1, interview);
     expect(morning.steps.map(({ kind, id }) => id || kind)).toEqual(['cards', 'redis', 'fencing', 'sheet']);
     await storeEnding(user, 'well', false, interview.date, interview.start + 2);
     expect(await findSettings(user)).toMatchObject({ interview: null, minutes: 25 });
-  });
-
-  test('end a sitting on the day itself with the cheat sheet, once', async () => {
-    const user = await newLearner(today.date);
-    const { steps } = await startTonight(user, now, today);
-    await endStepAt(user, today, steps.length - 1, 'done', now);
-    await replanTonight(user, now, today);
-    const sheets = (await runningEvening(user, today))!.steps.filter(({ kind }) => kind === 'sheet');
-    expect(sheets).toMatchObject([{ state: 'done' }]);
   });
 
   test.each([25, 60])(
@@ -160,8 +151,8 @@ describe('the settings', () => {
       await storeSettings(user, { ...settings, minutes: 60 }, now + 1);
       await replanTonight(user, now + 1, today);
       const { evening, plan } = await loadTonight(user, now + 2, today);
-      expect(stepAt(evening).id).toBe('use-cases');
-      expect(plan.leftOut.lessons).toEqual([]);
+      expect(plan.tonight.find(({ kind }) => kind === 'lesson')).toMatchObject({ slug: 'common-mistakes' });
+      expect(minutesLeft(evening)).toBeGreaterThan(45);
     },
   );
 

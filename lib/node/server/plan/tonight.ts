@@ -1,20 +1,24 @@
 // Tonight for one learner: the steps of the plan, or of the evening they have begun, with the texts and links that a
 // page needs.
 import 'server-only';
+import { defaultDepth } from '#lib/cards/depth.ts';
 import { addDays, type Day, dayAt, type LocalDay } from '#lib/day.ts';
 import type { StoredSettings } from '#lib/node/store/plans.ts';
 import { isImminent } from '#lib/plan/dates.ts';
 import { minutesOf } from '#lib/plan/minutes.ts';
 import { minutesToSave, type OfferedMinutes } from '#lib/plan/planner/cuts.ts';
-import type { ShownEvening, ShownStep } from '#lib/plan/shown.ts';
+import { planFor } from '#lib/plan/planner/plan.ts';
+import { sittingsOffered } from '#lib/plan/settings.ts';
+import type { OfferedSitting, ShownEvening, ShownStep } from '#lib/plan/shown.ts';
 import { cardsIn, type Evening, hasCuts, type Plan, type Step } from '#lib/plan/types.ts';
 import { readSettings } from '../request/reads.ts';
 import { loadCandidates } from './candidates.ts';
 import { readDayPlan, stepsLeft } from './day-plan.ts';
 import { withEarlierQuestions } from './earlier-questions.ts';
-import { beginEvening, type EveningNow, eveningNow, isOpen, replaceOpenSteps, type StepNow } from './evenings.ts';
+import { type EveningNow, isOpen, type StepNow } from './evening-now.ts';
+import { beginEvening, eveningNow, replaceOpenSteps } from './evenings.ts';
 import { finishedEvenings } from './history.ts';
-import { type LoadedPlan, loadPlan } from './plan.ts';
+import { type LoadedPlan, loadPlan, loadProgress } from './plan.ts';
 import { withReadingProgress } from './reading-progress.ts';
 import { shownEvening } from './shown-evening.ts';
 
@@ -104,7 +108,9 @@ export async function loadTonight(userId: string, now: number, day: LocalDay): P
 }
 
 const offerOf = ({ settings, plan, planWith }: LoadedPlan): OfferedMinutes =>
-  settings && hasCuts(plan.leftOut) ? minutesToSave(settings.minutes, plan.leftOut, planWith) : undefined;
+  settings && !plan.isSitting && hasCuts(plan.leftOut)
+    ? minutesToSave(settings.minutes, plan.leftOut, planWith)
+    : undefined;
 
 export type WholePlan = Pick<Plan, 'leftOut'> & Readonly<Record<'finished' | 'coming', readonly Evening[]>>;
 
@@ -120,6 +126,16 @@ export async function wholePlan(userId: string, settings: StoredSettings, tonigh
     coming: coming.filter(({ date }) => settings.interview === null || date < settings.interview),
     leftOut: tomorrow.leftOut,
   };
+}
+
+/** The sittings that this learner would get if their interview were tomorrow. */
+export async function offeredSittings(userId: string, now: number, day: LocalDay): Promise<readonly OfferedSitting[]> {
+  const progress = { ...(await loadProgress(userId, now, day)), startedOn: day.date };
+  const settings = { interview: addDays(day.date, 1), level: (await readSettings(userId))?.level ?? defaultDepth };
+  return sittingsOffered.map((minutes) => {
+    const steps = planFor(progress, { ...settings, minutes }).tonight.map(notBegun);
+    return { minutes, evening: shownEvening({ date: day.date, steps }, day) };
+  });
 }
 
 export async function runningEvening(userId: string, day: Day): Promise<ShownEvening | null> {

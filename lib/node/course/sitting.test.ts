@@ -1,0 +1,128 @@
+// The sitting for an interview tomorrow, planned from the real course.
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { sitting, sittingQuiz } from '#content/sitting.ts';
+import { depths } from '#lib/cards/card.ts';
+import { isBeyond } from '#lib/cards/depth.ts';
+import { addDays } from '#lib/day.ts';
+import { minutesOf } from '#lib/plan/minutes.ts';
+import { planFor } from '#lib/plan/planner/plan.ts';
+import { sittingsOffered } from '#lib/plan/settings.ts';
+import { keysReadIn, passageKey, summary } from '#lib/plan/types.ts';
+import { askedIn, live } from './learner.fixture.ts';
+import { openPath } from './open-path.ts';
+import { coreOf, passageAt, pathChapters } from './path.ts';
+import { questionById } from './practice/questions.ts';
+import { questionById as quizById } from './quiz/bank.ts';
+import { openSitting } from './sitting.ts';
+
+const newcomer = live({ days: 1, minutes: 5, level: 'senior' }).evenings[0].progress;
+
+function sittingFor(minutes, { level = 'senior', read = [], known = [], said = new Map(), ...more } = {}) {
+  const taught = new Set(read);
+  const path = openPath({ taught, begun: new Set(), said, played: new Set(), exercised: new Set() });
+  const progress = { ...newcomer, ...path, sitting: openSitting(taught, new Set(known)), ...more };
+  return planFor(progress, { interview: addDays(newcomer.today.date, 1), minutes, level }).tonight;
+}
+
+const namesOf = (steps) =>
+  steps.map((step) => (step.isMisses ? 'misses' : (step.slug ?? [step.kind, step.question ?? []].flat().join(' '))));
+
+test.each([
+  [30, 'redis, fencing, redlock-debate, common-mistakes, trade-offs, template which-lock, misses, sheet'],
+  [
+    60,
+    'seat-14a, redis, fencing, redlock-debate, common-mistakes, use-cases, trade-offs, template which-lock, wizard, ' +
+      'quiz, misses, sheet',
+  ],
+  [
+    120,
+    'seat-14a, answer booking, redis, fencing, redlock-debate, common-mistakes, break, use-cases, trade-offs, ' +
+      'template which-lock, sql, idempotency, wizard, quiz, answer which-lock, mock, misses, sheet',
+  ],
+])('a newcomer’s %i minutes have all their parts, in order', (minutes, names) => {
+  for (const level of depths) {
+    const steps = sittingFor(minutes, { level });
+    expect(namesOf(steps).join(', ')).toBe(names);
+    expect(minutesOf(steps)).toBeLessThanOrEqual(minutes);
+    expect(minutesOf(steps)).toBeGreaterThan(0.95 * minutes);
+    const listed = sitting.flatMap(({ lesson, sections = {} }) =>
+      Object.entries(sections).flatMap(([from, anchors]) =>
+        Number(from) > minutes
+          ? []
+          : anchors.flatMap((anchor) => (anchor === 'core' ? coreOf(lesson) : passageKey(lesson, anchor))),
+      ),
+    );
+    expect(new Set(keysReadIn(steps))).toEqual(new Set(listed));
+  }
+});
+
+/** The sections that a step asks about. A chapter's summary stands for its conclusion. */
+function askedBy(step, level) {
+  if (step.kind === 'quiz')
+    return step.questions.map(quizById).map(({ lesson, quiz }) => passageAt(`${lesson}#${quiz.section}`).key);
+  if (step.kind !== 'answer' && step.kind !== 'template') return [];
+  return questionById(step.question)
+    .points.filter((point) => !isBeyond(point.level, level))
+    .map(({ section }) => passageAt(section).key.replace('summarising-the-debate', summary));
+}
+
+describe.each(depths)('at the level %s', (level) => {
+  test.each(sittingsOffered)('%i minutes teach every point and quiz question before they ask it', (minutes) => {
+    const steps = sittingFor(minutes, { level });
+    for (const [at, step] of steps.entries()) {
+      // The seat's point for staff is taught with Redis. An answer in own words leaves out what is still untaught.
+      const asked = askedBy(step, step.question === 'booking' && level === 'staff' ? 'senior' : level);
+      expect(keysReadIn(steps.slice(0, at)), step.kind).toEqual(expect.arrayContaining(asked));
+    }
+  });
+
+  test('two hours teach every point of a common case that is left for the mock', () => {
+    const asked = askedBy({ kind: 'answer', question: 'payments' }, level);
+    expect(keysReadIn(sittingFor(120, { level }))).toEqual(expect.arrayContaining(asked));
+  });
+});
+
+test('the quiz has no half of a pair, and no question that a chapter has just asked', () => {
+  const asked = sittingFor(120).flatMap((step) => (step.kind === 'lesson' ? askedIn(step.slug, step.passages) : []));
+  expect(asked.filter(({ id }) => sittingQuiz.includes(id))).toEqual([]);
+  expect(sittingQuiz.filter((id) => quizById(id).quiz.pair)).toEqual([]);
+});
+
+test('what was done is skipped, and its minutes go to what a longer sitting has next', () => {
+  const steps = sittingFor(60, {
+    read: ['seat-14a', 'redis', 'fencing'].flatMap(coreOf),
+    known: sittingQuiz.slice(1),
+    hasTemplate: true,
+  });
+  expect(namesOf(steps)).not.toEqual(expect.arrayContaining([expect.stringMatching(/^(redis|template)/)]));
+  expect(steps.find(({ kind }) => kind === 'quiz').questions).toEqual(sittingQuiz.slice(0, 1));
+  expect(namesOf(steps)).toContain('answer booking');
+  expect(minutesOf(steps)).toBeGreaterThan(45);
+});
+
+test.each([
+  ['today', 0, {}, undefined],
+  ['last week, and is ready', -7, { isReady: true }, undefined],
+  ['last week', -7, {}, 4],
+  ['today, but only in its template', 0, { isOnlyTemplate: true }, 7],
+])('a question that was answered %s gets these minutes', (_, days, more, minutes) => {
+  const said = new Map([['booking', { on: addDays(newcomer.today.date, days), share: 0.9, ...more }]]);
+  expect(sittingFor(120, { said }).find(({ question }) => question === 'booking')?.minutes).toBe(minutes);
+});
+
+test('whatever was read, a sitting fits its minutes, repeats none of it, and ends on the misses and the sheet', () => {
+  const keys = pathChapters().flatMap(({ lesson, passages }) => passages.map((one) => passageKey(lesson, one.anchor)));
+  fc.assert(
+    fc.property(fc.integer({ min: 5, max: 180 }), fc.subarray(keys), (minutes, read) => {
+      const steps = sittingFor(minutes, { read });
+      expect(minutesOf(steps)).toBeLessThanOrEqual(minutes);
+      expect(keysReadIn(steps).filter((key) => read.includes(key))).toEqual([]);
+      expect(namesOf(steps).slice(-2)).toEqual(['misses', 'sheet']);
+      for (const [at, step] of steps.entries())
+        if (step.kind === 'quiz' || step.kind === 'template')
+          expect([...read, ...keysReadIn(steps.slice(0, at))]).toEqual(expect.arrayContaining(askedBy(step, 'staff')));
+    }),
+    { numRuns: 50 },
+  );
+});

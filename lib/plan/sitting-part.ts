@@ -1,0 +1,19 @@
+// What the sitting for an interview tomorrow is made of. `from` is the length of the shortest sitting that has a part,
+// and `needs` has the keys of the unread passages that must come before it.
+
+type Needy = { readonly needs: readonly string[] };
+type From = { readonly from: number };
+
+export type SittingPart =
+  | {
+      readonly kind: 'lesson';
+      readonly lesson: string;
+      readonly passages: readonly (From & { readonly anchor: string; readonly minutes: number })[];
+    }
+  | (From & { readonly kind: 'answer'; readonly question: string })
+  | (From & Needy & { readonly kind: 'template'; readonly question: string })
+  | (From & Needy & { readonly kind: 'wizard' | 'mock' | 'break' })
+  | (From & {
+      readonly kind: 'quiz';
+      readonly questions: readonly (Needy & { readonly id: string; readonly minutes: number })[];
+    });
