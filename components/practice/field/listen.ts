@@ -16,7 +16,10 @@ const maxSilenceMs = 30_000;
 const minRoundMs = 1_000;
 const maxFailedRounds = 3;
 
-/** Android can report a phrase twice, or again with more words. */
+/**
+ * Android can report a phrase twice, or again with more words. Sources: Chromium's SpeechRecognitionImpl.java, and
+ * https://github.com/JamesBrill/react-speech-recognition/pull/31
+ */
 function withoutRepeats(phrases: readonly string[]): readonly string[] {
   const plain = phrases.map((phrase) => `${phrase.toLowerCase()} `);
   return phrases.filter((_, at) => !plain[at + 1]?.startsWith(plain[at]!));

@@ -1,4 +1,12 @@
 // Finds out where this browser recognises speech: on the device, through its maker's service, or not at all.
+// Chrome and Edge can send audio to a service, unless the page sets `processLocally`. Safari stays on the device where
+// it can, but does not tell the page, so it needs the consent too. Brave, Opera and plain Chromium have no service.
+// Sources:
+// https://developer.mozilla.org/docs/Web/API/SpeechRecognition/processLocally
+// https://learn.microsoft.com/deployedge/microsoft-edge-policies/speechrecognitionenabled
+// https://github.com/WebKit/WebKit, in Source/WebCore/Modules/speech/cocoa/WebSpeechRecognizerTask.mm
+// https://github.com/brave/brave-browser/issues/3725, https://github.com/Fyrd/caniuse/pull/4921
+// https://github.com/mdn/web-speech-api/issues/61
 
 type Quality = 'dictation' | 'command';
 type Options = { readonly langs: readonly string[]; readonly processLocally: true; readonly quality: Quality };

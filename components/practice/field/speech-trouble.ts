@@ -1,4 +1,6 @@
-// What to tell the learner when the browser stops listening by itself.
+// What to tell the learner when the browser stops listening by itself. Safari refuses if the system's recogniser is
+// unavailable (WebKit's SpeechRecognitionPermissionManager.cpp), and inside some apps:
+// https://github.com/openhab/openhab-ios/issues/1277
 
 /** `isLasting`: another press would fail in the same way. */
 export type SpeechTrouble = { readonly message: string; readonly isLasting: boolean };

@@ -22,7 +22,10 @@ export type Dictation = {
   readonly abort: () => void;
 };
 
-/** Some browsers neither listen nor report an error. That looks the same as a learner who thinks first. */
+/**
+ * Some browsers neither listen nor report an error. That looks the same as a learner who thinks first. An iPhone's
+ * home-screen app is one: https://github.com/JamesBrill/react-speech-recognition/issues/104
+ */
 const maxWaitForWordsMs = 12_000;
 
 /** What earlier fields have found out. It lasts until the page is loaded again. */

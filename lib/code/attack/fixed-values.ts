@@ -1,6 +1,15 @@
 // Finds out whether the lock depends on something that every search keeps fixed, such as the host name, or on an
 // event that no search has. Single runs change what the code has used for one process, and compare the result. They
 // prove no bug: only the user knows whether that value can differ.
+// - `os`, `process`, environment variables, `__dirname` and a stub's values get other texts, and the words that the
+//   code compares them with. A setting also counts if the code crashes with every other value.
+// - The date and the time zone change, and random numbers are very low or very high.
+// - The work returns or throws with `null`, booleans and the code's own literals, or throws before it has a promise.
+// - Events of the process, the client or a stub come before the call or during the work, and a renewal must go on. The
+//   client's status turns to reconnecting once the work has begun.
+// A key that is computed from a setting of `os` or `process`, a property of `globalThis` or the work's `name` counts
+// whatever the runs show. A stub's function of the lock's name alone, such as `md5(name)`, is the same everywhere.
+// entry/fixed-arguments.ts does the same for the caller's arguments.
 import { CodeError, type Ms, type NodeId } from '#lib/lock/index.ts';
 import type { CodeFault } from '../question.ts';
 import type { FixedKind, FixedValues, Variation } from '../runtime/variations.ts';

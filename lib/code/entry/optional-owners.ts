@@ -1,4 +1,5 @@
 // Tries the texts that a caller may pass and the wrapper leaves out, since one of them may be the lock's owner.
+// The search leaves such an owner out, so the headline names it, unless it is declared with a default.
 import { markOf } from './wrapper/arguments.ts';
 import type { OptionalText } from './wrapper/find-arguments.ts';
 import { type Harness, runAside } from './wrapper/harness.ts';

@@ -1,4 +1,5 @@
 // What the code does if its work throws. In a search the work never does, so single runs have to show it.
+// A second try without the lock is a bug. If the code takes or renews the lock between the tries, it is partly checked.
 import type { Belief, CodeAction, CodeRequest } from '#lib/lock/index.ts';
 import type { CodeFault } from '../question.ts';
 import type { CodeProgram } from './program.ts';

@@ -1,4 +1,6 @@
 // What the scripts of package.json install, generate and build first. It runs in a bare clone.
+// A step is repeated if one of its files is missing or has another size, so damage that keeps a size goes unnoticed.
+// A plain `npm install` does not count, since it would keep a half-unpacked package.
 
 import { readFlags } from './flags.mjs';
 import { checkNode } from './installation.mjs';

@@ -50,7 +50,11 @@ export const newVersion = (): number => randomInt(1, 2 ** 31);
 /** The same seed gives the same id, so a repeated request adds no device. */
 export const deviceId = (seed: string = randomUUID()): string => signatureOf(`device ${seed}`).slice(0, 16);
 
-/** For a device that came with a cookie or a proof of an earlier release, which name no device. */
+/**
+ * For a device that came with a cookie or a proof of an earlier release, which name no device. The token's id stands
+ * for one, so a copy from before its last renewal counts as another device. Those releases gave all of a guest's
+ * devices one proof. It ends when one of them signs out, and the others get a new one with their cookie.
+ */
 export const oldDeviceId = (seed?: string): string => `old-${deviceId(seed)}`;
 export const isOldDevice = (id: string): boolean => id.startsWith('old-');
 
