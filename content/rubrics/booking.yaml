@@ -22,6 +22,7 @@ points:
     card:
       q: Two servers sell seats from one database. What do you ask before you add a lock?
       a: Can the database refuse the second buyer by itself?
+      remember: Selling a seat needs no distributed lock, because the shared database can refuse the second buyer.
     ways:
       - id: database
         says: The shared database decides, and refuses the second buyer.
@@ -81,6 +82,7 @@ points:
     card:
       q: Two requests both read seat 14A as free. How do you write so that only one gets it?
       a: Hold the seat only where it is free or expired. Confirm only if your hold is still valid.
+      remember: To sell a seat once, update it only if it is free, and check the row count.
     condition:
       names:
         status: '\w*(?:status|state)'
@@ -176,6 +178,7 @@ points:
     card:
       q: A script skips your booking code and inserts a second ticket for one seat. What should stop it?
       a: A unique constraint on flight and seat in the tickets table.
+      remember: A unique constraint on flight and seat stops a second ticket, whichever code inserts it.
     ways:
       - id: flight-and-seat
         says: Tickets are unique on exactly flight and seat.
@@ -221,6 +224,7 @@ points:
     card:
       q: How do you keep a seat for ten minutes of checkout without holding a lock?
       a: Store the order and an expiry in the row. Confirm only if that hold is still valid.
+      remember: Hold a seat for ten minutes. Confirming and any clean-up must check that it is still the same hold.
     ways:
       - id: stored
         says: She gets ten minutes, and confirming and any clean-up check it’s still her hold.
@@ -284,6 +288,7 @@ points:
     card:
       q: A seat hold may expire during payment. In what order do you handle the card and the seat?
       a: Authorise the card, confirm the seat, then capture. Give each call an id that its retries repeat.
+      remember: Authorise the card, confirm the seat, then capture, and reuse the idempotency keys on every retry.
     needs:
       [
         'auth|authori[sz]\w+|preauth\w*|capt[ur]{2}\w*|refund\w*|void\w*|(?:charg|money|card|pay)\w* ~ after ~ (?:confirm|sold|seat)\w*|confirm\w* ~ (?:then|before) ~ (?:charg\w+|money)',
@@ -337,6 +342,7 @@ points:
     card:
       q: A conditional update already protects each seat. What does a Redis lock in front of it add?
       a: Only less contention. If the lock fails, requests slow down, but no seat is sold twice.
+      remember: A queue or lock in front of a seat only cuts contention. The database must still check each sale.
     ways:
       - id: load
         says: It cuts contention, and the database still checks each sale.

@@ -22,6 +22,7 @@ points:
     card:
       q: A popular cache entry expires. How do you stop thousands of requests from running the same query?
       a: Take a lock for that entry. Only the winner rebuilds it.
+      remember: To stop a cache stampede, only the request that wins `SET NX` on a shared key rebuilds the entry.
     ways:
       - id: lock-winner
         says: One request does, by winning `SET NX` on a key all servers share.
@@ -88,6 +89,7 @@ points:
     card:
       q: One request is rebuilding a popular cache entry. What do the other requests do?
       a: They serve the stale copy. If there is none, they wait briefly and check the cache again.
+      remember: While a cache entry is rebuilt, serve the old copy from a key that outlives its refresh time.
     ways:
       - id: old-copy
         says: They get the old list, from a key that outlives its refresh time.
@@ -138,6 +140,7 @@ points:
     card:
       q: A cache rebuild takes two seconds. What TTL do you give its lock, and why?
       a: About ten seconds. That outlasts a slow rebuild and frees the lock soon after a crash.
+      remember: Set a short TTL together with a cache’s rebuild lock, so that a dead rebuilder does not block the refresh.
     setsLease: true
     ways:
       - id: short-ttl
@@ -204,6 +207,7 @@ points:
     card:
       q: You missed the cache and have just won the lock to rebuild the entry. What do you do first?
       a: Check the cache again. The previous holder may have just rebuilt the entry.
+      remember: After winning the lock to rebuild a cache entry, check the cache again before you query.
     onlyWith: lock
     ways:
       - id: under-lock
@@ -246,6 +250,7 @@ points:
     card:
       q: Why is a simple lock on one Redis enough for rebuilding a cache entry?
       a: If the lock fails, a second rebuild only wastes one query.
+      remember: A cache’s rebuild lock needs no fencing, because a second rebuild only wastes one query.
     onlyWith: lock
     ways:
       - id: harmless
@@ -273,6 +278,7 @@ points:
     card:
       q: Your Redis cache is down, and so are its rebuild locks. What protects the database from a stampede?
       a: Requests on each server share one running query for the entry. This is called single flight.
+      remember: When the cache is down, let each server’s requests share one query, which caps the database’s load.
     ways:
       - id: shared-query
         says: It sees forty queries at once, since each server’s requests share one.

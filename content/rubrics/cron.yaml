@@ -23,6 +23,7 @@ points:
     card:
       q: Ten instances schedule the same nightly job. Which unique key lets only one start it?
       a: The job name plus the scheduled time, not the current time.
+      remember: A lasting unique key on job and scheduled time lets only one instance run a nightly job.
     condition:
       names:
         last: 'last_?(?:run|fire|sched|slot|date|day|tick)\w*'
@@ -113,6 +114,7 @@ points:
     card:
       q: In which two ways can a cron job run twice under a lock with a TTL?
       a: A short job releases it before a slow clock fires. A long job outlasts the TTL.
+      remember: 'A lock alone does not make a job run once: a quick job releases it, and a late instance runs the job too.'
     onlyWith: lock
     ways:
       - id: free-again
@@ -153,6 +155,7 @@ points:
     card:
       q: How can other instances tell that a nightly job crashed halfway?
       a: Its row has a start time, but no end time by the deadline.
+      remember: When a nightly job’s heartbeat stops, another instance takes the run over with a conditional update.
     ways:
       - id: overdue
         says: Another instance takes over with a conditional update once the heartbeat stops.
@@ -206,6 +209,7 @@ points:
     card:
       q: How do you make a job that e-mails every customer safe to run again?
       a: Keep a unique row for each customer and run. Skip those marked as sent.
+      remember: To rerun a mailing safely, save a record for each customer and date as you send each mail.
     ways:
       - id: row-each
         says: I save a record per customer and date, mail by mail.
@@ -259,6 +263,7 @@ points:
     card:
       q: After a crash, a job cannot tell whether it sent an e-mail. What decides whether to resend it?
       a: Which does more harm, a missing e-mail or a duplicate.
+      remember: If a crash leaves a mail in doubt, decide which is worse. For a statement, a duplicate beats a missing one.
     ways:
       - id: resend
         says: It resends, because a missing statement is worse than a duplicate.
@@ -294,6 +299,7 @@ points:
     card:
       q: A job records every e-mail after sending it. Why can it still not promise exactly once?
       a: It can crash after sending an e-mail and before recording it.
+      remember: No job can promise to send a mail exactly once, because sending and recording are two steps.
     ways:
       - id: gap-remains
         says: I can’t promise that, because sending and recording are two steps.

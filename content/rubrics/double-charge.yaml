@@ -22,6 +22,7 @@ points:
     card:
       q: A billing job charged customers twice, and it runs again soon. What do you do first?
       a: Pause it. A late charge is easier to repair than a double one.
+      remember: When customers are charged twice, first pause billing, and resume it only after the fix.
     ways:
       - id: pause
         says: I pause it, and resume billing after the fix is in.
@@ -61,6 +62,7 @@ points:
     card:
       q: Customers were charged twice, but your table shows one payment each. How do you find them all?
       a: Export the provider’s charges, and group them by invoice.
+      remember: To find every double charge, export the provider’s charges and match them by invoice id.
     needs: ["provider|psp|gateway|stripe|adyen|processor|acquirer|settlement|bank"]
     ways:
       - id: by-invoice
@@ -109,6 +111,7 @@ points:
     card:
       q: An invoice was charged twice. What evidence tells a retry from two overlapping workers?
       a: The keys, times and senders of its two requests.
+      remember: To find the cause of a double charge, reconstruct from evidence, such as logs, what sent each request.
     ways:
       - id: compare
         says: I reconstruct what sent an invoice’s two requests, for example from logs.
@@ -138,6 +141,7 @@ points:
     card:
       q: How do you make a script that refunds double charges safe to run again?
       a: Tie each refund to the extra charge’s id, for example as its idempotency key.
+      remember: Make each refund’s idempotency key from the extra charge’s id, so that a rerun refunds nothing twice.
     needs: ['refund\w*|void\w*|revers\w+|credit\w*|back|reimburs\w+']
     ways:
       - id: keyed
@@ -185,6 +189,7 @@ points:
     card:
       q: A retry after a timeout charged invoices twice. What must change before billing resumes?
       a: Every try for an invoice sends the same idempotency key.
+      remember: To prevent double charges, give each invoice one idempotency key that stays the same across retries and runs.
     ways:
       - id: invoice-key
         says: Each invoice gets one idempotency key, the same across retries and runs.
@@ -247,6 +252,7 @@ points:
     card:
       q: Why does an alert on duplicate rows in your payments table miss double charges?
       a: A charge whose reply was lost may be recorded only at the provider.
+      remember: To notice double charges before customers do, alert when your payments differ from the provider’s records.
     needs:
       [
         'alert\w*|alarm\w*|pages?|paging|monitor\w*|daily|nightly|hourly|(?:every|each) (?:day|night|morning|hour|run)|regular\w*|periodic\w*|reconciliation|next time',

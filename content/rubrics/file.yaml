@@ -22,6 +22,7 @@ points:
     card:
       q: Two workers read the same object, change it and write it back with plain puts. What happens?
       a: Both puts succeed, and the later one silently erases the earlier change.
+      remember: If two workers read the same file and both upload a changed copy, the later upload erases the earlier.
     ways:
       - id: overwritten
         says: Both read one manifest, so the later put overwrote the earlier.
@@ -59,6 +60,7 @@ points:
     card:
       q: How do you replace a shared object in S3 without erasing another writer’s change?
       a: Put with `If-Match` and the ETag you read. After a 412, read again; redo the change if it is missing.
+      remember: Replace a shared file with `If-Match` and the ETag that you built on, and rebuild if it is refused.
     ways:
       - id: etag-read
         says: It sends `If-Match` with the ETag it built on, and rebuilds if refused.
@@ -130,6 +132,7 @@ points:
     card:
       q: How do you change several files in an object store so that readers see all the changes or none?
       a: Write new files under new names, then conditionally replace one pointer to them.
+      remember: Upload changed files under new, unique names, and then switch the manifest that lists them.
     ways:
       - id: new-names
         says: I upload them under new, unique names, then commit, leaving other files alone.
@@ -173,6 +176,7 @@ points:
     card:
       q: A conditional put already protects the result of a long job. What does a lock add?
       a: It saves duplicate work. Losing the lock costs CPU time but no data.
+      remember: If the store checks a condition on every commit, a lock only saves work, and its failure loses no data.
     onlyWith: lock
     ways:
       - id: only-cpu
@@ -205,6 +209,7 @@ points:
     card:
       q: A job takes four minutes. How can its lock last that long and still be free soon after a crash?
       a: Use a 30-second TTL and renew every 10 seconds. Stop working if renewal fails.
+      remember: A lock for minutes of work is a short lease, which its holder renews well before it expires.
     onlyWith: lock
     setsLease: true
     ways:
@@ -264,6 +269,7 @@ points:
     card:
       q: A compaction has replaced a table’s small files. When can you delete them?
       a: Only when no running query or job can still need them.
+      remember: Delete a file only when no manifest has listed it for longer than any query or compaction takes.
     ways:
       - id: later
         says: I wait until they’ve been unlisted for longer than queries and compactions take.

@@ -22,6 +22,7 @@ points:
     card:
       q: How do you prevent overselling a stock count without a distributed lock?
       a: Decrement it in one update, only where stock is above zero. A unique key allows one order per customer.
+      remember: To avoid overselling, decrement `WHERE stock > 0`, and check the row count.
     condition:
       names:
         wanted: '\$(?:n|qty|quantity|requested|wanted)'
@@ -101,6 +102,7 @@ points:
     card:
       q: A million buyers want a thousand items. How do you keep the database from overloading?
       a: A waiting room admits only as many as it can serve, and closes when the stock is gone.
+      remember: In a flash sale, a waiting room admits buyers in small batches, so that the database stays up.
     ways:
       - id: waiting-room
         says: A waiting room queues buyers, and admits them in small batches.
@@ -141,6 +143,7 @@ points:
     card:
       q: How do you limit each customer to one item in a flash sale?
       a: Put a unique constraint on sale and customer. Insert the order and decrement in one transaction.
+      remember: For one item per customer, make orders unique by customer, in the transaction that takes the stock.
     ways:
       - id: unique
         says: Orders are unique per customer, inside the stock’s transaction.
@@ -188,6 +191,7 @@ points:
     card:
       q: A flash-sale buyer reserves an item and never pays. How does it get back on sale?
       a: The reservation expires. One atomic step cancels it and returns its unit.
+      remember: Restock an unpaid order only in the transaction that cancels it while pending, and refuse late payments.
     ways:
       - id: cancel
         says: After five minutes, only the transaction changing “pending” to “cancelled” restocks, and late payments fail.
@@ -246,6 +250,7 @@ points:
     card:
       q: In a flash sale, every order updates the same stock row. How do you get more sales per second?
       a: Shorten the transaction, batch several sales into one update, or split the stock across rows.
+      remember: Sales take turns on a stock row, so each must lock it for only milliseconds.
     ways:
       - id: one-row
         says: Sales take turns on it, for milliseconds each.
@@ -296,6 +301,7 @@ points:
     card:
       q: You count flash-sale stock down in Redis. Why must the database still check each sale?
       a: A Redis failover can lose decrements, which leaves its count too high.
+      remember: A stock count in Redis can drift, so the database checks its own stock on each sale.
     ways:
       - id: database
         says: The database wins, since it checks its own stock on each sale.

@@ -22,6 +22,7 @@ points:
     card:
       q: A hotel sells room types for stays that can overlap. How do you store its stock?
       a: One row per room type and night, with the number of rooms left.
+      remember: Keep a hotel’s stock in one row per night. A stay takes each of its nights, but not the check-out day.
     ways:
       - id: stock-rows
         says: Each takes a stock row per night, excluding check-out day.
@@ -76,6 +77,7 @@ points:
     card:
       q: Two guests both see one hotel room left for a night. How do you write so that only one gets it?
       a: Subtract one in an update with the condition `rooms > 0`, and check that the row changed.
+      remember: To avoid overbooking a night, decrement its stock `WHERE rooms_left > 0`.
     condition:
       names:
         wanted: '\$(?:n|qty|quantity|rooms|requested|wanted)'
@@ -152,6 +154,7 @@ points:
     card:
       q: Your conditional update for a five-night stay changes four rows and raises no error. What must your code do?
       a: Roll back the transaction. Commit only if the row count equals the number of nights.
+      remember: Book a stay in one transaction, and commit only after checking that you got every night.
     ways:
       - id: roll-back
         says: I commit only after checking that I got all five nights.
@@ -204,6 +207,7 @@ points:
     card:
       q: Two hotel bookings each lock several of the same nights. How do you prevent a deadlock?
       a: Lock the rows in the same order everywhere, such as by date.
+      remember: Bookings cannot deadlock if each explicitly locks its nights in date order.
     ways:
       - id: by-date
         says: Every booking explicitly locks its nights in date order.
@@ -251,6 +255,7 @@ points:
     card:
       q: How do you keep five hotel nights for a guest who is paying, without an open transaction?
       a: Commit a hold with an expiry. Confirm it only while it is valid; otherwise return the nights once.
+      remember: Free an expired hold’s nights in one transaction, only if they are still held, and refuse late payments.
     ways:
       - id: stored
         says: After ten minutes, one transaction frees them only if still held, and late payments fail.
@@ -306,6 +311,7 @@ points:
     card:
       q: A hotel booking lowers a stock count. How do you stop a retry from lowering it again?
       a: Insert the request’s reservation id under a unique constraint, in the same transaction.
+      remember: A retried booking repeats its idempotency key, which is unique and commits with the booking.
     ways:
       - id: form-id
         says: The form repeats its idempotency key, which is unique in the booking’s commit.

@@ -22,6 +22,7 @@ points:
     card:
       q: How do the replicas of a Kubernetes operator choose a leader without another service?
       a: They compete for a Lease object. The holder renews it, and the others wait for it to expire.
+      remember: In Kubernetes, one pod holds a short Lease and renews it often, while the standbys wait for it to expire.
     setsLease: true
     ways:
       - id: kubernetes-lease
@@ -74,6 +75,7 @@ points:
     card:
       q: A Kubernetes Lease names one holder. How can two pods still act as leader?
       a: The old holder was paused, and continues before it notices that it lost the Lease.
+      remember: Even after a correct election, two pods can be reconciling, because the old leader may be frozen.
     ways:
       - id: can-overlap
         says: Two can, because the old leader may be frozen when it loses its role.
@@ -111,6 +113,7 @@ points:
     card:
       q: Two operator pods call a cloud API for the same resource. Where should the idempotency key come from?
       a: From the resource’s UID and the operation, so every pod and every retry sends the same key.
+      remember: An operator makes each cloud call’s idempotency key from the resource’s UID, and from nothing that changes.
     ways:
       - id: uid-key
         says: The idempotency key comes from the resource’s UID, with nothing that changes.
@@ -176,6 +179,7 @@ points:
     card:
       q: An operator’s update fails because its `resourceVersion` is stale. What should it do next?
       a: Read the object again and decide again. It must not force its old change through.
+      remember: When a status write conflicts on `resourceVersion`, the pod must reread and recompute the status.
     ways:
       - id: conflict
         says: Its `resourceVersion` conflicts, so the pod rereads and recomputes the status.
@@ -222,6 +226,7 @@ points:
     card:
       q: What lets a new operator leader safely repeat a half-finished reconcile?
       a: Each run compares desired with actual state and does only the missing steps, each safe to repeat.
+      remember: To resume after a crash, an operator compares the spec with the cloud, and adds only what is missing.
     ways:
       - id: compare
         says: It compares the spec with the cloud, and adds what is missing.
@@ -260,6 +265,7 @@ points:
     card:
       q: client-go reports that your pod has lost its Lease. What stops the work that is still running?
       a: Your own code must, usually by exiting the process.
+      remember: A Kubernetes leader that cannot renew exits at a deadline that is shorter than its Lease.
     ways:
       - id: exits
         says: It exits at a renew deadline that is shorter than the Lease.

@@ -22,6 +22,7 @@ points:
     card:
       q: A leader renews a 15 s lease every 5 s, then crashes. When can another node take over?
       a: After 10 to 15 s, when the lease expires.
+      remember: A leader renews a short lease several times per TTL, and a standby takes over once it has expired.
     setsLease: true
     ways:
       - id: lease
@@ -71,6 +72,7 @@ points:
     card:
       q: Why can a correct leader election still leave two active leaders?
       a: A paused leader does not know that it was replaced. It wakes up and continues.
+      remember: Even after a correct election, two nodes can believe that they lead, because the old leader may be frozen.
     ways:
       - id: can-overlap
         says: Two can, because the old leader may be frozen when it loses its role.
@@ -112,6 +114,7 @@ points:
     card:
       q: A replaced leader wakes up and writes. How does the store know to refuse it?
       a: The write’s epoch is lower than the highest one the store has seen.
+      remember: The store stops a replaced leader by rejecting lower fencing tokens, which come from the election.
     condition:
       names:
         mine: '\$\w+|(?:my|incoming|req|request|msg|cmd|write|writer)[_.]?(?:epoch|term|token|gen\w*)|mine'
@@ -204,6 +207,7 @@ points:
     card:
       q: Why does a new leader write its epoch to the store before it reads?
       a: Otherwise the store could still accept the old leader’s write after that read.
+      remember: A new leader records its fencing token in the store first, and only then reads and plans.
     ways:
       - id: seal
         says: It records its fencing token in the store, then reads and plans.
@@ -240,6 +244,7 @@ points:
     card:
       q: A leader cannot renew its lease. When should it stop, and which clock tells it?
       a: Before the lease expires, timed on a monotonic clock from sending the last successful renewal.
+      remember: A leader that cannot renew its lease stops before the TTL is up, timed on its monotonic clock.
     ways:
       - id: before-expiry
         says: It stops before the TTL is up, timed on its monotonic clock.
@@ -295,6 +300,7 @@ points:
     card:
       q: A leader is shutting down for a deployment. When does it release its lease?
       a: After its work has finished. Otherwise that work overlaps with the next leader’s.
+      remember: At shutdown, a leader finishes its writes, and then releases its lease so that another can start at once.
     ways:
       - id: finish-first
         says: It finishes its writes, then releases the lease for a clean handover.

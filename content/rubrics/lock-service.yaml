@@ -22,6 +22,7 @@ points:
     card:
       q: Which calls does a lock service offer, and what does a grant return?
       a: Open a session, acquire, renew and release. Each grant returns a fencing token.
+      remember: A lock service grants a short lease that is renewed often, and a fencing token that never resets.
     ways:
       - id: rising-token
         says: You get a short lease, renewed often, and a replicated fencing token that never resets.
@@ -82,6 +83,7 @@ points:
     card:
       q: How does a lock service keep a late release from freeing the next holder’s lock?
       a: It stores the owner and token, and releases only if both match.
+      remember: A lock service compares the caller’s unique holder id and releases the lock in one step.
     ways:
       - id: owner-matches
         says: I match the caller’s unique holder id and delete, in one step.
@@ -129,6 +131,7 @@ points:
     card:
       q: A lock service’s leader dies just after confirming a grant. Why does the grant survive under Raft?
       a: A majority stored it before the reply, so every future leader has it.
+      remember: A lock service confirms a grant only once a majority of its servers has it on disk.
     ways:
       - id: majority
         says: A majority of the servers had it on disk when I confirmed.
@@ -172,6 +175,7 @@ points:
     card:
       q: A partition splits five lock servers into three and two. Which of them can grant locks?
       a: Only the three. The other two cannot reach a majority.
+      remember: When the network splits a lock service, only the side with a majority grants and renews locks.
     ways:
       - id: majority-only
         says: Only the side with a majority grants and renews locks.
@@ -215,6 +219,7 @@ points:
     card:
       q: How do the servers of a lock service agree on lease expiry, even across a failover?
       a: The leader commits each expiry to the log. A new leader gives every lease a full TTL.
+      remember: A lock service’s new leader gives each lease a full TTL again, and expires it through the log.
     ways:
       - id: full-ttl
         says: Each gets a full TTL again, and expires through the log.
@@ -254,6 +259,7 @@ points:
     card:
       q: A lock service never sees its clients’ database writes. What stops a write from an expired holder?
       a: The database must check the fencing token and refuse old ones.
+      remember: A lock service cannot stop a late write. The database must atomically reject tokens below its highest.
     condition:
       names:
         mine: '\$\w+|(?:my|incoming|req|request|write|writer)[_.]?(?:epoch|token|fence|gen\w*)|mine'
@@ -330,6 +336,7 @@ points:
     card:
       q: Name three ways to reduce the load on a lock service’s leader.
       a: Renew per session, wake one waiter at a time, and shard by lock name.
+      remember: To scale a lock service, batch the renewals and shard the locks, so that each leader has less to do.
     ways:
       - id: less-work
         says: I batch renewals and shard the locks, so each leader has less to do.

@@ -23,6 +23,7 @@ points:
     card:
       q: How does a worker take an hour-long job from a table without locking the row for an hour?
       a: It writes an owner and an expiry in one atomic update, commits, then works.
+      remember: A worker checks and claims a job’s row in one atomic step, and commits before it starts the work.
     ways:
       - id: atomic-update
         says: A worker checks and claims the row atomically, then commits before working.
@@ -73,6 +74,7 @@ points:
     card:
       q: A job takes an hour. How do you notice within a minute that its worker has died?
       a: Give it a one-minute lease that the worker must keep renewing.
+      remember: A long job has a short lease, renewed several times per TTL, which expires by the server’s clock.
     setsLease: true
     ways:
       - id: renewed
@@ -125,6 +127,7 @@ points:
     card:
       q: A paused worker wakes up after its job was taken over. What stops it from saving its result?
       a: Every write requires the current attempt number, which the takeover incremented.
+      remember: Save a job’s result only if the worker’s fencing token is still current. Every claim changes that token.
     condition:
       names:
         mine: '\$(?!max|limit)\w+|my_?\w+|mine'
@@ -205,6 +208,7 @@ points:
     card:
       q: A worker dies 55 minutes into a one-hour job. What saves the next worker from starting again?
       a: A checkpoint in shared storage, saved after each unit of work.
+      remember: A long job saves a shared checkpoint after each part’s output, so that the next worker can resume.
     ways:
       - id: resume
         says: It resumes from a shared checkpoint, saved after each part’s output.
@@ -250,6 +254,7 @@ points:
     card:
       q: A job that may be retried calls a billing service. What goes into the idempotency key?
       a: The job id and the step, but not the attempt number.
+      remember: To bill a job once, use its id as the idempotency key, and resend until billing confirms.
     ways:
       - id: job-key
         says: The job id is the idempotency key, resent until billing confirms.
@@ -292,6 +297,7 @@ points:
     card:
       q: One job crashes every worker that takes it over. How do you end the loop?
       a: Limit the attempts, then mark the job as failed and raise an alert.
+      remember: Count a job’s attempts at each claim, and fail it with an alert after a few.
     ways:
       - id: counted-claims
         says: It fails and alerts after a few attempts, counted at each claim.

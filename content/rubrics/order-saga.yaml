@@ -22,6 +22,7 @@ points:
     card:
       q: Stock is reserved and the card is charged, but shipping refuses the order. What do you do?
       a: Compensate in reverse order. Refund the charge, then release the stock.
+      remember: When a service refuses an order, its saga refunds any charge and releases the stock that it reserved.
     ways:
       - id: compensate
         says: I refund any charge, and release the stock that this order reserved.
@@ -63,6 +64,7 @@ points:
     card:
       q: A server dies between two steps of a saga. What lets the order finish?
       a: Saved progress, such as a state row or an outbox event, from which another process continues.
+      remember: A saga stores its progress from the start, so that another worker can resume it after a crash.
     ways:
       - id: state-row
         says: Another worker resumes the workflow, whose progress is persisted from the start.
@@ -125,6 +127,7 @@ points:
     card:
       q: A saga may repeat any call. What is the idempotency key of a step made of?
       a: The order id and the step’s name, such as `order-42:charge`.
+      remember: A saga step’s idempotency key is the order id plus the step, and it commits with that step.
     ways:
       - id: step-key
         says: The idempotency key is order id plus step, committed with the step.
@@ -178,6 +181,7 @@ points:
     card:
       q: A saga’s charge times out. Why can’t you just release the stock and close the order?
       a: The charge may have succeeded. The customer would then pay and get nothing.
+      remember: When a saga step times out, keep trying for a definite answer, and undo nothing meanwhile.
     needs:
       [
         'timeouts?|timing out|unknown|unclear|slow|silen\w+|(?:no|lost|missing) (?:reply|answer|response)|(?:reply|answer|response) is lost|not (?:hear|answer|respond|reply)|nothing comes back|redeliver\w*',
@@ -233,6 +237,7 @@ points:
     card:
       q: An order reserves stock, charges a card and sends a parcel. Why does the parcel go last?
       a: It cannot be undone, so every step that can still refuse must come before it.
+      remember: Shipping cannot be undone, so a saga ships last, after payment and stock are both certain.
     ways:
       - id: last
         says: I ship last, after payment and stock are both confirmed for good.
@@ -278,6 +283,7 @@ points:
     card:
       q: A cancelled order’s refund keeps failing. When may you mark the order as cancelled?
       a: Only when the refund is confirmed. Until then, retry and alert a person.
+      remember: If a refund keeps failing, leave the order open, retry with backoff, and alert a person.
     ways:
       - id: escalate
         says: I leave the order open, retry with backoff, and alert a person.

@@ -22,6 +22,7 @@ points:
     card:
       q: How can a single payment worker charge a card twice?
       a: The charge succeeds, the reply is lost, and the worker retries.
+      remember: After a timeout or an HTTP 500, the card may have been charged, so treat the result as unknown.
     ways:
       - id: unknown
         says: Both cards may be charged, so I treat both calls as unknown.
@@ -60,6 +61,7 @@ points:
     card:
       q: What makes a card charge safe to retry?
       a: The same idempotency key on every retry, so the provider returns the first result.
+      remember: Every resend of a charge, from any worker, must bring the same provider the same idempotency key.
     ways:
       - id: stored-key
         says: The idempotency key is fixed per order, and goes to the same provider.
@@ -133,6 +135,7 @@ points:
     card:
       q: What do you store before you call a payment provider?
       a: A pending row, whose id is the idempotency key. Allow one pending or charged row per order.
+      remember: Before you call a payment provider, commit a row that blocks a second payment for the order, even once paid.
     ways:
       - id: pending-row
         says: Before the call, I commit a row that blocks a second, even once paid.
@@ -187,6 +190,7 @@ points:
     card:
       q: How do you save a payment’s result so that a late worker cannot overwrite it?
       a: Update the row only if it is still pending.
+      remember: Save a payment’s result only if its row is still pending, so that a late worker cannot overwrite it.
     condition:
       names:
         status: '\w*(?:status|state)'
@@ -237,6 +241,7 @@ points:
     card:
       q: A card charge times out. How do you find out what happened?
       a: Retry with the same key or ask the provider. A reconciliation job catches the rest.
+      remember: An unknown payment stays pending until the provider confirms. Stop resending before its key expires.
     ways:
       - id: ask
         says: It stays pending until the provider confirms, and I’m no longer resending.
@@ -277,6 +282,7 @@ points:
     card:
       q: Why can a fencing token not prevent a second card charge?
       a: The resource must check the token, and a payment provider does not.
+      remember: A fencing token cannot stop a second charge, because the payment provider never checks it.
     onlyWith: lock
     ways:
       - id: nothing

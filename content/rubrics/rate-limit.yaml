@@ -22,6 +22,7 @@ points:
     card:
       q: What does a lock around a rate limiter’s counter cost?
       a: Requests queue, each needs two more round trips, and a crashed holder blocks the customer.
+      remember: 'A rate limiter needs no lock: all servers share one count for each customer.'
     ways:
       - id: atomic
         says: The servers share one count per customer, and take no lock.
@@ -64,6 +65,7 @@ points:
     card:
       q: Which two things must a rate limiter do in one atomic Redis step?
       a: Increment the counter, and set its expiry if the key is new.
+      remember: Count a request with one Lua script that increments, and sets the expiry only on a new key.
     ways:
       - id: one-step
         says: One Lua script increments, and sets the expiry only on a new key.
@@ -127,6 +129,7 @@ points:
     card:
       q: A fixed window allows 100 requests a minute. How can a client send 200 in two seconds?
       a: It sends 100 just before the counter resets and 100 just after.
+      remember: A fixed window lets twice the rate limit through around its reset. Limit that burst, or accept it knowingly.
     ways:
       - id: accepted
         says: My fixed window allows all two hundred, which does no harm here.
@@ -187,6 +190,7 @@ points:
     card:
       q: The Redis behind your API’s rate limiter is down. Do you allow requests or refuse them?
       a: Allow them and raise an alert. Refuse only where extra requests are dangerous, such as logins.
+      remember: If a rate limiter’s store is down, time out within milliseconds, fail open and raise an alert.
     ways:
       - id: allow
         says: I time out after a few milliseconds, fail open and raise an alert.
@@ -235,6 +239,7 @@ points:
     card:
       q: One Redis can no longer count all of your API’s requests. What are two ways to scale the limiter?
       a: Shard the counters by customer, or let each server spend a small budget locally.
+      remember: When one Redis cannot count all requests, shard the rate limiter’s counters by customer.
     ways:
       - id: shards
         says: I shard the counters across Redis nodes by customer.

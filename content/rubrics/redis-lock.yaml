@@ -22,6 +22,7 @@ points:
     card:
       q: Why do `NX` and `PX` belong in the same `SET` when you acquire a Redis lock?
       a: A crash between two separate commands would leave a lock that never expires.
+      remember: Acquire a Redis lock with one `SET NX PX`, on a key that is named after the resource.
     ways:
       - id: one-set
         says: Each sends `SET NX PX` on a key named after the report.
@@ -83,6 +84,7 @@ points:
     card:
       q: Why is the host name a poor value for a Redis lock?
       a: Two attempts on one host could release each other’s locks. Use a random value for each attempt.
+      remember: Store a new random value in a Redis lock for every attempt, so that no two holders share one.
     ways:
       - id: random
         says: Each stores a random UUID, new for every attempt.
@@ -144,6 +146,7 @@ points:
     card:
       q: How do you release a Redis lock that may already have passed to another worker?
       a: Compare the value and delete in one step, with a Lua script or `DELEX … IFEQ`.
+      remember: Release a Redis lock with one Lua script, which deletes the key only if it holds your value.
     ways:
       - id: one-step
         says: One Lua script deletes the key if it holds A’s value.
@@ -204,6 +207,7 @@ points:
     card:
       q: Work under a Redis lock takes one to ten minutes. How do you set the TTL?
       a: Keep it short and extend it with an ownership check. Stop if the extension fails.
+      remember: Renew a Redis lock well before it expires, and only if it is still yours. Otherwise, stop the work.
     setsLease: true
     ways:
       - id: extend-own
@@ -258,6 +262,7 @@ points:
     card:
       q: A pause or restart can give a Redis lock two holders. When is it still a good choice?
       a: When a duplicate only wastes work and cannot damage data.
+      remember: A pause or a crash of Redis can give a lock two holders, so use it only where a duplicate just wastes work.
     ways:
       - id: accept
         says: A long pause can cause that, and so can a Redis crash, which I accept.
@@ -287,6 +292,7 @@ points:
     card:
       q: Your `SET … NX` returns nil because the Redis lock is taken. How should you retry?
       a: After a random delay, and only up to a deadline.
+      remember: A worker that finds a lock taken retries with backoff and jitter, until a deadline.
     ways:
       - id: retry-later
         says: They retry with backoff and jitter, until a deadline.

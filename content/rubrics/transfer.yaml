@@ -22,6 +22,7 @@ points:
     card:
       q: Two accounts are in one database. What keeps a crash during a transfer from losing money?
       a: The debit and the credit commit in one transaction.
+      remember: A transfer’s debit and credit commit in one transaction, so a crash between them loses no money.
     ways:
       - id: together
         says: "One transaction is enough: the debit and the credit commit together."
@@ -68,6 +69,7 @@ points:
     card:
       q: How do you stop two concurrent transfers from overdrawing one account?
       a: Debit with `WHERE balance >= :amount`, and roll back if no row changes.
+      remember: Debit an account `WHERE balance >= amount`, and stop the transfer if no row changes.
     condition:
       names:
         balance: '\w*bal\w*|funds|saldo'
@@ -142,6 +144,7 @@ points:
     card:
       q: Why can transfers deadlock if each locks its sender first?
       a: Opposite transfers each hold the row that the other needs. Lock the lower id first.
+      remember: Opposite transfers cannot deadlock if both lock their accounts in id order.
     ways:
       - id: by-id
         says: Both transfers lock their accounts in id order, the lower first.
@@ -202,6 +205,7 @@ points:
     card:
       q: What stops a retried transfer from moving the money twice?
       a: The client’s transfer id, inserted under a unique constraint in the same transaction.
+      remember: A resent transfer repeats its id, so a unique constraint rolls the whole repeat back.
     ways:
       - id: client-id
         says: The phone repeats its id, and a unique constraint rolls back the whole repeat.
@@ -267,6 +271,7 @@ points:
     card:
       q: Why does a transfer within one database need no distributed lock?
       a: Row locks apply to every server, and a transaction that loses them cannot commit.
+      remember: Within one database, its locks and constraints coordinate any number of servers.
     ways:
       - id: database
         says: The database’s locks and constraints are enough for any number of servers.
@@ -302,6 +307,7 @@ points:
     card:
       q: Transfers queue up on one busy account’s row. What are three fixes?
       a: Shorten the transaction, batch the credits, or split the balance across rows.
+      remember: If transfers pile up on one busy account, keep transactions short and batch its credits.
     ways:
       - id: short
         says: I keep transactions short, and batch the shop’s credits.

@@ -22,6 +22,7 @@ points:
     card:
       q: An overlap would corrupt data in two databases. Which kind of lock do you choose, and why?
       a: etcd or ZooKeeper. Correctness matters more than speed, and they never forget a grant.
+      remember: If an overlap corrupts data in two databases, choose a consensus service like etcd, which keeps every grant.
     # A tool and a reason, in either order.
     needs:
       - '(?:etcd|zookeeper|consul|chubby|consensus|raft|paxos|(?:leases?|locks?|claims?) (?:row|table|record|item)|(?:postgres|database) (?:row|table|lease|counter|sequence)|(?:counter|sequence|leases?|locks?|row|table|ownership) ~ (?:in|from) ~ (?:database|postgres|mysql|sql)) (?:\S+ ){0,40}(?:because|since|already|correct\w*|consisten\w+|safe|safer|safety(?! against)|money|costs?|wrong\w*|right|corrupt\w*|majority|quorum|raft|consensus|cp|agree\w*|replicat\w+|reliabl\w+|durabl\w+|transactional|acid|atomic|order\w*|lineari[sz]able|guarantees?|slow\w*|speed|surviv\w+|forgets?|failover|loses?|lost|partitions?|truth|billing|invoices?|(?:as|which|it) (?:it )?(?:gives|keeps|hands|has|is))'
@@ -72,6 +73,7 @@ points:
     card:
       q: Work takes minutes, and its worker can crash. How do you set the lock’s TTL?
       a: Keep it short, say 30 s, and renew it with a heartbeat every 10 s.
+      remember: For minutes of work, give the lock a short TTL, and renew it with a heartbeat several times per TTL.
     setsLease: true
     needs:
       [
@@ -115,6 +117,7 @@ points:
     card:
       q: A frozen worker wakes up and writes to two databases, after its lock has passed on. What stops it?
       a: Each database rejects its fencing token, which is lower than the new holder’s.
+      remember: To stop a frozen worker’s late write, every database that it writes to must check its fencing token.
     # “Redlock has no token for the database to check” names every word of this point, and does not make it. Nor does
     # a check by the worker, the lock service or a renewal.
     needs:
@@ -195,6 +198,7 @@ points:
     card:
       q: Why not Redlock, when an overlap would corrupt data?
       a: It depends on timing, and gives no fencing token by which the resource could refuse an old holder.
+      remember: Redlock does not suit correctness, because it relies on timing and issues no rising fencing token.
     needs:
       - '(?:redlock|kleppmann?|(?:five|majority of) redis|redis algorithm) (?:(?!i (?:would |will )?(?:use|take|pick|choose|go) |(?<!unlike |than |like |as )(?:etcd|zookeeper|consul|lease row) |(?:safety|protect\w*|guard\w*) against |(?<!not |never )(?:copes|handles|tolerates|as good) )\S+ ){0,30}(?:timing|clocks?|on time|timed|timeouts?|drift|paus\w+|delays?|fenc\w+|restarts?|reboots?|synchron\w+|random)'
       - 'redlock ~~ (?:no|not|never|nothing|lacks?|without|missing) ~ (?:tokens?|numbers?|counter|generations?|epochs?|versions?|revisions?|stamps?|sequence|tickets?|order\w*|monotonic\w*|increas\w+|rising)'
@@ -244,6 +248,7 @@ points:
     card:
       q: A new holder will write to two databases. When must each of them learn its token?
       a: Before it reads from them. Until then, each still accepts the old holder’s writes.
+      remember: A new lock holder writes its fencing token to every database that it uses, and only then reads.
     needs:
       [
         'before ~ (?:read|load|start|begin|calculat|touch)\w*|first|then (?:\S+ )?(?:read|load)\w*|seal\w*|reads (?:too|as well)|(?:every|each) read|reads and writes',

@@ -18,6 +18,8 @@ export type Card = {
   readonly kind: CardKind;
   readonly question: string;
   readonly answer: string;
+  /** What it teaches, as a statement that makes sense alone. Own and retired cards have none. */
+  readonly remember?: string | undefined;
   /** Keys of content/sources.ts. */
   readonly cites: readonly string[];
   readonly depth: Depth;

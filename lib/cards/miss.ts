@@ -25,6 +25,12 @@ export type Miss =
 /** Names the own card that is written for a miss, whatever its numbers. Stored guids end with a colon. */
 export const guidOfMiss = (miss: Miss): string => `miss:${miss.kind}:${'of' in miss ? miss.of : ''}:${miss.id}:`;
 
+/** The miss that an own card was written for. Undefined for any other guid. */
+export function missOfGuid(guid: string): Miss | undefined {
+  const [prefix, kind, of, id] = guid.split(':');
+  return prefix === 'miss' && id ? ({ kind, id, ...(of && { of }) } as Miss) : undefined;
+}
+
 /** Names the card that asks a missed question again. Logs are stored under it. */
 export const questionCardId = (miss: Miss): string =>
   `${questionPrefix}${miss.kind}-${'of' in miss ? `${miss.of}-` : ''}${miss.id}`;

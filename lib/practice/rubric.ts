@@ -85,7 +85,8 @@ export type Point = Entry & {
   readonly level: Level;
   /** 3 for the mechanism that solves the problem, 1 for a detail. */
   readonly weight: number;
-  readonly card: { readonly q: string; readonly a: string };
+  /** `remember` states the point for a learner who missed it, and makes sense without the question. */
+  readonly card: { readonly q: string; readonly a: string; readonly remember: string };
 };
 
 export type Mistake = Entry & {

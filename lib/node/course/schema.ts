@@ -62,6 +62,7 @@ export const cardSchema = z
     kind: z.enum(cardKinds).default('question'),
     q: z.string().min(1).max(160).optional(),
     a: z.string().min(1).max(220).optional(),
+    remember: z.string().min(1).optional(),
     sum: permanentId.optional(),
     cite: keys.default([]),
     core: z.literal(true).optional(),

@@ -1,6 +1,7 @@
 // The question of a miss, as a quiz question. It carries its own context, because it returns days later and far from
-// its page.
+// its page. A wrong prediction about an SQL statement returns as its exercise's “What breaks?”.
 import { reasons, situations } from '#content/misses/predictions.ts';
+import { exerciseStatements, predictionStatements } from '#content/misses/statements.ts';
 import { exerciseById } from '#content/puzzles/exercises.ts';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { type Miss, questionCardId } from '#lib/cards/miss.ts';
@@ -28,7 +29,7 @@ function ofPrediction(demo: string, question: string): Choice {
     situation,
     question: ask,
     options: options.map(({ id, text }) => ({ text, correct: id === right, why: id === right ? why : '' })),
-    remember: `${situation} ${why}`,
+    remember: predictionStatements[demo]!,
     place: `${slug}#${runs.find((run) => run.demo === demo)?.heading ?? 'intro'}`,
   };
 }
@@ -43,7 +44,7 @@ function ofPoint(questionId: string, pointId: string): Choice {
     question: point.ask,
     options: ways.map(({ says, flaw }) => ({ text: says, correct: !flaw, why: flaw ?? point.text })),
     depth: point.level,
-    remember: `${title}: ${point.ask} ${ways[0]!.says}`,
+    remember: point.card.remember,
     place: point.section,
   };
 }
@@ -59,7 +60,7 @@ function ofExercise(id: string): Choice {
     question: 'What breaks?',
     code: { lang: 'ts', text: source.trimEnd() },
     options: options.map(({ text, isRight }) => ({ text, correct: isRight, why: isRight ? why : '' })),
-    remember: `${title}: ${why}`,
+    remember: exerciseStatements[id]!,
     place: lesson,
   };
 }

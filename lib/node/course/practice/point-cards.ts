@@ -16,6 +16,7 @@ export function pointCard(questionId: string, { id, card, level, section }: Poin
     kind: 'question',
     question: card.q,
     answer: card.a,
+    remember: card.remember,
     cites: [],
     depth: level,
     tags: [],

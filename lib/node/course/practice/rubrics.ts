@@ -61,7 +61,7 @@ const point = z.strictObject({
   advice: words(14),
   level: z.enum(levels),
   weight: z.int().min(1).max(3),
-  card: z.strictObject({ q: text.max(160), a: words(20) }),
+  card: z.strictObject({ q: text.max(160), a: words(20), remember: text }),
 });
 
 const mistake = z.strictObject({

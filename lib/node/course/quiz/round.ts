@@ -3,7 +3,7 @@
 
 import { drills } from '#content/drills.ts';
 import { essentialQuestions } from '#content/path.ts';
-import { plainAnswer, plainQuestion } from '#lib/cards/gaps.ts';
+import { statementOf } from '#lib/cards/statement.ts';
 import { givingWay } from '#lib/node/give-way.ts';
 import type { RoundAddress, RoundKind } from '#lib/quiz/address.ts';
 import { otherNumbers, sumOf } from '#lib/quiz/drill.ts';
@@ -100,10 +100,10 @@ function shown({ lesson, quiz }: QuizQuestion, seed: number): RoundQuestion | nu
   };
 }
 
-/** A history differs each time, so it has its card's words. */
+/** A history differs each time, so it has its card's sentence. */
 function sentenceToRemember(quiz: Quiz): string {
   const card = cardById(quiz.card ?? '');
-  return quiz.remember ?? (card ? `${plainQuestion(card)} ${plainAnswer(card)}` : quiz.question);
+  return quiz.remember ?? (card ? statementOf(card) : quiz.question);
 }
 
 /** What a round covers, for the line above it. */
