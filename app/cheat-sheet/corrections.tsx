@@ -1,26 +1,23 @@
-// The learner's open mistakes on the cheat sheet, each with its right answer.
+// The learner's mistakes on the cheat sheet, each as the statement to remember.
 import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import type { SheetMistakes } from '#lib/practice/sheet/sheet-mistakes.ts';
 
-export function Corrections({ shown, total }: SheetMistakes): ReactNode {
-  if (total === 0) return <p>You have no open mistakes.</p>;
+export function Corrections({ shown, openLeft }: SheetMistakes): ReactNode {
+  if (shown.length + openLeft === 0) return <p>You have no open mistakes.</p>;
   return (
     <>
-      <ul className="wrap-anywhere">
-        {shown.map(({ id, question, answer }) => (
-          <li key={id} dir="auto">
-            <InlineCode text={question} />{' '}
-            <b>
-              <InlineCode text={answer} />
-            </b>
+      <ul className="list-disc ps-[1.1em] wrap-anywhere">
+        {shown.map(({ text, note }) => (
+          <li key={text} dir="auto">
+            <InlineCode text={text} /> {note && <b className="whitespace-nowrap">{note}</b>}
           </li>
         ))}
       </ul>
-      {shown.length < total && (
+      {openLeft > 0 && (
         <p className="text-muted">
-          This page has room for {shown.length} of {total}.{' '}
+          This page has no room for {openLeft === 1 ? '1 open mistake' : `${openLeft} open mistakes`}.{' '}
           <Link href="/progress" prefetch={false}>
             See them all in Progress
           </Link>

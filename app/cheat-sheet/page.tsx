@@ -3,14 +3,12 @@ import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
 import { AnswerSheet } from '#components/progress/answer-sheet.tsx';
 import { essentialChapters } from '#content/path.ts';
-import type { Card } from '#lib/cards/card.ts';
 import { chapterAnswers } from '#lib/node/course/practice/sheet-answers.ts';
-import { loadOpenMistakes } from '#lib/node/server/cards/mistakes.ts';
+import { loadMissedStatements } from '#lib/node/server/cards/missed-statements.ts';
 import { loadSheetAnswers } from '#lib/node/server/progress/sheet-answers.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
 import { sheetMistakesOf } from '#lib/practice/sheet/sheet-mistakes.ts';
-import { isQuestionCard } from '#lib/quiz/question-card.ts';
 import { Corrections } from './corrections.tsx';
 import { CheatSheet } from './sheet.tsx';
 
@@ -20,19 +18,15 @@ export const metadata: Metadata = {
 };
 export const dynamic = 'force-dynamic';
 
-/** Without its code and options a missed question says little, so the sheet has its sentence to remember. */
-const withoutQuestion = (card: Card): Card =>
-  isQuestionCard(card) ? { ...card, question: card.asks.remember, answer: '' } : card;
-
 export default async function CheatSheetPage(): Promise<ReactNode> {
   const who = await viewer();
   const today = await learnerDay(Date.now());
   const [answers, mistakes] = who
-    ? await Promise.all([loadSheetAnswers(who.id, today.zone), loadOpenMistakes(who.id, today)])
+    ? await Promise.all([loadSheetAnswers(who.id, today.zone), loadMissedStatements(who.id, today)])
     : [[], []];
   return (
     <CheatSheet
-      mistakes={<Corrections {...sheetMistakesOf(mistakes.map(({ card }) => withoutQuestion(card)))} />}
+      mistakes={<Corrections {...sheetMistakesOf(mistakes)} />}
       answers={
         answers.length > 0 ? (
           <AnswerSheet answers={answers} lead="Read these model answers before your interview." />

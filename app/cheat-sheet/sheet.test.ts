@@ -9,28 +9,26 @@ import { allCards } from '#lib/node/course/cards.ts';
 import { wordsIn } from '#lib/node/course/mdx/minutes.ts';
 import { allQuestions } from '#lib/node/course/practice/questions.ts';
 import { chapterAnswers } from '#lib/node/course/practice/sheet-answers.ts';
-import { sheetMinutesOf } from '#lib/plan/sheet-minutes.ts';
+import { firstPageMinutes, sheetMinutesOf } from '#lib/plan/sheet-minutes.ts';
 import { sheetAnswerOf } from '#lib/practice/sheet/sheet-answer.ts';
 import { sheetMistakesOf } from '#lib/practice/sheet/sheet-mistakes.ts';
 import { textOfAnswer } from '#lib/practice/template/whole-answer.ts';
 import { Corrections } from './corrections.tsx';
 import { CheatSheet } from './sheet.tsx';
 
-const own = (question: string, answer: string, more = {}) => ({
-  id: question,
-  question,
-  answer,
-  tags: [],
-  own: { gap: 0 },
-  ...more,
-});
-const mistakesOf = (cards) => createElement(Corrections, sheetMistakesOf(cards));
+const mistakesOf = (texts) =>
+  createElement(Corrections, sheetMistakesOf(texts.map((text) => ({ text, days: 1, isOpen: true }))));
+/** The statements with the most words come first. */
+const manyMistakes = () =>
+  allCards()
+    .map(({ remember }) => remember)
+    .sort((one, other) => wordsIn(other) - wordsIn(one));
 const attemptWithoutPoints = { id: 'one', isSpoken: false, blanks: {}, interview: null, ticked: [], mistakes: 0 };
 const allMissed = (question) => sheetAnswerOf(question, [attemptWithoutPoints], 'senior');
 
-function textInView(cards, answers): string {
+function textInView(texts, answers): string {
   const parts = {
-    mistakes: mistakesOf(cards),
+    mistakes: mistakesOf(texts),
     answers: createElement(AnswerSheet, { answers, lead: 'word '.repeat(20) }),
   };
   return renderToStaticMarkup(createElement(AppRouterContext, { value: {} }, createElement(CheatSheet, parts)))
@@ -39,7 +37,7 @@ function textInView(cards, answers): string {
 }
 
 /** At 200 words a minute, with 15 seconds for the picture's arrows. */
-const minutesToRead = (cards, answers): number => wordsIn(textInView(cards, answers)) / 200 + 0.25;
+const minutesToRead = (texts, answers): number => wordsIn(textInView(texts, answers)) / 200 + 0.25;
 
 test('the sheet keeps to its minutes, at most ten, with the longest answers and every point missed', {
   tags: 'slow',
@@ -52,13 +50,20 @@ test('the sheet keeps to its minutes, at most ten, with the longest answers and 
   for (const count of [1, 3, 6, answers.length]) {
     const promised = sheetMinutesOf(count);
     expect(promised).toBeLessThanOrEqual(10);
-    expect(minutesToRead(allCards(), answers.slice(0, count)), `${count} answers`).toBeLessThanOrEqual(promised);
+    expect(minutesToRead(manyMistakes(), answers.slice(0, count)), `${count} answers`).toBeLessThanOrEqual(promised);
     expect(minutesToRead([], answers.slice(-count))).toBeGreaterThan(promised - 2.5);
   }
 });
 
+test('the first page has the Redlock debate, and keeps to its minutes when it is full', () => {
+  const [firstPage] = textInView(manyMistakes(), []).split('End of the first page');
+  expect(firstPage).toMatch(/Redlock debate.*Kleppmann.*antirez.*So for efficiency I use/s);
+  expect(wordsIn(firstPage) / 200).toBeLessThanOrEqual(firstPageMinutes);
+  console.log('WORDS', wordsIn(firstPage), wordsIn(textInView([], []).split('End of the first page')[0]));
+});
+
 test('the answers of a learner who has none yet also fit their minutes', () => {
-  expect(Math.ceil(minutesToRead(allCards(), chapterAnswers(essentialChapters)))).toBe(sheetMinutesOf(0));
+  expect(Math.ceil(minutesToRead(manyMistakes(), chapterAnswers(essentialChapters)))).toBe(sheetMinutesOf(0));
 });
 
 test('an answer with a miss is not folded while one without is shown', () => {
@@ -68,28 +73,15 @@ test('an answer with a miss is not folded while one without is shown', () => {
   expect(textInView([], answers.with(-1, allMissed(last)))).toContain(last.title);
 });
 
-test('each card of the course is shown whole, and without backticks', () => {
-  for (const card of allCards()) {
-    expect(sheetMistakesOf([card]).shown).toEqual([{ id: card.id, question: card.question, answer: card.answer }]);
-    expect(renderToStaticMarkup(mistakesOf([card]))).not.toMatch(/`|has room for/);
-  }
+test('a statement that is too long is counted, and leaves its room to the next', () => {
+  const texts = ['錠'.repeat(900), 'x '.repeat(5000), undefined, 'Short.'];
+  expect(renderToStaticMarkup(mistakesOf(texts))).toMatch(/Short\..*no room for 3 open mistakes/);
 });
 
-test('a card that is too long is counted, and leaves its room to the next', () => {
-  const cards = [own('Wide?', '錠'.repeat(600)), own('Long?', 'x '.repeat(5000)), own('Short?', 'Yes.')];
-  expect(renderToStaticMarkup(mistakesOf(cards))).toMatch(/Short\?.*room for 1 of 3/);
-});
-
-test('a quiz’s card loses its wrong options, and a gap is filled in', () => {
-  const quiz = own('Who checks?\n\n- The client\n- The store', 'The store.\n\n[See it run](</demos/x>)', {
-    tags: ['missed'],
-  });
-  expect(sheetMistakesOf([quiz, own('A token {{c1::rises}}.', '', { own: { gap: 1 } })]).shown).toMatchObject([
-    { question: 'Who checks?', answer: 'The store.' },
-    { question: 'A token rises.', answer: '' },
-  ]);
+test('two mistakes with one statement take one line', () => {
+  expect(renderToStaticMarkup(mistakesOf(['Same.', 'Same.'])).match(/Same|no room/g)).toEqual(['Same']);
 });
 
 test('a learner’s markup stays text', () => {
-  expect(renderToStaticMarkup(mistakesOf([own('<img src=x>', '<h1>Big</h1>')]))).toMatch(/&lt;img.*&lt;h1/);
+  expect(renderToStaticMarkup(mistakesOf(['<img src=x> <h1>Big</h1>']))).toMatch(/&lt;img.*&lt;h1/);
 });

@@ -1,4 +1,4 @@
-// The cheat sheet: five parts that print on one page, and then two more and the answers.
+// The cheat sheet: six parts that print on one page, and then two more and the answers.
 import type { ReactNode } from 'react';
 import { Picture } from '#components/diagram/picture.tsx';
 import { PrintButton } from '#components/lessons/print-button.tsx';
@@ -20,8 +20,11 @@ export function CheatSheet({ mistakes, answers }: Props): ReactNode {
         <PrintButton />
       </div>
       <div className="first-page">
-        <Part title="Which lock to choose" className="print:col-span-full">
+        <Part title="Which lock to choose" className="lg:row-span-2 print:col-span-full print:row-auto">
           <SummaryTable slug="trade-offs" />
+        </Part>
+        <Part title="The Redlock debate" className="print:col-span-full">
+          <p className="template">{summaryOf('redlock-debate').say}</p>
         </Part>
         <Part title="The template, with a lock and without" className="print:col-span-full">
           <Template text={answerWithLock} />
@@ -31,16 +34,18 @@ export function CheatSheet({ mistakes, answers }: Props): ReactNode {
           <SummaryTable slug="common-mistakes" />
         </Part>
         <Part title="Fencing tokens">
-          <Picture className="mt-2" drawing={lessonFigure('fencing')} />
+          <Picture className="mt-2 print:mt-0" drawing={lessonFigure('fencing')} />
         </Part>
-        <Part title="Your open mistakes, corrected" className="col-span-full print:mb-0">
+        <Part title="Your mistakes, corrected" className="col-span-full print:mb-0">
           {mistakes}
         </Part>
       </div>
+      <p className="page-end print:hidden">
+        <b>End of the first page.</b> If time is short, stop here. Details and whole answers follow.
+      </p>
       <div className="second-page">
-        <Part title="The Redlock debate">
+        <Part title="Redlock, point by point">
           <SummaryTable slug="redlock-debate" />
-          <p className="template mt-3">{summaryOf('redlock-debate').say}</p>
         </Part>
         <Part title="Six use cases">
           <SummaryTable slug="use-cases" />

@@ -15,7 +15,7 @@ export const metadata: Metadata = {
 export default function OfflineCheatSheetPage(): ReactNode {
   return (
     <CheatSheet
-      mistakes={<p>To see your open mistakes here, you need a connection.</p>}
+      mistakes={<p>To see your mistakes here, you need a connection.</p>}
       answers={
         <AnswerSheet
           answers={chapterAnswers(mainLessons)}

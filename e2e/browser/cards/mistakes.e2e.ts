@@ -152,7 +152,7 @@ test('a wrong answer in a chapter returns each day, until it is right on a later
   await answerMissed(page, true);
   await expect(page.getByText('That closes this mistake.')).toBeVisible();
   await returnOn(page, 4, '/cheat-sheet');
-  await expect(page.getByText('You have no open mistakes.')).toBeVisible();
+  await expect(page.locator('.first-page li')).toHaveText([/Missed on \d days\.$/]);
   await page.goto('/progress');
   await expect(page.getByRole('main')).toContainText('1 of 1 right');
 });

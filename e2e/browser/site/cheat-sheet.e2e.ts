@@ -5,11 +5,12 @@ import { test } from '../../support/test.ts';
 
 const parts = [
   /^Which lock/,
+  /^The Redlock/,
   /^The template/,
   /^Three mistakes/,
   /^Fencing/,
-  /^Your open mistakes/,
-  /^The Redlock/,
+  /^Your mistakes/,
+  /^Redlock, point/,
   /^Six use/,
   /^Answers/,
 ];
@@ -42,20 +43,22 @@ test('a new visitor’s phone shows the parts in order, and then answers', async
   await expect(headings).toHaveText(parts);
   const tops = await headings.evaluateAll((all) => all.map((one) => one.getBoundingClientRect().top));
   expect(tops).toEqual([...new Set(tops)].sort((one, other) => one - other));
+  await expect(page.locator('.first-page + p')).toContainText('End of the first page');
   await expect(sheet.getByRole('rowheader')).toHaveCount(5 + 3 + 3 + 6);
   await expect(sheet.getByRole('heading', { level: 3 })).toHaveCount(3);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
 });
 
-test('with many mistakes, the five parts print on one page, and Progress has the rest', async ({ page, baseURL }) => {
+test('with many mistakes, the six parts print on one page, and Progress has the rest', async ({ page, baseURL }) => {
   for (const { id, points } of allQuestions()) {
     const data = { kind: 'point', of: id, id: points[0].id };
     await expect(await page.request.post('/api/misses', { data, headers: { origin: baseURL } })).toBeOK();
   }
   await page.goto('/cheat-sheet', { waitUntil: 'networkidle' });
-  const [shown, total] = (await page.getByText('This page has room for').innerText()).match(/\d+/g).map(Number);
-  await expect(page.locator('.first-page li')).toHaveCount(shown);
-  expect(shown).toBeGreaterThan(3);
+  const shown = await page.locator('.first-page li').count();
+  expect(shown).toBeGreaterThan(7);
+  const total = allQuestions().length;
+  await expect(page.getByText(`no room for ${total - shown} open mistakes`)).toBeVisible();
   // Without the answers, a third page would mean that the first has overflowed.
   await page.addStyleTag({ content: '#answers-to-say ~ * { display: none }' });
   // The longest list has twelve lines, and one more allows for an error of the estimate.

@@ -7,7 +7,7 @@ import { type CardEvent, effectiveEvents, isAside, isImported, type Rules, stand
 import type { GradeNumber, Memory } from './schedule.ts';
 
 /** 0 for today. Other days count as 24 hours, so before a change of the clocks they begin at 3 or 5 instead of 4. */
-const dayNumberOf = (at: number, { start, end }: Day): number =>
+export const dayNumberOf = (at: number, { start, end }: Day): number =>
   at < end ? Math.min(0, Math.floor((at - start) / dayMs)) : 1 + Math.floor((at - end) / dayMs);
 
 const never = Number.POSITIVE_INFINITY;

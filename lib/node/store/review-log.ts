@@ -145,6 +145,14 @@ export async function findForgotten(owner: Owner, since: number): Promise<Readon
   return new Set((await query<[string]>(selectForgotten, { userId, since: storedTime(since) })).flat());
 }
 
+const selectFailures = `SELECT cardId, ${inMs('at')} ${notUndoneSince} AND (${isFailure}) AND ${notImported}`;
+
+/** Each Again and each miss on this site since then. */
+export async function listFailures(owner: Owner, since: number): Promise<readonly (readonly [string, number])[]> {
+  const { query, userId } = await connect(owner);
+  return query(selectFailures, { userId, since: storedTime(since) });
+}
+
 /** `length` is that of the card's log before. */
 export type NewEvents = { readonly cardId: string; readonly length: number; readonly added: readonly CardEvent[] };
 

@@ -1,18 +1,24 @@
-// Chooses the open mistakes for the cheat sheet's first page. A card is shown whole or not at all, since half an answer
-// can be a wrong one.
-import type { Card } from '#lib/cards/card.ts';
-import { plainAnswer, plainQuestion } from '#lib/cards/gaps.ts';
+// Chooses the mistakes for the cheat sheet's first page. A statement is shown whole or not at all, since half of one
+// can be wrong.
 import { widthOf } from '#lib/diagram/wrap.ts';
 
-/** Plain text, with code in backticks. */
-export type Correction = { readonly id: string; readonly question: string; readonly answer: string };
-export type SheetMistakes = { readonly shown: readonly Correction[]; readonly total: number };
+export type MissedStatement = {
+  /** Plain text, with code in backticks. Undefined if the card has nothing that makes sense alone. */
+  readonly text: string | undefined;
+  /** The number of recent days on which it was missed. */
+  readonly days: number;
+  readonly isOpen: boolean;
+};
+
+export type Correction = { readonly text: string; readonly note: string };
+/** `openLeft` counts the open mistakes that are not shown. */
+export type SheetMistakes = { readonly shown: readonly Correction[]; readonly openLeft: number };
 
 /** What is left of a page of Letter, the shorter paper. A browser test prints it. */
 const maxLines = 12;
-const linesBetween = 0.2;
+const linesBetween = 0.1;
 /** A line of A4, the narrower paper, in the units of `widthOf`. It leaves a margin for the estimate's errors. */
-const lineWidth = 670;
+const lineWidth = 660;
 const codeLetterWidth = 8;
 /** For signs that the site's font may lack, such as Chinese ones and emoji. */
 const wideLetterWidth = 17;
@@ -25,11 +31,11 @@ function letterWidthOf(letter: string, isCode: boolean): number {
 }
 
 /** The server has no fonts, so this is an estimate. */
-function printedLinesOf({ question, answer }: Correction): number {
+function printedLinesOf(text: string): number {
   let lines = 1;
   let used = 0;
   let isCode = false;
-  for (const word of `${question} ${answer}`.split(/(?<= )/)) {
+  for (const word of text.split(/(?<= )/)) {
     let width = 0;
     for (const letter of word) {
       if (letter === '`') isCode = !isCode;
@@ -43,31 +49,21 @@ function printedLinesOf({ question, answer }: Correction): number {
   return lines;
 }
 
-/** The card of a quiz question lists its options, most of which are wrong, and may end on a link to its run. */
-const withoutOptions = ({ question, answer }: Card): Pick<Card, 'question' | 'answer'> => ({
-  question: question.replace(/\n(?:\n- .*)+$/, ''),
-  answer: answer.replace(/\n\n\[See it run\].*$/, ''),
-});
-
-function correctionOf(card: Card): Correction {
-  const { question, answer } = card.own && card.tags.includes('missed') ? withoutOptions(card) : card;
-  // No gap has the number 0, so all are filled in.
-  const sides = { question, answer, own: card.own && { gap: 0 } };
-  return { id: card.id, question: plainQuestion(sides), answer: plainAnswer(sides) };
-}
-
-/** Takes each card that still fits, in the given order. */
-export function sheetMistakesOf(cards: readonly Card[]): SheetMistakes {
-  const shown: Correction[] = [];
+/** Takes each statement that still fits, in the given order, and only once. */
+export function sheetMistakesOf(mistakes: readonly MissedStatement[]): SheetMistakes {
+  const shown = new Map<string | undefined, Correction>();
   let free = maxLines;
-  for (const card of cards) {
+  for (const { text, days } of mistakes) {
     if (free < 1) break;
-    if (card.question.length + card.answer.length > maxLetters) continue;
-    const correction = correctionOf(card);
-    const lines = printedLinesOf(correction);
+    if (!text || text.length > maxLetters || shown.has(text)) continue;
+    const note = days > 1 ? `Missed on ${days} days.` : '';
+    const lines = printedLinesOf(`${text} ${note}`);
     if (lines > free) continue;
-    shown.push(correction);
+    shown.set(text, { text, note });
     free -= lines + linesBetween;
   }
-  return { shown, total: cards.length };
+  return {
+    shown: [...shown.values()],
+    openLeft: mistakes.filter(({ text, isOpen }) => isOpen && !shown.has(text)).length,
+  };
 }

@@ -21,6 +21,7 @@ import { loadOverview } from '../progress/overview.ts';
 import { closeMistake } from '../quiz/close-mistake.ts';
 import { viewerOrGuest } from '../session/viewer.ts';
 import { ownCardId } from './cards.ts';
+import { loadMissedStatements } from './missed-statements.ts';
 import { loadOpenMistakes } from './mistakes.ts';
 import { appendEvent, bringCards, bringMissedCards } from './reviews.ts';
 import { saveMiss } from './save-miss.ts';
@@ -193,4 +194,29 @@ test('a question returns as itself beside its own card of an earlier release, an
   expect(await open(1)).toEqual(['missed-quiz-sql-case-tips', ownCardId(guidOfMiss(missed), 0)]);
   await closeMistake(user, { id: randomUUID(), quizId: missed.id, at: timeOn(2) }, dayOf(2));
   expect(await open(2)).toEqual([]);
+});
+
+test('the cheat sheet has today’s mistakes, then the most-missed cards, and then the other open ones', async () => {
+  const [often, older, tonight, closed] = allCards();
+  for (const day of [0, 1, 2]) await press(1, day, often.id);
+  await press(1, 2, often.id);
+  await press(3, 3, often.id);
+  await press(1, 2, closed.id);
+  await press(3, 3, closed.id);
+  await press(1, 3, older.id);
+  await press(1, 4, tonight.id);
+  expect(await loadMissedStatements(user, dayOf(4))).toEqual([
+    { text: tonight.remember, days: 1, isOpen: true },
+    { text: often.remember, days: 3, isOpen: false },
+    { text: older.remember, days: 1, isOpen: true },
+  ]);
+});
+
+test('an own card opens no mistake, but is on the cheat sheet after two failed days, until it is set aside', async () => {
+  await storeText(user, { ...text, guid: 'mine' }, timeOn(0));
+  const id = ownCardId('mine', 0);
+  for (const day of [1, 2]) await press(1, day, id);
+  expect(await loadMissedStatements(user, dayOf(2))).toMatchObject([{ text: 'Why? So.', isOpen: false }]);
+  await appendEvent(user, { id: randomUUID(), cardId: id, kind: 'aside', seenVersion: 'any' }, timeOn(2));
+  expect(await loadMissedStatements(user, dayOf(2))).toEqual([]);
 });
