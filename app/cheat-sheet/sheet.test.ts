@@ -59,7 +59,6 @@ test('the first page has the Redlock debate, and keeps to its minutes when it is
   const [firstPage] = textInView(manyMistakes(), []).split('End of the first page');
   expect(firstPage).toMatch(/Redlock debate.*Kleppmann.*antirez.*So for efficiency I use/s);
   expect(wordsIn(firstPage) / 200).toBeLessThanOrEqual(firstPageMinutes);
-  console.log('WORDS', wordsIn(firstPage), wordsIn(textInView([], []).split('End of the first page')[0]));
 });
 
 test('the answers of a learner who has none yet also fit their minutes', () => {

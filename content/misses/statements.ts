@@ -1,4 +1,4 @@
-// What to remember after a miss that has no card or quiz question. Each statement makes sense alone, on the cheat sheet.
+// What to remember after a miss that has no card or quiz question. Each statement makes sense alone.
 
 /** By the id of the demo, like `situations` in predictions.ts. */
 export const predictionStatements: Readonly<Record<string, string>> = {
