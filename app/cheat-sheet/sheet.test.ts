@@ -16,8 +16,8 @@ import { textOfAnswer } from '#lib/practice/template/whole-answer.ts';
 import { Corrections } from './corrections.tsx';
 import { CheatSheet } from './sheet.tsx';
 
-const mistakesOf = (texts) =>
-  createElement(Corrections, sheetMistakesOf(texts.map((text) => ({ text, days: 1, isOpen: true }))));
+const mistakesOf = (texts, isOfToday = true) =>
+  createElement(Corrections, sheetMistakesOf(texts.map((text) => ({ text, days: 1, isOpen: true, isOfToday }))));
 /** The statements with the most words come first. */
 const manyMistakes = () =>
   allCards()
@@ -32,7 +32,7 @@ function textInView(texts, answers): string {
     answers: createElement(AnswerSheet, { answers, lead: 'word '.repeat(20) }),
   };
   return renderToStaticMarkup(createElement(AppRouterContext, { value: {} }, createElement(CheatSheet, parts)))
-    .replace(/<\/summary>.*|<span class="sr-only">.*?<\/span>/gs, '')
+    .replace(/<\/summary>.*?<\/details>|<span class="sr-only">.*?<\/span>/gs, '')
     .replace(/<.*?>/g, ' ');
 }
 
@@ -72,13 +72,19 @@ test('an answer with a miss is not folded while one without is shown', () => {
   expect(textInView([], answers.with(-1, allMissed(last)))).toContain(last.title);
 });
 
-test('a statement that is too long is counted, and leaves its room to the next', () => {
+test('a statement that is too long is left to Progress, and leaves its room to the next', () => {
   const texts = ['錠'.repeat(900), 'x '.repeat(5000), undefined, 'Short.'];
-  expect(renderToStaticMarkup(mistakesOf(texts))).toMatch(/Short\..*no room for 3 open mistakes/);
+  expect(renderToStaticMarkup(mistakesOf(texts, false))).toMatch(/Short\..*more open mistakes/);
+});
+
+test('today’s mistakes that do not fit are folded, and older ones are left to Progress', () => {
+  const texts = Array.from({ length: 15 }, (_, at) => `Statement ${at}.`);
+  expect(renderToStaticMarkup(mistakesOf(texts))).toMatch(/Statement 10.*more from today.*Statement 14/);
+  expect(renderToStaticMarkup(mistakesOf(texts, false))).not.toMatch(/from today|Statement 14/);
 });
 
 test('two mistakes with one statement take one line', () => {
-  expect(renderToStaticMarkup(mistakesOf(['Same.', 'Same.'])).match(/Same|no room/g)).toEqual(['Same']);
+  expect(renderToStaticMarkup(mistakesOf(['Same.', 'Same.'])).match(/Same|more open/g)).toEqual(['Same']);
 });
 
 test('a learner’s markup stays text', () => {

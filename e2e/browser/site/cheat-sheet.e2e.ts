@@ -50,23 +50,25 @@ test('a new visitor’s phone shows the parts in order, and then answers', async
 });
 
 test('with many mistakes, the six parts print on one page, and Progress has the rest', async ({ page, baseURL }) => {
-  for (const { id, points } of allQuestions()) {
-    const data = { kind: 'point', of: id, id: points[0].id };
+  const misses = allQuestions().flatMap(({ id: of, points }) => points.slice(0, 2).map(({ id }) => ({ of, id })));
+  for (const miss of misses.slice(0, 20)) {
+    const data = { kind: 'point', ...miss };
     await expect(await page.request.post('/api/misses', { data, headers: { origin: baseURL } })).toBeOK();
   }
   await page.goto('/cheat-sheet', { waitUntil: 'networkidle' });
-  const shown = await page.locator('.first-page li').count();
-  expect(shown).toBeGreaterThan(7);
-  const total = allQuestions().length;
-  await expect(page.getByText(`no room for ${total - shown} open mistakes`)).toBeVisible();
+  await expect(page.locator('.first-page li')).toHaveCount(20);
+  expect(await page.locator('.first-page li:visible').count()).toBeGreaterThan(7);
   // Without the answers, a third page would mean that the first has overflowed.
   await page.addStyleTag({ content: '#answers-to-say ~ * { display: none }' });
   // The longest list has twelve lines, and one more allows for an error of the estimate.
   await page.addStyleTag({ content: '.first-page ul { min-height: 13lh }' });
   expect([await pagesOn(page, 'A4'), await pagesOn(page, 'Letter')]).toEqual([2, 2]);
 
-  await page.getByRole('link', { name: 'See them all in Progress' }).click();
-  await expect(page.getByRole('region', { name: /mistakes/i }).locator('li')).toHaveCount(total);
+  await page.emulateMedia({ media: 'print' });
+  await expect(page.getByRole('link', { name: 'See them all in Progress' })).toHaveAttribute('href', '/progress');
+  await page.emulateMedia({ media: 'screen' });
+  await page.goto('/progress');
+  await expect(page.getByRole('region', { name: /mistakes/i }).locator('li')).toHaveCount(20);
 });
 
 test('all answers print, at 10 pt or more and dark on white, also from the dark theme', async ({ page }) => {

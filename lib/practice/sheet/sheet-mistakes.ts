@@ -8,11 +8,17 @@ export type MissedStatement = {
   /** The number of recent days on which it was missed. */
   readonly days: number;
   readonly isOpen: boolean;
+  readonly isOfToday: boolean;
 };
 
 export type Correction = { readonly text: string; readonly note: string };
-/** `openLeft` counts the open mistakes that are not shown. */
-export type SheetMistakes = { readonly shown: readonly Correction[]; readonly openLeft: number };
+export type SheetMistakes = {
+  readonly shown: readonly Correction[];
+  /** Today's mistakes that do not fit. Only a screen has them. */
+  readonly folded: readonly Correction[];
+  /** Whether some open mistake is in neither list. */
+  readonly hasMore: boolean;
+};
 
 /** What is left of a page of Letter, the shorter paper. A browser test prints it. */
 const maxLines = 12;
@@ -51,19 +57,19 @@ function printedLinesOf(text: string): number {
 
 /** Takes each statement that still fits, in the given order, and only once. */
 export function sheetMistakesOf(mistakes: readonly MissedStatement[]): SheetMistakes {
-  const shown = new Map<string | undefined, Correction>();
+  const shown: Correction[] = [];
+  const folded: Correction[] = [];
+  const taken = new Set<string | undefined>();
   let free = maxLines;
-  for (const { text, days } of mistakes) {
-    if (free < 1) break;
-    if (!text || text.length > maxLetters || shown.has(text)) continue;
+  for (const { text, days, isOfToday } of mistakes) {
+    if (!text || text.length > maxLetters || taken.has(text)) continue;
     const note = days > 1 ? `Missed on ${days} days.` : '';
     const lines = printedLinesOf(`${text} ${note}`);
-    if (lines > free) continue;
-    shown.set(text, { text, note });
-    free -= lines + linesBetween;
+    const fits = lines <= free;
+    if (!fits && !isOfToday) continue;
+    (fits ? shown : folded).push({ text, note });
+    taken.add(text);
+    if (fits) free -= lines + linesBetween;
   }
-  return {
-    shown: [...shown.values()],
-    openLeft: mistakes.filter(({ text, isOpen }) => isOpen && !shown.has(text)).length,
-  };
+  return { shown, folded, hasMore: mistakes.some(({ text, isOpen }) => isOpen && !taken.has(text)) };
 }

@@ -51,5 +51,6 @@ export async function loadMissedStatements(userId: string, today: Day): Promise<
     text: statementOfMissed(card),
     days: daysOf(card),
     isOpen: open.has(card.id),
+    isOfToday: ofToday.some(({ id }) => id === card.id),
   }));
 }

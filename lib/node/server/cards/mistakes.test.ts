@@ -206,9 +206,9 @@ test('the cheat sheet has today’s mistakes, then the most-missed cards, and th
   await press(1, 3, older.id);
   await press(1, 4, tonight.id);
   expect(await loadMissedStatements(user, dayOf(4))).toEqual([
-    { text: tonight.remember, days: 1, isOpen: true },
-    { text: often.remember, days: 3, isOpen: false },
-    { text: older.remember, days: 1, isOpen: true },
+    { text: tonight.remember, days: 1, isOpen: true, isOfToday: true },
+    { text: often.remember, days: 3, isOpen: false, isOfToday: false },
+    { text: older.remember, days: 1, isOpen: true, isOfToday: false },
   ]);
 });
 
