@@ -9,7 +9,7 @@ import { allCards } from '#lib/node/course/cards.ts';
 import { wordsIn } from '#lib/node/course/mdx/minutes.ts';
 import { allQuestions } from '#lib/node/course/practice/questions.ts';
 import { chapterAnswers } from '#lib/node/course/practice/sheet-answers.ts';
-import { firstPageMinutes, sheetMinutesOf } from '#lib/plan/sheet-minutes.ts';
+import { minutesForFirstPage, sheetMinutesOf } from '#lib/plan/sheet-minutes.ts';
 import { sheetAnswerOf } from '#lib/practice/sheet/sheet-answer.ts';
 import { sheetMistakesOf } from '#lib/practice/sheet/sheet-mistakes.ts';
 import { textOfAnswer } from '#lib/practice/template/whole-answer.ts';
@@ -58,7 +58,7 @@ test('the sheet keeps to its minutes, at most ten, with the longest answers and 
 test('the first page has the Redlock debate, and keeps to its minutes when it is full', () => {
   const [firstPage] = textInView(manyMistakes(), []).split('End of the first page');
   expect(firstPage).toMatch(/Redlock debate.*Kleppmann.*antirez.*So for efficiency I use/s);
-  expect(wordsIn(firstPage) / 200).toBeLessThanOrEqual(firstPageMinutes);
+  expect(wordsIn(firstPage) / 200).toBeLessThanOrEqual(minutesForFirstPage);
 });
 
 test('the answers of a learner who has none yet also fit their minutes', () => {
