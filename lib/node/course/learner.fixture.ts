@@ -33,7 +33,7 @@ import { courseCardById } from './misses/question-cards.ts';
 import { openPath } from './open-path.ts';
 import { lessonsOfPath } from './path.ts';
 import { questionById } from './practice/questions.ts';
-import { openSitting } from './sitting.ts';
+import { openSitting } from './sitting/open-sitting.ts';
 
 export type Life = Omit<PlanSettings, 'interview'> & {
   readonly days: number;

@@ -8,12 +8,12 @@ import { type Learner, type Review, reviewOf } from '#lib/cards/schedule/review.
 import type { LocalDay } from '#lib/day.ts';
 import { findOwnCards } from '#lib/node/store/own-cards.ts';
 import { findStoppedAt } from '#lib/node/store/plans.ts';
+import { isOpen } from '#lib/plan/evening-now.ts';
 import { cardsIn } from '#lib/plan/types.ts';
 import { readSettings } from '../request/reads.ts';
 import { sharedRead } from '../request/shared-read.ts';
 import { type CandidateCard, type Candidates, loadCandidates } from './candidates.ts';
 import { dayPlan, stepsLeft } from './day-plan.ts';
-import { isOpen } from './evening-now.ts';
 import { eveningNow } from './evenings.ts';
 
 /** `tonight` has the cards of each open step. */

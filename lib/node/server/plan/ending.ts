@@ -10,11 +10,11 @@ import { summaryOf } from '#lib/node/course/summary.ts';
 import { listAttemptsSince } from '#lib/node/store/attempts.ts';
 import { textsFor } from '#lib/node/store/evenings.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
+import type { StepNow } from '#lib/plan/evening-now.ts';
 import { intro, keysReadIn, passageKey, type Step, summary } from '#lib/plan/types.ts';
 import type { EveningEnding, QuestionResult } from '#lib/practice/sheet/evening-ending.ts';
 import { sheetAnswerOf } from '#lib/practice/sheet/sheet-answer.ts';
 import { readEvenings } from '../request/reads.ts';
-import type { StepNow } from './evening-now.ts';
 import { eveningNow } from './evenings.ts';
 import { passagesRead } from './taught.ts';
 

@@ -22,11 +22,11 @@ import {
 } from '#lib/node/store/evenings.ts';
 import { filterOwnIds } from '#lib/node/store/own-cards.ts';
 import { countRows } from '#lib/node/store/whole-user/rows.ts';
+import { type EveningNow, isOpen, type StepNow } from '#lib/plan/evening-now.ts';
 import { maxEvenings } from '#lib/plan/step-schema.ts';
 import { closingQuiz, type Step } from '#lib/plan/types.ts';
 import { readExerciseResults, readLessons, readPuzzlesWon, readSettings } from '../request/reads.ts';
 import { sharedRead } from '../request/shared-read.ts';
-import { type EveningNow, isOpen, type StepNow } from './evening-now.ts';
 import { withOpeningMistakes, withTonightsMisses } from './late-mistakes.ts';
 import { availableCards } from './studied-cards.ts';
 import { passagesIn, passagesToFinish } from './taught.ts';

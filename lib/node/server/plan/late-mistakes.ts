@@ -9,9 +9,9 @@ import { courseCardById } from '#lib/node/course/misses/question-cards.ts';
 import { findStates, unstarted } from '#lib/node/store/card-states.ts';
 import type { Owner } from '#lib/node/store/database.ts';
 import { findLogs } from '#lib/node/store/review-log.ts';
+import { type EveningNow, isOpen } from '#lib/plan/evening-now.ts';
 import { wholeMinutes } from '#lib/plan/minutes.ts';
 import { readActivity, readMistakes } from '../request/reads.ts';
-import { type EveningNow, isOpen } from './evening-now.ts';
 
 type Missed = readonly (readonly [id: string, at: number])[];
 

@@ -11,7 +11,7 @@ import { dateAt, type LocalDay } from '#lib/day.ts';
 import { slugNow } from '#lib/node/course/moved.ts';
 import { openPath } from '#lib/node/course/open-path.ts';
 import { lessonsOfPath } from '#lib/node/course/path.ts';
-import { openSitting } from '#lib/node/course/sitting.ts';
+import { openSitting } from '#lib/node/course/sitting/open-sitting.ts';
 import { transact } from '#lib/node/store/database.ts';
 import type { StoredEvening, StoredStep } from '#lib/node/store/evenings.ts';
 import { findSettings, type StoredSettings, saveSettings } from '#lib/node/store/plans.ts';

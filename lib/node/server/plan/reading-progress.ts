@@ -3,10 +3,10 @@ import 'server-only';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { screensOf } from '#lib/node/course/mdx/screens.ts';
 import { listDrafts } from '#lib/node/store/drafts.ts';
+import type { StepNow } from '#lib/plan/evening-now.ts';
 import { furthestScreen, shareAt } from '#lib/plan/reading-place.ts';
 import { placePrefix } from '#lib/sync/draft.ts';
 import { placesIn } from '#lib/sync/places.ts';
-import type { StepNow } from './evening-now.ts';
 
 export async function withReadingProgress(userId: string, steps: readonly StepNow[]): Promise<readonly StepNow[]> {
   const drafts = await listDrafts(userId, placePrefix);

@@ -7,12 +7,12 @@ import type { Day } from '#lib/day.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { slugNow } from '#lib/node/course/moved.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
+import type { EveningNow, StepNow } from '#lib/plan/evening-now.ts';
 import { minutesForFirstPage } from '#lib/plan/sheet-minutes.ts';
 import type { ShownEvening, ShownStep } from '#lib/plan/shown.ts';
 import { closingQuiz, intro, type Step, summary, type Weakness } from '#lib/plan/types.ts';
 import { puzzleListHref } from '#lib/puzzles/listed.ts';
 import { retryAddress, usualRound } from '#lib/quiz/address.ts';
-import type { EveningNow, StepNow } from './evening-now.ts';
 import { tasksOf } from './task.ts';
 
 const whyAgain: Readonly<Record<Weakness, string>> = {

@@ -3,10 +3,10 @@ import { core, type PlannedPart, sitting } from '#content/sitting.ts';
 import { sittingLengths } from '#lib/plan/settings.ts';
 import type { SittingPart } from '#lib/plan/sitting-part.ts';
 import { passageKey } from '#lib/plan/types.ts';
-import { lessonBySlug, perCourse } from './lessons.ts';
-import { minutesToAnswer } from './mdx/minutes.ts';
-import { needsToPlay, passageAt } from './path.ts';
-import { questionById } from './quiz/bank.ts';
+import { lessonBySlug, perCourse } from '../lessons.ts';
+import { minutesToAnswer } from '../mdx/minutes.ts';
+import { needsToPlay, passageAt } from '../path.ts';
+import { questionById } from '../quiz/bank.ts';
 
 function readingOf({ lesson, sections }: Extract<PlannedPart, { lesson: string }>): SittingPart {
   const passages = lessonBySlug(lesson)!.passages.flatMap(({ anchor, minutes, mark }) => {

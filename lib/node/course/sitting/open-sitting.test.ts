@@ -9,12 +9,12 @@ import { minutesOf } from '#lib/plan/minutes.ts';
 import { planFor } from '#lib/plan/planner/plan.ts';
 import { sittingsOffered } from '#lib/plan/settings.ts';
 import { keysReadIn, passageKey, summary } from '#lib/plan/types.ts';
-import { askedIn, live } from './learner.fixture.ts';
-import { openPath } from './open-path.ts';
-import { coreOf, passageAt, pathChapters } from './path.ts';
-import { questionById } from './practice/questions.ts';
-import { questionById as quizById } from './quiz/bank.ts';
-import { openSitting } from './sitting.ts';
+import { askedIn, live } from '../learner.fixture.ts';
+import { openPath } from '../open-path.ts';
+import { coreOf, passageAt, pathChapters } from '../path.ts';
+import { questionById } from '../practice/questions.ts';
+import { questionById as quizById } from '../quiz/bank.ts';
+import { openSitting } from './open-sitting.ts';
 
 const newcomer = live({ days: 1, minutes: 5, level: 'senior' }).evenings[0].progress;
 

@@ -1,6 +1,5 @@
 // An evening that was begun, with how far the learner has come in each step.
-import type { StepOutcome } from '#lib/node/store/evenings.ts';
-import type { Step } from '#lib/plan/types.ts';
+import type { Step } from './types.ts';
 
 export type StepNow = {
   readonly step: Step;
@@ -11,7 +10,7 @@ export type StepNow = {
   /** For a lesson that an older release planned: the headings at which it starts and stops. */
   readonly from?: string | null;
   readonly until?: string | null;
-  readonly state: 'open' | StepOutcome;
+  readonly state: 'open' | 'done' | 'moved';
   /** For an answer: its interview has begun, and has not ended. */
   readonly isUnderWay?: boolean;
   /** The finished part, from 0 to 1. */
