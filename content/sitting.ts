@@ -26,19 +26,15 @@ export const sitting: readonly PlannedPart[] = [
   { lesson: 'fencing', sections: { 30: [core], 120: ['what-fencing-does-not-fix'] } },
   { from: 180, answer: 'long-job' },
   { lesson: 'redlock-debate', sections: { 30: ['what-redlock-is', summary], 60: [core] } },
-  { lesson: 'common-mistakes', sections: { 30: [summary], 120: [core] } },
+  // The hour has no chapter on retries, so this section explains the idempotency key and the queue.
+  { lesson: 'common-mistakes', sections: { 30: [summary], 60: ['locks-solve-all-concurrency-problems'], 120: [core] } },
   { from: 120, play: 'break' },
   { lesson: 'use-cases', sections: { 60: [summary], 180: [core] } },
   {
     lesson: 'trade-offs',
     sections: {
       30: ['which-one-to-choose', summary],
-      60: [
-        'how-each-takes-the-lock',
-        'four-properties-of-a-good-lock',
-        'several-regions',
-        'how-to-say-it-in-the-interview',
-      ],
+      60: ['how-each-takes-the-lock', 'four-properties-of-a-good-lock', 'several-regions'],
       120: [core],
     },
   },
