@@ -8,6 +8,7 @@ import { Welcome } from '#components/home/welcome.tsx';
 import { CalendarLink } from '#components/plan/calendar-link.tsx';
 import { NewDay } from '#components/plan/new-day.tsx';
 import { Fence } from '#components/progress/fence.tsx';
+import { LastMorningSummary } from '#components/progress/last-morning.tsx';
 import { RefreshOnBack } from '#components/progress/refresh-on-back.tsx';
 import { rushRuns } from '#content/live/rush.ts';
 import type { LocalDay } from '#lib/day.ts';
@@ -21,7 +22,8 @@ import { isUnderWay } from '#lib/node/server/plan/plan.ts';
 import { knownIdeas } from '#lib/node/server/plan/taught.ts';
 import { loadTonight, wholePlan } from '#lib/node/server/plan/tonight.ts';
 import { loadMarks } from '#lib/node/server/progress/chapters.ts';
-import { loadOverview } from '#lib/node/server/progress/overview.ts';
+import { loadLastMorning } from '#lib/node/server/progress/last-morning.ts';
+import { loadOverview, type Overview } from '#lib/node/server/progress/overview.ts';
 import { readSettings } from '#lib/node/server/request/reads.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
@@ -65,7 +67,7 @@ export default async function HomePage() {
   if (!hasBegun && !settings) return <WithoutPlan />;
   const { chapters, chapter } = await loadMarks(who.id, overview, day);
   return (
-    <WithoutPlan fence={fenceOf(chapters)}>
+    <WithoutPlan fence={fenceOf(chapters, overview)}>
       <NewDay today={day} refreshesOnReturn />
       <RefreshOnBack renderedAt={now} />
       <Returning chapter={chapter} steps={steps} due={due} ended={settings} />
@@ -75,7 +77,8 @@ export default async function HomePage() {
 }
 
 /** An empty fence would only show how much there is to do. */
-const fenceOf = (chapters: readonly MarkedChapter[]): ReactNode => hasMarks(chapters) && <Fence chapters={chapters} />;
+const fenceOf = (chapters: readonly MarkedChapter[], { readWords }: Overview): ReactNode =>
+  hasMarks(chapters) && <Fence chapters={chapters} readWords={readWords} />;
 
 /** The home page of a learner with a plan. It puts the next step first. */
 async function Planned({
@@ -94,23 +97,28 @@ async function Planned({
   const tonight = await loadTonight(userId, now, day);
   const { plan, evening, begun } = tonight;
   const { finished, coming } = await wholePlan(userId, settings, tonight);
-  const { chapters } = await loadMarks(userId, await loadOverview(userId, [], now, day), day);
+  const overview = await loadOverview(userId, coming, now, day);
+  const isDone = currentStep(evening) < 0;
+  const morning = await loadLastMorning(userId, overview, day);
+  const summary = morning && <LastMorningSummary {...morning} isReviewed={isDone} />;
   const shown = {
     ...tonight,
-    fence: fenceOf(chapters),
+    // So close to the interview, the fence's gaps can no longer be filled.
+    fence: !morning && fenceOf((await loadMarks(userId, overview, day)).chapters, overview),
     settings,
     finished,
     names: namesOfCourse(),
     start: startEvening,
   };
-  if (currentStep(evening) < 0) {
+  if (isDone) {
     return settings.interview === day.date ? (
-      <GoodLuck end={endPlan} />
+      <GoodLuck end={endPlan} summary={summary} />
     ) : (
       <Done
         {...shown}
         ending={await loadEnding(userId, day, tonight.tomorrow?.tonight ?? [])}
         coming={coming}
+        summary={summary}
         calendar={<CalendarLink />}
       />
     );
@@ -120,6 +128,7 @@ async function Planned({
   return (
     <TonightSteps
       {...shown}
+      summary={settings.interview === day.date && summary}
       accept={acceptOffer}
       pause={pause}
       offersPlacement={isEarly && (await knownIdeas(userId)) === null}

@@ -5,6 +5,7 @@ import { NewDay } from '#components/plan/new-day.tsx';
 import { AnswerNotes } from '#components/progress/answer-notes.tsx';
 import { Calibration } from '#components/progress/calibration.tsx';
 import { ChapterList } from '#components/progress/chapter-list.tsx';
+import { LastMorningSummary } from '#components/progress/last-morning.tsx';
 import { NextButtons } from '#components/progress/next-buttons.tsx';
 import { OpenMistakes } from '#components/progress/open-mistakes.tsx';
 import { RecallChart } from '#components/progress/recall-chart.tsx';
@@ -18,6 +19,7 @@ import type { LocalDay } from '#lib/day.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { loadTonight, wholePlan } from '#lib/node/server/plan/tonight.ts';
 import { loadMarks } from '#lib/node/server/progress/chapters.ts';
+import { loadLastMorning } from '#lib/node/server/progress/last-morning.ts';
 import { loadOverview, type Overview } from '#lib/node/server/progress/overview.ts';
 import { lastMockInWords } from '#lib/node/server/progress/spoken.ts';
 import { answersWithSureness } from '#lib/node/server/quiz/quiz-answers.ts';
@@ -25,8 +27,9 @@ import { readSettings } from '#lib/node/server/request/reads.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
 import { doneInWords } from '#lib/plan/posts.ts';
-import { readInWords } from '#lib/plan/progress/marks.ts';
-import { quizScoreOf, recallInWords } from '#lib/plan/progress/readiness.ts';
+import { countInWords } from '#lib/plan/progress/in-words.ts';
+import { type Deadline, quizScoreOf, recallInWords } from '#lib/plan/progress/readiness.ts';
+import { isOneSitting } from '#lib/plan/settings.ts';
 import type { Evening } from '#lib/plan/types.ts';
 import { calibrationOf } from '#lib/quiz/calibration.ts';
 import { listedChapters } from '../lessons/listed-chapters.tsx';
@@ -48,18 +51,19 @@ export default async function ProgressPage(): Promise<ReactNode> {
     lastMockInWords(userId),
     answersWithSureness(userId),
   ]);
-  const { mistakes, hasBegun, recall, interview } = overview;
+  const { mistakes, hasBegun, recall, interview, readWords, readsAll } = overview;
   // An answer that was left before its follow-ups has made no card of its flaw.
   const hasFlaw = overview.rows.some(({ answer }) => answer?.last?.correction);
   const calibration = calibrationOf([...overview.predictions, ...quizAnswers]);
   const marks = await loadMarks(userId, overview, day);
+  const morning = await loadLastMorning(userId, overview, day);
   return (
     <article className="page page-wide">
       <NewDay today={day} />
       <RefreshOnBack renderedAt={now} />
       <PageHeader title="Progress">
         <p>
-          {hasBegun ? `${readInWords(marks.chapters)}.` : 'What you read, drill and answer shows here.'} {plan?.done}{' '}
+          {readWords ? `${readWords}.` : 'What you read, drill and answer shows here.'} {plan?.done}{' '}
           {hasBegun && mistakes.length === 0 && !hasFlaw && 'No mistake is open.'}
         </p>
       </PageHeader>
@@ -69,6 +73,7 @@ export default async function ProgressPage(): Promise<ReactNode> {
           Read your cheat sheet
         </Anchor>
       </div>
+      {morning && <LastMorningSummary {...morning} isReviewed={plan?.coming.length === 0} />}
       <ChapterList listed={listedChapters()} chapters={marks.chapters} />
       <div className="grid grid-cols-1 gap-x-14 lg:grid-cols-2">
         {mistakes.length > 0 && (
@@ -76,10 +81,12 @@ export default async function ProgressPage(): Promise<ReactNode> {
             <OpenMistakes cards={mistakes} />
           </Section>
         )}
-        <Section id="recall" title="What you will recall">
-          <p className="text-pretty text-muted">{recallInWords(overview, interview)}</p>
-          <RecallChart days={recall} interview={interview} />
-        </Section>
+        {(readsAll || overview.seen > 0) && (
+          <Section id="recall" title="What you will recall">
+            <p className="text-pretty text-muted">{recallInWords(overview, interview, readsAll)}</p>
+            <RecallChart days={recall} interview={interview} />
+          </Section>
+        )}
         {overview.answers.length > 0 && <Answers {...overview} mock={mock} />}
         <div>
           {calibration.some(({ came }) => came.length > 0) && (
@@ -102,8 +109,10 @@ async function loadEvenings(userId: string, now: number, day: LocalDay): Promise
   if (!settings || settings.isStopped) return null;
   const { startedOn, interview } = settings;
   const { finished, coming } = await wholePlan(userId, settings, await loadTonight(userId, now, day));
-  const isCounted = interview !== null && startedOn < interview && interview >= day.date;
-  return { coming, done: isCounted ? `${doneInWords(finished.length, startedOn, interview)}.` : '' };
+  const left = coming.filter(({ date }) => date !== interview).length;
+  const isCounted =
+    interview !== null && interview >= day.date && !isOneSitting(settings) && finished.length + left > 0;
+  return { coming, done: isCounted ? `${doneInWords(finished.length, left, startedOn, interview)}.` : '' };
 }
 
 function Section({ id, title, children }: { id: string; title: string; children: ReactNode }): ReactNode {
@@ -117,24 +126,40 @@ function Section({ id, title, children }: { id: string; title: string; children:
   );
 }
 
-function Answers({ rows, answers, answered, ready, mock }: Overview & { readonly mock: string }): ReactNode {
+/** A plan with a date seldom has time to ask every question twice, so it gets no total. */
+function answersTitle({ rows, answered, ready, deadline }: Overview): string {
   const more = answered > ready ? `, ${answered - ready} more answered` : '';
+  if (deadline === 'none')
+    return `${ready} of ${rows.filter(({ question }) => question).length} questions ready${more}`;
+  if (ready > 0) return `${countInWords(ready, 'question')} ready${more}`;
+  return answered > 0 ? `${countInWords(answered, 'question')} answered` : 'Your answers';
+}
+
+const howToGetReady =
+  'This counts the chapters’ questions, and Practice has more. To get a question ready, answer it again on a later ' +
+  'day, without looking. The site must hear the deciding points and most others in your words, and your first ' +
+  'choices or a second opinion must confirm every point.';
+
+function Answers({ mock, ...overview }: Overview & { readonly mock: string }): ReactNode {
+  const isImminent = overview.deadline === 'imminent';
+  const lead = isImminent ? mock : `${howToGetReady} ${mock}`;
   return (
-    <Section id="ready" title={`${ready} of ${rows.filter(({ question }) => question).length} questions ready${more}`}>
-      <p className="text-pretty text-muted">
-        This counts the chapters’ questions, and Practice has more. To get a question ready, answer it again on a later
-        day, without looking. The site must hear the deciding points and most others in your words, and your first
-        choices or a second opinion must confirm every point. {mock}
-      </p>
-      <AnswerNotes answers={answers} />
+    <Section id="ready" title={answersTitle(overview)}>
+      {lead && <p className="text-pretty text-muted">{lead}</p>}
+      <AnswerNotes answers={overview.answers} isImminent={isImminent} />
     </Section>
   );
 }
 
-function OtherWork({ read, quizzed, predictions, inDeck, puzzlesWon, exercisesPassed }: Overview): ReactNode {
+function OtherWork({ read, quizzed, predictions, inDeck, puzzlesWon, exercisesPassed, deadline }: Overview): ReactNode {
   const titles = read.flatMap((slug) => (mainLessons.includes(slug) ? [] : (lessonBySlug(slug)?.title ?? [])));
   const foreseen = predictions.filter(({ correct }) => correct).length;
   const quiz = quizScoreOf(quizzed.filter(({ lesson }) => !mainLessons.includes(lesson)));
+  const puzzles = [
+    solved('Break it', breakPuzzles, puzzlesWon, deadline),
+    solved('Fix it', repairPuzzles, puzzlesWon, deadline),
+    solved('Find the bug', allExercises, exercisesPassed, deadline),
+  ].flat();
   return (
     <Section id="other" title="Your other work">
       <ul className="space-y-3">
@@ -144,15 +169,24 @@ function OtherWork({ read, quizzed, predictions, inDeck, puzzlesWon, exercisesPa
         <li>
           {`Cards in your deck: ${inDeck}.`} <Anchor href="/review/stats">Card statistics</Anchor>
         </li>
-        <li>
-          <Anchor href="/practice/puzzles">Puzzles</Anchor> solved. Break it: {solved(breakPuzzles, puzzlesWon)}. Fix
-          it: {solved(repairPuzzles, puzzlesWon)}. Find the bug: {solved(allExercises, exercisesPassed)}.
-        </li>
+        {puzzles.length > 0 && (
+          <li>
+            <Anchor href="/practice/puzzles">Puzzles</Anchor> solved. {puzzles.join(' ')}
+          </li>
+        )}
       </ul>
     </Section>
   );
 }
 
-function solved(puzzles: readonly { readonly id: string }[], ids: ReadonlySet<string>): string {
-  return `${puzzles.filter(({ id }) => ids.has(id)).length} of ${puzzles.length}`;
+/** A plan gives puzzles only spare time, so before an interview they are no goal. */
+function solved(
+  kind: string,
+  all: readonly { readonly id: string }[],
+  won: ReadonlySet<string>,
+  deadline: Deadline,
+): readonly string[] {
+  const { length } = all.filter(({ id }) => won.has(id));
+  if (deadline === 'none') return [`${kind}: ${length} of ${all.length}.`];
+  return length > 0 ? [`${kind}: ${length}.`] : [];
 }

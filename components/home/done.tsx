@@ -6,6 +6,7 @@ import { StartButton } from '#components/plan/start-button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { addDays } from '#lib/day.ts';
 import { capitalised, type Names, type Post, postOf, purposeOf } from '#lib/plan/posts.ts';
+import { isOneSitting } from '#lib/plan/settings.ts';
 import { minutesLeft, type ShownEvening } from '#lib/plan/shown.ts';
 import type { Evening, PlanSettings } from '#lib/plan/types.ts';
 import type { EveningEnding } from '#lib/practice/sheet/evening-ending.ts';
@@ -30,7 +31,7 @@ function Tomorrow({ tomorrow, post }: { tomorrow: EveningEnding['tomorrow']; pos
 }
 
 export function Done({
-  settings: { startedOn, interview, level },
+  settings,
   more,
   finished,
   coming,
@@ -40,6 +41,7 @@ export function Done({
   start,
   calendar,
   fence,
+  summary,
 }: {
   settings: PlanSettings & { readonly startedOn: string };
   /** More steps for tonight, if there are any. */
@@ -52,17 +54,25 @@ export function Done({
   start: () => Promise<void>;
   calendar: ReactNode;
   fence: ReactNode;
+  /** On the last evening: what the learner can do. */
+  summary: ReactNode;
 }) {
+  const { startedOn, interview, level } = settings;
   const today = evening.date;
   const next = addDays(today, 1);
   const posts = coming.filter(({ date }) => date > today).map((one) => postOf(one, names));
   const hasDate = interview !== null && interview > today;
+  const header = (
+    <PageHeader title="Done for tonight">
+      {next === interview && <p>Your interview is tomorrow. The morning has a few cards and your cheat sheet.</p>}
+    </PageHeader>
+  );
   return (
-    <BesideFence above={<PageHeader title="Done for tonight" />} fence={fence}>
+    <BesideFence above={header} fence={fence}>
+      {summary}
       {ending.results.map((result) => (
         <EveningResult key={result.question} {...result} />
       ))}
-      {next === interview && <p>Your interview is tomorrow. The morning has a few cards and your cheat sheet.</p>}
       {posts[0] && <Tomorrow tomorrow={ending.tomorrow} post={posts[0]} />}
       {hasDate && next !== interview && <div className="mt-6">{calendar}</div>}
       <EndStaleEvening />
@@ -77,7 +87,7 @@ export function Done({
         />
       )}
       <PlanLinks hasEvenings={hasDate} />
-      {hasDate && (
+      {hasDate && !isOneSitting(settings) && (
         <EveningPosts
           posts={[...finished.map((one) => postOf(one, names, true)), ...posts]}
           startedOn={startedOn}

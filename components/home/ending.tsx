@@ -31,7 +31,7 @@ function OutcomeForm({ end, legend }: { end: End; legend: string }): ReactNode {
   );
 }
 
-export function GoodLuck({ end }: { end: End }): ReactNode {
+export function GoodLuck({ end, summary }: { end: End; summary: ReactNode }): ReactNode {
   return (
     <>
       <PageHeader title="Good luck">
@@ -39,6 +39,7 @@ export function GoodLuck({ end }: { end: End }): ReactNode {
           Ask before you design. Your <Link href="/cheat-sheet">cheat sheet</Link> is there until you go in.
         </p>
       </PageHeader>
+      {summary}
       <details>
         <summary className="cursor-pointer py-3 text-muted">After the interview</summary>
         <OutcomeForm end={end} legend="How did it go?" />

@@ -31,6 +31,8 @@ type TonightProps = {
   readonly pause: Break | null;
   readonly offersPlacement: boolean;
   readonly fence: ReactNode;
+  /** On the day of the interview: what the learner can do, and what to look at. */
+  readonly summary: ReactNode;
   readonly names: Names;
   readonly findOffer: () => OfferedMinutes;
   readonly accept: AcceptOffer;
@@ -91,6 +93,7 @@ export function Tonight(props: TonightProps): ReactNode {
   );
   return (
     <BesideFence above={steps} fence={props.fence}>
+      {props.summary}
       <PlanLinks hasEvenings={isAhead && !plan.isSitting} isLate={plan.isSitting || interview === evening.date} />
       <OfferForm
         leftOut={plan.leftOut}

@@ -59,12 +59,12 @@ export function EveningPosts({
     return `${date}${post.state === 'done' ? ', done' : ''}: ${purposeOf(post)}`;
   };
   const done = fence.filter(({ state }) => state === 'done').length;
-  const hasPast = fence.some(({ state }) => state !== 'coming');
+  const left = fence.filter(({ state }) => state === 'coming').length;
   return (
     <section aria-labelledby="evenings" className="mt-10">
       <div className="flex justify-between gap-4 text-sm text-muted">
         <h2 id="evenings" className="font-medium text-ink">
-          {startedOn && hasPast ? doneInWords(done, startedOn, interview) : eveningsOf(fence.length)}
+          {startedOn && left < fence.length ? doneInWords(done, left, startedOn, interview) : eveningsOf(fence.length)}
         </h2>
         <p>
           Interview,{' '}

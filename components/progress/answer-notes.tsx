@@ -6,7 +6,31 @@ import { answerStateWords } from '#lib/plan/progress/answer-state.ts';
 import { answerHrefOf } from '#lib/plan/progress/next-steps.ts';
 import type { Answer } from '#lib/plan/progress/readiness.ts';
 
-export function AnswerNotes({ answers }: { readonly answers: readonly Answer[] }): ReactNode {
+type Last = NonNullable<Answer['last']>;
+
+function Note({ note, correction, gap, opinionHref }: Last): ReactNode {
+  const fix = gap?.flaw ? `${gap.flaw} ${gap.advice}` : correction;
+  return (
+    <p className="pb-2.5 text-sm text-muted">
+      {note} {fix && <InlineCode text={fix} />} {opinionHref && <Anchor href={opinionHref}>Open your answer</Anchor>}
+    </p>
+  );
+}
+
+/** With no day left for another answer, only the cure is of use. */
+function Reminder({ gap }: Last): ReactNode {
+  return (
+    gap && (
+      <p className="pb-2.5 text-sm text-muted">
+        To put right: <InlineCode text={gap.advice} />
+      </p>
+    )
+  );
+}
+
+type Props = { readonly answers: readonly Answer[]; readonly isImminent: boolean };
+
+export function AnswerNotes({ answers, isImminent }: Props): ReactNode {
   return (
     <ul className="mt-4 border-t border-ink">
       {answers.map((answer) => {
@@ -20,12 +44,7 @@ export function AnswerNotes({ answers }: { readonly answers: readonly Answer[] }
               <span className="group-hover:underline">{question.title}</span>{' '}
               <span className="shrink-0 text-[0.8125rem] font-[600] text-ink">{answerStateWords[state]}</span>
             </Anchor>
-            {last && (
-              <p className="pb-2.5 text-sm text-muted">
-                {last.note} {last.correction && <InlineCode text={last.correction} />}{' '}
-                {last.opinionHref && <Anchor href={last.opinionHref}>Open your answer</Anchor>}
-              </p>
-            )}
+            {last && (isImminent && state !== 'ready' ? <Reminder {...last} /> : <Note {...last} />)}
           </li>
         );
       })}

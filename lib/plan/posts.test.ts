@@ -1,6 +1,16 @@
 import { expect, test } from 'vitest';
 import { addDays } from '#lib/day.ts';
-import { breakInWords, daysLeft, drawnPosts, fenceOf, type Post, postsInWords, postsOf, shortDate } from './posts.ts';
+import {
+  breakInWords,
+  daysLeft,
+  doneInWords,
+  drawnPosts,
+  fenceOf,
+  type Post,
+  postsInWords,
+  postsOf,
+  shortDate,
+} from './posts.ts';
 import { noCuts, type Plan } from './types.ts';
 
 const post = (cards: number, lesson: number, answer: number): Post => ({
@@ -90,4 +100,13 @@ test.each([
   expect(breakInWords({ moved: null, dropped: [] }, { ...noCuts, [kind]: ['a', 'b'] }, {})).toBe(
     `Welcome back. ${words}`,
   );
+});
+
+test.each([
+  [5, 9, '5 of 14 evenings done'],
+  [5, 7, '5 evenings done, 7 to go'],
+  [0, 12, '12 evenings to go'],
+  [12, 0, '12 evenings done'],
+])('with %i of 14 evenings done and %i left, the count is “%s”', (done, left, words) => {
+  expect(doneInWords(done, left, '2026-10-01', '2026-10-15')).toBe(words);
 });

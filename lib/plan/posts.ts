@@ -83,9 +83,13 @@ export function fenceOf(posts: readonly Post[], startedOn: string, interview: st
   });
 }
 
-/** `5 of 12 evenings done`. */
-export const doneInWords = (done: number, startedOn: string, interview: string): string =>
-  `${done} of ${eveningsOf(daysBetween(startedOn, interview))} done`;
+/** `5 of 12 evenings done`. After a missed evening that total is out of reach: `5 evenings done, 6 to go`. */
+export function doneInWords(done: number, left: number, startedOn: string, interview: string): string {
+  const all = daysBetween(startedOn, interview);
+  if (left === 0) return `${eveningsOf(done)} done`;
+  if (done + left >= all) return `${done} of ${eveningsOf(all)} done`;
+  return done > 0 ? `${eveningsOf(done)} done, ${left} to go` : `${eveningsOf(left)} to go`;
+}
 
 export type Break = {
   /** The lesson or question of the first missed evening, if tonight has it. */

@@ -79,7 +79,10 @@ export default async function EveningsPage(): Promise<ReactNode> {
     <article className="page">
       <NewDay today={day} />
       <PageHeader title="The whole plan">
-        <p>{doneInWords(finished.length, settings.startedOn, settings.interview!)}. The plan adjusts to what you do.</p>
+        <p>
+          {doneInWords(finished.length, coming.length, settings.startedOn, settings.interview!)}. The plan adjusts to
+          what you do.
+        </p>
       </PageHeader>
       {finished.length > 0 && (
         <Fold heading={<h2>Done</h2>} note={eveningsOf(finished.length)}>

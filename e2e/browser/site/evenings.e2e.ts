@@ -175,21 +175,31 @@ test('a learner on a phone does four of fourteen evenings, and ends the plan', a
     '/practice/flash-sale',
     '/practice/mock',
   ]);
-  await expect(page.getByText('4 of 14 evenings done')).toBeVisible();
+  await expect(page.getByText('4 evenings done')).toBeVisible();
   await byTouch(page, page.getByRole('link', { name: 'The whole plan' }));
   await expect(page.getByText('✓ Done')).toHaveCount(4);
   await page.goBack();
   await byTouch(page, page.getByRole('link', { name: 'Progress' }));
-  await expect(page.getByRole('heading', { name: '2 of 10 questions ready, 8 more answered' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: '2 questions ready, 8 more answered' })).toBeVisible();
   await expect(chapterRows(page, 'Seat 14A')).toContainText('Answer: ready');
   await expect(page.getByRole('region', { name: /questions ready/ })).toContainText(/Ready.*No one has read/);
-  await expect(page.getByText(/Find the bug: 0 of 18/)).toBeVisible();
+  await expect(page.getByRole('main')).not.toContainText(/\b0 of \d|on a later day, without/);
 
   await comeBack(page, at(15, 8));
   await expect(title(page)).toHaveText(/^This morning/);
   await expect(page.getByText('Recall 10 cards')).toBeVisible();
+  const abilities = page.getByRole('region', { name: 'What you take into the interview' });
+  const sections = page.getByRole('region', { name: 'Three things to look at' }).getByRole('link');
+  await expect(abilities).toContainText('You can say how to');
+  await expect(sections, 'the answers are folded').toHaveCount(0);
   expect(await doTonight(page, byTouch)).toEqual(['/review', '/cheat-sheet']);
   await expect(title(page)).toHaveText('Good luck');
+  await expect(sections).toHaveCount(3);
+  const onHome = await abilities.innerText();
+  await page.goto('/progress');
+  await expect(abilities).toHaveText(onHome, { useInnerText: true });
+  await byTouch(page, sections.first());
+  await expect(page).toHaveURL(/\/lessons\//);
 
   await comeBack(page, at(16, 20));
   await expect(title(page)).toHaveText('How did it go?');

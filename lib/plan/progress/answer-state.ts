@@ -5,6 +5,6 @@ export const answerStateWords: Readonly<Record<Answer['state'], string>> = {
   template: 'template only',
   unfinished: 'not finished',
   once: 'answered once',
-  again: 'not ready yet',
+  again: 'answered again',
   ready: '✓ Ready',
 };

@@ -1,4 +1,6 @@
 // A chapter's marks for reading, cards, quiz and answer. The list of chapters and the fence both draw these.
+import { countInWords, listInWords } from './in-words.ts';
+import type { ChapterReading } from './readiness.ts';
 
 export type Mark = {
   readonly kind: 'read' | 'cards' | 'quiz' | 'answer';
@@ -26,5 +28,14 @@ export type CourseMarks = {
 export const hasMarks = (chapters: readonly MarkedChapter[]): boolean =>
   chapters.some(({ marks }) => marks.some(({ fill }) => fill > 0));
 
-export const readInWords = (chapters: readonly MarkedChapter[]): string =>
-  `${chapters.filter(({ marks }) => marks[0]?.fill === 1).length} of ${chapters.length} chapters read`;
+/** `9 chapters and 3 cores read`. The total is named only if the learner's plan `readsAll`, and never beside a zero. */
+export function readInWords(readings: readonly ChapterReading[], readsAll: boolean): string {
+  const countOf = (kind: ChapterReading): number => readings.filter((reading) => reading === kind).length;
+  const [whole, cores, summaries] = [countOf('whole'), countOf('core'), countOf('summary')];
+  const parts = [
+    whole > 0 && (readsAll ? `${whole} of ${readings.length} chapters` : countInWords(whole, 'chapter')),
+    cores > 0 && countInWords(cores, whole > 0 ? 'core' : 'chapter core'),
+    summaries > 0 && countInWords(summaries, 'summary', 'summaries'),
+  ].filter((part) => part !== false);
+  return parts.length > 0 ? `${listInWords(parts)} read` : '';
+}

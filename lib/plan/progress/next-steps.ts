@@ -117,7 +117,7 @@ export function nextChapterOf({
   const open = rows.filter(({ reading }) => reading !== 'whole');
   const [begun] = [
     ...places.flatMap((slug) => open.filter(({ id }) => id === slug)),
-    ...open.filter(({ reading }) => reading === 'part'),
+    ...open.filter(({ reading }) => reading === 'part' || reading === 'summary'),
   ];
   const lastRead = read.map((slug) => rows.findIndex(({ id }) => id === slug)).findLast((at) => at >= 0) ?? 0;
   return begun ?? open.find((row) => rows.indexOf(row) >= lastRead) ?? open[0];

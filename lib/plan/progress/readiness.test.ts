@@ -74,6 +74,7 @@ describe('readiness', () => {
       'Expected today: you recall 4 of the 5 cards that you have studied from the chapters. They have 11 more.',
     );
     expect(recallInWords(at({ cards }), '2027-01-08')).toMatch(/^Expected on 8 January/);
+    expect(recallInWords(at({ cards: cardsDone(known) }), null, false)).toMatch(/studied from the chapters\.$/);
     expect(recallInWords(at({}), '2027-01-08')).toBe('The chapters have 16 cards to learn.');
   });
 

@@ -1,5 +1,5 @@
 // How ready a learner is for the interview, measured against all chapters' cards and questions. What the plan has
-// time for plays no part, so a missed evening never makes a total smaller.
+// time for changes no total. It only decides whether a screen shows that total as a goal.
 import { cardsOf } from '#lib/cards/card.ts';
 import { type Memory, retrievability } from '#lib/cards/schedule/schedule.ts';
 import type { EpochMs } from '#lib/time.ts';
@@ -19,6 +19,17 @@ export type CardDone = {
   readonly isAside?: boolean;
 };
 
+/** The point of an answer that most needs putting right: the interviewer's question on it, and the strong reply. */
+export type AnswerGap = {
+  readonly ask: string;
+  readonly reply: string;
+  /** The reply as a short instruction. */
+  readonly advice: string;
+  /** Undefined for a point that was only left out. */
+  readonly flaw?: string | undefined;
+  readonly href?: string;
+};
+
 /** Where the learner stands with a practice question. */
 export type Answer = {
   readonly question: Named;
@@ -30,6 +41,11 @@ export type Answer = {
   readonly unfinished: { readonly href: string; readonly at: EpochMs } | null;
   /** The last answer in own words that was judged. */
   readonly last: {
+    readonly at: EpochMs;
+    readonly isMock: boolean;
+    /** What was sound in it: its words and choices, only its choices, or neither as a whole. */
+    readonly shows: 'words' | 'choices' | null;
+    readonly gap: AnswerGap | null;
     /** What the question still needs. Once it is ready, who has read the answer. */
     readonly note: string;
     /** Of the points that the level needs, taught yet or not. */
@@ -41,8 +57,14 @@ export type Answer = {
   } | null;
 };
 
-/** How much of a chapter was read: nothing, less than its core, its core, or all that an evening deals. */
-export type ChapterReading = 'unread' | 'part' | 'core' | 'whole';
+/**
+ * How much of a chapter was read: nothing, only “In 30 seconds”, less than its core, its core, or all that an evening
+ * deals. A `skipped` core was not read, since the placement test showed that the learner knows it.
+ */
+export type ChapterReading = 'unread' | 'summary' | 'part' | 'skipped' | 'core' | 'whole';
+
+/** Whether the learner's plan has a date, and whether that is today or tomorrow. */
+export type Deadline = 'none' | 'set' | 'imminent';
 
 /** The newest answer to one quiz question. */
 export type Quizzed = { readonly id: string; readonly lesson: string; readonly isRight: boolean };
@@ -124,10 +146,10 @@ export function readiness(core: readonly CoreChapter[], done: WorkDone, when: Ep
 
 const dayAndMonth = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'long', timeZone: 'UTC' });
 
-/** The forecast covers the cards studied so far. The others are still to come, so they are counted apart. */
-export function recallInWords({ cards, seen, expected }: Readiness, interview: string | null): string {
+/** The forecast covers the cards studied so far. The others are counted only if they are still to come. */
+export function recallInWords({ cards, seen, expected }: Readiness, interview: string | null, readsAll = true): string {
   if (seen === 0) return `The chapters have ${cards} cards to learn.`;
   const when = interview ? `on ${dayAndMonth.format(Date.parse(interview))}, even without another review` : 'today';
   const known = `you recall ${Math.round(expected * cards)} of the ${cardsOf(seen)} that you have studied from the chapters`;
-  return `Expected ${when}: ${known}.${seen < cards ? ` They have ${cards - seen} more.` : ''}`;
+  return `Expected ${when}: ${known}.${readsAll && seen < cards ? ` They have ${cards - seen} more.` : ''}`;
 }

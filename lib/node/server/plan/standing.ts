@@ -18,7 +18,7 @@ export type QuestionStanding = {
   readonly last: ListedScore | undefined;
   /** It was answered again on a later day, unseen. */
   readonly isRepeated: boolean;
-  /** Such an answer was enough, and no answer has fallen short since. */
+  /** Such an answer was enough, and no answer has fallen short since. A template neither gives nor ends this. */
   readonly isReady: boolean;
 };
 

@@ -1,5 +1,6 @@
 // Which answers came from memory: in own words, on a later day than a checked answer in own words, and before anything
-// on that day had shown the answer. Only such an answer can make its question ready.
+// on that day had shown the answer. Only such an answer can make its question ready. A template, an earlier try, the
+// chapter and the cheat sheet as a step all show it. The site does not record other reading.
 import 'server-only';
 import { chapters } from '#content/path.ts';
 import { dateAt } from '#lib/day.ts';

@@ -92,7 +92,7 @@ test.each([
 test('an answer with a flaw leaves its mark empty', async () => {
   expect((await first(await learnerAfter(site, 'good | flaw-found'))).marks[3]).toMatchObject({
     fill: 0,
-    words: 'had a flaw',
+    words: 'a flaw to put right',
   });
 });
 

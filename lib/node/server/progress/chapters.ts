@@ -34,7 +34,7 @@ function minutesLeftOf(
 }
 
 async function loadWork(userId: string, overview: Overview, day: LocalDay, level: Depth): Promise<ChapterWork[]> {
-  const { rows, quizzed, mistakes, readOn, taught } = overview;
+  const { rows, quizzed, mistakes, readOn, taught, deadline } = overview;
   const [deck, changed, drafts] = await Promise.all([
     loadDeck(userId, day),
     changedLessons(userId),
@@ -56,6 +56,7 @@ async function loadWork(userId: string, overview: Overview, day: LocalDay, level
       minutesLeft: minutesLeftOf(chapter, placesIn(drafts, row.id), taught, level),
       plannedFor: date && (date === day.date ? 'Tonight' : capitalised(dayName(date, day.date))),
       isChanged: row.id in changed,
+      deadline,
     };
   });
 }
@@ -82,10 +83,11 @@ export async function loadMarks(
   const settings = await readSettings(userId);
   const work = await loadWork(userId, overview, day, settings?.level ?? defaultDepth);
   const chapter = toRead(work, overview);
+  const action = overview.interview === day.date ? 'Back to today' : 'Back to tonight';
   return {
     chapters: work.map(markedChapterOf),
     chapter,
-    next: settings && !settings.isStopped ? { action: 'Back to tonight', href: '/' } : nextWithoutPlan(chapter),
+    next: settings && !settings.isStopped ? { action, href: '/' } : nextWithoutPlan(chapter),
     mistakes: overview.mistakes.length,
   };
 }
@@ -105,7 +107,8 @@ export function emptyMarks(): CourseMarks {
     minutesLeft: 0,
     plannedFor: undefined,
     isChanged: false,
-  };
+    deadline: 'none',
+  } as const;
   return {
     chapters: rows.map((row) => markedChapterOf({ ...row, ...idle })),
     next: { action: 'Start chapter 1', href: `/lessons/${rows[0]!.id}` },

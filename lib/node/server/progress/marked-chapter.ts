@@ -2,10 +2,11 @@
 import 'server-only';
 import { cardsOf } from '#lib/cards/card.ts';
 import { studyAddress } from '#lib/cards/deck/choice-address.ts';
+import { capitalised } from '#lib/plan/posts.ts';
 import { answerStateWords } from '#lib/plan/progress/answer-state.ts';
 import type { Mark, MarkedChapter } from '#lib/plan/progress/marks.ts';
 import { answerHrefOf } from '#lib/plan/progress/next-steps.ts';
-import type { ChapterRow } from '#lib/plan/progress/readiness.ts';
+import type { ChapterRow, Deadline } from '#lib/plan/progress/readiness.ts';
 import { quizAddress, retryAddress, usualRound } from '#lib/quiz/address.ts';
 
 export type ChapterWork = ChapterRow & {
@@ -19,6 +20,7 @@ export type ChapterWork = ChapterRow & {
   /** The day on which a plan reads it, in words. */
   readonly plannedFor: string | undefined;
   readonly isChanged: boolean;
+  readonly deadline: Deadline;
 };
 
 /** A mark that is not done must not look full, and one that is begun must not look empty. */
@@ -28,14 +30,20 @@ const mistakesOf = (count: number): string => `${count} ${count === 1 ? 'mistake
 
 const readings = {
   unread: { fill: 0, words: 'not yet' },
+  summary: { fill: partly(0.15), words: 'summary read' },
   part: { fill: partly(0.3), words: 'partly read' },
+  skipped: { fill: partly(0.8), words: 'core skipped' },
   core: { fill: partly(0.8), words: 'core read' },
   whole: { fill: 1, words: 'done' },
 } as const;
 
-function cardsMark({ id, cards, seen, recalled, aside, mistakes }: ChapterWork): Mark {
+/** A plan with a date may never deal the rest of a chapter, nor the cards and quiz questions in it. */
+const showsTotals = ({ deadline, reading }: ChapterWork): boolean => deadline === 'none' || reading === 'whole';
+
+function cardsMark(work: ChapterWork): Mark {
+  const { id, cards, seen, recalled, aside, mistakes } = work;
   const parts = [
-    seen > 0 ? `${recalled} of ${cards} known` : 'not yet',
+    seen > 0 ? `${recalled} of ${showsTotals(work) ? cards : seen} known` : 'not yet',
     mistakes > 0 && `${mistakesOf(mistakes)} to fix`,
     aside > 0 && `${aside} set aside`,
   ];
@@ -43,13 +51,15 @@ function cardsMark({ id, cards, seen, recalled, aside, mistakes }: ChapterWork):
   return { kind: 'cards', fill, words: parts.filter(Boolean).join(', '), href: studyAddress({ lesson: id }) };
 }
 
-function quizMark({ id, quiz: { answered, right }, minQuizzed, wrong }: ChapterWork): Mark {
+function quizMark(work: ChapterWork): Mark {
+  const { id, quiz, minQuizzed, wrong } = work;
+  const { answered, right } = quiz;
   const total = Math.max(answered, minQuizzed);
   const rest = total > answered ? `, ${total - answered} more to answer` : '';
   return {
     kind: 'quiz',
     fill: right === 0 ? 0 : right === total ? 1 : partly(right / total),
-    words: answered > 0 ? `${right} of ${answered} right${rest}` : 'not yet',
+    words: answered > 0 ? `${right} of ${answered} right${showsTotals(work) ? rest : ''}` : 'not yet',
     // A new round would never ask a retired question or a history again.
     href:
       wrong.length > 0 && !rest ? retryAddress({ ...usualRound, seed: answered, of: [id] }, wrong) : quizAddress(id),
@@ -62,19 +72,24 @@ function answerMarks({ question, answer }: ChapterWork): readonly Mark[] {
   if (!answer) return [{ kind: 'answer', fill: 0, words: 'not yet', href }];
   const { state, last } = answer;
   if (state === 'ready') return [{ kind: 'answer', fill: 1, words: 'ready', href }];
-  if (last?.correction) return [{ kind: 'answer', fill: 0, words: 'had a flaw', href }];
+  if (last?.correction) return [{ kind: 'answer', fill: 0, words: 'a flaw to put right', href }];
   return [{ kind: 'answer', fill: partly(last ? 0.5 : 0), words: answerStateWords[state], href }];
 }
 
 function statusOf(work: ChapterWork, marks: readonly Mark[]): string | null {
-  const { mistakes, due, reading, cards, recalled, aside, answer, wrong } = work;
+  const { mistakes, due, reading, cards, recalled, aside, answer, wrong, deadline } = work;
   const lacks = (kind: Mark['kind']): boolean => marks.some((mark) => mark.kind === kind && mark.fill < 1);
   if (work.isChanged) return 'Changed since you read it';
   if (mistakes > 0) return mistakesOf(mistakes);
+  // No time is left for the tasks below, so the row says what was done.
+  if (deadline === 'imminent' && reading !== 'unread')
+    return reading === 'whole' ? 'Read' : capitalised(readings[reading].words);
   if (reading === 'part') return `${work.minutesLeft} min left`;
   if (due > 0) return `${cardsOf(due)} due`;
   if (reading !== 'whole' && work.plannedFor) return work.plannedFor;
-  if (reading !== 'whole') return reading === 'core' ? `${work.minutesLeft} min left` : null;
+  if (reading === 'unread') return null;
+  if (reading !== 'whole')
+    return deadline === 'none' ? `${work.minutesLeft} min left` : capitalised(readings[reading].words);
   if (recalled + aside < cards) return `${cardsOf(cards - recalled - aside)} to learn`;
   if (lacks('quiz')) return wrong.length > 0 ? 'Retry the quiz' : 'Take the quiz';
   if (!lacks('answer')) return aside > 0 ? `${cardsOf(aside)} set aside` : 'Done';

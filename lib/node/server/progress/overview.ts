@@ -3,6 +3,7 @@ import 'server-only';
 import type { Card } from '#lib/cards/card.ts';
 import type { LocalDay } from '#lib/day.ts';
 import { listPredictions, type StoredPrediction } from '#lib/node/store/predictions.ts';
+import { readInWords } from '#lib/plan/progress/marks.ts';
 import { type NextStep, nextStepsOf } from '#lib/plan/progress/next-steps.ts';
 import type { Evening } from '#lib/plan/types.ts';
 import { loadOpenMistakes } from '../cards/mistakes.ts';
@@ -24,6 +25,8 @@ export type Overview = ReadinessNow & {
   readonly exercisesPassed: ReadonlySet<string>;
   /** Whether the learner has done anything at all. */
   readonly hasBegun: boolean;
+  /** Such as `3 of 12 chapters read`. Empty until a chapter, a core or a summary is read. */
+  readonly readWords: string;
 };
 
 /** `coming` has the evenings of a plan, if there is one. */
@@ -62,5 +65,9 @@ export async function loadOverview(
     puzzlesWon: new Set(won.map(({ puzzle }) => puzzle)),
     exercisesPassed: new Set(results.flatMap(({ exercise, isPassed }) => (isPassed ? exercise : []))),
     hasBegun: inDeck > 0 || work.some(({ length }) => length > 0),
+    readWords: readInWords(
+      ready.rows.map(({ reading }) => reading),
+      ready.readsAll,
+    ),
   };
 }

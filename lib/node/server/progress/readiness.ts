@@ -12,23 +12,25 @@ import { coreOf, dealtOf } from '#lib/node/course/path.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { questionById as quizById } from '#lib/node/course/quiz/bank.ts';
 import { findDraftTimes } from '#lib/node/store/drafts.ts';
+import type { StoredSettings } from '#lib/node/store/plans.ts';
 import { listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
 import { findLogs } from '#lib/node/store/review-log.ts';
-import { interviewMorning } from '#lib/plan/dates.ts';
+import { interviewMorning, isImminent } from '#lib/plan/dates.ts';
 import {
   type Answer,
   type CardDone,
   type ChapterReading,
   type CoreChapter,
+  type Deadline,
   type Quizzed,
   type Readiness,
   readiness,
 } from '#lib/plan/progress/readiness.ts';
 import { type RecallDay, recallDaysOf } from '#lib/plan/progress/recall-days.ts';
-import { type Evening, passageKey, type Step } from '#lib/plan/types.ts';
+import { type Evening, intro, keysReadIn, passageKey, type Step, summary } from '#lib/plan/types.ts';
 import { placePrefix } from '#lib/sync/draft.ts';
-import { passagesTaught } from '../plan/taught.ts';
-import { readCourseStates, readLessons, readMistakes, readSettings } from '../request/reads.ts';
+import { knownIdeas, passagesKnown, passagesRead } from '../plan/taught.ts';
+import { readCourseStates, readEvenings, readLessons, readMistakes, readSettings } from '../request/reads.ts';
 import { loadAnswers, withDrafts } from './spoken.ts';
 
 export type ReadinessNow = Readiness & {
@@ -42,7 +44,13 @@ export type ReadinessNow = Readiness & {
   readonly places: readonly string[];
   /** The keys of the passages that were read or placed out of. */
   readonly taught: ReadonlySet<string>;
+  readonly passagesRead: ReadonlySet<string>;
+  /** The ids of the cards that were known at their last review, without open mistakes. */
+  readonly knownCards: ReadonlySet<string>;
   readonly recall: readonly RecallDay[];
+  readonly deadline: Deadline;
+  /** Whether every chapter can be whole in time. Only then are all chapters, and all their cards, a fair goal. */
+  readonly readsAll: boolean;
 };
 
 /** A chapter has the cards that reading brings. Its drill also deals mistakes and own cards, which change no total. */
@@ -61,7 +69,12 @@ export function chaptersOf(level: Depth): readonly CoreChapter[] {
   });
 }
 
-/** The `coming` evenings say when a chapter is read. They change no figure. */
+function deadlineOf(settings: StoredSettings | null, today: string): Deadline {
+  if (!settings?.interview || settings.isStopped) return 'none';
+  return isImminent(settings.interview, today) ? 'imminent' : 'set';
+}
+
+/** The `coming` evenings say when a chapter is read, and whether all are. They change no figure. */
 export async function loadReadiness(
   userId: string,
   coming: readonly Evening[],
@@ -70,13 +83,17 @@ export async function loadReadiness(
 ): Promise<ReadinessNow> {
   const settings = await readSettings(userId);
   const { level = defaultDepth, interview = null } = settings ?? {};
-  const [cards, taught, sent, quizzed, drafts] = await Promise.all([
+  const [cards, read, known, sent, quizzed, drafts] = await Promise.all([
     cardsDone(userId, day),
-    passagesTaught(userId, level),
+    passagesRead(userId, level, await readEvenings(userId)),
+    knownIdeas(userId),
     loadAnswers(userId, level, day),
     loadQuizzed(userId),
     findDraftTimes(userId),
   ]);
+  const taught = new Set([...read, ...passagesKnown(known)]);
+  const planned = new Set([...taught, ...keysReadIn(coming.flatMap(({ steps }) => steps))]);
+  const deadline = deadlineOf(settings, day.date);
   const morning = interviewMorning(interview, day, now);
   const places = [...drafts.keys()].flatMap((name) =>
     name.startsWith(placePrefix) ? name.slice(placePrefix.length) : [],
@@ -84,7 +101,7 @@ export async function loadReadiness(
   const answers = withDrafts(sent, drafts);
   // A reader of a removed lesson has begun the chapter that took it in.
   const begun = [...places, ...[...(await readLessons(userId)).keys()].map(slugNow)];
-  const done = { cards, read: chaptersRead(taught, begun), answers, quizzed };
+  const done = { cards, read: chaptersRead(taught, read, begun), answers, quizzed };
   const core = chaptersOf(level);
   const readinessAt = (when: number): Readiness => readiness(core, done, when);
   const ahead = interview === null || morning === null ? null : { date: interview, at: morning };
@@ -96,7 +113,11 @@ export async function loadReadiness(
     readOn: readingDates(coming, taught),
     places,
     taught,
+    passagesRead: read,
+    knownCards: new Set([...cards].flatMap(([id, { knew }]) => (knew ? id : []))),
     recall: recallDaysOf(readinessAt, { date: day.date, at: now }, ahead),
+    deadline,
+    readsAll: deadline === 'none' || mainLessons.flatMap(dealtOf).every((key) => planned.has(key)),
   };
 }
 
@@ -120,11 +141,17 @@ function readingDates(coming: readonly Evening[], taught: ReadonlySet<string>): 
   );
 }
 
-function chaptersRead(taught: ReadonlySet<string>, begun: readonly string[]): ReadonlyMap<string, ChapterReading> {
+function chaptersRead(
+  taught: ReadonlySet<string>,
+  read: ReadonlySet<string>,
+  begun: readonly string[],
+): ReadonlyMap<string, ChapterReading> {
   const isTaught = (key: string): boolean => taught.has(key);
   function readingOf(slug: string): ChapterReading {
     if (dealtOf(slug).every(isTaught)) return 'whole';
-    if (coreOf(slug).every(isTaught)) return 'core';
+    if (coreOf(slug).every(isTaught)) return coreOf(slug).every((key) => read.has(key)) ? 'core' : 'skipped';
+    const sections = dealtOf(slug).filter((key) => isTaught(key) && key !== passageKey(slug, intro));
+    if (sections.join() === passageKey(slug, summary)) return 'summary';
     return begun.includes(slug) || dealtOf(slug).some(isTaught) ? 'part' : 'unread';
   }
   return new Map(mainLessons.map((slug) => [slug, readingOf(slug)]));

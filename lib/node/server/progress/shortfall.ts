@@ -5,7 +5,7 @@ import { isRewritten, readerOfLatest } from '#lib/practice/interview/own-words.t
 import type { Shortfall } from '#lib/practice/verdict/verdict.ts';
 
 export const shortfallNotes = {
-  flaw: 'Your last answer had a flaw. Answer again without it.',
+  flaw: 'To put right next time:',
   'left-out': 'Your last answer did not cover every point. Answer again, with all of them.',
   open: 'Your last answer is not finished.',
   aloud: 'You practised it aloud. For “Ready”, dictate or type your answer on a later day.',

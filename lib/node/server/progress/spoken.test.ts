@@ -70,6 +70,16 @@ test('the learner’s own day decides what is later', async () => {
   expect(await loadAnswers(user, 'senior', dayAt(start, 'Asia/Bangkok'))).toMatchObject([{ state: 'ready' }]);
 });
 
+test('Progress names a mark only while it stands', async () => {
+  const user = await learnerAfter(site, 'good | marked');
+  const note = async () => (await loadAnswers(user, 'senior', today))[0].last.note;
+  expect(await note()).toContain('You marked a point as said.');
+  const [mark] = interviews.marked.dismissals;
+  const dismissals = [mark, { ...mark, quote: '' }];
+  await storeInterview(user, 'booking', timeOn(2), { ...interviews.good, dismissals });
+  expect(await note()).toBe('No choice was wrong. No one has read your words.');
+});
+
 test('a higher level needs a new answer', async () => {
   expect(await loadAnswers(await learnerAfter(site, 'good | good'), 'staff', today)).toMatchObject([
     { state: 'again', last: { note: shortfallNotes.unasked } },

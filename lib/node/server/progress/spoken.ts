@@ -6,12 +6,14 @@ import { allQuestions } from '#lib/node/course/practice/questions.ts';
 import { type Attempt, findAttempts, findMockBefore } from '#lib/node/store/attempts.ts';
 import type { Answer } from '#lib/plan/progress/readiness.ts';
 import { isFormer } from '#lib/practice/interview/interview.ts';
+import { markedIn } from '#lib/practice/interview/said.ts';
 import { keyFactCountsOf } from '#lib/practice/mock/facts.ts';
 import { attemptHrefOf, whoRead } from '#lib/practice/sheet/own-text.ts';
 import { isScored } from '#lib/practice/verdict/score.ts';
 import { mistakesOf, shortfallOf } from '#lib/practice/verdict/verdict.ts';
 import { strengthOf } from '../plan/answer-strength.ts';
 import { type QuestionStanding, readStandings } from '../plan/standing.ts';
+import { gapOf, hasRightChoices } from './answer-evidence.ts';
 import { reasonOf, shortfallNotes } from './shortfall.ts';
 
 function stateOf({ scores, last, isReady }: QuestionStanding): Answer['state'] {
@@ -21,16 +23,22 @@ function stateOf({ scores, last, isReady }: QuestionStanding): Answer['state'] {
   return spoken.some((score) => isScored(score) && score.id !== last.id) ? 'again' : 'once';
 }
 
-function resultOf({ question, isReady }: QuestionStanding, attempt: Attempt | undefined, level: Depth): Answer['last'] {
-  if (!attempt?.interview) return null;
+function resultOf(standing: QuestionStanding, attempt: Attempt | undefined, level: Depth): Answer['last'] {
+  const { question, last, isReady } = standing;
+  if (!last || !attempt?.interview) return null;
   const interview = { level, ...attempt.interview };
   const shortfall = shortfallOf(question, { ...interview, level });
   const reason = shortfall && !isReady ? reasonOf(shortfall, interview) : null;
-  const isMarked = interview.dismissals.some(({ of, quote }) => of === 'unheard' && quote !== '');
+  const isMarked = question.points.some((point) => markedIn(interview, interview.answer, point));
+  const choices = shortfall && hasRightChoices(question, interview, shortfall) ? 'choices' : null;
   const noteIfMet = isReady
     ? `${interview.picks.length > 0 ? 'No choice was wrong. ' : ''}${whoRead(interview)}${isMarked ? ' You marked a point as said.' : ''}`
     : 'Answer it again on a later day, without looking.';
   return {
+    at: last.at.getTime(),
+    isMock: last.isMock,
+    shows: isReady || !shortfall ? 'words' : choices,
+    gap: shortfall === 'flaw' || shortfall === 'left-out' ? gapOf(question, interview) : null,
     note: reason ? shortfallNotes[reason] : noteIfMet,
     share: strengthOf(question, attempt, level).share,
     correction: mistakesOf(question, interview)[0] ?? null,

@@ -1,0 +1,126 @@
+// Gathers what the day of the interview and the evening before it say about a learner's work.
+import 'server-only';
+import { lastLookChapters, readInCore, recalledByCard, taskOfQuestion } from '#content/abilities.ts';
+import type { Card } from '#lib/cards/card.ts';
+import { plainAnswer, plainQuestion } from '#lib/cards/gaps.ts';
+import { effectiveEvents } from '#lib/cards/schedule/fold.ts';
+import { dateAt, type LocalDay } from '#lib/day.ts';
+import { cardById } from '#lib/node/course/cards.ts';
+import { lessonBySlug } from '#lib/node/course/lessons.ts';
+import { coreOf } from '#lib/node/course/path.ts';
+import { questionById } from '#lib/node/course/practice/questions.ts';
+import { summaryOf } from '#lib/node/course/summary.ts';
+import { findLogsWithMisses } from '#lib/node/store/review-log.ts';
+import {
+  abilitiesOf,
+  type Evidence,
+  type LastLook,
+  type LastMorning,
+  looksOf,
+} from '#lib/plan/progress/last-morning.ts';
+import type { Answer } from '#lib/plan/progress/readiness.ts';
+import { summary } from '#lib/plan/types.ts';
+import { isScored } from '#lib/practice/verdict/score.ts';
+import { isQuestionCard } from '#lib/quiz/question-card.ts';
+import { readMistakes, readScores } from '../request/reads.ts';
+import type { Overview } from './overview.ts';
+
+const rankOf = ({ question }: Answer): number => questionById(question.id)!.rank;
+const mostAskedFirst = (answers: readonly Answer[]): readonly Answer[] =>
+  answers.toSorted((one, two) => rankOf(one) - rankOf(two));
+
+const taskOf = ({ question: { id, title } }: Answer): string =>
+  taskOfQuestion[id] ?? title.charAt(0).toLowerCase() + title.slice(1);
+
+async function loadEvidence(userId: string, overview: Overview, day: LocalDay): Promise<Evidence> {
+  const { rows, mistakes, knownCards, passagesRead, quizzed } = overview;
+  const [scores, missedAt] = await Promise.all([readScores(userId), readMistakes(userId, day)]);
+  const answers = mostAskedFirst(overview.answers);
+  // A point that was missed after the answer, on its card or in the template, takes the claim back.
+  const isMissedSince = ({ question, last }: Answer): boolean =>
+    mistakes.some(({ id, practice }) => practice === question.id && missedAt.get(id)! > last!.at);
+  const tasksWith = (shows: 'words' | 'choices'): readonly string[] =>
+    answers.filter((answer) => answer.last?.shows === shows && !isMissedSince(answer)).map(taskOf);
+  return {
+    said: tasksWith('words'),
+    picked: tasksWith('choices'),
+    recalled: Object.entries(recalledByCard).flatMap(([id, phrase]) => (knownCards.has(id) ? phrase : [])),
+    cardsKnown: overview.recalled,
+    read: Object.entries(readInCore).flatMap(([slug, phrase]) =>
+      coreOf(slug).every((key) => passagesRead.has(key)) ? phrase : [],
+    ),
+    summaries: rows.flatMap(({ title, reading }) => (reading === 'summary' ? title : [])),
+    answered: answers.filter(({ last }) => last).length,
+    hasMock: scores.some((score) => score.isMock && isScored(score)),
+    hasTemplate: scores.some(({ isSpoken }) => !isSpoken),
+    quizzed: quizzed.length,
+  };
+}
+
+function answerLook({ question, last }: Answer): LastLook | [] {
+  if (!last?.gap) return [];
+  const { ask, reply, flaw, href } = last.gap;
+  const source = `From your ${last.isMock ? 'mock interview' : 'answer'}: ${question.title}`;
+  return { source, question: ask, answer: reply, flaw, href };
+}
+
+function cardLook(card: Card, source: string): LastLook {
+  const href = card.lesson ? `/lessons/${card.lesson}${card.heading ? `#${card.heading}` : ''}` : undefined;
+  // A missed question makes no sense without its options, so its topic leads to its statement.
+  if (isQuestionCard(card)) return { source, question: card.asks.paragraph.title, answer: card.asks.remember, href };
+  return { source, question: plainQuestion(card), answer: plainAnswer(card), href };
+}
+
+/** The open mistakes that were missed on the most days come first, and then the newest. */
+async function loadMissedLooks(userId: string, cards: readonly Card[], zone: string): Promise<readonly LastLook[]> {
+  const logs = await findLogsWithMisses(
+    userId,
+    cards.map(({ id }) => id),
+  );
+  function daysMissed({ id }: Card): number {
+    const misses = effectiveEvents(logs.get(id) ?? []).filter(
+      (event) => event.kind === 'miss' || (event.kind === 'grade' && event.grade === 1),
+    );
+    return new Set(misses.map(({ at }) => dateAt(at, zone))).size;
+  }
+  return cards
+    .map((card) => ({ card, days: daysMissed(card) }))
+    .sort((one, two) => two.days - one.days)
+    .map(({ card, days }) => cardLook(card, days > 1 ? `Missed on ${days} days` : 'From your open mistakes'));
+}
+
+function essentialLooks({ knownCards }: Overview): readonly LastLook[] {
+  const source = 'Interviewers often ask this';
+  const unknown = Object.keys(recalledByCard).filter((id) => !knownCards.has(id));
+  return [
+    ...unknown.map((id) => cardLook(cardById(id)!, source)),
+    ...lastLookChapters.map((slug) => ({
+      source,
+      question: lessonBySlug(slug)!.question,
+      answer: summaryOf(slug).say,
+      href: `/lessons/${slug}#${summary}`,
+    })),
+  ];
+}
+
+async function loadLooks(userId: string, overview: Overview, day: LocalDay): Promise<readonly LastLook[]> {
+  const answers = mostAskedFirst(overview.answers);
+  const flawed = answers.filter(({ last }) => last?.correction);
+  // The card of a flawed point would say the same again.
+  const cards = overview.mistakes.filter(({ practice }) => !flawed.some(({ question }) => question.id === practice));
+  return looksOf({
+    flaws: flawed.flatMap(answerLook),
+    missedCards: await loadMissedLooks(userId, cards, day.zone),
+    omissions: answers.filter((answer) => !flawed.includes(answer)).flatMap(answerLook),
+    essentials: essentialLooks(overview),
+  });
+}
+
+/** Null unless the interview is today or tomorrow. The things to look at wait for the day itself. */
+export async function loadLastMorning(userId: string, overview: Overview, day: LocalDay): Promise<LastMorning | null> {
+  if (overview.deadline !== 'imminent') return null;
+  return {
+    abilities: abilitiesOf(await loadEvidence(userId, overview, day)),
+    looks: overview.interview === day.date ? await loadLooks(userId, overview, day) : [],
+  };
+}
