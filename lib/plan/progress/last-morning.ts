@@ -15,7 +15,7 @@ export type Evidence = {
   readonly cardsKnown: number;
   /** One for each chapter whose core was read. */
   readonly read: readonly string[];
-  /** The titles of the chapters of which only the summary was read. */
+  /** The titles of the chapters whose summary was read, but not their core. */
   readonly summaries: readonly string[];
   /** Questions with an answer in own words, whatever its verdict. */
   readonly answered: number;

@@ -58,10 +58,10 @@ export type Answer = {
 };
 
 /**
- * How much of a chapter was read: nothing, only “In 30 seconds”, less than its core, its core, or all that an evening
- * deals. A `skipped` core was not read, since the placement test showed that the learner knows it.
+ * How much of a chapter was read: nothing, less than its core, that with “In 30 seconds”, its core, or all that an
+ * evening deals. A `skipped` core was not read, since the placement test showed that the learner knows it.
  */
-export type ChapterReading = 'unread' | 'summary' | 'part' | 'skipped' | 'core' | 'whole';
+export type ChapterReading = 'unread' | 'part' | 'summary' | 'skipped' | 'core' | 'whole';
 
 /** Whether the learner's plan has a date, and whether that is today or tomorrow. */
 export type Deadline = 'none' | 'set' | 'imminent';

@@ -30,8 +30,8 @@ const mistakesOf = (count: number): string => `${count} ${count === 1 ? 'mistake
 
 const readings = {
   unread: { fill: 0, words: 'not yet' },
-  summary: { fill: partly(0.15), words: 'summary read' },
   part: { fill: partly(0.3), words: 'partly read' },
+  summary: { fill: partly(0.3), words: 'summary read' },
   skipped: { fill: partly(0.8), words: 'core skipped' },
   core: { fill: partly(0.8), words: 'core read' },
   whole: { fill: 1, words: 'done' },

@@ -27,7 +27,7 @@ import {
   readiness,
 } from '#lib/plan/progress/readiness.ts';
 import { type RecallDay, recallDaysOf } from '#lib/plan/progress/recall-days.ts';
-import { type Evening, intro, keysReadIn, passageKey, type Step, summary } from '#lib/plan/types.ts';
+import { type Evening, keysReadIn, passageKey, type Step, summary } from '#lib/plan/types.ts';
 import { placePrefix } from '#lib/sync/draft.ts';
 import { knownIdeas, passagesKnown, passagesRead } from '../plan/taught.ts';
 import { readCourseStates, readEvenings, readLessons, readMistakes, readSettings } from '../request/reads.ts';
@@ -150,8 +150,7 @@ function chaptersRead(
   function readingOf(slug: string): ChapterReading {
     if (dealtOf(slug).every(isTaught)) return 'whole';
     if (coreOf(slug).every(isTaught)) return coreOf(slug).every((key) => read.has(key)) ? 'core' : 'skipped';
-    const sections = dealtOf(slug).filter((key) => isTaught(key) && key !== passageKey(slug, intro));
-    if (sections.join() === passageKey(slug, summary)) return 'summary';
+    if (read.has(passageKey(slug, summary))) return 'summary';
     return begun.includes(slug) || dealtOf(slug).some(isTaught) ? 'part' : 'unread';
   }
   return new Map(mainLessons.map((slug) => [slug, readingOf(slug)]));
