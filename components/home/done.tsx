@@ -70,9 +70,11 @@ export function Done({
   return (
     <BesideFence above={header} fence={fence}>
       {summary}
-      {ending.results.map((result) => (
-        <EveningResult key={result.question} {...result} />
-      ))}
+      <div className="max-w-[46rem]">
+        {ending.results.map((result) => (
+          <EveningResult key={result.question} {...result} />
+        ))}
+      </div>
       {posts[0] && <Tomorrow tomorrow={ending.tomorrow} post={posts[0]} />}
       {hasDate && next !== interview && <div className="mt-6">{calendar}</div>}
       <EndStaleEvening />

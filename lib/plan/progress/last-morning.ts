@@ -82,7 +82,7 @@ export function abilitiesOf(evidence: Evidence): readonly Ability[] {
   return [
     said.length > 0 && {
       claim: `You can say how to ${named(said)}.`,
-      evidence: `You made the deciding points in ${inAnswers(said)}, and no flaw was found.`,
+      evidence: `You made the deciding points in ${inAnswers(said)}, and the site found no flaw.`,
     },
     picked.length > 0 && {
       claim: `You have picked a sound way to ${named(picked)}.`,

@@ -1,14 +1,16 @@
 // Does whatever the real plan asks of a learner in one evening, on a real database.
 import { randomUUID } from 'node:crypto';
+import { questionCardId } from '#lib/cards/miss.ts';
 import { dayAt } from '#lib/day.ts';
 import { lessonBySlug, passageOf } from '#lib/node/course/lessons.ts';
 import { hearAnswer } from '#lib/node/course/practice/grader.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
+import { transact } from '#lib/node/store/database.ts';
 import { cardsIn, intro, type Step } from '#lib/plan/types.ts';
 import { beginInterview } from '#lib/practice/interview/begin.ts';
 import { finish } from '#lib/practice/interview/interview.fixture.ts';
 import { turnOf } from '#lib/practice/interview/interview.ts';
-import { appendEvent } from '../cards/reviews.ts';
+import { appendEvent, bringMissedCards } from '../cards/reviews.ts';
 import { endStepAt } from '../plan/end-step.fixture.ts';
 import { loadTonight, startTonight } from '../plan/tonight.ts';
 import { fullAnswer, storeInterview } from '../practice/answers.fixture.ts';
@@ -27,12 +29,14 @@ function cardsAskedIn(step: Step): readonly string[] {
   );
 }
 
-function answer(user: string, questionId: string, time: number, isFlawed: boolean): Promise<void> {
+async function answer(user: string, questionId: string, time: number, isFlawed: boolean): Promise<void> {
   const rubric = rubricOf(questionId);
   const text = fullAnswer(questionId);
   const begun = beginInterview(rubric, turnOf(text, hearAnswer(questionId, text)), 'senior');
   const interview = finish(rubric, begun, isFlawed ? { [rubric.deciding[0]]: 'flawed' } : {});
-  return storeInterview(user, questionId, time, interview);
+  await storeInterview(user, questionId, time, interview);
+  const card = questionCardId({ kind: 'point', of: questionId, id: rubric.deciding[0] });
+  if (isFlawed) await transact(user, (tx) => bringMissedCards(tx, [card], randomUUID(), time));
 }
 
 /** Steps of other kinds are only ended. */
