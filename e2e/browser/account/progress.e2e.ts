@@ -73,7 +73,8 @@ test('a chapter shows its reading, cards, quiz and answer, and only a plan bring
 
   await planFor(page, 10);
   await expect(main.getByRole('link', { name: 'Quiz me' })).toHaveAttribute('href', '/quiz');
-  await main.getByRole('link', { name: '1 of 12 chapters read' }).click();
+  // Ten evenings have no time for every whole chapter.
+  await main.getByRole('link', { name: '1 chapter read' }).click();
   await expect(main).toContainText('0 of 10 evenings done.');
   await expect(main).toContainText(/Expected on \d+ \w+, even without another review/);
   await expect(chapterRows(page, 'Locks in the database')).toContainText('Tonight');
