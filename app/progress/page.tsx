@@ -28,7 +28,7 @@ import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
 import { doneInWords } from '#lib/plan/posts.ts';
 import { countInWords } from '#lib/plan/progress/in-words.ts';
-import { type Deadline, quizScoreOf, recallInWords } from '#lib/plan/progress/readiness.ts';
+import { type PlanDeadline, quizScoreOf, recallInWords } from '#lib/plan/progress/readiness.ts';
 import { isOneSitting } from '#lib/plan/settings.ts';
 import type { Evening } from '#lib/plan/types.ts';
 import { calibrationOf } from '#lib/quiz/calibration.ts';
@@ -184,7 +184,7 @@ function solved(
   kind: string,
   all: readonly { readonly id: string }[],
   won: ReadonlySet<string>,
-  deadline: Deadline,
+  deadline: PlanDeadline,
 ): readonly string[] {
   const { length } = all.filter(({ id }) => won.has(id));
   if (deadline === 'none') return [`${kind}: ${length} of ${all.length}.`];

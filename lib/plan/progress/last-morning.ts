@@ -6,7 +6,7 @@ import { countInWords, listInWords } from './in-words.ts';
 export type Ability = { readonly claim: string; readonly evidence: string };
 
 /** The lists have phrases, the most asked first. */
-export type Evidence = {
+export type WorkShown = {
   /** The tasks whose last answer was settled. */
   readonly said: readonly string[];
   /** The other tasks in whose last answer every choice was right, and no flaw was found. */
@@ -47,7 +47,7 @@ const named = (phrases: readonly string[]): string => listInWords(phrases.slice(
 const inAnswers = ({ length }: readonly string[]): string =>
   length === 1 ? 'your last answer to that question' : `your last answers to ${length} questions`;
 
-function readAbility({ read, summaries }: Evidence): Ability | null {
+function readAbility({ read, summaries }: WorkShown): Ability | null {
   const titles = listInWords(summaries.map((title) => `“${title}”`));
   const inShort = `the ${summaries.length === 1 ? 'summary' : 'summaries'} of ${titles}`;
   if (read.length === 0) return summaries.length > 0 ? { claim: `You have read ${inShort}.`, evidence: '' } : null;
@@ -58,7 +58,7 @@ function readAbility({ read, summaries }: Evidence): Ability | null {
   return { claim: `You have read ${named(read)}.`, evidence: more.length > 0 ? `Also ${more.join(', and ')}.` : '' };
 }
 
-function practiceAbility({ answered, hasMock, hasTemplate, quizzed }: Evidence): Ability | null {
+function practiceAbility({ answered, hasMock, hasTemplate, quizzed }: WorkShown): Ability | null {
   const parts = [
     answered > 0 && countInWords(answered, 'interview question'),
     hasMock && 'a mock interview',
@@ -68,7 +68,7 @@ function practiceAbility({ answered, hasMock, hasTemplate, quizzed }: Evidence):
   return parts.length > 0 ? { claim: `You have practised with ${listInWords(parts)}.`, evidence: '' } : null;
 }
 
-function cardsAbility({ recalled, cardsKnown }: Evidence): Ability | null {
+function cardsAbility({ recalled, cardsKnown }: WorkShown): Ability | null {
   if (cardsKnown === 0) return null;
   const known = `You knew ${cardsOf(cardsKnown)} when you last saw ${cardsKnown === 1 ? 'it' : 'them'}.`;
   return recalled.length > 0
@@ -77,7 +77,7 @@ function cardsAbility({ recalled, cardsKnown }: Evidence): Ability | null {
 }
 
 /** The strongest evidence first. Empty for a learner who has done nothing. */
-export function abilitiesOf(evidence: Evidence): readonly Ability[] {
+export function abilitiesOf(evidence: WorkShown): readonly Ability[] {
   const { said, picked } = evidence;
   return [
     said.length > 0 && {

@@ -31,7 +31,9 @@ export const hasMarks = (chapters: readonly MarkedChapter[]): boolean =>
 /** `9 chapters and 3 cores read`. The total is named only if the learner's plan `readsAll`, and never beside a zero. */
 export function readInWords(readings: readonly ChapterReading[], readsAll: boolean): string {
   const countOf = (kind: ChapterReading): number => readings.filter((reading) => reading === kind).length;
-  const [whole, cores, summaries] = [countOf('whole'), countOf('core'), countOf('summary')];
+  const whole = countOf('whole');
+  const cores = countOf('core');
+  const summaries = countOf('summary');
   const parts = [
     whole > 0 && (readsAll ? `${whole} of ${readings.length} chapters` : countInWords(whole, 'chapter')),
     cores > 0 && countInWords(cores, whole > 0 ? 'core' : 'chapter core'),

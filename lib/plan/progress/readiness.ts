@@ -20,7 +20,7 @@ export type CardDone = {
 };
 
 /** The point of an answer that most needs putting right: the interviewer's question on it, and the strong reply. */
-export type AnswerGap = {
+export type PointToFix = {
   readonly ask: string;
   readonly reply: string;
   /** The reply as a short instruction. */
@@ -45,7 +45,7 @@ export type Answer = {
     readonly isMock: boolean;
     /** What was sound in it: its words and choices, only its choices, or neither as a whole. */
     readonly shows: 'words' | 'choices' | null;
-    readonly gap: AnswerGap | null;
+    readonly gap: PointToFix | null;
     /** What the question still needs. Once it is ready, who has read the answer. */
     readonly note: string;
     /** Of the points that the level needs, taught yet or not. */
@@ -64,7 +64,7 @@ export type Answer = {
 export type ChapterReading = 'unread' | 'part' | 'summary' | 'skipped' | 'core' | 'whole';
 
 /** Whether the learner's plan has a date, and whether that is today or tomorrow. */
-export type Deadline = 'none' | 'set' | 'imminent';
+export type PlanDeadline = 'none' | 'set' | 'imminent';
 
 /** The newest answer to one quiz question. */
 export type Quizzed = { readonly id: string; readonly lesson: string; readonly isRight: boolean };

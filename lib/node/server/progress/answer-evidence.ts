@@ -1,7 +1,7 @@
 // What a judged answer shows beyond “Ready”: whether all its choices were right, and the first thing to put right.
 import 'server-only';
 import type { CourseQuestion } from '#lib/node/course/practice/questions.ts';
-import type { AnswerGap } from '#lib/plan/progress/readiness.ts';
+import type { PointToFix } from '#lib/plan/progress/readiness.ts';
 import { findingsOf, mistakesIn, type PointFinding } from '#lib/practice/interview/findings.ts';
 import { type Interview, isFormer } from '#lib/practice/interview/interview.ts';
 import { fixesOf, type Shortfall } from '#lib/practice/verdict/verdict.ts';
@@ -27,7 +27,7 @@ function flawIn(finding: PointFinding): string | undefined {
 }
 
 /** A flaw comes before a point that was left out, and a heavy point before a light one. */
-export function gapOf(question: CourseQuestion, interview: Interview): AnswerGap | null {
+export function gapOf(question: CourseQuestion, interview: Interview): PointToFix | null {
   if (isFormer(interview)) {
     const [fix] = fixesOf(question, interview);
     return fix ? { ask: question.asks, reply: fix, advice: fix } : null;

@@ -1,4 +1,5 @@
 // What the last morning claims, and which goals a plan shows, on a real database.
+// @module-tag slow
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { readInCore, recalledByCard } from '#content/abilities.ts';
@@ -38,7 +39,8 @@ const planUntil = (user: string, interview: number, minutes = 25, from = 0) =>
   );
 
 async function screensOn(user: string, day: number) {
-  const [now, today] = [timeOn(day, -12), dayOf(day)];
+  const now = timeOn(day, -12);
+  const today = dayOf(day);
   const { coming } = await wholePlan(user, await findSettings(user), await loadTonight(user, now, today));
   const overview = await loadOverview(user, coming, now, today);
   const morning = await loadLastMorning(user, overview, today);
@@ -147,7 +149,7 @@ test('a core and a summary count under their own names, and a core that was skip
   });
 });
 
-describe('a learner who follows the plan', { tags: 'slow' }, () => {
+describe('a learner who follows the plan', () => {
   async function learnerOf(evenings: number, minutes: number, missed: readonly number[] = [], habits: Habits = {}) {
     const user = await site.newUser();
     await planUntil(user, evenings, minutes);
@@ -156,14 +158,14 @@ describe('a learner who follows the plan', { tags: 'slow' }, () => {
   }
 
   test.each([
-    [1, 30],
-    [1, 60],
-    [1, 120],
-    [7, 25],
-  ])('of %i × %i minutes is told what they have read, and of no goal or task', async (evenings, minutes) => {
+    [1, 30, /cores and \d summaries read$/],
+    [1, 60, /cores and \d summar(y|ies) read$/],
+    [1, 120, /cores and \d summar(y|ies) read$/],
+    [7, 25, /cores read$/],
+  ])('of %i × %i minutes is told what they have read, and of no goal or task', async (evenings, minutes, words) => {
     const { readWords, readsAll, claims, looks, chapters } = await learnerOf(evenings, minutes);
     expect(readsAll).toBe(false);
-    expect(readWords).toMatch(/cores/);
+    expect(readWords).toMatch(words);
     expect(readWords).not.toMatch(/ of |\b0/);
     expect(claims.join()).toContain('how a fencing token stops a paused holder');
     expect(looks).toHaveLength(3);

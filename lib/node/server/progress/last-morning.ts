@@ -13,10 +13,10 @@ import { summaryOf } from '#lib/node/course/summary.ts';
 import { findLogsWithMisses } from '#lib/node/store/review-log.ts';
 import {
   abilitiesOf,
-  type Evidence,
   type LastLook,
   type LastMorning,
   looksOf,
+  type WorkShown,
 } from '#lib/plan/progress/last-morning.ts';
 import type { Answer } from '#lib/plan/progress/readiness.ts';
 import { summary } from '#lib/plan/types.ts';
@@ -32,7 +32,7 @@ const mostAskedFirst = (answers: readonly Answer[]): readonly Answer[] =>
 const taskOf = ({ question: { id, title } }: Answer): string =>
   taskOfQuestion[id] ?? title.charAt(0).toLowerCase() + title.slice(1);
 
-async function loadEvidence(userId: string, overview: Overview, day: LocalDay): Promise<Evidence> {
+async function loadEvidence(userId: string, overview: Overview, day: LocalDay): Promise<WorkShown> {
   const { rows, mistakes, knownCards, passagesRead, quizzed } = overview;
   const [scores, missedAt] = await Promise.all([readScores(userId), readMistakes(userId, day)]);
   const answers = mostAskedFirst(overview.answers);

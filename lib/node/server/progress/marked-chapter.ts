@@ -6,7 +6,7 @@ import { capitalised } from '#lib/plan/posts.ts';
 import { answerStateWords } from '#lib/plan/progress/answer-state.ts';
 import type { Mark, MarkedChapter } from '#lib/plan/progress/marks.ts';
 import { answerHrefOf } from '#lib/plan/progress/next-steps.ts';
-import type { ChapterRow, Deadline } from '#lib/plan/progress/readiness.ts';
+import type { ChapterRow, PlanDeadline } from '#lib/plan/progress/readiness.ts';
 import { quizAddress, retryAddress, usualRound } from '#lib/quiz/address.ts';
 
 export type ChapterWork = ChapterRow & {
@@ -20,7 +20,7 @@ export type ChapterWork = ChapterRow & {
   /** The day on which a plan reads it, in words. */
   readonly plannedFor: string | undefined;
   readonly isChanged: boolean;
-  readonly deadline: Deadline;
+  readonly deadline: PlanDeadline;
 };
 
 /** A mark that is not done must not look full, and one that is begun must not look empty. */

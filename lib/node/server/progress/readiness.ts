@@ -21,7 +21,7 @@ import {
   type CardDone,
   type ChapterReading,
   type CoreChapter,
-  type Deadline,
+  type PlanDeadline,
   type Quizzed,
   type Readiness,
   readiness,
@@ -48,7 +48,7 @@ export type ReadinessNow = Readiness & {
   /** The ids of the cards that were known at their last review, without open mistakes. */
   readonly knownCards: ReadonlySet<string>;
   readonly recall: readonly RecallDay[];
-  readonly deadline: Deadline;
+  readonly deadline: PlanDeadline;
   /** Whether every chapter can be whole in time. Only then are all chapters, and all their cards, a fair goal. */
   readonly readsAll: boolean;
 };
@@ -69,7 +69,7 @@ export function chaptersOf(level: Depth): readonly CoreChapter[] {
   });
 }
 
-function deadlineOf(settings: StoredSettings | null, today: string): Deadline {
+function deadlineOf(settings: StoredSettings | null, today: string): PlanDeadline {
   if (!settings?.interview || settings.isStopped) return 'none';
   return isImminent(settings.interview, today) ? 'imminent' : 'set';
 }
