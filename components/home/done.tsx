@@ -1,4 +1,5 @@
 // The end of an evening: the fence, the answer to say, and tomorrow's question.
+import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { EndStaleEvening } from '#components/plan/evening-bar.tsx';
 import { EveningPosts } from '#components/plan/evening-posts.tsx';
@@ -64,7 +65,11 @@ export function Done({
   const hasDate = interview !== null && interview > today;
   const header = (
     <PageHeader title="Done for tonight">
-      {next === interview && <p>Your interview is tomorrow. The morning has a few cards and your cheat sheet.</p>}
+      {next === interview && (
+        <p>
+          Your interview is tomorrow. The morning has a few cards and your <Link href="/cheat-sheet">cheat sheet</Link>.
+        </p>
+      )}
     </PageHeader>
   );
   return (
@@ -88,7 +93,7 @@ export function Done({
           start={start}
         />
       )}
-      <PlanLinks hasEvenings={hasDate} />
+      <PlanLinks hasEvenings={hasDate && !isOneSitting(settings)} isLate={isOneSitting(settings)} />
       {hasDate && !isOneSitting(settings) && (
         <EveningPosts
           posts={[...finished.map((one) => postOf(one, names, true)), ...posts]}

@@ -17,7 +17,7 @@ const maxDaysBack = 30;
 const maxMostMissed = 4;
 
 /** On how many days each card was missed. A card that is failed twice in one evening counts once. */
-async function countMissedDays(userId: string, today: Day): Promise<ReadonlyMap<string, number>> {
+export async function countMissedDays(userId: string, today: Day): Promise<ReadonlyMap<string, number>> {
   const days = new Map<string, Set<number>>();
   for (const [id, at] of await listFailures(userId, today.start - maxDaysBack * dayMs))
     days.set(id, (days.get(id) ?? new Set<number>()).add(dayNumberOf(at, today)));

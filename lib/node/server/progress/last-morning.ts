@@ -3,14 +3,12 @@ import 'server-only';
 import { lastLookChapters, readInCore, recalledByCard, taskOfQuestion } from '#content/abilities.ts';
 import type { Card } from '#lib/cards/card.ts';
 import { plainAnswer, plainQuestion } from '#lib/cards/gaps.ts';
-import { effectiveEvents } from '#lib/cards/schedule/fold.ts';
-import { dateAt, type LocalDay } from '#lib/day.ts';
+import type { LocalDay } from '#lib/day.ts';
 import { cardById } from '#lib/node/course/cards.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { coreOf } from '#lib/node/course/path.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { summaryOf } from '#lib/node/course/summary.ts';
-import { findLogsWithMisses } from '#lib/node/store/review-log.ts';
 import {
   abilitiesOf,
   type LastLook,
@@ -22,6 +20,7 @@ import type { Answer } from '#lib/plan/progress/readiness.ts';
 import { summary } from '#lib/plan/types.ts';
 import { isScored } from '#lib/practice/verdict/score.ts';
 import { isQuestionCard } from '#lib/quiz/question-card.ts';
+import { countMissedDays } from '../cards/missed-statements.ts';
 import { readMistakes, readScores } from '../request/reads.ts';
 import type { Overview } from './overview.ts';
 
@@ -72,19 +71,10 @@ function cardLook(card: Card, source: string): LastLook {
 }
 
 /** The open mistakes that were missed on the most days come first, and then the newest. */
-async function loadMissedLooks(userId: string, cards: readonly Card[], zone: string): Promise<readonly LastLook[]> {
-  const logs = await findLogsWithMisses(
-    userId,
-    cards.map(({ id }) => id),
-  );
-  function daysMissed({ id }: Card): number {
-    const misses = effectiveEvents(logs.get(id) ?? []).filter(
-      (event) => event.kind === 'miss' || (event.kind === 'grade' && event.grade === 1),
-    );
-    return new Set(misses.map(({ at }) => dateAt(at, zone))).size;
-  }
+async function loadMissedLooks(userId: string, cards: readonly Card[], day: LocalDay): Promise<readonly LastLook[]> {
+  const missedDays = await countMissedDays(userId, day);
   return cards
-    .map((card) => ({ card, days: daysMissed(card) }))
+    .map((card) => ({ card, days: missedDays.get(card.id) ?? 1 }))
     .sort((one, two) => two.days - one.days)
     .map(({ card, days }) => cardLook(card, days > 1 ? `Missed on ${days} days` : 'From your open mistakes'));
 }
@@ -110,7 +100,7 @@ async function loadLooks(userId: string, overview: Overview, day: LocalDay): Pro
   const cards = overview.mistakes.filter(({ practice }) => !flawed.some(({ question }) => question.id === practice));
   return looksOf({
     flaws: flawed.flatMap(answerLook),
-    missedCards: await loadMissedLooks(userId, cards, day.zone),
+    missedCards: await loadMissedLooks(userId, cards, day),
     omissions: answers.filter((answer) => !flawed.includes(answer)).flatMap(answerLook),
     essentials: essentialLooks(overview),
   });
