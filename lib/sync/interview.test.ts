@@ -2,12 +2,22 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { interviewSchema } from '#lib/node/data-file/interview.ts';
-import { begin, finish, next, pick, play, repair, rubric, say } from '#lib/practice/interview/interview.fixture.ts';
+import {
+  begin,
+  canAnswer,
+  finish,
+  next,
+  pick,
+  play,
+  repair,
+  rubric,
+  say,
+} from '#lib/practice/interview/interview.fixture.ts';
 import { maxValues, ownDesignGap, repliesOf } from '#lib/practice/interview/interview.ts';
 import { advance, receiveReading } from '#lib/practice/interview/moves.ts';
 import { answerIdOf } from '#lib/practice/interview/own-words.ts';
 import { competingRepairsOf, transcriptOf } from '#lib/practice/interview/transcript.ts';
-import { canAnswer, verdictOf } from '#lib/practice/verdict/verdict.ts';
+import { verdictOf } from '#lib/practice/verdict/verdict.ts';
 import { mergeInterviews } from './interview.ts';
 
 const ids = rubric.points.map(({ id }) => id);

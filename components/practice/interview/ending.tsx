@@ -71,6 +71,7 @@ export function Ending(props: Props): ReactNode {
         heading={mock?.heading ?? heading}
         basis={mock?.report ?? basis}
         rows={rows}
+        readings={interview.readings?.filter(({ failure }) => !failure).length ?? 0}
         actions={rowActionsOf(live, onChange)}
       >
         {isFormer(interview) && <FormerResults live={live} />}

@@ -17,14 +17,18 @@ type Props = {
   readonly heading: string;
   readonly basis: ReactNode;
   readonly rows: readonly VerdictRow[];
+  /** How often a language model has read the answer. Each reading sorts the rows again. */
+  readonly readings?: number;
   readonly actions?: RowActions;
   readonly children?: ReactNode;
 };
 
-export function Verdict({ heading, basis, rows, actions, children }: Props): ReactNode {
+export function Verdict({ heading, basis, rows, readings = 0, actions, children }: Props): ReactNode {
   // A press can close a gap, and its row must stay under the finger.
-  const [order] = useState(rows.map(({ id }) => id));
-  const placed = rows.toSorted((one, two) => order.indexOf(one.id) - order.indexOf(two.id));
+  const latest = { readings, ids: rows.map(({ id }) => id) };
+  const [order, setOrder] = useState(latest);
+  if (order.readings !== readings) setOrder(latest);
+  const placed = rows.toSorted((one, two) => order.ids.indexOf(one.id) - order.ids.indexOf(two.id));
   return (
     <CurrentStep title={heading}>
       <div data-verdict="" aria-live="polite" className="mt-2 text-[0.9375rem] text-muted">
@@ -64,7 +68,7 @@ function Words({ words }: { words: PointWords | null }): ReactNode {
 }
 
 function Row({ row, place, actions }: { row: VerdictRow; place: number; actions: RowActions | undefined }): ReactNode {
-  const { label, detail, isGap, result, words, flawedWay, objections, notes, mend } = row;
+  const { label, detail, isGap, isJudged, result, words, flawedWay, objections, notes, mend } = row;
   // “Not heard” would contradict an objection that quotes the learner's words on this point.
   const isQuoted = objections.some(({ seen, isDismissed }) => seen.quote && !isDismissed);
   return (
@@ -100,9 +104,7 @@ function Row({ row, place, actions }: { row: VerdictRow; place: number; actions:
         ))}
         {mend && (
           <p className={quoteClass}>
-            <b className="font-sans text-[0.9375rem] font-[600]">
-              {result === 'Not judged' ? 'One right way:' : 'Say:'}
-            </b>{' '}
+            <b className="font-sans text-[0.9375rem] font-[600]">{isJudged ? 'Say:' : 'One right way:'}</b>{' '}
             <InlineCode text={mend} />
           </p>
         )}

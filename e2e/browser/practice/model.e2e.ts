@@ -184,13 +184,19 @@ test('an open attempt from before the chain goes on to the model’s question, w
   expect(fake.requests).toHaveLength(1);
 });
 
-test('a learner who declines sends nothing, and can allow it later', async ({ page }) => {
+test('a learner who declines sends nothing, and a reading that they allow later moves its flaw to the top', async ({ page }) => {
   await reachFirstPick(page, /No, thanks/);
   await finishConversation(page);
   await expect(verdict(page)).toContainText('No one has read your words.');
   expect(fake.requests).toEqual([]);
+  const firstRow = findings(page).getByRole('heading').first();
+  const top = await firstRow.textContent();
+  const flawed = points.slice(0, 2).find(({ label }) => label !== top)!;
+  fake.reply = (prompt) => replyFor(prompt, { [flawed.id]: 'flawed' });
   await page.getByRole('button', { name: 'Allow' }).click();
   await expect(verdict(page)).toContainText('read by fake-70b');
+  await expect(stepTitle(page)).toHaveText(`There may be a flaw in ${flawed.topic}`);
+  await expect(firstRow).toHaveText(flawed.label);
 });
 
 test('a hanging model holds up no save, and its late reading leaves the learner’s picks and step', async ({ page }) => {

@@ -5,16 +5,17 @@ import { interviewSchema } from '#lib/node/data-file/interview.ts';
 import { levels } from '../rubric.ts';
 import { offeredWays } from '../template/options.ts';
 import { countedPoints } from '../verdict/score.ts';
-import { canAnswer, mistakesOf } from '../verdict/verdict.ts';
+import { mistakesOf } from '../verdict/verdict.ts';
 import { beginInterview } from './begin.ts';
-import { nextFollowUpOf } from './chain.ts';
 import { findingsOf } from './findings.ts';
 import {
   beforeChain,
   begin,
+  canAnswer,
   finish,
   hearing,
   next,
+  nextFollowUpOf,
   pick,
   play,
   rubric,

@@ -39,6 +39,3 @@ export function chainOf(
   const closing = closingGaps.flatMap((gap) => whatIfs.find((one) => one.gap === gap) ?? []);
   return [...onPoints, ...closing.map((whatIf): FollowUp => ({ whatIf, needs: isAnswered(whatIf) ? null : 'reply' }))];
 }
-
-export const nextFollowUpOf = (rubric: Rubric, interview: Interview): FollowUp | undefined =>
-  chainOf(rubric, interview).find(({ needs }) => needs);

@@ -3,8 +3,20 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { interviewSchema } from '#lib/node/data-file/interview.ts';
 import { scoreOf } from '../verdict/score.ts';
-import { canAnswer, verdictOf } from '../verdict/verdict.ts';
-import { asFormer, begin, checked, finish, next, play, playFormer, rubric, say, tryMove } from './interview.fixture.ts';
+import { verdictOf } from '../verdict/verdict.ts';
+import {
+  asFormer,
+  begin,
+  canAnswer,
+  checked,
+  finish,
+  next,
+  play,
+  playFormer,
+  rubric,
+  say,
+  tryMove,
+} from './interview.fixture.ts';
 import { inCurrentFormat, withFormerFields } from './stored-format.ts';
 import { transcriptOf } from './transcript.ts';
 

@@ -1,9 +1,11 @@
 // Interviews about booking a seat, with a hearing that the test dictates.
+
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import type { Hearing, Rubric } from '../rubric.ts';
 import { offeredWays } from '../template/options.ts';
+import { shortfallOf } from '../verdict/verdict.ts';
 import { beginInterview } from './begin.ts';
-import { chainOf, nextFollowUpOf } from './chain.ts';
+import { chainOf, type FollowUp } from './chain.ts';
 import { findingsOf, standingIn } from './findings.ts';
 import type { CheckResult } from './former-format.ts';
 import { advanceFormer } from './former-moves.ts';
@@ -64,6 +66,11 @@ export const beforeChain = (begun: Interview, own: Rubric = rubric): Interview =
   ...begun,
   whatIfs: whatIfsOf(own, begun).map(({ point: _, ...whatIf }) => whatIf),
 });
+
+export const nextFollowUpOf = (own: Rubric, interview: Interview): FollowUp | undefined =>
+  chainOf(own, interview).find(({ needs }) => needs);
+
+export const canAnswer = (own: Rubric, interview: Interview): boolean => shortfallOf(own, interview) === null;
 
 const isHeard = (interview: Interview, id: string): boolean =>
   turnsOf(interview).some((turn) => turn.hearing.points.some((one) => one.id === id));

@@ -1,10 +1,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { missedIn, scoreOf } from '../verdict/score.ts';
-import { canAnswer, fixesOf, verdictOf } from '../verdict/verdict.ts';
+import { fixesOf, verdictOf } from '../verdict/verdict.ts';
 import { findingsOf, isOpen } from './findings.ts';
 import {
   begin,
+  canAnswer,
   dismissAll,
   finish,
   next,

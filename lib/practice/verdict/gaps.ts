@@ -12,6 +12,7 @@ import type { Rubric } from '../rubric.ts';
  */
 export type GapKind = 'flawed' | 'suspected' | 'left-out' | 'not-found' | 'unheard' | 'earlier';
 export type AnswerGap = { readonly finding: PointFinding; readonly kind: GapKind; readonly isDeciding: boolean };
+type SeriousGap = AnswerGap & { readonly kind: Exclude<GapKind, 'earlier'> };
 
 const isUnheard = (interview: Interview, { isExpected, state, words }: PointFinding): boolean =>
   isExpected && state !== 'no-lock' && !isSaidAloud(latestAnswerOf(interview)) && !isHeard(words);
@@ -36,8 +37,11 @@ function kindOf(interview: Interview, finding: PointFinding): GapKind | undefine
 }
 
 /** The grader misses some points that were said. So an unheard one leads only if it decides, or was also missed. */
-export const isSerious = ({ kind, isDeciding, finding: { state } }: AnswerGap): boolean =>
-  kind !== 'earlier' && (kind !== 'unheard' || isDeciding || state === 'flawed' || state === 'missing');
+export function isSerious(gap: AnswerGap): gap is SeriousGap {
+  const { kind, isDeciding, finding } = gap;
+  const isMissed = finding.state === 'flawed' || finding.state === 'missing';
+  return kind !== 'earlier' && (kind !== 'unheard' || isDeciding || isMissed);
+}
 
 function severityOf(gap: AnswerGap): number {
   const { kind, isDeciding, finding } = gap;
@@ -67,13 +71,12 @@ export function answerGapsOf(
 }
 
 /** Each goes on with a point's topic. */
-const openings: Readonly<Record<GapKind, string>> = {
+const openings: Readonly<Record<SeriousGap['kind'], string>> = {
   flawed: 'There is a flaw in',
   suspected: 'There may be a flaw in',
   'left-out': 'You left out',
   'not-found': 'The reading did not find',
   unheard: 'The site did not hear',
-  earlier: 'Check',
 };
 
-export const headingOfGap = ({ kind, finding }: AnswerGap): string => `${openings[kind]} ${finding.point.topic}`;
+export const headingOfGap = ({ kind, finding }: SeriousGap): string => `${openings[kind]} ${finding.point.topic}`;

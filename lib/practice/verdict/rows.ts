@@ -20,6 +20,8 @@ export type RowObjection = {
 
 export type VerdictRow = Pick<Point, 'id' | 'label' | 'detail' | 'section'> & {
   readonly isGap: boolean;
+  /** If not, the learner's own way may be right too. */
+  readonly isJudged: boolean;
   /** How the point was judged, in a word or two. */
   readonly result: string;
   /** Null if they were not heard. Absent if there are none to hear. */
@@ -95,6 +97,7 @@ export function verdictRowsOf(
       detail,
       section,
       isGap: gap !== undefined && isSerious(gap),
+      isJudged: state !== 'other' && state !== 'open',
       result: resultOf(finding, gap),
       ...(hasText && state !== 'no-lock' && { words: words ?? null }),
       ...(pick?.way?.flaw && { flawedWay: { says: pick.way.says, flaw: pick.way.flaw } }),

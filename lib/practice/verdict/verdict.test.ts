@@ -6,6 +6,7 @@ import { beginInterview } from '../interview/begin.ts';
 import { cluesOf } from '../interview/designs.ts';
 import {
   begin,
+  canAnswer,
   dismissAll,
   finish,
   next,
@@ -23,7 +24,7 @@ import { nothingHeard } from '../interview/moves.ts';
 import { pickResults } from '../interview/picks.ts';
 import { verdictRowsOf } from './rows.ts';
 import { countedPoints, missedIn, scoreOf } from './score.ts';
-import { canAnswer, fixesOf, mistakesOf, shortfallOf, verdictOf } from './verdict.ts';
+import { fixesOf, mistakesOf, shortfallOf, verdictOf } from './verdict.ts';
 
 const all = countedPoints(rubric, 'senior').map(({ id }) => id);
 const last = all.at(-1);

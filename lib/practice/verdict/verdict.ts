@@ -17,7 +17,7 @@ import { hasDisplacedOmission, readerOf, readerOfLatest, readingOf, revisionsOf 
 import { isHeard, markedIn, wordsOn } from '../interview/said.ts';
 import { describeShare, inWords, pointsHeading } from '../interview/wording.ts';
 import { isAbove, type Rubric } from '../rubric.ts';
-import { answerGapsOf, headingOfGap, isSerious, unheardDecidingIn } from './gaps.ts';
+import { answerGapsOf, type GapKind, headingOfGap, isSerious, unheardDecidingIn } from './gaps.ts';
 
 type Findings = readonly PointFinding[];
 type Counts = Omit<InterviewVerdict, 'heading' | 'basis'>;
@@ -100,14 +100,17 @@ function tallyOf(rubric: Rubric, interview: Interview, findings: Findings, count
 }
 
 /** What must be said before the tally, which could pass for praise of the words. */
-function leadOf(rubric: Rubric, interview: Interview, findings: Findings): string | undefined {
-  if (findings.some(isOpen)) return 'Not checked yet';
+type Lead = { readonly kind: GapKind | 'unchecked' | 'repaired' | 'aloud' | 'few-heard'; readonly text: string };
+
+function leadOf(rubric: Rubric, interview: Interview, findings: Findings): Lead | undefined {
+  if (findings.some(isOpen)) return { kind: 'unchecked', text: 'Not checked yet' };
   const [worst] = answerGapsOf(rubric, interview, findings);
-  if (worst && isSerious(worst)) return headingOfGap(worst);
+  if (worst && isSerious(worst)) return { kind: worst.kind, text: headingOfGap(worst) };
   if (interview.repairs.length > 0 && (worst?.kind === 'earlier' || !readerOfLatest(interview)))
-    return 'You said it again. Now check your words';
-  if (isSaidAloud(latestAnswerOf(interview))) return 'Practised aloud';
-  return isAllRead(findings) ? undefined : fewHeardIn(rubric, interview, findings);
+    return { kind: 'repaired', text: 'You said it again. Now check your words' };
+  if (isSaidAloud(latestAnswerOf(interview))) return { kind: 'aloud', text: 'Practised aloud' };
+  const few = !isAllRead(findings) && fewHeardIn(rubric, interview, findings);
+  return few ? { kind: 'few-heard', text: few } : undefined;
 }
 
 function whoHasRead(interview: Interview, findings: Findings): string {
@@ -136,19 +139,20 @@ export function verdictOf(rubric: Rubric, interview: Interview): InterviewVerdic
   const marked = findings.filter(({ words }) => words?.by === 'marked').length;
   const dismissed = dismissedCountOf(findings);
   const faults = findings.flatMap(standingIn).filter(({ of }) => of === 'fault').length;
-  const isAboutWords = lead?.startsWith('The site') && counts.earned.length > 0 && !isAllRead(findings);
+  const isUnheard = lead?.kind === 'unheard' || lead?.kind === 'few-heard';
+  const isAboutWords = isUnheard && counts.earned.length > 0 && !isAllRead(findings);
   const sentences = [
     lead && tally && (isAboutWords ? `${tally}, but an interviewer hears only what you say` : tally),
     faults > 0 && `The site’s rules found ${inWords(faults, 'mistake')}, and can miss others`,
     whoHasRead(interview, findings),
-    few !== lead && few,
+    lead?.kind !== 'few-heard' && few,
     marked > 0 && `You marked ${inWords(marked, 'point')} as said, which the site did not hear`,
     unjudged > 0 && `The site cannot judge your way on ${inWords(unjudged, 'point')}, but a second opinion can`,
     findings.some(({ pick }) => pick?.result === 'no-lock') && 'You said that you use no lock or lease',
     interview.repairs.length > 0 && 'Only a first answer counts towards “Ready”',
     dismissed > 0 && `You dismissed ${inWords(dismissed, 'finding')}`,
   ];
-  return { ...counts, heading: lead ?? String(tally), basis: `${sentences.filter(Boolean).join('. ')}.` };
+  return { ...counts, heading: lead?.text ?? String(tally), basis: `${sentences.filter(Boolean).join('. ')}.` };
 }
 
 /** Each fault, flaw and flawed pick that stands, in words. */
@@ -213,5 +217,3 @@ export function shortfallOf(rubric: Rubric, interview: Interview): Shortfall | n
   if (hasDisplacedOmission(interview)) return 'unproven';
   return has('other') ? 'another-way' : null;
 }
-
-export const canAnswer = (rubric: Rubric, interview: Interview): boolean => shortfallOf(rubric, interview) === null;

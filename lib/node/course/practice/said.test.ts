@@ -3,12 +3,12 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { beginInterview } from '#lib/practice/interview/begin.ts';
-import { finish, pick, play } from '#lib/practice/interview/interview.fixture.ts';
+import { canAnswer, finish, pick, play } from '#lib/practice/interview/interview.fixture.ts';
 import { turnOf as heardTurnOf } from '#lib/practice/interview/interview.ts';
 import { isHeard, wordsOn } from '#lib/practice/interview/said.ts';
 import { textOfAnswer } from '#lib/practice/template/whole-answer.ts';
 import { fromMemoryVerdictOf } from '#lib/practice/verdict/from-memory.ts';
-import { canAnswer, mistakesOf, verdictOf } from '#lib/practice/verdict/verdict.ts';
+import { mistakesOf, verdictOf } from '#lib/practice/verdict/verdict.ts';
 import { turnOf } from './grader.fixture.ts';
 import { hearAnswer } from './grader.ts';
 import { allQuestions, questionById } from './questions.ts';

@@ -9,13 +9,12 @@ import { allLessons } from '#lib/node/course/lessons.ts';
 import { hearAnswer } from '#lib/node/course/practice/grader.ts';
 import { allQuestions, questionById } from '#lib/node/course/practice/questions.ts';
 import { beginInterview } from '#lib/practice/interview/begin.ts';
-import { finish } from '#lib/practice/interview/interview.fixture.ts';
+import { canAnswer, finish } from '#lib/practice/interview/interview.fixture.ts';
 import { turnOf } from '#lib/practice/interview/interview.ts';
 import { topics } from '#lib/practice/interview/mock.ts';
 import { askingInWords } from '#lib/practice/mock/facts.ts';
 import { topicWords } from '#lib/practice/mock/wording.ts';
 import { textOfAnswer } from '#lib/practice/template/whole-answer.ts';
-import { canAnswer } from '#lib/practice/verdict/verdict.ts';
 import { allCases, caseByKey, changeOf, mockOf, outcomeOf, replayAsking } from './mocks.ts';
 
 test('every question is in a pair, and keys are distinct', () => {
