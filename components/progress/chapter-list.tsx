@@ -2,8 +2,8 @@
 // marks stand outside the row's flow, so nothing moves when they load.
 import type { ReactNode } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
+import { MarkBox } from '#components/ui/list/mark-box.tsx';
 import type { Mark, MarkedChapter } from '#lib/plan/progress/marks.ts';
-import { MarkBox } from './mark-box.tsx';
 
 export type ListedChapter = {
   readonly id: string;

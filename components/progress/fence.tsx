@@ -1,8 +1,8 @@
 // The chapters as a fence: each is a post, made of its marks. It leads to Progress, where every mark has words.
 import type { ReactNode } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
+import { MarkBox } from '#components/ui/list/mark-box.tsx';
 import type { Mark, MarkedChapter } from '#lib/plan/progress/marks.ts';
-import { MarkBox } from './mark-box.tsx';
 
 const kinds: readonly Mark['kind'][] = ['answer', 'quiz', 'cards', 'read'];
 
