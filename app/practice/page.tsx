@@ -3,8 +3,8 @@ import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
 import { HelpLinks, helpHref } from '#components/practice/help-links.tsx';
 import { type ListedQuestion, QuestionList } from '#components/practice/question-list.tsx';
-import { Anchor } from '#components/ui/anchor.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
+import { LinkRow, ListHead } from '#components/ui/list/rows.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { Actions, MainLink } from '#components/ui/screen.tsx';
 import { allQuestions, questionById } from '#lib/node/course/practice/questions.ts';
@@ -107,23 +107,18 @@ export default async function PracticePage(): Promise<ReactNode> {
             </MainLink>
           </Actions>
         </section>
-        <ul className="mt-6 border-b border-line">
+        <div className="mt-6 border-t border-line">
           {others
             .filter(([href]) => href !== start)
             .map(([href, name, note]) => (
-              <li key={href} className="border-t border-line">
-                <Anchor href={href} className="group flex items-baseline justify-between gap-4 py-3 no-underline">
-                  <span className="font-medium group-hover:underline">{name}</span>{' '}
-                  <span className="text-sm text-muted">{note}</span>
-                </Anchor>
-              </li>
+              <LinkRow key={href} href={href} note={note}>
+                {name}
+              </LinkRow>
             ))}
-        </ul>
+        </div>
       </div>
       <section aria-labelledby="all">
-        <h2 id="all" className="mb-2 font-[600]">
-          All {questions.length} questions
-        </h2>
+        <ListHead id="all">All {questions.length} questions</ListHead>
         <QuestionList questions={questions} />
       </section>
     </article>

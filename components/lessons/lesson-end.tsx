@@ -1,9 +1,11 @@
 // The one ending of a lesson's page: a chapter's practice question, its quiz and cards, the wizard and the next lesson.
+
 import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { helpHref } from '#components/practice/help-links.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
+import { LinkRow } from '#components/ui/list/rows.tsx';
 import { wizardAnswersAfter } from '#content/lesson-wizards.ts';
 import type { Chapter } from '#content/path.ts';
 import { wizard } from '#content/wizard.ts';
@@ -26,17 +28,6 @@ const helpWords: Readonly<Record<Chapter['help'], string>> = {
   words: 'In your own words',
 };
 
-const row = 'group flex min-h-12 items-baseline justify-between gap-x-4 border-t border-line py-3 no-underline';
-
-function RowWords({ name, children }: { readonly name: string; readonly children: string }): ReactNode {
-  return (
-    <>
-      <span className="font-[560] group-hover:underline">{name}</span>{' '}
-      <span className="shrink-0 text-sm text-muted">{children}</span>
-    </>
-  );
-}
-
 export function LessonEnd({ slug, practice, hasQuiz, hasCards, next }: Props): ReactNode {
   const answers = wizardAnswersAfter[slug];
   return (
@@ -56,22 +47,24 @@ export function LessonEnd({ slug, practice, hasQuiz, hasCards, next }: Props): R
           </p>
         </div>
       )}
-      {hasQuiz && (
-        <a href={quizAddress(slug)} className={row}>
-          <RowWords name="Quiz me">On this chapter</RowWords>
-        </a>
-      )}
-      {hasCards && (
-        <Anchor href={studyAddress({ lesson: slug })} data-marks-read="" className={row}>
-          <RowWords name="Review its cards">They join your deck</RowWords>
-        </Anchor>
-      )}
-      {answers && (
-        <Anchor href={wizardHref(wizard, answers)} className={row}>
-          <RowWords name="Decide a case of your own">Wizard</RowWords>
-        </Anchor>
-      )}
-      <div className="flex items-center justify-between gap-x-6 border-t border-line pt-5">
+      <div className="border-t border-line">
+        {hasQuiz && (
+          <LinkRow href={quizAddress(slug)} isFullLoad note="On this chapter">
+            Quiz me
+          </LinkRow>
+        )}
+        {hasCards && (
+          <LinkRow href={studyAddress({ lesson: slug })} data-marks-read="" note="They join your deck">
+            Review its cards
+          </LinkRow>
+        )}
+        {answers && (
+          <LinkRow href={wizardHref(wizard, answers)} note="Wizard">
+            Decide a case of your own
+          </LinkRow>
+        )}
+      </div>
+      <div className="flex items-center justify-between gap-x-6 pt-5">
         <ReadMarker slug={slug} />
         {next && (
           <Link href={`/lessons/${next.slug}`} data-marks-read="" className="text-right no-underline hover:underline">

@@ -33,13 +33,13 @@ export function OtherHelps({ questionId, current }: Props): ReactNode {
 
 export function HelpLinks({ questionId, current, isExplained = false }: Props): ReactNode {
   return (
-    <div className="grid max-w-md grid-cols-3 divide-x divide-line rounded-[3px] border border-line font-sans text-sm">
+    <div className="grid max-w-md grid-cols-3 divide-x divide-line overflow-hidden rounded-lg border border-(--shade) bg-sheet font-sans text-sm">
       {helps.map((help) => (
         <Anchor
           key={help}
           href={helpHref(questionId, help)}
           aria-current={help === current ? 'step' : undefined}
-          className="min-h-11 px-2 py-3 text-center font-medium text-accent no-underline hover:bg-raised aria-[current]:bg-accent-soft aria-[current]:text-ink aria-[current]:shadow-[inset_0_-2px_var(--accent)]"
+          className="min-h-11 px-2 py-3 text-center font-medium text-accent no-underline -outline-offset-2 hover:bg-raised aria-[current]:bg-accent-soft aria-[current]:text-ink aria-[current]:shadow-[inset_0_-2px_var(--accent)]"
         >
           {helpNames[help]} {isExplained && <span className="mt-0.5 block font-normal text-muted">{notes[help]}</span>}
         </Anchor>

@@ -29,7 +29,7 @@ export function QuestionList({ questions }: { readonly questions: readonly Liste
         const { id, title, asks, state } = question;
         const [words, href] = nextStepOf(question);
         return (
-          <li key={id} className="grid grid-cols-[1fr_7.5rem] items-center gap-x-4 border-t border-line py-3">
+          <li key={id} className="grid grid-cols-[1fr_7.5rem] items-center gap-x-4 border-b border-line py-3">
             <div>
               <h3 className="font-serif text-lg/snug font-[580]">{title}</h3>
               <p className="text-sm text-muted">{asks}</p>

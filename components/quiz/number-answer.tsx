@@ -112,7 +112,7 @@ function NumberField({ field, text, checked, type, titleId, hasVerdict }: FieldP
       <span className="flex flex-wrap items-center gap-2">
         <input
           ref={input}
-          className="field min-h-13 w-36! rounded-lg bg-sheet text-lg tabular-nums"
+          className="field min-h-13 w-36! text-lg tabular-nums"
           {...numberField}
           aria-labelledby={field.label ? labelId : titleId}
           value={checked ?? text}

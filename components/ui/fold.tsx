@@ -3,7 +3,7 @@ import type { DetailsHTMLAttributes, ReactNode } from 'react';
 
 type FoldProps = DetailsHTMLAttributes<HTMLDetailsElement> & {
   readonly heading: ReactNode;
-  readonly note: ReactNode;
+  readonly note?: ReactNode;
   /** The title is a plain heading, which cannot close it. */
   readonly isFixed?: boolean;
 };
