@@ -8,14 +8,18 @@ type Props = { readonly puzzle: ListedPuzzle; readonly mark: ReactNode };
 export function PuzzleRow({ puzzle: { kind, number, title, href }, mark }: Props): ReactNode {
   return (
     <li className="border-b border-line">
-      <Anchor href={href} className="group flex items-baseline gap-x-2 py-2 text-ink no-underline">
-        <span className="w-7 shrink-0 text-muted tabular-nums">{number}</span>
-        <span className="grow">
-          <span className="block font-serif text-lg/snug font-[580] group-hover:underline">{title}</span>{' '}
-          <span className="flex justify-between gap-x-4 text-sm text-muted">
-            {puzzleKindNames[kind]} <span className={mark === 'Started' ? '' : 'font-medium text-held'}>{mark}</span>
-          </span>
-        </span>
+      <Anchor
+        href={href}
+        className="group grid grid-cols-[1.625rem_1fr_1rem] items-baseline gap-x-1 py-2 text-ink no-underline"
+      >
+        <span className="text-sm text-muted tabular-nums">{number}</span>
+        <span>
+          <span className="block font-serif text-[1.0625rem]/snug font-[580] group-hover:underline sm:text-lg/snug">
+            {title}
+          </span>{' '}
+          <span className="block text-sm text-muted">{puzzleKindNames[kind]}</span>
+        </span>{' '}
+        <span className="flex justify-end self-stretch">{mark}</span>
       </Anchor>
     </li>
   );

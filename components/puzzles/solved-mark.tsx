@@ -1,7 +1,8 @@
 'use client';
 import type { ReactNode } from 'react';
 import { useMe } from '#lib/browser/me.ts';
+import { PuzzleMark } from './puzzle-mark.tsx';
 
 export function SolvedMark({ id }: { id: string }): ReactNode {
-  return useMe()?.levels.some(({ level }) => level === id) && 'Solved';
+  return <PuzzleMark state={useMe()?.levels.some(({ level }) => level === id) ? 'solved' : 'open'} />;
 }
