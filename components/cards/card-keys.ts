@@ -23,3 +23,8 @@ export function grading(key: string, grade: (given: GradeNumber) => void, isWron
   const given = gradeOfKey(key, isWrong);
   return given && once(() => grade(given));
 }
+
+export const twoGrades = [
+  { grade: 1, words: 'I missed it' },
+  { grade: 3, words: 'I knew it' },
+] as const;

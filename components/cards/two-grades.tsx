@@ -4,12 +4,7 @@ import type { ReactNode } from 'react';
 import { Kbd } from '#components/ui/kbd.tsx';
 import type { Returns } from '#lib/cards/review/returns.ts';
 import type { GradeNumber } from '#lib/cards/schedule/schedule.ts';
-import { gradeOfKey } from './card-keys.ts';
-
-export const twoGrades = [
-  { grade: 1, words: 'I missed it' },
-  { grade: 3, words: 'I knew it' },
-] as const;
+import { gradeOfKey, twoGrades } from './card-keys.ts';
 
 type Props = {
   readonly grade: (given: GradeNumber) => void;

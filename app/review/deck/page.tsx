@@ -9,8 +9,11 @@ import { DeckTools, PageLinks } from '#components/cards/deck/deck-links.tsx';
 import { DeckList } from '#components/cards/deck/deck-list.tsx';
 import { ReadyChoices } from '#components/cards/deck/ready-choices.tsx';
 import { DeleteButton } from '#components/cards/editor/delete-button.tsx';
-import { ChapterChooser } from '#components/cards/review/chapter-chooser.tsx';
+import { ChapterChooser, Chapters } from '#components/cards/review/chapter-chooser.tsx';
 import { NewDay } from '#components/plan/new-day.tsx';
+import { Anchor } from '#components/ui/anchor.tsx';
+import { buttonClass } from '#components/ui/button.tsx';
+import { ListHead } from '#components/ui/list/rows.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { cardsOf } from '#lib/cards/card.ts';
 import { type CardChoice, maxChosen } from '#lib/cards/deck/choice.ts';
@@ -50,6 +53,7 @@ export default async function DeckPage({ searchParams }: { searchParams: Promise
   const { askable } = tally;
   const isWhole = listAddress(choice) === listAddress({});
   const own = tally.found.of.get('own') ?? 0;
+  const due = await dueCount(who.id, today);
   const ready = (title: string, of: CardChoice, count = 0) => ({
     title,
     href: studyAddress(of),
@@ -58,21 +62,25 @@ export default async function DeckPage({ searchParams }: { searchParams: Promise
   return (
     <article className="page page-wide">
       <NewDay today={today} />
-      <DeckTools />
-      <PageHeader title="Your deck">
-        {deleted}
-        <DeckCounts all={tally.all} />
-      </PageHeader>
-      {asked.kind === 'bad' && (
-        <p role="alert" className="mb-6 border-y border-line py-3">
-          {asked.why} Here is your whole deck.
-        </p>
-      )}
-      <div className="grid gap-x-14 lg:grid-cols-[22rem_minmax(0,1fr)] *:min-w-0">
+      <DeckTools current="/review/deck" />
+      <div className="grid items-start gap-x-16 lg:grid-cols-[23rem_minmax(0,1fr)] *:min-w-0">
         <div>
+          <PageHeader title="Your deck">
+            {deleted}
+            <DeckCounts all={tally.all} />
+          </PageHeader>
+          {asked.kind === 'bad' && (
+            <p role="alert" className="mb-6 border-l-2 border-ink pl-3">
+              {asked.why} Here is your whole deck.
+            </p>
+          )}
+          {due > 0 && (
+            <Anchor href="/review" className={`${buttonClass(isWhole ? 'primary' : 'quiet')} mb-6 max-sm:w-full`}>
+              Review {cardsOf(due)} for today
+            </Anchor>
+          )}
           <ReadyChoices
             choices={[
-              { title: 'Today’s cards', href: '/review', cards: await dueCount(who.id, today) },
               ready(stateNames.missed, { state: 'missed' }, askable.state.get('missed')),
               ready('What you forgot in the last 7 days', { state: 'forgotten' }, askable.state.get('forgotten')),
               ready(stateNames.soon, { state: 'soon' }, askable.state.get('soon')),
@@ -82,8 +90,8 @@ export default async function DeckPage({ searchParams }: { searchParams: Promise
             <ChapterChooser titles={lessonTitles()} />
           </ReadyChoices>
         </div>
-        <div>
-          <h2 className="mb-3 border-b border-ink pb-1.5 font-medium">All cards</h2>
+        <div className="lg:pt-3">
+          <ListHead>All cards</ListHead>
           <DeckFilter
             key={listAddress(choice)}
             words={choice.words ?? ''}
@@ -91,10 +99,10 @@ export default async function DeckPage({ searchParams }: { searchParams: Promise
             filters={filtersOf(tally, choice, allLessons())}
             whole={isWhole ? null : listAddress({})}
           />
-          <section id="found" aria-label="Found" className="mt-6 scroll-mt-4">
+          <section id="found" aria-label="Found" className="scroll-mt-4">
             {/* Also shown without a row, to report the result of the last click. */}
             <AsideForm viewerId={who.id} post={postAside}>
-              <FoundHead tally={tally} choice={choice} />
+              <FoundHead tally={tally} choice={choice} isMain={!isWhole || due === 0} />
               {own > 0 && !isWhole && (
                 <DeleteButton
                   count={own}
@@ -116,13 +124,18 @@ export default async function DeckPage({ searchParams }: { searchParams: Promise
 function NoDeck({ children }: { children: ReactNode }) {
   return (
     <article className="page">
-      <DeckTools />
-      <PageHeader title="Your deck">{children}</PageHeader>
-      <p className="mt-6 text-lg">
-        Your deck is empty. A card joins it when you grade it or read its chapter.{' '}
-        <a href="/review">Start with the essentials</a>
-      </p>
-      <ChapterChooser titles={lessonTitles()} />
+      <DeckTools current="/review/deck" />
+      <PageHeader title="Your deck">
+        {children}
+        <p>Your deck is empty. A card joins it when you grade it or read its chapter.</p>
+      </PageHeader>
+      <a href="/review" className={`${buttonClass('primary')} mb-8 max-sm:w-full`}>
+        Start with the essentials
+      </a>
+      <section data-leads-away="">
+        <ListHead>Drill one chapter</ListHead>
+        <Chapters titles={lessonTitles()} />
+      </section>
     </article>
   );
 }

@@ -3,6 +3,7 @@ import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { DeckTools } from '#components/cards/deck/deck-links.tsx';
 import { DownloadLink } from '#components/cards/import/download-link.tsx';
+import { ListHead } from '#components/ui/list/rows.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { cardsOf } from '#lib/cards/card.ts';
 import { countExportedCards } from '#lib/node/server/export/count.ts';
@@ -15,7 +16,7 @@ export default async function ExportPage(): Promise<ReactNode> {
   const who = await viewer();
   return (
     <article className="page">
-      <DeckTools />
+      <DeckTools current="/review/export" />
       <PageHeader title="Export" />
       {who ? (
         <>
@@ -42,9 +43,9 @@ export default async function ExportPage(): Promise<ReactNode> {
 
 function Section({ title, children }: { title: string; children: ReactNode }): ReactNode {
   return (
-    <section className="max-w-[42rem] border-t border-line py-6">
-      <h2 className="mb-1 text-lg font-semibold">{title}</h2>
-      {children}
+    <section className="mb-8">
+      <ListHead>{title}</ListHead>
+      <div className="mt-3">{children}</div>
     </section>
   );
 }

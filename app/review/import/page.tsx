@@ -12,7 +12,7 @@ export const metadata: Metadata = {
 export default function ImportPage(): ReactNode {
   return (
     <article className="page">
-      <DeckTools />
+      <DeckTools current="/review/import" />
       <PageHeader title="Import">
         <p>
           Cards from Anki, a spreadsheet or notes, or your progress from another Fencepost site. You see a preview

@@ -38,7 +38,7 @@ export default async function StatisticsPage(): Promise<ReactNode> {
   return (
     <article className="page">
       <NewDay today={today} />
-      <DeckTools />
+      <DeckTools current="/review/stats" />
       <PageHeader title={title} />
       <Forecast {...forecast} today={today.date} />
       {forecast.counts[0] !== 0 && reviewLink}
@@ -53,7 +53,7 @@ export default async function StatisticsPage(): Promise<ReactNode> {
 function NothingYet(): ReactNode {
   return (
     <article className="page">
-      <DeckTools />
+      <DeckTools current="/review/stats" />
       <PageHeader title={title}>
         <p>Study your first cards. This page then shows when they return and how many you remember.</p>
       </PageHeader>

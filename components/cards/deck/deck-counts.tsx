@@ -30,8 +30,11 @@ export function DeckCounts({ all }: Pick<Tally, 'all'>): ReactNode {
   );
 }
 
+/** `isMain`: studying these cards is the next thing to do on the page. */
+type FoundProps = { readonly tally: Tally; readonly choice: CardChoice; readonly isMain: boolean };
+
 /** Stands in the form of the list. */
-export function FoundHead({ tally: { all, found }, choice }: { tally: Tally; choice: CardChoice }): ReactNode {
+export function FoundHead({ tally: { all, found }, choice, isMain }: FoundProps): ReactNode {
   const address = listAddress(choice);
   const isWhole = address === listAddress({});
   const total = totalOf(found);
@@ -45,7 +48,7 @@ export function FoundHead({ tally: { all, found }, choice }: { tally: Tally; cho
   ].filter(({ count }) => count > 0 && !isWhole);
   return (
     <div className="flex flex-wrap items-center gap-3">
-      <p className="mr-auto max-sm:w-full">
+      <p className="mr-auto text-muted">
         {total === 0 ? 'No cards match these filters.' : `${isWhole ? '' : `${total} of `}${cardsOf(totalOf(all))}.`}
       </p>
       {buttons.map(({ kind, count, label }, at) => (
@@ -55,7 +58,7 @@ export function FoundHead({ tally: { all, found }, choice }: { tally: Tally; cho
         </button>
       ))}
       {study > 0 && (
-        <Link href={listedStudyAddress(choice)} prefetch={false} className={buttonClass('primary')}>
+        <Link href={listedStudyAddress(choice)} prefetch={false} className={buttonClass(isMain ? 'primary' : 'quiet')}>
           Study {study === total ? allOfThem : `${study} of these cards`}
         </Link>
       )}

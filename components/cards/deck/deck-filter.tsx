@@ -1,59 +1,60 @@
 // Filters the list of a deck. It is a plain form: the filters are in the address, and it needs no script.
-import { buttonClass } from '#components/ui/button.tsx';
+import type { ReactNode } from 'react';
+import { Button } from '#components/ui/button.tsx';
+import { Fold } from '#components/ui/fold.tsx';
 import type { Filter } from '#lib/cards/deck/options.ts';
 
-const field =
-  'mt-1 min-h-11 w-full min-w-0 rounded-[3px] border border-muted bg-paper px-2 text-[0.9375rem] text-ink hover:border-ink';
-
-export function DeckFilter({
-  words,
-  maxLetters,
-  filters,
-  whole,
-}: {
-  words: string;
-  maxLetters: number;
-  filters: readonly Filter[];
+type Props = {
+  readonly words: string;
+  readonly maxLetters: number;
+  readonly filters: readonly Filter[];
   /** The address of the list without a filter; null if there is no filter. */
-  whole: string | null;
-}) {
+  readonly whole: string | null;
+};
+
+export function DeckFilter({ words, maxLetters, filters, whole }: Props): ReactNode {
+  const inUse = filters.filter(({ now }) => now !== '').length;
   return (
     // Opens the page at the results.
-    <form action="/review/deck#found" aria-label="Find cards" className="text-sm">
-      <div className="grid grid-cols-2 items-end gap-x-4 gap-y-3 md:grid-cols-3">
-        <div className="col-span-full min-w-0">
-          <label htmlFor="deck-words" className="block text-muted">
-            Words
-          </label>
-          <input id="deck-words" type="search" name="q" defaultValue={words} maxLength={maxLetters} className={field} />
-        </div>
-        {filters.map(({ name, title, any, now, options }) => (
-          <div key={name} className="min-w-0">
-            <label htmlFor={`deck-${name}`} className="block text-muted">
-              {title}
-            </label>
-            <select id={`deck-${name}`} name={name} defaultValue={now} className={field}>
-              <option value="">{any}</option>
-              {options.map(({ value, text }) => (
-                <option key={value} value={value}>
-                  {text}
-                </option>
-              ))}
-            </select>
-          </div>
-        ))}
-      </div>
-      <p className="mt-3 flex min-h-11 items-center gap-x-5">
-        <button type="submit" className={buttonClass('quiet')}>
-          Show
-        </button>
-        {/* Loads the page again, which empties the fields. */}
-        {whole !== null && (
-          <a href={whole} className="inline-flex min-h-11 items-center">
-            Show the whole deck
-          </a>
-        )}
+    <form action="/review/deck#found" aria-label="Find cards" className="mt-4">
+      <p className="flex gap-2">
+        <input
+          type="search"
+          name="q"
+          aria-label="Words"
+          placeholder="Words on a card"
+          defaultValue={words}
+          maxLength={maxLetters}
+          className="field min-w-0 placeholder:text-muted"
+        />
+        <Button type="submit">Show</Button>
       </p>
+      <Fold heading="Filters" note={inUse > 0 && `${inUse} in use`} open={inUse > 0} className="fold mt-0! border-0!">
+        <div className="grid grid-cols-2 gap-x-4 gap-y-3 pb-4 md:grid-cols-3">
+          {filters.map(({ name, title, any, now, options }) => (
+            <div key={name} className="min-w-0">
+              <label htmlFor={`deck-${name}`} className="mb-1 block text-sm text-muted">
+                {title}
+              </label>
+              <select id={`deck-${name}`} name={name} defaultValue={now} className="field min-w-0 px-2">
+                <option value="">{any}</option>
+                {options.map(({ value, text }) => (
+                  <option key={value} value={value}>
+                    {text}
+                  </option>
+                ))}
+              </select>
+            </div>
+          ))}
+          <Button type="submit">Apply filters</Button>
+        </div>
+      </Fold>
+      {/* Loads the page again, which empties the fields. */}
+      {whole !== null && (
+        <a href={whole} className="inline-flex min-h-11 items-center">
+          Show the whole deck
+        </a>
+      )}
     </form>
   );
 }

@@ -32,33 +32,27 @@ export function PageLinks({
   );
 }
 
-function DeckMenu(): ReactNode {
+const tool = 'inline-flex min-h-11 items-center text-sm sm:text-[0.9375rem]';
+
+/** The line above the title of every deck tool. An evening hides the site's tabs, so it gets the way back instead. */
+export function DeckTools({ current }: { readonly current?: (typeof deckTools)[number][0] }): ReactNode {
   return (
-    <details data-leads-away="" className="relative ml-auto text-[0.9375rem]">
-      <summary className="py-[0.6875rem] text-accent">Deck</summary>
-      <nav aria-label="Deck" className="absolute right-0 z-3 w-44 rounded-[3px] border border-muted bg-paper py-1">
+    <div className="-mt-3">
+      <Anchor href="/review" className={`${tool} not-in-data-tonight:hidden`}>
+        Cards
+      </Anchor>
+      <nav aria-label="Deck" data-leads-away="" className="flex flex-wrap gap-x-2 max-sm:justify-between sm:gap-x-6">
         {deckTools.map(([href, name]) => (
           <Anchor
             key={href}
             href={href}
-            className="flex min-h-11 items-center px-4 text-ink no-underline hover:bg-raised"
+            aria-current={href === current ? 'page' : undefined}
+            className={`${tool} aria-[current]:font-[600] aria-[current]:text-ink aria-[current]:no-underline`}
           >
             {name}
           </Anchor>
         ))}
       </nav>
-    </details>
-  );
-}
-
-/** The line above the title of every deck tool. */
-export function DeckTools(): ReactNode {
-  return (
-    <div className="-mt-3 flex items-center text-[0.9375rem]">
-      <Anchor href="/review" className="inline-flex min-h-11 items-center">
-        Cards
-      </Anchor>
-      <DeckMenu />
     </div>
   );
 }

@@ -22,11 +22,8 @@ export function DeckList({
     .map((lesson) => ({ ...lesson, cards: cards.filter((item) => groupOf(item) === lesson.slug) }))
     .filter((group) => group.cards.length > 0);
   return groups.map(({ slug, title, cards: own }) => (
-    <section key={slug} aria-labelledby={`of-${slug}`} className="mt-8">
-      <h3
-        id={`of-${slug}`}
-        className="flex items-end justify-between gap-x-4 border-b border-ink pb-1.5 text-sm font-medium text-muted"
-      >
+    <section key={slug} aria-labelledby={`of-${slug}`} className="mt-6">
+      <h3 id={`of-${slug}`} className="border-b border-line pb-1.5 text-sm font-[600]">
         <a
           href={slug ? `/lessons/${slug}` : '/review/deck?of=own#found'}
           className="text-muted no-underline hover:text-ink hover:underline pointer-coarse:inline-flex pointer-coarse:min-h-11 pointer-coarse:items-end"
@@ -48,22 +45,25 @@ function Row({ deckCard, today }: { deckCard: DeckCard; today: LocalDay }) {
   const question = shortQuestion(card);
   const label = paused ? 'Resume' : aside ? 'Restore' : 'Set aside';
   return (
-    <li className="grid grid-cols-[minmax(0,1fr)_auto] items-baseline gap-x-4 border-b border-line py-2.5 sm:grid-cols-[minmax(0,1fr)_5.5rem_5.5rem]">
-      <div className="max-sm:col-span-2">
+    <li className="grid grid-cols-[minmax(0,1fr)_auto] items-center gap-x-4 border-b border-line py-2.5">
+      <div>
         {/* Plain links: a list of hundreds needs no script for each. */}
         <a
           href={cardAddress(card.id)}
           dir="auto"
-          className={`scroll-mb-28 font-[520] no-underline hover:underline pointer-coarse:block pointer-coarse:py-2.5 ${aside ? 'text-muted' : 'text-ink'}`}
+          className={`scroll-mb-28 font-serif text-[1.0625rem]/snug font-[580] no-underline hover:underline pointer-coarse:flex pointer-coarse:min-h-11 pointer-coarse:items-center ${aside ? 'text-muted' : 'text-ink'}`}
         >
-          <InlineCode text={question} />
+          <span className="min-w-0">
+            <InlineCode text={question} />
+          </span>
         </a>
         <span className="mt-0.5 block text-sm text-muted">
+          <span className="text-ink tabular-nums">{standingWords(deckCard, today)}</span>
+          {' · '}
           {[kindName(card.kind), ...(card.own ? card.tags.slice(0, 3) : [card.depth])].join(', ')}
           {card.practice && ', missed in an answer'}
         </span>
       </div>
-      <span className="text-sm tabular-nums max-sm:text-muted">{standingWords(deckCard, today)}</span>
       <button
         type="submit"
         name="card"
@@ -71,7 +71,7 @@ function Row({ deckCard, today }: { deckCard: DeckCard; today: LocalDay }) {
         value={paused ? `resume ${card.id}` : `${aside ? 'back' : 'aside'} ${version} ${card.id}`}
         aria-label={`${label}: ${question.replaceAll('`', '')}`}
         // The status line covers the bottom of the window, hence the margin.
-        className={`${buttonClass('plain', 'small')} scroll-mb-28 justify-self-end px-0!`}
+        className={`${buttonClass('quiet', 'small')} w-22 scroll-mb-28 px-0!`}
       >
         {label}
       </button>

@@ -13,7 +13,7 @@ export function CardPreview({ front, back }: { front: string; back: string }): R
   const card = { question, answer, own: { gap: gaps[at] ?? 0 } };
   return (
     <section aria-label="Preview">
-      <div className="flex min-h-9 items-center justify-between border-b border-ink pointer-coarse:min-h-11">
+      <div className="flex min-h-9 items-center justify-between pointer-coarse:min-h-11">
         <h2 className="text-sm text-muted">Preview{gaps.length > 1 && `: card ${at + 1} of ${gaps.length}`}</h2>
         {gaps.length > 1 && (
           <Button variant="plain" size="small" className="px-0!" onClick={() => setTurns(at + 1)}>
@@ -21,11 +21,13 @@ export function CardPreview({ front, back }: { front: string; back: string }): R
           </Button>
         )}
       </div>
-      <div className="mt-5 font-serif text-2xl leading-snug font-[560]">
-        <OwnText card={card} side="question" />
-      </div>
-      <div className="mt-5 border-line pt-5 has-[.own-text>*]:border-t font-serif text-xl leading-relaxed">
-        <OwnText card={card} side="answer" />
+      <div className="raised-sheet min-h-40 [--paper:var(--sheet)]">
+        <div className="question-title">
+          <OwnText card={card} side="question" />
+        </div>
+        <div className="card-answer not-has-[.own-text>*]:hidden">
+          <OwnText card={card} side="answer" />
+        </div>
       </div>
     </section>
   );

@@ -1,5 +1,7 @@
 // What can be typed into a card.
+
 import { Fragment, type ReactNode } from 'react';
+import { Fold } from '#components/ui/fold.tsx';
 
 const examples: Readonly<Record<string, string>> = {
   Bold: '**lease**',
@@ -13,8 +15,7 @@ const examples: Readonly<Record<string, string>> = {
 
 export function SyntaxHelp(): ReactNode {
   return (
-    <details className="text-sm">
-      <summary className="py-3 text-muted">Markdown, formulas and gaps</summary>
+    <Fold heading="Markdown, formulas and gaps" className="fold mt-2! text-sm">
       <dl className="grid grid-cols-[auto_1fr] gap-x-6 gap-y-1">
         {Object.entries(examples).map(([name, typed]) => (
           <Fragment key={name}>
@@ -26,6 +27,6 @@ export function SyntaxHelp(): ReactNode {
         ))}
       </dl>
       <p className="mt-2">Each gap number makes one card. You can paste a picture. Ctrl+Enter saves.</p>
-    </details>
+    </Fold>
   );
 }

@@ -15,7 +15,7 @@ import {
 type Options = readonly (readonly [value: string, text: string])[];
 type Props = { format: FoundFormat; onChoose: (choice: ImportChoices) => void };
 
-const field = 'min-h-11 w-full rounded-[3px] border border-muted bg-paper px-2 text-base text-ink hover:border-ink';
+const field = 'field px-2 text-base text-ink';
 const label = 'grid min-w-0 content-start gap-1 text-muted';
 
 const separatorOptions: Options = [

@@ -25,7 +25,7 @@ function FileField({ name, onFile }: { name: string | undefined; onFile: (file: 
     target.value = '';
   }
   return (
-    <label className="relative flex flex-wrap items-center gap-x-4 gap-y-2 rounded-[3px] border border-dashed border-muted p-4 outline-offset-2 outline-accent hover:border-ink has-focus-visible:outline-2">
+    <label className="relative flex flex-wrap items-center gap-x-4 gap-y-2 rounded-[10px] border border-dashed border-read bg-sheet p-4 sm:p-7 outline-offset-2 outline-accent hover:border-ink has-focus-visible:outline-2">
       <span className={buttonClass(name ? 'quiet' : 'primary')}>Choose a file</span>
       <span className="min-w-0 text-sm wrap-anywhere text-muted">{name ?? '.apkg, .colpkg, .json, CSV or notes'}</span>
       <input type="file" title="" onChange={take} className="absolute inset-0 size-full cursor-pointer opacity-0" />
@@ -164,7 +164,7 @@ function Preview({ state, send }: Props): ReactNode {
 export function Importer(): ReactNode {
   const { state, send, stop } = useImport();
   return (
-    <div className="max-w-[42rem]">
+    <div>
       <FileField name={state?.file.name} onFile={(file) => send({ file, chosen: {}, write: false })} />
       <div className="my-3 flex min-h-12 items-center gap-4">
         <p role="status" className="font-medium">
@@ -190,7 +190,7 @@ export function Importer(): ReactNode {
           <li>In Anki: File, Export, with scheduling information.</li>
           <li>In a spreadsheet: question, then answer, one card per row.</li>
           <li>In notes: “Q:” and “A:”, or questions as headings.</li>
-          <li>On another Fencepost site: Cards, Deck, Export, Download data.</li>
+          <li>On another Fencepost site: Account, Export everything, Download data.</li>
         </ul>
       )}
       <Limits />

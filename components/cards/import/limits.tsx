@@ -1,6 +1,8 @@
 // The limits of an import, folded away until someone asks.
+
 import type { ReactNode } from 'react';
 import { counted } from '#components/ui/figures.ts';
+import { Fold } from '#components/ui/fold.tsx';
 import { maxMegabytes, maxReviews } from '#lib/cards/import.ts';
 import { maxOwnCards, maxSide } from '#lib/cards/own-card.ts';
 
@@ -17,8 +19,7 @@ const limits = {
 
 export function Limits(): ReactNode {
   return (
-    <details className="mt-4 max-w-md text-sm">
-      <summary className="w-fit py-3 text-accent">Limits</summary>
+    <Fold heading="Limits" className="fold text-sm">
       <dl>
         {Object.entries(limits).map(([what, most]) => (
           <div key={what} className="flex justify-between gap-4 border-t border-line py-2">
@@ -27,6 +28,6 @@ export function Limits(): ReactNode {
           </div>
         ))}
       </dl>
-    </details>
+    </Fold>
   );
 }

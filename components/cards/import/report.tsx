@@ -1,12 +1,12 @@
 // The parts of a preview: counts, what is replaced or left out, and the first cards.
+
 import type { ReactNode } from 'react';
 import { Button } from '#components/ui/button.tsx';
+import { ListHead } from '#components/ui/list/rows.tsx';
 import type { CardSides } from '#lib/cards/gaps.ts';
 import type { Differences, ImportChoices, ImportReport, LeftOut } from '#lib/cards/import.ts';
 import { type TitledTable, tableTitles } from '#lib/table-titles.ts';
 import { CardText } from '../card-text.tsx';
-
-const heading = 'border-b border-ink pb-1.5 font-medium';
 
 export function Counts({ report }: { report: ImportReport }): ReactNode {
   const skipped = report.skipped.reduce((sum, { count }) => sum + count, 0);
@@ -65,7 +65,7 @@ export function LeftOutList({ title, list }: { title: string; list: readonly Lef
   if (list.length === 0) return null;
   return (
     <section aria-label={title}>
-      <h2 className={heading}>{title}</h2>
+      <ListHead>{title}</ListHead>
       <ul>
         {list.map(({ why, count, names }) => (
           <li key={why} className="border-b border-line py-2 wrap-anywhere">
@@ -89,9 +89,9 @@ function Comparisons({ title, list }: { title: string; list: Differences }): Rea
   if (list.count === 0) return null;
   return (
     <div className="mb-3">
-      <h2 className={heading}>
+      <ListHead>
         {title}: {list.count.toLocaleString('en')}
-      </h2>
+      </ListHead>
       <FirstFew
         count={list.count}
         items={list.samples.map(({ question, here, inFile }, at) => (
@@ -149,7 +149,7 @@ export function Samples({ cards, isStored }: { cards: readonly CardSides[]; isSt
   if (cards.length === 0) return null;
   return (
     <section aria-label="First cards">
-      <h2 className={heading}>First cards</h2>
+      <ListHead>First cards</ListHead>
       {(isStored ? cards : cards.map(withPlaceholders)).map(withShortAnswer).map((card, at) => (
         <div key={at} className="grid gap-x-8 gap-y-1 border-b border-line py-3 font-serif text-lg sm:grid-cols-2">
           <div className="min-w-0">

@@ -1,11 +1,14 @@
 // One card's history, newest first, under a line on how well the learner knows it now.
+
 import type { ReactNode } from 'react';
 import { counted, numberText, percent, shortDate } from '#components/ui/figures.ts';
+import { ListHead } from '#components/ui/list/rows.tsx';
 import type { HistoryStep } from '#lib/cards/schedule/fold.ts';
 import { missedAtOf } from '#lib/cards/schedule/mistake.ts';
-import { grades, type Memory, retrievability } from '#lib/cards/schedule/schedule.ts';
+import { type GradeNumber, grades, type Memory, retrievability } from '#lib/cards/schedule/schedule.ts';
 import { intervalsOf } from '#lib/cards/stats/intervals.ts';
 import { dateAt, type LocalDay } from '#lib/day.ts';
+import { twoGrades } from '../card-keys.ts';
 import { Folded, Table } from './table.tsx';
 
 const unfolded = 12;
@@ -16,20 +19,26 @@ const eventNames = {
   aside: 'Set aside',
   pause: 'Paused',
   resume: 'Resumed',
-  back: 'Taken back',
+  back: 'Restored',
   set: 'Imported',
   undo: 'Undone',
 };
 
+/** As on the buttons. Only Anki's other two grades keep their names. */
+const gradeNameOf = (given: GradeNumber): string =>
+  twoGrades.find(({ grade }) => grade === given)?.words ?? grades[given - 1]!;
+
 function rowOf({ event }: HistoryStep, interval: string, today: LocalDay): readonly string[] {
   const day = shortDate(dateAt(event.at, today.zone), today.date);
-  return [day, event.kind === 'grade' ? grades[event.grade - 1]! : eventNames[event.kind], interval];
+  return [day, event.kind === 'grade' ? gradeNameOf(event.grade) : eventNames[event.kind], interval];
 }
 
-function summaryOf(memory: Memory | undefined, now: number): string {
+function summaryOf(memory: Memory | undefined, isMissed: boolean, now: number): string {
   if (!memory?.lastReview) return 'You have not reviewed this card yet.';
   const counts = `${counted(memory.reps, 'review')}, ${counted(memory.lapses, 'lapse')}.`;
-  return memory.lapsedAt ? counts : `${counts} Your chance to recall it now: ${percent(retrievability(memory, now))}.`;
+  // Just after a miss, the scheduler's chance is 100%.
+  if (isMissed || memory.lapsedAt) return counts;
+  return `${counts} Your chance to recall it now: ${percent(retrievability(memory, now))}.`;
 }
 
 export function CardHistory({
@@ -45,17 +54,15 @@ export function CardHistory({
   now: number;
 }): ReactNode {
   const events = history.map(({ event }) => event);
+  const isMissed = missedAtOf(events, today, opensSince) !== undefined;
   const intervals = intervalsOf(history, today, opensSince);
   const rows = history.map((step, at) => rowOf(step, intervals[at]!, today)).reverse();
   return (
-    <section aria-labelledby="history" className="mt-12">
-      <h2 id="history" className="mb-3 text-lg font-[600]">
-        History
-      </h2>
-      <p className="mb-3">
-        {summaryOf(history.at(-1)?.after, now)}
-        {missedAtOf(events, today, opensSince) !== undefined &&
-          ' You missed it, so it comes back each day until you know it on a later day.'}
+    <section aria-labelledby="history" className="mt-8">
+      <ListHead id="history">History</ListHead>
+      <p className="my-3">
+        {summaryOf(history.at(-1)?.after, isMissed, now)}
+        {isMissed && ' You missed it, so it comes back each day until you know it on a later day.'}
       </p>
       {rows.length > 0 && <Table caption="History, newest first" head={head} rows={rows.slice(0, unfolded)} />}
       {rows.length > unfolded && (

@@ -1,5 +1,7 @@
 // A part of the statistics: its name, the finding in a sentence, then the figures.
+
 import type { ReactNode } from 'react';
+import { ListHead } from '#components/ui/list/rows.tsx';
 
 export function Section({
   id,
@@ -13,11 +15,9 @@ export function Section({
   children: ReactNode;
 }): ReactNode {
   return (
-    <section aria-labelledby={id} className="mt-10">
-      <h2 id={id} className="mb-1 text-lg font-[600]">
-        {title}
-      </h2>
-      {finding && <p className="mb-4 font-serif text-xl leading-snug text-pretty">{finding}</p>}
+    <section aria-labelledby={id} className="mt-8">
+      <ListHead id={id}>{title}</ListHead>
+      {finding && <p className="mt-3 mb-4 font-serif text-lg/snug text-pretty">{finding}</p>}
       {children}
     </section>
   );

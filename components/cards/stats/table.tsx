@@ -1,5 +1,7 @@
 // A table with hairlines, and the fold that holds a long one.
+
 import type { ReactNode } from 'react';
+import { Fold } from '#components/ui/fold.tsx';
 
 type StatsRow = readonly ReactNode[];
 
@@ -45,9 +47,8 @@ export function Table({
 
 export function Folded({ summary, children }: { summary: string; children: ReactNode }): ReactNode {
   return (
-    <details>
-      <summary className="w-fit py-3 text-sm text-accent">{summary}</summary>
+    <Fold heading={summary} className="fold mt-0! border-0! text-sm">
       {children}
-    </details>
+    </Fold>
   );
 }

@@ -86,7 +86,9 @@ test('the button sets a card aside too, and the end of a review counts those car
   await expect(page.getByRole('heading', { name: 'Done for now.' })).toBeFocused();
   await expect(page.getByText(`You set ${cards} cards aside.`)).toBeVisible();
   await allSent(page);
+  await page.setViewportSize({ width: 390, height: 480 });
   await page.getByText('Other cards', { exact: true }).click();
+  await expect(page.getByRole('heading', { name: 'Drill one chapter' })).toBeInViewport();
   await page.getByRole('navigation', { name: 'Deck' }).getByRole('link', { name: 'Your deck' }).click();
   await expect(page.getByText(`${cards} cards: ${cards} set aside.`)).toBeVisible();
   await expect(page.getByRole('link', { name: /^Study these/ })).toHaveCount(0);
@@ -109,8 +111,9 @@ test('the list shows the state of each card, has a filter form, and sets cards a
   await expect(row(page, second)).toContainText('set aside');
   await expect(page.getByRole('button', { name: `Restore: ${second}` })).toBeFocused();
   await expect(page.getByRole('link', { name: new RegExp(`^Cards ?, ${cards - 2} due$`) })).toBeVisible();
+  await page.getByText('Filters', { exact: true }).click();
   await page.getByLabel('Status').selectOption({ label: 'Set aside (1)' });
-  await page.getByRole('button', { name: 'Show' }).press('Enter');
+  await page.getByRole('button', { name: 'Apply filters' }).press('Enter');
   await expect(page).toHaveURL(/state=aside.*#found$/);
   await expect(found(page).getByText(`1 of ${cards} cards.`)).toBeVisible();
   await pressByKey(page, `Restore: ${second}`);
@@ -246,6 +249,7 @@ test('the list works without script: filters, setting aside and taking back', as
   const bare = await context.newPage();
   await bare.goto('/review/deck');
   await bare.getByLabel('Words').fill(first.split(' ').slice(0, 4).join(' '));
+  await bare.getByText('Filters', { exact: true }).click();
   await bare.getByLabel('Lesson', { exact: true }).selectOption(lesson.slug);
   await bare.getByRole('button', { name: 'Show' }).click();
   await expect(found(bare).getByText(/^\d+ of \d+ cards\.$/)).toBeVisible();

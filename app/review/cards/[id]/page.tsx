@@ -9,9 +9,9 @@ import { NoteField } from '#components/cards/note-field.tsx';
 import { OwnText } from '#components/cards/own-text.tsx';
 import { CardHistory } from '#components/cards/stats/card-history.tsx';
 import { Picture } from '#components/diagram/picture.tsx';
+import { RoundHead } from '#components/question/round-head.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
-import { PageHeader } from '#components/ui/page-header.tsx';
 import type { Card } from '#lib/cards/card.ts';
 import { isQuestionId } from '#lib/cards/card.ts';
 import { cardAddress } from '#lib/cards/card-address.ts';
@@ -58,23 +58,22 @@ export default async function CardPage({ params, searchParams }: Props): Promise
   return (
     <article className="page">
       <DeckTools />
-      <PageHeader title={card.own ? 'Your card' : 'Card'} />
+      <RoundHead name={card.own ? 'Your card' : 'Card'} />
       {card.own && other?.own && (
         <p role="status" className="mb-5 border-l-2 border-ink pl-3">
           Another edit was saved first, so this one is now a second card. Compare it with{' '}
           <Anchor href={cardAddress(other.id)}>the first card</Anchor>, and delete the one that you do not need.
         </p>
       )}
-      <section
-        aria-label="Question"
-        className={`border-t border-ink pt-6 font-serif leading-snug ${isQuestionId(id) ? 'text-lg' : 'text-2xl font-[560]'}`}
-      >
-        <Text card={written} side="question" />
-      </section>
-      <section aria-label="Answer" className="mt-5 border-t border-line pt-5 font-serif text-xl leading-relaxed">
-        <Text card={written} side="answer" />
-        {card.diagram && <Picture drawing={card.diagram.answer} className="mt-4" />}
-      </section>
+      <div className="raised-sheet [--paper:var(--sheet)]">
+        <section aria-label="Question" className={isQuestionId(id) ? 'font-serif text-lg/snug' : 'question-title'}>
+          <Text card={written} side="question" />
+        </section>
+        <section aria-label="Answer" className="card-answer">
+          <Text card={written} side="answer" />
+          {card.diagram && <Picture drawing={card.diagram.answer} className="mt-4" />}
+        </section>
+      </div>
       <Links card={card} />
       <NoteField viewerId={viewerId} about={about} text={notes[about] ?? ''} />
       <CardHistory history={history} opensSince={againOpensSince(id, rules)} today={today} now={now} />
@@ -91,7 +90,7 @@ function Links({ card }: { card: Card }): ReactNode {
   const lesson = lessonBySlug(card.lesson);
   const anchor = isRetiredCard(card.id) || isQuestionId(card.id) ? card.heading : card.id;
   return (
-    <p className="mt-5 mb-2 flex flex-wrap items-center gap-x-5 text-sm">
+    <p className="mt-3 flex flex-wrap items-center gap-x-5 text-sm">
       {card.own && (
         <Anchor href={`${cardAddress(card.id)}/edit`} className={buttonClass('quiet')}>
           Edit

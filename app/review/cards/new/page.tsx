@@ -29,7 +29,7 @@ export default async function NewCardPage({ searchParams }: { searchParams: Prom
   const draftName = `new.${hard?.id ?? ''}`;
   return (
     <article className="page page-wide">
-      <DeckTools />
+      <DeckTools current="/review/cards/new" />
       <PageHeader title={hard ? 'A simpler card' : 'New card'}>
         {hard && 'Cut it down to one fact, in your own words.'}
       </PageHeader>
