@@ -4,9 +4,12 @@ import { redirect } from 'next/navigation';
 import type { ReactNode } from 'react';
 import { SignOutButton } from '#components/account/sign-out-button.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
+import { counted } from '#components/ui/figures.ts';
+import { Fold } from '#components/ui/fold.tsx';
+import { LinkRow, ListHead } from '#components/ui/list/rows.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { isSignUpOpen } from '#lib/node/server/account/account.ts';
-import { loadCounts } from '#lib/node/server/progress/progress.ts';
+import { type AccountTotals, loadCounts } from '#lib/node/server/progress/progress.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
 import { findSettings } from '#lib/node/store/plans.ts';
@@ -25,7 +28,7 @@ function newsIn(query: Query): string | null {
 function WaysIn(): ReactNode {
   const isOpen = isSignUpOpen();
   return (
-    <p className="mb-8 flex flex-wrap gap-3">
+    <p className="mb-8 flex flex-wrap gap-2.5 max-sm:*:grow">
       {isOpen && (
         <Link href="/sign-up" className={buttonClass('primary')}>
           Create an account
@@ -38,11 +41,25 @@ function WaysIn(): ReactNode {
   );
 }
 
+function workInWords({ read, answered, attempts }: AccountTotals): string {
+  const counts = Object.entries({ lesson: read, 'quiz question': answered, answer: attempts });
+  return counts.flatMap(([thing, count]) => (count > 0 ? counted(count, thing) : [])).join(', ');
+}
+
+function Part({ title, children }: { readonly title: string; readonly children: ReactNode }): ReactNode {
+  return (
+    <section className="mb-8">
+      <ListHead>{title}</ListHead>
+      {children}
+    </section>
+  );
+}
+
 export default async function AccountPage({ searchParams }: { searchParams: Promise<Query> }) {
   const who = await viewer();
   if (!who) redirect('/sign-in');
   const now = Date.now();
-  const [state, settings] = await Promise.all([
+  const [totals, settings] = await Promise.all([
     learnerDay(now).then((day) => loadCounts(who.id, day)),
     findSettings(who.id),
   ]);
@@ -57,66 +74,44 @@ export default async function AccountPage({ searchParams }: { searchParams: Prom
         )}
       </PageHeader>
       {who.guest && <WaysIn />}
-      <dl className="mb-8 max-w-[42rem] border-t border-line [&>div]:grid [&>div]:gap-x-6 [&>div]:border-b [&>div]:border-line [&>div]:py-3 sm:[&>div]:grid-cols-[9rem_1fr] [&_dt]:text-muted">
-        {!who.guest && (
-          <div>
-            <dt>Signed in as</dt>
+      {!who.guest && (
+        <Part title="Sign-in">
+          <dl className="flex flex-wrap items-baseline justify-between gap-x-4 border-b border-line py-3">
+            <dt className="text-muted">Signed in as</dt>
             <dd className="wrap-anywhere">{who.email ?? who.name}</dd>
+          </dl>
+          {who.email && (
+            <>
+              <LinkRow href="/account/password">Change password</LinkRow>
+              <LinkRow href="/account/email">Change e-mail</LinkRow>
+            </>
+          )}
+          <div className="mt-4 -mb-6">
+            <SignOutButton />
           </div>
-        )}
-        {who.email && (
-          <div>
-            <dt>Sign-in</dt>
-            <dd className="flex flex-wrap gap-x-5">
-              <Link href="/account/password">Change password</Link>
-              <Link href="/account/email">Change e-mail</Link>
-            </dd>
-          </div>
-        )}
-        <div>
-          <dt>Interview</dt>
-          <dd>
-            {settings && settingsInWords(settings)} <Link href="/plan">{settings ? 'Change' : 'Set a date'}</Link>
-          </dd>
-        </div>
-        <div>
-          <dt>Cards</dt>
-          <dd>
-            {state.inDeck} in your deck, {state.due} due. <Link href="/review">Open your cards</Link>
-          </dd>
-        </div>
-        <div>
-          <dt>Lessons read</dt>
-          <dd>{state.read}</dd>
-        </div>
-        <div>
-          <dt>Quiz questions</dt>
-          <dd>{state.answered} answered</dd>
-        </div>
-        <div>
-          <dt>Practice</dt>
-          <dd>
-            {state.attempts} {state.attempts === 1 ? 'attempt' : 'attempts'} saved.{' '}
-            <Link href="/practice">Practise</Link>
-          </dd>
-        </div>
-        <div>
-          <dt>Your data</dt>
-          <dd className="flex flex-wrap gap-x-5">
-            <Link href="/review/export">Export everything</Link>
-            <Link href="/review/import">Import from another site</Link>
-            <Link href="/account/delete">{who.guest ? 'Delete everything' : 'Delete account'}</Link>
-          </dd>
-        </div>
-      </dl>
-      {who.guest ? (
-        <details>
-          <summary className="cursor-pointer py-3 text-muted">Shared or lost device?</summary>
-          <SignOutButton isGuest />
-        </details>
-      ) : (
-        <SignOutButton />
+        </Part>
       )}
+      <Part title="Your study">
+        <LinkRow href="/plan" note={settings ? settingsInWords(settings) : 'For your interview'}>
+          {settings ? 'Change your plan' : 'Set a date'}
+        </LinkRow>
+        <LinkRow href="/review" note={`${totals.inDeck} in your deck, ${totals.due} due`}>
+          Cards
+        </LinkRow>
+        <LinkRow href="/progress" note={workInWords(totals)}>
+          Progress
+        </LinkRow>
+      </Part>
+      <Part title="Your data">
+        <LinkRow href="/review/export">Export everything</LinkRow>
+        <LinkRow href="/review/import">Import from another site</LinkRow>
+        <LinkRow href="/account/delete">{who.guest ? 'Delete everything' : 'Delete account'}</LinkRow>
+        {who.guest && (
+          <Fold heading="Shared or lost device?" className="fold mt-0! border-0!">
+            <SignOutButton isGuest />
+          </Fold>
+        )}
+      </Part>
     </article>
   );
 }

@@ -7,7 +7,7 @@ export const metadata: Metadata = { title: 'Open on my phone' };
 
 export default function PhonePage(): ReactNode {
   return (
-    <article className="page">
+    <article className="page page-form">
       <PageHeader title="Open on my phone" />
       <PhoneCode />
     </article>

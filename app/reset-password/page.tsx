@@ -3,6 +3,7 @@ import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { AccountForm } from '#components/account/account-form.tsx';
 import { emailField, newPasswordField } from '#components/account/form-fields.ts';
+import { LinkRow } from '#components/ui/list/rows.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { accountOfToken, sendsMail } from '#lib/node/server/account/reset.ts';
 import type { Query } from '#lib/query.ts';
@@ -48,12 +49,9 @@ function Ask({ title }: { title: string }): ReactNode {
 
 function Sent(): ReactNode {
   return (
-    <>
-      <PageHeader title="Check your mail">
-        <p role="status">If that e-mail has an account, a link is on its way. It works for an hour.</p>
-      </PageHeader>
-      <Link href="/sign-in">Back to sign-in</Link>
-    </>
+    <PageHeader title="Check your mail">
+      <p role="status">If that e-mail has an account, a link is on its way. It works for an hour.</p>
+    </PageHeader>
   );
 }
 
@@ -62,5 +60,12 @@ export default async function ResetPage({ searchParams }: { searchParams: Promis
   const token = String(query.token ?? '');
   const account = token ? await accountOfToken(token, Date.now()) : null;
   const ask = query.sent ? <Sent /> : <Ask title={token ? 'This link no longer works' : 'Forgot your password?'} />;
-  return <article className="page">{account ? <Choose token={token} email={account.email} /> : ask}</article>;
+  return (
+    <article className="page page-form">
+      {account ? <Choose token={token} email={account.email} /> : ask}
+      <div className="mt-6 border-t border-line">
+        <LinkRow href="/sign-in">Back to sign-in</LinkRow>
+      </div>
+    </article>
+  );
 }

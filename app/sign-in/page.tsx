@@ -1,7 +1,7 @@
 import type { Metadata } from 'next';
-import Link from 'next/link';
 import { redirect } from 'next/navigation';
 import { SignInForm } from '#components/account/sign-in-form.tsx';
+import { LinkRow } from '#components/ui/list/rows.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { isSignUpOpen } from '#lib/node/server/account/account.ts';
 import { outsideProviders } from '#lib/node/server/account/oauth-options.ts';
@@ -17,7 +17,7 @@ export default async function SignInPage({ searchParams }: { searchParams: Promi
   // The password may have been reset for another account than the one that is signed in.
   if (who && !who.guest && !changed) redirect('/account');
   return (
-    <article className="page">
+    <article className="page page-form">
       <PageHeader title="Sign in">
         {changed && <p role="status">Your password is changed.</p>}
         <p>Sign in to continue on this device.</p>
@@ -27,17 +27,17 @@ export default async function SignInPage({ searchParams }: { searchParams: Promi
         error={typeof error === 'string' ? error : null}
         hasGuest={who?.guest === true}
       />
-      <p className="mt-4">
-        <Link href="/reset-password">Forgot your password?</Link>
-      </p>
-      {isSignUpOpen() && (
-        <p className="mt-4">
-          No account yet? <Link href="/sign-up">Create one</Link> and keep your progress.
-        </p>
-      )}
-      <p className="mt-4">
-        Began on another Fencepost site? <Link href="/review/import">Import your progress</Link>.
-      </p>
+      <div className="mt-2 border-t border-line">
+        {isSignUpOpen() && (
+          <LinkRow href="/sign-up" note="It keeps your progress">
+            Create an account
+          </LinkRow>
+        )}
+        <LinkRow href="/reset-password">Forgot your password?</LinkRow>
+        <LinkRow href="/review/import" note="From another site">
+          Import your progress
+        </LinkRow>
+      </div>
     </article>
   );
 }

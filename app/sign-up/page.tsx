@@ -4,6 +4,7 @@ import { redirect } from 'next/navigation';
 import type { ReactNode } from 'react';
 import { AccountForm } from '#components/account/account-form.tsx';
 import { emailField, newPasswordField } from '#components/account/form-fields.ts';
+import { LinkRow } from '#components/ui/list/rows.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { isSignUpOpen } from '#lib/node/server/account/account.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
@@ -46,11 +47,13 @@ export default async function SignUpPage(): Promise<ReactNode> {
   const who = await viewer();
   if (who && !who.guest) redirect('/account');
   return (
-    <article className="page">
+    <article className="page page-form">
       {isSignUpOpen() ? <Open hasProgress={who !== null} /> : <Closed />}
-      <p className="mt-8">
-        Already have an account? <Link href="/sign-in">Sign in</Link>.
-      </p>
+      <div className="mt-6 border-t border-line">
+        <LinkRow href="/sign-in" note="If you have an account">
+          Sign in
+        </LinkRow>
+      </div>
     </article>
   );
 }

@@ -44,12 +44,7 @@ export function AccountForm({ action, fields, button, children }: Props): ReactN
     if (Object.keys(errors).length > 0) form.current?.querySelector<HTMLElement>('[aria-invalid]')?.focus();
   }, [errors]);
   return (
-    <form
-      ref={form}
-      action={submit}
-      onSubmit={(event) => busy && event.preventDefault()}
-      className="max-w-96 space-y-5"
-    >
+    <form ref={form} action={submit} onSubmit={(event) => busy && event.preventDefault()} className="space-y-4">
       {children}
       {fields.map((field) => (
         <Field
@@ -60,10 +55,10 @@ export function AccountForm({ action, fields, button, children }: Props): ReactN
           error={withSignInLink(errors[field.name])}
         />
       ))}
-      <Button type="submit" variant="primary" aria-disabled={busy}>
+      <Button type="submit" variant="primary" aria-disabled={busy} className="mt-2 min-h-13 w-full">
         {button}
       </Button>
-      <p role="alert" className="font-[560]">
+      <p role="alert" className="font-[560] text-wrong">
         {withSignInLink(errors.form)}
       </p>
     </form>

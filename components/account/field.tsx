@@ -27,7 +27,7 @@ export function Field({
         </p>
       )}
       {error && (
-        <p id={`${name}-error`} className="mt-1 text-sm font-[560]">
+        <p id={`${name}-error`} className="mt-1 text-sm font-[560] text-wrong">
           {error}
         </p>
       )}

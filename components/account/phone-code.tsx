@@ -72,7 +72,7 @@ export function PhoneCode(): ReactNode {
   const hasPicture = Boolean(code) || state === 'loading';
   const hasFailed = state === 'failed' || state === 'limited' || (offer !== null && !reach);
   return (
-    <div className="-mt-4 max-w-[30rem] space-y-4">
+    <div className="-mt-4 space-y-4">
       <p role="status" className="min-h-[2lh]">
         {messageOf(state)}
       </p>

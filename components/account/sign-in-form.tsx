@@ -71,19 +71,19 @@ export function SignInForm({
 
   return (
     <>
-      <form ref={form} onSubmit={submit} className="max-w-96 space-y-5" method="post" data-early-press="">
+      <form ref={form} onSubmit={submit} className="space-y-4" method="post" data-early-press="">
         <Field label="E-mail" name="email" type="email" autoComplete="username" required />
         <Field label="Password" name="password" type="password" autoComplete="current-password" required />
         {asks && <GuestQuestion />}
-        <Button type="submit" variant="primary" disabled={busy}>
+        <Button type="submit" variant="primary" disabled={busy} className="mt-2 mb-2 min-h-13 w-full">
           {busy ? 'Signing in' : 'Sign in'}
         </Button>
-        <p role="alert" className="min-h-6 font-[560]">
+        <p role="alert" className="min-h-6 font-[560] text-wrong">
           {error}
         </p>
       </form>
       {providers.length > 0 && (
-        <p className="mt-4 flex flex-wrap gap-3" data-early-press="">
+        <p className="mt-2 mb-4 grid gap-3" data-early-press="">
           {providers.map(({ id, name }) => (
             <Button key={id} onClick={() => press({ provider: id })}>
               Sign in with {name}

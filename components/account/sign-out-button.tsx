@@ -67,7 +67,7 @@ export function SignOutButton({ isGuest = false }: { isGuest?: boolean }): React
   }
 
   return (
-    <div ref={box} className="max-w-[42rem] space-y-3 pb-6">
+    <div ref={box} className="space-y-3 pb-6">
       {warning && (
         <p key={newest} role="alert" className="font-[560]">
           {warning.text} {warning.offersExport && <Link href="/review/export">Export it first.</Link>}

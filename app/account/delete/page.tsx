@@ -16,7 +16,7 @@ export default async function DeletePage({ searchParams }: { searchParams: Promi
   // After an account's deletion, the guest whom it had declined is back.
   if (!who || (done && who.guest)) {
     return (
-      <article className="page">
+      <article className="page page-form">
         <PageHeader title={done ? 'Your data is deleted' : 'Nothing is saved for this browser'} />
         <p>
           <Link href="/">Go to the home page</Link> or <Link href="/sign-in">sign in</Link>.
@@ -25,7 +25,7 @@ export default async function DeletePage({ searchParams }: { searchParams: Promi
     );
   }
   return (
-    <article className="page">
+    <article className="page page-form">
       <PageHeader eyebrow={<BackToAccount />} title={who.guest ? 'Delete your data' : 'Delete your account'}>
         <p>
           Your cards, notes, answers, code and plan go too. You cannot undo this, so{' '}

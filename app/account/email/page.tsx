@@ -15,7 +15,7 @@ export default async function EmailPage(): Promise<ReactNode> {
   const who = await viewer();
   if (!who?.email) redirect('/account');
   return (
-    <article className="page">
+    <article className="page page-form">
       <PageHeader eyebrow={<BackToAccount />} title="Change your e-mail">
         <p className="wrap-anywhere">Now: {who.email}</p>
       </PageHeader>

@@ -15,7 +15,7 @@ export default async function PasswordPage(): Promise<ReactNode> {
   const who = await viewer();
   if (!who?.email) redirect('/account');
   return (
-    <article className="page">
+    <article className="page page-form">
       <PageHeader eyebrow={<BackToAccount />} title="Change your password">
         <p>Your other devices will be signed out.</p>
       </PageHeader>
