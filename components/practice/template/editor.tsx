@@ -1,6 +1,4 @@
 'use client';
-// The template: fill its blanks one by one, say the answer from memory, and read the verdict. The last blank saves the
-// attempt, and the recalled words are added to it.
 import { type FormEvent, type ReactNode, useActionState, useEffect, useRef, useState } from 'react';
 import { StepEnd } from '#components/plan/step-end.tsx';
 import { type Piece, RoundHead } from '#components/question/round-head.tsx';
@@ -8,8 +6,11 @@ import { OtherDrafts } from '#components/sync/other-drafts.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { Button, buttonClass } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
+// The template: fill its blanks one by one, say the answer from memory, and read the verdict. The last blank saves the
+// attempt, and the recalled words are added to it.
+import { Kbd } from '#components/ui/kbd.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
-import { Actions, MainButton, mainButtonClass } from '#components/ui/screen.tsx';
+import { Actions, MainButton, MainLink, mainButtonClass } from '#components/ui/screen.tsx';
 import { useDraft, useDrafts } from '#lib/browser/drafts/use-draft.ts';
 import { useIsStep } from '#lib/browser/evening.ts';
 import { save } from '#lib/browser/save.ts';
@@ -27,7 +28,7 @@ import {
 } from '#lib/practice/template/template.ts';
 import type { ShownVerdict } from '#lib/practice/verdict/rows.ts';
 import type { WorkInputs } from '#lib/sync/operation.ts';
-import { OtherHelps } from '../help-links.tsx';
+import { helpHref, OtherHelps } from '../help-links.tsx';
 import { AnswerField } from '../interview/answer-field.tsx';
 import { useStopwatch } from '../stopwatch.ts';
 import { BuiltAnswer, BuiltDesign, ChoicesVerdict } from './built-answer.tsx';
@@ -103,6 +104,7 @@ export function Editor({ template, given, verdict, picked, serverId, post }: Pro
   });
   const [refused, action] = useActionState(post, null);
   const [turns, setTurns] = useState(0);
+  const [isSaidAgain, setSaidAgain] = useState(false);
   const [lastPicked, setLastPicked] = useState(picked);
   const [saved, send] = useSavedTemplate(given.id && verdict ? { id: given.id, verdict } : undefined);
   const step = useRef<HTMLDivElement>(null);
@@ -165,6 +167,7 @@ export function Editor({ template, given, verdict, picked, serverId, post }: Pro
   }
 
   function recall(): void {
+    setSaidAgain(recalled !== undefined);
     show({ choices, id: id ?? record(filling), isRecalling: true }, true);
     turn();
   }
@@ -213,24 +216,31 @@ export function Editor({ template, given, verdict, picked, serverId, post }: Pro
   }
 
   function finishedStep(): ReactNode {
+    const heard = recalled ? saved?.verdict : undefined;
+    const mayHaveGap = heard?.rows.some(({ isGap }) => isGap) ?? true;
+    const leadsAgain = mayHaveGap && !isSaidAgain && !isTonight;
     if (recalled !== undefined)
       return (
         <>
-          <FromMemoryResult filling={filling} recalled={recalled} verdict={recalled ? saved?.verdict : undefined} />
+          <FromMemoryResult filling={filling} recalled={recalled} verdict={heard} />
           <Actions hasEdge>
-            {isTonight ? (
-              <>
-                <StepEnd kind="template" id={questionId} isMain isInBar />
-                <Button variant="plain" onClick={recall}>
-                  Say it again
-                </Button>
-              </>
-            ) : (
+            {leadsAgain ? (
               <>
                 <MainButton onClick={recall}>Say it again</MainButton>
                 <Anchor href="/practice" className={buttonClass('plain')}>
                   All questions
                 </Anchor>
+              </>
+            ) : (
+              <>
+                {isTonight ? (
+                  <StepEnd kind="template" id={questionId} isMain isInBar />
+                ) : (
+                  <MainLink href={helpHref(questionId, 'words')}>Answer in your own words</MainLink>
+                )}
+                <Button variant="plain" className="max-sm:px-1" onClick={recall}>
+                  Say it again
+                </Button>
               </>
             )}
           </Actions>
@@ -267,7 +277,7 @@ export function Editor({ template, given, verdict, picked, serverId, post }: Pro
           {fields}
           <Actions hasEdge>
             <Button type="submit" variant="primary" data-enter="" className={mainButtonClass}>
-              Say it from memory
+              Say it from memory <Kbd>enter</Kbd>
             </Button>
           </Actions>
         </form>

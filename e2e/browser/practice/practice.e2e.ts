@@ -112,6 +112,12 @@ test('a dictated answer from memory is shown with its words, also after a reload
     ['Say it again', again, [again]],
   ] as const) {
     await sayFromMemory(page, start, text);
+    // The second try has gaps, and still leads on.
+    if (text === again)
+      await expect(page.locator('a[data-enter]', { hasText: 'Answer in your own words' })).toHaveAttribute(
+        'href',
+        spoken.address.replace(/\/build.*/, ''),
+      );
     for (const words of heard) await expect(quoting(page, words)).toBeVisible();
     expect(await objectionsInBothThemes(page, { within: 'main' })).toEqual([]);
     const shown = await ownWords(page).allTextContents();
