@@ -1,10 +1,11 @@
 'use client';
-// The end of a review: what was learnt, what is due next, and the offer of more.
 import Link from 'next/link';
 import { type ReactNode, useEffect, useRef } from 'react';
 import { StepEnd } from '#components/plan/step-end.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
-import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
+// The end of a review: what was learnt, what is due next, and the offer of more.
+import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
+import { Actions, MainLink, mainButtonClass } from '#components/ui/screen.tsx';
 import { useEvening } from '#lib/browser/evening.ts';
 import { cardsOf } from '#lib/cards/card.ts';
 import type { ChosenStudy } from '#lib/cards/review/pick-study.ts';
@@ -86,10 +87,17 @@ export function EndScreen({ page, state, firsts }: Props): ReactNode {
         more && <MoreLink ids={more} className={quietClass} />
       ) : (
         <Actions hasEdge>
-          {more && <MoreLink ids={more} className={mainClass} />}
-          <Link href={other.href} prefetch={false} className={more ? quietClass : mainClass}>
-            {other.words}
-          </Link>
+          <EnterClicksMainButton />
+          {more ? (
+            <>
+              <MoreLink ids={more} className={mainClass} isMain />
+              <Link href={other.href} prefetch={false} className={quietClass}>
+                {other.words}
+              </Link>
+            </>
+          ) : (
+            <MainLink href={other.href}>{other.words}</MainLink>
+          )}
         </Actions>
       )}
       {hasDone && <KeepStorage />}

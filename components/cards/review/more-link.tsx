@@ -1,15 +1,16 @@
 'use client';
-// Leads to more cards. The next page chooses what it offers in turn, so the server should have all grades by then.
 import { useRouter } from 'next/navigation';
 import type { MouseEvent, ReactNode } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
+// Leads to more cards. The next page chooses what it offers in turn, so the server should have all grades by then.
+import { Kbd } from '#components/ui/kbd.tsx';
 import { sendSoon } from '#lib/browser/fetch-review.ts';
 import { outbox } from '#lib/browser/outbox/outbox.ts';
 import { moreAddress } from '#lib/cards/review/more.ts';
 
-type Props = { readonly ids: readonly string[]; readonly className: string };
+type Props = { readonly ids: readonly string[]; readonly className: string; readonly isMain?: boolean };
 
-export function MoreLink({ ids, className }: Props): ReactNode {
+export function MoreLink({ ids, className, isMain = false }: Props): ReactNode {
   const router = useRouter();
   function sendFirst(event: MouseEvent): void {
     const { waiting, trouble } = outbox.state;
@@ -18,8 +19,8 @@ export function MoreLink({ ids, className }: Props): ReactNode {
     void sendSoon().then(() => router.push(moreAddress(ids)));
   }
   return (
-    <Anchor href={moreAddress(ids)} className={className} onClick={sendFirst}>
-      {ids.length === 1 ? '1 more card' : `${ids.length} more cards`}
+    <Anchor href={moreAddress(ids)} className={className} data-enter={isMain ? '' : undefined} onClick={sendFirst}>
+      {ids.length === 1 ? '1 more card' : `${ids.length} more cards`} {isMain && <Kbd>enter</Kbd>}
     </Anchor>
   );
 }
