@@ -65,7 +65,11 @@ export function WizardQuestion({ tree, answers, page }: { tree: Tree; answers: A
   );
   return (
     <article className="page page-round">
-      <RoundHead name={isOpening ? wizardTitle : 'Wizard'} place={isOpening ? 'Question 1' : progress(page)} />
+      <RoundHead
+        name="Wizard"
+        about={isOpening ? wizardTitle : undefined}
+        place={isOpening ? 'Question 1' : progress(page)}
+      />
       <Question
         key={`${question.id} ${pending?.value}`}
         title={pending?.simpler.text ?? question.text}

@@ -75,10 +75,7 @@ test('"Something else" asks what is protected, challenges a cheap duplicate paym
   await beginEveningWith(page, { kind: 'wizard', id: '', title: 'Choose a lock', name: 'Wizard', href: '/wizard' });
   const heading = page.locator('.question-title, h1:not(.page-round h1)');
   await page.goto('/wizard');
-  await expect(page.getByRole('main').getByRole('heading')).toHaveText([
-    'Which lock should I use?',
-    'What do you need?',
-  ]);
+  await expect(page.getByRole('main').getByRole('heading')).toHaveText(['Wizard', 'What do you need?']);
   for (const [name, next] of [
     [/^Something else/, /What are you protecting/],
     [/^A payment/, /What goes wrong/],
