@@ -86,9 +86,6 @@ export default async function AccountPage({ searchParams }: { searchParams: Prom
               <LinkRow href="/account/email">Change e-mail</LinkRow>
             </>
           )}
-          <div className="mt-4 -mb-6">
-            <SignOutButton />
-          </div>
         </Part>
       )}
       <Part title="Your study">
@@ -112,6 +109,7 @@ export default async function AccountPage({ searchParams }: { searchParams: Prom
           </Fold>
         )}
       </Part>
+      {!who.guest && <SignOutButton />}
     </article>
   );
 }
