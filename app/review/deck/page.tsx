@@ -123,7 +123,7 @@ export default async function DeckPage({ searchParams }: { searchParams: Promise
 
 function NoDeck({ children }: { children: ReactNode }) {
   return (
-    <article className="page">
+    <article className="page page-left">
       <DeckTools current="/review/deck" />
       <PageHeader title="Your deck">
         {children}

@@ -15,7 +15,7 @@ export const dynamic = 'force-dynamic';
 export default async function ExportPage(): Promise<ReactNode> {
   const who = await viewer();
   return (
-    <article className="page">
+    <article className="page page-left">
       <DeckTools current="/review/export" />
       <PageHeader title="Export" />
       {who ? (

@@ -11,7 +11,7 @@ export const metadata: Metadata = {
 
 export default function ImportPage(): ReactNode {
   return (
-    <article className="page">
+    <article className="page page-left">
       <DeckTools current="/review/import" />
       <PageHeader title="Import">
         <p>

@@ -36,7 +36,7 @@ export default async function StatisticsPage(): Promise<ReactNode> {
   if (!statistics) return <NothingYet />;
   const { forecast, days, reviews, hardest, fit } = statistics;
   return (
-    <article className="page">
+    <article className="page page-left">
       <NewDay today={today} />
       <DeckTools current="/review/stats" />
       <PageHeader title={title} />
@@ -52,7 +52,7 @@ export default async function StatisticsPage(): Promise<ReactNode> {
 
 function NothingYet(): ReactNode {
   return (
-    <article className="page">
+    <article className="page page-left">
       <DeckTools current="/review/stats" />
       <PageHeader title={title}>
         <p>Study your first cards. This page then shows when they return and how many you remember.</p>

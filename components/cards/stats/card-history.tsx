@@ -35,7 +35,8 @@ function rowOf({ event }: HistoryStep, interval: string, today: LocalDay): reado
 
 function summaryOf(memory: Memory | undefined, isMissed: boolean, now: number): string {
   if (!memory?.lastReview) return 'You have not reviewed this card yet.';
-  const counts = `${counted(memory.reps, 'review')}, ${counted(memory.lapses, 'lapse')}.`;
+  const lapses = memory.lapses > 0 ? `, ${counted(memory.lapses, 'lapse')}` : '';
+  const counts = `${counted(memory.reps, 'review')}${lapses}.`;
   // Just after a miss, the scheduler's chance is 100%.
   if (isMissed || memory.lapsedAt) return counts;
   return `${counts} Your chance to recall it now: ${percent(retrievability(memory, now))}.`;

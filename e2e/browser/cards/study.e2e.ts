@@ -204,7 +204,8 @@ test.describe('review', () => {
     expect(await viewerOf(page)).toBeUndefined();
     await gradeCards(page, count, 'knew');
     await expect(page.getByRole('link', { name: 'Read this lesson' })).toHaveAttribute('href', '/lessons/sagas');
-    await page.getByRole('link', { name: '8 more cards' }).click();
+    await expect(page.getByRole('link', { name: '8 more cards' })).toBeVisible();
+    await page.keyboard.press('Enter');
     await expect(page.getByText('Card 1 of 8')).toBeVisible();
     await gradeCards(page, 8, 'knew');
     await expect(page.getByText('You knew 8 of 8')).toBeVisible();

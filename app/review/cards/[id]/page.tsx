@@ -56,7 +56,7 @@ export default async function CardPage({ params, searchParams }: Props): Promise
   const written = writtenOut(card);
   const Text = written.own ? OwnText : CardText;
   return (
-    <article className="page">
+    <article className="page page-left">
       <DeckTools />
       <RoundHead name={card.own ? 'Your card' : 'Card'} />
       {card.own && other?.own && (
