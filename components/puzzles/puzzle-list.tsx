@@ -1,8 +1,8 @@
 'use client';
+// All puzzles with the learner's marks, and a button to the first one that is not solved.
 import type { ReactNode } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
-// All puzzles with the learner's marks, and a button to the first one that is not solved.
 import { ListHead } from '#components/ui/list/rows.tsx';
 import { useExerciseResults } from '#lib/browser/code/results.ts';
 import { useMe } from '#lib/browser/me.ts';

@@ -1,9 +1,9 @@
 'use client';
+// The ways to other cards: those of one chapter, read or not, and the tools of the deck.
 import type { ReactNode, SyntheticEvent } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { Fold } from '#components/ui/fold.tsx';
-// The ways to other cards: those of one chapter, read or not, and the tools of the deck.
 import { LinkRow, ListHead } from '#components/ui/list/rows.tsx';
 import { mainLessons } from '#content/path.ts';
 import { studyAddress } from '#lib/cards/deck/choice-address.ts';

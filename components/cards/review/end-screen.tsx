@@ -1,9 +1,9 @@
 'use client';
+// The end of a review: what was learnt, what is due next, and the offer of more.
 import Link from 'next/link';
 import { type ReactNode, useEffect, useRef } from 'react';
 import { StepEnd } from '#components/plan/step-end.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
-// The end of a review: what was learnt, what is due next, and the offer of more.
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
 import { Actions, MainLink, mainButtonClass } from '#components/ui/screen.tsx';
 import { useEvening } from '#lib/browser/evening.ts';

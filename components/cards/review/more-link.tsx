@@ -1,8 +1,8 @@
 'use client';
+// Leads to more cards. The next page chooses what it offers in turn, so the server should have all grades by then.
 import { useRouter } from 'next/navigation';
 import type { MouseEvent, ReactNode } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
-// Leads to more cards. The next page chooses what it offers in turn, so the server should have all grades by then.
 import { Kbd } from '#components/ui/kbd.tsx';
 import { sendSoon } from '#lib/browser/fetch-review.ts';
 import { outbox } from '#lib/browser/outbox/outbox.ts';

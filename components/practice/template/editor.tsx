@@ -1,4 +1,6 @@
 'use client';
+// The template: fill its blanks one by one, say the answer from memory, and read the verdict. The last blank saves the
+// attempt, and the recalled words are added to it.
 import { type FormEvent, type ReactNode, useActionState, useEffect, useRef, useState } from 'react';
 import { StepEnd } from '#components/plan/step-end.tsx';
 import { type Piece, RoundHead } from '#components/question/round-head.tsx';
@@ -6,8 +8,6 @@ import { OtherDrafts } from '#components/sync/other-drafts.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { Button, buttonClass } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
-// The template: fill its blanks one by one, say the answer from memory, and read the verdict. The last blank saves the
-// attempt, and the recalled words are added to it.
 import { Kbd } from '#components/ui/kbd.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
 import { Actions, MainButton, MainLink, mainButtonClass } from '#components/ui/screen.tsx';
