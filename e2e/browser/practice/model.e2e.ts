@@ -184,7 +184,9 @@ test('an open attempt from before the chain goes on to the model’s question, w
   expect(fake.requests).toHaveLength(1);
 });
 
-test('a learner who declines sends nothing, and a reading that they allow later moves its flaw to the top', async ({ page }) => {
+test('a learner who declines sends nothing, and a reading that they allow later moves its flaw to the top', async ({
+  page,
+}) => {
   await reachFirstPick(page, /No, thanks/);
   await finishConversation(page);
   await expect(verdict(page)).toContainText('No one has read your words.');
