@@ -147,7 +147,7 @@ export function SetupForm(props: Props) {
               aria-invalid={fault?.field === 'interview' || undefined}
               aria-describedby={fault?.field === 'interview' ? 'interview-fault' : undefined}
               onChange={(event) => setDate(event.target.value)}
-              className="min-h-11 rounded-[3px] border border-muted px-3 disabled:opacity-50"
+              className="field w-auto! disabled:opacity-50"
             />
             <label className="flex min-h-11 items-center gap-2">
               <input

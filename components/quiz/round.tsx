@@ -4,6 +4,7 @@
 // round without verdicts: it asks what was not taught yet, so it explains nothing.
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { type Piece, RoundHead } from '#components/question/round-head.tsx';
+import { showProgress } from '#lib/browser/evening.ts';
 import { save } from '#lib/browser/save.ts';
 import { readText, writeText } from '#lib/browser/storage/local-store.ts';
 import type { RoundAddress } from '#lib/quiz/address.ts';
@@ -79,6 +80,9 @@ export function Round(props: Props): ReactNode {
     }
     setState((before) => ({ ...before, answers: before.answers.map((one) => ({ ...one, kept: true })) }));
   }, [questions, state.answers]);
+
+  const answered = state.answers.length / questions.length;
+  useEffect(() => showProgress('quiz', answered), [answered]);
 
   const earlier = Array<Piece>(isPlacement ? props.answeredBefore : 0).fill('done');
   const pieces = [...earlier, ...questions.map((_, at) => pieceOf(state.answers[at], at === place, isPlacement))];

@@ -13,6 +13,7 @@ import type { SessionProps } from '#lib/cards/review/session-props.ts';
 import { type DoneCard, doneCounts, nextDateOf, type SessionState } from '#lib/cards/review/session-state.ts';
 import { forecastAfter } from '#lib/cards/review/week.ts';
 import { dayName } from '#lib/day.ts';
+import { isImminent } from '#lib/plan/dates.ts';
 import { KeepStorage } from './keep-storage.tsx';
 import { Learnt } from './learnt.tsx';
 import { MoreLink } from './more-link.tsx';
@@ -80,7 +81,8 @@ export function EndScreen({ page, state, firsts }: Props): ReactNode {
         <div className="min-w-0 empty:hidden">
           <Learnt graded={grades} titles={page.lessonTitles} />
         </div>
-        <WeekChart {...forecastAfter(state, page.week)} today={today} />
+        {/* The last morning asks a few cards, whatever is due then. */}
+        {!isImminent(page.interview ?? null, today) && <WeekChart {...forecastAfter(state, page.week)} today={today} />}
       </div>
       <StepEnd kind="cards" isMain />
       {isInEvening ? (

@@ -12,7 +12,7 @@ import { Kbd } from '#components/ui/kbd.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
 import { Actions, MainButton, MainLink, mainButtonClass } from '#components/ui/screen.tsx';
 import { useDraft, useDrafts } from '#lib/browser/drafts/use-draft.ts';
-import { useIsStep } from '#lib/browser/evening.ts';
+import { showProgress, useIsStep } from '#lib/browser/evening.ts';
 import { save } from '#lib/browser/save.ts';
 import { newId } from '#lib/browser/storage/id.ts';
 import { answerSeconds } from '#lib/practice/clock.ts';
@@ -61,6 +61,9 @@ type Props = {
   readonly serverId: string;
   readonly post: (before: RefusedRecall, form: FormData) => Promise<RefusedRecall>;
 };
+
+/** Saying the answer takes about as long as this many blanks. */
+const blanksInSaying = 3;
 
 /** An older draft has its blanks under `typed`. */
 function draftIn({ choices, typed, id, isRecalling }: Record<string, unknown>): TemplateState | null {
@@ -129,6 +132,9 @@ export function Editor({ template, given, verdict, picked, serverId, post }: Pro
     window.scrollTo(0, 0);
     next?.focus();
   }, [turns]);
+
+  const part = passed.length / (asked.length + blanksInSaying);
+  useEffect(() => showProgress('template', part, questionId), [part, questionId]);
 
   // A reload then opens the saved attempt.
   useEffect(() => {
