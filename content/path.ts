@@ -42,6 +42,9 @@ export const chapterNow = (slug: string): string => removedChapters.get(slug) ??
 /** A short plan keeps the cores of these chapters, whatever else it drops. */
 export const essentialChapters: readonly string[] = ['seat-14a', 'redis', 'fencing'];
 
+/** A plan keeps the minutes for a second answer to these. A plan of one week does so only for the essential chapters. */
+export const reservedQuestions: readonly string[] = ['booking', 'redis-lock', 'long-job', 'which-lock'];
+
 /** Every plan asks these, in their chapter or without it. */
 export const quickRecallCards: readonly string[] = [
   'recall-simplest',
@@ -80,16 +83,16 @@ export const essentialQuestions: readonly string[] = [
   'decide-case-balances',
 ];
 
-/** All chapters, the most asked first. A short plan drops from the end. */
+/** All chapters, the most asked first. A short plan shortens and drops them from the end. */
 export const mostAsked: readonly string[] = [
   ...essentialChapters,
+  'redlock-debate',
+  'trade-offs',
+  'common-mistakes',
+  'use-cases',
   'idempotency',
   'sql',
-  'use-cases',
-  'redlock-debate',
   'leader-election',
-  'common-mistakes',
-  'trade-offs',
   'scale',
   'sagas',
 ];
@@ -101,10 +104,15 @@ export type PathExtra =
   | { readonly answer: string; readonly after?: string }
   /** A “Find the bug” puzzle. */
   | { readonly exercise: string }
+  /** The question whose answer template the learner fills. */
+  | { readonly template: string }
   | { readonly play: 'puzzle' | 'wizard' };
 
 /** What interviewers ask most comes first, and vendors late. List the sections that a question or puzzle needs too. */
 export const extras: readonly PathExtra[] = [
+  // A plan reserves the minutes for these two.
+  { template: 'which-lock' },
+  { play: 'wizard' },
   { lesson: 'isolation', sections: ['what-a-transaction-sees', 'when-a-snapshot-is-not-enough'] },
   {
     lesson: 'in-process',
@@ -139,7 +147,6 @@ export const extras: readonly PathExtra[] = [
   { lesson: 'leader-election', sections: ['failure-detection-and-flapping', 'one-fact-changes'] },
   { play: 'puzzle' },
   { exercise: 'payout-batch' },
-  { play: 'wizard' },
   {
     lesson: 'in-process',
     sections: [

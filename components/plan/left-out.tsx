@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import type { MinutesOffer, OfferedMinutes } from '#lib/plan/planner/cuts.ts';
-import { type Names, titlesInWords } from '#lib/plan/posts.ts';
+import { type Names, practiceInWords, titlesInWords } from '#lib/plan/posts.ts';
 import { maxMinutes } from '#lib/plan/settings.ts';
 import { type Cuts, hasCuts } from '#lib/plan/types.ts';
 
@@ -17,6 +17,7 @@ const promises: Readonly<Record<MinutesOffer['saves'], string>> = {
   cores: 'you read the core of every chapter',
   chapters: 'every chapter is whole and its question is asked',
   returns: 'these questions are asked a second time',
+  practice: 'nothing is left out',
 };
 
 export type LeftOutProps = {
@@ -56,6 +57,11 @@ export function LeftOut({ leftOut, offer, names, isLast, maxNamed = 4 }: LeftOut
               {label}: <span className="text-muted">{titlesInWords(leftOut[kind], names, maxNamed)}.</span>
             </p>
           ))}
+        {leftOut.practice.length > 0 && (
+          <p>
+            No time for: <span className="text-muted">{practiceInWords(leftOut)}.</span>
+          </p>
+        )}
         {offer === null && (
           <p className="text-muted">
             Even {maxMinutes} {unit} would not be enough for all of it.

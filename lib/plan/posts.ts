@@ -2,7 +2,7 @@
 // for.
 import { cardsOf } from '#lib/cards/card.ts';
 import { addDays, daysBetween } from '#lib/day.ts';
-import { type Cuts, type Evening, hasCuts, type Plan, type PlanSettings, type Step } from './types.ts';
+import { type Cuts, type Evening, hasAllChapters, hasCuts, type Plan, type PlanSettings, type Step } from './types.ts';
 
 export type Post = {
   readonly date: string;
@@ -102,26 +102,32 @@ const counted = ({ length }: readonly string[], noun: string): string =>
   length === 1 ? `One ${noun} is` : `${length} ${noun}s are`;
 
 /** The worst thing that a plan cuts. It says nothing of exercises and puzzles, which only get spare time. */
-export function fitInWords({ lessons, shortened, questions, askedOnce }: Cuts): string {
+export function fitInWords(cuts: Cuts): string {
+  const { lessons, shortened, questions } = cuts;
   if (lessons.length > 0) return `${counted(lessons, 'chapter')} left out.`;
   if (shortened.length > 0) return `${counted(shortened, 'chapter')} shortened.`;
   if (questions.length > 0) return `${counted(questions, 'question')} left out.`;
-  return askedOnce.length > 0 ? 'There is time for every chapter.' : 'All chapters and questions fit.';
+  return hasCuts(cuts) ? 'There is time for every chapter.' : 'All chapters and questions fit.';
 }
 
 /** A sitting leaves out most chapters by design, so it does not lead with their count. */
 export const sittingInWords = 'One sitting has what interviewers ask most.';
 
+const listInWords = (parts: readonly string[]): string =>
+  parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
+
 /** `“Sagas”, “Redis” and 3 more`. A list of up to `max` titles is whole. */
 export function titlesInWords(ids: readonly string[], names: Names, max: number): string {
   const titles = ids.map((id) => `“${names[id] ?? id}”`);
-  const parts = titles.length > max ? [...titles.slice(0, max - 1), `${titles.length - max + 1} more`] : titles;
-  return parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
+  return listInWords(titles.length > max ? [...titles.slice(0, max - 1), `${titles.length - max + 1} more`] : titles);
 }
 
+/** `the wizard and a mock interview`. */
+export const practiceInWords = ({ practice }: Cuts): string => listInWords(practice.map((kind) => plainWords[kind]));
+
 export function breakInWords({ moved, dropped }: Break, cuts: Cuts, names: Names): string {
-  const isWhole = !hasCuts({ ...cuts, askedOnce: [] });
-  const once = isWhole && hasCuts(cuts) ? ` ${counted(cuts.askedOnce, 'question')} asked only once.` : '';
+  const isWhole = hasAllChapters(cuts);
+  const once = isWhole && cuts.askedOnce.length > 0 ? ` ${counted(cuts.askedOnce, 'question')} asked only once.` : '';
   const out = dropped.length > 0 && isWhole ? `${titlesInWords(dropped, names, 2)} dropped out.` : fitInWords(cuts);
   return `Welcome back. ${moved ? `“${names[moved] ?? moved}” moved to tonight. ` : ''}${out}${once}`;
 }

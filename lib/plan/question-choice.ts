@@ -12,6 +12,9 @@ const minutesToRehearse = 4;
 const minShareOfShortReturn = 1 / 3;
 const minutesToRehearseAll = 6;
 
+/** The next day, an answer is still too fresh to test the memory. */
+export const daysUntilReturn = 2;
+
 const weakShare = 0.5;
 const strongShare = 0.8;
 const daysUntilAgain = { weak: 3, fair: 5, strong: 8 };
@@ -56,18 +59,21 @@ export const firstAnswerOf = ({ id }: PracticeQuestion): Step => ({
   minutes: minutesToAnswer,
 });
 
-export function rehearsalOf({ id, said }: Answered): Step {
-  const weakness = weaknessOf(said);
-  const minutes = said.share < minShareOfShortReturn ? minutesToRehearseAll : minutesToRehearse;
+/** A question whose first answer is only planned gets a short return. */
+export function rehearsalOf({ id, said }: PracticeQuestion): Step {
+  const weakness = said && weaknessOf(said);
+  const minutes = said && said.share < minShareOfShortReturn ? minutesToRehearseAll : minutesToRehearse;
   return { kind: 'answer', question: id, minutes, isRehearsal: true, ...(weakness && { weakness }) };
 }
 
-/** A forecast leaves a fifth of each evening to mistakes, and a long return is paid from that. */
-export const withShortReturns = (questions: readonly PracticeQuestion[]): readonly PracticeQuestion[] =>
-  questions.map((one) => ({
-    ...one,
-    said: one.said && { ...one.said, share: Math.max(one.said.share, minShareOfShortReturn) },
-  }));
+export const isReturn = (step: Step): boolean => step.kind === 'answer' && step.isRehearsal === true;
+
+/**
+ * A long return asks missed points again, as cards do, so its extra minutes count as theirs. Thus a weak answer does
+ * not cost the learner a step that the plan has promised.
+ */
+export const minutesBesideCards = (steps: readonly Step[]): number =>
+  steps.reduce((sum, step) => sum + (isReturn(step) ? minutesToRehearse : step.minutes), 0);
 
 /** The questions after an evening with these steps. */
 export function afterAnswers(

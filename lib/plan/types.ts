@@ -51,6 +51,8 @@ export type OpenChapter = UnreadText & {
   readonly rank: number;
   /** No plan drops its core. */
   readonly isEssential: boolean;
+  /** A plan reserves the minutes for a second answer to its question. */
+  readonly isReserved: boolean;
 };
 
 export const lacksCore = ({ passages }: UnreadText): boolean => passages.some(({ isCore }) => isCore);
@@ -59,6 +61,7 @@ export const lacksCore = ({ passages }: UnreadText): boolean => passages.some(({
 export type Extra = { readonly needs: readonly string[] } & (
   | ({ readonly kind: 'lesson' } & UnreadText)
   | { readonly kind: 'answer'; readonly question: string }
+  | { readonly kind: 'template'; readonly question: string }
   | { readonly kind: 'exercise'; readonly exercise: string }
   | { readonly kind: 'puzzle' | 'wizard' }
 );
@@ -204,11 +207,16 @@ export type Cuts = {
   readonly questions: readonly string[];
   /** The chapters' questions that do not return for a second answer. */
   readonly askedOnce: readonly string[];
+  /** The steps that the learner has not had, and that no evening has. */
+  readonly practice: readonly ('template' | 'wizard' | 'mock')[];
 };
 
-export const noCuts: Cuts = { lessons: [], shortened: [], questions: [], askedOnce: [] };
+export const noCuts: Cuts = { lessons: [], shortened: [], questions: [], askedOnce: [], practice: [] };
 
 export const hasCuts = (cuts: Cuts): boolean => Object.values(cuts).some((ids) => ids.length > 0);
+
+/** Whether every chapter is whole, and has its first answer. */
+export const hasAllChapters = (cuts: Cuts): boolean => !hasCuts({ ...cuts, askedOnce: [], practice: [] });
 
 export type Plan = {
   readonly tonight: readonly Step[];

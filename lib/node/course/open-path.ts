@@ -34,6 +34,7 @@ export function openPath({ taught, begun, said, played, exercised }: Studied): O
   function isOpen(extra: Extra): boolean {
     if (extra.kind === 'lesson') return unread(extra).some(({ anchor }) => anchor !== intro);
     if (extra.kind === 'answer') return !said.has(extra.question);
+    if (extra.kind === 'template') return true;
     return extra.kind === 'exercise' ? !exercised.has(extra.exercise) : !played.has(extra.kind);
   }
   const seen = [...pathChapters(), ...pathExtras().filter((extra) => extra.kind === 'lesson')].flatMap(

@@ -1,6 +1,14 @@
 // The path of content/path.ts with the course's minutes and levels, and the lessons for a reader without a plan.
 
-import { chapters, essentialChapters, extras, mainLessons, mostAsked, type PathExtra } from '#content/path.ts';
+import {
+  chapters,
+  essentialChapters,
+  extras,
+  mainLessons,
+  mostAsked,
+  type PathExtra,
+  reservedQuestions,
+} from '#content/path.ts';
 import { exerciseById } from '#content/puzzles/exercises.ts';
 import {
   type AtDepth,
@@ -96,10 +104,11 @@ export const pathChapters = perCourse((): readonly OpenChapter[] =>
     question,
     rank: mostAsked.indexOf(lesson),
     isEssential: essentialChapters.includes(lesson),
+    isReserved: question !== null && reservedQuestions.includes(question),
   })),
 );
 
-/** A puzzle breaks a lease with a pause, and the wizard chooses among the tools of the essential chapters. */
+/** A puzzle breaks a lease with a pause, and the wizard and the template choose among the essential chapters' tools. */
 export const needsToPlay = (): readonly string[] => essentialChapters.flatMap(coreOf);
 
 /** What further reading takes for granted of a chapter. */
@@ -107,6 +116,7 @@ const textOf = (slug: string): readonly string[] => keysOf(slug, (one) => isDeal
 
 function extraOf(extra: PathExtra): Extra {
   if ('play' in extra) return { kind: extra.play, needs: needsToPlay() };
+  if ('template' in extra) return { kind: 'template', question: extra.template, needs: needsToPlay() };
   if ('answer' in extra) return { kind: 'answer', question: extra.answer, needs: [] };
   if ('exercise' in extra) {
     const { lesson } = found(exerciseById(extra.exercise), extra.exercise);

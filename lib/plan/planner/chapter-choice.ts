@@ -1,27 +1,32 @@
-// Chooses how much of each chapter fits until the interview: the essential cores and their answers, the other
-// cores, their answers, and then the rest.
+// Chooses how much of each chapter fits until the interview: the essential cores and their answers, the reserved
+// steps, the other cores, their answers, and then the rest.
 
 import { afterSteps } from '../adjusted.ts';
 import { minutesOf } from '../minutes.ts';
-import { answeredBefore, firstAnswerOf, rehearsalOf } from '../question-choice.ts';
-import { closingQuiz, lacksCore, type OpenChapter, type Progress, passageKey } from '../types.ts';
+import { firstAnswerOf, isReturn } from '../question-choice.ts';
+import { closingQuiz, lacksCore, type OpenChapter, type Progress, passageKey, type Step } from '../types.ts';
 import { type ChapterSchedule, type EveningCapacity, type Portion, scheduleChapters } from './chapters.ts';
 import { missedAnswers } from './extras.ts';
 import { begunUnanswered, packChapters } from './packed-chapters.ts';
+import { type FullSchedule, type ReservedStep, withReserved } from './reserved.ts';
 
 /** Each size includes those before it, except that `text` is all the reading without the answer. */
 const sizes = { none: 0, core: 1, text: 2, answer: 3, whole: 4 } as const;
 type Sizes = ReadonlyMap<OpenChapter, number>;
 
 /** A core is easier to follow in one piece, so a plan is packed only if it then loses less. */
-type Manner = 'sitting' | 'unbroken' | 'packed';
+type Manner = 'unbroken' | 'packed';
 
-/** On the last day, the questions of the most asked chapters come before any other core. */
-const lastMinuteAnswers = 2;
+type Task = {
+  readonly progress: Progress;
+  readonly rooms: EveningCapacity;
+  readonly reserved: readonly ReservedStep[];
+};
+
 /** Three cores in a row are hard to take in, so an evening has them only if a core would be lost otherwise. */
 const maxUnanswered = 2;
 
-function portionsOf(chosen: Sizes, { chapters, questions, today }: Progress): readonly Portion[] {
+function portionsOf(chosen: Sizes, { chapters, questions }: Progress): readonly Portion[] {
   const taught = new Map<string, Portion['passages']>();
   function isTaught(key: string): boolean {
     const [lesson = '', anchor] = key.split('#');
@@ -42,9 +47,7 @@ function portionsOf(chosen: Sizes, { chapters, questions, today }: Progress): re
       ({ isCore }, at) => size === sizes.whole || size === sizes.text || isCore || at <= lastNeeded,
     );
     taught.set(lesson, passages);
-    const asked = needs.every(isTaught) ? open : undefined;
-    const [again] = question && passages.length === 0 ? answeredBefore([question], today.date).map(rehearsalOf) : [];
-    const answer = asked ? firstAnswerOf(asked) : again;
+    const answer = open && needs.every(isTaught) ? firstAnswerOf(open) : undefined;
     return answer || passages.length > 0 ? [{ lesson, passages, isEssential, answer }] : [];
   });
 }
@@ -56,36 +59,33 @@ const isUnanswered = ({ question }: OpenChapter, { questions }: Progress): boole
 const isAtBreak = (chapter: OpenChapter, progress: Progress): boolean =>
   isUnanswered(chapter, progress) && chapter.passages[0]?.anchor === closingQuiz;
 
-const answersIn = ({ evenings }: ChapterSchedule): number =>
-  evenings.flat().filter(({ kind }) => kind === 'answer').length;
+const firstAnswersIn = (steps: readonly Step[] = []): number =>
+  steps.filter((step) => step.kind === 'answer' && !step.isRehearsal).length;
 
-const answersTonight = ({ evenings }: ChapterSchedule): boolean =>
-  evenings[0]?.some(({ kind }) => kind === 'answer') ?? false;
+const answersIn = ({ evenings }: ChapterSchedule): number => firstAnswersIn(evenings.flat());
+const answersTonight = ({ evenings }: ChapterSchedule): boolean => firstAnswersIn(evenings[0]) > 0;
 
 /**
- * The chapters of each evening. What is left of a chapter whose core was read earlier is not among them: it waits for
- * spare time, so that it never holds up the next chapter.
+ * The chapters and the reserved steps of each evening. What is left of a chapter whose core was read earlier is not
+ * among them: it waits for spare time, so that it never holds up the next chapter.
  */
 export function chooseChapters(
   progress: Progress,
   rooms: EveningCapacity,
-  isLastMinute: boolean,
+  reserved: readonly ReservedStep[],
 ): ChapterSchedule['evenings'] {
-  const unbroken = chooseOrder(progress, rooms, isLastMinute ? 'sitting' : 'unbroken');
-  if (isLastMinute || !rooms.hasEnd) return unbroken;
-  const losses = lossesOf(unbroken, progress, rooms);
-  if (losses.every((count) => count === 0)) return unbroken;
-  const packed = chooseOrder(progress, rooms, 'packed');
-  const gains = lossesOf(packed, progress, rooms).map((count, at) => losses[at]! - count);
-  return (gains.find((gain) => gain !== 0) ?? 0) > 0 ? packed : unbroken;
+  const task = { progress, rooms, reserved };
+  const unbroken = chooseOrder(task, 'unbroken');
+  if (!rooms.hasEnd) return unbroken.evenings;
+  const losses = lossesOf(unbroken, task);
+  if (losses.every((count) => count === 0)) return unbroken.evenings;
+  const packed = chooseOrder(task, 'packed');
+  const gains = lossesOf(packed, task).map((count, at) => losses[at]! - count);
+  return ((gains.find((gain) => gain !== 0) ?? 0) > 0 ? packed : unbroken).evenings;
 }
 
-/** Counts each kind of thing that these evenings give up, the worst kind first. */
-function lossesOf(
-  evenings: ChapterSchedule['evenings'],
-  progress: Progress,
-  rooms: EveningCapacity,
-): readonly number[] {
+/** Counts each kind of thing that a schedule gives up, the worst kind first. */
+function lossesOf({ evenings, placed }: FullSchedule, { progress, rooms, reserved }: Task): readonly number[] {
   const dealt = afterSteps({ ...progress, cards: [] }, evenings.flat());
   const spare = rooms.evenings.map(({ minutes, forCards }, at) => minutes - forCards - minutesOf(evenings[at]!));
   // Spare minutes will go to the questions of chapters that were read earlier.
@@ -103,12 +103,15 @@ function lossesOf(
   const shortened = after.chapters.filter(
     ({ passages }, at) => progress.hasRead && passages.length > 0 && lacksCore(progress.chapters[at]!),
   );
+  const dropped = reserved.filter((one) => !placed.includes(one));
   return [
     unread.filter(({ isEssential }) => isEssential),
     progress.kept.filter(
       (id) => unread.some(({ lesson }) => lesson === id) || unasked.some(({ question }) => question === id),
     ),
     unasked.filter(({ isEssential }) => isEssential),
+    dropped.filter(({ step }) => isReturn(step)),
+    dropped,
     unread,
     unasked,
     evenings.filter((steps) => begunUnanswered(steps) > maxUnanswered),
@@ -117,55 +120,54 @@ function lossesOf(
   ].map(({ length }) => length);
 }
 
-function chooseOrder(progress: Progress, rooms: EveningCapacity, manner: Manner): ChapterSchedule['evenings'] {
-  const { chapters } = progress;
-  const isLastMinute = manner === 'sitting';
-  for (const way of isLastMinute ? [] : [{ ...rooms, maxUnanswered }, rooms]) {
-    const inCourseOrder = chooseInOrder(chapters, progress, way, manner);
-    if (inCourseOrder.hasAllCores) return inCourseOrder.evenings;
+function chooseOrder(task: Task, manner: Manner): FullSchedule {
+  const { progress, rooms } = task;
+  for (const way of [{ ...rooms, maxUnanswered }, rooms]) {
+    const inCourseOrder = chooseInOrder(progress.chapters, { ...task, rooms: way }, manner);
+    if (inCourseOrder.hasAllCores) return inCourseOrder;
   }
-  // A sitting may end early, and a plan without room may lose an evening. So they begin with what matters most.
+  // A plan without room may lose an evening, so it begins with what matters most.
   const urgency = (chapter: OpenChapter): number =>
-    2 * Number(lacksCore(chapter) || (!isLastMinute && isAtBreak(chapter, progress))) + Number(chapter.isEssential);
-  const urgentFirst = chapters.toSorted((one, two) => urgency(two) - urgency(one));
-  return chooseInOrder(urgentFirst, progress, rooms, manner).evenings;
+    2 * Number(lacksCore(chapter) || isAtBreak(chapter, progress)) + Number(chapter.isEssential);
+  const urgentFirst = progress.chapters.toSorted((one, two) => urgency(two) - urgency(one));
+  return chooseInOrder(urgentFirst, task, manner);
 }
 
 function chooseInOrder(
   inOrder: readonly OpenChapter[],
-  progress: Progress,
-  rooms: EveningCapacity,
+  { progress, rooms, reserved }: Task,
   manner: Manner,
-): Pick<ChapterSchedule, 'evenings'> & { readonly hasAllCores: boolean } {
+): FullSchedule & { readonly hasAllCores: boolean } {
   const { chapters, questions, kept } = progress;
-  const isLastMinute = manner === 'sitting';
   const isPacked = manner === 'packed';
   const deal = isPacked ? packChapters : scheduleChapters;
   const byRank = chapters.toSorted((one, two) => one.rank - two.rank);
   const unread = byRank.filter(lacksCore);
-  const atBreak = manner !== 'unbroken' ? [] : byRank.filter((chapter) => isAtBreak(chapter, progress));
-  const attempt = (chosen: Sizes, hasEnd = rooms.hasEnd): ChapterSchedule =>
-    deal(portionsOf(chosen, { ...progress, chapters: inOrder }), { ...rooms, hasEnd });
-  const lateMinutes = ({ evenings }: ChapterSchedule): number => minutesOf(evenings.slice(rooms.withRests).flat());
-  if (manner === 'unbroken') {
+  const atBreak = isPacked ? [] : byRank.filter((chapter) => isAtBreak(chapter, progress));
+  const attempt = (chosen: Sizes, hasEnd = rooms.hasEnd): FullSchedule =>
+    withReserved(deal(portionsOf(chosen, { ...progress, chapters: inOrder }), { ...rooms, hasEnd }), reserved, rooms);
+  if (!isPacked) {
     const everything = attempt(new Map([...unread, ...atBreak].map((chapter) => [chapter, sizes.whole])));
-    const fits = everything.left.length === 0 && lateMinutes(everything) === 0;
-    if (fits || !rooms.hasEnd) return { evenings: everything.evenings, hasAllCores: true };
+    const fits = everything.left.length === 0 && everything.placed.length === reserved.length;
+    if (fits || !rooms.hasEnd) return { ...everything, hasAllCores: true };
   }
 
   let chosen: Sizes = new Map(unread.filter(({ isEssential }) => isEssential).map((chapter) => [chapter, sizes.core]));
   let best = attempt(chosen);
+  /** The reserved steps that come before the chapters that grow now. */
+  let guarded: readonly ReservedStep[] = [];
   const hasAnswered = questions.some(({ said }) => said !== null);
+  const sizeOf = (chapter: OpenChapter): number => chosen.get(chapter) ?? sizes.none;
   /** Whether the chapter now has this size. */
   function grow(chapter: OpenChapter, size: number, isUrgent = false): boolean {
-    if ((chosen.get(chapter) ?? sizes.none) >= size) return true;
+    if (sizeOf(chapter) >= size) return true;
     const more = new Map(chosen).set(chapter, size);
     // Only what is urgent may cost the last evening its cards, and never its mistakes.
     const dealt = attempt(more, isUrgent && rooms.hasEnd);
     const losesFirstAnswer = !hasAnswered && answersTonight(best) && !answersTonight(dealt);
     const isInVain = size === sizes.answer && answersIn(dealt) <= answersIn(best) && chosen.has(chapter);
-    const takesFromCards = (size === sizes.text || size === sizes.whole) && lateMinutes(dealt) > lateMinutes(best);
-    if (dealt.left.length > best.left.length || losesFirstAnswer || isInVain || takesFromCards) return false;
+    const losesReserved = guarded.some((one) => best.placed.includes(one) && !dealt.placed.includes(one));
+    if (dealt.left.length > best.left.length || losesFirstAnswer || isInVain || losesReserved) return false;
     chosen = more;
     best = dealt;
     return true;
@@ -173,21 +175,30 @@ function chooseInOrder(
 
   const unanswered = byRank.filter((chapter) => isUnanswered(chapter, progress) && (isPacked || lacksCore(chapter)));
   const first = hasAnswered ? [] : (isPacked ? unanswered : [...atBreak, ...chapters.filter(lacksCore)]).slice(0, 1);
-  for (const chapter of isLastMinute ? byRank.slice(0, lastMinuteAnswers) : first) grow(chapter, sizes.answer, true);
+  for (const chapter of first) grow(chapter, sizes.answer, true);
   // An evening too short for a core and its answer stops at the break, and the next one has the first answer.
-  if (manner === 'unbroken' && answersIn(best) === 0) for (const chapter of first) grow(chapter, sizes.whole);
+  if (!isPacked && answersIn(best) === 0) for (const chapter of first) grow(chapter, sizes.whole);
   for (const chapter of unread) if (kept.includes(chapter.lesson)) grow(chapter, sizes.core);
   for (const chapter of unanswered) if (kept.includes(chapter.question!)) grow(chapter, sizes.answer);
-  for (const chapter of unanswered) if (chapter.isEssential && !isLastMinute) grow(chapter, sizes.answer);
+  for (const chapter of unanswered) if (chapter.isEssential) grow(chapter, sizes.answer);
+  // A reserved return needs its first answer.
+  guarded = reserved.filter(({ step }) => isReturn(step));
+  for (const chapter of unanswered)
+    if (guarded.some(({ step }) => step.kind === 'answer' && step.question === chapter.question))
+      grow(chapter, sizes.answer);
+  guarded = reserved;
   // A core that does not fit ends the list, so that a shorter one that is asked less does not take its place.
   for (const chapter of unread) if (!grow(chapter, sizes.core)) break;
   const hasAllCores = best.left.length === 0 && unread.every((one) => chosen.has(one));
   // The course's order is given up if it loses a core, so the rest of its choice is not needed.
   const isCourseOrder = inOrder === chapters;
-  if (isCourseOrder && !hasAllCores) return { evenings: best.evenings, hasAllCores };
-  const withCore = unread.filter((chapter) => chosen.has(chapter));
+  if (isCourseOrder && !hasAllCores) return { ...best, hasAllCores };
   for (const chapter of unanswered) if (chosen.has(chapter) || !lacksCore(chapter)) grow(chapter, sizes.answer);
-  for (const chapter of [...atBreak, ...withCore]) grow(chapter, sizes.whole);
-  if (isCourseOrder) for (const chapter of withCore) grow(chapter, sizes.text);
-  return { evenings: best.evenings, hasAllCores };
+  for (const chapter of [...atBreak, ...unread.filter((one) => chosen.has(one))]) {
+    const mayLackAnswer = isCourseOrder && sizeOf(chapter) < sizes.answer;
+    const isWhole = grow(chapter, sizes.whole) || (mayLackAnswer && grow(chapter, sizes.text));
+    // The same holds for the rest. Only the first evening shortens an essential chapter, to have room for its answer.
+    if (!isWhole && !chapter.isEssential) break;
+  }
+  return { ...best, hasAllCores };
 }

@@ -8,15 +8,15 @@ export type Portion = UnreadText & {
   readonly isEssential: boolean;
 };
 
+export type EveningRoom = { readonly minutes: number; readonly forCards: number; readonly forMistakes: number };
+
 /** The evenings that can hold a chapter, tonight first. */
 export type EveningCapacity = {
-  readonly evenings: readonly { readonly minutes: number; readonly forCards: number; readonly forMistakes: number }[];
+  readonly evenings: readonly EveningRoom[];
   /** The minutes that an ordinary evening has for a chapter and its answer. */
   readonly usual: number;
   /** Whether the interview follows the last of these evenings, so that what is left then is lost. */
   readonly hasEnd: boolean;
-  /** How many of the evenings may grow by the rest of a chapter. The later ones need that time for cards. */
-  readonly withRests: number;
   /** The most chapters that an evening reads without any answer. */
   readonly maxUnanswered?: number;
 };

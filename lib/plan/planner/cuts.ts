@@ -1,18 +1,23 @@
 // What a plan cuts from the course, and the minutes that would save it.
 import { afterSteps } from '../adjusted.ts';
 import { maxMinutes } from '../settings.ts';
-import { type Cuts, hasCuts, lacksCore, type Plan, type Progress } from '../types.ts';
+import { type Cuts, hasAllChapters, hasCuts, lacksCore, type Plan, type Progress } from '../types.ts';
 import { restOf } from './extras.ts';
 
 export function cutsOf(progress: Progress, { tonight, later }: Omit<Plan, 'leftOut'>): Cuts {
   const steps = [...tonight, ...later.flatMap((evening) => evening.steps)];
-  const { chapters } = afterSteps({ ...progress, cards: [] }, steps);
+  const { chapters, extras, hasTemplate, lastMock } = afterSteps({ ...progress, cards: [] }, steps);
   const taught = chapters.filter((chapter) => !lacksCore(chapter));
   const questions = taught.flatMap(({ question }) => progress.questions.filter(({ id }) => id === question));
   const timesAsked = (id: string): number =>
     steps.filter((step) => step.kind === 'answer' && step.question === id).length;
   // A question returns on a later day, so more minutes cannot bring back one that the last evening asks first.
   const mayReturn = questions.filter(({ said }) => later.length > 0 || (said && said.on < progress.today.date));
+  const isMissing = {
+    template: !hasTemplate,
+    wizard: extras.some(({ kind }) => kind === 'wizard'),
+    mock: lastMock === null || lastMock < progress.startedOn,
+  };
   return {
     lessons: chapters.filter(lacksCore).map(({ lesson }) => lesson),
     shortened: taught.filter((chapter) => restOf(chapter).length > 0).map(({ lesson }) => lesson),
@@ -20,14 +25,16 @@ export function cutsOf(progress: Progress, { tonight, later }: Omit<Plan, 'leftO
     askedOnce: mayReturn
       .filter(({ id, said }) => !said?.isRepeated && timesAsked(id) === (said ? 0 : 1))
       .map(({ id }) => id),
+    practice: (['template', 'wizard', 'mock'] as const).filter((kind) => isMissing[kind]),
   };
 }
 
-/** What more minutes can save: every core, every whole chapter with its first answer, or the second answers too. */
+/** What more minutes can save: every core, every whole chapter with its first answer, the second answers too, or all. */
 export const isSaved = {
   cores: ({ lessons }: Cuts): boolean => lessons.length === 0,
-  chapters: (cuts: Cuts): boolean => !hasCuts({ ...cuts, askedOnce: [] }),
-  returns: (cuts: Cuts): boolean => !hasCuts(cuts),
+  chapters: hasAllChapters,
+  returns: (cuts: Cuts): boolean => !hasCuts({ ...cuts, practice: [] }),
+  practice: (cuts: Cuts): boolean => !hasCuts(cuts),
 } as const;
 
 export type MinutesOffer = { readonly minutes: number; readonly saves: keyof typeof isSaved };
@@ -44,7 +51,8 @@ const maxGap = 10;
  */
 export function minutesToSave(minutes: number, cuts: Cuts, planWith: (minutes: number) => Plan): MinutesOffer | null {
   const atBest = planWith(maxMinutes).leftOut;
-  const saves = (['chapters', 'cores', 'returns'] as const).find((aim) => !isSaved[aim](cuts) && isSaved[aim](atBest));
+  const aims = ['chapters', 'cores', 'returns', 'practice'] as const;
+  const saves = aims.find((aim) => !isSaved[aim](cuts) && isSaved[aim](atBest));
   return saves ? { saves, minutes: fewestAbove(minutes, (more) => isSaved[saves](planWith(more).leftOut)) } : null;
 }
 

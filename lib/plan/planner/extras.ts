@@ -40,7 +40,8 @@ function stepsOf(extra: Extra, progress: Progress, minutes: number): readonly St
     case 'puzzle':
       return puzzleSteps(progress);
     default:
-      return [{ kind: 'wizard', minutes: minutesForWizard }];
+      // The template and the wizard are reserved.
+      return [];
   }
 }
 
@@ -60,19 +61,15 @@ export function missedAnswers(progress: Progress): readonly Step[] {
 }
 
 /**
- * The steps that the learner is ready for and that fit, the most useful first. The `dealt` chapters have their own
- * evenings.
+ * The steps that the learner is ready for and that fit, the most useful first. The `opened` lessons have their own
+ * steps.
  */
-export function extraSteps(progress: Progress, dealt: ReadonlySet<string>, minutes: number): readonly Step[] {
+export function extraSteps(progress: Progress, opened: ReadonlySet<string>, minutes: number): readonly Step[] {
   const ready = progress.extras.filter(({ needs }) => needs.length === 0);
-  // Only the next reading, even if it waits for a chapter, so that one that is asked less does not take its place.
-  const isComing = (key: string): boolean => dealt.has(key.split('#')[0]!);
-  const reading = progress.extras.find(
-    (one) => one.kind === 'lesson' && one.passages.length > 0 && one.needs.every(isComing),
-  );
-  const isNext = (extra: Extra): boolean => extra.kind !== 'lesson' || (extra === reading && !dealt.has(extra.lesson));
+  // Only the next reading, so that a shorter one that is asked less does not take its place.
+  const reading = ready.find((one) => one.kind === 'lesson' && one.passages.length > 0 && !opened.has(one.lesson));
   return ready
-    .filter(isNext)
+    .filter((extra) => extra.kind !== 'lesson' || extra === reading)
     .flatMap((extra) => stepsOf(extra, progress, minutes))
     .filter((step) => step.minutes <= minutes);
 }

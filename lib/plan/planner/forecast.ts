@@ -4,11 +4,15 @@ import { addDays, daysBetween } from '#lib/day.ts';
 import { afterSteps } from '../adjusted.ts';
 import { middleOf, mockMinutes } from '../dates.ts';
 import { minutesOf, wholeMinutes } from '../minutes.ts';
-import { withShortReturns } from '../question-choice.ts';
 import { cardsReadIn, defaultMinutes, lessonsIn, type PlanSettings, type Progress, type Step } from '../types.ts';
 import { chooseChapters } from './chapter-choice.ts';
-import { type Filled, type Occasion, practise, rehearse, teach } from './evening.ts';
+import { fillEvening, type Occasion } from './evening.ts';
+import { restOf } from './extras.ts';
+import { reservedSteps } from './reserved.ts';
 import { addNewCards, type Load } from './review-load.ts';
+
+/** `steps` follow the cards. */
+export type Filled = { readonly reviewMinutes: number; readonly steps: readonly Step[] };
 
 export type Outlook = {
   /** `interview` is null unless it lies ahead. */
@@ -20,12 +24,8 @@ export type Outlook = {
   readonly teaching: number;
   /** For tonight's open mistakes, which are part of the load. */
   readonly mistakeSeconds: number;
-  /** For the other cards that wait tonight and were graded only once. */
-  readonly firstReviewSeconds: number;
   /** For the cards that fade before the interview, if they were all asked tonight. */
   readonly fadedSeconds: number;
-  /** Whether tonight is all the time that the plan has. */
-  readonly isLastMinute: boolean;
 };
 
 /** The points that a first answer misses become cards. */
@@ -53,101 +53,80 @@ function keptForCards(outlook: Outlook, at: number): number {
 const minutesAt = (outlook: Outlook, at: number): number =>
   at === 0 ? outlook.minutesTonight : outlook.settings.minutes;
 
-/** A mock needs room for the cards that open its evening. */
-const holdsMock = (outlook: Outlook, at: number): boolean =>
-  minutesAt(outlook, at) >= mockMinutes + keptForCards(outlook, at);
-
-function chaptersOf(progress: Progress, outlook: Outlook): readonly (readonly Step[])[] {
-  const { settings, load, teaching, mistakeSeconds, isLastMinute } = outlook;
+/** The chapters and the reserved steps of each evening. */
+function scheduleOf(progress: Progress, outlook: Outlook): readonly (readonly Step[])[] {
+  const { settings, load, mistakeSeconds } = outlook;
   const evenings = load.map((_, at) => {
     const forCards = keptForCards(outlook, at);
-    const isMockOpen = at > 0 || progress.lastMock !== progress.today.date;
-    const hasMock = at >= teaching && at === load.length - 1 && isMockOpen && holdsMock(outlook, at);
     return {
-      minutes: minutesAt(outlook, at) - (hasMock ? mockMinutes : 0),
+      minutes: minutesAt(outlook, at),
       forCards,
       forMistakes: at === 0 ? Math.min(forCards, minutesFor(mistakeSeconds)) : forCards,
     };
   });
-  const rooms = {
-    evenings,
-    usual: settings.minutes - usualForCards(outlook),
-    hasEnd: settings.interview !== null,
-    // Short evenings put off many cards, and the last ones are their only chance.
-    withRests: settings.minutes < defaultMinutes ? teaching : load.length,
-  };
-  return chooseChapters(progress, rooms, isLastMinute);
+  const rooms = { evenings, usual: settings.minutes - usualForCards(outlook), hasEnd: settings.interview !== null };
+  return chooseChapters(progress, rooms, reservedSteps(progress, settings.interview, load.length));
 }
 
-function mockOf(
-  { settings: { interview }, isLastMinute }: Outlook,
-  { date, minutes, dueMinutes, keptMinutes, chapters, progress }: Occasion,
-  teaches: boolean,
-): readonly Step[] {
+/** A plan is short of time if it cuts a chapter, or has to teach on the evenings that are meant for practice. */
+function isShortOfTime(progress: Progress, outlook: Outlook, schedule: readonly (readonly Step[])[]): boolean {
+  if (outlook.settings.interview === null) return false;
+  const { chapters } = afterSteps({ ...progress, cards: [] }, schedule.flat());
+  return chapters.flatMap(restOf).length > 0 || lessonsIn(schedule.slice(outlook.teaching).flat()).length > 0;
+}
+
+/** The mock in the middle of a plan waits for an evening with room to spare. */
+function middleMock(interview: string | null, occasion: Occasion): readonly Step[] {
+  const { date, minutes, keptMinutes, cardMinutes, planned, progress } = occasion;
   const { startedOn, lastMock, questions } = progress;
   if (interview === null || questions.every(({ needs }) => needs.length > 0)) return [];
-  const mock: Step = { kind: 'mock', minutes: mockMinutes };
-  const left = daysBetween(date, interview);
-  const last = left === 1 && lastMock !== date ? [mock] : [];
-  if (!teaches) return last;
-  // A learner who asks for a longer last evening keeps its mock, if the chapters leave room.
-  if (isLastMinute) return minutesOf([...chapters, mock]) + keptMinutes <= minutes ? last : [];
   const middle = middleOf(startedOn, interview);
-  if (middle === null || date < middle || left <= minDaysBetweenMocks) return [];
+  if (middle === null || date < middle || daysBetween(date, interview) <= minDaysBetweenMocks) return [];
   if (lastMock !== null && daysBetween(lastMock, middle) <= daysEarly) return [];
-  return chapters.length === 0 || minutesOf(chapters) + dueMinutes + mock.minutes <= minutes ? [mock] : [];
-}
-
-/** Tonight's cards that come before second answers. */
-function urgentSecondsOf(
-  { load, teaching, mistakeSeconds, firstReviewSeconds }: Outlook,
-  chapters: readonly (readonly Step[])[],
-): number {
-  if (lessonsIn(chapters.slice(teaching).flat()).length === 0) return mistakeSeconds;
-  // The last evenings must teach, so they have little time to catch up. Cards that were graded once fade fastest.
-  return teaching > 0 ? mistakeSeconds + firstReviewSeconds : load[0]!;
+  const forCards = planned.length === 0 ? keptMinutes : Math.max(keptMinutes, cardMinutes);
+  return minutesOf(planned) + forCards + mockMinutes <= minutes ? [{ kind: 'mock', minutes: mockMinutes }] : [];
 }
 
 export function forecast(start: Progress, outlook: Outlook): readonly Filled[] {
-  const { settings, teaching, isLastMinute } = outlook;
+  const { settings, teaching, mistakeSeconds } = outlook;
   const load = [...outlook.load];
-  const chapters = chaptersOf(start, outlook);
-  const urgentSeconds = urgentSecondsOf(outlook, chapters);
+  const schedule = scheduleOf(start, outlook);
+  const isShort = isShortOfTime(start, outlook, schedule);
   let progress: Progress = { ...start, cards: [] };
   let { fadedSeconds } = outlook;
   return load.map((_, at): Filled => {
     const date = addDays(start.today.date, at);
     const dueSeconds = load[at]!;
-    const whole: Occasion = {
+    const practises = at >= teaching;
+    // Mistakes are always urgent. A plan that is short of time cannot catch up later, so there all due cards are.
+    const urgentSeconds = isShort ? dueSeconds : at === 0 ? mistakeSeconds : 0;
+    const occasion: Occasion = {
       date,
       minutes: minutesAt(outlook, at),
-      dueMinutes: minutesFor(dueSeconds),
       keptMinutes: keptForCards(outlook, at),
-      restsWait: !isLastMinute && settings.minutes < defaultMinutes,
-      // Mistakes come before second answers, and a short evening has no fewer of them.
-      urgentMinutes: at === 0 ? minutesFor(urgentSeconds) : wholeMinutes(settings.minutes * shareForCards),
-      chapters: chapters[at]!,
-      dealt: new Set(lessonsIn(chapters.slice(at).flat())),
+      urgentMinutes: Math.max(minutesFor(urgentSeconds), Math.min(1, keptForCards(outlook, at))),
+      cardMinutes: minutesFor(dueSeconds) + (practises ? minutesFor(fadedSeconds) : 0),
+      planned: schedule[at]!,
+      dealt: new Set(lessonsIn(schedule.slice(at).flat())),
+      practises,
       isLast: settings.interview !== null && at === load.length - 1,
       progress,
-      isLastMinute,
     };
-    const mock = holdsMock(outlook, at) ? mockOf(outlook, whole, at < teaching) : [];
-    const occasion = { ...whole, minutes: whole.minutes - minutesOf(mock) };
-    const { reviewMinutes, steps } =
-      at < teaching ? teach(occasion) : (whole.isLast ? rehearse : practise)(occasion, minutesFor(fadedSeconds));
+    const steps = fillEvening({
+      ...occasion,
+      planned: [...occasion.planned, ...middleMock(settings.interview, occasion)],
+    });
+    const reviewMinutes = Math.min(occasion.cardMinutes, occasion.minutes - minutesOf(steps));
     const learnt = cardsReadIn(progress, steps).length;
     const missed = cardsPerAnswer * steps.filter((step) => step.kind === 'answer' && !step.isRehearsal).length;
     addNewCards(load, at, learnt);
     addNewCards(load, at + 1, missed);
     const leftOver = Math.max(0, dueSeconds - 60 * reviewMinutes - 30);
     if (at + 1 < load.length) load[at + 1]! += leftOver + missed * (secondsKnown + extraSecondsOfPoint);
-    fadedSeconds =
-      at < teaching
-        ? fadedSeconds + ((learnt + missed) * secondsKnown + missed * extraSecondsOfPoint) / 2
-        : fadedSeconds / 2;
-    progress = afterSteps(progress, [...steps, ...mock], date);
-    if (at === 0) progress = { ...progress, questions: withShortReturns(progress.questions) };
-    return { reviewMinutes, steps: [...steps, ...mock] };
+    fadedSeconds = practises
+      ? fadedSeconds / 2
+      : fadedSeconds + ((learnt + missed) * secondsKnown + missed * extraSecondsOfPoint) / 2;
+    progress = afterSteps(progress, steps, date);
+    return { reviewMinutes, steps };
   });
 }

@@ -25,8 +25,7 @@ import {
 import { cardsWithin, dueCards, fadedCards, mostUsefulFirst, secondsOfAll } from './card-choice.ts';
 import { readingSteps } from './chapters.ts';
 import { cutsOf } from './cuts.ts';
-import type { Filled } from './evening.ts';
-import { forecast, type Outlook } from './forecast.ts';
+import { type Filled, forecast, type Outlook } from './forecast.ts';
 import { loadOf } from './review-load.ts';
 import { sittingOf } from './sitting.ts';
 import { distinct, isClosedQuestion, mistakesOf, spareCards, waitingCards } from './waiting-cards.ts';
@@ -69,36 +68,19 @@ export function planFor(
   const interview = morning === null ? null : wanted.interview;
   const days = interview === null ? 1 : daysBetween(today.date, interview);
   // A learner who starts at the last minute, or has not studied until then, gets the best use of one sitting.
-  const isLastMinute = isImminent(interview, today.date) && (startedOn === today.date || isBeginner(progress));
-  if (isLastMinute) {
+  if (isImminent(interview, today.date) && (startedOn === today.date || isBeginner(progress))) {
     const sitting = { tonight: sittingOf(progress, minutesTonight, morning ?? now, isExtra), later: [] };
     return { ...sitting, leftOut: cutsOf(progress, sitting), isSitting: true };
   }
-  if (days === 0 && !isLastMinute) return { tonight: morningOf(progress, minutesTonight), later: [], leftOut: noCuts };
+  if (days === 0) return { tonight: morningOf(progress, minutesTonight), later: [], leftOut: noCuts };
 
   const evenings = Math.min(Math.max(1, days), maxEvenings);
   const reviews = interview === null ? 0 : reviewEvenings(startedOn, interview);
   // Even one of the last evenings teaches if the learner lacks an essential core, or asks for more and lacks any.
   const mustTeach = chapters.some((chapter) => lacksCore(chapter) && (isExtra || chapter.isEssential));
-  const teaching = Math.max(evenings - reviews, Number(isLastMinute || mustTeach));
+  const teaching = Math.max(evenings - reviews, Number(mustTeach));
   const settings = { ...wanted, interview };
-  const frame = { settings, minutesTonight, evenings, teaching, isLastMinute, morning: morning ?? now };
-  // Before an interview on a later day, its morning has the cheat sheet.
-  return days === 0 && !progress.hadSheet ? planWithSheet(progress, frame) : planWithQuickRecall(progress, frame);
-}
-
-/** The cheat sheet shows the answers, so it ends the sitting. It grows with what the sitting teaches. */
-function planWithSheet(progress: Progress, frame: Frame, kept = sheetStep(progress).minutes): Plan {
-  const { settings, minutesTonight } = frame;
-  if (minutesTonight <= kept) return planWithQuickRecall(progress, frame);
-  const plan = planWithQuickRecall(progress, {
-    ...frame,
-    settings: { ...settings, minutes: settings.minutes - kept },
-    minutesTonight: minutesTonight - kept,
-  });
-  const sheet = sheetStep(afterSteps(progress, plan.tonight));
-  const tonight = [...plan.tonight, sheet];
-  return minutesOf(tonight) <= minutesTonight ? { ...plan, tonight } : planWithSheet(progress, frame, sheet.minutes);
+  return planWithQuickRecall(progress, { settings, minutesTonight, evenings, teaching, morning: morning ?? now });
 }
 
 /** The quick recall cards of these unread chapters. */
@@ -117,7 +99,7 @@ function planWithQuickRecall(progress: Progress, frame: Frame): Plan {
   return planWithin({ ...progress, passedOver: [...cards, ...progress.passedOver] }, frame);
 }
 
-type Frame = Omit<Outlook, 'load' | 'fadedSeconds' | 'mistakeSeconds' | 'firstReviewSeconds'> & {
+type Frame = Omit<Outlook, 'load' | 'fadedSeconds' | 'mistakeSeconds'> & {
   readonly evenings: number;
   /** When the cards must be known. */
   readonly morning: number;
@@ -126,7 +108,7 @@ type Frame = Omit<Outlook, 'load' | 'fadedSeconds' | 'mistakeSeconds' | 'firstRe
 const fitsRounded = (seconds: number, minutes: number): boolean => seconds < 60 * minutes + 30;
 
 function planWithin(progress: Progress, frame: Frame): Plan {
-  const { settings, minutesTonight, evenings, teaching, isLastMinute, morning } = frame;
+  const { settings, minutesTonight, evenings, teaching, morning } = frame;
   const { now, today, cards } = progress;
   const mistakes = mistakesOf(progress);
   const waiting = waitingCards(progress, settings.minutes, teaching > 0);
@@ -141,7 +123,6 @@ function planWithin(progress: Progress, frame: Frame): Plan {
       evenings,
     ).with(0, secondsOfAll(waiting)),
     mistakeSeconds: secondsOfAll(mistakes),
-    firstReviewSeconds: secondsOfAll(waiting.filter(({ isMistake, memory }) => !isMistake && memory?.reps === 1)),
     fadedSeconds: secondsOfAll(faded),
   }) as [Filled, ...Filled[]];
   const isAllRead = !progress.chapters.some(lacksCore) && steps.every(({ kind }) => kind !== 'lesson');
@@ -154,13 +135,10 @@ function planWithin(progress: Progress, frame: Frame): Plan {
     ...(isLastWeek ? [...settled, ...mostUsefulFirst([...due, ...faded], now, morning)] : []),
     ...waiting,
     ...dueCards(cards.filter(isClosedQuestion), today),
-    ...(teaching > 0 && !isLastMinute && isAllRead ? spareCards(progress, waiting) : []),
+    ...(teaching > 0 && isAllRead ? spareCards(progress, waiting) : []),
   ]);
-  // A single sitting may end early, so only the mistakes come before its chapters.
-  const first = isLastMinute && steps.length > 0 ? mistakes : useful;
-  const opening = cardsFor(first, free, [mistakes, waiting]);
   const plan = {
-    tonight: [...opening, ...steps, ...cardsFor(useful.slice(first.length), free - minutesOf(opening))],
+    tonight: [...cardsFor(useful, free, [mistakes, waiting]), ...steps],
     later: coming.map(
       ({ reviewMinutes: minutes, steps }, at): Evening => ({
         date: addDays(today.date, at + 1),
@@ -184,7 +162,11 @@ function cardStep(cards: readonly PlanCard[], maxMinutes = Number.POSITIVE_INFIN
 }
 
 /** A step with the first cards that fit. Its minutes are rounded down only to finish one of the `groups` at its top. */
-function cardsFor(cards: readonly PlanCard[], minutes: number, groups = [cards]): readonly Step[] {
+function cardsFor(
+  cards: readonly PlanCard[],
+  minutes: number,
+  groups: readonly (readonly PlanCard[])[],
+): readonly Step[] {
   const finished = groups.map(secondsOfAll).filter((seconds) => fitsRounded(seconds, minutes));
   return cardStep(cardsWithin(cards, Math.max(60 * minutes, ...finished)), minutes);
 }

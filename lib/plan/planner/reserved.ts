@@ -1,0 +1,97 @@
+// The steps that a plan keeps before it reads more: the second answers to the main questions, and then the template,
+// the wizard and the last mock interview. They go into the minutes that the chapters leave on each evening.
+import { addDays, daysBetween } from '#lib/day.ts';
+import { mockMinutes } from '../dates.ts';
+import { minutesOf } from '../minutes.ts';
+import { daysUntilReturn, minutesBesideCards, rehearsalOf } from '../question-choice.ts';
+import { templateStep } from '../rehearsals.ts';
+import type { Progress, Step } from '../types.ts';
+import type { ChapterSchedule, EveningCapacity, EveningRoom } from './chapters.ts';
+import { minutesForWizard } from './extras.ts';
+
+/** For each chapter's slug and each question's id, the index of the last evening that deals it. */
+type DealtOn = ReadonlyMap<string, number>;
+
+/** `evenings` gives the indexes of the evenings that may have the step, the best first. */
+export type ReservedStep = { readonly step: Step; readonly evenings: (dealt: DealtOn) => readonly number[] };
+
+/** A plan of one week keeps every core only if it reserves no returns beyond those of the essential chapters. */
+const week = 7;
+const never = Number.POSITIVE_INFINITY;
+
+/** The most important first. The plan has `count` evenings, and `interview` is null unless it follows them. */
+export function reservedSteps(progress: Progress, interview: string | null, count: number): readonly ReservedStep[] {
+  const { chapters, extras, questions, startedOn, today, hasTemplate, lastMock } = progress;
+  const all = Array.from({ length: count }, (_, at) => at);
+  /** The evenings from `best` on. The one before that will do, if the interview leaves no other. */
+  const from = (best: number): readonly number[] => [
+    ...all.filter((at) => at >= best),
+    ...all.filter((at) => at === best - 1 && interview !== null),
+  ];
+
+  const isShort = interview !== null && daysBetween(startedOn, interview) <= week;
+  const returns = chapters
+    .filter((chapter) => (isShort ? chapter.isEssential : chapter.isReserved))
+    .flatMap((chapter) => questions.filter(({ id, said }) => id === chapter.question && !said?.isRepeated))
+    .map((question): ReservedStep => {
+      const saidOn = question.said && daysBetween(today.date, question.said.on);
+      return {
+        step: rehearsalOf(question),
+        evenings: (dealt) => from((saidOn ?? dealt.get(`?${question.id}`) ?? never) + daysUntilReturn),
+      };
+    });
+
+  // The template and the wizard give away the answer to the template's question, so they follow its first answer.
+  const template = extras.find((extra) => extra.kind === 'template');
+  const wizard = extras.find((extra) => extra.kind === 'wizard');
+  const summing = chapters.find(({ isReserved, isEssential }) => isReserved && !isEssential)?.question;
+  function practice(step: Step, needs: readonly string[]): ReservedStep {
+    const slugs = [...new Set(needs.map((key) => key.split('#')[0]!))];
+    const taughtOn = (dealt: DealtOn): readonly number[] => slugs.map((slug) => dealt.get(slug) ?? never);
+    return { step, evenings: (dealt) => from(Math.max(dealt.get(`?${summing}`) ?? -1, ...taughtOn(dealt)) + 1) };
+  }
+
+  const hasMock = interview !== null && lastMock !== addDays(interview, -1);
+  return [
+    ...returns,
+    ...(template && !hasTemplate ? [practice(templateStep(template.question), template.needs)] : []),
+    ...(wizard ? [practice({ kind: 'wizard', minutes: minutesForWizard }, wizard.needs)] : []),
+    ...(hasMock ? [{ step: { kind: 'mock', minutes: mockMinutes } as const, evenings: () => [count - 1] }] : []),
+  ];
+}
+
+function dealtOn({ evenings, left }: ChapterSchedule): DealtOn {
+  const dealt = new Map<string, number>();
+  function note(step: Step | undefined, at: number): void {
+    if (step?.kind === 'lesson') dealt.set(step.slug, at);
+    if (step?.kind === 'answer') dealt.set(`?${step.question}`, at);
+  }
+  for (const [at, steps] of evenings.entries()) for (const step of steps) note(step, at);
+  for (const { lesson, passages, answer } of left) {
+    if (passages.length > 0) dealt.set(lesson, never);
+    note(answer, never);
+  }
+  return dealt;
+}
+
+/** Long returns take minutes from the cards, but never all of them. */
+const holds = ({ minutes, forCards }: EveningRoom, steps: readonly Step[]): boolean =>
+  minutesBesideCards(steps) <= minutes - forCards && minutesOf(steps) <= minutes - Math.min(1, forCards);
+
+export type FullSchedule = ChapterSchedule & { readonly placed: readonly ReservedStep[] };
+
+/** Adds each reserved step to the best evening that still has room for it. */
+export function withReserved(
+  schedule: ChapterSchedule,
+  reserved: readonly ReservedStep[],
+  rooms: EveningCapacity,
+): FullSchedule {
+  const dealt = dealtOn(schedule);
+  const evenings = [...schedule.evenings];
+  const placed = reserved.filter(({ step, evenings: possible }) => {
+    const at = possible(dealt).find((at) => holds(rooms.evenings[at]!, [...evenings[at]!, step]));
+    if (at !== undefined) evenings[at] = [...evenings[at]!, step];
+    return at !== undefined;
+  });
+  return { evenings, left: schedule.left, placed };
+}
