@@ -1,5 +1,5 @@
-// The steps that a plan keeps before it reads more: the second answers to the main questions, and then the template,
-// the wizard and the last mock interview. They go into the minutes that the chapters leave on each evening.
+// The steps that a plan keeps before it reads more: the second answers to the main questions, and then the last mock
+// interview, the template and the wizard. They go into the minutes that the chapters leave on each evening.
 import { addDays, daysBetween } from '#lib/day.ts';
 import { mockMinutes } from '../dates.ts';
 import { minutesOf } from '../minutes.ts';
@@ -54,9 +54,9 @@ export function reservedSteps(progress: Progress, interview: string | null, coun
   const hasMock = interview !== null && lastMock !== addDays(interview, -1);
   return [
     ...returns,
+    ...(hasMock ? [{ step: { kind: 'mock', minutes: mockMinutes } as const, evenings: () => [count - 1] }] : []),
     ...(template && !hasTemplate ? [practice(templateStep(template.question), template.needs)] : []),
     ...(wizard ? [practice({ kind: 'wizard', minutes: minutesForWizard }, wizard.needs)] : []),
-    ...(hasMock ? [{ step: { kind: 'mock', minutes: mockMinutes } as const, evenings: () => [count - 1] }] : []),
   ];
 }
 
