@@ -207,7 +207,7 @@ export type Cuts = {
   readonly questions: readonly string[];
   /** The chapters' questions that do not return for a second answer. */
   readonly askedOnce: readonly string[];
-  /** The steps that the learner has not had, and that no evening has. */
+  /** The reserved steps that no evening has room for. The mock is that of the last evening. */
   readonly practice: readonly ('template' | 'wizard' | 'mock')[];
 };
 

@@ -16,7 +16,7 @@ export function cutsOf(progress: Progress, { tonight, later }: Omit<Plan, 'leftO
   const isMissing = {
     template: !hasTemplate,
     wizard: extras.some(({ kind }) => kind === 'wizard'),
-    mock: lastMock === null || lastMock < progress.startedOn,
+    mock: lastMock !== (later.at(-1)?.date ?? progress.today.date),
   };
   return {
     lessons: chapters.filter(lacksCore).map(({ lesson }) => lesson),

@@ -9,7 +9,7 @@ import type { Progress, Step } from '../types.ts';
 import type { ChapterSchedule, EveningCapacity, EveningRoom } from './chapters.ts';
 import { minutesForWizard } from './extras.ts';
 
-/** For each chapter's slug and each question's id, the index of the last evening that deals it. */
+/** For each chapter's slug, and each question's id after a `?`, the index of the last evening that deals it. */
 type DealtOn = ReadonlyMap<string, number>;
 
 /** `evenings` gives the indexes of the evenings that may have the step, the best first. */
@@ -44,11 +44,11 @@ export function reservedSteps(progress: Progress, interview: string | null, coun
   // The template and the wizard give away the answer to the template's question, so they follow its first answer.
   const template = extras.find((extra) => extra.kind === 'template');
   const wizard = extras.find((extra) => extra.kind === 'wizard');
-  const summing = chapters.find(({ isReserved, isEssential }) => isReserved && !isEssential)?.question;
   function practice(step: Step, needs: readonly string[]): ReservedStep {
     const slugs = [...new Set(needs.map((key) => key.split('#')[0]!))];
-    const taughtOn = (dealt: DealtOn): readonly number[] => slugs.map((slug) => dealt.get(slug) ?? never);
-    return { step, evenings: (dealt) => from(Math.max(dealt.get(`?${summing}`) ?? -1, ...taughtOn(dealt)) + 1) };
+    const readyOn = (dealt: DealtOn): number =>
+      Math.max(dealt.get(`?${template?.question}`) ?? -1, ...slugs.map((slug) => dealt.get(slug) ?? never));
+    return { step, evenings: (dealt) => from(readyOn(dealt) + 1) };
   }
 
   const hasMock = interview !== null && lastMock !== addDays(interview, -1);
