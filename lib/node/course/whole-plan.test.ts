@@ -3,7 +3,14 @@
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { chapters, essentialChapters, mainLessons, mostAsked, standaloneChapters } from '#content/path.ts';
+import {
+  chapters,
+  essentialChapters,
+  mainLessons,
+  mostAsked,
+  reservedQuestions,
+  standaloneChapters,
+} from '#content/path.ts';
 import { exerciseById } from '#content/puzzles/exercises.ts';
 import { depths, isQuestionId } from '#lib/cards/card.ts';
 import { isBeyond } from '#lib/cards/depth.ts';
@@ -14,7 +21,8 @@ import { minutesOf } from '#lib/plan/minutes.ts';
 import { secondsOfAll } from '#lib/plan/planner/card-choice.ts';
 import { isSaved, minutesToSave } from '#lib/plan/planner/cuts.ts';
 import { planFor } from '#lib/plan/planner/plan.ts';
-import { minutesOffered, sittingsOffered } from '#lib/plan/settings.ts';
+import { minutesBesideCards } from '#lib/plan/question-choice.ts';
+import { minutesOffered } from '#lib/plan/settings.ts';
 import { cardsIn, cardsReadIn, keysReadIn, lacksCore, noCuts } from '#lib/plan/types.ts';
 import { cardById } from './cards.ts';
 import { live } from './learner.fixture.ts';
@@ -25,7 +33,7 @@ import { allQuestions, questionById } from './practice/questions.ts';
 
 const lives = fc.sample(
   fc.record({
-    days: fc.integer({ min: 1, max: 24 }),
+    days: fc.integer({ min: 2, max: 24 }),
     minutes: fc.oneof(fc.constantFrom(...minutesOffered), fc.integer({ min: 5, max: 90 })),
     level: fc.constantFrom(...depths),
     missed: fc.uniqueArray(fc.integer({ min: 1, max: 23 }), { maxLength: 8 }),
@@ -38,8 +46,8 @@ const stepsOf = ({ evenings }) => evenings.flatMap(({ plan }) => plan.tonight);
 const exercisesIn = (steps) => steps.flatMap((step) => (step.kind === 'exercise' ? step.exercise : []));
 const firstAnswers = (steps) => steps.filter((step) => step.kind === 'answer' && !step.isRehearsal);
 const rehearsalsIn = (steps) => steps.filter(({ isRehearsal }) => isRehearsal);
-const withoutRehearsals = (steps) => steps.filter(({ isRehearsal }) => !isRehearsal);
-const namesIn = (steps) => steps.map(({ kind, slug, question }) => slug ?? question ?? kind);
+const answersIn = (steps, id) => steps.filter(({ kind, question }) => kind === 'answer' && question === id);
+const namesIn = (steps) => steps.map(({ kind, slug, question }) => (kind === 'answer' ? question : (slug ?? kind)));
 const withoutCards = (steps) => steps.filter(({ kind }) => kind !== 'cards');
 const anchorsOf = (slug, isMeant = (_) => true) =>
   lessonBySlug(slug).passages.flatMap((passage) => (isDealt(passage) && isMeant(passage) ? passage.anchor : []));
@@ -47,6 +55,13 @@ const allCores = mainLessons.flatMap(coreOf);
 const chapterQuestions = chapters.flatMap(({ question }) => question ?? []);
 
 const allDealt = mainLessons.flatMap((slug) => anchorsOf(slug).map((anchor) => `${slug}#${anchor}`));
+/** The chapters' readings and first answers. */
+const courseIn = (steps) =>
+  steps.filter((step) =>
+    step.kind === 'lesson'
+      ? keysReadIn([step]).every((key) => allDealt.includes(key))
+      : firstAnswers([step]).some(({ question }) => chapterQuestions.includes(question)),
+  );
 const foreseenBy = ({ tonight, later }) => [...tonight, ...later.flatMap(({ steps }) => steps)];
 const mistakesIn = ({ cards }) => cards.flatMap(({ id, isMistake }) => (isMistake ? id : []));
 const dueIn = ({ cards, today }) =>
@@ -92,8 +107,8 @@ describe('any plan', () => {
   test('asks a chapter’s question after its core and basic points, and any other after all points of the level', () => {
     for (const { life, ...one } of lived) {
       const steps = stepsOf(one);
-      for (const [at, { question }] of steps.entries()) {
-        if (!question) continue;
+      for (const [at, { kind, question }] of steps.entries()) {
+        if (kind !== 'answer') continue;
         const chapter = chapters.find((one) => one.question === question);
         const needed = chapter
           ? [...coreOf(chapter.lesson), ...keysOfPoints(question, 'mid')]
@@ -103,18 +118,26 @@ describe('any plan', () => {
     }
   });
 
-  test('asks a question again only on a later evening, and before any reading of its chapter', () => {
+  test('asks a question again only on a later evening, and before any reading, template or wizard', () => {
     forEachEvening(({ plan: { tonight }, progress: { questions, today } }, _, name) => {
       for (const step of rehearsalsIn(tonight)) {
-        const earlier = namesIn(tonight.slice(0, tonight.indexOf(step)).filter(({ kind }) => kind === 'lesson'));
+        const earlier = withoutCards(tonight.slice(0, tonight.indexOf(step)));
         expect(questions.find(({ id }) => id === step.question).said.on < today.date, name).toBe(true);
-        expect(
-          tonight.filter(({ question }) => question === step.question),
-          name,
-        ).toHaveLength(1);
-        expect(earlier, name).not.toContain(chapters.find(({ question }) => question === step.question)?.lesson);
+        expect(answersIn(tonight, step.question), name).toHaveLength(1);
+        expect(earlier, name).toEqual(rehearsalsIn(earlier));
       }
     });
+  });
+
+  test('has one template and one wizard at most, after the essential cores', () => {
+    for (const { life, ...one } of lived)
+      for (const kind of ['template', 'wizard']) {
+        const steps = stepsOf(one);
+        const at = namesIn(steps).indexOf(kind);
+        expect(namesIn(steps).lastIndexOf(kind), JSON.stringify(life)).toBe(at);
+        const needed = at < 0 ? [] : essentialChapters.flatMap(coreOf);
+        expect(keysReadIn(steps.slice(0, at)), JSON.stringify(life)).toEqual(expect.arrayContaining(needed));
+      }
   });
 
   test('has an exercise only after its passage', () => {
@@ -154,24 +177,23 @@ describe('any plan', () => {
         expect(steps.find((step) => step.slug === slug).passages[0]).toBe('intro');
   });
 
-  test('of a week or more only finishes the chapters and practises on its last two evenings', () => {
+  test('of a week or more reads beyond the chapters on its last two evenings only if no further return fits', () => {
     forEachEvening(({ at, plan: { tonight }, progress }, { days }, name) => {
-      if (days < 7 || at < days - 2 || progress.chapters.some((one) => lacksCore(one) && one.isEssential)) return;
-      const games = at === days - 2 ? ['wizard', 'exercise', 'puzzle'] : ['mock'];
-      expect(['cards', ...games, ...mainLessons, ...chapterQuestions], name).toEqual(
-        expect.arrayContaining(namesIn(withoutRehearsals(tonight))),
-      );
-      expect(allDealt, name).toEqual(expect.arrayContaining(keysReadIn(tonight)));
+      const further = tonight.filter((step) => step.kind === 'lesson' && courseIn([step]).length === 0);
+      if (days < 7 || at < days - 2 || minutesOf(further) < 6) return;
+      const answered = progress.questions.filter(({ said }) => said && said.on < addDays(progress.today.date, -1));
+      expect(namesIn(tonight), name).toEqual(expect.arrayContaining(answered.map(({ id }) => id)));
     });
   });
 
-  test('opens every evening with its mistakes, and asks them all before any second answer', () => {
+  test('opens every evening with its mistakes, and asks them all before any return that is not reserved', () => {
     forEachEvening(({ plan: { tonight }, progress }, _, name) => {
       const mistakes = mistakesIn(progress);
       if (mistakes.length === 0) return;
       expect(tonight[0].kind, name).toBe('cards');
       const first = tonight[0].cards.slice(0, mistakes.length);
-      expect(first, name).toEqual(rehearsalsIn(tonight).length > 0 ? mistakes : mistakes.slice(0, first.length));
+      const hasOther = namesIn(rehearsalsIn(tonight)).some((id) => !reservedQuestions.includes(id));
+      expect(first, name).toEqual(hasOther ? mistakes : mistakes.slice(0, first.length));
     });
   });
 
@@ -187,12 +209,12 @@ describe('any plan', () => {
     });
   });
 
-  test('keeps a fifth for due cards, or a seventh below 25 minutes, but for an essential core’s last chance', () => {
+  test('keeps a fifth for due cards, or a seventh below 25 minutes, but for long returns and a core’s last chance', () => {
     forEachEvening(({ at, plan: { tonight }, progress }, { days, minutes }, name) => {
       if (at === days - 1 && progress.chapters.some((one) => lacksCore(one) && one.isEssential)) return;
       const due = secondsOfAll(dueIn(progress)) / 60;
       const kept = Math.round(Math.min(minutes / (minutes < 25 ? 7 : 5), due));
-      expect(minutesOf(tonight) - minutesOf(withoutCards(tonight)), name).toBeGreaterThanOrEqual(kept);
+      expect(minutesOf(tonight) - minutesBesideCards(withoutCards(tonight)), name).toBeGreaterThanOrEqual(kept);
     });
   });
 
@@ -210,22 +232,25 @@ describe('any plan', () => {
     }
   });
 
-  test('names exactly the chapters that it does not finish, and the questions that it does not ask twice', () => {
+  test('names exactly the chapters that it does not finish, the questions not asked twice, and missing practice', () => {
     for (const { life, evenings } of lived)
       for (const [at, { plan }] of evenings.entries()) {
         const steps = [...stepsOf({ evenings: evenings.slice(0, at) }), ...foreseenBy(plan)];
         const read = new Set(keysReadIn(steps));
-        const { lessons, shortened, questions, askedOnce } = plan.leftOut;
+        const { lessons, shortened, questions, askedOnce, practice } = plan.leftOut;
         const unfinished = allDealt.filter((key) => !read.has(key)).map((key) => key.split('#')[0]);
         const taught = chapters.flatMap(({ lesson, question }) => (lessons.includes(lesson) ? [] : (question ?? [])));
-        const asked = (times) =>
-          taught.filter((id) => steps.filter(({ question }) => question === id).length === times);
+        const asked = (times) => taught.filter((id) => answersIn(steps, id).length === times);
         const tooLate = plan.later.length === 0 ? namesIn(firstAnswers(plan.tonight)) : [];
         expect([new Set([...lessons, ...shortened]), questions, askedOnce], JSON.stringify({ ...life, at })).toEqual([
           new Set(unfinished),
           asked(0),
           asked(1).filter((id) => !tooLate.includes(id)),
         ]);
+        const last = plan.later.at(-1)?.steps ?? plan.tonight;
+        expect(practice, JSON.stringify({ ...life, at })).toEqual(
+          ['template', 'wizard', 'mock'].filter((kind) => !namesIn(kind === 'mock' ? last : steps).includes(kind)),
+        );
       }
   });
 
@@ -238,11 +263,11 @@ describe('any plan', () => {
     }
   });
 
-  test('drops the least asked cores first', () => {
+  test('drops the least asked cores first, but for the chapter of a reserved question', () => {
     for (const { life, evenings } of lived.filter(({ life }) => life.minutes >= 15)) {
       const { lessons } = evenings[0].plan.leftOut;
-      const last = mostAsked.slice(mostAsked.length - lessons.length);
-      expect(lessons.toSorted(), JSON.stringify(life)).toEqual(last.toSorted());
+      const others = mostAsked.filter((slug) => slug !== 'trade-offs' || lessons.includes(slug));
+      expect(lessons.toSorted(), JSON.stringify(life)).toEqual(others.slice(others.length - lessons.length).toSorted());
     }
   });
 
@@ -265,25 +290,15 @@ describe.each(depths)('14 evenings of 25 minutes at %s level', (level) => {
   const evenings = lived.evenings.map(({ plan }) => plan.tonight);
 
   test('have due cards, one whole chapter and its question in full on each of the first twelve, as foreseen', () => {
-    const expected = chapters.map(({ lesson, question }, at) => [
-      ...(at > 0 ? [expect.objectContaining({ kind: 'cards' })] : []),
+    const expected = chapters.map(({ lesson, question }) => [
       { kind: 'lesson', slug: lesson, passages: anchorsOf(lesson), minutes: expect.any(Number) },
       ...(question ? [{ kind: 'answer', question, minutes: expect.any(Number) }] : []),
     ]);
-    expect(evenings.slice(0, 12).map(withoutRehearsals)).toEqual(expected);
-    expect(lived.evenings[0].plan.later.slice(0, 11).map(({ steps }) => withoutRehearsals(steps))).toEqual(
-      expected.slice(1),
-    );
+    const foreseen = lived.evenings[0].plan.later.slice(0, 11).map(({ steps }) => steps);
+    expect(evenings.slice(0, 12).map(courseIn)).toEqual(expected);
+    expect(foreseen.map(courseIn)).toEqual(expected.slice(1));
+    expect([...evenings.slice(1), ...foreseen].filter(([{ kind }]) => kind !== 'cards')).toEqual([]);
   });
-
-  test.each(Array.from({ length: 14 }, (_, at) => at))(
-    'teach every chapter whole, with its answer, without evening %i',
-    (at) => {
-      const steps = stepsOf(live({ days: 14, minutes: 25, level, missed: [at], seed: at + 1 }));
-      expect(keysReadIn(steps)).toEqual(expect.arrayContaining(allDealt));
-      expect(namesIn(firstAnswers(steps))).toEqual(expect.arrayContaining(chapterQuestions));
-    },
-  );
 
   test('teach every point up to senior level before its question', () => {
     for (const [at, { question }] of chapters.entries())
@@ -294,8 +309,7 @@ describe.each(depths)('14 evenings of 25 minutes at %s level', (level) => {
   });
 
   test('practise on the thirteenth, and have their only mock on the last', () => {
-    // A puzzle takes the minutes that few due cards leave.
-    expect(evenings[12].map(({ kind }) => kind).join(' ')).toMatch(/^cards( answer){4} wizard( puzzle)?$/);
+    expect(evenings[12].map(({ kind }) => kind).join(' ')).toMatch(/^cards( answer){3,} template/);
     expect(evenings.flatMap((steps, at) => (namesIn(steps).includes('mock') ? at : []))).toEqual([13]);
   });
 });
@@ -310,9 +324,9 @@ describe.each(minutesOffered.flatMap((minutes) => depths.map((level) => ({ minut
       expect(keysReadIn(steps)).toEqual(expect.arrayContaining(settings.minutes < 25 ? allCores : allDealt));
     });
 
-    test('ask every chapter’s question', () => {
+    test('ask every chapter’s question, or eight with 15 minutes, and name the others from the start', () => {
       const unasked = chapterQuestions.filter((id) => !namesIn(firstAnswers(steps)).includes(id));
-      expect(unasked).toEqual([]);
+      expect(unasked).toHaveLength(settings.minutes < 25 ? 2 : 0);
       for (const { plan } of lived.evenings) expect(plan.leftOut).toMatchObject({ lessons: [], questions: unasked });
     });
 
@@ -323,11 +337,6 @@ describe.each(minutesOffered.flatMap((minutes) => depths.map((level) => ({ minut
     test('end with a mock', () => {
       expect(steps.at(-1)).toEqual({ kind: 'mock', minutes: 12 });
     });
-
-    if (settings.minutes === 25)
-      test('ask eight questions a second time', () => {
-        expect(new Set(namesIn(rehearsalsIn(steps))).size).toBeGreaterThanOrEqual(8);
-      });
 
     if (settings.minutes >= 40)
       test('cut nothing, and ask every chapter’s question a second time, as foreseen', () => {
@@ -361,7 +370,7 @@ test.each([
 ])(
   '%i evenings of %i minutes offer the fewest minutes for the chapters, and then for the second answers',
   (days, minutes) => {
-    const { progress } = live({ days: 1, minutes, level: 'senior' }).evenings[0];
+    const { progress } = live({ days: 2, minutes, level: 'senior' }).evenings[0];
     const interview = addDays(progress.today.date, days);
     const planWith = (minutes) => planFor(progress, { interview, minutes, level: 'senior' });
     const offerAt = (minutes) => minutesToSave(minutes, planWith(minutes).leftOut, planWith);
@@ -385,9 +394,9 @@ test.each([
 );
 
 test.each([
-  [12, 15, 8],
+  [12, 15, 5],
   [10, 25, chapterQuestions.length],
-  [7, 25, 7],
+  [7, 25, 4],
   [7, 15, 3],
   [4, 25, 3],
 ])('%i evenings of %i minutes ask %i questions, and cut about what the first names', (days, minutes, count) => {
@@ -412,18 +421,9 @@ test.each(depths)('14 evenings of 15 minutes begin no whole chapter on the last 
   }
 });
 
-test.each([2, 5, 9])('without evening %i of 14, second answers wait for the cards that fade', (missed) => {
-  const { evenings } = live({ days: 14, minutes: 25, level: 'senior', missed: [missed] });
-  for (const { at, plan, progress } of evenings.filter(({ at }) => at > missed && at < 13)) {
-    const urgent = dueIn(progress).filter(({ isMistake, memory }) => at === 12 || isMistake || memory.reps === 1);
-    if (rehearsalsIn(plan.tonight).length > 0)
-      expect(25 - minutesOf(withoutCards(plan.tonight))).toBeGreaterThanOrEqual(Math.round(secondsOfAll(urgent) / 60));
-  }
-});
-
 test('evenings of 15 minutes stop at the break, and go on with the rest and the answer', () => {
   const { evenings } = live({ days: 24, minutes: 15, level: 'senior' });
-  const taught = evenings.map(({ plan }) => withoutRehearsals(withoutCards(plan.tonight)));
+  const taught = evenings.map(({ plan }) => courseIn(plan.tonight));
   expect(taught.slice(0, chapters.length + chapterQuestions.length)).toMatchObject(
     chapters.flatMap(({ lesson: slug, question }) =>
       !question
@@ -528,29 +528,8 @@ test.each(depths)('45 evenings of 25 minutes deal every lesson of the path, with
   expect(cardsReadIn(lived.evenings[0].progress, steps)).toEqual(expect.arrayContaining(formerlyInChapters));
 });
 
-test.each(sittingsOffered)('a sitting of %i minutes on the last of 12 evenings keeps the mock', (minutes) => {
-  const { progress } = live({ days: 12, minutes: 25, level: 'senior' }).evenings[11];
-  const { date } = progress.today;
-  const settings = { interview: addDays(date, 1), minutes, level: 'senior' } as const;
-  const { tonight } = planFor({ ...progress, startedOn: date }, settings);
-  expect(namesIn(tonight)).toContain('mock');
-  expect(minutesOf(tonight)).toBeLessThanOrEqual(minutes);
-  expect(namesIn(planFor({ ...progress, startedOn: date, lastMock: date }, settings).tonight)).not.toContain('mock');
-});
-
-test.each([
-  [45, false],
-  [180, true],
-])('a sitting of %i minutes after a short plan reads the missing cores first, so a mock is %s', (minutes, hasMock) => {
-  const { progress } = live({ days: 4, minutes: 25, level: 'senior' }).evenings[3];
-  const { date } = progress.today;
-  const plan = planFor({ ...progress, startedOn: date }, { interview: addDays(date, 1), minutes, level: 'senior' });
-  expect(namesIn(plan.tonight).includes('mock')).toBe(hasMock);
-  if (hasMock) expect(plan.leftOut.lessons).toEqual([]);
-});
-
 describe('a beginner', () => {
-  const { progress } = live({ days: 1, minutes: 25, level: 'senior' }).evenings[0];
+  const { progress } = live({ days: 2, minutes: 25, level: 'senior' }).evenings[0];
   const planIn = (days, minutes = 25, from = progress) =>
     planFor(from, { interview: days === null ? null : addDays(progress.today.date, days), minutes, level: 'senior' });
 
@@ -563,51 +542,13 @@ describe('a beginner', () => {
 
   test('without a date gets a chapter an evening', () => {
     const next = afterSteps(progress, planIn(null).tonight);
-    expect(planIn(null, 25, next).tonight).toMatchObject([{ passages: anchorsOf('sql') }, { question: 'transfer' }]);
-  });
-
-  test('who missed all but the last evening still gets the essential cores', () => {
-    const { tonight } = planIn(1, 25, { ...progress, startedOn: addDays(progress.today.date, -11) });
-    expect(namesIn(tonight)).toEqual([...essentialChapters, 'cards']);
+    expect(courseIn(planIn(null, 25, next).tonight)).toMatchObject([
+      { passages: anchorsOf('sql') },
+      { question: 'transfer' },
+    ]);
   });
 
   test('with two evenings is told which chapters are left out', () => {
     expect(planIn(2).leftOut.lessons).toContain('sagas');
-  });
-
-  test('with one sitting is offered the minutes for every core, since none are enough for the rest', () => {
-    const offerAt = (minutes) => minutesToSave(minutes, planIn(1, minutes).leftOut, (more) => planIn(1, more));
-    const { minutes, saves } = offerAt(45);
-    expect(saves).toBe('cores');
-    expect(keysReadIn(planIn(1, minutes).tonight)).toEqual(expect.arrayContaining(allCores));
-    expect(planIn(1, minutes - 1).leftOut.lessons).not.toEqual([]);
-    expect(offerAt(minutes)).toBeNull();
-  });
-
-  describe.each([0, 1])('whose interview is in %i days', (days) => {
-    const first = ['seat-14a', 'booking', 'redis', 'redis-lock', 'fencing'];
-
-    test.each(sittingsOffered)(
-      'gets the essential cores first, the sheet only on the day, and uses %i minutes',
-      (minutes) => {
-        const { tonight } = planIn(days, minutes);
-        expect(namesIn(tonight).slice(0, first.length)).toEqual(first);
-        expect(namesIn(tonight).indexOf('sheet')).toBe(days === 0 ? tonight.length - 1 : -1);
-        expect(minutes - minutesOf(tonight)).toSatisfy((spare) => spare >= 0 && spare < 8);
-        expect([...cardsIn(tonight), ...cardsReadIn(progress, tonight)]).toContain('recall-redlock');
-        if (minutes >= 120) expect(keysReadIn(tonight)).toEqual(expect.arrayContaining(allCores));
-      },
-    );
-
-    test('after four chapters goes on with fencing, and gives the two answers again', () => {
-      const earlier = live({ days: 12, minutes: 25, level: 'senior' }).evenings[4].progress;
-      const { date } = earlier.today;
-      const settings = { interview: addDays(date, days), minutes: 60, level: 'senior' } as const;
-      const { tonight } = planFor({ ...earlier, startedOn: date }, settings);
-      expect(namesIn(tonight).slice(0, 2)).toEqual(['cards', 'fencing']);
-      expect(namesIn(rehearsalsIn(tonight)).slice(0, 2)).toEqual(['booking', 'redis-lock']);
-      expect(namesIn(tonight)).toContain('redlock-debate');
-      expect(tonight.findLast(({ kind }) => kind !== 'sheet').kind).toBe('cards');
-    });
   });
 });

@@ -6,17 +6,18 @@ import { restOf } from './extras.ts';
 
 export function cutsOf(progress: Progress, { tonight, later }: Omit<Plan, 'leftOut'>): Cuts {
   const steps = [...tonight, ...later.flatMap((evening) => evening.steps)];
-  const { chapters, extras, hasTemplate, lastMock } = afterSteps({ ...progress, cards: [] }, steps);
+  const { chapters, extras, hasTemplate } = afterSteps({ ...progress, cards: [] }, steps);
   const taught = chapters.filter((chapter) => !lacksCore(chapter));
   const questions = taught.flatMap(({ question }) => progress.questions.filter(({ id }) => id === question));
   const timesAsked = (id: string): number =>
     steps.filter((step) => step.kind === 'answer' && step.question === id).length;
   // A question returns on a later day, so more minutes cannot bring back one that the last evening asks first.
   const mayReturn = questions.filter(({ said }) => later.length > 0 || (said && said.on < progress.today.date));
+  const last = later.at(-1) ?? { date: progress.today.date, steps: tonight };
   const isMissing = {
     template: !hasTemplate,
     wizard: extras.some(({ kind }) => kind === 'wizard'),
-    mock: lastMock !== (later.at(-1)?.date ?? progress.today.date),
+    mock: progress.lastMock !== last.date && last.steps.every(({ kind }) => kind !== 'mock'),
   };
   return {
     lessons: chapters.filter(lacksCore).map(({ lesson }) => lesson),

@@ -3,6 +3,7 @@
 import { addDays } from '#lib/day.ts';
 import { afterSteps, withoutSteps } from '../adjusted.ts';
 import { minutesOf } from '../minutes.ts';
+import { topicsOf } from '../posts.ts';
 import {
   answeredBefore,
   daysUntilReturn,
@@ -23,7 +24,7 @@ export type Occasion = {
   readonly keptMinutes: number;
   /** For the cards that come before the rest of an earlier chapter, and before second answers that are not reserved. */
   readonly urgentMinutes: number;
-  /** For all cards that are worth asking. They come before the extras. */
+  /** For the cards that come before further returns and extras. */
   readonly cardMinutes: number;
   /** This evening's chapters with their answers, and its reserved steps. */
   readonly planned: readonly Step[];
@@ -77,33 +78,42 @@ function withEarlierChapters(occasion: Occasion): readonly Step[] {
   return [...read, ...answersAfter(read)];
 }
 
+/** A question may return if its last answer was before this date. Only the last evening repeats yesterday's. */
+const returnsBefore = ({ date, isLast }: Occasion): string => (isLast ? date : addDays(date, 1 - daysUntilReturn));
+
 /** The steps of the course itself. */
 function mainSteps(occasion: Occasion): readonly Step[] {
-  const { date, minutes, keptMinutes, urgentMinutes, progress, isLast } = occasion;
+  const { date, minutes, keptMinutes, urgentMinutes, progress } = occasion;
   const steps = withEarlierChapters(occasion);
-  const due = secondAnswers(afterSteps(progress, steps, date), isLast ? date : addDays(date, 1 - daysUntilReturn));
+  const due = secondAnswers(afterSteps(progress, steps, date), returnsBefore(occasion));
   const free = minutes - minutesOf(steps);
   const fits = (some: readonly Step[]): boolean =>
     minutesBesideCards(some) <= free - keptMinutes && minutesOf(some) <= free - urgentMinutes;
   return [...steps, ...within(due, fits)];
 }
 
+/** An exercise and a puzzle. */
+function gamesOf(progress: Progress, minutes: number): readonly Step[] {
+  const extras = extraSteps(progress, new Set(), minutes);
+  return ['exercise', 'puzzle'].flatMap((kind) => extras.find((step) => step.kind === kind) ?? []);
+}
+
 /** For the minutes that neither the `main` steps nor the cards need. */
 function spareSteps(occasion: Occasion, main: readonly Step[], minutes: number): readonly Step[] {
   const { date, dealt, practises, isLast, progress } = occasion;
   const after = afterSteps(progress, main, date);
-  const answered = answeredBefore(after.questions, isLast ? date : addDays(date, 1 - daysUntilReturn));
-  const again = practises ? answered : answered.filter((one) => isDueAgain(one, date)).slice(0, maxRepeats);
-  // A weak answer matters more than an extra, and on the last evenings any answer does.
-  const urgent = practises ? again : again.filter(isWeak).slice(0, 1);
-  const first = withinMinutes(urgent.map(rehearsalOf), minutes);
-  const extras = extrasWithin(after, new Set([...dealt, ...lessonsIn(main)]), minutes - minutesOf(first));
-  const mayPlay = dealt.size === 0 && extras.every(({ kind }) => kind !== 'puzzle');
-  const others = [
-    ...again.filter((one) => !urgent.includes(one)).map(rehearsalOf),
-    ...(mayPlay ? puzzleSteps(after) : []),
-  ];
-  return [...first, ...extras, ...withinMinutes(others, minutes - minutesOf([...first, ...extras]))];
+  const answered = answeredBefore(after.questions, returnsBefore(occasion));
+  const due = answered.filter((one) => isDueAgain(one, date)).slice(0, maxRepeats);
+  // A weak answer matters more than something new, and on the last evenings any practice does.
+  const practice = practises
+    ? [...(isLast ? [] : gamesOf(after, minutes)), ...answered.map(rehearsalOf)]
+    : due.filter(isWeak).slice(0, 1).map(rehearsalOf);
+  const first = withinMinutes(practice, minutes);
+  const opened = new Set([...dealt, ...lessonsIn(main)]);
+  const steps = [...first, ...extrasWithin(afterSteps(after, first, date), opened, minutes - minutesOf(first))];
+  const repeats = due.filter(({ id }) => !topicsOf(steps).includes(id)).map(rehearsalOf);
+  const mayPlay = dealt.size === 0 && steps.every(({ kind }) => kind !== 'puzzle');
+  return withinMinutes([...steps, ...repeats, ...(mayPlay ? puzzleSteps(after) : [])], minutes);
 }
 
 /** Returns come first, since reading or a template could give their answers away. The mock ends the evening. */

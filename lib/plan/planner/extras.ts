@@ -11,6 +11,9 @@ const minutesForPuzzle = 4;
 const minutesForExercise = 5;
 export const minutesForWizard = 3;
 
+/** While a reading waits for its chapter, only one of the next few may pass it. */
+const maxReadingsAhead = 5;
+
 export const puzzleSteps = ({ puzzles }: Progress): readonly Step[] =>
   puzzles.slice(0, 1).map((puzzle) => ({ kind: 'puzzle', puzzle, minutes: minutesForPuzzle }));
 
@@ -65,10 +68,15 @@ export function missedAnswers(progress: Progress): readonly Step[] {
  * steps.
  */
 export function extraSteps(progress: Progress, opened: ReadonlySet<string>, minutes: number): readonly Step[] {
-  const ready = progress.extras.filter(({ needs }) => needs.length === 0);
-  // Only the next reading, so that a shorter one that is asked less does not take its place.
-  const reading = ready.find((one) => one.kind === 'lesson' && one.passages.length > 0 && !opened.has(one.lesson));
-  return ready
+  const isReady = ({ needs }: Extra): boolean => needs.length === 0;
+  // One reading at a time, so that a shorter one that is asked less does not take its place.
+  const reading = progress.extras
+    .filter((one) => one.kind === 'lesson')
+    .filter(({ passages }) => passages.length > 0)
+    .slice(0, maxReadingsAhead)
+    .find((one) => isReady(one) && !opened.has(one.lesson));
+  return progress.extras
+    .filter(isReady)
     .filter((extra) => extra.kind !== 'lesson' || extra === reading)
     .flatMap((extra) => stepsOf(extra, progress, minutes))
     .filter((step) => step.minutes <= minutes);

@@ -42,13 +42,17 @@ const shareForCards = 1 / 5;
 /** Beside a fifth, a shorter evening than the default has too little room for an answer and any reading. */
 const shareIfShort = 1 / 7;
 
+/** The cards' share where they cannot catch up later: on the last evenings, and in a plan that is short of time. */
+const largeShare = 2 / 5;
+
 const usualForCards = ({ settings: { minutes } }: Outlook): number =>
   wholeMinutes(minutes * (minutes < defaultMinutes ? shareIfShort : shareForCards));
 
 /** A coming evening keeps the whole share, so that more cards than expected break no promise. */
-function keptForCards(outlook: Outlook, at: number): number {
-  return at > 0 ? usualForCards(outlook) : Math.min(usualForCards(outlook), minutesFor(outlook.load[0]!));
-}
+const shareOf = ({ load }: Outlook, at: number, share: number): number =>
+  at > 0 ? share : Math.min(share, minutesFor(load[0]!));
+
+const keptForCards = (outlook: Outlook, at: number): number => shareOf(outlook, at, usualForCards(outlook));
 
 const minutesAt = (outlook: Outlook, at: number): number =>
   at === 0 ? outlook.minutesTonight : outlook.settings.minutes;
@@ -92,20 +96,22 @@ export function forecast(start: Progress, outlook: Outlook): readonly Filled[] {
   const load = [...outlook.load];
   const schedule = scheduleOf(start, outlook);
   const isShort = isShortOfTime(start, outlook, schedule);
+  const large = wholeMinutes(settings.minutes * largeShare);
   let progress: Progress = { ...start, cards: [] };
   let { fadedSeconds } = outlook;
   return load.map((_, at): Filled => {
     const date = addDays(start.today.date, at);
     const dueSeconds = load[at]!;
     const practises = at >= teaching;
-    // Mistakes are always urgent. A plan that is short of time cannot catch up later, so there all due cards are.
-    const urgentSeconds = isShort ? dueSeconds : at === 0 ? mistakeSeconds : 0;
+    const keptMinutes = keptForCards(outlook, at);
+    const forMistakes = at === 0 ? minutesFor(mistakeSeconds) : 0;
+    const wanted = minutesFor(dueSeconds) + (practises ? minutesFor(fadedSeconds) : 0);
     const occasion: Occasion = {
       date,
       minutes: minutesAt(outlook, at),
-      keptMinutes: keptForCards(outlook, at),
-      urgentMinutes: Math.max(minutesFor(urgentSeconds), Math.min(1, keptForCards(outlook, at))),
-      cardMinutes: minutesFor(dueSeconds) + (practises ? minutesFor(fadedSeconds) : 0),
+      keptMinutes,
+      urgentMinutes: Math.max(forMistakes, isShort ? shareOf(outlook, at, large) : Math.min(1, keptMinutes)),
+      cardMinutes: Math.max(minutesFor(dueSeconds), Math.min(wanted, large)),
       planned: schedule[at]!,
       dealt: new Set(lessonsIn(schedule.slice(at).flat())),
       practises,
@@ -116,7 +122,7 @@ export function forecast(start: Progress, outlook: Outlook): readonly Filled[] {
       ...occasion,
       planned: [...occasion.planned, ...middleMock(settings.interview, occasion)],
     });
-    const reviewMinutes = Math.min(occasion.cardMinutes, occasion.minutes - minutesOf(steps));
+    const reviewMinutes = Math.min(wanted, occasion.minutes - minutesOf(steps));
     const learnt = cardsReadIn(progress, steps).length;
     const missed = cardsPerAnswer * steps.filter((step) => step.kind === 'answer' && !step.isRehearsal).length;
     addNewCards(load, at, learnt);

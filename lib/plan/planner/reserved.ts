@@ -5,7 +5,7 @@ import { mockMinutes } from '../dates.ts';
 import { minutesOf } from '../minutes.ts';
 import { daysUntilReturn, minutesBesideCards, rehearsalOf } from '../question-choice.ts';
 import { templateStep } from '../rehearsals.ts';
-import type { Progress, Step } from '../types.ts';
+import { lacksCore, type Progress, type Step } from '../types.ts';
 import type { ChapterSchedule, EveningCapacity, EveningRoom } from './chapters.ts';
 import { minutesForWizard } from './extras.ts';
 
@@ -18,6 +18,9 @@ export type ReservedStep = { readonly step: Step; readonly evenings: (dealt: Dea
 /** A plan of one week keeps every core only if it reserves no returns beyond those of the essential chapters. */
 const week = 7;
 const never = Number.POSITIVE_INFINITY;
+
+const taughtOn = (slugs: readonly string[], dealt: DealtOn): number =>
+  Math.max(-1, ...slugs.map((slug) => dealt.get(slug) ?? never));
 
 /** The most important first. The plan has `count` evenings, and `interview` is null unless it follows them. */
 export function reservedSteps(progress: Progress, interview: string | null, count: number): readonly ReservedStep[] {
@@ -41,20 +44,23 @@ export function reservedSteps(progress: Progress, interview: string | null, coun
       };
     });
 
-  // The template and the wizard give away the answer to the template's question, so they follow its first answer.
   const template = extras.find((extra) => extra.kind === 'template');
   const wizard = extras.find((extra) => extra.kind === 'wizard');
+  /** The template and the wizard give away the answer to the template's question, so they follow its first answer. */
   function practice(step: Step, needs: readonly string[]): ReservedStep {
     const slugs = [...new Set(needs.map((key) => key.split('#')[0]!))];
-    const readyOn = (dealt: DealtOn): number =>
-      Math.max(dealt.get(`?${template?.question}`) ?? -1, ...slugs.map((slug) => dealt.get(slug) ?? never));
-    return { step, evenings: (dealt) => from(readyOn(dealt) + 1) };
+    const answeredOn = (dealt: DealtOn): number => dealt.get(`?${template?.question}`) ?? -1;
+    return { step, evenings: (dealt) => from(Math.max(answeredOn(dealt), taughtOn(slugs, dealt)) + 1) };
   }
 
-  const hasMock = interview !== null && lastMock !== addDays(interview, -1);
+  const essential = chapters.filter((one) => one.isEssential && lacksCore(one)).map(({ lesson }) => lesson);
+  const mock: ReservedStep = {
+    step: { kind: 'mock', minutes: mockMinutes },
+    evenings: (dealt) => (taughtOn(essential, dealt) < count ? [count - 1] : []),
+  };
   return [
     ...returns,
-    ...(hasMock ? [{ step: { kind: 'mock', minutes: mockMinutes } as const, evenings: () => [count - 1] }] : []),
+    ...(interview !== null && lastMock !== addDays(interview, -1) ? [mock] : []),
     ...(template && !hasTemplate ? [practice(templateStep(template.question), template.needs)] : []),
     ...(wizard ? [practice({ kind: 'wizard', minutes: minutesForWizard }, wizard.needs)] : []),
   ];
