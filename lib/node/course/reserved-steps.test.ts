@@ -6,7 +6,7 @@ import { chapters, mainLessons, mostAsked, reservedQuestions, standaloneChapters
 import { depths } from '#lib/cards/card.ts';
 import { minutesOf } from '#lib/plan/minutes.ts';
 import { planFor } from '#lib/plan/planner/plan.ts';
-import { keysReadIn, lessonsIn, noCuts } from '#lib/plan/types.ts';
+import { keysReadIn, lessonsIn } from '#lib/plan/types.ts';
 import { live } from './learner.fixture.ts';
 import { coreOf, dealtOf } from './path.ts';
 
@@ -95,9 +95,17 @@ test('answers that missed every point cost no reserved step, and every evening s
   const plan = planFor({ ...progress, questions }, { ...fortnight, interview: '2026-01-15' });
   const evenings = [plan.tonight, plan.later[0].steps];
   expect(evenings.flat()).toContainEqual(expect.objectContaining({ question: 'which-lock', minutes: 6 }));
-  expect(plan.leftOut).toMatchObject({ lessons: [], practice: noCuts.practice });
+  expect(plan.leftOut).toMatchObject({ lessons: [], practice: [] });
   expect(plan.leftOut.askedOnce.filter((id) => reservedQuestions.includes(id))).toEqual([]);
   for (const steps of evenings) expect([steps[0].kind, minutesOf(steps)]).toEqual(['cards', 25]);
+});
+
+test('a first answer that was put off gets its minutes and its return, and holds up no chapter', () => {
+  const { progress } = live(fortnight).evenings[1];
+  const questions = progress.questions.map((one) => ({ ...one, said: null }));
+  const { tonight, later } = planFor({ ...progress, questions }, { ...fortnight, interview: '2026-01-22' });
+  expect(keysReadIn(tonight)).toEqual(expect.arrayContaining([...dealtOf('sql')]));
+  expect(returnsIn(later.flatMap(({ steps }) => steps))).toContain('booking');
 });
 
 test('the unused minutes of the first evenings take short sections whose chapters are read', () => {

@@ -434,19 +434,18 @@ test('evenings of 15 minutes stop at the break, and go on with the rest and the 
 });
 
 test.each([
-  [1, 2],
-  [5, 8],
-  [8, 9],
+  [1, 2, []],
+  [5, 8, ['scale']],
+  [8, 9, ['common-mistakes']],
 ])(
-  'two missed evenings of twelve, %i and %i, cost no core, and nine in ten of their cards are recalled',
-  (...missed) => {
-    const lived = live({ days: 12, minutes: 25, level: 'senior', missed });
-    const cards = lived.evenings[0].progress.chapters.flatMap(({ passages }) =>
-      passages.flatMap(({ isCore, cards }) => (isCore ? cards : [])),
-    );
+  'two missed evenings of twelve, %i and %i, cost the cores %j, and nine in ten cards of the others are recalled',
+  (one, two, lost) => {
+    const lived = live({ days: 12, minutes: 25, level: 'senior', missed: [one, two] });
+    const taught = lived.evenings[0].progress.chapters.filter(({ lesson }) => !lost.includes(lesson));
+    const cards = taught.flatMap(({ passages }) => passages.flatMap(({ isCore, cards }) => (isCore ? cards : [])));
     expect(cards.reduce((sum, id) => sum + lived.recallOf(id), 0) / cards.length).toBeGreaterThan(0.9);
-    expect(namesIn(lived.evenings.at(-1).plan.tonight)).toContain('mock');
-    expect(keysReadIn(stepsOf(lived))).toEqual(expect.arrayContaining(allCores));
+    expect(lived.evenings.at(-1).plan.leftOut.lessons).toEqual(lost);
+    expect(namesIn(rehearsalsIn(stepsOf(lived)))).toEqual(expect.arrayContaining([...reservedQuestions]));
   },
 );
 

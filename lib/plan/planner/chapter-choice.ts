@@ -3,7 +3,7 @@
 
 import { afterSteps } from '../adjusted.ts';
 import { minutesOf } from '../minutes.ts';
-import { firstAnswerOf, isReturn } from '../question-choice.ts';
+import { firstAnswerOf } from '../question-choice.ts';
 import { closingQuiz, lacksCore, type OpenChapter, type Progress, passageKey, type Step } from '../types.ts';
 import { type ChapterSchedule, type EveningCapacity, type Portion, scheduleChapters } from './chapters.ts';
 import { missedAnswers } from './extras.ts';
@@ -110,10 +110,14 @@ function lossesOf({ evenings, placed }: FullSchedule, { progress, rooms, reserve
       (id) => unread.some(({ lesson }) => lesson === id) || unasked.some(({ question }) => question === id),
     ),
     unasked.filter(({ isEssential }) => isEssential),
-    dropped.filter(({ step }) => isReturn(step)),
+    dropped.filter(({ step }) => step.kind === 'answer'),
     dropped,
     unread,
     unasked,
+    // Of two schedules that ask as many questions, the better one has those that are asked most.
+    ...after.chapters
+      .toSorted((one, two) => one.rank - two.rank)
+      .map((one) => unasked.filter((other) => other === one)),
     evenings.filter((steps) => begunUnanswered(steps) > maxUnanswered),
     shortened.filter(({ isEssential }) => isEssential),
     shortened,
@@ -182,7 +186,7 @@ function chooseInOrder(
   for (const chapter of unanswered) if (kept.includes(chapter.question!)) grow(chapter, sizes.answer);
   for (const chapter of unanswered) if (chapter.isEssential) grow(chapter, sizes.answer);
   // A reserved return needs its first answer.
-  guarded = reserved.filter(({ step }) => isReturn(step));
+  guarded = reserved.filter(({ step }) => step.kind === 'answer');
   for (const chapter of unanswered)
     if (guarded.some(({ step }) => step.kind === 'answer' && step.question === chapter.question))
       grow(chapter, sizes.answer);

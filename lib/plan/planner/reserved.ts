@@ -3,7 +3,7 @@
 import { addDays, daysBetween } from '#lib/day.ts';
 import { mockMinutes } from '../dates.ts';
 import { minutesOf } from '../minutes.ts';
-import { daysUntilReturn, minutesBesideCards, rehearsalOf } from '../question-choice.ts';
+import { daysUntilReturn, firstAnswerOf, isReturn, minutesBesideCards, rehearsalOf } from '../question-choice.ts';
 import { templateStep } from '../rehearsals.ts';
 import { lacksCore, type Progress, type Step } from '../types.ts';
 import type { ChapterSchedule, EveningCapacity, EveningRoom } from './chapters.ts';
@@ -33,16 +33,20 @@ export function reservedSteps(progress: Progress, interview: string | null, coun
   ];
 
   const isShort = interview !== null && daysBetween(startedOn, interview) <= week;
-  const returns = chapters
+  const open = chapters
     .filter((chapter) => (isShort ? chapter.isEssential : chapter.isReserved))
-    .flatMap((chapter) => questions.filter(({ id, said }) => id === chapter.question && !said?.isRepeated))
-    .map((question): ReservedStep => {
-      const saidOn = question.said && daysBetween(today.date, question.said.on);
-      return {
-        step: rehearsalOf(question),
-        evenings: (dealt) => from((saidOn ?? dealt.get(`?${question.id}`) ?? never) + daysUntilReturn),
-      };
-    });
+    .flatMap((chapter) => questions.filter(({ id, said }) => id === chapter.question && !said?.isRepeated));
+  // The learner has read the chapter, and put off its answer.
+  const owed = open
+    .filter(({ said, needs }) => said === null && needs.length === 0)
+    .map((question): ReservedStep => ({ step: firstAnswerOf(question), evenings: () => all }));
+  const returns = open.map((question): ReservedStep => {
+    const saidOn = question.said && daysBetween(today.date, question.said.on);
+    return {
+      step: rehearsalOf(question),
+      evenings: (dealt) => from((saidOn ?? dealt.get(`?${question.id}`) ?? never) + daysUntilReturn),
+    };
+  });
 
   const template = extras.find((extra) => extra.kind === 'template');
   const wizard = extras.find((extra) => extra.kind === 'wizard');
@@ -59,6 +63,7 @@ export function reservedSteps(progress: Progress, interview: string | null, coun
     evenings: (dealt) => (taughtOn(essential, dealt) < count ? [count - 1] : []),
   };
   return [
+    ...owed,
     ...returns,
     ...(interview !== null && lastMock !== addDays(interview, -1) ? [mock] : []),
     ...(template && !hasTemplate ? [practice(templateStep(template.question), template.needs)] : []),
@@ -66,16 +71,14 @@ export function reservedSteps(progress: Progress, interview: string | null, coun
   ];
 }
 
-function dealtOn({ evenings, left }: ChapterSchedule): DealtOn {
-  const dealt = new Map<string, number>();
-  function note(step: Step | undefined, at: number): void {
-    if (step?.kind === 'lesson') dealt.set(step.slug, at);
-    if (step?.kind === 'answer') dealt.set(`?${step.question}`, at);
-  }
-  for (const [at, steps] of evenings.entries()) for (const step of steps) note(step, at);
+const keyOf = (step: Step): string =>
+  step.kind === 'lesson' ? step.slug : step.kind === 'answer' && !step.isRehearsal ? `?${step.question}` : step.kind;
+
+function dealtOn({ evenings, left }: ChapterSchedule): Map<string, number> {
+  const dealt = new Map(evenings.flatMap((steps, at) => steps.map((step) => [keyOf(step), at] as const)));
   for (const { lesson, passages, answer } of left) {
     if (passages.length > 0) dealt.set(lesson, never);
-    note(answer, never);
+    if (answer) dealt.set(keyOf(answer), never);
   }
   return dealt;
 }
@@ -95,9 +98,13 @@ export function withReserved(
   const dealt = dealtOn(schedule);
   const evenings = [...schedule.evenings];
   const placed = reserved.filter(({ step, evenings: possible }) => {
+    // The chapters may include an owed answer already.
+    if (!isReturn(step) && dealt.has(keyOf(step))) return dealt.get(keyOf(step)) !== never;
     const at = possible(dealt).find((at) => holds(rooms.evenings[at]!, [...evenings[at]!, step]));
-    if (at !== undefined) evenings[at] = [...evenings[at]!, step];
-    return at !== undefined;
+    if (at === undefined) return false;
+    evenings[at] = [...evenings[at]!, step];
+    dealt.set(keyOf(step), at);
+    return true;
   });
   return { evenings, left: schedule.left, placed };
 }

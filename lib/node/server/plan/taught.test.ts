@@ -185,8 +185,8 @@ describe('the plan of release 00ed069', { tags: 'slow' }, () => {
     const user = await upgraded();
     const keys = await planned(user, next);
     expect(keys.filter((key) => [...coreOf('seat-14a'), ...coreOf('redis')].includes(key))).toEqual([]);
-    const whole = ['sql', 'idempotency', 'fencing'].flatMap(dealtOf);
-    const cores = ['redlock-debate', 'leader-election', 'sagas', 'scale', 'trade-offs'].flatMap(coreOf);
+    const whole = ['fencing', 'redlock-debate', 'trade-offs', 'common-mistakes'].flatMap(dealtOf);
+    const cores = ['sql', 'idempotency', 'leader-election', 'sagas', 'scale'].flatMap(coreOf);
     expect([...whole, ...cores].filter((key) => !keys.includes(key))).toEqual([]);
   });
 

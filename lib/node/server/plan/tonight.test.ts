@@ -275,7 +275,7 @@ describe('an evening', () => {
     await endStepAt(user, today, 0, 'done', now + 1);
     await replanTonight(user, now + 2, today);
     const { steps } = (await runningEvening(user, today))!;
-    expect(steps.flatMap(({ id }) => id || [])).toEqual(['seat-14a', 'booking']);
+    expect(steps.flatMap(({ id }) => id || [])).toEqual(['seat-14a', 'booking', 'in-process']);
   });
 
   test('gets shorter when the learner chooses fewer minutes, and counts what is already done', async () => {
@@ -376,7 +376,7 @@ describe('an evening', () => {
     await startTonight(user, now, today);
     await endStepAt(user, today, 0, 'moved', now);
     const { evening } = await loadTonight(user, tomorrow.start + 1, tomorrow);
-    expect(evening.steps.map(({ id }) => id)).toEqual(['seat-14a', 'booking']);
+    expect(evening.steps.map(({ id }) => id)).toEqual(['seat-14a', 'booking', 'in-process']);
   });
 
   test('stays ticked off if the work of its day ended it, without a press of its last button', async () => {
