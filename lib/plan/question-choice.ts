@@ -66,6 +66,7 @@ export function rehearsalOf({ id, said }: PracticeQuestion): Step {
   return { kind: 'answer', question: id, minutes, isRehearsal: true, ...(weakness && { weakness }) };
 }
 
+export const isFirstAnswer = (step: Step): boolean => step.kind === 'answer' && !step.isRehearsal;
 export const isReturn = (step: Step): boolean => step.kind === 'answer' && step.isRehearsal === true;
 
 /**

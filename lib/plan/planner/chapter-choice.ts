@@ -3,8 +3,9 @@
 
 import { afterSteps } from '../adjusted.ts';
 import { minutesOf } from '../minutes.ts';
-import { firstAnswerOf } from '../question-choice.ts';
-import { closingQuiz, lacksCore, type OpenChapter, type Progress, passageKey, type Step } from '../types.ts';
+import { topicsOf } from '../posts.ts';
+import { firstAnswerOf, isFirstAnswer } from '../question-choice.ts';
+import { closingQuiz, lacksCore, type OpenChapter, type Progress, passageKey } from '../types.ts';
 import { type ChapterSchedule, type EveningCapacity, type Portion, scheduleChapters } from './chapters.ts';
 import { missedAnswers } from './extras.ts';
 import { begunUnanswered, packChapters } from './packed-chapters.ts';
@@ -59,11 +60,8 @@ const isUnanswered = ({ question }: OpenChapter, { questions }: Progress): boole
 const isAtBreak = (chapter: OpenChapter, progress: Progress): boolean =>
   isUnanswered(chapter, progress) && chapter.passages[0]?.anchor === closingQuiz;
 
-const firstAnswersIn = (steps: readonly Step[] = []): number =>
-  steps.filter((step) => step.kind === 'answer' && !step.isRehearsal).length;
-
-const answersIn = ({ evenings }: ChapterSchedule): number => firstAnswersIn(evenings.flat());
-const answersTonight = ({ evenings }: ChapterSchedule): boolean => firstAnswersIn(evenings[0]) > 0;
+const answersIn = ({ evenings }: ChapterSchedule): number => evenings.flat().filter(isFirstAnswer).length;
+const answersTonight = ({ evenings }: ChapterSchedule): boolean => evenings[0]?.some(isFirstAnswer) ?? false;
 
 /**
  * The chapters and the reserved steps of each evening. What is left of a chapter whose core was read earlier is not
@@ -104,6 +102,9 @@ function lossesOf({ evenings, placed }: FullSchedule, { progress, rooms, reserve
     ({ passages }, at) => progress.hasRead && passages.length > 0 && lacksCore(progress.chapters[at]!),
   );
   const dropped = reserved.filter((one) => !placed.includes(one));
+  // A plan that is tight already would lose an owed answer with the next missed evening.
+  const tonight = topicsOf(evenings[0]!);
+  const waiting = placed.filter(({ step }) => isFirstAnswer(step) && !tonight.includes(topicsOf([step])[0]!));
   return [
     unread.filter(({ isEssential }) => isEssential),
     progress.kept.filter(
@@ -112,6 +113,7 @@ function lossesOf({ evenings, placed }: FullSchedule, { progress, rooms, reserve
     unasked.filter(({ isEssential }) => isEssential),
     dropped.filter(({ step }) => step.kind === 'answer'),
     dropped,
+    unread.length + unasked.length > 0 ? waiting : [],
     unread,
     unasked,
     // Of two schedules that ask as many questions, the better one has those that are asked most.
