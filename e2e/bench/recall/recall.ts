@@ -19,6 +19,8 @@ type RecallRow = Task & {
   readonly dealtSoon: number;
   /** Of the first plan's cards and those of the mistakes. */
   readonly recallWithMistakes: number;
+  /** The same, without the cards of sections that the plan has cut. */
+  readonly recallOfTaught: number;
   /** Minutes spent on cards until the interview, and those that the plan gave them. */
   readonly spent: number;
   readonly planned: number;
@@ -49,6 +51,7 @@ function measure(task: Task, seed: number): Omit<RecallRow, keyof Task | 'way'> 
   const { evenings, morning, recallOf } = live({ ...task, seed, missed: missedEvenings(task, seed) });
   const { progress, plan } = evenings[0]!;
   const cards = cardsReadIn(progress, [...plan.tonight, ...plan.later.flatMap(({ steps }) => steps)]);
+  const taught = evenings.flatMap((one) => cardsReadIn(one.progress, one.plan.tonight));
   const sittings = [...evenings.map((one) => one.plan), morning].map(({ tonight }) => cardsIn(tonight));
   const mistakes = evenings.flatMap((one) => one.mistakes);
   const dealt = evenings.flatMap((one, at) =>
@@ -66,6 +69,7 @@ function measure(task: Task, seed: number): Omit<RecallRow, keyof Task | 'way'> 
     mistakes: mistakes.length,
     dealtSoon: mistakes.length > 0 ? dealt.length / mistakes.length : 1,
     recallWithMistakes: recallOfAll([...new Set([...cards, ...mistakes])]),
+    recallOfTaught: recallOfAll([...new Set([...taught, ...mistakes])]),
     spent: evenings.reduce((sum, { cardMinutes }) => sum + cardMinutes, 0),
     planned: minutesOf(evenings.flatMap(({ plan }) => plan.tonight).filter(({ kind }) => kind === 'cards')),
   };
@@ -84,6 +88,7 @@ export function benchOfRecall(learners: number): readonly RecallRow[] {
       mistakes: mean('mistakes'),
       dealtSoon: mean('dealtSoon'),
       recallWithMistakes: mean('recallWithMistakes'),
+      recallOfTaught: mean('recallOfTaught'),
       spent: mean('spent'),
       planned: mean('planned'),
     };
@@ -104,6 +109,7 @@ export function recallTable(rows: readonly RecallRow[], learners: number): strin
     row.mistakes.toFixed(0),
     percent(row.dealtSoon),
     percent(row.recallWithMistakes),
+    percent(row.recallOfTaught),
   ]);
   const columns = [
     'evenings',
@@ -116,10 +122,12 @@ export function recallTable(rows: readonly RecallRow[], learners: number): strin
     'mistakes',
     'dealt',
     'with them',
+    'taught',
   ];
   return [
     `The first plan's cards that are recalled on the morning of the interview; mean of ${learners} simulated seniors`,
     ...[columns, ...lines].map((cells) => cells.map((cell) => String(cell).padStart(9)).join(' ')),
     'dealt: mistakes that come back within two sittings; with them: recall of the cards and the mistakes together',
+    'taught: the same, but of the cards that the learner has read',
   ].join('\n');
 }

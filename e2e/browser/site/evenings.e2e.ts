@@ -149,7 +149,7 @@ test('a learner on a phone does four of fourteen evenings, and ends the plan', a
   expect(await doInTime(page, steps, byEnter)).toEqual([
     '/review',
     '/practice/booking',
-    '/practice/transfer',
+    '/practice/redis-lock',
     '/lessons/redlock-debate',
   ]);
 

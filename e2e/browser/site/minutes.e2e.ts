@@ -33,7 +33,7 @@ async function open(page: Page, step): Promise<void> {
 
 test('each chapter takes the minutes that its evening promises', async ({ page }) => {
   test.slow();
-  const readings = plannedSteps().filter(({ kind }) => kind === 'lesson');
+  const readings = plannedSteps().filter(({ slug }) => mainLessons.includes(slug));
   expect(readings).toHaveLength(12);
   for (const { kind, slug, passages, minutes } of readings) {
     await open(page, { kind, id: slug, href: `/lessons/${slug}`, passages });

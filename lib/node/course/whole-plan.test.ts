@@ -394,7 +394,7 @@ test.each([
 );
 
 test.each([
-  [12, 15, 4],
+  [12, 15, 5],
   [10, 25, chapterQuestions.length],
   [7, 25, 4],
   [7, 15, 3],
