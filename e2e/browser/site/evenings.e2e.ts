@@ -79,8 +79,8 @@ async function doInTime(page: Page, steps: readonly string[], press: InputMethod
   return paths;
 }
 
-/** Stores a reading and an answer for each of these chapters, one a day. */
-async function study(page: Page, studied: typeof chapters, from: number): Promise<void> {
+/** Stores a reading and an answer for each of these chapters, one a day. The last day repeats the `again`. */
+async function study(page: Page, studied: typeof chapters, from: number, again: string[] = []): Promise<void> {
   const { viewerId } = await page.evaluate(async () => (await fetch('/api/me')).json());
   setDatabase(() => openSqlite(site.file));
   for (const [day, { lesson, question }] of studied.entries()) {
@@ -88,6 +88,7 @@ async function study(page: Page, studied: typeof chapters, from: number): Promis
     await storeLessonRead(viewerId, lesson, time);
     if (question) await storeAnswer(viewerId, question, time + 60_000);
   }
+  for (const question of again) await storeAnswer(viewerId, question, from + (studied.length - 1) * dayMs + 120_000);
   await closeDatabase();
 }
 
@@ -134,6 +135,7 @@ test('a learner on a phone does four of fourteen evenings, and ends the plan', a
     '/review',
     '/lessons/seat-14a',
     '/practice/booking',
+    '/lessons/in-process',
   ]);
   await expect(page.getByText('1 of 14 evenings done')).toBeVisible();
   await expect(toSay).toBeHidden();
@@ -143,8 +145,8 @@ test('a learner on a phone does four of fourteen evenings, and ends the plan', a
   await expect(page.getByRole('region', { name: 'Tomorrow’s question' })).toContainText('move money');
 
   await study(page, chapters.slice(1, 5), at(2, 20));
-  await comeBack(page, at(7, 20));
-  const steps = await readTonight(page, 8);
+  await comeBack(page, at(6, 20));
+  const steps = await readTonight(page, 9);
   expect(steps.join()).toContain('Answer again');
   expect(await doInTime(page, steps, byEnter)).toEqual([
     '/review',
@@ -157,6 +159,7 @@ test('a learner on a phone does four of fourteen evenings, and ends the plan', a
     page,
     chapters.slice(6).filter(({ lesson }) => lesson !== 'scale'),
     at(8, 20),
+    ['long-job', 'which-lock'],
   );
   await comeBack(page, at(13, 20));
   await expect(page.getByText('Welcome back.')).toBeVisible();
@@ -172,7 +175,8 @@ test('a learner on a phone does four of fourteen evenings, and ends the plan', a
   await comeBack(page, at(14, 19));
   expect(await doInTime(page, await readTonight(page, 1), byTouch)).toEqual([
     '/review',
-    '/practice/flash-sale',
+    '/practice/which-lock/build',
+    '/wizard',
     '/practice/mock',
   ]);
   await expect(page.getByText('4 evenings done')).toBeVisible();
@@ -180,7 +184,7 @@ test('a learner on a phone does four of fourteen evenings, and ends the plan', a
   await expect(page.getByText('✓ Done')).toHaveCount(4);
   await page.goBack();
   await byTouch(page, page.getByRole('link', { name: 'Progress' }));
-  await expect(page.getByRole('heading', { name: '2 questions ready, 8 more answered' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: '4 questions ready, 6 more answered' })).toBeVisible();
   await expect(chapterRows(page, 'Seat 14A')).toContainText('Answer: ready');
   await expect(page.getByRole('region', { name: /questions ready/ })).toContainText(/Ready.*No one has read/);
   await expect(page.getByRole('main')).not.toContainText(/\b0 of \d|on a later day, without/);

@@ -67,7 +67,7 @@ test('in WebKit, a newcomer does the first evening, with its answer and attack',
       await browser.press(stepEnd);
     }
     await browser.waitFor(title('Done for tonight'));
-    expect(paths).toEqual(['/review', '/lessons/seat-14a', '/practice/booking']);
+    expect(paths).toEqual(['/review', '/lessons/seat-14a', '/practice/booking', '/lessons/in-process']);
 
     const { tables } = await browser.run<{ tables: Record<string, unknown[]> }>(
       "return fetch('/api/export/data.json').then((answer) => answer.json())",

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { scenarioById } from '#content/scenarios/index.ts';
-import { pathLessons } from '#lib/node/course/path.ts';
+import { pathChapters, pathExtras, pathLessons } from '#lib/node/course/path.ts';
 import { gradeCard } from '../../support/answers/card.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { moment, openMore } from '../../support/demo-page.ts';
@@ -166,8 +166,10 @@ test('an evening goes on offline and is saved later, and no personal page is sto
   await page.goto('/');
   await expect(title(page)).toHaveText('Done for tonight');
   expect(reviewed).toBeGreaterThan(0);
-  const inChapter = pathLessons()[0]!.cards.filter(({ core }) => core).length;
-  await expect.poll(() => gradesOf(userId)).toHaveLength(reviewed + inChapter);
+  // The evening reads the first chapter, and a short section in the minutes that are left.
+  const section = pathExtras().find((extra) => extra.lesson === 'in-process');
+  const inLessons = [pathChapters()[0], section].flatMap(({ passages }) => passages.flatMap(({ cards }) => cards));
+  await expect.poll(() => gradesOf(userId)).toHaveLength(reviewed + inLessons.length);
 
   expect(await storedWith(page, email)).toEqual([]);
   const shared = /^\/(_next|lessons|offline|icon|(find|answer-pictures)\.json|manifest|demos\/live)/;
