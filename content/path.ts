@@ -42,7 +42,7 @@ export const chapterNow = (slug: string): string => removedChapters.get(slug) ??
 /** A short plan keeps the cores of these chapters, whatever else it drops. */
 export const essentialChapters: readonly string[] = ['seat-14a', 'redis', 'fencing'];
 
-/** A plan keeps the minutes for a second answer to these. A plan of one week does so only for the essential chapters. */
+/** A plan keeps minutes for a second answer to these. A plan of one week does so only for the essential chapters. */
 export const reservedQuestions: readonly string[] = ['booking', 'redis-lock', 'long-job', 'which-lock'];
 
 /** Every plan asks these, in their chapter or without it. */

@@ -30,7 +30,7 @@ export function cutsOf(progress: Progress, { tonight, later }: Omit<Plan, 'leftO
   };
 }
 
-/** What more minutes can save: every core, every whole chapter with its first answer, the second answers too, or all. */
+/** What more minutes can save: every core, every whole chapter with its answer, the second answers too, or all. */
 export const isSaved = {
   cores: ({ lessons }: Cuts): boolean => lessons.length === 0,
   chapters: hasAllChapters,
