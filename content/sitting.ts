@@ -34,7 +34,12 @@ export const sitting: readonly PlannedPart[] = [
     lesson: 'trade-offs',
     sections: {
       30: ['which-one-to-choose', summary],
-      60: ['how-each-takes-the-lock', 'four-properties-of-a-good-lock', 'several-regions'],
+      60: [
+        'how-each-takes-the-lock',
+        'four-properties-of-a-good-lock',
+        'latency-throughput-and-cost',
+        'several-regions',
+      ],
       120: [core],
     },
   },
@@ -63,11 +68,9 @@ export const sitting: readonly PlannedPart[] = [
     quiz: [
       'redis-quiz-after-crash',
       'seat-14a-quiz-name',
-      'bathroom-key-quiz-1',
       'redlock-debate-quiz-proof',
       'fencing-quiz-count',
       'redis-quiz-host-name',
-      'seat-14a-quiz-driver',
       'redlock-quiz-counter',
       'jepsen-etcd-quiz-safest',
     ],

@@ -95,13 +95,15 @@ export function Tonight(props: TonightProps): ReactNode {
     <BesideFence above={steps} fence={props.fence}>
       {props.summary}
       <PlanLinks hasEvenings={isAhead && !plan.isSitting} isLate={plan.isSitting || interview === evening.date} />
-      <OfferForm
-        leftOut={plan.leftOut}
-        offer={begun ? undefined : findOffer()}
-        names={names}
-        isLast={plan.later.length === 0}
-        accept={accept}
-      />
+      {!plan.isSitting && (
+        <OfferForm
+          leftOut={plan.leftOut}
+          offer={begun ? undefined : findOffer()}
+          names={names}
+          isLast={plan.later.length === 0}
+          accept={accept}
+        />
+      )}
       {isAhead && !plan.isSitting && (
         <EveningPosts
           posts={postsOf(plan, evening.date, names, finished)}

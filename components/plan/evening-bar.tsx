@@ -40,8 +40,9 @@ function isInSight(element: HTMLElement): boolean {
   return bottom > 0 && top < window.innerHeight;
 }
 
-/** In a lesson or an answer, “Next step” would read as its next screen. */
+/** Where a step has several screens, “Next step” would read as its next screen. */
 const skips: Partial<Record<ShownStep['kind'], string>> = {
+  cards: 'Skip cards',
   lesson: 'Skip lesson',
   answer: 'Skip answer',
   template: 'Skip template',

@@ -189,7 +189,7 @@ export function SetupForm(props: Props) {
         {preview && (
           <>
             {preview.isSitting ? sittingInWords : fitInWords(preview.leftOut)}{' '}
-            <LinkToLeftOut leftOut={preview.leftOut} />
+            {!preview.isSitting && <LinkToLeftOut leftOut={preview.leftOut} />}
           </>
         )}
       </p>
@@ -209,7 +209,9 @@ export function SetupForm(props: Props) {
           {fault?.field === 'form' && fault.message}
         </p>
       </Actions>
-      {settled && <LeftOut leftOut={settled.leftOut} offer={offer} names={names} isLast={isSoon} />}
+      {settled && !settled.isSitting && (
+        <LeftOut leftOut={settled.leftOut} offer={offer} names={names} isLast={isSoon} />
+      )}
       <EnterClicksMainButton />
     </form>
   );

@@ -58,6 +58,9 @@ export function SittingForm({ sittings, level: planned, start }: Props): ReactNo
         chosen={minutes}
         choose={setMinutes}
       />
+      <noscript>
+        <p className="mb-3 text-sm text-muted">This is the list for one hour. Home lists the sitting that you start.</p>
+      </noscript>
       <EveningSteps steps={evening.steps} />
       <Actions>
         <Button type="submit" variant="primary" data-enter="" aria-disabled={pending} className={mainButtonClass}>

@@ -39,7 +39,7 @@ export function useGoOn() {
       // The next cards must not offer to undo a grade of an earlier step.
       forgetSteps(browserUser().id);
       // A review keeps its first cards, so another step with cards needs a new page.
-      if (href === '/review' && href === location.pathname) location.assign(href);
+      if (href?.startsWith('/review') && location.pathname === '/review') location.assign(href);
       else open(() => router.push(href ?? '/'));
     }
     setBusy(false);

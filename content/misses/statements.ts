@@ -36,7 +36,7 @@ export const predictionStatements: Readonly<Record<string, string>> = {
   'wallet-locked':
     'A second `SELECT … FOR UPDATE` waits for the first transaction to commit, and reads the new balance.',
   'zookeeper-cut-off':
-    'ZooKeeper cannot tell a client that is cut off that its lock has passed on, so two can work at once.',
+    'A client that is cut off from ZooKeeper does not hear that its lock has passed on, so two can work at once.',
 };
 
 /** By the id of the exercise whose code is reviewed. */

@@ -114,7 +114,7 @@ points:
     card:
       q: In which two ways can a cron job run twice under a lock with a TTL?
       a: A short job releases it before a slow clock fires. A long job outlasts the TTL.
-      remember: 'A lock alone does not make a job run once: a quick job releases it, and a late instance runs the job too.'
+      remember: "A lock alone does not make a job run once: a quick job releases it, and a late instance runs the job too."
     onlyWith: lock
     ways:
       - id: free-again
@@ -209,7 +209,7 @@ points:
     card:
       q: How do you make a job that e-mails every customer safe to run again?
       a: Keep a unique row for each customer and run. Skip those marked as sent.
-      remember: To rerun a mailing safely, save a record for each customer and date as you send each mail.
+      remember: Record each mail by customer and date, so that a rerun skips those already sent.
     ways:
       - id: row-each
         says: I save a record per customer and date, mail by mail.
@@ -263,7 +263,7 @@ points:
     card:
       q: After a crash, a job cannot tell whether it sent an e-mail. What decides whether to resend it?
       a: Which does more harm, a missing e-mail or a duplicate.
-      remember: If a crash leaves a mail in doubt, decide which is worse. For a statement, a duplicate beats a missing one.
+      remember: "If a crash leaves an e-mail in doubt, decide which is worse: a duplicate or a missing one."
     ways:
       - id: resend
         says: It resends, because a missing statement is worse than a duplicate.

@@ -269,7 +269,7 @@ points:
     card:
       q: A compaction has replaced a table’s small files. When can you delete them?
       a: Only when no running query or job can still need them.
-      remember: Delete a file only when no manifest has listed it for longer than any query or compaction takes.
+      remember: Delete a file only after it has been out of the manifest for longer than any query or compaction takes.
     ways:
       - id: later
         says: I wait until they’ve been unlisted for longer than queries and compactions take.

@@ -22,7 +22,7 @@ points:
     card:
       q: A hotel sells room types for stays that can overlap. How do you store its stock?
       a: One row per room type and night, with the number of rooms left.
-      remember: Keep a hotel’s stock in one row per night. A stay takes each of its nights, but not the check-out day.
+      remember: Keep one stock row per room type and night. A stay takes each night, but not the check-out day.
     ways:
       - id: stock-rows
         says: Each takes a stock row per night, excluding check-out day.

@@ -113,7 +113,7 @@ points:
     card:
       q: Two operator pods call a cloud API for the same resource. Where should the idempotency key come from?
       a: From the resource’s UID and the operation, so every pod and every retry sends the same key.
-      remember: An operator makes each cloud call’s idempotency key from the resource’s UID, and from nothing that changes.
+      remember: An operator makes each cloud call’s idempotency key from the resource’s UID and the operation.
     ways:
       - id: uid-key
         says: The idempotency key comes from the resource’s UID, with nothing that changes.

@@ -241,7 +241,7 @@ points:
     card:
       q: A card charge times out. How do you find out what happened?
       a: Retry with the same key or ask the provider. A reconciliation job catches the rest.
-      remember: An unknown payment stays pending until the provider confirms. Stop resending before its key expires.
+      remember: A payment with an unknown result stays pending until the provider answers. Resend only while its idempotency key lasts.
     ways:
       - id: ask
         says: It stays pending until the provider confirms, and I’m no longer resending.

@@ -22,7 +22,7 @@ points:
     card:
       q: What does a lock around a rate limiter’s counter cost?
       a: Requests queue, each needs two more round trips, and a crashed holder blocks the customer.
-      remember: 'A rate limiter needs no lock: all servers share one count for each customer.'
+      remember: "A rate limiter needs no lock: all servers share one count for each customer."
     ways:
       - id: atomic
         says: The servers share one count per customer, and take no lock.
@@ -190,7 +190,7 @@ points:
     card:
       q: The Redis behind your API’s rate limiter is down. Do you allow requests or refuse them?
       a: Allow them and raise an alert. Refuse only where extra requests are dangerous, such as logins.
-      remember: If a rate limiter’s store is down, time out within milliseconds, fail open and raise an alert.
+      remember: If a rate limiter’s store is down, allow requests and alert. Refuse only dangerous ones, such as logins.
     ways:
       - id: allow
         says: I time out after a few milliseconds, fail open and raise an alert.

@@ -110,8 +110,8 @@ export function fitInWords(cuts: Cuts): string {
   return hasCuts(cuts) ? 'There is time for every chapter.' : 'All chapters and questions fit.';
 }
 
-/** A sitting leaves out most chapters by design, so it does not lead with their count. */
-export const sittingInWords = 'One sitting has what interviewers ask most.';
+/** A sitting leaves out most chapters by design, and reads others in part, so it has no list of cuts. */
+export const sittingInWords = 'One sitting has what interviewers ask most, and leaves out the rest.';
 
 const listInWords = (parts: readonly string[]): string =>
   parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;

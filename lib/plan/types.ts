@@ -153,7 +153,7 @@ export type Step = { readonly minutes: number } & (
       readonly cards: readonly string[];
       /** For a step that was added to a begun evening: grades count from then, so it can ask a card missed since. */
       readonly since?: number | undefined;
-      /** The step also asks every card that is missed during its evening. */
+      /** The step is planned without cards, and asks all that are missed on its day. */
       readonly isMisses?: true | undefined;
       /** Only in the evenings of older releases, which had a step for new cards. */
       readonly areNew?: true | undefined;

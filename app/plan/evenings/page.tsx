@@ -99,14 +99,16 @@ export default async function EveningsPage(): Promise<ReactNode> {
         <h2 className="font-[600]">{shortDate(settings.interview!)}</h2>
         <p>A few cards, your cheat sheet, and the interview</p>
       </div>
-      <OfferForm
-        leftOut={leftOut}
-        offer={tonight.findOffer()}
-        names={names}
-        isLast={coming.length === 1}
-        maxNamed={Number.POSITIVE_INFINITY}
-        accept={acceptOffer}
-      />
+      {!tonight.plan.isSitting && (
+        <OfferForm
+          leftOut={leftOut}
+          offer={tonight.findOffer()}
+          names={names}
+          isLast={coming.length === 1}
+          maxNamed={Number.POSITIVE_INFINITY}
+          accept={acceptOffer}
+        />
+      )}
       <p className="mt-6 flex flex-wrap items-center gap-3">
         <Link href="/" className={buttonClass('primary')}>
           Back to tonight

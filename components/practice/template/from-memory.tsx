@@ -40,7 +40,9 @@ export function FromMemory({ template: { points, prompt }, filling, children }: 
 type ResultProps = { filling: Filling; recalled: string; verdict: ShownVerdict | undefined };
 
 export function FromMemoryResult({ filling, recalled, verdict }: ResultProps): ReactNode {
-  const basis = recalled ? 'The site has not heard your words yet.' : 'The site could not hear you.';
+  const basis = recalled
+    ? 'The site has not heard your words yet.'
+    : 'You said it aloud, so the site has no words to judge.';
   const shown = verdict ?? { heading: 'Compare with what you said', basis, rows: [] };
   return (
     <div className="max-w-[46rem]">

@@ -265,6 +265,6 @@ test('without the network the place is kept, and a finished evening can continue
   await page.goto('/');
   await button(page, /^Do more, \d+ min/).click();
   await expect(bar).toContainText(/\d+ min left/);
-  await expect(bar.getByRole('button', { name: /^(Next step|Skip (lesson|answer))/ })).toBeVisible();
+  await expect(bar.getByRole('button', { name: /^Skip (cards|lesson|answer)/ })).toBeVisible();
   await page.context().close();
 });

@@ -66,7 +66,7 @@ test('one press shows the hour, its screens fit it, and it ends on tonight’s m
     // The learner reads only the sheet's first page, which has a test of its own.
     if (path !== '/cheat-sheet') expect.soft(taken, path).toBeLessThan(minutes + 1);
     await page.locator('[data-step-end]').getByRole('button').click();
-    await page.waitForURL((url) => !isOwnAddress(url.pathname, path));
+    await page.waitForURL((url) => !isOwnAddress(url.pathname, path) && url.search !== '?misses');
   }
   expect(paths.slice(-5)).toEqual(['/practice/which-lock/build', '/wizard', '/quiz', '/review', '/cheat-sheet']);
   await expect(page.getByRole('heading', { level: 1, name: 'Done for tonight' })).toBeVisible();

@@ -14,7 +14,7 @@ import { mistakesOf } from './waiting-cards.ts';
 
 /** The time to ask again what a learner misses who gets one answer in four wrong. */
 const shareForMisses = 1 / 15;
-/** Earlier mistakes beyond this share wait for the morning. */
+/** Earlier mistakes get up to this share before any part of a longer sitting. */
 const maxShareForEarlierMisses = 1 / 5;
 /** What belongs to a longer sitting may fill this one only up to this share, so that it has slack too. */
 const maxShareWhenFilled = 0.9;
@@ -22,7 +22,8 @@ const breakMinutes = 5;
 /** A break needs this much work on either side. */
 const minMinutesAroundBreak = 30;
 
-const idsOf = (cards: readonly PlanCard[]): readonly string[] => cards.map(({ id }) => id);
+/** A miss of today may be about a chapter that the sitting is still to teach, so it waits for the end. */
+const earlierMistakes = (progress: Progress): readonly PlanCard[] => mistakesOf(progress).filter(({ first }) => !first);
 
 /** A question that was answered on an earlier day is said again, unless it is ready. */
 function answerStep({ questions, today }: Progress, id: string, read: ReadonlySet<string>): Step | undefined {
@@ -62,13 +63,16 @@ function stepOf(part: SittingPart, length: number, progress: Progress, read: Rea
   }
 }
 
-/** The parts that fit beside the `others`: those of the shortest sitting first, and then those of each longer one. */
-function listedSteps(progress: Progress, minutes: number, others: readonly Step[]): readonly Step[] {
+/** The minutes for a sitting's own parts, and those that it may fill with parts of a longer one. */
+type Rooms = { readonly own: number; readonly longer: number };
+
+/** The parts that fit: those of the shortest sitting first, and then those of each longer one. */
+function listedSteps(progress: Progress, minutes: number, rooms: Rooms): readonly Step[] {
   let chosen: readonly (Step | undefined)[] = progress.sitting.map(() => undefined);
   const stepsIn = (some: typeof chosen): readonly Step[] => some.filter((step) => step !== undefined);
   for (const length of sittingLengths) {
     const isLonger = length > Math.max(minutes, sittingLengths[0]);
-    const room = (isLonger ? minutes * maxShareWhenFilled : minutes) - minutesOf(others);
+    const room = isLonger ? rooms.longer : rooms.own;
     let isFull = false;
     for (const [at, part] of progress.sitting.entries()) {
       const step = stepOf(part, length, progress, new Set(keysReadIn(stepsIn(chosen.slice(0, at)))));
@@ -84,26 +88,29 @@ function listedSteps(progress: Progress, minutes: number, others: readonly Step[
   return steps.filter(({ kind }, at) => kind !== 'break' || minutesAround(at) >= minMinutesAroundBreak);
 }
 
-const cardStep = (cards: readonly PlanCard[]): readonly Step[] =>
-  cards.length > 0 ? [{ kind: 'cards', cards: idsOf(cards), minutes: wholeMinutes(secondsOfAll(cards) / 60) }] : [];
+/** The open mistakes of earlier days, and then the cards that gain most by `morning` from one more look. */
+function openingOf(progress: Progress, minutes: number, morning: number): readonly Step[] {
+  const { cards, today, now } = progress;
+  const begun = fadedCards(cards, today, morning).filter(({ isMistake }) => !isMistake);
+  const asked = cardsWithin([...earlierMistakes(progress), ...mostUsefulFirst(begun, now, morning)], 60 * minutes);
+  const taken = Math.min(minutes, wholeMinutes(secondsOfAll(asked) / 60));
+  return asked.length > 0 && taken > 0 ? [{ kind: 'cards', cards: asked.map(({ id }) => id), minutes: taken }] : [];
+}
 
 /** `isExtra`: the learner has finished a sitting and asks for more. Cards must be known by `morning`. */
 export function sittingOf(progress: Progress, minutes: number, morning: number, isExtra = false): readonly Step[] {
-  const { cards, today, now, hadSheet } = progress;
-  const mistakes = cardsWithin(mistakesOf(progress), 60 * minutes * maxShareForEarlierMisses);
-  // A miss of today may be about a chapter that the sitting is still to teach, so it waits for the end.
-  const todays = mistakes.filter(({ first }) => first);
-  const older = mistakes.filter(({ first }) => !first);
-  const forMisses = wholeMinutes(minutes * shareForMisses + secondsOfAll(todays) / 60);
+  const wanted = Math.min(secondsOfAll(earlierMistakes(progress)) / 60, minutes * maxShareForEarlierMisses);
+  // Earlier mistakes always get a minute. It comes from tonight's misses, so that a full sitting keeps all its parts.
+  const lent = Number(wanted > 0);
+  const forMisses = Math.max(1, wholeMinutes(minutes * shareForMisses) - lent);
   const ending: readonly Step[] = [
-    { kind: 'cards', cards: idsOf(todays), isMisses: true, minutes: forMisses },
-    ...(isExtra && hadSheet ? [] : [{ kind: 'sheet', minutes: minutesForFirstPage } as const]),
+    { kind: 'cards', cards: [], isMisses: true, minutes: forMisses },
+    ...(isExtra && progress.hadSheet ? [] : [{ kind: 'sheet', minutes: minutesForFirstPage } as const]),
   ];
-  const listed = listedSteps(progress, minutes, [...cardStep(older), ...ending]);
-  // The minutes that are still free go to the cards of earlier days that gain most from one more look.
-  const free = Math.floor(minutes * maxShareWhenFilled) - minutesOf([...cardStep(older), ...listed, ...ending]);
-  const begun = fadedCards(cards, today, morning).filter(({ isMistake }) => !isMistake);
-  const fading = free > 1 ? cardsWithin(mostUsefulFirst(begun, now, morning), 60 * (free - 1)) : [];
-  const steps = [...cardStep([...older, ...fading]), ...listed];
+  const left = minutes - minutesOf(ending);
+  const filled = Math.floor(minutes * maxShareWhenFilled) - minutesOf(ending);
+  const listed = listedSteps(progress, minutes, { own: left - lent, longer: filled - wanted });
+  const forCards = Math.min(left - minutesOf(listed), Math.max(filled - minutesOf(listed), Math.ceil(wanted)));
+  const steps = [...openingOf(progress, forCards, morning), ...listed];
   return isExtra && steps.length === 0 ? [] : [...steps, ...ending];
 }

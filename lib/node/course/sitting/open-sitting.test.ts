@@ -89,6 +89,19 @@ test('the quiz has no half of a pair, and no question that a chapter has just as
   expect(sittingQuiz.filter((id) => quizById(id).quiz.pair)).toEqual([]);
 });
 
+test.each([true, false])('mistakes take no part away from a full half hour; made today: %s', (first) => {
+  const cards = ['recall-redlock', 'pauses-gap', 'fencing-who-checks', 'fencing-seal'].map((id) => ({
+    id,
+    depth: 'mid',
+    memory: null,
+    isMistake: true,
+    first,
+  }));
+  const steps = sittingFor(30, { cards });
+  expect(namesOf(steps)).toEqual([...(first ? [] : ['cards']), ...namesOf(sittingFor(30))]);
+  expect(minutesOf(steps)).toBe(30);
+});
+
 test('what was done is skipped, and its minutes go to what a longer sitting has next', () => {
   const steps = sittingFor(60, {
     read: ['seat-14a', 'redis', 'fencing'].flatMap(coreOf),

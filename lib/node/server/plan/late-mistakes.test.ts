@@ -5,13 +5,14 @@ import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { addDays, dayAt } from '#lib/day.ts';
 import { transact } from '#lib/node/store/database.ts';
+import { findSettings } from '#lib/node/store/plans.ts';
 import { currentStep } from '#lib/plan/shown.ts';
 import { appendEvent, bringMissedCards } from '../cards/reviews.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { loadDeck } from './due-cards.ts';
 import { endStepAt } from './end-step.fixture.ts';
 import { storeSettings } from './plan.ts';
-import { loadTonight, runningEvening, startTonight } from './tonight.ts';
+import { loadTonight, missesHref, replanTonight, runningEvening, startTonight } from './tonight.ts';
 
 const zone = 'Europe/Berlin';
 const start = Date.UTC(2027, 2, 2, 19);
@@ -63,11 +64,24 @@ test('it asks what was missed before and during the sitting, once each, and then
   expect(await current(user)).toBe('Cheat sheet');
 });
 
+test('it keeps the misses when the length of the sitting is changed', async () => {
+  const user = await site.newUser();
+  await sit(user);
+  await grade(user, 'recall-fencing-token', 1, minute(2));
+  await storeSettings(user, { ...(await findSettings(user))!, minutes: 60 }, minute(3));
+  await replanTonight(user, minute(3), today);
+  await startTonight(user, minute(3), today);
+  await reachMisses(user);
+  expect(await missesHref(user, today)).toBe('/review');
+  expect(await asked(user)).toEqual(['recall-fencing-token']);
+});
+
 test('it stays ahead while nothing is missed, and is passed over if that remains so', async () => {
   const user = await site.newUser();
   await sit(user);
   expect((await runningEvening(user, today))!.steps.at(-2)).toMatchObject({ state: 'open', minutes: 2 });
   await reachMisses(user);
+  expect(await missesHref(user, today)).toBe('/cheat-sheet');
   expect(await current(user)).toBe('Cheat sheet');
 });
 

@@ -9,7 +9,7 @@ import { courseCardById } from '#lib/node/course/misses/question-cards.ts';
 import { findStates, unstarted } from '#lib/node/store/card-states.ts';
 import type { Owner } from '#lib/node/store/database.ts';
 import { findLogs } from '#lib/node/store/review-log.ts';
-import { type EveningNow, isOpen } from '#lib/plan/evening-now.ts';
+import { type EveningNow, isOpen, type StepNow } from '#lib/plan/evening-now.ts';
 import { wholeMinutes } from '#lib/plan/minutes.ts';
 import { readActivity, readMistakes } from '../request/reads.ts';
 
@@ -63,22 +63,25 @@ async function afterFirstMisses(owner: Owner, ids: readonly string[], start: num
   return Math.max(start, ...firsts.map((at) => at + 1));
 }
 
+const isMissesStep = ({ step }: StepNow): boolean => step.kind === 'cards' && step.isMisses === true;
+
 /** A sitting's step for its misses has them all. It is over once it is reached and none is left. */
 export async function withTonightsMisses(owner: Owner, day: Day, evening: EveningNow): Promise<EveningNow> {
   const { steps, startedAt } = evening;
-  const at = steps.findIndex((one) => one.step.kind === 'cards' && one.step.isMisses && isOpen(one));
+  const at = steps.findIndex((one) => isMissesStep(one) && isOpen(one));
   const now = steps[at];
   if (now?.step.kind !== 'cards') return evening;
   const { step } = now;
-  const start = step.since ?? startedAt;
+  // The first such step also has what was missed before the sitting began, or before its length was changed.
+  const isFirst = !steps.some((one) => isMissesStep(one) && one.state === 'done');
+  const start = isFirst ? day.start : (step.since ?? startedAt);
   const missedAt = new Map(await missedSince(owner, day, start));
-  const added = [...missedAt.keys()].filter((id) => !step.cards.includes(id));
-  const since = await afterFirstMisses(owner, added, start);
-  const states = await findStates(owner, added);
-  const isWaiting = (id: string): boolean =>
-    !isFinished({ ...(states.get(id) ?? unstarted), missedAt: missedAt.get(id) }, since);
-  const cards = [...step.cards, ...added];
-  const cardsLeft = [...now.cardsLeft, ...added.filter(isWaiting)];
+  const cards = [...missedAt.keys()];
+  const since = await afterFirstMisses(owner, cards, start);
+  const states = await findStates(owner, cards);
+  const cardsLeft = cards.filter(
+    (id) => !isFinished({ ...(states.get(id) ?? unstarted), missedAt: missedAt.get(id) }, since),
+  );
   const isReached = !steps.slice(0, at).some(isOpen);
   // A mistake after the cheat sheet waits for the morning.
   const isPassed = at + 1 < steps.length && !isOpen(steps[at + 1]!);

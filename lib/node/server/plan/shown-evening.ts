@@ -10,7 +10,7 @@ import { questionById } from '#lib/node/course/practice/questions.ts';
 import type { EveningNow, StepNow } from '#lib/plan/evening-now.ts';
 import { minutesForFirstPage } from '#lib/plan/sheet-minutes.ts';
 import type { ShownEvening, ShownStep } from '#lib/plan/shown.ts';
-import { closingQuiz, intro, type Step, summary, type Weakness } from '#lib/plan/types.ts';
+import { cardsIn, closingQuiz, intro, type Step, summary, type Weakness } from '#lib/plan/types.ts';
 import { puzzleListHref } from '#lib/puzzles/listed.ts';
 import { retryAddress, usualRound } from '#lib/quiz/address.ts';
 import { tasksOf } from './task.ts';
@@ -35,7 +35,12 @@ const pages = {
   break: { name: 'Break', href: '/plan/break', title: 'Take a break', about: '' },
 } as const;
 
-const misses = { id: '', name: 'Your misses', about: 'All that you get wrong tonight, once more.', href: '/review' };
+const misses = {
+  id: '',
+  name: 'Your misses',
+  about: 'All that you get wrong tonight, once more.',
+  href: '/review?misses',
+};
 
 function lessonWords({ slug, passages }: Extract<Step, { kind: 'lesson' }>, isDone: boolean): Words {
   const lesson = lessonBySlug(slugNow(slug));
@@ -49,10 +54,12 @@ function lessonWords({ slug, passages }: Extract<Step, { kind: 'lesson' }>, isDo
   return { ...page, title: `${isFirst || isDone ? 'Read' : 'Continue'} “${name}”`, about: about ?? '' };
 }
 
-function wordsOf({ step, state, cardsLeft }: StepNow): Words {
+function wordsOf({ step, state, cardsLeft, widened }: StepNow): Words {
   const isDone = state === 'done';
   switch (step.kind) {
     case 'cards': {
+      if (step.isMisses && isDone && widened && cardsIn([widened]).length === 0)
+        return { ...misses, title: 'No misses to go over' };
       if (step.isMisses) return { ...misses, title: `${isDone ? 'Went' : 'Go'} over your misses` };
       const count = cardsOf(state === 'open' ? cardsLeft.length : step.cards.length);
       const verb = (step.areNew ? ['Learn', 'Learnt'] : ['Recall', 'Recalled'])[Number(isDone)];

@@ -138,6 +138,14 @@ export async function offeredSittings(userId: string, now: number, day: LocalDay
   });
 }
 
+/** Where a sitting's step for its misses leads. Without a miss that is the step after it, or home. */
+export async function missesHref(userId: string, day: Day): Promise<string> {
+  const running = await eveningNow(userId, day);
+  const at = running?.steps.findLastIndex(({ step }) => step.kind === 'cards' && step.isMisses) ?? -1;
+  if (!running || at < 0 || running.steps[at]!.cardsLeft.length > 0) return '/review';
+  return shownEvening(running, day).steps[at + 1]?.href ?? '/';
+}
+
 export async function runningEvening(userId: string, day: Day): Promise<ShownEvening | null> {
   const running = await eveningNow(userId, day);
   return running && shownEvening(running, day);
