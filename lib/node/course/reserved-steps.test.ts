@@ -53,9 +53,9 @@ describe('14 evenings of 25 minutes keep every core, four returns, the template,
   });
 
   // Each life has its own seed, and the levels take turns.
-  test.each(upTo(12))('without evening %i, and shorten one chapter at most, or none in the first six', (at) => {
+  test.each(upTo(12))('without evening %i, and also every chapter whole', (at) => {
     const steps = expectReserved({ ...fortnight, level: depths[at % 3], missed: [at], seed: at + 1 });
-    expect(shortenedIn(steps).length).toBeLessThanOrEqual(at < 6 ? 0 : 1);
+    expect(shortenedIn(steps)).toEqual([]);
     expect(firstAnswersIn(steps)).toEqual(expect.arrayContaining(chapterQuestions));
   });
 

@@ -436,7 +436,7 @@ test('evenings of 15 minutes stop at the break, and go on with the rest and the 
 test.each([
   [1, 2, []],
   [5, 8, ['scale']],
-  [8, 9, ['common-mistakes']],
+  [8, 9, ['scale', 'common-mistakes']],
 ])(
   'two missed evenings of twelve, %i and %i, cost the cores %j, and nine in ten cards of the others are recalled',
   (one, two, lost) => {
@@ -445,6 +445,7 @@ test.each([
     const cards = taught.flatMap(({ passages }) => passages.flatMap(({ isCore, cards }) => (isCore ? cards : [])));
     expect(cards.reduce((sum, id) => sum + lived.recallOf(id), 0) / cards.length).toBeGreaterThan(0.9);
     expect(lived.evenings.at(-1).plan.leftOut.lessons).toEqual(lost);
+    expect(stepsOf(lived).map(({ kind }) => kind)).toEqual(expect.arrayContaining(['template', 'wizard']));
     expect(namesIn(rehearsalsIn(stepsOf(lived)))).toEqual(expect.arrayContaining([...reservedQuestions]));
   },
 );

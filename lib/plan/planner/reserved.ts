@@ -90,7 +90,7 @@ const holds = ({ minutes, forCards }: EveningRoom, steps: readonly Step[]): bool
 export type FullSchedule = ChapterSchedule & { readonly placed: readonly ReservedStep[] };
 
 /** Adds each reserved step to the best evening that still has room for it. */
-export function withReserved(
+function placeInOrder(
   schedule: ChapterSchedule,
   reserved: readonly ReservedStep[],
   rooms: EveningCapacity,
@@ -107,4 +107,17 @@ export function withReserved(
     return true;
   });
   return { evenings, left: schedule.left, placed };
+}
+
+/** Returns choose their evenings first, unless all steps fit only if the returns take what the others leave. */
+export function withReserved(
+  schedule: ChapterSchedule,
+  reserved: readonly ReservedStep[],
+  rooms: EveningCapacity,
+): FullSchedule {
+  const byImportance = placeInOrder(schedule, reserved, rooms);
+  if (byImportance.placed.length === reserved.length) return byImportance;
+  const returnsLast = reserved.toSorted((one, two) => Number(isReturn(one.step)) - Number(isReturn(two.step)));
+  const other = placeInOrder(schedule, returnsLast, rooms);
+  return other.placed.length === reserved.length ? other : byImportance;
 }
