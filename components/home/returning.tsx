@@ -6,7 +6,7 @@ import { PageHeader } from '#components/ui/page-header.tsx';
 import { mockStep, type NextChapter, type NextStep } from '#lib/plan/progress/next-steps.ts';
 import type { InterviewOutcome } from '#lib/plan/types.ts';
 import { LinkRows } from './link-rows.tsx';
-import { HomeLinks, SittingLink } from './plan-links.tsx';
+import { HomeLinks } from './plan-links.tsx';
 
 const replies: Readonly<Record<InterviewOutcome, string>> = {
   well: 'Well done. ',
@@ -93,10 +93,7 @@ export function Returning({ chapter, steps, due, ended }: Props): ReactNode {
         <MainStep title={ended ? 'Your plan has ended' : 'Keep going'} step={main} />
       )}
       {others.length > 0 && <LinkRows label="Also to continue" links={others} />}
-      <HomeLinks>
-        {!isResting && <Anchor href="/plan">Plan for an interview</Anchor>}
-        <SittingLink />
-      </HomeLinks>
+      <HomeLinks>{!isResting && <Anchor href="/plan">Plan for an interview</Anchor>}</HomeLinks>
     </>
   );
 }

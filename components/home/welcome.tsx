@@ -18,6 +18,12 @@ const journeys = [
 
 const progress = { href: '/progress', action: 'Progress', why: 'Each chapter, and your open mistakes.' };
 
+const Tomorrow = (): ReactNode => (
+  <p className="-mb-2.5 text-[0.9375rem] *:inline-block *:py-2.5 sm:mt-2 sm:text-base">
+    <SittingLink />
+  </p>
+);
+
 function Introduction(): ReactNode {
   return (
     <header>
@@ -38,9 +44,7 @@ function Introduction(): ReactNode {
           Demos
         </HoverPrefetchLink>
       </p>
-      <p className="-mb-2.5 text-[0.9375rem] *:inline-block *:py-2.5 sm:mt-2 sm:text-base">
-        <SittingLink />
-      </p>
+      <Tomorrow />
     </header>
   );
 }
@@ -56,7 +60,10 @@ export function Welcome({ fence, children, ...minute }: Props): ReactNode {
     return (
       <article className="page page-wide grid grid-cols-1 gap-x-16 gap-y-1 lg:grid-cols-[6fr_5fr] lg:gap-y-10">
         <div className="min-w-0">{children}</div>
-        <div className="max-w-[30rem] max-lg:mb-7">{fence}</div>
+        <div className="max-w-[30rem] max-lg:mb-7">
+          {fence}
+          <Tomorrow />
+        </div>
         <div className="col-span-full *:gap-x-8 lg:*:grid lg:*:grid-cols-4">
           <LinkRows label="Or go your own way" links={journeys} />
         </div>
@@ -67,7 +74,14 @@ export function Welcome({ fence, children, ...minute }: Props): ReactNode {
       data-newcomer={isNew || undefined}
       className="page page-wide grid gap-x-16 gap-y-8 max-sm:data-newcomer:gap-y-3 max-sm:data-newcomer:pt-3 lg:grid-cols-[5fr_6fr] lg:grid-rows-[auto_1fr] lg:gap-y-10"
     >
-      {isNew ? <Introduction /> : <div className="min-w-0">{children}</div>}
+      {isNew ? (
+        <Introduction />
+      ) : (
+        <div className="min-w-0">
+          {children}
+          <Tomorrow />
+        </div>
+      )}
       <div className="min-w-0 lg:row-span-2 lg:pt-2" onFocusCapture={() => setHeld({ isNew })}>
         <FirstMinute {...minute} />
       </div>
