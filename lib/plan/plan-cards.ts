@@ -27,6 +27,7 @@ export function planCards(
       depth: entry.card.depth,
       memory: isUntouched(entry.memory) ? null : entry.memory,
       ...(entry.card.extraSeconds ? { extraSeconds: entry.card.extraSeconds } : {}),
+      ...(entry.card.picture ? { picture: entry.card.picture } : {}),
       ...(isOwnId(entry.card.id) || !lessonsOfPath.includes(entry.card.lesson) ? { extra: true } : {}),
       importance: importanceOf(entry.card, learner),
       ...(mistakes.has(entry) ? { isMistake: true } : {}),

@@ -112,6 +112,7 @@ export type PlanCard = {
   readonly extra?: boolean;
   /** For a long own card: how much longer it takes than an ordinary one. */
   readonly extraSeconds?: number;
+  readonly picture?: string;
 };
 
 /** What a learner has left to do, at any level. The browser plans with it while they choose their settings. */

@@ -9,9 +9,15 @@ export const secondsKnown = 15;
 /** The first grade of a new card, which takes longer to read. Repetitions on the same evening count as seen before. */
 export const secondsNew = 30;
 
+/** Another look at the picture of a card's answer. */
+const secondsForPicture = 3;
+
 /** One grade. A missed question is never new to the learner, and its extra time already covers reading all of it. */
-export const secondsToGrade = ({ id, extraSeconds = 0 }: Pick<Card, 'id' | 'extraSeconds'>, isNew: boolean): number =>
-  (isNew && !isQuestionId(id) ? secondsNew : secondsKnown) + extraSeconds;
+export function secondsToGrade(card: Pick<Card, 'id' | 'extraSeconds' | 'picture'>, isNew: boolean): number {
+  const { id, extraSeconds = 0, picture } = card;
+  if (isQuestionId(id)) return secondsKnown + extraSeconds;
+  return (isNew ? secondsNew : secondsKnown + (picture ? secondsForPicture : 0)) + extraSeconds;
+}
 
 /** What the question of a missed point adds on average. A forecast cannot know which points will be missed. */
 export const extraSecondsOfPoint = 22;

@@ -7,7 +7,10 @@ import { type Memory, retrievability } from './schedule.ts';
 
 /** What the choice of tonight's cards needs to know about one card. Times before today may be left out. */
 export type DeckEntry = {
-  readonly card: Pick<Card, 'id' | 'lesson' | 'depth' | 'core' | 'practice' | 'siblingKey' | 'extraSeconds'>;
+  readonly card: Pick<
+    Card,
+    'id' | 'lesson' | 'depth' | 'core' | 'practice' | 'siblingKey' | 'extraSeconds' | 'picture'
+  >;
   readonly memory: Memory | null;
   readonly aside?: boolean | undefined;
   /** The time of its first grade. */
