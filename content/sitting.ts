@@ -1,7 +1,7 @@
 // The sitting for an interview tomorrow, in order. `from` is the length of the shortest sitting that has a part. A
 // shorter one takes it only for the minutes that the learner's earlier work has freed.
 import type { SittingLength } from '#lib/plan/settings.ts';
-import { summary } from '#lib/plan/types.ts';
+import { intro, summary } from '#lib/plan/types.ts';
 
 /** Stands for all sections of a chapter's core. */
 export const core = 'core';
@@ -25,7 +25,10 @@ export const sitting: readonly PlannedPart[] = [
   { from: 180, answer: 'redis-lock' },
   { lesson: 'fencing', sections: { 30: [core], 120: ['what-fencing-does-not-fix'] } },
   { from: 180, answer: 'long-job' },
-  { lesson: 'redlock-debate', sections: { 30: ['what-redlock-is', summary], 60: [core] } },
+  {
+    lesson: 'redlock-debate',
+    sections: { 30: [intro, 'one-lock-granted-twice', 'what-redlock-is', summary], 60: [core] },
+  },
   // The hour has no chapter on retries, so this section explains the idempotency key and the queue.
   { lesson: 'common-mistakes', sections: { 30: [summary], 60: ['locks-solve-all-concurrency-problems'], 120: [core] } },
   { from: 120, play: 'break' },
@@ -33,11 +36,12 @@ export const sitting: readonly PlannedPart[] = [
   {
     lesson: 'trade-offs',
     sections: {
-      30: ['which-one-to-choose', summary],
+      30: [summary],
       60: [
         'how-each-takes-the-lock',
         'four-properties-of-a-good-lock',
         'latency-throughput-and-cost',
+        'which-one-to-choose',
         'several-regions',
       ],
       120: [core],
@@ -52,7 +56,7 @@ export const sitting: readonly PlannedPart[] = [
       'fencing#what-the-resource-must-do',
       'fencing#when-the-old-write-arrives-first',
       `redlock-debate#${summary}`,
-      'trade-offs#which-one-to-choose',
+      `trade-offs#${summary}`,
     ],
   },
   { lesson: 'sql', sections: { 120: [core] } },

@@ -36,6 +36,7 @@ CREATE TABLE IF NOT EXISTS "User" (
     "createdAt" DATETIME NOT NULL DEFAULT CURRENT_TIMESTAMP
 , "sessionVersion" INTEGER NOT NULL DEFAULT 0, "resetHash" TEXT, "resetUntil" DATETIME, "movesTo" TEXT, "modelConsent" TEXT);
 INSERT INTO User VALUES('4a5f79d8-e029-46f8-9bfd-2ec92730de37',NULL,NULL,NULL,'2027-01-03T15:01:58.481+00:00',0,NULL,NULL,NULL,NULL);
+INSERT INTO User VALUES('b4838832-d596-478c-b57a-afa53d9e5d75',NULL,NULL,NULL,'2027-01-03T15:32:18.476+00:00',0,NULL,NULL,NULL,NULL);
 CREATE TABLE IF NOT EXISTS "OAuthAccount" (
     "provider" TEXT NOT NULL,
     "providerAccountId" TEXT NOT NULL,
@@ -131,6 +132,7 @@ CREATE TABLE IF NOT EXISTS "Plan" (
     CONSTRAINT "Plan_userId_fkey" FOREIGN KEY ("userId") REFERENCES "User" ("id") ON DELETE CASCADE ON UPDATE CASCADE
 );
 INSERT INTO "Plan" VALUES('4a5f79d8-e029-46f8-9bfd-2ec92730de37','2027-01-04',120,'senior','[]','UTC','2027-01-03T15:01:58.498+00:00',NULL,'2027-01-03',NULL);
+INSERT INTO "Plan" VALUES('b4838832-d596-478c-b57a-afa53d9e5d75','2027-01-04',120,'senior','[]','UTC','2027-01-03T15:32:18.502+00:00',NULL,'2027-01-03',NULL);
 CREATE TABLE IF NOT EXISTS "Evening" (
     "userId" TEXT NOT NULL,
     "date" TEXT NOT NULL,
@@ -142,6 +144,7 @@ CREATE TABLE IF NOT EXISTS "Evening" (
     CONSTRAINT "Evening_userId_fkey" FOREIGN KEY ("userId") REFERENCES "User" ("id") ON DELETE CASCADE ON UPDATE CASCADE
 );
 INSERT INTO Evening VALUES('4a5f79d8-e029-46f8-9bfd-2ec92730de37','2027-01-03','[{"minutes":9,"outcome":"moved","kind":"lesson","slug":"seat-14a","passages":["intro","the-race-in-four-steps","the-fix-check-and-write-in-one-step","when-there-is-no-row-yet","would-a-lock-work","holding-a-seat-during-checkout","taking-the-money"]},{"minutes":7,"outcome":"moved","kind":"answer","question":"booking"},{"minutes":7,"outcome":"moved","kind":"lesson","slug":"redis","passages":["intro","acquire","release-and-extend","too-short-or-too-long","when-the-work-takes-longer-than-the-lease","first-ask-what-it-is-for"]},{"minutes":8,"outcome":"moved","kind":"lesson","slug":"fencing","passages":["intro","a-paused-holder-wakes-up","why-checking-the-lease-cannot-close-the-gap","what-the-resource-must-do","the-check-and-where-the-number-comes-from","when-the-old-write-arrives-first","would-a-better-lock-help","claiming-a-job-from-a-table","what-fencing-does-not-fix"]},{"minutes":8,"outcome":"moved","kind":"lesson","slug":"redlock-debate","passages":["intro","one-lock-granted-twice","what-redlock-is","what-the-lock-is-for","tokens","clocks","summarising-the-debate","in-30-seconds"]},{"minutes":8,"outcome":"moved","kind":"lesson","slug":"common-mistakes","passages":["intro","just-use-redis-setnx","set-a-long-ttl-to-be-safe","locks-solve-all-concurrency-problems","how-to-improve-a-weak-answer","in-30-seconds"]},{"minutes":5,"kind":"break","outcome":"done"},{"minutes":1,"kind":"lesson","slug":"use-cases","passages":["in-30-seconds"]},{"minutes":8,"kind":"lesson","slug":"trade-offs","passages":["intro","five-locks-one-fault","how-each-takes-the-lock","four-properties-of-a-good-lock","latency-throughput-and-cost","which-one-to-choose","several-regions","in-30-seconds","how-to-say-it-in-the-interview"]},{"minutes":5,"kind":"template","question":"which-lock"},{"minutes":7,"kind":"lesson","slug":"sql","passages":["intro","a-transaction-is-not-enough","lock-the-row","two-rows-two-orders","optimistic-or-pessimistic-locking","which-of-the-two"]},{"minutes":6,"kind":"lesson","slug":"idempotency","passages":["intro","a-timeout-means-unknown","make-the-retry-harmless","the-card-was-charged-and-then-you-crashed"]},{"minutes":3,"kind":"wizard"},{"minutes":3,"kind":"quiz","questions":["redis-quiz-after-crash","seat-14a-quiz-name","redlock-debate-quiz-proof","fencing-quiz-count","redis-quiz-host-name","redlock-quiz-counter","jepsen-etcd-quiz-safest"]},{"minutes":7,"kind":"answer","question":"which-lock"},{"minutes":12,"kind":"mock"},{"minutes":8,"kind":"cards","cards":[],"isMisses":true},{"minutes":4,"kind":"sheet"}]','2027-01-03T15:01:58.498+00:00',NULL);
+INSERT INTO Evening VALUES('b4838832-d596-478c-b57a-afa53d9e5d75','2027-01-03','[{"minutes":9,"outcome":"moved","kind":"lesson","slug":"seat-14a","passages":["intro","the-race-in-four-steps","the-fix-check-and-write-in-one-step","when-there-is-no-row-yet","would-a-lock-work","holding-a-seat-during-checkout","taking-the-money"]},{"minutes":7,"outcome":"moved","kind":"answer","question":"booking"},{"minutes":7,"outcome":"moved","kind":"lesson","slug":"redis","passages":["intro","acquire","release-and-extend","too-short-or-too-long","when-the-work-takes-longer-than-the-lease","first-ask-what-it-is-for"]},{"minutes":8,"outcome":"moved","kind":"lesson","slug":"fencing","passages":["intro","a-paused-holder-wakes-up","why-checking-the-lease-cannot-close-the-gap","what-the-resource-must-do","the-check-and-where-the-number-comes-from","when-the-old-write-arrives-first","would-a-better-lock-help","claiming-a-job-from-a-table","what-fencing-does-not-fix"]},{"minutes":8,"outcome":"moved","kind":"lesson","slug":"redlock-debate","passages":["intro","one-lock-granted-twice","what-redlock-is","what-the-lock-is-for","tokens","clocks","summarising-the-debate","in-30-seconds"]},{"minutes":8,"outcome":"moved","kind":"lesson","slug":"common-mistakes","passages":["intro","just-use-redis-setnx","set-a-long-ttl-to-be-safe","locks-solve-all-concurrency-problems","how-to-improve-a-weak-answer","in-30-seconds"]},{"minutes":5,"kind":"break","outcome":"done"},{"minutes":1,"kind":"lesson","slug":"use-cases","passages":["in-30-seconds"]},{"minutes":8,"kind":"lesson","slug":"trade-offs","passages":["intro","five-locks-one-fault","how-each-takes-the-lock","four-properties-of-a-good-lock","latency-throughput-and-cost","which-one-to-choose","several-regions","in-30-seconds","how-to-say-it-in-the-interview"]},{"minutes":5,"kind":"template","question":"which-lock"},{"minutes":7,"kind":"lesson","slug":"sql","passages":["intro","a-transaction-is-not-enough","lock-the-row","two-rows-two-orders","optimistic-or-pessimistic-locking","which-of-the-two"]},{"minutes":6,"kind":"lesson","slug":"idempotency","passages":["intro","a-timeout-means-unknown","make-the-retry-harmless","the-card-was-charged-and-then-you-crashed"]},{"minutes":3,"kind":"wizard"},{"minutes":3,"kind":"quiz","questions":["redis-quiz-after-crash","seat-14a-quiz-name","redlock-debate-quiz-proof","fencing-quiz-count","redis-quiz-host-name","redlock-quiz-counter","jepsen-etcd-quiz-safest"]},{"minutes":7,"kind":"answer","question":"which-lock"},{"minutes":12,"kind":"mock"},{"minutes":8,"kind":"cards","cards":[],"isMisses":true},{"minutes":4,"kind":"sheet"}]','2027-01-03T15:32:18.502+00:00',NULL);
 CREATE TABLE IF NOT EXISTS "RuleChange" (
     "name" TEXT NOT NULL PRIMARY KEY,
     "since" DATETIME NOT NULL
@@ -207,7 +210,7 @@ CREATE TABLE IF NOT EXISTS "Throttle" (
     "tries" TEXT NOT NULL,
     "until" DATETIME NOT NULL
 );
-INSERT INTO Throttle VALUES('5auUXbvzNwPTUScxY4VmvacPRHiOHtbFDFsGu7BjpeM','[1798988518450]','2027-01-03T16:01:58.450+00:00');
+INSERT INTO Throttle VALUES('5auUXbvzNwPTUScxY4VmvacPRHiOHtbFDFsGu7BjpeM','[1798988518450,1798990338433]','2027-01-03T16:32:18.433+00:00');
 CREATE TABLE IF NOT EXISTS "PassedModel" (
     "id" TEXT NOT NULL PRIMARY KEY,
     "at" DATETIME NOT NULL
@@ -235,6 +238,7 @@ CREATE TABLE IF NOT EXISTS "Device" (
     CONSTRAINT "Device_ownerId_fkey" FOREIGN KEY ("ownerId") REFERENCES "User" ("id") ON DELETE CASCADE ON UPDATE CASCADE
 );
 INSERT INTO Device VALUES('ixpgXACd9YdVxSZZ','4a5f79d8-e029-46f8-9bfd-2ec92730de37',0);
+INSERT INTO Device VALUES('zl-SOsQX0v-M7yde','b4838832-d596-478c-b57a-afa53d9e5d75',0);
 CREATE UNIQUE INDEX "User_email_key" ON "User"("email");
 CREATE INDEX "OAuthAccount_userId_idx" ON "OAuthAccount"("userId");
 CREATE INDEX "ReviewLog_userId_at_idx" ON "ReviewLog"("userId", "at");

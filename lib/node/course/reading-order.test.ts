@@ -2,7 +2,8 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest';
 import { mainLessons, standaloneChapters } from '#content/path.ts';
-import { keysReadIn, passageKey } from '#lib/plan/types.ts';
+import { sittingsOffered } from '#lib/plan/settings.ts';
+import { keysReadIn, passageKey, summary } from '#lib/plan/types.ts';
 import { live } from './learner.fixture.ts';
 import { lessonBySlug } from './lessons.ts';
 import { attributes, lineOf, type MdxNode, plainText } from './mdx/mdx.ts';
@@ -54,6 +55,7 @@ const bookOf = (keys) => keys.flatMap((key) => pieces.filter((piece) => piece.ke
 const uses: Readonly<Record<string, RegExp>> = {
   hold: /\b(?:a|the|her|his|its) «?hold\b|\b(?:expired|seat) holds?\b/i,
   atomic: /\batomic/i,
+  deadlock: /\bdeadlocks?\b(?! freedom)/i,
   authorise: /\bauthoris/i,
   idempotent: /\bidempotent/i,
   acknowledge: /\backnowledg/i,
@@ -84,13 +86,21 @@ const terms = [...new Set(pieces.flatMap((piece) => piece.terms))];
 
 test('each term is defined once, except where a chapter can be read alone', () => {
   const defined = pieces.flatMap((piece) => (standaloneChapters.includes(piece.slug) ? [] : piece.terms));
-  // A plan of a few evenings reads about fencing before retries, so both chapters explain this one.
-  expect(defined.filter((term, at) => defined.indexOf(term) !== at)).toEqual(['idempotency key']);
+  // Half an hour starts with Redis and skips the race, and a plan of a few evenings reads about fencing before retries.
+  expect(defined.filter((term, at) => defined.indexOf(term) !== at)).toEqual([
+    'distributed lock',
+    'atomic',
+    'conditional update',
+    'idempotency key',
+  ]);
 });
 
 function planOf(days, minutes, missed = []) {
   const { evenings } = live({ days, minutes, missed, level: 'senior' });
-  const book = bookOf(keysReadIn(evenings.flatMap(({ plan }) => plan.tonight)));
+  const read = keysReadIn(evenings.flatMap(({ plan }) => plan.tonight));
+  // A sitting deals some summaries without their chapters. They name terms as a table of contents does.
+  const isLoneSummary = (key) => key.endsWith(summary) && !coreOf(key.split('#')[0]).every((one) => read.includes(one));
+  const book = bookOf(read.filter((key) => days > 1 || !isLoneSummary(key)));
   return [`${days} evenings of ${minutes} minutes, ${missed.length} missed`, book];
 }
 
@@ -99,6 +109,7 @@ describe.each([
   ['the evenings', bookOf(mainLessons.flatMap(dealtOf))],
   ['the cores alone', bookOf(mainLessons.flatMap(coreOf))],
   ...[1, 2, 3, 4, 5, 7, 10, 12, 14].flatMap((days) => [15, 25, 45].map((minutes) => planOf(days, minutes))),
+  ...sittingsOffered.map((minutes) => planOf(1, minutes)),
   planOf(14, 25, [3]),
   planOf(14, 25, [5, 8]),
 ])('in %s', (_, book) => {

@@ -70,18 +70,14 @@ type Rooms = { readonly own: number; readonly longer: number };
 function listedSteps(progress: Progress, minutes: number, rooms: Rooms): readonly Step[] {
   let chosen: readonly (Step | undefined)[] = progress.sitting.map(() => undefined);
   const stepsIn = (some: typeof chosen): readonly Step[] => some.filter((step) => step !== undefined);
-  for (const length of sittingLengths) {
+  const parts = [...progress.sitting.entries()];
+  for (const [length, at, part] of sittingLengths.flatMap((one) => parts.map((entry) => [one, ...entry] as const))) {
     const isLonger = length > Math.max(minutes, sittingLengths[0]);
-    const room = isLonger ? rooms.longer : rooms.own;
-    let isFull = false;
-    for (const [at, part] of progress.sitting.entries()) {
-      const step = stepOf(part, length, progress, new Set(keysReadIn(stepsIn(chosen.slice(0, at)))));
-      if (!step || (isLonger && step.kind === 'break')) continue;
-      if (minutesOf(stepsIn(chosen.with(at, step))) <= room) chosen = chosen.with(at, step);
-      else isFull = true;
-    }
-    // Otherwise a short part that is asked less would take the place of the one that did not fit.
-    if (isFull) break;
+    const step = stepOf(part, length, progress, new Set(keysReadIn(stepsIn(chosen.slice(0, at)))));
+    if (!step || (isLonger && step.kind === 'break')) continue;
+    // A part that does not fit ends the list, since later ones use its terms.
+    if (minutesOf(stepsIn(chosen.with(at, step))) > (isLonger ? rooms.longer : rooms.own)) break;
+    chosen = chosen.with(at, step);
   }
   const steps = stepsIn(chosen);
   const minutesAround = (at: number): number => Math.min(minutesOf(steps.slice(0, at)), minutesOf(steps.slice(at + 1)));

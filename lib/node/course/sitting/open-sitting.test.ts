@@ -64,7 +64,7 @@ function askedBy(step, level) {
   if (step.kind !== 'answer' && step.kind !== 'template') return [];
   return questionById(step.question)
     .points.filter((point) => !isBeyond(point.level, level))
-    .map(({ section }) => passageAt(section).key.replace('summarising-the-debate', summary));
+    .map(({ section }) => passageAt(section).key.replace(/summarising-the-debate|which-one-to-choose/, summary));
 }
 
 describe.each(depths)('at the level %s', (level) => {
