@@ -147,7 +147,7 @@ test('a faulty answer comes with its flaw, also after an abandoned second try', 
 
 test.each([
   ['would-a-better-lock-help', 'Chubby'],
-  ['what-fencing-does-not-fix', 'checkpoint'],
+  ['what-fencing-does-not-fix', 'saved progress'],
 ])('after reading up to %s, the chapter’s sentence is the last one that was read', async (last, words) => {
   const anchors = lessonBySlug('fencing')!.passages.map(({ anchor }) => anchor);
   const passages = anchors.slice(0, anchors.indexOf(last) + 1);
