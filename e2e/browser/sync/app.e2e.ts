@@ -88,7 +88,7 @@ test('after one visit, all that “Ready offline” names works offline, and so 
   await gradeCard(page, 'knew');
   await leaveFor('/practice', 'Cheat sheet');
   await expect(page.getByRole('img', { name: /fencing token/ })).toBeVisible();
-  await expect(page.getByText('To see your open mistakes here, you need a connection.')).toBeVisible();
+  await expect(page.getByText('To see your mistakes here, you need a connection.')).toBeVisible();
   await expect(page.getByRole('heading', { name: 'Sell each seat once' })).toBeVisible();
   await leaveFor('/', 'Chapters and their demos');
   await expect(title(page)).toHaveText('Lessons');
