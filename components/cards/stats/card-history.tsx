@@ -5,10 +5,9 @@ import { counted, numberText, percent, shortDate } from '#components/ui/figures.
 import { ListHead } from '#components/ui/list/rows.tsx';
 import type { HistoryStep } from '#lib/cards/schedule/fold.ts';
 import { missedAtOf } from '#lib/cards/schedule/mistake.ts';
-import { type GradeNumber, grades, type Memory, retrievability } from '#lib/cards/schedule/schedule.ts';
+import { grades, type Memory, retrievability } from '#lib/cards/schedule/schedule.ts';
 import { intervalsOf } from '#lib/cards/stats/intervals.ts';
 import { dateAt, type LocalDay } from '#lib/day.ts';
-import { twoGrades } from '../card-keys.ts';
 import { Folded, Table } from './table.tsx';
 
 const unfolded = 12;
@@ -24,13 +23,9 @@ const eventNames = {
   undo: 'Undone',
 };
 
-/** As on the buttons. Only Anki's other two grades keep their names. */
-const gradeNameOf = (given: GradeNumber): string =>
-  twoGrades.find(({ grade }) => grade === given)?.words ?? grades[given - 1]!;
-
 function rowOf({ event }: HistoryStep, interval: string, today: LocalDay): readonly string[] {
   const day = shortDate(dateAt(event.at, today.zone), today.date);
-  return [day, event.kind === 'grade' ? gradeNameOf(event.grade) : eventNames[event.kind], interval];
+  return [day, event.kind === 'grade' ? grades[event.grade - 1]! : eventNames[event.kind], interval];
 }
 
 function summaryOf(memory: Memory | undefined, isMissed: boolean, now: number): string {

@@ -58,7 +58,7 @@ test('a learner reads their statistics on a phone, fits parameters, reviews with
   const [, cardId] = /"cardId":"([^"]+)"/.exec((await sent).postData()!)!;
   await allSent(page);
   await page.goto(`/review/cards/${cardId}`);
-  await expect(part('History').getByRole('row').nth(1)).toContainText(/I knew it\s*\d+ (day|month)/);
+  await expect(part('History').getByRole('row').nth(1)).toContainText(/Good\s*\d+ (day|month)/);
 
   await page.goto('/review/stats');
   await press('Go back to standard');
