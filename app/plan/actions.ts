@@ -12,7 +12,7 @@ import { action } from '#lib/node/server/session/action.ts';
 import { learnerDay, learnerZone } from '#lib/node/server/session/zone.ts';
 import { findSettings } from '#lib/node/store/plans.ts';
 import { dateFault, maxMinutes } from '#lib/plan/settings.ts';
-import { currentStep } from '#lib/plan/shown.ts';
+import { currentStep, type ShownEvening } from '#lib/plan/shown.ts';
 import { outcomes } from '#lib/plan/types.ts';
 
 const settings = z.strictObject({
@@ -75,6 +75,8 @@ export async function acceptOffer(_before: OfferReply | null, form: FormData): P
   return { kind: 'saved', message: `Your plan now has ${minutes} minutes an evening.` };
 }
 
+const openCurrentStep = (evening: ShownEvening): never => redirect(evening.steps[currentStep(evening)]?.href ?? '/');
+
 const runStart = action(
   z.strictObject({ mayAdd: z.boolean() }),
   async (viewer, input) => {
@@ -93,7 +95,7 @@ const runStart = action(
 export async function startEvening(form?: FormData): Promise<void> {
   const evening = await runStart({ mayAdd: !(form instanceof FormData && form.get('round') === 'current') });
   if (!evening || !('steps' in evening)) return;
-  redirect(evening.steps[currentStep(evening)]?.href ?? '/');
+  openCurrentStep(evening);
 }
 
 const runSitting = action(settings.omit({ kept: true }), async (viewer, input) => {
@@ -112,7 +114,7 @@ export async function startSitting(_before: PlanFault | null, form: FormData): P
   const wanted = { interview, minutes: Number(form.get('minutes')), level: form.get('level') };
   const result = await runSitting(wanted as Parameters<typeof runSitting>[0]);
   if (!('steps' in result)) return notUnderstood;
-  redirect(result.steps[currentStep(result)]?.href ?? '/');
+  return openCurrentStep(result);
 }
 
 const runEnd = action(

@@ -16,6 +16,7 @@ import { mainLessons } from '#content/path.ts';
 import { allExercises } from '#content/puzzles/exercises.ts';
 import { breakPuzzles, repairPuzzles } from '#content/puzzles/index.ts';
 import type { LocalDay } from '#lib/day.ts';
+import { counted } from '#lib/in-words.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { loadTonight, wholePlan } from '#lib/node/server/plan/tonight.ts';
 import { loadMarks } from '#lib/node/server/progress/chapters.ts';
@@ -27,7 +28,6 @@ import { readSettings } from '#lib/node/server/request/reads.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
 import { doneInWords } from '#lib/plan/posts.ts';
-import { countInWords } from '#lib/plan/progress/in-words.ts';
 import { type PlanDeadline, quizScoreOf, recallInWords } from '#lib/plan/progress/readiness.ts';
 import { isOneSitting } from '#lib/plan/settings.ts';
 import type { Evening } from '#lib/plan/types.ts';
@@ -131,8 +131,8 @@ function answersTitle({ rows, answered, ready, deadline }: Overview): string {
   const more = answered > ready ? `, ${answered - ready} more answered` : '';
   if (deadline === 'none')
     return `${ready} of ${rows.filter(({ question }) => question).length} questions ready${more}`;
-  if (ready > 0) return `${countInWords(ready, 'question')} ready${more}`;
-  return answered > 0 ? `${countInWords(answered, 'question')} answered` : 'Your answers';
+  if (ready > 0) return `${counted(ready, 'question')} ready${more}`;
+  return answered > 0 ? `${counted(answered, 'question')} answered` : 'Your answers';
 }
 
 const howToGetReady =

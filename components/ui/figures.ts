@@ -1,11 +1,7 @@
-// How statistics and reports write numbers and dates.
+// How statistics and reports write shares and dates.
 
-const numbers = new Intl.NumberFormat('en-GB');
 const dates = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short', timeZone: 'UTC' });
 
-export const numberText = (count: number): string => numbers.format(count);
-export const counted = (count: number, thing: string): string =>
-  `${numberText(count)} ${thing}${count === 1 ? '' : 's'}`;
 export const percent = (share: number): string => `${Math.round(share * 100)}%`;
 
 /** `15 Oct`, or in another year than today's `15 Oct 2025`. */

@@ -5,7 +5,7 @@ import { dayMs } from '#lib/time.ts';
 /** Asking, the conversation with its repair, and the report. A shorter evening has no mock. */
 export const mockMinutes = 12;
 
-const week = 7;
+export const week = 7;
 const hourMs = 3_600_000;
 /** An interview is expected at 9 in the morning. The learner's day begins at 4. */
 const afterDayStart = 5 * hourMs;

@@ -2,6 +2,7 @@
 // for.
 import { cardsOf } from '#lib/cards/card.ts';
 import { addDays, daysBetween } from '#lib/day.ts';
+import { listInWords } from '#lib/in-words.ts';
 import { type Cuts, type Evening, hasAllChapters, hasCuts, type Plan, type PlanSettings, type Step } from './types.ts';
 
 export type Post = {
@@ -112,9 +113,6 @@ export function fitInWords(cuts: Cuts): string {
 
 /** A sitting leaves out most chapters by design, and reads others in part, so it has no list of cuts. */
 export const sittingInWords = 'One sitting has what interviewers ask most, and leaves out the rest.';
-
-const listInWords = (parts: readonly string[]): string =>
-  parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
 
 /** `“Sagas”, “Redis” and 3 more`. A list of up to `max` titles is whole. */
 export function titlesInWords(ids: readonly string[], names: Names, max: number): string {

@@ -3,10 +3,10 @@
 import Link from 'next/link';
 import type { ChangeEvent, ReactNode } from 'react';
 import { Button, buttonClass } from '#components/ui/button.tsx';
-import { counted } from '#components/ui/figures.ts';
 import type { CardChoice } from '#lib/cards/deck/choice.ts';
 import { listAddress, studyAddress } from '#lib/cards/deck/choice-address.ts';
 import { exampleNote, type ImportChoices, type ImportReport } from '#lib/cards/import.ts';
+import { counted } from '#lib/in-words.ts';
 import { FormatFields } from './format-fields.tsx';
 import { Limits } from './limits.tsx';
 import { Counts, DifferenceList, LeftOutList, ProgressCounts, Samples } from './report.tsx';

@@ -1,10 +1,10 @@
 // The limits of an import, folded away until someone asks.
 
 import type { ReactNode } from 'react';
-import { counted } from '#components/ui/figures.ts';
 import { Fold } from '#components/ui/fold.tsx';
 import { maxMegabytes, maxReviews } from '#lib/cards/import.ts';
 import { maxOwnCards, maxSide } from '#lib/cards/own-card.ts';
+import { counted } from '#lib/in-words.ts';
 
 const limits = {
   'Anki file': `${maxMegabytes.file} MB, ${counted(maxReviews, 'review')}`,

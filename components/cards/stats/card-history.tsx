@@ -1,13 +1,14 @@
 // One card's history, newest first, under a line on how well the learner knows it now.
 
 import type { ReactNode } from 'react';
-import { counted, numberText, percent, shortDate } from '#components/ui/figures.ts';
+import { percent, shortDate } from '#components/ui/figures.ts';
 import { ListHead } from '#components/ui/list/rows.tsx';
 import type { HistoryStep } from '#lib/cards/schedule/fold.ts';
 import { missedAtOf } from '#lib/cards/schedule/mistake.ts';
 import { grades, type Memory, retrievability } from '#lib/cards/schedule/schedule.ts';
 import { intervalsOf } from '#lib/cards/stats/intervals.ts';
 import { dateAt, type LocalDay } from '#lib/day.ts';
+import { counted, numberText } from '#lib/in-words.ts';
 import { Folded, Table } from './table.tsx';
 
 const unfolded = 12;

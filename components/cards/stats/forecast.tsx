@@ -1,7 +1,8 @@
 // The cards to review on each coming day, as bars and as a table.
 import type { ReactNode } from 'react';
-import { counted, numberText, shortDate } from '#components/ui/figures.ts';
+import { shortDate } from '#components/ui/figures.ts';
 import { addDays } from '#lib/day.ts';
+import { counted, numberText } from '#lib/in-words.ts';
 import { Bars } from './bars.tsx';
 import { Section } from './section.tsx';
 import { Folded, Table } from './table.tsx';

@@ -1,8 +1,9 @@
 // Which parameters schedule the learner's cards, and what personal ones have changed.
 import type { ReactNode } from 'react';
-import { counted, percent, shortDate } from '#components/ui/figures.ts';
+import { percent, shortDate } from '#components/ui/figures.ts';
 import { type Fit, minReviews, sampleInterval } from '#lib/cards/stats/fit.ts';
 import { dateAt, type LocalDay } from '#lib/day.ts';
+import { counted } from '#lib/in-words.ts';
 import { type ChangeParameters, FitButtons } from './fit-buttons.tsx';
 import { Section } from './section.tsx';
 

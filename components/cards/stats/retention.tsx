@@ -1,10 +1,11 @@
 // True retention by period, held against the goal. Few reviews are shown as a count, because a percentage would look
 // too exact.
 import type { ReactNode } from 'react';
-import { counted, numberText, percent } from '#components/ui/figures.ts';
+import { percent } from '#components/ui/figures.ts';
 import { retentionGoal } from '#lib/cards/schedule/schedule.ts';
 import { matureDays, type PassCount, type StudyDays } from '#lib/cards/stats/days.ts';
 import { minForShare, retentionByPeriod, retentionOver, verdictOn } from '#lib/cards/stats/retention.ts';
+import { counted, numberText } from '#lib/in-words.ts';
 import { Section } from './section.tsx';
 import { Table } from './table.tsx';
 

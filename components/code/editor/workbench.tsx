@@ -1,8 +1,8 @@
 // The editor with its Attack button, for an exercise and for the learner's own lock.
 import type { ReactNode } from 'react';
 import { OtherDrafts } from '#components/sync/other-drafts.tsx';
-import { numberText } from '#components/ui/figures.ts';
 import { maxSourceLength } from '#lib/code/question.ts';
+import { numberText } from '#lib/in-words.ts';
 import { AttackBar } from '../attack/attack-bar.tsx';
 import type { LiveAttack } from '../attack/use-code-attack.ts';
 import { CodeEditor } from './code-editor.tsx';

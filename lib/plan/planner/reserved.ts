@@ -1,7 +1,7 @@
 // The steps that a plan keeps before it reads more: the second answers to the main questions, and then the last mock
 // interview, the template and the wizard. They go into the minutes that the chapters leave on each evening.
 import { addDays, daysBetween } from '#lib/day.ts';
-import { mockMinutes } from '../dates.ts';
+import { mockMinutes, week } from '../dates.ts';
 import { minutesOf } from '../minutes.ts';
 import { daysUntilReturn, firstAnswerOf, isReturn, minutesBesideCards, rehearsalOf } from '../question-choice.ts';
 import { templateStep } from '../rehearsals.ts';
@@ -15,8 +15,6 @@ type DealtOn = ReadonlyMap<string, number>;
 /** `evenings` gives the indexes of the evenings that may have the step, the best first. */
 export type ReservedStep = { readonly step: Step; readonly evenings: (dealt: DealtOn) => readonly number[] };
 
-/** A plan of one week keeps every core only if it reserves no returns beyond those of the essential chapters. */
-const week = 7;
 const never = Number.POSITIVE_INFINITY;
 
 const taughtOn = (slugs: readonly string[], dealt: DealtOn): number =>
@@ -32,6 +30,7 @@ export function reservedSteps(progress: Progress, interview: string | null, coun
     ...all.filter((at) => at === best - 1 && interview !== null),
   ];
 
+  // A plan of one week keeps every core only if it reserves no returns beyond those of the essential chapters.
   const isShort = interview !== null && daysBetween(startedOn, interview) <= week;
   const open = chapters
     .filter((chapter) => (isShort ? chapter.isEssential : chapter.isReserved))

@@ -1,7 +1,7 @@
 // What a learner can do before their interview, and what to look at last. Each verb claims only what its evidence
 // shows: reading is “have read”, a known card is “have recalled”, and only a settled answer is “can say”.
 import { cardsOf } from '#lib/cards/card.ts';
-import { countInWords, listInWords } from './in-words.ts';
+import { counted, listInWords } from '#lib/in-words.ts';
 
 export type Ability = { readonly claim: string; readonly evidence: string };
 
@@ -52,7 +52,7 @@ function readAbility({ read, summaries }: WorkShown): Ability | null {
   const inShort = `the ${summaries.length === 1 ? 'summary' : 'summaries'} of ${titles}`;
   if (read.length === 0) return summaries.length > 0 ? { claim: `You have read ${inShort}.`, evidence: '' } : null;
   const more = [
-    ...(read.length > maxNamed ? [`the main ideas of ${countInWords(read.length - maxNamed, 'more chapter')}`] : []),
+    ...(read.length > maxNamed ? [`the main ideas of ${counted(read.length - maxNamed, 'more chapter')}`] : []),
     ...(summaries.length > 0 ? [inShort] : []),
   ];
   return { claim: `You have read ${named(read)}.`, evidence: more.length > 0 ? `Also ${more.join(', and ')}.` : '' };
@@ -60,10 +60,10 @@ function readAbility({ read, summaries }: WorkShown): Ability | null {
 
 function practiceAbility({ answered, hasMock, hasTemplate, quizzed }: WorkShown): Ability | null {
   const parts = [
-    answered > 0 && countInWords(answered, 'interview question'),
+    answered > 0 && counted(answered, 'interview question'),
     hasMock && 'a mock interview',
     hasTemplate && 'the answer template',
-    quizzed > 0 && countInWords(quizzed, 'quiz question'),
+    quizzed > 0 && counted(quizzed, 'quiz question'),
   ].filter((part) => part !== false);
   return parts.length > 0 ? { claim: `You have practised with ${listInWords(parts)}.`, evidence: '' } : null;
 }

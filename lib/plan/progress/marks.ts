@@ -1,5 +1,5 @@
 // A chapter's marks for reading, cards, quiz and answer. The list of chapters and the fence both draw these.
-import { countInWords, listInWords } from './in-words.ts';
+import { counted, listInWords } from '#lib/in-words.ts';
 import type { ChapterReading } from './readiness.ts';
 
 export type Mark = {
@@ -35,9 +35,9 @@ export function readInWords(readings: readonly ChapterReading[], readsAll: boole
   const cores = countOf('core');
   const summaries = countOf('summary');
   const parts = [
-    whole > 0 && (readsAll ? `${whole} of ${readings.length} chapters` : countInWords(whole, 'chapter')),
-    cores > 0 && countInWords(cores, whole > 0 ? 'core' : 'chapter core'),
-    summaries > 0 && countInWords(summaries, 'summary', 'summaries'),
+    whole > 0 && (readsAll ? `${whole} of ${readings.length} chapters` : counted(whole, 'chapter')),
+    cores > 0 && counted(cores, whole > 0 ? 'core' : 'chapter core'),
+    summaries > 0 && counted(summaries, 'summary', 'summaries'),
   ].filter((part) => part !== false);
   return parts.length > 0 ? `${listInWords(parts)} read` : '';
 }
