@@ -208,7 +208,7 @@ const messageOnce =
 
 export const idempotencyKey: Candidate = {
   id: 'idempotency-key',
-  title: 'No lock: an idempotency key and a state machine',
+  title: 'No lock: an idempotency key and conditional updates',
   name: 'Idempotency key',
   say: 'I’d give each operation one idempotency key, store it under a unique constraint and send it with every attempt, so the service acts once and a retry gets the first result.',
   detail:

@@ -24,6 +24,8 @@ export function ReviewQuestion({ shown, question, review }: Props): ReactNode {
   const { section, isOnePress, check } = response;
   const start = useRef<HTMLHeadingElement>(null);
   const bar = useRef<HTMLDivElement>(null);
+  // A point that was missed in the template, or left out of an answer, is asked here in other words.
+  const missed = shown.card.practice ? 'this point' : 'this';
   const hasActed = Object.keys(state.sent).length > 0;
   // So that it is read from its first word, also by a screen reader and after a long card.
   useLayoutEffect(() => {
@@ -40,7 +42,7 @@ export function ReviewQuestion({ shown, question, review }: Props): ReactNode {
     <section aria-label="Card" className="touch-manipulation">
       <div className="card-stack" data-under={cardsLeft(state, review.now).length - 1}>
         <section className="raised-sheet">
-          <p className="mb-1 text-sm text-muted">{`${lesson.title} · You missed this before.`}</p>
+          <p className="mb-1 text-sm text-muted">{`${lesson.title} · You missed ${missed} before.`}</p>
           {situation && (
             <p ref={start} tabIndex={-1} className="mb-2 font-serif text-[1.0625rem]/snug outline-none">
               <InlineCode text={situation} />

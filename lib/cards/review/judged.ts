@@ -1,4 +1,5 @@
 // The rules of a review for a card that the site judges. Only a right answer on a later day closes its mistake.
+import { addDays } from '#lib/day.ts';
 import { isQuestionId } from '../card.ts';
 import { missedAfter } from '../schedule/mistake.ts';
 import { returnsOf } from './returns.ts';
@@ -17,10 +18,17 @@ export const maySetAside = ({ id, missedAt }: SessionCard): boolean => !isQuesti
 export const isRetry = (state: SessionState, now: number): boolean =>
   missedAfter(shownCard(state)?.missedAt, 3, now, state.today) !== undefined;
 
+/** Shortly before the interview, “a later day” would sound like one after it. */
+function retryOutlook({ planned, today }: SessionState): string {
+  if (planned?.interview === today.date) return 'You missed it earlier today, and now you have it right.';
+  const isEve = planned?.interview === addDays(today.date, 1);
+  return `Get it right ${isEve ? 'again tomorrow morning' : 'on a later day'} to close this mistake.`;
+}
+
 /** What this answer to the question on the screen means for its mistake. */
 export function outlookOf(state: SessionState, isRight: boolean, now: number): string {
   const { missed, knew } = returnsOf(state, now, state.planned?.interview, 'asked again in this round');
   if (!isRight) return `It is ${missed}.`;
-  if (isRetry(state, now)) return 'Get it right on a later day to close this mistake.';
+  if (isRetry(state, now)) return retryOutlook(state);
   return shownCard(state)?.missedAt === undefined ? `It is ${knew}.` : 'That closes this mistake.';
 }

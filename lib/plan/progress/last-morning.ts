@@ -70,7 +70,7 @@ function practiceAbility({ answered, hasMock, hasTemplate, quizzed }: WorkShown)
 
 function cardsAbility({ recalled, cardsKnown }: WorkShown): Ability | null {
   if (cardsKnown === 0) return null;
-  const known = `You knew ${cardsOf(cardsKnown)} last time, not counting any open mistake.`;
+  const known = `You knew ${cardsOf(cardsKnown)} when you last saw ${cardsKnown === 1 ? 'it' : 'them'}.`;
   return recalled.length > 0
     ? { claim: `You have recalled ${named(recalled)}.`, evidence: known }
     : { claim: known, evidence: '' };
