@@ -59,7 +59,7 @@ export function CurrentStep({
       {onNext && (
         <div className="contents" {...pressOnce}>
           <Actions>
-            <MainButton onClick={onNext}>Next</MainButton>
+            <MainButton onClick={onNext}>Continue</MainButton>
           </Actions>
         </div>
       )}

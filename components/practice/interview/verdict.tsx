@@ -55,8 +55,8 @@ const witnesses: Readonly<Record<PointWords['by'], string>> = {
   doubtful: 'Not heard for sure. The closest:',
 };
 
-function Words({ words }: { words: PointWords | null }): ReactNode {
-  if (!words) return <p className="font-medium">Not heard</p>;
+function Words({ words, hasLaterWords }: VerdictRow): ReactNode {
+  if (!words) return <p className="font-medium">{hasLaterWords ? 'Not heard in your opening answer' : 'Not heard'}</p>;
   return (
     <p>
       <span className={words.by === 'doubtful' ? 'font-medium' : 'text-muted'}>{witnesses[words.by]}</span>{' '}
@@ -82,7 +82,7 @@ function Row({ row, place, actions }: { row: VerdictRow; place: number; actions:
           </h3>
           <span className="text-sm text-muted">{result}</span>
         </div>
-        {words !== undefined && (words || !isQuoted) && <Words words={words} />}
+        {words !== undefined && (words || !isQuoted) && <Words {...row} />}
         {flawedWay && (
           <p>
             <InlineCode text={`You picked “${flawedWay.says}” ${flawedWay.flaw}`} />

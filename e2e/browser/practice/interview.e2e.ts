@@ -110,12 +110,12 @@ async function followChain(page: Page, press: InputMethod): Promise<void> {
   await expectSeen(page, (await pickWay(page, 'flawed', press)).flaw);
   await expectStep(page, 'That way has a flaw');
   await expectSeen(page, settled.reply);
-  await pressInStep(page, /^Next/, press);
+  await pressInStep(page, /^Continue/, press);
   await expectQuestion(page, payments.whyNot.ask);
   await expect(page.getByRole('main')).not.toContainText(payments.whyNot.reply);
   await pressInStep(page, /^I said it aloud/, press);
   await expectSeen(page, payments.whyNot.reply);
-  await pressInStep(page, /^Next/, press);
+  await pressInStep(page, /^Continue/, press);
 }
 
 async function sayAgainAndKeep(page: Page, press: InputMethod): Promise<void> {
@@ -205,7 +205,7 @@ test.describe('on a phone', () => {
     }
     await pressInStep(page, /^I said it aloud/, tapTwice);
     await expectSeen(page, whyNot.reply);
-    await pressInStep(page, /^Next/, tapTwice);
+    await pressInStep(page, /^Continue/, tapTwice);
     await expectStep(page, 'Practised aloud');
     await expect(verdict(page)).toContainText('does not count towards “Ready”');
     await expect(points(page)).not.toContainText('Not heard');
@@ -262,7 +262,7 @@ test('a pick can be changed at the end, and a worse one outlasts a visit to its 
   );
   await finishConversation(page);
   await expect(stepTitle(page)).toHaveText('Your five choices are right');
-  for (const name of [/^Mine was different/, /^I had nothing/, /^Next/]) await pressInStep(page, name);
+  for (const name of [/^Mine was different/, /^I had nothing/, /^Continue/]) await pressInStep(page, name);
   await page.getByRole('link', { name: /^Lesson:/ }).click();
   await page.waitForURL(/lessons/);
   await page.goBack();

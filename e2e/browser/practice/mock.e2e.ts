@@ -71,7 +71,7 @@ test('a mock asks back, and ends with the usual verdict and the facts that did n
   await expect(replies(page)).toHaveCount(5);
   await expectAccessible(page);
   await page.setViewportSize({ width: 390, height: 664 });
-  await pressInStep(page, /^Next/);
+  await pressInStep(page, /^Continue/);
   await expectFieldInSight(page);
   await expect(page.getByRole('region', { name: 'You need these facts' })).toContainText('PostgreSQL');
 

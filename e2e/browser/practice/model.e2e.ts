@@ -95,15 +95,15 @@ test('the model asks, settles points, can be overruled, and reads the repair', a
     await expect(stepTitle(page)).toHaveText(ask);
     await pressInStep(page, aloud);
   }
-  for (const name of [/I had nothing/, /^Next/]) await pressInStep(page, name);
+  for (const name of [/I had nothing/, /^Continue/]) await pressInStep(page, name);
   await expect(stepTitle(page)).toHaveText(whatIf);
   expect(fake.requests).toHaveLength(1);
   await writeReply(page, 'She tries again and sees her own hold.');
   await expect(currentStep(page)).toContainText(`A reply by fake-70b, not reviewed: ${whatIfReply}`);
-  await pressInStep(page, /^Next/);
+  await pressInStep(page, /^Continue/);
   await expect(stepTitle(page)).toHaveText(whyNot.ask);
   await writeReply(page, 'Five more servers would still not stop a paused holder.');
-  await pressInStep(page, /^Next/);
+  await pressInStep(page, /^Continue/);
 
   await expect(findings(page)).toContainText(`Found by fake-70b: ${markup}`);
   expect(fake.requests).toHaveLength(2);
@@ -207,7 +207,7 @@ test('a hanging model holds up no save, and its late reading leaves the learnerâ
   await page.reload();
   await expect(stepTitle(page)).toHaveText('fake-70b is reading itâ€¦');
   await pressInStep(page, /Go on/);
-  for (const name of [/I had nothing/, /^Next/, aloud]) await pressInStep(page, name);
+  for (const name of [/I had nothing/, /^Continue/, aloud]) await pressInStep(page, name);
   await expect(page.getByText('is still reading')).toBeVisible();
   await expect(page.locator('[data-saved=true]')).toBeVisible();
   const ways = await pickGroup(currentStep(page)).textContent();

@@ -39,7 +39,7 @@ export async function pickWay(page: Page, kind: 'right' | 'flawed', press: Input
 /** Replies aloud and picks right ways, up to the verdict or, for `findings`, up to the next pick. */
 export async function finishConversation(page: Page, press: InputMethod = byClick, until = 'end'): Promise<void> {
   const verdict = page.locator('[data-verdict]');
-  const onward = /^(I said it aloud|Next)/;
+  const onward = /^(I said it aloud|Continue)/;
   for (;;) {
     await hydrated(
       verdict

@@ -2,7 +2,7 @@
 import type { Miss } from '#lib/cards/miss.ts';
 import { cluesOf } from '../interview/designs.ts';
 import { findingsOf, type PointFinding } from '../interview/findings.ts';
-import { type Interview, isSaidAloud, latestAnswerOf, type SeenFinding } from '../interview/interview.ts';
+import { type Interview, isSaidAloud, latestAnswerOf, repliesOf, type SeenFinding } from '../interview/interview.ts';
 import { picksOn } from '../interview/picks.ts';
 import type { PointWords } from '../interview/said.ts';
 import type { Point, Rubric, Way } from '../rubric.ts';
@@ -26,6 +26,8 @@ export type VerdictRow = Pick<Point, 'id' | 'label' | 'detail' | 'section'> & {
   readonly result: string;
   /** Null if they were not heard. Absent if there are none to hear. */
   readonly words?: PointWords | null;
+  /** The learner has replied since, perhaps with what `words` lack. */
+  readonly hasLaterWords?: true;
   readonly flawedWay?: Pick<Way, 'says' | 'flaw'>;
   readonly objections: readonly RowObjection[];
   readonly notes: readonly string[];
@@ -87,6 +89,7 @@ export function verdictRowsOf(
   const gaps = answerGapsOf(rubric, interview, findings);
   const clues = cluesOf(rubric, interview);
   const hasText = !isSaidAloud(latestAnswerOf(interview));
+  const hasLaterWords = interview.repairs.length === 0 && !repliesOf(interview).every(isSaidAloud);
   return [...new Set([...gaps.map(({ finding }) => finding), ...findings])].map((finding) => {
     const { point, state, pick, words } = finding;
     const { id, label, detail, section } = point;
@@ -100,6 +103,7 @@ export function verdictRowsOf(
       isJudged: state !== 'other' && state !== 'open',
       result: resultOf(finding, gap),
       ...(hasText && state !== 'no-lock' && { words: words ?? null }),
+      ...(hasLaterWords && { hasLaterWords }),
       ...(pick?.way?.flaw && { flawedWay: { says: pick.way.says, flaw: pick.way.flaw } }),
       objections: objectionsTo(finding),
       notes: notesOn(interview, finding),

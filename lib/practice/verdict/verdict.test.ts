@@ -237,6 +237,15 @@ test('the worst gap comes first, and each row has its whole sentence or none', (
   });
 });
 
+test('a point that only a reply has is not called unheard in all that was said', () => {
+  const begun = begin(...others);
+  const replied = finish(rubric, play(begun, ...all.map((id) => say(id))));
+  const rowOf = (interview) => verdictRowsOf(rubric, interview, []).find(({ id }) => id === last);
+  expect(rowOf(replied)).toMatchObject({ words: null, hasLaterWords: true });
+  for (const one of [finish(rubric, begun), play(replied, repair(...others))])
+    expect(rowOf(one)).not.toHaveProperty('hasLaterWords');
+});
+
 test('an answer that was only said aloud is practised by its picks, and is never enough', () => {
   const begun = beginInterview(rubric, turnOf('', nothingHeard), 'senior');
   const aloud = finish(rubric, begun, allRight);
