@@ -131,7 +131,7 @@ async function Planned({
       summary={settings.interview === day.date && summary}
       accept={acceptOffer}
       pause={pause}
-      offersPlacement={isEarly && (await knownIdeas(userId)) === null}
+      offersPlacement={isEarly && settings.interview !== day.date && (await knownIdeas(userId)) === null}
     />
   );
 }

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { Picture } from '#components/diagram/picture.tsx';
 import { PrintButton } from '#components/lessons/print-button.tsx';
 import { StepEnd } from '#components/plan/step-end.tsx';
+import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { TextTable } from '#components/ui/text-table.tsx';
@@ -53,6 +54,7 @@ export function CheatSheet({ mistakes, answers }: Props): ReactNode {
       </div>
       {answers}
       <StepEnd kind="sheet" isMain />
+      <EnterClicksMainButton />
     </article>
   );
 }

@@ -13,7 +13,9 @@ export function KeepChoice({
   settings: PlanSettings;
   kept: readonly string[];
 }) {
-  const { leftOut } = planFor(progress, settings);
+  const { leftOut, isSitting } = planFor(progress, settings);
+  // A sitting is fixed. The choice still counts if the interview is put off.
+  if (isSitting) return kept.map((id) => <input key={id} type="hidden" name="kept" value={id} />);
   const isOut = (id: string) => leftOut.lessons.includes(id) || leftOut.questions.includes(id);
   const names = namesOfCourse();
   const offered = [...new Set([...kept, ...leftOut.lessons, ...leftOut.questions])].filter((id) => names[id]);

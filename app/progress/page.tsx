@@ -54,6 +54,8 @@ export default async function ProgressPage(): Promise<ReactNode> {
   const { mistakes, hasBegun, recall, interview, readWords, readsAll } = overview;
   // An answer that was left before its follow-ups has made no card of its flaw.
   const hasFlaw = overview.rows.some(({ answer }) => answer?.last?.correction);
+  // On the eve, a chart of zeros would only discourage.
+  const hasForecast = overview.deadline === 'imminent' ? overview.recalled > 0 : readsAll || overview.seen > 0;
   const calibration = calibrationOf([...overview.predictions, ...quizAnswers]);
   const marks = await loadMarks(userId, overview, day);
   const morning = await loadLastMorning(userId, overview, day);
@@ -81,7 +83,7 @@ export default async function ProgressPage(): Promise<ReactNode> {
             <OpenMistakes cards={mistakes} />
           </Section>
         )}
-        {(readsAll || overview.seen > 0) && (
+        {hasForecast && (
           <Section id="recall" title="What you will recall">
             <p className="text-pretty text-muted">{recallInWords(overview, interview, readsAll)}</p>
             <RecallChart days={recall} interview={interview} />

@@ -6,10 +6,10 @@ import { EveningPosts } from '#components/plan/evening-posts.tsx';
 import { StartButton } from '#components/plan/start-button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { addDays } from '#lib/day.ts';
-import { capitalised, type Names, type Post, postOf, purposeOf } from '#lib/plan/posts.ts';
+import { capitalised, morningInWords, type Names, type Post, postOf, purposeOf } from '#lib/plan/posts.ts';
 import { isOneSitting } from '#lib/plan/settings.ts';
 import { minutesLeft, type ShownEvening } from '#lib/plan/shown.ts';
-import type { Evening, PlanSettings } from '#lib/plan/types.ts';
+import { type Evening, lessonsIn, type Plan, type PlanSettings } from '#lib/plan/types.ts';
 import type { EveningEnding } from '#lib/practice/sheet/evening-ending.ts';
 import { BesideFence } from './beside-fence.tsx';
 import { EveningResult, largeWords, Part } from './evening-result.tsx';
@@ -37,6 +37,7 @@ export function Done({
   finished,
   coming,
   evening,
+  tomorrow,
   ending,
   names,
   start,
@@ -50,6 +51,7 @@ export function Done({
   finished: readonly Evening[];
   coming: readonly Evening[];
   evening: ShownEvening;
+  tomorrow: Plan | null;
   ending: EveningEnding;
   names: Names;
   start: () => Promise<void>;
@@ -67,7 +69,8 @@ export function Done({
     <PageHeader title="Done for tonight">
       {next === interview && (
         <p>
-          Your interview is tomorrow. The morning has a few cards and your <Link href="/cheat-sheet">cheat sheet</Link>.
+          Your interview is tomorrow. The morning has {morningInWords(lessonsIn(tomorrow?.tonight ?? []), names)} and
+          your <Link href="/cheat-sheet">cheat sheet</Link>.
         </p>
       )}
     </PageHeader>

@@ -45,13 +45,24 @@ export function ReadMarker({ slug }: { slug: string }) {
     return () => listening.abort();
   }, [isRead, mark]);
 
+  function press(): void {
+    // The button is about to go, and would take the focus with it.
+    end.current?.focus({ preventScroll: true });
+    void mark();
+  }
+
   return (
-    <div ref={end} className="flex min-h-11 flex-col justify-center text-sm text-muted" role="status">
+    <div
+      ref={end}
+      tabIndex={-1}
+      className="outline-none flex min-h-11 flex-col justify-center text-sm text-muted"
+      role="status"
+    >
       {isRead ? (
         <p>You have read this lesson.</p>
       ) : (
         <span>
-          <Button onClick={mark} disabled={state === 'saving'} className="text-base whitespace-nowrap">
+          <Button onClick={press} disabled={state === 'saving'} className="text-base whitespace-nowrap">
             Mark as read
           </Button>
           {changed ? <span className="mt-1 block">It has changed since you read it.</span> : null}

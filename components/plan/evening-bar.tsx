@@ -30,6 +30,7 @@ import {
   sittingHref,
 } from '#lib/plan/shown.ts';
 import { isPlace } from '#lib/sync/operation.ts';
+import { useIsAtEnd } from './step-at-end.ts';
 import { offlineWords, useGoOn } from './use-go-on.ts';
 
 /** A reader who reaches the end sooner has only skimmed. */
@@ -49,7 +50,10 @@ const skips: Partial<Record<ShownStep['kind'], string>> = {
   quiz: 'Skip quiz',
   mock: 'Skip mock',
 };
-const skipWords = (step: ShownStep | undefined): string => (step ? (skips[step.kind] ?? 'Next step') : 'Finish');
+const skipWords = (step: ShownStep | undefined, isAtEnd: boolean): string =>
+  step ? (!isAtEnd && skips[step.kind]) || 'Next step' : 'Finish';
+
+const stepEnds = (): readonly HTMLElement[] => [...document.querySelectorAll<HTMLElement>('[data-step-end] button')];
 
 const hasUnsentProgress = (): boolean => hasUnsentSteps() || outbox.waiting().some(isPlace);
 
@@ -77,6 +81,7 @@ export function EveningBar() {
   const evening = useEvening();
   const { trouble } = useOutboxState();
   const { goOn, busy, isOffline } = useGoOn();
+  const isAtEnd = useIsAtEnd();
   const openedAt = useRef(0);
   useEffect(() => {
     if (here) openedAt.current = Date.now();
@@ -118,6 +123,8 @@ export function EveningBar() {
   }, [isShown, here]);
 
   function next() {
+    // That button counts the step as done.
+    if (isAtEnd && !isBehind) return stepEnds()[0]?.click();
     const isRead = own?.kind === 'lesson' && own.done >= 0.9 && Date.now() - openedAt.current >= minReadingMs;
     void goOn(async () => (!step || isBehind ? (step?.href ?? null) : endCurrentStep(isRead ? 'done' : 'moved')));
   }
@@ -126,7 +133,7 @@ export function EveningBar() {
     if (!isShown) return;
     function press(event: KeyboardEvent) {
       if (keyOf(event) !== 'n' || !isShortcut(event)) return;
-      const stepEnd = [...document.querySelectorAll<HTMLElement>('[data-step-end] button')].find(isInSight);
+      const stepEnd = stepEnds().find(isInSight);
       (stepEnd ?? document.querySelector<HTMLElement>('[data-next-step]'))?.click();
     }
     window.addEventListener('keydown', press);
@@ -184,7 +191,7 @@ export function EveningBar() {
               {...pressOnce}
               className={`inline-flex min-h-11 items-center gap-2 disabled:opacity-50 ${isBehind ? 'font-[560] underline underline-offset-4' : 'text-muted hover:text-ink'}`}
             >
-              {isBehind ? 'Go on' : skipWords(step && (own ?? step))} <Kbd>n</Kbd>
+              {isBehind ? 'Go on' : skipWords(step && (own ?? step), isAtEnd)} <Kbd>n</Kbd>
             </button>
           </div>
           <Segments evening={evening} />

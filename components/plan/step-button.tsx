@@ -6,6 +6,7 @@ import { Button } from '#components/ui/button.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
 import { endCurrentStep, useEvening, usePageStep } from '#lib/browser/evening.ts';
 import { currentStep, indexOfStep, type ShownStep } from '#lib/plan/shown.ts';
+import { useReportEnd } from './step-at-end.ts';
 import { offlineWords, useGoOn } from './use-go-on.ts';
 
 const words = (step: ShownStep | undefined, kind: ShownStep['kind']): string =>
@@ -44,7 +45,10 @@ export function StepButton({
   const isCurrent = step?.kind === kind && step.id === id;
   // A new plan may have deleted the evening, and a lesson's last screen has no other button.
   const wasCurrent = pageStep?.kind === kind && pageStep.id === id && !busy && (evening || kind === 'lesson');
-  if (!(isCurrent || wasCurrent || (evening && isOver))) return null;
+  const isShown = Boolean(isCurrent || wasCurrent || (evening && isOver));
+  // Outside a bar, the button waits below a text that may be unread.
+  useReportEnd(isShown && barClass !== undefined);
+  if (!isShown) return null;
   const ending = evening && pageStep ? indexOfStep(evening, pageStep) : at;
   const next = isOver ? step : evening?.steps.find(({ state }, index) => state === 'open' && index !== ending);
   // The server knows whether the puzzle was solved. If it was not, the puzzle comes again on another evening.

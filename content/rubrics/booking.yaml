@@ -1,7 +1,7 @@
 trap:
   point: expiring-hold
-  ask: What if Ana’s payment arrives in minute eleven, just after Ben has picked the same seat?
-  reply: Ana’s confirmation updates the seat only if her order still holds it and the hold hasn’t expired. No row changes, so Ben keeps the seat, and I void Ana’s card authorisation.
+  ask: What if Ann’s payment arrives in minute eleven, just after Ben has picked the same seat?
+  reply: Ann’s confirmation updates the seat only if her order still holds it and the hold hasn’t expired. No row changes, so Ben keeps the seat, and I void Ann’s card authorisation.
 deciding: [conditional-update, expiring-hold]
 whyNot:
   ask: Why not lock each seat with Redlock?
@@ -17,7 +17,7 @@ points:
     case: A server pauses, loses its lock or trusts an old read, and writes anyway. Two buyers get seat 14A.
     level: mid
     weight: 2
-    ask: Ana and Ben want 14A, on different servers. What has the final say?
+    ask: Ann and Ben want 14A, on different servers. What has the final say?
     reply: The database decides. Both servers write to the same database, so it can refuse the second buyer by itself. I don’t need a distributed lock or any new system.
     card:
       q: Two servers sell seats from one database. What do you ask before you add a lock?
@@ -74,7 +74,7 @@ points:
     text: Of the buyers who pick a seat at once, one gets it and the others hear that it is taken.
     advice: Take the seat with one update that checks it is free.
     detail: An ordinary transaction stops neither buyer, and updating zero rows raises no error.
-    case: Ana and Ben both see 14A as free, and both are told that it is theirs.
+    case: Ann and Ben both see 14A as free, and both are told that it is theirs.
     level: mid
     weight: 3
     ask: Both servers see 14A as free. What stops the second one?
@@ -96,13 +96,13 @@ points:
       # Confirming a seat and freeing it need other conditions.
       near: '(?:(?<!do update )set (?:\S+ ){0,6}(?:held|hold\w*|reserved|pending|until|expires\w*|owner|locked)|updateitem)(?!.* (?:free|available|open|null|sold|booked|confirm\w*|paid|expired)\b)'
       rows:
-        - { case: Ana picks a free seat, values: { status: 11, until: null, holder: null }, passes: true }
+        - { case: Ann picks a free seat, values: { status: 11, until: null, holder: null }, passes: true }
         - {
-            case: Ana picks a seat that Ben holds for five more minutes,
+            case: Ann picks a seat that Ben holds for five more minutes,
             values: { status: 12, until: 105, holder: 2 },
             passes: false,
           }
-        - { case: Ana picks a seat that Ben has bought, values: { status: 13, until: 999, holder: 2 }, passes: false }
+        - { case: Ann picks a seat that Ben has bought, values: { status: 13, until: 999, holder: 2 }, passes: false }
     ways:
       - id: if-free
         says: I update only if it’s free, and check the row count.
@@ -128,7 +128,7 @@ points:
         says: I write my hold only if the seat isn’t already sold.
         isUnlisted: true
         condition: status != sold
-        flaw: "Ana picks a seat that Ben holds for five more minutes: your condition lets that through."
+        flaw: "Ann picks a seat that Ben holds for five more minutes: your condition lets that through."
         design: { check: none }
       - id: no-count
         says: I update only if it’s free, and no error means success.
@@ -216,10 +216,10 @@ points:
     text: A buyer keeps the seat for ten minutes. Then it is free again, and a late payment cannot take it from the next buyer.
     advice: Store a hold with an expiry, and check it again when you confirm.
     detail: Each write that sells or frees the seat must check that same hold.
-    case: Ana’s late payment takes Ben’s seat, or she loses a seat that she paid for in time. An open transaction makes other buyers wait.
+    case: Ann’s late payment takes Ben’s seat, or she loses a seat that she paid for in time. An open transaction makes other buyers wait.
     level: senior
     weight: 3
-    ask: Ana picks 14A and walks away. How long is it hers, and what if she pays late?
+    ask: Ann picks 14A and walks away. How long is it hers, and what if she pays late?
     reply: The row stores which order holds the seat and until when. After ten minutes, the next buyer can take it. I confirm only if this order still holds the seat and the hold has not expired, so the late customer picks again.
     card:
       q: How do you keep a seat for ten minutes of checkout without holding a lock?
@@ -243,7 +243,7 @@ points:
           - '(?:update|write|sale|sell|confirm|book|sold)\w* ~~ (?:only (?:\S+ ){0,2}(?:if|when|where)|where) ~ (?:free|available|unsold|null|not sold)|conditional(?:ly)? (?:\S+ )?(?:update|write|insert)|unique (?:index|constraint|key|on)|optimistic\w*|version check'
       - id: any-hold
         says: She gets ten minutes, and my confirming write checks only for “held”.
-        flaw: Ana’s hold expires and Ben holds the seat. Your write does not check whose hold it is, so Ana’s late payment takes it from him.
+        flaw: Ann’s hold expires and Ben holds the seat. Your write does not check whose hold it is, so Ann’s late payment takes it from him.
         words:
           - '(?:confirm|sold|booked)\w* ~~ (?:whoever (?:holds|has)|(?:regardless of|no matter) (?:who|whether|the hold|expiry)|expired or not|even (?:if|when|after) ~ (?:expired|lapsed|ran out))'
           - '(?:confirm|mark|set)\w* ~ (?:sold|booked|seat) ~ (?:unconditionally|by (?:its |seat )?id (?:alone|only)|without (?:re )?check\w*)'
@@ -255,7 +255,7 @@ points:
         unless: ['forupdate|lock\w* (?:\S+ ){0,2}row|serializable|advisory']
       - id: by-id
         says: She gets ten minutes, and a successful payment always confirms the seat.
-        flaw: Ana’s hold expires while she types, and Ben holds the seat. Her late payment then takes it from him.
+        flaw: Ann’s hold expires while she types, and Ben holds the seat. Her late payment then takes it from him.
       - id: short
         says: Her hold expires after five minutes at most, and late payments fail.
         flaw: The customer was promised ten minutes, and loses the seat while still paying.
@@ -269,7 +269,7 @@ points:
         design: { lock: open-transaction }
       - id: blind-release
         says: After ten minutes, a timer frees the seat unconditionally.
-        flaw: Ana pays just before the timer’s write. It frees her sold seat, and Ben picks it.
+        flaw: Ann pays just before the timer’s write. It frees her sold seat, and Ben picks it.
       - id: no-expiry
         says: It stays hers until her browser cancels the hold.
         flaw: A phone that goes offline cancels nothing, so its seat never goes back on sale.
@@ -280,10 +280,10 @@ points:
     text: A customer never pays twice, or for a seat that they did not get.
     advice: Authorise, confirm the seat, then capture. Repeat each call’s id on a retry.
     detail: Retries must reuse the idempotency key, and a lost seat must cost nothing.
-    case: A retry with a new id charges Ana twice. Or she pays and gets no seat, since a rollback never reaches the provider.
+    case: A retry with a new id charges Ann twice. Or she pays and gets no seat, since a rollback never reaches the provider.
     level: senior
     weight: 1
-    ask: Ana’s payment times out, and her seat may be gone. How do you charge her?
+    ask: Ann’s payment times out, and her seat may be gone. How do you charge her?
     reply: I authorise the card, confirm the seat, and only then capture the money. If the seat is gone, I cancel the authorisation. Each payment call has its own id, an idempotency key, so a retry cannot charge twice.
     card:
       q: A seat hold may expire during payment. In what order do you handle the card and the seat?
@@ -417,7 +417,7 @@ mistakes:
     correction: Two buyers send different keys, so both succeed. An idempotency key only catches repeats. Make flight and seat unique, or use a conditional update.
     central: true
     fixedBy: [unique-constraint, conditional-update]
-    ask: Ana and Ben both ask for 14A, each with their own key. Which request is refused?
+    ask: Ann and Ben both ask for 14A, each with their own key. Which request is refused?
     reply: Neither, because the keys differ. The unique constraint must be on flight and seat alone. Then the second insert fails, whichever customer sends it.
   - id: repair-later
     idea: repair-later
@@ -433,8 +433,8 @@ mistakes:
     correction: The hold may have expired and passed to another buyer. Confirm only if this order still holds the seat, and take the money afterwards.
     central: true
     fixedBy: [expiring-hold]
-    ask: Ana’s hold expires and Ben takes the seat. Then Ana’s payment succeeds. What does your code write?
-    reply: It should write nothing. I confirm only if Ana’s order still holds the seat and the hold has not expired. That fails, so I cancel her card authorisation.
+    ask: Ann’s hold expires and Ben takes the seat. Then Ann’s payment succeeds. What does your code write?
+    reply: It should write nothing. I confirm only if Ann’s order still holds the seat and the hold has not expired. That fails, so I cancel her card authorisation.
   - id: rare-enough
     idea: lower-odds
     label: Relies on the seat map, speed or delays to avoid the race

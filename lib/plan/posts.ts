@@ -121,6 +121,10 @@ export function titlesInWords(ids: readonly string[], names: Names, max: number)
 }
 
 /** `the wizard and a mock interview`. */
+/** What the interview's morning has before the cheat sheet. `lessons` are the essential cores that are still unread. */
+export const morningInWords = (lessons: readonly string[], names: Names): string =>
+  lessons.length > 0 ? `some cards, the main ideas of ${titlesInWords(lessons, names, 3)},` : 'some cards';
+
 export const practiceInWords = ({ practice }: Cuts): string => listInWords(practice.map((kind) => plainWords[kind]));
 
 export function breakInWords({ moved, dropped }: Break, cuts: Cuts, names: Names): string {

@@ -3,6 +3,7 @@ import type { Metadata } from 'next';
 import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { StepEnd } from '#components/plan/step-end.tsx';
+import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 
 export const metadata: Metadata = { title: 'Take a break', robots: { index: false } };
@@ -20,6 +21,7 @@ export default function BreakPage(): ReactNode {
         <Link href="/">Back to the start</Link>
       </p>
       <StepEnd kind="break" isMain />
+      <EnterClicksMainButton />
     </article>
   );
 }

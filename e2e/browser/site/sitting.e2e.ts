@@ -65,11 +65,18 @@ test('one press shows the hour, its screens fit it, and it ends on tonight’s m
     const taken = await takeMinutes(page);
     // The learner reads only the sheet's first page, which has a test of its own.
     if (path !== '/cheat-sheet') expect.soft(taken, path).toBeLessThan(minutes + 1);
-    await page.locator('[data-step-end]').getByRole('button').click();
+    const inBar = page.locator('[data-next-step]');
+    await expect(inBar).not.toContainText('Skip');
+    // Each way forward counts the step as done.
+    if (path === '/cheat-sheet') await page.keyboard.press('Enter');
+    else await (path === '/quiz' ? inBar : page.locator('[data-step-end]').getByRole('button')).click();
     await page.waitForURL((url) => !isOwnAddress(url.pathname, path) && url.search !== '?misses');
   }
   expect(paths.slice(-5)).toEqual(['/practice/which-lock/build', '/wizard', '/quiz', '/review', '/cheat-sheet']);
   await expect(page.getByRole('heading', { level: 1, name: 'Done for tonight' })).toBeVisible();
+  await expect(page.getByText('The morning has some cards and your cheat sheet.')).toBeVisible();
+  const { steps } = await (await page.request.get('/api/tonight')).json();
+  expect(new Set(steps.map(({ state }) => state))).toEqual(new Set(['done']));
   expect(errors).toEqual([]);
 });
 
@@ -84,4 +91,9 @@ test('half an hour starts without the race, and Continue returns to it', async (
   await expect(button(page, /^Plan \d+ minutes/)).toBeHidden();
   await button(page, /^Continue, 30 min left/).click();
   await page.waitForURL('/lessons/redis');
+  await page.goto('/plan/evenings');
+  await expect(page.getByText('Some cards, the main ideas of “Seat 14A: the race”, and your')).toBeVisible();
+  await page.goto('/plan');
+  await expect(page.getByText('One sitting has what')).toBeVisible();
+  await expect(page.getByText('Keep in the plan')).toBeHidden();
 });

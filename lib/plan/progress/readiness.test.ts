@@ -71,8 +71,10 @@ describe('readiness', () => {
   test('the forecast is about the studied cards, missed ones included, and counts the others apart', () => {
     const cards = new Map([...cardsDone(known), ['sql-0', forgotten()]]);
     expect(recallInWords(at({ cards }), null)).toBe(
-      'Expected today: you recall 4 of the 5 cards that you have studied from the chapters. They have 11 more.',
+      'Expected today: you recall 4 of the 5 cards that you have studied from the chapters. They have 11 more. ' +
+        'A card that you have missed counts once you know it on a later day.',
     );
+    expect(recallInWords(at({ cards: cardsDone(forgotten) }), '2027-01-08')).toMatch(/^You have studied 4 cards[^0]*$/);
     expect(recallInWords(at({ cards }), '2027-01-08')).toMatch(/^Expected on 8 January/);
     expect(recallInWords(at({ cards: cardsDone(known) }), null, false)).toMatch(/studied from the chapters\.$/);
     expect(recallInWords(at({}), '2027-01-08')).toBe('The chapters have 16 cards to learn.');

@@ -147,9 +147,14 @@ export function readiness(core: readonly CoreChapter[], done: WorkDone, when: Ep
 const dayAndMonth = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'long', timeZone: 'UTC' });
 
 /** The forecast covers the cards studied so far. The others are counted only if they are still to come. */
-export function recallInWords({ cards, seen, expected }: Readiness, interview: string | null, readsAll = true): string {
+export function recallInWords(figures: Readiness, interview: string | null, readsAll = true): string {
+  const { cards, seen, recalled, expected } = figures;
   if (seen === 0) return `The chapters have ${cards} cards to learn.`;
+  // Without this, a learner who has just put their misses right would read that they recall none of them.
+  const rule = 'A card that you have missed counts once you know it on a later day.';
+  if (recalled === 0) return `You have studied ${cardsOf(seen)} from the chapters. ${rule}`;
   const when = interview ? `on ${dayAndMonth.format(Date.parse(interview))}, even without another review` : 'today';
   const known = `you recall ${Math.round(expected * cards)} of the ${cardsOf(seen)} that you have studied from the chapters`;
-  return `Expected ${when}: ${known}.${readsAll && seen < cards ? ` They have ${cards - seen} more.` : ''}`;
+  const more = readsAll && seen < cards ? ` They have ${cards - seen} more.` : '';
+  return `Expected ${when}: ${known}.${more}${recalled < seen ? ` ${rule}` : ''}`;
 }

@@ -50,7 +50,7 @@ function lessonWords({ slug, passages }: Extract<Step, { kind: 'lesson' }>, isDo
   const page = { id: slug, name, href: `/lessons/${slug}`, passages };
   // A sitting deals the summary of a chapter that it has no time for, with at most a few sections.
   if (!isFirst && passages.includes(summary) && !passages.includes(closingQuiz))
-    return { ...page, title: `Read “${name}”`, about: 'Only its main points.' };
+    return { ...page, title: `Read “${name}” in short`, about: lesson?.question ?? '' };
   return { ...page, title: `${isFirst || isDone ? 'Read' : 'Continue'} “${name}”`, about: about ?? '' };
 }
 
@@ -100,7 +100,7 @@ function wordsOf({ step, state, cardsLeft, widened }: StepNow): Words {
         id: '',
         title: `${isDone ? 'Took' : 'Take'} a quiz`,
         name: 'Quiz',
-        about: 'Only on what you have read.',
+        about: 'On the chapters of this sitting.',
         href: retryAddress({ ...usualRound, seed: 1 }, step.questions),
       };
     case 'puzzle': {

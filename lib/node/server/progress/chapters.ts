@@ -34,7 +34,7 @@ function minutesLeftOf(
 }
 
 async function loadWork(userId: string, overview: Overview, day: LocalDay, level: Depth): Promise<ChapterWork[]> {
-  const { rows, quizzed, mistakes, readOn, taught, deadline } = overview;
+  const { rows, quizzed, mistakes, readOn, taught, deadline, interview } = overview;
   const [deck, changed, drafts] = await Promise.all([
     loadDeck(userId, day),
     changedLessons(userId),
@@ -54,7 +54,8 @@ async function loadWork(userId: string, overview: Overview, day: LocalDay, level
       mistakes: mistakes.filter(({ lesson }) => lesson === row.id).length,
       due: deck.cards.filter(({ card }) => card.lesson === row.id).length,
       minutesLeft: minutesLeftOf(chapter, placesIn(drafts, row.id), taught, level),
-      plannedFor: date && (date === day.date ? 'Tonight' : capitalised(dayName(date, day.date))),
+      plannedFor:
+        date && (date === day.date ? (date === interview ? 'Today' : 'Tonight') : capitalised(dayName(date, day.date))),
       isChanged: row.id in changed,
       deadline,
     };

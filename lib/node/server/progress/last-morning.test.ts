@@ -4,6 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { readInCore, recalledByCard } from '#content/abilities.ts';
 import { mainLessons, placement } from '#content/path.ts';
+import { questionPrefix } from '#lib/cards/card.ts';
 import { dayAt } from '#lib/day.ts';
 import { cardById } from '#lib/node/course/cards.ts';
 import { coreOf } from '#lib/node/course/path.ts';
@@ -117,6 +118,19 @@ test('a flaw comes first, then the card that was missed on the most days, which 
     ['Missed on 3 days', 'What is a fencing token?'],
     ['From your open mistakes', 'What is the safest distributed lock?'],
   ]);
+});
+
+test('a missed question is named by its topic, and takes back the praise for a card of its section', async () => {
+  const user = await site.newUser();
+  await grade(user, 'recall-safest', 3, 3);
+  await grade(user, 'recall-redlock', 3, 3);
+  const missed = ['quiz-jepsen-etcd-quiz-safest', 'point-which-lock-renewal'].map((id) => questionPrefix + id);
+  await transact(user, (tx) => bringMissedCards(tx, missed, randomUUID(), timeOn(4)));
+  const { claims, looks } = await morningOf(user);
+  expect(claims).toContain('You have recalled what Redlock is.');
+  expect(looks.map(({ question }) => question)).toEqual(
+    expect.arrayContaining(['Would a better lock help?', expect.stringMatching(/How do you set the lock’s TTL\?$/)]),
+  );
 });
 
 test('a learner without work gets no praise and three essentials, and one who knows those gets summaries', async () => {

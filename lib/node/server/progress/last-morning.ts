@@ -3,6 +3,7 @@ import 'server-only';
 import { lastLookChapters, readInCore, recalledByCard, taskOfQuestion } from '#content/abilities.ts';
 import type { Card } from '#lib/cards/card.ts';
 import { plainAnswer, plainQuestion } from '#lib/cards/gaps.ts';
+import { questionCardId } from '#lib/cards/miss.ts';
 import type { LocalDay } from '#lib/day.ts';
 import { cardById } from '#lib/node/course/cards.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
@@ -19,7 +20,7 @@ import {
 import type { Answer } from '#lib/plan/progress/readiness.ts';
 import { summary } from '#lib/plan/types.ts';
 import { isScored } from '#lib/practice/verdict/score.ts';
-import { isQuestionCard } from '#lib/quiz/question-card.ts';
+import { isQuestionCard, type QuestionCard } from '#lib/quiz/question-card.ts';
 import { countMissedDays } from '../cards/missed-statements.ts';
 import { readMistakes, readScores } from '../request/reads.ts';
 import type { Overview } from './overview.ts';
@@ -38,12 +39,17 @@ async function loadEvidence(userId: string, overview: Overview, day: LocalDay): 
   // A point that was missed after the answer, on its card or in the template, takes the claim back.
   const isMissedSince = ({ question, last }: Answer): boolean =>
     mistakes.some(({ id, practice }) => practice === question.id && missedAt.get(id)! > last!.at);
+  // So does an open mistake in the section of a known card.
+  const isInDoubt = (id: string): boolean =>
+    mistakes.some(({ lesson, heading }) => lesson === cardById(id)!.lesson && heading === cardById(id)!.heading);
   const tasksWith = (shows: 'words' | 'choices'): readonly string[] =>
     answers.filter((answer) => answer.last?.shows === shows && !isMissedSince(answer)).map(taskOf);
   return {
     said: tasksWith('words'),
     picked: tasksWith('choices'),
-    recalled: Object.entries(recalledByCard).flatMap(([id, phrase]) => (knownCards.has(id) ? phrase : [])),
+    recalled: Object.entries(recalledByCard).flatMap(([id, phrase]) =>
+      knownCards.has(id) && !isInDoubt(id) ? phrase : [],
+    ),
     cardsKnown: overview.recalled,
     read: Object.entries(readInCore).flatMap(([slug, phrase]) =>
       coreOf(slug).every((key) => passagesRead.has(key)) ? phrase : [],
@@ -63,10 +69,18 @@ function answerLook({ question, last }: Answer): LastLook | [] {
   return { source, question: ask, answer: reply, flaw, href };
 }
 
+/** A point has a question that stands alone. Any other question is named by its section. */
+function topicOf({ id, practice, lesson, heading, asks }: QuestionCard): string {
+  const points = practice ? questionById(practice)!.points : [];
+  const point = points.find((one) => questionCardId({ kind: 'point', id: one.id, of: practice! }) === id);
+  const section = lessonBySlug(lesson)?.headings.find(({ anchor }) => anchor === heading);
+  return point?.card.q ?? section?.text ?? asks.paragraph.title;
+}
+
 function cardLook(card: Card, source: string): LastLook {
   const href = card.lesson ? `/lessons/${card.lesson}${card.heading ? `#${card.heading}` : ''}` : undefined;
   // A missed question makes no sense without its options, so its topic leads to its statement.
-  if (isQuestionCard(card)) return { source, question: card.asks.paragraph.title, answer: card.asks.remember, href };
+  if (isQuestionCard(card)) return { source, question: topicOf(card), answer: card.asks.remember, href };
   return { source, question: plainQuestion(card), answer: plainAnswer(card), href };
 }
 

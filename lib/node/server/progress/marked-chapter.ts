@@ -42,8 +42,9 @@ const showsTotals = ({ deadline, reading }: ChapterWork): boolean => deadline ==
 
 function cardsMark(work: ChapterWork): Mark {
   const { id, cards, seen, recalled, aside, mistakes } = work;
+  const begun = recalled > 0 ? `${recalled} of ${showsTotals(work) ? cards : seen} known` : `${seen} studied`;
   const parts = [
-    seen > 0 ? `${recalled} of ${showsTotals(work) ? cards : seen} known` : 'not yet',
+    seen > 0 ? begun : 'not yet',
     mistakes > 0 && `${mistakesOf(mistakes)} to fix`,
     aside > 0 && `${aside} set aside`,
   ];
