@@ -43,14 +43,15 @@ async function loadEvening(owner: Owner, day: Day): Promise<EveningNow | null> {
   if (!evening?.steps.length) return null;
   const { startedAt } = evening;
   const wanted = evening.steps.flatMap((step) => (step.kind === 'cards' ? step.cards : []));
+  const has = (kind: Step['kind']): boolean => evening.steps.some((step) => step.kind === kind);
   // One after the other, since a transaction has one connection.
   const cards = await findStates(owner, wanted);
   const own = await filterOwnIds(owner, wanted.filter(isOwnId));
   const available = await availableCards(owner, wanted);
   const read = await readLessons(owner);
-  const won = await readPuzzlesWon(owner);
-  const results = evening.steps.some(({ kind }) => kind === 'exercise') ? await readExerciseResults(owner) : [];
-  const said = await listAttemptsSince(owner, startedAt);
+  const won = has('puzzle') ? await readPuzzlesWon(owner) : [];
+  const results = has('exercise') ? await readExerciseResults(owner) : [];
+  const said = has('answer') || has('mock') ? await listAttemptsSince(owner, startedAt) : [];
   const level = (await readSettings(owner))?.level ?? defaultDepth;
   /** Retired or deleted after the evening began. */
   const isGone = (id: string): boolean =>

@@ -29,11 +29,12 @@ export async function withOpeningMistakes(owner: Owner, day: Day, evening: Eveni
   if (opening?.step.kind !== 'cards' || opening.step.isMisses || !isOpen(opening)) return evening;
   const { step } = opening;
   const since = step.since ?? evening.startedAt;
-  const failed = await missedSince(owner, day, since);
-  if (failed.length === 0) return evening;
-  // A card that was only failed with Again has had its turn tonight.
   const activity = await readActivity(owner, day);
-  const missed = failed.filter(([id]) => activity.get(id)?.[3]);
+  // A card that was only failed with Again has had its turn tonight.
+  const wasMissed = (id: string): boolean => Boolean(activity.get(id)?.[3]);
+  // Today's activity costs far less than the mistakes, which need the whole log.
+  if (![...activity.keys()].some(wasMissed)) return evening;
+  const missed = (await missedSince(owner, day, since)).filter(([id]) => wasMissed(id));
   if (missed.length === 0) return evening;
   const ids = missed.map(([id]) => id);
   const states = await findStates(owner, ids);
