@@ -110,3 +110,7 @@ test.each([
 ])('with %i of 14 evenings done and %i left, the count is “%s”', (done, left, words) => {
   expect(doneInWords(done, left, '2026-10-01', '2026-10-15')).toBe(words);
 });
+
+test('a single sitting is not counted as “0 of 1”', () => {
+  expect(doneInWords(0, 1, '2026-10-01', '2026-10-02')).toBe('1 evening to go');
+});

@@ -88,7 +88,7 @@ export function fenceOf(posts: readonly Post[], startedOn: string, interview: st
 export function doneInWords(done: number, left: number, startedOn: string, interview: string): string {
   const all = daysBetween(startedOn, interview);
   if (left === 0) return `${eveningsOf(done)} done`;
-  if (done + left >= all) return `${done} of ${eveningsOf(all)} done`;
+  if (all > 1 && done + left >= all) return `${done} of ${eveningsOf(all)} done`;
   return done > 0 ? `${eveningsOf(done)} done, ${left} to go` : `${eveningsOf(left)} to go`;
 }
 
