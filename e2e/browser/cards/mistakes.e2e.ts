@@ -24,7 +24,7 @@ import { test } from '../../support/test.ts';
 const zone = 'Europe/Berlin';
 const timeOn = (day: number): number => evening(day, 19, 0, zone);
 const promise = 'It comes back in your cards.';
-const missedBefore = /You missed this (idea )?before/;
+const missedBefore = /You missed this (idea |point )?before/;
 const overdue = ['sagas-outbox', 'sagas-stuck'];
 const booking = practiceById('booking');
 
