@@ -120,11 +120,11 @@ export function titlesInWords(ids: readonly string[], names: Names, max: number)
   return listInWords(titles.length > max ? [...titles.slice(0, max - 1), `${titles.length - max + 1} more`] : titles);
 }
 
-/** `the wizard and a mock interview`. */
-/** What the interview's morning has before the cheat sheet. `lessons` are the essential cores that are still unread. */
+/** What the interview's morning has before the cheat sheet. `lessons` are those that it still teaches. */
 export const morningInWords = (lessons: readonly string[], names: Names): string =>
   lessons.length > 0 ? `some cards, the main ideas of ${titlesInWords(lessons, names, 3)},` : 'some cards';
 
+/** `the wizard and a mock interview`. */
 export const practiceInWords = ({ practice }: Cuts): string => listInWords(practice.map((kind) => plainWords[kind]));
 
 export function breakInWords({ moved, dropped }: Break, cuts: Cuts, names: Names): string {
