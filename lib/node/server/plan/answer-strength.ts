@@ -6,12 +6,22 @@ import { dateAt, type LocalDay } from '#lib/day.ts';
 import type { ListedScore } from '#lib/node/store/attempts.ts';
 import { assumedShare, weaknessOf } from '#lib/plan/question-choice.ts';
 import type { LastAnswer, Strength } from '#lib/plan/types.ts';
-import type { Rubric } from '#lib/practice/rubric.ts';
+import type { Point, Rubric } from '#lib/practice/rubric.ts';
 import { isScored, type Score } from '#lib/practice/verdict/score.ts';
 import type { QuestionStanding } from './standing.ts';
 
-export function strengthOf({ points }: Rubric, { ticked, mistakes }: Score, level: Depth): Strength {
-  const weights = points.map((point) => (isBeyond(point.level, level) ? 0 : point.weight));
+type Answer = Score & Pick<ListedScore, 'untaught'>;
+
+/** A point that the learner was not taught, and did not bring up, was not asked. */
+const wasUnasked = ({ untaught, ticked }: Answer, { id }: Point, at: number): boolean =>
+  untaught.includes(id) && !ticked.includes(at);
+
+/** An answer counts for the points that were taught. */
+export function strengthOf({ points }: Rubric, answer: Answer, level: Depth): Strength {
+  const { ticked, mistakes } = answer;
+  const weights = points.map((point, at) =>
+    isBeyond(point.level, level) || wasUnasked(answer, point, at) ? 0 : point.weight,
+  );
   const expected = weights.reduce((sum, weight) => sum + weight, 0);
   const said = ticked.reduce((sum, at) => sum + (weights[at] ?? 0), 0);
   return { share: said / Math.max(1, expected), hasMistake: (mistakes ?? 0) > 0 };
@@ -33,7 +43,10 @@ function lastStrength(
   return { ...(strengths.at(-1) ?? { share: assumedShare }), weakDays };
 }
 
-/** An answer that lacked points which were not taught yet does not count, so the plan asks again after the lesson. */
+/**
+ * An answer that came before its lesson does not count, so the plan asks again after the lesson. Only the points that
+ * every level expects show that: a plan waits for those before it asks, and may never teach the others.
+ */
 export function lastAnswers(
   standings: readonly QuestionStanding[],
   level: Depth,
@@ -41,10 +54,8 @@ export function lastAnswers(
 ): ReadonlyMap<string, LastAnswer> {
   return new Map(
     standings.flatMap(({ question, scores, last: judged, isRepeated, isReady }) => {
-      const wasEarly = ({ untaught, ticked }: ListedScore): boolean =>
-        question.points.some(
-          (point, at) => untaught.includes(point.id) && !ticked.includes(at) && !isBeyond(point.level, level),
-        );
+      const wasEarly = (score: ListedScore): boolean =>
+        question.points.some((point, at) => point.level === 'mid' && wasUnasked(score, point, at));
       const own = scores.map((row) => (row.id === judged?.id ? judged : row)).filter((row) => !wasEarly(row));
       const last = own.at(-1);
       if (!last) return [];

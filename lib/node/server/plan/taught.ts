@@ -9,7 +9,7 @@ import { isDealt } from '#lib/node/course/mdx/minutes.ts';
 import { backgroundOf, coreOf, ideasOfCores, passageAt } from '#lib/node/course/path.ts';
 import { allQuestions } from '#lib/node/course/practice/questions.ts';
 import type { Owner } from '#lib/node/store/database.ts';
-import { type LessonStep, listEvenings, type StoredEvening } from '#lib/node/store/evenings.ts';
+import type { LessonStep, StoredEvening } from '#lib/node/store/evenings.ts';
 import { findSettings } from '#lib/node/store/plans.ts';
 import { listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
 import { findLogs } from '#lib/node/store/review-log.ts';
@@ -112,14 +112,14 @@ export async function passagesTaught(userId: string, level: Depth): Promise<Read
 export async function untaughtPoints(userId: string): Promise<ReadonlyMap<string, readonly string[]>> {
   const settings = await findSettings(userId);
   if (!settings) return new Map();
-  const read = await passagesRead(userId, settings.level, await listEvenings(userId));
   const known = await knownIdeas(userId);
-  const isTaught = ({ idea, section }: Point): boolean => known?.has(idea) || read.has(passageAt(section).key);
+  const taught = await passagesTaught(userId, settings.level);
+  const isTaught = ({ idea, section }: Point): boolean => known?.has(idea) || taught.has(passageAt(section).key);
   return new Map(
     allQuestions().map(({ id, points }) => {
       // Familiar ideas do not help with a question about a system that the learner has not met.
       const background = backgroundOf(id);
-      const isMet = background === undefined || read.has(passageKey(background, intro));
+      const isMet = background === undefined || taught.has(passageKey(background, intro));
       return [id, points.flatMap((point) => (isMet && isTaught(point) ? [] : point.id))];
     }),
   );

@@ -1,19 +1,17 @@
 // Does whatever the real plan asks of a learner in one evening, on a real database.
 import { randomUUID } from 'node:crypto';
-import { questionCardId } from '#lib/cards/miss.ts';
 import { dayAt } from '#lib/day.ts';
 import { lessonBySlug, passageOf } from '#lib/node/course/lessons.ts';
 import { hearAnswer } from '#lib/node/course/practice/grader.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
-import { transact } from '#lib/node/store/database.ts';
+import { findAttempt } from '#lib/node/store/attempts.ts';
 import { cardsIn, intro, type Step } from '#lib/plan/types.ts';
-import { beginInterview } from '#lib/practice/interview/begin.ts';
 import { finish } from '#lib/practice/interview/interview.fixture.ts';
-import { turnOf } from '#lib/practice/interview/interview.ts';
-import { appendEvent, bringMissedCards } from '../cards/reviews.ts';
+import { appendEvent } from '../cards/reviews.ts';
 import { endStepAt } from '../plan/end-step.fixture.ts';
+import { untaughtPoints } from '../plan/taught.ts';
 import { loadTonight, startTonight } from '../plan/tonight.ts';
-import { fullAnswer, storeInterview } from '../practice/answers.fixture.ts';
+import { replaceInterview, startInterview } from '../practice/interviews.ts';
 
 export type Habits = {
   /** In the answers to these questions, the learner picks a flawed way for the first deciding point. */
@@ -31,12 +29,13 @@ function cardsAskedIn(step: Step): readonly string[] {
 
 async function answer(user: string, questionId: string, time: number, isFlawed: boolean): Promise<void> {
   const rubric = rubricOf(questionId);
-  const text = fullAnswer(questionId);
-  const begun = beginInterview(rubric, turnOf(text, hearAnswer(questionId, text)), 'senior');
-  const interview = finish(rubric, begun, isFlawed ? { [rubric.deciding[0]]: 'flawed' } : {});
-  await storeInterview(user, questionId, time, interview);
-  const card = questionCardId({ kind: 'point', of: questionId, id: rubric.deciding[0] });
-  if (isFlawed) await transact(user, (tx) => bringMissedCards(tx, [card], randomUUID(), time));
+  const untaught = (await untaughtPoints(user)).get(questionId);
+  const text = rubric.points.flatMap(({ id, reply }) => (untaught.includes(id) ? [] : reply)).join(' ');
+  const hearing = hearAnswer(questionId, text);
+  const id = await startInterview(user, { id: randomUUID(), questionId, text, seconds: 60, hearing }, time);
+  const attempt = await findAttempt(user, questionId, id);
+  const interview = finish(rubric, attempt.interview, isFlawed ? { [rubric.deciding[0]]: 'flawed' } : {});
+  await replaceInterview(user, attempt, interview, time);
 }
 
 /** Steps of other kinds are only ended. */

@@ -40,7 +40,7 @@ function resultOf(standing: QuestionStanding, attempt: Attempt | undefined, leve
     shows: isReady || !shortfall ? 'words' : choices,
     gap: shortfall === 'flaw' || shortfall === 'left-out' ? gapOf(question, interview) : null,
     note: reason ? shortfallNotes[reason] : noteIfMet,
-    share: strengthOf(question, attempt, level).share,
+    share: strengthOf(question, last, level).share,
     correction: mistakesOf(question, interview)[0] ?? null,
     opinionHref: reason === 'another-way' || reason === 'unheard' ? attemptHrefOf(question.id, attempt) : null,
   };
