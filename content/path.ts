@@ -45,44 +45,6 @@ export const essentialChapters: readonly string[] = ['seat-14a', 'redis', 'fenci
 /** A plan keeps minutes for a second answer to these. A plan of one week does so only for the essential chapters. */
 export const reservedQuestions: readonly string[] = ['booking', 'redis-lock', 'long-job', 'which-lock'];
 
-/** Every plan asks these, in their chapter or without it. */
-export const quickRecallCards: readonly string[] = [
-  'recall-simplest',
-  'recall-safest',
-  'recall-redlock',
-  'recall-fencing-token',
-  'recall-ttl-too-short',
-  'recall-ttl-too-long',
-  'recall-ttl-dilemma',
-];
-
-/**
- * Two rounds for a learner who has read nothing, in order. Each opens on an easy single choice. None is in the
- * placement test, where only a first answer counts.
- */
-export const essentialQuestions: readonly string[] = [
-  'redis-quiz-after-crash',
-  'three-mistakes-quiz-setnx',
-  'bathroom-key-quiz-1',
-  'fencing-case-database',
-  'fencing-case-etcd',
-  'redlock-debate-quiz-proof',
-  'three-mistakes-quiz-ttl',
-  'zookeeper-quiz-crash',
-  'seat-14a-case-servers',
-  'seat-14a-case-row',
-  'redlock-quiz-warm',
-  'recall-table-quiz-dilemma',
-  'redlock-quiz-dispute',
-  'fencing-quiz-count',
-  'jepsen-etcd-quiz-safest',
-  'trade-offs-quiz-gain',
-  'redlock-debate-quiz-jump',
-  'leader-election-quiz-redis',
-  'decide-case-thumbnails',
-  'decide-case-balances',
-];
-
 /** All chapters, the most asked first. A short plan shortens and drops them from the end. */
 export const mostAsked: readonly string[] = [
   ...essentialChapters,

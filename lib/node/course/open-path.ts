@@ -1,6 +1,6 @@
 // What is left of the path for a learner who has read, learnt and answered some of it.
 
-import { quickRecallCards } from '#content/path.ts';
+import { quickRecallCards } from '#content/essential-cards.ts';
 import {
   type Extra,
   intro,

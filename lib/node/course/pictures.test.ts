@@ -1,8 +1,8 @@
 // What must stay true of the pictures that explain answers, when a demo or a diagram changes.
 import { expect, test } from 'vitest';
 import { answerPictures } from '#content/answer-pictures.ts';
+import { quickRecallCards } from '#content/essential-cards.ts';
 import { liveDemoOf } from '#content/live/index.ts';
-import { quickRecallCards } from '#content/path.ts';
 import { type DrawnPicture, diagramWidth } from '#lib/cards/answer-picture.ts';
 import { linkedRunOf } from '#lib/demo/live/address.ts';
 import { play } from '#lib/demo/live/play.ts';

@@ -1,6 +1,7 @@
 // A chapter's questions fill two rounds, and no new round tears a pair apart.
 import { describe, expect, test } from 'vitest';
-import { essentialQuestions, mainLessons, standaloneChapters } from '#content/path.ts';
+import { essentialQuestions } from '#content/essential-questions.ts';
+import { mainLessons, standaloneChapters } from '#content/path.ts';
 import { depths } from '#lib/cards/card.ts';
 import { usualRound } from '#lib/quiz/address.ts';
 import { upTo } from '#lib/quiz/mix.ts';

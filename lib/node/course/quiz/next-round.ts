@@ -1,6 +1,7 @@
 // Chooses the questions of a learner's next round: earlier mistakes, then what they have studied, and when rounds have
 // asked all of that, the next chapters of the course. A newcomer gets the essentials first.
-import { essentialQuestions, mainLessons } from '#content/path.ts';
+import { essentialQuestions } from '#content/essential-questions.ts';
+import { mainLessons } from '#content/path.ts';
 import { counts, type RoundAddress, usualRound } from '#lib/quiz/address.ts';
 import { upTo } from '#lib/quiz/mix.ts';
 import { lessonBySlug } from '../lessons.ts';

@@ -2,7 +2,7 @@
 // seed. So a page contains only its own questions.
 
 import { drills } from '#content/drills.ts';
-import { essentialQuestions } from '#content/path.ts';
+import { essentialQuestions } from '#content/essential-questions.ts';
 import { statementOf } from '#lib/cards/statement.ts';
 import { givingWay } from '#lib/node/give-way.ts';
 import type { RoundAddress, RoundKind } from '#lib/quiz/address.ts';
