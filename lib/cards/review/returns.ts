@@ -11,12 +11,13 @@ import { step } from './session-step.ts';
 export type Returns = { readonly missed: string; readonly knew: string };
 
 function dueWords(date: string, today: string, interview: string | undefined): string {
+  const isAhead = interview !== undefined && interview >= today;
   // The learner may end the plan then, and its cards with it.
-  if (interview === today) return 'due after the interview';
+  if (isAhead && date > interview) return 'due after the interview';
   const days = daysBetween(today, date);
   if (days === 1) return 'due tomorrow';
   // The last evenings of a plan also ask cards that are not due.
-  const mayComeEarly = interview && interview > today && daysBetween(date, interview) < maxEveningsForFaded;
+  const mayComeEarly = isAhead && daysBetween(date, interview) < maxEveningsForFaded;
   return `due ${mayComeEarly ? 'within' : 'in'} ${durationText(days * dayMs)}`;
 }
 

@@ -107,16 +107,27 @@ test('a chosen round repeats a miss even during a plan, and an open mistake shor
   expect(await daysUntilAsked(user, 0)).toBe(1);
 });
 
+test('a grade names no day beyond the interview', async () => {
+  const wordsWith = async (interviewOn: number | null): Promise<string> => {
+    const user = await site.newUser();
+    if (interviewOn !== null) await plan(user, interviewOn);
+    await put(user, card.id, 4, timeOn(-5));
+    return (await loadReturns(user, card, timeOn(0), dayOf(0)))!.knew;
+  };
+  const days = Number((await wordsWith(null)).match(/^due in (\d+) days$/)?.[1]);
+  expect(await wordsWith(days)).toBe(`due within ${days} days`);
+  for (const interviewOn of [days - 1, 1, 0]) expect(await wordsWith(interviewOn)).toBe('due after the interview');
+});
+
 test('a grade names no exact day where the interview can change it, and none for a card that is set aside', async () => {
   const user = await site.newUser();
-  await plan(user, 12);
+  await plan(user, 30);
   await put(user, card.id, 4, timeOn(-5));
   const knewOn = async (day: number): Promise<string | undefined> =>
     (await loadReturns(user, card, timeOn(day), dayOf(day)))?.knew;
   const limit = Number((await knewOn(0))?.match(/^due within (\d+) days$/)?.[1]);
   await put(user, card.id, 3, timeOn(0));
   expect(await daysUntilAsked(user, 0)).toBeLessThan(limit);
-  expect(await knewOn(12)).toBe('due after the interview');
   await put(user, card.id, 'aside', timeOn(1));
   expect(await knewOn(1)).toBeUndefined();
 });
