@@ -10,19 +10,20 @@ export type Chapter = {
   readonly help: 'template' | 'words';
 };
 
+/** The most asked come first, so a short plan shortens and drops chapters from the end. */
 export const chapters: readonly Chapter[] = [
   { lesson: 'seat-14a', question: 'booking', help: 'template' },
-  { lesson: 'sql', question: 'transfer', help: 'template' },
-  { lesson: 'idempotency', question: 'payments', help: 'template' },
-  { lesson: 'redis', question: 'redis-lock', help: 'words' },
-  { lesson: 'fencing', question: 'long-job', help: 'words' },
-  { lesson: 'redlock-debate', question: null, related: 'file', help: 'words' },
-  { lesson: 'leader-election', question: 'leader', help: 'words' },
-  { lesson: 'use-cases', question: 'cron', help: 'words' },
-  { lesson: 'sagas', question: 'order-saga', help: 'words' },
-  { lesson: 'scale', question: 'flash-sale', help: 'words' },
+  { lesson: 'redis', question: 'redis-lock', help: 'template' },
+  { lesson: 'fencing', question: 'long-job', help: 'template' },
+  { lesson: 'redlock-debate', question: null, related: 'which-lock', help: 'words' },
   { lesson: 'trade-offs', question: 'which-lock', help: 'words' },
+  { lesson: 'use-cases', question: 'cron', help: 'words' },
   { lesson: 'common-mistakes', question: null, related: 'redis-lock', help: 'words' },
+  { lesson: 'idempotency', question: 'payments', help: 'words' },
+  { lesson: 'sql', question: 'transfer', help: 'words' },
+  { lesson: 'leader-election', question: 'leader', help: 'words' },
+  { lesson: 'scale', question: 'flash-sale', help: 'words' },
+  { lesson: 'sagas', question: 'order-saga', help: 'words' },
 ];
 
 /** The slugs of the chapters. A plan deals other lessons only in its spare time. */
@@ -44,20 +45,6 @@ export const essentialChapters: readonly string[] = ['seat-14a', 'redis', 'fenci
 
 /** A plan keeps minutes for a second answer to these. A plan of one week does so only for the essential chapters. */
 export const reservedQuestions: readonly string[] = ['booking', 'redis-lock', 'long-job', 'which-lock'];
-
-/** All chapters, the most asked first. A short plan shortens and drops them from the end. */
-export const mostAsked: readonly string[] = [
-  ...essentialChapters,
-  'redlock-debate',
-  'trade-offs',
-  'common-mistakes',
-  'use-cases',
-  'idempotency',
-  'sql',
-  'leader-election',
-  'scale',
-  'sagas',
-];
 
 export type PathExtra =
   /** The anchors of sections or folds that no evening deals. A reference lesson's top comes with its first ones. */

@@ -1,4 +1,4 @@
-// Chapter 3: a charge whose reply is lost. To the provider, a retry without a key is like one with a new key.
+// Chapter 8: a charge whose reply is lost. To the provider, a retry without a key is like one with a new key.
 import type { LiveDemo } from '#lib/demo/live/live-demo.ts';
 import { workersDesign } from '#lib/demo/live/workers/workers-design.ts';
 import { type CodeLine, programOf } from '#lib/demo/live/workers/workers-scene.ts';

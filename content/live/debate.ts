@@ -1,4 +1,4 @@
-// Chapter 6: the buttons are Kleppmann's cases against Redlock, and the switches are antirez's answers. The resource is
+// Chapter 4: the buttons are Kleppmann's cases against Redlock, and the switches are antirez's answers. The resource is
 // an inbox, which checks nothing: according to antirez, that is where a lock is needed most.
 import type { LiveDemo } from '#lib/demo/live/live-demo.ts';
 import type { LiveMarks } from '#lib/demo/live/marks.ts';

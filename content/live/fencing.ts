@@ -1,4 +1,4 @@
-// Chapter 5: a frozen holder saves an old total. The token also goes with the read, because a token that only the write
+// Chapter 3: a frozen holder saves an old total. The token also goes with the read, because a token that only the write
 // carries still loses an update when A's write arrives first.
 import type { LiveDemo } from '#lib/demo/live/live-demo.ts';
 import { withRetry } from '#lib/demo/live/workers/retry.ts';

@@ -1,4 +1,4 @@
-// Chapter 11: Ann's statement under five locks at once. One press strikes all five at the same moment.
+// Chapter 5: Ann's statement under five locks at once. One press strikes all five at the same moment.
 import type { LiveDemo, LivePress } from '#lib/demo/live/live-demo.ts';
 import { FOREVER } from '#lib/lock/index.ts';
 import { sideBySide } from '#lib/story/clock/rows.ts';

@@ -1,4 +1,4 @@
-// Chapter 10: a crowd at the stock row. A sale holds the row for 5 ms, and a Redis lock adds two round trips to that.
+// Chapter 11: a crowd at the stock row. A sale holds the row for 5 ms, and a Redis lock adds two round trips to that.
 import type { LiveDemo, LiveStatus, PressedRun } from '#lib/demo/live/live-demo.ts';
 import { type LiveMarks, merged } from '#lib/demo/live/marks.ts';
 import { type Ms, type SaleState, saleSystem } from '#lib/lock/index.ts';

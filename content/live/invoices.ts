@@ -1,4 +1,4 @@
-// Chapter 8: the nightly job. Three servers are enough to show that Redlock survives the death of one.
+// Chapter 6: the nightly job. Three servers are enough to show that Redlock survives the death of one.
 import type { LiveDemo } from '#lib/demo/live/live-demo.ts';
 import { workersDesign } from '#lib/demo/live/workers/workers-design.ts';
 import type { CodeLine, WorkersScene } from '#lib/demo/live/workers/workers-scene.ts';

@@ -1,4 +1,4 @@
-// Chapter 7: a leader with a lease in etcd approves a payout.
+// Chapter 10: a leader with a lease in etcd approves a payout.
 import type { LiveDemo } from '#lib/demo/live/live-demo.ts';
 import { workersDesign } from '#lib/demo/live/workers/workers-design.ts';
 import type { CodeLine } from '#lib/demo/live/workers/workers-scene.ts';

@@ -1,4 +1,4 @@
-// Chapter 12: one TTL cannot be both long enough for slow work and short enough for a crash.
+// Chapter 7: one TTL cannot be both long enough for slow work and short enough for a crash.
 import type { LiveDemo } from '#lib/demo/live/live-demo.ts';
 import { type LiveMarks, merged } from '#lib/demo/live/marks.ts';
 import { slowDown, slowMarks, withSlowWork } from '#lib/demo/live/workers/slow-work.ts';

@@ -1,4 +1,4 @@
-// Chapter 9: Ann's bicycle, in three services. A lock or a local transaction around the calls reaches none of them, so
+// Chapter 12: Ann's bicycle, in three services. A lock or a local transaction around the calls reaches none of them, so
 // the engine runs the same order with either.
 import type { LiveDemo, LiveDesign, LiveStatus, StakeRow } from '#lib/demo/live/live-demo.ts';
 import { arrowOf, downSpans, type LiveMarks, lostReply, merged } from '#lib/demo/live/marks.ts';

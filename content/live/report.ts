@@ -1,4 +1,4 @@
-// Chapter 4: a lock on one Redis. A second render only wastes €2, so the harm is a lock that blocks or is taken away.
+// Chapter 2: a lock on one Redis. A second render only wastes €2, so the harm is a lock that blocks or is taken away.
 import type { LiveDemo } from '#lib/demo/live/live-demo.ts';
 import { workersDesign } from '#lib/demo/live/workers/workers-design.ts';
 import { type CodeLine, hueOf, type WorkersScene } from '#lib/demo/live/workers/workers-scene.ts';

@@ -1,4 +1,4 @@
-// Chapter 2: Ann pays Ben €80 while Ben pays Ann €30. The store is Ann's balance.
+// Chapter 9: Ann pays Ben €80 while Ben pays Ann €30. The store is Ann's balance.
 import type { LiveDemo } from '#lib/demo/live/live-demo.ts';
 import { workersDesign } from '#lib/demo/live/workers/workers-design.ts';
 import { type CodeLine, programOf } from '#lib/demo/live/workers/workers-scene.ts';

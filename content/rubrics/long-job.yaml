@@ -241,6 +241,7 @@ points:
         flaw: A crash between the mark and the call loses the bill. Bill before the mark, or use an outbox.
   - id: repeatable
     idea: idempotency-key
+    section: fencing#what-fencing-does-not-fix
     label: A repeated job bills once
     topic: how a repeated job bills only once
     text: A step that runs again after a takeover does not bill the customer again.

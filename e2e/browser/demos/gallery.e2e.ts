@@ -30,7 +30,7 @@ test('Lessons leads to the gallery, the gallery to a demo, and the demo to its c
   await main.getByRole('link').first().press('Enter');
   await expect(titleOn(page)).toHaveText('Five locks, one fault');
   await expect(liveDemoOn(page).button('Freeze A')).toBeInViewport({ ratio: 1 });
-  await main.getByRole('link', { name: /^Read chapter 11/ }).click();
+  await main.getByRole('link', { name: /^Read chapter 5/ }).click();
   await expect(page).toHaveURL('/lessons/trade-offs');
 });
 
@@ -93,7 +93,7 @@ test('a chapter’s address follows the run, so Back and a reload show the cure'
   await expect(sentence).toContainText('€50 is gone');
   await toggle('Fencing token').click();
   await expect(page).toHaveURL('/lessons/fencing?on=heartbeat,token&do=freeze@8-62&demo=fencing#demo');
-  await page.getByRole('link', { name: /^Chapter 5/ }).click();
+  await page.getByRole('link', { name: /^Chapter 3/ }).click();
   await expect(page).toHaveURL('/lessons');
   await page.goBack();
   await expect(sentence).toContainText('€50 is safe');

@@ -45,7 +45,7 @@ test('a demo reveals nothing before the answer, takes it by keyboard, and says w
   await expectVerdict(page.getByText('Right.', { exact: true }), 'right');
   await expect(picture(page)).toBeInViewport({ ratio: 1 });
   await expect(explanation(page)).toBeVisible();
-  await page.getByRole('link', { name: /^Chapter 4/ }).click();
+  await page.getByRole('link', { name: /^Chapter 2/ }).click();
   await expect(page).toHaveURL('/lessons');
   await page.goBack();
   await expect(picture(page)).toBeVisible();

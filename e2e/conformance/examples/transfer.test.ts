@@ -1,4 +1,4 @@
-// Runs the whole transfer of chapter 2, as printed, on a real PostgreSQL with its foreign keys and checks.
+// Runs the whole transfer of the SQL chapter, as printed, on a real PostgreSQL with its foreign keys and checks.
 import { beforeEach, describe, expect, test } from 'vitest';
 import { needs } from '../../support/programs.ts';
 import { until } from '../servers/until.ts';

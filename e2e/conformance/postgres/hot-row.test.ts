@@ -53,7 +53,7 @@ describe('a crowd at a real PostgreSQL', needs('postgres'), () => {
   });
   afterAll(() => server?.stop());
 
-  // A turn is 5 ms, so these are the rates of chapter 9's demo.
+  // A turn is 5 ms, so these are the rates of the flash sale's demo.
   test.each([
     { rows: 1, perSecond: 150, pagesWait: false },
     { rows: 1, perSecond: 1000, pagesWait: true },

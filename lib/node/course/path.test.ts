@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { extras, mainLessons, mostAsked, placement } from '#content/path.ts';
+import { extras, mainLessons, placement } from '#content/path.ts';
 import { cardById, quizById } from './cards.ts';
 import { allLessons } from './lessons.ts';
 import { dealtOf, lessonsInDepth, pathLessons, pathPlaceOf } from './path.ts';
@@ -25,8 +25,7 @@ test('“next” leads along the path to its end, without a lesson that is in de
   expect(pathPlaceOf('etcd')).toMatchObject({ onPath: false });
 });
 
-test('every chapter has a rank, and no extra is dealt with a chapter or comes twice', () => {
-  expect(mostAsked.toSorted()).toEqual(mainLessons.toSorted());
+test('no extra is dealt with a chapter or comes twice', () => {
   const names = [
     ...mainLessons.flatMap(dealtOf),
     ...extras.flatMap((one) => one.sections?.map((anchor) => `${one.lesson}#${anchor}`) ?? JSON.stringify(one)),

@@ -1,14 +1,6 @@
 // The path of content/path.ts with the course's minutes and levels, and the lessons for a reader without a plan.
 
-import {
-  chapters,
-  essentialChapters,
-  extras,
-  mainLessons,
-  mostAsked,
-  type PathExtra,
-  reservedQuestions,
-} from '#content/path.ts';
+import { chapters, essentialChapters, extras, mainLessons, type PathExtra, reservedQuestions } from '#content/path.ts';
 import { exerciseById } from '#content/puzzles/exercises.ts';
 import {
   type AtDepth,
@@ -99,10 +91,10 @@ function readingOf(slug: string, isMeant: (passage: LessonPassage) => boolean): 
 
 /** Every chapter, for a learner who has read nothing. */
 export const pathChapters = perCourse((): readonly OpenChapter[] =>
-  chapters.map(({ lesson, question }) => ({
+  chapters.map(({ lesson, question }, rank) => ({
     ...readingOf(lesson, isDealt),
     question,
-    rank: mostAsked.indexOf(lesson),
+    rank,
     isEssential: essentialChapters.includes(lesson),
     isReserved: question !== null && reservedQuestions.includes(question),
   })),

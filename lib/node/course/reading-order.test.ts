@@ -86,11 +86,12 @@ const terms = [...new Set(pieces.flatMap((piece) => piece.terms))];
 
 test('each term is defined once, except where a chapter can be read alone', () => {
   const defined = pieces.flatMap((piece) => (standaloneChapters.includes(piece.slug) ? [] : piece.terms));
-  // Half an hour starts with Redis and skips the race, and a plan of a few evenings reads about fencing before retries.
+  // Half an hour starts with Redis and skips the race, and Redis and fencing come before the chapter on retries.
   expect(defined.filter((term, at) => defined.indexOf(term) !== at)).toEqual([
     'distributed lock',
     'atomic',
     'conditional update',
+    'idempotency key',
     'idempotency key',
   ]);
 });

@@ -2,7 +2,7 @@
 // @module-tag slow
 
 import { describe, expect, test } from 'vitest';
-import { chapters, mainLessons, mostAsked, reservedQuestions, standaloneChapters } from '#content/path.ts';
+import { chapters, mainLessons, reservedQuestions, standaloneChapters } from '#content/path.ts';
 import { depths } from '#lib/cards/card.ts';
 import { minutesOf } from '#lib/plan/minutes.ts';
 import { planFor } from '#lib/plan/planner/plan.ts';
@@ -72,10 +72,10 @@ test('a plan of one week keeps every core, three returns, the template, the wiza
 });
 
 test('a missed weekend shortens the least asked chapters, and the four named ones last', () => {
-  expect(mostAsked.slice(3, 7).toSorted()).toEqual(standaloneChapters.toSorted());
+  expect(mainLessons.slice(3, 7).toSorted()).toEqual(standaloneChapters.toSorted());
   const { progress, plan } = live({ ...fortnight, missed: [5, 6] }).evenings[5];
   const { shortened } = plan.leftOut;
-  const unread = mostAsked.filter(
+  const unread = mainLessons.filter(
     (slug) => progress.chapters.find(({ lesson }) => lesson === slug).passages.length > 0,
   );
   expect(shortened).not.toEqual([]);

@@ -3,14 +3,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import {
-  chapters,
-  essentialChapters,
-  mainLessons,
-  mostAsked,
-  reservedQuestions,
-  standaloneChapters,
-} from '#content/path.ts';
+import { chapters, essentialChapters, mainLessons, reservedQuestions, standaloneChapters } from '#content/path.ts';
 import { exerciseById } from '#content/puzzles/exercises.ts';
 import { depths, isQuestionId } from '#lib/cards/card.ts';
 import { isBeyond } from '#lib/cards/depth.ts';
@@ -266,7 +259,7 @@ describe('any plan', () => {
   test('drops the least asked cores first, but for the chapter of a reserved question', () => {
     for (const { life, evenings } of lived.filter(({ life }) => life.minutes >= 15)) {
       const { lessons } = evenings[0].plan.leftOut;
-      const others = mostAsked.filter((slug) => slug !== 'trade-offs' || lessons.includes(slug));
+      const others = mainLessons.filter((slug) => slug !== 'trade-offs' || lessons.includes(slug));
       expect(lessons.toSorted(), JSON.stringify(life)).toEqual(others.slice(others.length - lessons.length).toSorted());
     }
   });

@@ -25,5 +25,5 @@ test.each(depths)('at level %s, each chapter after the first gets a fresh questi
 test('it is never about a chapter that a plan has left out, and a reference lesson gets none', () => {
   const reader = { level: 'senior', read: new Set(dealtOf('redis')), asked: new Set<string>() } as const;
   expect(earlierQuestionOf('scale', reader).lesson.slug).toBe('redis');
-  for (const slug of ['seat-14a', 'sql', 'zookeeper']) expect(earlierQuestionOf(slug, reader)).toBeUndefined();
+  for (const slug of ['seat-14a', 'redis', 'zookeeper']) expect(earlierQuestionOf(slug, reader)).toBeUndefined();
 });

@@ -81,7 +81,7 @@ describe('loadReadiness', () => {
     const user = await site.newUser();
     expect(await links(user)).toEqual(['/lessons/seat-14a']);
     await storeLessonRead(user, 'seat-14a', now);
-    expect(await links(user)).toEqual(['/review', '/lessons/sql', '/practice/booking/build']);
+    expect(await links(user)).toEqual(['/review', '/lessons/redis', '/practice/booking/build']);
   });
 
   test('a chapter has the cards of its first drill, whatever is set aside or missed later', {
@@ -104,7 +104,7 @@ describe('loadReadiness', () => {
     await draft(user, 'place.fencing', now + 1);
     await draft(user, 'place.redis', now + 2, null);
     const { rows, hasBegun } = await at(user);
-    expect(rows.filter(({ reading }) => reading === 'part').map(({ id }) => id)).toEqual(['sql', 'fencing']);
+    expect(rows.filter(({ reading }) => reading === 'part').map(({ id }) => id)).toEqual(['fencing', 'sql']);
     expect([hasBegun, await links(user)]).toEqual([true, ['/lessons/fencing']]);
   });
 
@@ -114,8 +114,8 @@ describe('loadReadiness', () => {
     expect(await links(user)).toContain(`/practice/booking/${id}`);
     await draft(user, 'file.spoken', now + 1);
     expect(await links(user)).toContain('/practice/file');
-    await draft(user, 'transfer', now + 2);
-    expect(await links(user)).toContain('/practice/transfer/build');
+    await draft(user, 'redis-lock', now + 2);
+    expect(await links(user)).toContain('/practice/redis-lock/build');
     expect((await at(user)).rows[1].answer.state).toBe('unfinished');
   });
 
