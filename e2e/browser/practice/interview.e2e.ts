@@ -207,7 +207,7 @@ test.describe('on a phone', () => {
     await expectSeen(page, whyNot.reply);
     await pressInStep(page, /^Continue/, tapTwice);
     await expectStep(page, 'Practised aloud');
-    await expect(verdict(page)).toContainText('does not count towards “Ready”');
+    await expect(verdict(page)).toContainText('No one has heard your words.');
     await expect(points(page)).not.toContainText('Not heard');
     await saved(page);
     await page.reload();

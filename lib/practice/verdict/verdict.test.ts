@@ -249,13 +249,17 @@ test('a point that only a reply has is not called unheard in all that was said',
 test('an answer that was only said aloud is practised by its picks, and is never enough', () => {
   const begun = beginInterview(rubric, turnOf('', nothingHeard), 'senior');
   const aloud = finish(rubric, begun, allRight);
-  expect(said(aloud)).toMatch(/^Practised aloud.*does not count towards “Ready”/);
+  expect(said(aloud)).toBe('Practised aloud. Your five choices are right. No one has heard your words.');
   expect([scoreOf(rubric, aloud), missedIn(rubric, aloud), missedIn(rubric, begun)]).toEqual([
     scoreOf(rubric, passed),
     [],
     [],
   ]);
-  for (const one of [aloud, play(aloud, repair(...all))]) expect(shortfallOf(rubric, one)).toBe('aloud');
+  for (const one of [aloud, play(aloud, repair(...all))]) {
+    expect(shortfallOf(rubric, one)).toBe('aloud');
+    // A learner who follows a plan may never have seen that word.
+    expect(said(one)).not.toContain('Ready');
+  }
   expect(verdictRowsOf(rubric, aloud, []).filter((row) => 'words' in row)).toEqual([]);
   expect(shortfallOf(rubric, finish(rubric, begun, { ...allRight, [last]: 'flawed' }))).toBe('flaw');
 });

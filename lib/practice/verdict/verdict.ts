@@ -118,9 +118,7 @@ function whoHasRead(interview: Interview, findings: Findings): string {
   const readRevision = revisions.findLast((one) => one.reading);
   const reading = readRevision?.reading ?? (findings.some(({ isRead }) => isRead) ? revisions[0]!.earlier : undefined);
   if (!reading)
-    return isSaidAloud(latestAnswerOf(interview))
-      ? 'The site could not hear you, so this does not count towards “Ready”'
-      : 'No one has read your words';
+    return isSaidAloud(latestAnswerOf(interview)) ? 'No one has heard your words' : 'No one has read your words';
   const read = `Your answer was read by ${readerOf(reading)}`;
   if (!readerOfLatest(interview)) return `${read}, but no one has read what you said after that`;
   const right = findings.filter((one) => isCounted(one) && one.isRead && one.state === 'right').length;
@@ -149,7 +147,6 @@ export function verdictOf(rubric: Rubric, interview: Interview): InterviewVerdic
     marked > 0 && `You marked ${inWords(marked, 'point')} as said, which the site did not hear`,
     unjudged > 0 && `The site cannot judge your way on ${inWords(unjudged, 'point')}, but a second opinion can`,
     findings.some(({ pick }) => pick?.result === 'no-lock') && 'You said that you use no lock or lease',
-    interview.repairs.length > 0 && 'Only a first answer counts towards “Ready”',
     dismissed > 0 && `You dismissed ${inWords(dismissed, 'finding')}`,
   ];
   return { ...counts, heading: lead?.text ?? String(tally), basis: `${sentences.filter(Boolean).join('. ')}.` };
