@@ -16,7 +16,7 @@ export const readInCore: Readonly<Record<string, string>> = {
   sagas: 'how a saga undoes its steps',
 };
 
-/** Each follows “You have recalled”, for a learner who knew that card. */
+/** Each follows “You have recalled”, for a learner who knew that card on a later day. */
 export const recalledByCard: Readonly<Record<string, string>> = {
   'recall-fencing-token': 'what a fencing token is',
   'recall-redlock': 'what Redlock is',

@@ -22,7 +22,7 @@ export default async function CheatSheetPage(): Promise<ReactNode> {
   const who = await viewer();
   const today = await learnerDay(Date.now());
   const [answers, mistakes] = who
-    ? await Promise.all([loadSheetAnswers(who.id, today.zone), loadMissedStatements(who.id, today)])
+    ? await Promise.all([loadSheetAnswers(who.id, today), loadMissedStatements(who.id, today)])
     : [[], []];
   return (
     <CheatSheet

@@ -10,7 +10,7 @@ const maxLines = 5;
 /** For the cheat sheet of an older release: the sentences that today's sheet marks. Never makes a guest. */
 export async function GET(): Promise<Response> {
   const who = await viewer();
-  const answers = who ? await loadSheetAnswers(who.id, (await learnerDay(Date.now())).zone) : [];
+  const answers = who ? await loadSheetAnswers(who.id, await learnerDay(Date.now())) : [];
   const lines = answers.flatMap(({ answer, marked }) =>
     answer.paragraphs.flat().filter((parts) => parts.filter(isBlank).some(({ name }) => marked.includes(name))),
   );

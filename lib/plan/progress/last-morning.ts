@@ -1,5 +1,6 @@
 // What a learner can do before their interview, and what to look at last. Each verb claims only what its evidence
-// shows: reading is “have read”, a known card is “have recalled”, and only a settled answer is “can say”.
+// shows: reading is “have read”, a card known on a later day is “have recalled”, and only a settled answer is
+// “can say”.
 import { cardsOf } from '#lib/cards/card.ts';
 import { counted, listInWords } from '#lib/in-words.ts';
 
@@ -12,7 +13,8 @@ export type WorkShown = {
   /** The other tasks in whose last answer every choice was right, and no flaw was found. */
   readonly picked: readonly string[];
   readonly recalled: readonly string[];
-  readonly cardsKnown: number;
+  /** Cards that were known on a later day than they were read or missed. */
+  readonly cardsRecalled: number;
   /** One for each chapter whose core was read. */
   readonly read: readonly string[];
   /** The titles of the chapters whose summary was read, but not their core. */
@@ -68,9 +70,9 @@ function practiceAbility({ answered, hasMock, hasTemplate, quizzed }: WorkShown)
   return parts.length > 0 ? { claim: `You have practised with ${listInWords(parts)}.`, evidence: '' } : null;
 }
 
-function cardsAbility({ recalled, cardsKnown }: WorkShown): Ability | null {
-  if (cardsKnown === 0) return null;
-  const known = `You knew ${cardsOf(cardsKnown)} when you last saw ${cardsKnown === 1 ? 'it' : 'them'}.`;
+function cardsAbility({ recalled, cardsRecalled }: WorkShown): Ability | null {
+  if (cardsRecalled === 0) return null;
+  const known = `You knew ${cardsOf(cardsRecalled)} on a later day than you learned ${cardsRecalled === 1 ? 'it' : 'them'}.`;
   return recalled.length > 0
     ? { claim: `You have recalled ${named(recalled)}.`, evidence: known }
     : { claim: known, evidence: '' };

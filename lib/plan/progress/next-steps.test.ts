@@ -37,7 +37,7 @@ test('a place in a chapter that is read does not hold the learner there', () => 
 
 test('a flawed answer comes before a missing one, and that before a weak one', () => {
   const rows = [row('a', 'whole', { last: { share: 0.4 } }), row('b', 'whole')];
-  const flawed = row('c', 'whole', { last: { share: 1, correction: 'A holder can pause.' } });
+  const flawed = row('c', 'whole', { last: { share: 1, hasFlaw: true, correction: 'A holder can pause.' } });
   expect([actions([...rows, flawed]), actions(rows)]).toEqual([['Answer “c” again'], ['Answer “b”']]);
 });
 

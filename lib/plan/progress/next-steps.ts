@@ -83,13 +83,13 @@ const needsAnswer = (answer: Answer | null): boolean => !answer?.last || !(answe
 
 /** The weakest question of the chapters that were read. One without an answer has no points. */
 function answerStep(rows: readonly ChapterRow[]): AnswerStep | null {
-  const shareOf = ({ answer }: ChapterRow): number => (answer?.last?.correction ? -1 : (answer?.last?.share ?? 0));
+  const shareOf = ({ answer }: ChapterRow): number => (answer?.last?.hasFlaw ? -1 : (answer?.last?.share ?? 0));
   const [row] = rows
     .filter(({ question, reading, answer }) => question && (reading === 'whole' || answer) && needsAnswer(answer))
     .sort((one, two) => shareOf(one) - shareOf(two));
   if (!row?.question) return null;
   const { question, answer } = row;
-  const whyAgain = answer?.last?.correction ? 'Your last answer had a flaw.' : 'Say it in your own words.';
+  const whyAgain = answer?.last?.hasFlaw ? 'Your last answer had a flaw.' : 'Say it in your own words.';
   return {
     action: `Answer “${question.title}”${answer?.last ? ' again' : ''}`,
     why: answer ? whyAgain : 'You have read its chapter.',

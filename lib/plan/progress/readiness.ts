@@ -50,7 +50,9 @@ export type Answer = {
     readonly note: string;
     /** Of the points that the level needs, taught yet or not. */
     readonly share: number;
-    /** The correction of the gravest mistake that stands. */
+    /** Stays true when the learner closes the mistake, since only a new answer replaces this one. */
+    readonly hasFlaw: boolean;
+    /** The correction of the gravest mistake that the learner has not put right since. */
     readonly correction: string | null;
     /** The answer's address, if it only lacks a second opinion. */
     readonly opinionHref: string | null;

@@ -26,13 +26,15 @@ export type SheetAnswer = {
 
 type Question = Rubric & { readonly id: string; readonly title: string; readonly answers: readonly WholeAnswer[] };
 
-/** As any release has stored it. */
+/** As any release has stored it, but for `putRight`. */
 type StoredAttempt = Score & {
   readonly id: string;
   readonly isSpoken: boolean;
   readonly paragraph: string;
   readonly blanks: Readonly<Record<string, unknown>>;
   readonly interview: (Omit<Interview, 'level'> & { readonly level?: Level }) | null;
+  /** The ids of the points whose mistakes the learner has closed since. */
+  readonly putRight?: readonly string[] | undefined;
 };
 
 function answerNear(question: Question, attempt: StoredAttempt, level: Level): WholeAnswer {
@@ -71,10 +73,11 @@ function marksOf(
 ): Pick<SheetAnswer, 'marked' | 'alsoMissed'> {
   const blanks = blanksIn(answer);
   const choices = openedChoices(storedChoicesIn(attempt.blanks));
+  const isOpen = (point: string | undefined): boolean => !attempt.putRight?.some((id) => id === point);
   const wrongPicks = blanks.flatMap(({ name, wrong }) =>
-    wrong.flatMap(({ id, point }) => (picksIn(choices, name).includes(id) ? { name, point } : [])),
+    wrong.flatMap(({ id, point }) => (picksIn(choices, name).includes(id) && isOpen(point) ? { name, point } : [])),
   );
-  const others = missed.filter(({ id }) => wrongPicks.every(({ point }) => point !== id));
+  const others = missed.filter(({ id }) => isOpen(id) && wrongPicks.every(({ point }) => point !== id));
   const ofOthers = blanks.filter(({ points }) => others.some(({ id }) => points.includes(id)));
   return {
     marked: [...wrongPicks, ...ofOthers].map(({ name }) => name),
@@ -95,8 +98,8 @@ function textIn(
 }
 
 /**
- * The misses of all `attempts` are marked. The design and the text come from the one in own words, if there is one.
- * `level` is for an attempt that has stored none.
+ * The misses of all `attempts` are marked until they are put right. The design and the text come from the one in own
+ * words, if there is one. `level` is for an attempt that has stored none.
  */
 export function sheetAnswerOf(question: Question, attempts: readonly StoredAttempt[], level: Level): SheetAnswer {
   const main = attempts.find(({ isSpoken }) => isSpoken) ?? attempts[0];

@@ -130,7 +130,7 @@ async function openPages(userId: string): Promise<void> {
   const weights = await findWeights(userId);
   await loadTonight(userId, now, today);
   await loadStatistics(userId, today);
-  await loadSheetAnswers(userId, 'UTC');
+  await loadSheetAnswers(userId, today);
   await loadAnswers(userId, 'senior', today);
   for (const { card, memory } of await deckCards(userId, today)) {
     for (const { after } of memory ? preview(card.id, memory, now, weights) : []) expect(after.due).toBeGreaterThan(0);

@@ -4,7 +4,7 @@ import type { CourseQuestion } from '#lib/node/course/practice/questions.ts';
 import type { PointToFix } from '#lib/plan/progress/readiness.ts';
 import { findingsOf, mistakesIn, type PointFinding } from '#lib/practice/interview/findings.ts';
 import { type Interview, isFormer } from '#lib/practice/interview/interview.ts';
-import { fixesOf, type Shortfall } from '#lib/practice/verdict/verdict.ts';
+import { fixesOf, mistakesOf, type Shortfall } from '#lib/practice/verdict/verdict.ts';
 
 /** These are about the words or about points that were not asked, and hold nothing against the choices. */
 const harmless: readonly Shortfall[] = ['aloud', 'unheard', 'few-heard', 'unasked'];
@@ -26,13 +26,32 @@ function flawIn(finding: PointFinding): string | undefined {
   return fault?.label ?? (way?.flaw ? `You picked “${way.says}” ${way.flaw}` : mistakesIn(finding)[0]);
 }
 
+/** The findings on the points that the learner has not `putRight` since. */
+const findingsLeftIn = (
+  question: CourseQuestion,
+  interview: Interview,
+  putRight: readonly string[],
+): readonly PointFinding[] => findingsOf(question, interview).filter(({ point }) => !putRight.includes(point.id));
+
+/** The first mistake that is still to be put right, in words. */
+export function correctionOf(
+  question: CourseQuestion,
+  interview: Interview,
+  putRight: readonly string[],
+): string | null {
+  if (isFormer(interview)) return mistakesOf(question, interview)[0] ?? null;
+  return findingsLeftIn(question, interview, putRight).flatMap(mistakesIn)[0] ?? null;
+}
+
 /** A flaw comes before a point that was left out, and a heavy point before a light one. */
-export function gapOf(question: CourseQuestion, interview: Interview): PointToFix | null {
+export function gapOf(question: CourseQuestion, interview: Interview, putRight: readonly string[]): PointToFix | null {
   if (isFormer(interview)) {
     const [fix] = fixesOf(question, interview);
     return fix ? { ask: question.asks, reply: fix, advice: fix } : null;
   }
-  const findings = findingsOf(question, interview).toSorted((one, two) => two.point.weight - one.point.weight);
+  const findings = findingsLeftIn(question, interview, putRight).toSorted(
+    (one, two) => two.point.weight - one.point.weight,
+  );
   const finding =
     findings.find((one) => mistakesIn(one).length > 0) ?? findings.find(({ state }) => state === 'missing');
   if (!finding) return null;

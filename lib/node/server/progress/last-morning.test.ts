@@ -15,6 +15,7 @@ import { summary } from '#lib/plan/types.ts';
 import { rubric } from '#lib/practice/interview/interview.fixture.ts';
 import { appendEvent, bringMissedCards } from '../cards/reviews.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
+import { storeLessonRead } from '../lessons/reading.ts';
 import { beginEvening } from '../plan/evenings.ts';
 import { storeSettings } from '../plan/plan.ts';
 import { loadTonight, wholePlan } from '../plan/tonight.ts';
@@ -46,7 +47,7 @@ async function screensOn(user: string, day: number) {
   const overview = await loadOverview(user, coming, now, today);
   const morning = await loadLastMorning(user, overview, today);
   const claims = morning?.abilities.map(({ claim }) => claim);
-  return { ...overview, ...(await loadMarks(user, overview, today)), morning, claims, looks: morning?.looks };
+  return { ...(await loadMarks(user, overview, today)), ...overview, morning, claims, looks: morning?.looks };
 }
 
 async function morningOf(user: string) {
@@ -110,7 +111,7 @@ test('a flaw comes first, then the card that was missed on the most days, which 
   const user = await learnerAfter(site, 'flawed');
   for (const day of [0, 1, 2]) await grade(user, 'recall-fencing-token', 1, day);
   await grade(user, 'recall-safest', 1, 3);
-  await grade(user, 'recall-redlock', 3, 3);
+  for (const day of [2, 3]) await grade(user, 'recall-redlock', 3, day);
   const { claims, looks } = await morningOf(user);
   expect(claims).toContain('You have recalled what Redlock is.');
   expect(looks.map(({ source, question }) => [source, question])).toEqual([
@@ -120,10 +121,36 @@ test('a flaw comes first, then the card that was missed on the most days, which 
   ]);
 });
 
+test.each([
+  ['knew', false],
+  ['knew knew', false],
+  ['knew | knew', true],
+  ['missed | knew', true],
+  ['knew | knew | missed knew', false],
+  ['knew | read knew', false],
+  ['knew | dealt knew', false],
+  ['dealt knew | knew', true],
+])('after “%s”, a card is called recalled: %s', async (history, isRecalled) => {
+  const user = await site.newUser();
+  const { id, lesson, heading } = cardById('recall-redlock');
+  const step = { kind: 'lesson', slug: lesson, passages: [heading], minutes: 5 } as const;
+  for (const [day, events] of history.split(' | ').entries())
+    for (const event of events.split(' ')) {
+      if (event === 'read') await storeLessonRead(user, lesson, timeOn(day));
+      else if (event === 'dealt') await beginEvening(user, dayOf(day), [step], timeOn(day));
+      else await grade(user, id, event === 'knew' ? 3 : 1, day);
+    }
+  const recalled = {
+    claim: 'You have recalled what Redlock is.',
+    evidence: 'You knew 1 card on a later day than you learned it.',
+  };
+  const { abilities } = (await morningOf(user)).morning;
+  expect(abilities.filter(({ claim }) => /recalled|knew/.test(claim))).toEqual(isRecalled ? [recalled] : []);
+});
+
 test('a missed question is named by its topic, and takes back the praise for a card of its section', async () => {
   const user = await site.newUser();
-  await grade(user, 'recall-safest', 3, 3);
-  await grade(user, 'recall-redlock', 3, 3);
+  for (const day of [2, 3]) for (const id of ['recall-safest', 'recall-redlock']) await grade(user, id, 3, day);
   const missed = ['quiz-jepsen-etcd-quiz-safest', 'point-which-lock-renewal'].map((id) => questionPrefix + id);
   await transact(user, (tx) => bringMissedCards(tx, missed, randomUUID(), timeOn(4)));
   const { claims, looks } = await morningOf(user);
@@ -139,7 +166,7 @@ test('a learner without work gets no praise and three essentials, and one who kn
   const { claims, looks } = await morningOf(user);
   expect(claims).toEqual([]);
   expect(looks.map(({ answer }) => answer)).toEqual(ids.slice(0, 3).map((id) => cardById(id).answer));
-  for (const id of ids) await grade(user, id, 3, 4);
+  for (const day of [3, 4]) for (const id of ids) await grade(user, id, 3, day);
   expect((await screensOn(user, 5)).looks.map(({ href }) => href.split('#')[1])).toEqual(Array(3).fill(summary));
 });
 
@@ -188,14 +215,17 @@ describe('a learner who follows the plan', () => {
 
   test('but misses a weekend is praised only for the sound answers', async () => {
     const habits = { flawed: ['booking', 'leader', 'cron'], missedCards: ['recall-fencing-token'] };
-    const { claims, looks } = await learnerOf(14, 25, [5, 6], habits);
+    const { claims, looks, answers, mistakes } = await learnerOf(14, 25, [5, 6], habits);
     expect(claims[0]).toMatch(/^You can say how to charge an order once/);
     expect(claims.join()).not.toMatch(/sell each seat|elect one|nightly job|what a fencing token is/);
-    expect(looks.map(({ source }) => source)).toEqual([
-      'From your answer: Sell each seat once',
-      expect.stringMatching(/^Missed on \d+ days$/),
-      'From your answer: Elect one coordinator',
-    ]);
+    const sources = looks.map(({ source }) => source);
+    expect(sources).toContainEqual(expect.stringMatching(/^Missed on \d+ days$/));
+    // The plan has brought the other flaws back as questions, and the learner has closed those mistakes.
+    const open = answers.filter(({ question }) => mistakes.some(({ practice }) => practice === question.id));
+    expect(open.length).toBeLessThan(answers.filter(({ last }) => last.hasFlaw).length);
+    expect(sources.filter((source) => source.startsWith('From your answer')).toSorted()).toEqual(
+      open.map(({ question }) => `From your answer: ${question.title}`).toSorted(),
+    );
   });
 });
 

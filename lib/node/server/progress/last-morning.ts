@@ -23,6 +23,7 @@ import { isScored } from '#lib/practice/verdict/score.ts';
 import { isQuestionCard, type QuestionCard } from '#lib/quiz/question-card.ts';
 import { countMissedDays } from '../cards/missed-statements.ts';
 import { readMistakes, readScores } from '../request/reads.ts';
+import { loadRecalledCards } from './known-since.ts';
 import type { Overview } from './overview.ts';
 
 const rankOf = ({ question }: Answer): number => questionById(question.id)!.rank;
@@ -32,8 +33,13 @@ const mostAskedFirst = (answers: readonly Answer[]): readonly Answer[] =>
 const taskOf = ({ question: { id, title } }: Answer): string =>
   taskOfQuestion[id] ?? title.charAt(0).toLowerCase() + title.slice(1);
 
-async function loadEvidence(userId: string, overview: Overview, day: LocalDay): Promise<WorkShown> {
-  const { rows, mistakes, knownCards, passagesRead, quizzed } = overview;
+async function loadEvidence(
+  userId: string,
+  overview: Overview,
+  recalled: ReadonlySet<string>,
+  day: LocalDay,
+): Promise<WorkShown> {
+  const { rows, mistakes, passagesRead, quizzed } = overview;
   const [scores, missedAt] = await Promise.all([readScores(userId), readMistakes(userId, day)]);
   const answers = mostAskedFirst(overview.answers);
   // A point that was missed after the answer, on its card or in the template, takes the claim back.
@@ -48,9 +54,9 @@ async function loadEvidence(userId: string, overview: Overview, day: LocalDay): 
     said: tasksWith('words'),
     picked: tasksWith('choices'),
     recalled: Object.entries(recalledByCard).flatMap(([id, phrase]) =>
-      knownCards.has(id) && !isInDoubt(id) ? phrase : [],
+      recalled.has(id) && !isInDoubt(id) ? phrase : [],
     ),
-    cardsKnown: overview.recalled,
+    cardsRecalled: recalled.size,
     read: Object.entries(readInCore).flatMap(([slug, phrase]) =>
       coreOf(slug).every((key) => passagesRead.has(key)) ? phrase : [],
     ),
@@ -93,9 +99,9 @@ async function loadMissedLooks(userId: string, cards: readonly Card[], day: Loca
     .map(({ card, days }) => cardLook(card, days > 1 ? `Missed on ${days} days` : 'From your open mistakes'));
 }
 
-function essentialLooks({ knownCards }: Overview): readonly LastLook[] {
+function essentialLooks(recalled: ReadonlySet<string>): readonly LastLook[] {
   const source = 'Interviewers often ask this';
-  const unknown = Object.keys(recalledByCard).filter((id) => !knownCards.has(id));
+  const unknown = Object.keys(recalledByCard).filter((id) => !recalled.has(id));
   return [
     ...unknown.map((id) => cardLook(cardById(id)!, source)),
     ...lastLookChapters.map((slug) => ({
@@ -107,7 +113,12 @@ function essentialLooks({ knownCards }: Overview): readonly LastLook[] {
   ];
 }
 
-async function loadLooks(userId: string, overview: Overview, day: LocalDay): Promise<readonly LastLook[]> {
+async function loadLooks(
+  userId: string,
+  overview: Overview,
+  recalled: ReadonlySet<string>,
+  day: LocalDay,
+): Promise<readonly LastLook[]> {
   const answers = mostAskedFirst(overview.answers);
   const flawed = answers.filter(({ last }) => last?.correction);
   // The card of a flawed point would say the same again.
@@ -116,15 +127,18 @@ async function loadLooks(userId: string, overview: Overview, day: LocalDay): Pro
     flaws: flawed.flatMap(answerLook),
     missedCards: await loadMissedLooks(userId, cards, day),
     omissions: answers.filter((answer) => !flawed.includes(answer)).flatMap(answerLook),
-    essentials: essentialLooks(overview),
+    essentials: essentialLooks(recalled),
   });
 }
 
 /** Null unless the interview is today or tomorrow. The things to look at wait for the day itself. */
 export async function loadLastMorning(userId: string, overview: Overview, day: LocalDay): Promise<LastMorning | null> {
   if (overview.deadline !== 'imminent') return null;
+  // A missed question is a card of the deck too, but the learner counts only the course's cards as cards.
+  const known = [...overview.knownCards].filter((id) => cardById(id));
+  const recalled = await loadRecalledCards(userId, known, day);
   return {
-    abilities: abilitiesOf(await loadEvidence(userId, overview, day)),
-    looks: overview.interview === day.date ? await loadLooks(userId, overview, day) : [],
+    abilities: abilitiesOf(await loadEvidence(userId, overview, recalled, day)),
+    looks: overview.interview === day.date ? await loadLooks(userId, overview, recalled, day) : [],
   };
 }

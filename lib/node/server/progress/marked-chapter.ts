@@ -73,7 +73,8 @@ function answerMarks({ question, answer }: ChapterWork): readonly Mark[] {
   if (!answer) return [{ kind: 'answer', fill: 0, words: 'not yet', href }];
   const { state, last } = answer;
   if (state === 'ready') return [{ kind: 'answer', fill: 1, words: 'ready', href }];
-  if (last?.correction) return [{ kind: 'answer', fill: 0, words: 'a flaw to put right', href }];
+  if (last?.hasFlaw)
+    return [{ kind: 'answer', fill: 0, words: last.correction ? 'a flaw to put right' : 'had a flaw', href }];
   return [{ kind: 'answer', fill: partly(last ? 0.5 : 0), words: answerStateWords[state], href }];
 }
 

@@ -16,6 +16,8 @@ import { startInterview } from '../practice/interviews.ts';
 import { all, learnerAfter, timeOn } from './history.fixture.ts';
 import { loadSheetAnswers } from './sheet-answers.ts';
 
+const today = dayAt(timeOn(5), 'UTC');
+
 let site: Site;
 beforeAll(async () => {
   site = await openSite();
@@ -49,13 +51,13 @@ test.each([
   ['said-no', true, unread],
   ['oldest', true, short],
 ])('after “%s”, the first point is marked: %s', { tags: 'slow' }, async (history, isMarked, own) => {
-  const sheet = await loadSheetAnswers(await learnerAfter(site, history), 'UTC');
+  const sheet = await loadSheetAnswers(await learnerAfter(site, history), today);
   const { name } = blanksIn(sheet[0].answer).find(({ points }) => points.includes(all[0]));
   expect(sheet).toMatchObject([{ marked: isMarked ? [name] : [], own }]);
 });
 
 test('right picks do not hide the points that an answer without a design lacked', async () => {
-  const [{ answer, marked }] = await loadSheetAnswers(await learnerAfter(site, 'no-design'), 'UTC');
+  const [{ answer, marked }] = await loadSheetAnswers(await learnerAfter(site, 'no-design'), today);
   const points = blanksIn(answer).flatMap((blank) => (marked.includes(blank.name) ? blank.points : []));
   expect(points).toEqual(expect.arrayContaining(all));
 });
@@ -64,9 +66,9 @@ test('the sheet has the chapters’ questions first, and only the learner’s ow
   const user = await site.newUser();
   for (const id of ['double-charge', 'lock-service', 'booking']) await storeAnswer(user, id, timeOn(0));
   await storeLessonRead(user, 'redis', timeOn(0));
-  const questions = (await loadSheetAnswers(user, 'UTC')).map(({ href }) => href.split('/')[2]);
+  const questions = (await loadSheetAnswers(user, today)).map(({ href }) => href.split('/')[2]);
   expect(questions).toEqual(['booking', 'redis-lock', 'lock-service', 'double-charge']);
-  expect(await loadSheetAnswers(await site.newUser(), 'UTC')).toEqual([]);
+  expect(await loadSheetAnswers(await site.newUser(), today)).toEqual([]);
 });
 
 test.each([3, 12])('after %i chapters, the morning has time for the answers that the sheet shows', async (count) => {
@@ -81,7 +83,7 @@ test.each([3, 12])('after %i chapters, the morning has time for the answers that
   const { tonight } = (await loadPlan(user, morning.start, morning)).plan;
   // The morning's own chapters add their answers before the sheet is read.
   for (const step of tonight) if (step.kind === 'lesson') await storeLessonRead(user, step.slug, morning.start);
-  const answers = await loadSheetAnswers(user, 'UTC');
+  const answers = await loadSheetAnswers(user, today);
   expect(tonight.at(-1)).toEqual({ kind: 'sheet', minutes: sheetMinutesOf(answers.length) });
 });
 

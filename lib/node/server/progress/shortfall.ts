@@ -6,6 +6,7 @@ import type { Shortfall } from '#lib/practice/verdict/verdict.ts';
 
 export const shortfallNotes = {
   flaw: 'To put right next time:',
+  'put-right': 'Your last answer had a flaw, which you have put right since. Answer again, without looking.',
   'left-out': 'Your last answer did not cover every point. Answer again, with all of them.',
   open: 'Your last answer is not finished.',
   aloud: 'You practised it aloud. For “Ready”, dictate or type your answer on a later day.',
@@ -18,7 +19,13 @@ export const shortfallNotes = {
   former: 'You answered before the site asked “Which is yours?”. Answer again, so that it can check your choices.',
 } as const;
 
-export function reasonOf(shortfall: Shortfall, interview: Interview): keyof typeof shortfallNotes {
+/** `correction` is that of a mistake which is still to be put right. */
+export function reasonOf(
+  shortfall: Shortfall,
+  interview: Interview,
+  correction: string | null,
+): keyof typeof shortfallNotes {
+  if (shortfall === 'flaw' && !correction) return 'put-right';
   if ((isFormer(interview) || interview.answer.checks) && shortfall !== 'flaw' && shortfall !== 'left-out')
     return 'former';
   // A second opinion counts for “Ready” only if it reads the words that were first given.

@@ -13,7 +13,8 @@ import { isScored } from '#lib/practice/verdict/score.ts';
 import { mistakesOf, shortfallOf } from '#lib/practice/verdict/verdict.ts';
 import { strengthOf } from '../plan/answer-strength.ts';
 import { type QuestionStanding, readStandings } from '../plan/standing.ts';
-import { gapOf, hasRightChoices } from './answer-evidence.ts';
+import { correctionOf, gapOf, hasRightChoices } from './answer-evidence.ts';
+import { loadPointsPutRight } from './known-since.ts';
 import { reasonOf, shortfallNotes } from './shortfall.ts';
 
 function stateOf({ scores, last, isReady }: QuestionStanding): Answer['state'] {
@@ -23,12 +24,18 @@ function stateOf({ scores, last, isReady }: QuestionStanding): Answer['state'] {
   return spoken.some((score) => isScored(score) && score.id !== last.id) ? 'again' : 'once';
 }
 
-function resultOf(standing: QuestionStanding, attempt: Attempt | undefined, level: Depth): Answer['last'] {
+function resultOf(
+  standing: QuestionStanding,
+  attempt: Attempt | undefined,
+  level: Depth,
+  putRight: readonly string[] = [],
+): Answer['last'] {
   const { question, last, isReady } = standing;
   if (!last || !attempt?.interview) return null;
   const interview = { level, ...attempt.interview };
   const shortfall = shortfallOf(question, { ...interview, level });
-  const reason = shortfall && !isReady ? reasonOf(shortfall, interview) : null;
+  const correction = correctionOf(question, interview, putRight);
+  const reason = shortfall && !isReady ? reasonOf(shortfall, interview, correction) : null;
   const isMarked = question.points.some((point) => markedIn(interview, interview.answer, point));
   const choices = shortfall && hasRightChoices(question, interview, shortfall) ? 'choices' : null;
   const noteIfMet = isReady
@@ -38,10 +45,11 @@ function resultOf(standing: QuestionStanding, attempt: Attempt | undefined, leve
     at: last.at.getTime(),
     isMock: last.isMock,
     shows: isReady || !shortfall ? 'words' : choices,
-    gap: shortfall === 'flaw' || shortfall === 'left-out' ? gapOf(question, interview) : null,
+    gap: shortfall === 'flaw' || shortfall === 'left-out' ? gapOf(question, interview, putRight) : null,
     note: reason ? shortfallNotes[reason] : noteIfMet,
     share: strengthOf(question, last, level).share,
-    correction: mistakesOf(question, interview)[0] ?? null,
+    hasFlaw: mistakesOf(question, interview).length > 0,
+    correction,
     opinionHref: reason === 'another-way' || reason === 'unheard' ? attemptHrefOf(question.id, attempt) : null,
   };
 }
@@ -68,10 +76,12 @@ export function withDrafts(answers: readonly Answer[], drafts: ReadonlyMap<strin
 }
 
 /** For each practice question with an attempt, also for those of no chapter. */
-export async function loadAnswers(userId: string, level: Depth, { date, zone }: LocalDay): Promise<readonly Answer[]> {
+export async function loadAnswers(userId: string, level: Depth, day: LocalDay): Promise<readonly Answer[]> {
+  const { date, zone } = day;
   const standings = await readStandings(userId, level, zone);
   const lastIds = standings.flatMap(({ last }) => last?.id ?? []);
   const attempts = await findAttempts(userId, lastIds);
+  const putRight = await loadPointsPutRight(userId, [...attempts.values()], day);
   return standings.map((standing) => {
     const { question, scores, last } = standing;
     return {
@@ -79,7 +89,7 @@ export async function loadAnswers(userId: string, level: Depth, { date, zone }: 
       state: stateOf(standing),
       isToday: dateAt(scores.at(-1)!.at.getTime(), zone) === date,
       unfinished: unfinishedOf(standing),
-      last: resultOf(standing, last && attempts.get(last.id), level),
+      last: resultOf(standing, last && attempts.get(last.id), level, last && putRight.get(last.id)),
     };
   });
 }
