@@ -20,7 +20,7 @@ import { loadEnding } from '#lib/node/server/plan/ending.ts';
 import { breakBefore } from '#lib/node/server/plan/history.ts';
 import { isUnderWay } from '#lib/node/server/plan/plan.ts';
 import { knownIdeas } from '#lib/node/server/plan/taught.ts';
-import { loadTonight, wholePlan } from '#lib/node/server/plan/tonight.ts';
+import { loadTonight, morningLessonsOf, wholePlan } from '#lib/node/server/plan/tonight.ts';
 import { loadMarks } from '#lib/node/server/progress/chapters.ts';
 import { loadLastMorning } from '#lib/node/server/progress/last-morning.ts';
 import { loadOverview, type Overview } from '#lib/node/server/progress/overview.ts';
@@ -118,6 +118,7 @@ async function Planned({
         {...shown}
         ending={await loadEnding(userId, day, tonight.tomorrow?.tonight ?? [])}
         coming={coming}
+        morningLessons={morningLessonsOf(tonight)}
         summary={summary}
         calendar={<CalendarLink />}
       />

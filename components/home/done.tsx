@@ -9,7 +9,7 @@ import { addDays } from '#lib/day.ts';
 import { capitalised, morningInWords, type Names, type Post, postOf, purposeOf } from '#lib/plan/posts.ts';
 import { isOneSitting } from '#lib/plan/settings.ts';
 import { minutesLeft, type ShownEvening } from '#lib/plan/shown.ts';
-import { type Evening, lessonsIn, type Plan, type PlanSettings } from '#lib/plan/types.ts';
+import type { Evening, PlanSettings } from '#lib/plan/types.ts';
 import type { EveningEnding } from '#lib/practice/sheet/evening-ending.ts';
 import { BesideFence } from './beside-fence.tsx';
 import { EveningResult, largeWords, Part } from './evening-result.tsx';
@@ -37,7 +37,7 @@ export function Done({
   finished,
   coming,
   evening,
-  tomorrow,
+  morningLessons,
   ending,
   names,
   start,
@@ -51,7 +51,7 @@ export function Done({
   finished: readonly Evening[];
   coming: readonly Evening[];
   evening: ShownEvening;
-  tomorrow: Plan | null;
+  morningLessons: readonly string[];
   ending: EveningEnding;
   names: Names;
   start: () => Promise<void>;
@@ -69,8 +69,8 @@ export function Done({
     <PageHeader title="Done for tonight">
       {next === interview && (
         <p>
-          Your interview is tomorrow. The morning has {morningInWords(lessonsIn(tomorrow?.tonight ?? []), names)} and
-          your <Link href="/cheat-sheet">cheat sheet</Link>.
+          Your interview is tomorrow. The morning has {morningInWords(morningLessons, names)} and your{' '}
+          <Link href="/cheat-sheet">cheat sheet</Link>.
         </p>
       )}
     </PageHeader>

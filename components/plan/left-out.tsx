@@ -6,11 +6,12 @@ import { type Names, practiceInWords, titlesInWords } from '#lib/plan/posts.ts';
 import { maxMinutes } from '#lib/plan/settings.ts';
 import { type Cuts, hasCuts } from '#lib/plan/types.ts';
 
+/** They speak of the evenings to come, since the learner may have begun a chapter, or answered before reading it. */
 const kinds: readonly (readonly [keyof Cuts, string])[] = [
-  ['lessons', 'Not taught'],
+  ['lessons', 'No time to teach'],
   ['shortened', 'Shortened to the core'],
-  ['questions', 'Not asked'],
-  ['askedOnce', 'Not asked a second time'],
+  ['questions', 'No time to ask'],
+  ['askedOnce', 'No time to ask again'],
 ];
 
 const promises: Readonly<Record<MinutesOffer['saves'], string>> = {

@@ -9,10 +9,9 @@ import { OfferForm } from '#components/plan/offer-form.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { Fold } from '#components/ui/fold.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { essentialChapters } from '#content/path.ts';
 import { namesOfCourse } from '#lib/node/course/plan-names.ts';
 import { isUnderWay } from '#lib/node/server/plan/plan.ts';
-import { loadTonight, wholePlan } from '#lib/node/server/plan/tonight.ts';
+import { loadTonight, morningLessonsOf, wholePlan } from '#lib/node/server/plan/tonight.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
 import { findSettings } from '#lib/node/store/plans.ts';
@@ -83,7 +82,6 @@ export default async function EveningsPage(): Promise<ReactNode> {
   const tonight = await loadTonight(who.id, now, day);
   const { finished, coming, leftOut } = await wholePlan(who.id, settings, tonight);
   const names = namesOfCourse();
-  const unread = essentialChapters.filter((slug) => leftOut.lessons.includes(slug));
   const later = coming.slice(maxOpen);
   return (
     <article className="page">
@@ -107,7 +105,7 @@ export default async function EveningsPage(): Promise<ReactNode> {
       )}
       <div className={`${row} border-b`}>
         <h2 className="font-[600]">{shortDate(settings.interview!)}</h2>
-        <p>{`${capitalised(morningInWords(unread, names))} and your cheat sheet. Then the interview`}</p>
+        <p>{`${capitalised(morningInWords(morningLessonsOf(tonight), names))} and your cheat sheet. Then the interview`}</p>
       </div>
       {!tonight.plan.isSitting && (
         <OfferForm

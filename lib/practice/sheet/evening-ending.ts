@@ -13,6 +13,6 @@ export type QuestionResult = {
 
 export type EveningEnding = {
   readonly results: readonly QuestionResult[];
-  /** `isSame`: tomorrow goes on with tonight's chapter. Null if tomorrow has no question. */
+  /** `isSame`: tomorrow has the first answer on tonight's chapter. Null if tomorrow has no question to announce. */
   readonly tomorrow: { readonly question: string; readonly isSame: boolean } | null;
 };

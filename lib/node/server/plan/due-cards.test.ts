@@ -135,7 +135,7 @@ test('the promised count is dealt and recalled, although a miss makes a card dur
   expect([await title(), (await asked(user)).toSorted()]).toEqual(['Recall 3 cards', due.toSorted()]);
   for (const cardId of due)
     await appendEvent(user, { id: randomUUID(), cardId, seenVersion: 'any', kind: 'grade', grade: 1 }, now);
-  expect(await title()).toBe('Recalled 3 cards');
+  expect(await title()).toBe('Went over 3 cards');
   const again = cardsIn((await loadPlan(user, now, today, { isExtra: true })).plan.tonight);
   expect(again.filter((id) => due.includes(id))).toEqual([]);
 });

@@ -122,6 +122,17 @@ test('a split chapter praises nothing at its break, and ends on the answer besid
   });
 });
 
+test.each([
+  ['only the rest of the chapter', 'redis', [chapter('redis')]],
+  ['a second answer', 'redis', [{ ...answer('redis-lock'), isRehearsal: true }]],
+  ['the answer on another chapter', 'redis', [chapter('redis'), answer('booking')]],
+  ['the rest of a chapter without a question', 'redlock-debate', [chapter('redlock-debate')]],
+])('no full answer to tonight’s question is announced if tomorrow has %s', async (_, slug, steps) => {
+  const user = await begin([chapter(slug)]);
+  await end(user, today, 'done');
+  expect((await loadEnding(user, today, steps)).tomorrow).toBeNull();
+});
+
 test.each(['skipped', 'unchecked'])(
   'an answer that is %s gets the chapter’s sentence, and is not quoted',
   async (how) => {

@@ -45,12 +45,20 @@ function sayThisIn(slug: string, passages: ReadonlySet<string>): string | undefi
   return box && plainText(box).trim();
 }
 
-/** A chapter's question comes first, because a rehearsal is nothing to wonder about. */
+/**
+ * A chapter's question comes first, because a rehearsal is nothing to wonder about. Nor is that of tonight's chapter,
+ * unless tomorrow has its first answer.
+ */
 function tomorrowsQuestion(steps: readonly Step[], read: readonly string[]): EveningEnding['tomorrow'] {
   const [chapter] = chaptersIn(steps);
   const [id = ''] = questionsIn(steps);
   const question = chapter ? lessonBySlug(chapter)?.question : questionById(id)?.asks;
-  return question ? { question, isSame: read.includes(chapter ?? chapterOf(id)) } : null;
+  const slug = chapter ?? chapterOf(id);
+  const isSame = read.includes(slug);
+  const isAnswered = steps.some(
+    (step) => step.kind === 'answer' && !step.isRehearsal && !step.weakness && chapterOf(step.question) === slug,
+  );
+  return question && (!isSame || isAnswered) ? { question, isSame } : null;
 }
 
 const stepsIn = (steps: readonly StepNow[], wanted: StepNow['state']): readonly Step[] =>

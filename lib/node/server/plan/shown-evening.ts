@@ -54,6 +54,7 @@ function lessonWords({ slug, passages }: Extract<Step, { kind: 'lesson' }>, isDo
   return { ...page, title: `${isFirst || isDone ? 'Read' : 'Continue'} “${name}”`, about: about ?? '' };
 }
 
+/** A step is also done when its cards were missed or its bug was not found, so its title claims no success. */
 function wordsOf({ step, state, cardsLeft, widened }: StepNow): Words {
   const isDone = state === 'done';
   switch (step.kind) {
@@ -62,7 +63,7 @@ function wordsOf({ step, state, cardsLeft, widened }: StepNow): Words {
         return { ...misses, title: 'No misses to go over' };
       if (step.isMisses) return { ...misses, title: `${isDone ? 'Went' : 'Go'} over your misses` };
       const count = cardsOf(state === 'open' ? cardsLeft.length : step.cards.length);
-      const verb = (step.areNew ? ['Learn', 'Learnt'] : ['Recall', 'Recalled'])[Number(isDone)];
+      const verb = isDone ? 'Went over' : step.areNew ? 'Learn' : 'Recall';
       return {
         id: '',
         title: `${verb} ${count}`,
@@ -76,7 +77,7 @@ function wordsOf({ step, state, cardsLeft, widened }: StepNow): Words {
       return {
         id: step.question,
         title: isDone
-          ? 'Answered aloud'
+          ? 'Practised the answer'
           : step.weakness || (step.isRehearsal && !step.isFirst)
             ? 'Answer again'
             : 'Answer aloud',
@@ -117,7 +118,7 @@ function wordsOf({ step, state, cardsLeft, widened }: StepNow): Words {
       const exercise = exerciseById(step.exercise);
       return {
         id: step.exercise,
-        title: `${isDone ? 'Found' : 'Find'} the bug`,
+        title: `${isDone ? 'Looked for' : 'Find'} the bug`,
         name: 'Find the bug',
         about: exercise?.title ?? '',
         href: exercise ? `/practice/code/${exercise.id}` : puzzleListHref,

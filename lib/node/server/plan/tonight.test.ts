@@ -11,6 +11,7 @@ import { listEvenings } from '#lib/node/store/evenings.ts';
 import { saveFirstPass, saveFirstReview } from '#lib/node/store/exercise-work.ts';
 import { findSettings } from '#lib/node/store/plans.ts';
 import { currentStep, minutesLeft, type ShownEvening } from '#lib/plan/shown.ts';
+import { lessonsIn, type Step } from '#lib/plan/types.ts';
 import { begin } from '#lib/practice/interview/interview.fixture.ts';
 import { dayMs } from '#lib/time.ts';
 import { mergeGuest } from '../account/merge-guest.ts';
@@ -27,7 +28,14 @@ import { endStep } from './end-step.ts';
 import { beginEvening } from './evenings.ts';
 import { finishedEvenings } from './history.ts';
 import { loadPlan, storeEnding, storeSettings } from './plan.ts';
-import { eveningToPlan, loadTonight, replanTonight, runningEvening, startTonight } from './tonight.ts';
+import {
+  eveningToPlan,
+  loadTonight,
+  morningLessonsOf,
+  replanTonight,
+  runningEvening,
+  startTonight,
+} from './tonight.ts';
 
 const zone = 'Europe/Berlin';
 const now = Date.UTC(2027, 2, 2, 19);
@@ -58,6 +66,36 @@ test('after a chapter is read, tonight’s plan is no longer the one that was ke
   await storeLessonRead(fresh, 'seat-14a', now);
   expect(await opened(user)).toEqual(await opened(fresh));
   expect(await opened(user)).not.toEqual(before);
+});
+
+test('the chapters that are announced for the morning are those that it deals, also after the last evening', async () => {
+  const user = await site.newUser();
+  await storeSettings(
+    user,
+    { interview: tomorrow.date, minutes: 10, level: 'senior', zone, kept: [] },
+    now - 3 * dayMs,
+  );
+  await storeLessonRead(user, 'sagas', now - dayMs);
+  const announced = async () => morningLessonsOf(await loadTonight(user, now, today));
+  const before = await announced();
+  for (const at of (await startTonight(user, now, today)).steps.keys()) await endStepAt(user, today, at, 'done', now);
+  const dealt = lessonsIn((await loadTonight(user, tomorrow.start, tomorrow)).steps);
+  expect(dealt).not.toEqual([]);
+  expect([before, await announced()]).toEqual([dealt, dealt]);
+});
+
+test('a step that is over claims no success', async () => {
+  const user = await newLearner();
+  const steps: Step[] = [
+    { kind: 'answer', question: 'booking', minutes: 5 },
+    { kind: 'exercise', exercise: 'ticket-sale', minutes: 5 },
+  ];
+  await beginEvening(user, today, steps, now);
+  for (const at of steps.keys()) await endStepAt(user, today, at, 'done', now);
+  expect((await runningEvening(user, today)).steps.map(({ title }) => title)).toEqual([
+    'Practised the answer',
+    'Looked for the bug',
+  ]);
 });
 
 test('the time left counts the place in the lesson, and ignores a damaged one', async () => {

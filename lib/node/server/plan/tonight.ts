@@ -1,6 +1,7 @@
 // Tonight for one learner: the steps of the plan, or of the evening they have begun, with the texts and links that a
 // page needs.
 import 'server-only';
+import { essentialChapters } from '#content/path.ts';
 import { defaultDepth } from '#lib/cards/depth.ts';
 import { addDays, type Day, dayAt, type LocalDay } from '#lib/day.ts';
 import type { StoredSettings } from '#lib/node/store/plans.ts';
@@ -11,7 +12,7 @@ import { minutesToSave, type OfferedMinutes } from '#lib/plan/planner/cuts.ts';
 import { planFor } from '#lib/plan/planner/plan.ts';
 import { sittingsOffered } from '#lib/plan/settings.ts';
 import type { OfferedSitting, ShownEvening, ShownStep } from '#lib/plan/shown.ts';
-import { cardsIn, type Evening, hasCuts, type Plan, type Step } from '#lib/plan/types.ts';
+import { cardsIn, type Evening, hasCuts, lessonsIn, type Plan, type Step } from '#lib/plan/types.ts';
 import { readSettings } from '../request/reads.ts';
 import { loadCandidates } from './candidates.ts';
 import { readDayPlan, stepsLeft } from './day-plan.ts';
@@ -113,6 +114,12 @@ const offerOf = ({ settings, plan, planWith }: LoadedPlan): OfferedMinutes =>
     : undefined;
 
 export type WholePlan = Pick<Plan, 'leftOut'> & Readonly<Record<'finished' | 'coming', readonly Evening[]>>;
+
+/** The chapters whose cores wait for the morning of the interview. Once that is planned, nothing counts as left out. */
+export function morningLessonsOf({ settings, evening, plan, tomorrow }: Tonight): readonly string[] {
+  if (tomorrow && addDays(evening.date, 1) === settings?.interview) return lessonsIn(tomorrow.tonight);
+  return (tomorrow ?? plan).leftOut.lessons.filter((slug) => essentialChapters.includes(slug));
+}
 
 /** Every evening of the plan. Tonight is among the finished ones once all its steps are over. */
 export async function wholePlan(userId: string, settings: StoredSettings, tonight: Tonight): Promise<WholePlan> {
