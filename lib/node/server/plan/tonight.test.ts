@@ -183,13 +183,13 @@ describe('the settings', () => {
       const user = await site.newUser();
       const settings = { interview: tomorrow.date, minutes, level: 'senior', zone, kept: [] } as const;
       await storeSettings(user, settings, now - 11 * dayMs);
-      for (const { slug } of pathLessons().slice(0, 7)) await storeLessonRead(user, slug, now - dayMs);
+      for (const { slug } of pathLessons().slice(0, 2)) await storeLessonRead(user, slug, now - dayMs);
       await beginEvening(user, today, [{ kind: 'wizard', minutes }], now);
       await endStepAt(user, today, 0, 'done', now);
       await storeSettings(user, { ...settings, minutes: 60 }, now + 1);
       await replanTonight(user, now + 1, today);
       const { evening, plan } = await loadTonight(user, now + 2, today);
-      expect(plan.tonight.find(({ kind }) => kind === 'lesson')).toMatchObject({ slug: 'common-mistakes' });
+      expect(plan.tonight.find(({ kind }) => kind === 'lesson')).toMatchObject({ slug: pathLessons()[2].slug });
       expect(minutesLeft(evening)).toBeGreaterThan(45);
     },
   );
@@ -391,7 +391,7 @@ describe('an evening', () => {
         ({ slug, passages, cards, level }) => passages?.map((anchor) => `${slug}#${anchor}`) ?? cards ?? level ?? [],
       );
     const tomorrow = namesIn(plan.later[0].steps);
-    expect(tomorrow).toContain('sql#intro');
+    expect(tomorrow).toContain(`${pathLessons()[2].slug}#intro`);
     expect(namesIn(steps).filter((name) => tomorrow.includes(name))).toEqual([]);
   });
 
