@@ -16,17 +16,17 @@ import { transfer } from './transfer.ts';
 
 const byChapter: Readonly<Record<string, LiveDemo>> = {
   'seat-14a': seat,
-  sql: transfer,
-  idempotency: charge,
   redis: report,
   fencing,
   'redlock-debate': debate,
-  'leader-election': leader,
-  'use-cases': invoices,
-  sagas: order,
-  scale: flashSale,
   'trade-offs': fiveLocks,
+  'use-cases': invoices,
   'common-mistakes': longTtlDemo,
+  idempotency: charge,
+  sql: transfer,
+  'leader-election': leader,
+  scale: flashSale,
+  sagas: order,
 };
 
 export const liveDemos: readonly LiveDemo[] = [...Object.values(byChapter), tokens];

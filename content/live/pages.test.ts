@@ -23,6 +23,11 @@ test('each demo has one page, which leads to the chapter that shows it', () => {
   for (const slug of mainLessons) expect(livePages.find(({ id }) => id === demoOfChapter(slug).id).chapter).toBe(slug);
 });
 
+test('after its leading demo, the gallery follows the course', () => {
+  const places = livePages.slice(1).map(({ chapter }) => mainLessons.indexOf(chapter));
+  expect(places).toEqual(places.toSorted((one, two) => one - two));
+});
+
 test.each(livePages)('$id is pictured with its harm, and each page finds the run that it kept', (page) => {
   const demo = liveDemoOf(page.id);
   const setting = readSetting(demo, ...page.picture);

@@ -1,4 +1,5 @@
-// What a live demo needs to stand alone, on its own page and in the gallery. They are in the gallery's order.
+// What a live demo needs to stand alone, on its own page and in the gallery. The first leads the gallery, and the
+// others follow their chapters.
 
 export type LivePage = {
   readonly id: string;
@@ -27,20 +28,6 @@ export const livePages: readonly LivePage[] = [
     picture: ['', 'send@3'],
   },
   {
-    id: 'sql',
-    title: 'Two transfers at once',
-    story: 'Ann has €100. In transaction A she pays Ben €80, and in B he pays her €30.',
-    chapter: 'sql',
-    picture: ['lock', 'start@3'],
-  },
-  {
-    id: 'idempotency',
-    title: 'The lost reply',
-    story: 'Worker A asks a provider to charge Ann’s card €60. If no reply comes, A asks again.',
-    chapter: 'idempotency',
-    picture: ['', 'drop@7'],
-  },
-  {
     id: 'redis',
     title: 'A lock on one Redis',
     story: 'Ann waits for a report. Workers A and B share a lock, so that only one of them renders it.',
@@ -62,11 +49,11 @@ export const livePages: readonly LivePage[] = [
     picture: ['check', 'jump@11'],
   },
   {
-    id: 'leader-election',
-    title: 'Two leaders',
-    story: 'Ann’s shop is owed €4,000. Servers A and B elect a leader in etcd to approve the payout.',
-    chapter: 'leader-election',
-    picture: ['', 'freeze@8-54'],
+    id: 'token-twice',
+    title: 'The same token twice',
+    story: 'Ann has €100. Worker A adds €20, and worker B €50. Redis gives out their fencing tokens.',
+    chapter: 'trade-offs',
+    picture: ['token', 'kill@6'],
   },
   {
     id: 'nightly-job',
@@ -76,11 +63,32 @@ export const livePages: readonly LivePage[] = [
     picture: ['', 'kill@6'],
   },
   {
-    id: 'sagas',
-    title: 'Paid, but not shipped',
-    story: 'Ann orders a bicycle for €600. Worker A calls three services: stock, payment and shipping.',
-    chapter: 'sagas',
-    picture: ['', 'fail@7'],
+    id: 'long-ttl',
+    title: 'A long TTL, to be safe?',
+    story: 'Worker A renders Ann’s report, and may be slow or crash. B waits for the lock.',
+    chapter: 'common-mistakes',
+    picture: ['long', 'crash@5'],
+  },
+  {
+    id: 'idempotency',
+    title: 'The lost reply',
+    story: 'Worker A asks a provider to charge Ann’s card €60. If no reply comes, A asks again.',
+    chapter: 'idempotency',
+    picture: ['', 'drop@7'],
+  },
+  {
+    id: 'sql',
+    title: 'Two transfers at once',
+    story: 'Ann has €100. In transaction A she pays Ben €80, and in B he pays her €30.',
+    chapter: 'sql',
+    picture: ['lock', 'start@3'],
+  },
+  {
+    id: 'leader-election',
+    title: 'Two leaders',
+    story: 'Ann’s shop is owed €4,000. Servers A and B elect a leader in etcd to approve the payout.',
+    chapter: 'leader-election',
+    picture: ['', 'freeze@8-54'],
   },
   {
     id: 'scale',
@@ -90,17 +98,10 @@ export const livePages: readonly LivePage[] = [
     picture: ['', 'crowd@3'],
   },
   {
-    id: 'token-twice',
-    title: 'The same token twice',
-    story: 'Ann has €100. Worker A adds €20, and worker B €50. Redis gives out their fencing tokens.',
-    chapter: 'trade-offs',
-    picture: ['token', 'kill@6'],
-  },
-  {
-    id: 'long-ttl',
-    title: 'A long TTL, to be safe?',
-    story: 'Worker A renders Ann’s report, and may be slow or crash. B waits for the lock.',
-    chapter: 'common-mistakes',
-    picture: ['long', 'crash@5'],
+    id: 'sagas',
+    title: 'Paid, but not shipped',
+    story: 'Ann orders a bicycle for €600. Worker A calls three services: stock, payment and shipping.',
+    chapter: 'sagas',
+    picture: ['', 'fail@7'],
   },
 ];
