@@ -1,5 +1,5 @@
-// The registry of scenarios: one file and one line for each, in the order of the course. One test compares this list
-// with the folder, and another one checks each `expect`.
+// The registry of scenarios: one file and one line for each, in the order in which they are listed. One test compares
+// this list with the folder, and another one checks each `expect`.
 import type { Scenario } from '#lib/lock/index.ts';
 import { databaseHolderCrash } from './databases/database-holder-crash.ts';
 import { databaseRestart } from './databases/database-restart.ts';
