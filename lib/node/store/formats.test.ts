@@ -39,7 +39,9 @@ function rowsIn(file: string): Rows {
 }
 
 test('there is a sample of each format', () => {
-  expect(formats).toEqual(expect.arrayContaining(['7b1ab2b', '41f25f4', '00ed069', '6f13bfa', '2c0a5df', '82e8d2e']));
+  expect(formats).toEqual(
+    expect.arrayContaining(['7b1ab2b', '41f25f4', '00ed069', '6f13bfa', '2c0a5df', '82e8d2e', '5e34d33']),
+  );
 });
 
 describe.each(formats)('a database of %s', (format) => {
