@@ -1,5 +1,6 @@
 // The journeys lead to each other, and none of them makes up an answer for the learner.
 import { expect, type Locator, type Page } from '@playwright/test';
+import { chapters } from '#content/path.ts';
 import { addDays } from '#lib/day.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
@@ -12,14 +13,17 @@ const link = (page: Page, name: string): Locator =>
   page.getByRole('navigation', { name: 'After this lesson' }).getByRole('link', { name });
 
 test('a chapter ends on its question with its help, its cards and, where it fits, the wizard', async ({ page }) => {
+  const guided = chapters.find(({ help }) => help === 'template')!;
+  await page.goto(`/lessons/${guided.lesson}`);
+  await expect(link(page, 'Now answer it')).toHaveAttribute('href', `/practice/${guided.question}/build`);
   await page.goto('/lessons/sql');
-  await expect(link(page, 'Now answer it')).toHaveAttribute('href', '/practice/transfer/build');
   await expect(link(page, 'Wizard')).toHaveAttribute('href', '/wizard?need=database');
   await page.goto('/lessons/sagas');
   await expect(link(page, 'Review its cards')).toHaveAttribute('href', '/review?lesson=sagas');
   await expect(link(page, 'Wizard')).toHaveCount(0);
-  await page.goto('/lessons/redlock-debate');
-  await expect(link(page, 'Now answer it')).toHaveAttribute('href', '/practice/file');
+  const { lesson, related } = chapters.find(({ question }) => question === null)!;
+  await page.goto(`/lessons/${lesson}`);
+  await expect(link(page, 'Now answer it')).toHaveAttribute('href', `/practice/${related}`);
   await page.goto('/lessons/use-cases');
   await expect(link(page, 'Wizard')).toHaveAttribute('href', '/wizard');
   await page.goto('/lessons/trade-offs');
