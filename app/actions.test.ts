@@ -136,7 +136,7 @@ test('the actions of every journey are among those found', () => {
 // ---- inputs with one wrong field ------------------------------------------------------------------------------------
 
 const card = allCards()[0]!.id;
-// Not of the placement test, where an empty answer means “I don’t know”.
+// Not of the placement test, where an empty answer means “I don’t know” even without a sureness.
 const quiz = allLessons()
   .flatMap((lesson) => lesson.quizzes)
   .find((one) => one.kind === 'single' && !placement.some(({ quiz }) => quiz === one.id))!;

@@ -2,6 +2,7 @@
 // Asks before it tells: the picture of a demo and its explanation stay folded until the reader has predicted the
 // outcome. The fold also opens without script, for a search in the page, and in print.
 import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { DontKnow } from '#components/question/dont-know.tsx';
 import { judgedStateOf } from '#components/question/option.tsx';
 import { Options, type ShownOption } from '#components/question/options.tsx';
 import { Prompt } from '#components/question/prompt.tsx';
@@ -11,10 +12,14 @@ import { choosing, useTask } from '#components/ui/lesson-screen.ts';
 import { save } from '#lib/browser/save.ts';
 import { newId } from '#lib/browser/storage/id.ts';
 import type { Posed } from '#lib/quiz/prediction.ts';
+import { dontKnowWords } from '#lib/quiz/quiz.ts';
 import { notStated } from '#lib/quiz/sureness.ts';
 
 /** `given` is null if the reader skipped the question. */
 type Answer = { readonly given: string | null };
+
+/** Stands for “I don’t know”. No option has this id. */
+const notKnown = '?';
 
 /** So that a reader who comes back from a demo's page is not asked again. */
 const answers = new Map<string, Answer>();
@@ -40,7 +45,7 @@ export function AskFirst({ posed, name, children }: Props): ReactNode {
   const predict = (given: string): void => {
     reveal(given, true);
     const input = { id: newId(), demo: posed.demo, question: posed.question, given, sureness: notStated } as const;
-    void save({ kind: 'prediction', input });
+    if (given !== notKnown) void save({ kind: 'prediction', input });
     if (given !== posed.right)
       void save({ kind: 'miss', input: { kind: 'prediction', id: posed.question, of: posed.demo } });
   };
@@ -105,11 +110,13 @@ function Prediction({ posed, given, isAlone, isPrompting, predict }: AskedProps)
     <Question
       title={posed.ask}
       heading="h3"
-      lead={isPrompting && !given ? <Prompt /> : 'Predict'}
+      lead={isPrompting && !given ? <Prompt /> : given === notKnown ? dontKnowWords : 'Predict'}
       isAnswered={given !== undefined}
       className={`print:hidden ${given ? 'mb-4' : ''}`}
     >
-      <Options options={options} onPick={predict} isAlone={isAlone} />
+      <Options options={options} onPick={predict} isAlone={isAlone}>
+        {!given && <DontKnow onPress={() => predict(notKnown)} isAlone={isAlone} />}
+      </Options>
       {given && given !== posed.right && (
         <p className="mt-2 text-sm text-muted">
           <ComesBack ids={[posed.demo]} />

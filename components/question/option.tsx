@@ -5,9 +5,10 @@ import { VerdictMark } from '#components/ui/verdict.tsx';
 
 /**
  * `chosen` is not judged. `right` and `wrong` judge the learner's pick. `answer` is the right option that they did not
- * pick, and `missed` is one of several such. `rest` is any other option of an answered question.
+ * pick, and `missed` is one of several such. `rest` is any other option of an answered question. `shown` is a step
+ * of an order that the site has solved.
  */
-export type OptionState = 'chosen' | 'right' | 'wrong' | 'answer' | 'missed' | 'rest';
+export type OptionState = 'chosen' | 'right' | 'wrong' | 'answer' | 'missed' | 'rest' | 'shown';
 
 export function judgedStateOf(isRight: boolean, isChosen: boolean, isSeveral = false): OptionState {
   if (isChosen) return isRight ? 'right' : 'wrong';

@@ -1,14 +1,15 @@
 'use client';
 // The question of a round that is on the screen, with its clock and its main button.
 import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { DontKnow } from '#components/question/dont-know.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
-import { Button, buttonClass } from '#components/ui/button.tsx';
+import { buttonClass } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
 import { Actions, MainButton, mainButtonClass } from '#components/ui/screen.tsx';
 import { newId } from '#lib/browser/storage/id.ts';
 import { drillAddress, historyAddress } from '#lib/quiz/address.ts';
-import { dontKnow } from '#lib/quiz/placement.ts';
+import { isDontKnow } from '#lib/quiz/quiz.ts';
 import { isRight, type RoundAnswer, type RoundQuestion } from '#lib/quiz/round-state.ts';
 import { notStated, type Sureness } from '#lib/quiz/sureness.ts';
 import { QuizQuestion } from './quiz-question.tsx';
@@ -51,7 +52,10 @@ export function AskedQuestion(props: Props): ReactNode {
   const title = useRef<HTMLHeadingElement>(null);
   const response = useResponse(
     quiz,
-    (given) => check({ id: newId(), given, sureness, correct: isRight(question, given), late, kept: false }),
+    (given) => {
+      const stated = isDontKnow(given) ? notStated : sureness;
+      check({ id: newId(), given, sureness: stated, correct: isRight(question, given), late, kept: false });
+    },
     asksSureness,
   );
   const { section, isOnePress } = response;
@@ -70,10 +74,6 @@ export function AskedQuestion(props: Props): ReactNode {
     section.current?.querySelector<HTMLElement>('[data-enter]')?.focus({ preventScroll: true });
     if (!isOnePress) section.current?.querySelector('[role=status]')?.scrollIntoView({ block: 'nearest' });
   }, [focus, answered, isOnePress, section]);
-
-  function pass(): void {
-    check({ id: newId(), given: dontKnow, sureness: notStated, correct: false, late: false, kept: false });
-  }
 
   function mainButton(): ReactNode {
     if (!answered) return <MainButton onClick={response.check}>{isPlacement ? 'Next' : 'Check'}</MainButton>;
@@ -109,7 +109,7 @@ export function AskedQuestion(props: Props): ReactNode {
       <QuizQuestion
         {...{ quiz, history, picture, response, links }}
         answer={answer && { ...answer, remark: remarkOn(answer) }}
-        place="round"
+        place={isPlacement ? 'placement' : 'round'}
         titleRef={title}
       >
         {asksSureness && !answered && (
@@ -123,11 +123,7 @@ export function AskedQuestion(props: Props): ReactNode {
           <div className="contents" data-early-press="" {...pressOnce}>
             <Actions>
               {mainButton()}
-              {isPlacement && (
-                <Button className="min-h-13" onClick={pass}>
-                  I don’t know
-                </Button>
-              )}
+              {isPlacement && <DontKnow onPress={response.pass} isAlone className={`${buttonClass()} min-h-13`} />}
             </Actions>
           </div>
         )}

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react';
 import { judgedStateOf } from '#components/question/option.tsx';
 import { Options, type ShownOption } from '#components/question/options.tsx';
-import { type Quiz, type QuizResponse, shownOrder } from '#lib/quiz/quiz.ts';
+import { isDontKnow, type Quiz, type QuizResponse, shownOrder } from '#lib/quiz/quiz.ts';
 
 export type AnswerProps = {
   readonly quiz: Quiz;
@@ -33,6 +33,8 @@ export function ChoiceAnswer({
   const options = shownOrder(quiz).map((at): ShownOption => {
     const { text, why, correct } = quiz.options[at]!;
     const isChosen = chosen.includes(at);
+    if (isSeveral && correct && answered && isDontKnow(given))
+      return { id: `${at}`, text, why, state: 'answer', verdict: 'Part of the answer.' };
     if (answered) return { id: `${at}`, text, why, state: judgedStateOf(correct, isChosen, isSeveral) };
     return { id: `${at}`, text, state: isChosen ? 'chosen' : undefined };
   });

@@ -8,6 +8,7 @@ import { numberField } from '#components/ui/number-field.ts';
 import { Verdict } from '#components/ui/verdict.tsx';
 import { numberIn, typedNumber } from '#lib/cards/typed-number.ts';
 import { type DrillField, fieldWords, fitsField } from '#lib/quiz/drill.ts';
+import { isDontKnow } from '#lib/quiz/quiz.ts';
 import type { AnswerProps } from './choice-answer.tsx';
 
 export function NumberAnswer({
@@ -45,18 +46,19 @@ export function NumberAnswer({
 
   return (
     <>
-      <div ref={row} className="mt-3 flex flex-wrap gap-x-6">
-        {fields.map((field, at) => (
-          <NumberField
-            key={field.label}
-            field={field}
-            text={texts[at] ?? ''}
-            checked={checked[at]}
-            type={(text) => type(at, text)}
-            titleId={titleId}
-            hasVerdict={fields.length > 1}
-          />
-        ))}
+      <div ref={row} className="flex flex-wrap gap-x-6 not-empty:mt-3">
+        {!(answered && isDontKnow(given)) &&
+          fields.map((field, at) => (
+            <NumberField
+              key={field.label}
+              field={field}
+              text={texts[at] ?? ''}
+              checked={checked[at]}
+              type={(text) => type(at, text)}
+              titleId={titleId}
+              hasVerdict={fields.length > 1}
+            />
+          ))}
       </div>
       {answered && (
         <div className="mt-2 space-y-1 text-[0.9375rem]">

@@ -3,9 +3,9 @@
 // keyboard alike. Each option also keeps one digit, so that the whole order can be typed.
 import { type ReactNode, useRef, useState } from 'react';
 import { hasKeys, useKeys } from '#components/question/keys.ts';
-import { Option, OptionMark } from '#components/question/option.tsx';
+import { Option, OptionMark, type OptionVerdict } from '#components/question/option.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
-import { shownOrder } from '#lib/quiz/quiz.ts';
+import { isDontKnow, shownOrder } from '#lib/quiz/quiz.ts';
 import type { AnswerProps } from './choice-answer.tsx';
 
 const ways = [
@@ -15,6 +15,12 @@ const ways = [
 
 const moveButton =
   'size-9 rounded-md text-lg text-accent hover:bg-accent-soft aria-disabled:opacity-30 pointer-coarse:size-11';
+
+function verdictOn(step: number, place: number, isPassed: boolean): OptionVerdict {
+  if (isPassed) return { state: 'shown', verdict: `Step ${step + 1}.` };
+  if (step === place) return { state: 'right', verdict: 'Right place.' };
+  return { state: 'wrong', verdict: `Wrong place: this is step ${step + 1}.` };
+}
 
 export function OrderAnswer({
   quiz,
@@ -26,8 +32,10 @@ export function OrderAnswer({
   picture,
   links,
 }: AnswerProps): ReactNode {
-  const shown = shownOrder(quiz);
-  const order = Array.isArray(given) ? (given as readonly number[]) : shown;
+  // After “I don’t know” the options stand in the right order, with no tick that the learner did not earn.
+  const isPassed = isDontKnow(given);
+  const shown = isPassed ? [...quiz.options.keys()] : shownOrder(quiz);
+  const order = Array.isArray(given) && !isPassed ? (given as readonly number[]) : shown;
   const [announcement, setAnnouncement] = useState('');
   const list = useRef<HTMLOListElement>(null);
   /** The options whose digits were typed. Typing one of them again starts over. */
@@ -57,8 +65,7 @@ export function OrderAnswer({
       <ol ref={list} tabIndex={-1} aria-labelledby={titleId} className="options outline-none">
         {order.map((at, place) => {
           const option = quiz.options[at]!;
-          const state = answered ? (at === place ? 'right' : 'wrong') : undefined;
-          const verdict = at === place ? 'Right place.' : `Wrong place: this is step ${at + 1}.`;
+          const { state, verdict } = answered ? verdictOn(at, place, isPassed) : {};
           return (
             <Option key={at} state={state} verdict={verdict} why={option.why}>
               <div>

@@ -81,6 +81,21 @@ function InlineQuestion({
       {...{ quiz, picture, response, answer, from }}
       place={screen ? 'screen' : 'lesson'}
       titleRef={title}
+      checkButton={
+        !screen &&
+        !isOnePress && (
+          <span className="flex py-3 text-base">
+            <Button
+              variant={isReady ? 'primary' : 'quiet'}
+              className="min-w-28"
+              onClickCapture={pressOnce.onClickCapture}
+              onClick={check}
+            >
+              Check
+            </Button>
+          </span>
+        )
+      }
       links={
         answer &&
         (!screen || hasSection) && (
@@ -91,22 +106,7 @@ function InlineQuestion({
         )
       }
     >
-      {!screen && (
-        // The room of the links is kept, so that less moves when a saved answer loads.
-        <div className={answer ? undefined : 'min-h-11'}>
-          {answer && (!picture || answer.correct || answer.isOld) && children}
-          {!answer && !isOnePress && (
-            <Button
-              variant={isReady ? 'primary' : 'quiet'}
-              className="mt-3 min-w-28"
-              onClickCapture={pressOnce.onClickCapture}
-              onClick={check}
-            >
-              Check
-            </Button>
-          )}
-        </div>
-      )}
+      {!screen && answer && (!picture || answer.correct || answer.isOld) && <div>{children}</div>}
     </QuizQuestion>
   );
 }

@@ -1,8 +1,9 @@
 'use client';
 // A quiz question of any kind, in a round, lesson or review. A single choice has its verdict on the options. The other
-// kinds have a line that first says what to do, and then how it went.
-import { type KeyboardEvent, type ReactNode, type Ref, useId } from 'react';
+// kinds have a line that first says what to do, and then how it went. “I don’t know” gets that line in every kind.
+import { type KeyboardEvent, type ReactNode, type Ref, useEffect, useId } from 'react';
 import { AnswerPicture } from '#components/question/answer-picture.tsx';
+import { DontKnow } from '#components/question/dont-know.tsx';
 import { Prompt } from '#components/question/prompt.tsx';
 import { maxHeadline, Question } from '#components/question/question.tsx';
 import { ComesBack } from '#components/sync/comes-back.tsx';
@@ -10,7 +11,7 @@ import { dropSecondKey } from '#components/ui/press-once.ts';
 import { keyOf } from '#components/ui/shortcut.ts';
 import { Verdict } from '#components/ui/verdict.tsx';
 import type { PictureRef } from '#lib/cards/answer-picture.ts';
-import { type Quiz, type QuizResponse, verdictWords } from '#lib/quiz/quiz.ts';
+import { isDontKnow, type Quiz, type QuizResponse, shownOrder, verdictWords } from '#lib/quiz/quiz.ts';
 import { quizKinds, quizKindWords } from '#lib/quiz/quiz-kind.ts';
 import type { TraceQuestion } from '#lib/quiz/trace-question.ts';
 import { type AnswerProps, ChoiceAnswer } from './choice-answer.tsx';
@@ -36,11 +37,13 @@ type Props = {
   readonly picture?: PictureRef | undefined;
   readonly response: OpenResponse;
   readonly answer: Answer | null;
-  /** `screen` is a lesson in an evening. */
-  readonly place: 'round' | 'screen' | 'lesson';
+  /** `screen` is a lesson in an evening. The placement test has “I don’t know” in its bar. */
+  readonly place: 'round' | 'placement' | 'screen' | 'lesson';
   readonly titleRef: Ref<HTMLHeadingElement>;
   /** The title of its chapter, where another chapter asks it. */
   readonly from?: string | undefined;
+  /** Stands before “I don’t know”. */
+  readonly checkButton?: ReactNode;
   readonly links?: ReactNode;
   /** The promise after a miss. */
   readonly comesBack?: ReactNode;
@@ -54,6 +57,10 @@ function AnswerFields({ history, ...props }: AnswerProps & Pick<Props, 'history'
   // Another key for the next try, so that its field is empty again.
   if (quiz.kind === 'number' || quiz.kind === 'drill') return <NumberAnswer key={`${answered}`} {...props} />;
   return <ChoiceAnswer {...props} />;
+}
+
+function rightNumberOf(quiz: Quiz, history: Props['history']): number {
+  return 1 + (history?.right ?? shownOrder(quiz).findIndex((at) => quiz.options[at]?.correct));
 }
 
 const caseWords = ['Case 1 of 2', 'Case 2 of 2: the underlined words have changed'];
@@ -70,16 +77,65 @@ export function QuizQuestion({
   place,
   titleRef,
   from,
+  checkButton,
   links,
   comesBack = <ComesBack ids={[quiz.id]} />,
   children,
 }: Props): ReactNode {
-  const { section, chosen, isOnePress, prompt, choose, check } = response;
+  const { section, chosen, isOnePress, prompt, choose, check, pass } = response;
   const titleId = useId();
-  const isRound = place === 'round';
+  const isRound = place === 'round' || place === 'placement';
+  const isAlone = place !== 'lesson';
+  const isPassed = answer !== null && isDontKnow(answer.given);
   const isMiss = answer?.correct === false && !answer.isOld;
   const task = prompt ? <Prompt>{prompt}</Prompt> : isRound ? quizKinds[quiz.kind] : quizKindWords(quiz);
   const about = from ? `From an earlier chapter: ${from}` : quiz.pairCase && caseWords[quiz.pairCase.number - 1];
+
+  // The pressed button is gone, and no option was picked that could keep the focus.
+  useEffect(() => {
+    if (!isPassed || !isMiss || !isOnePress) return;
+    const right = section.current?.querySelector('li[data-state=answer]');
+    right?.querySelector<HTMLElement>('[data-option]')?.focus({ preventScroll: true });
+    right?.scrollIntoView({ block: 'nearest' });
+  }, [isPassed, isMiss, isOnePress, section]);
+
+  function statusWords(): ReactNode {
+    if (!answer) return !isOnePress && isRound && task;
+    const words = verdictWords(quiz, answer.given, answer.correct, answer.remark);
+    if (isPassed)
+      return (
+        <b className="font-[600] text-ink">
+          {words}
+          {isOnePress && <span className="sr-only">{` It is option ${rightNumberOf(quiz, history)}.`}</span>}
+        </b>
+      );
+    return (
+      !isOnePress && (
+        <Verdict right={answer.correct} className="text-[1.0625rem]/none">
+          {words}
+        </Verdict>
+      )
+    );
+  }
+
+  function linkRow(): ReactNode {
+    if (!answer && place !== 'placement')
+      return (
+        <>
+          {checkButton}
+          <DontKnow onPress={pass} isAlone={isAlone} />
+          {links}
+        </>
+      );
+    if (!answer || !(isMiss || quiz.report)) return links;
+    return (
+      <>
+        {links}
+        {quiz.report && <a href={quiz.report.href}>{`Based on: ${quiz.report.words}`}</a>}
+        {isMiss && comesBack}
+      </>
+    );
+  }
 
   // Not a form: a browser lays out each form while the page loads, and a lesson has many questions.
   function checkOnEnter(event: KeyboardEvent<HTMLElement>): void {
@@ -104,38 +160,19 @@ export function QuizQuestion({
       onKeyDown={checkOnEnter}
     >
       {quiz.code && <QuestionCode code={quiz.code} />}
-      {!isOnePress && (
-        <p
-          role="status"
-          tabIndex={-1}
-          className={`not-empty:mt-1.5 text-[0.9375rem]/6 text-muted outline-none ${prompt && staysInView}`}
-        >
-          {answer ? (
-            <Verdict right={answer.correct} className="text-[1.0625rem]/none">
-              {verdictWords(quiz, answer.given, answer.correct, answer.remark)}
-            </Verdict>
-          ) : (
-            isRound && task
-          )}
-        </p>
-      )}
+      <p
+        role="status"
+        tabIndex={-1}
+        className={`not-empty:mt-1.5 text-[0.9375rem]/6 text-muted outline-none ${prompt && staysInView}`}
+      >
+        {statusWords()}
+      </p>
       <AnswerFields
-        {...{ quiz, history, choose, titleId, isOnePress }}
-        links={
-          answer && (isMiss || quiz.report) ? (
-            <>
-              {links}
-              {quiz.report && <a href={quiz.report.href}>{`Based on: ${quiz.report.words}`}</a>}
-              {isMiss && comesBack}
-            </>
-          ) : (
-            links
-          )
-        }
+        {...{ quiz, history, choose, titleId, isOnePress, isAlone }}
+        links={linkRow()}
         picture={<AnswerPicture picture={picture} isShown={isMiss} isLazy={place === 'lesson'} />}
         given={answer?.given ?? chosen}
         answered={answer !== null}
-        isAlone={place !== 'lesson'}
       />
       {children}
     </Question>

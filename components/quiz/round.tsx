@@ -8,7 +8,7 @@ import { showProgress } from '#lib/browser/evening.ts';
 import { save } from '#lib/browser/save.ts';
 import { readText, writeText } from '#lib/browser/storage/local-store.ts';
 import type { RoundAddress } from '#lib/quiz/address.ts';
-import { isDontKnow } from '#lib/quiz/placement.ts';
+import { isDontKnow } from '#lib/quiz/quiz.ts';
 import {
   emptyRound,
   fromStore,
@@ -71,15 +71,15 @@ export function Round(props: Props): ReactNode {
     for (const [at, { id, given, sureness, correct, kept }] of state.answers.entries()) {
       if (kept) continue;
       const { quiz, history } = questions[at]!;
-      // “I don’t know” is no guess and no mistake, so it stays out of the learner's calibration and cards.
-      const input = { id, quizId: quiz.id, given, ...(!isDontKnow(given) && { sureness }) };
-      if (isDontKnow(given)) void save({ kind: 'answer', input });
-      else if (!quiz.sum) saveAnswer(input, correct, history?.seed);
+      const input = { id, quizId: quiz.id, given };
+      // Nothing was taught before the placement test, so “I don’t know” opens no mistake there.
+      if (isPlacement && isDontKnow(given)) void save({ kind: 'answer', input });
+      else if (!quiz.sum) saveAnswer({ ...input, sureness }, correct, history?.seed);
       // Of a drill, only a miss is saved.
       else if (!correct) void save({ kind: 'miss', input: { kind: 'drill', id: quiz.id, seed: quiz.sum.seed } });
     }
     setState((before) => ({ ...before, answers: before.answers.map((one) => ({ ...one, kept: true })) }));
-  }, [questions, state.answers]);
+  }, [questions, state.answers, isPlacement]);
 
   const answered = state.answers.length / questions.length;
   useEffect(() => showProgress('quiz', answered), [answered]);

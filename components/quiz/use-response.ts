@@ -1,7 +1,7 @@
 'use client';
 // The learner's response to a quiz question, until it is submitted. One press submits a single choice.
 import { type RefObject, useRef, useState } from 'react';
-import { fitsQuestion, type Quiz, type QuizResponse } from '#lib/quiz/quiz.ts';
+import { dontKnow, fitsQuestion, type Quiz, type QuizResponse } from '#lib/quiz/quiz.ts';
 
 export type OpenResponse = {
   readonly section: RefObject<HTMLElement | null>;
@@ -12,6 +12,8 @@ export type OpenResponse = {
   readonly prompt: string;
   readonly choose: (given: QuizResponse | null) => void;
   readonly check: () => void;
+  /** Submits “I don’t know”, whatever is chosen. */
+  readonly pass: () => void;
 };
 
 const isSingleChoice = ({ kind }: Quiz): boolean => ['single', 'predict', 'trace'].includes(kind);
@@ -46,5 +48,6 @@ export function useResponse(quiz: Quiz, submit: (given: QuizResponse) => void, w
     prompt: isReady ? '' : prompt,
     choose: (given) => (isOnePress && given !== null ? send(given) : setChosen(given)),
     check: () => (isReady ? send(chosen) : setPrompt(askForAnswer(quiz, section.current))),
+    pass: () => send(dontKnow),
   };
 }

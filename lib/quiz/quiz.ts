@@ -81,6 +81,11 @@ export type Quiz = {
  */
 export type QuizResponse = readonly number[] | number;
 
+/** “I don’t know”, to a question of any kind. It chooses nothing, and is never right. */
+export const dontKnow: QuizResponse = [];
+export const isDontKnow = (given: QuizResponse | null): boolean => Array.isArray(given) && given.length === 0;
+export const dontKnowWords = 'You didn’t know. Here is the answer.';
+
 /** Whether an answer has the right shape for this question. Any other shape is bad input, not a wrong answer. */
 export function fitsQuestion(quiz: Quiz, given: QuizResponse): boolean {
   if (quiz.kind === 'number') return typeof given === 'number' && Number.isFinite(given);
@@ -96,6 +101,7 @@ export function fitsQuestion(quiz: Quiz, given: QuizResponse): boolean {
 /** Judges an answer of the right shape. Only the engine can judge a history: see lib/node/course/quiz/judge.ts. */
 export function isCorrect(quiz: Quiz, given: QuizResponse): boolean {
   if (quiz.kind === 'trace') throw new Error(`${quiz.id} is judged by the engine`);
+  if (isDontKnow(given)) return false;
   if (typeof given === 'number') return Math.abs(given - (quiz.answer ?? Number.NaN)) <= (quiz.tolerance ?? 0);
   if (quiz.sum) return quiz.sum.asked.every((field, at) => fitsField(field, given[at]));
   if (quiz.kind === 'order') return given.every((at, place) => at === place);
@@ -119,6 +125,7 @@ function scoreOf(quiz: Quiz, given: QuizResponse): { readonly found: number; rea
 
 /** “Right.”, or “Not quite: 1 of 2.” A `remark` follows the first words. */
 export function verdictWords(quiz: Quiz, given: QuizResponse, isRight: boolean, remark = ''): string {
+  if (isDontKnow(given)) return dontKnowWords;
   const score = scoreOf(quiz, given);
   const verdict = isRight ? 'Right' : score?.found ? 'Not quite' : 'Wrong';
   return `${verdict}${remark}${score ? `: ${score.words}` : ''}.`;

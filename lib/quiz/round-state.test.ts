@@ -1,7 +1,7 @@
 // A round as a value: its results, and what it accepts from the browser's storage.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Quiz } from './quiz.ts';
+import { dontKnow, type Quiz, verdictWords } from './quiz.ts';
 import {
   byLesson,
   certaintyWords,
@@ -41,6 +41,18 @@ const answer = (correct: boolean, sureness: RoundAnswer['sureness'] = 2): RoundA
   kept: false,
 });
 const of = (...answers: readonly RoundAnswer[]) => ({ answers, explaining: false });
+
+test.each(['single', 'several', 'order', 'number', 'predict', 'trace', 'drill'] as const)(
+  '“I don’t know” to the kind %s is a miss, also after a reload, and is not called wrong',
+  (kind) => {
+    const sum = kind === 'drill' ? { asked: [{ label: 'TTL', answer: 0 }], seed: 1 } : undefined;
+    const asked = { ...question('a', 'one', { kind, answer: 0, sum }), history: { seed: 1, right: 0 } };
+    const passed = { ...answer(false, 0), given: dontKnow };
+    expect(isRight(asked, dontKnow)).toBe(false);
+    expect(fromStore([asked], toStore([asked], of(passed)))).toEqual(of(passed));
+    expect(verdictWords(asked.quiz, dontKnow, false)).toBe('You didn’t know. Here is the answer.');
+  },
+);
 
 test('wrong answers are sorted by certainty, the most certain first', () => {
   const missed = missedOf(questions, of(answer(false, 1), answer(false, 3), answer(true, 3)));

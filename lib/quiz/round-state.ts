@@ -3,7 +3,7 @@
 
 import type { PictureRef } from '#lib/cards/answer-picture.ts';
 import { type Calibrated, calibrationOf } from './calibration.ts';
-import { fitsQuestion, isCorrect, type Quiz, type QuizResponse } from './quiz.ts';
+import { fitsQuestion, isCorrect, isDontKnow, type Quiz, type QuizResponse } from './quiz.ts';
 import { notStated, type Sureness } from './sureness.ts';
 import type { TraceQuestion } from './trace-question.ts';
 
@@ -130,7 +130,8 @@ export function fromStore(questions: readonly RoundQuestion[], text: string | nu
 function readAnswer(question: RoundQuestion, answer: unknown): RoundAnswer | null {
   const { id, given, sureness, late, kept } = answer as { [key: string]: unknown };
   const isGiven = typeof given === 'number' || (Array.isArray(given) && given.every((one) => typeof one === 'number'));
-  if (typeof id !== 'string' || !isGiven || !fitsQuestion(question.quiz, given as QuizResponse)) return null;
+  if (typeof id !== 'string' || !isGiven) return null;
+  if (!isDontKnow(given as QuizResponse) && !fitsQuestion(question.quiz, given as QuizResponse)) return null;
   if (sureness !== notStated && sureness !== 1 && sureness !== 2 && sureness !== 3) return null;
   const correct = isRight(question, given as QuizResponse);
   return { id, given: given as QuizResponse, sureness, correct, late: late === true, kept: kept === true };

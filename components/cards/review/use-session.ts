@@ -1,9 +1,9 @@
 'use client';
 // Connects the state of a review to the clock and the outbox.
 import { useEffect, useState, useSyncExternalStore } from 'react';
+import { logAnswer } from '#components/quiz/save-answer.ts';
 import { onReturn } from '#lib/browser/offline/on-return.ts';
 import type { OutboxState } from '#lib/browser/outbox/outbox.ts';
-import { save } from '#lib/browser/save.ts';
 import { newId } from '#lib/browser/storage/id.ts';
 import { serverTime } from '#lib/browser/storage/server-time.ts';
 import { isRetry, maySetAside, outlookOf, stepToUndo } from '#lib/cards/review/judged.ts';
@@ -106,8 +106,7 @@ export function useSession(page: SessionProps): ReviewSession {
     setHeld({ state, judged: { given, correct, outlook: outlookOf(state, correct, stamp.at) } });
     store.dispatch({ kind: 'reveal', typed: null });
     send({ ...stamp, kind: 'grade', grade: correct ? 3 : 1 });
-    if (asks.isInQuiz && !isRetry(state, stamp.at))
-      void save({ kind: 'answer', input: { id: newId(), quizId: asks.quiz.id, given } });
+    if (asks.isInQuiz && !isRetry(state, stamp.at)) logAnswer({ id: newId(), quizId: asks.quiz.id, given });
   }
 
   return {

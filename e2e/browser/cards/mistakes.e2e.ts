@@ -194,6 +194,70 @@ test('a review judges every kind of question', async ({ browser }) => {
   }
 });
 
+/** The answer is shown, and nothing is called right or wrong. */
+async function expectNotKnown(question: Locator): Promise<void> {
+  await expect(question.getByRole('status').first()).toContainText('You didn’t know. Here is the answer.');
+  await expect(question).toContainText(/The answer( is|\.)|Part of the answer\.|Step 1\./);
+  await expect(question.locator('[data-state=right], [data-state=wrong], [data-mark=cross]')).toHaveCount(0);
+}
+
+test('“I don’t know” opens a mistake for every kind of question, and keeps it open, also offline', async ({
+  browser,
+}) => {
+  const page = await newLearner(browser, 'no plan');
+  const kinds = ['single', 'several', 'order', 'number', 'predict', 'trace'];
+  const ids = kinds.map((kind) => allQuestions().find(({ quiz }) => quiz.kind === kind).id);
+  const question = page.locator('[data-question]');
+  await page.goto(`/quiz?n=${ids.length}&only=${ids.join('.')}`);
+  for (const _ of ids) {
+    await hydrated(question.getByRole('button', { name: 'I don’t know' }));
+    await page.keyboard.press('d');
+    await expectNotKnown(question);
+    await expect(page.getByText(promise)).toBeVisible();
+    await expect(page.getByRole('button', { name: /^(Continue|See the result)/ })).toBeFocused();
+    await page.keyboard.press('Enter');
+  }
+  await allSent(page);
+  await page.reload();
+  await expect(page.getByRole('heading', { name: `0 of ${ids.length} right`, exact: true })).toBeVisible();
+
+  await returnOn(page, 2, '/review');
+  await hydrated(question);
+  await page.context().setOffline(true);
+  for (const _ of ids) {
+    await expect(shownCard(page)).toContainText(missedBefore);
+    await press(question, 'I don’t know');
+    await expectNotKnown(question);
+    await expect(continueButton(page)).toBeFocused();
+    await page.keyboard.press(' ');
+  }
+  await page.context().setOffline(false);
+  await returnOn(page, 3, '/progress');
+  await expect(page.getByRole('main')).toContainText(`${ids.length} open mistakes`);
+});
+
+test('“I don’t know” in a chapter, to a prediction or to a drill comes back', async ({ browser }) => {
+  const page = await newLearner(browser, 'no plan');
+  await page.goto('/lessons/sql');
+  const question = page.locator('#sql-case-tips');
+  await press(question, 'I don’t know');
+  await expectNotKnown(question);
+  await expect(question.locator('[data-state=answer] [data-option]')).toBeFocused();
+  await page.goto('/lessons/redis');
+  const demo = page.locator('[data-demo=crash-holder]');
+  await press(demo, 'I don’t know');
+  await expect(demo).toContainText(/You didn’t know\..*The answer\. B waits/);
+  await page.goto('/quiz?n=1&only=hot-row');
+  await press(page, 'I don’t know');
+  await expect(page.getByText(promise)).toBeVisible();
+  await returnOn(page, 2, '/review');
+  expect(await know(page, 3)).toEqual([
+    askedIn('sql-case-tips'),
+    expect.stringContaining('What happens to B?'),
+    expect.stringMatching(/row/),
+  ]);
+});
+
 test('a wrong drill comes back', async ({ browser }) => {
   const page = await newLearner(browser, 'no plan');
   await page.goto('/quiz?n=1&only=hot-row');

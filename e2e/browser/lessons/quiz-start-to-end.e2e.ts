@@ -17,7 +17,9 @@ async function answer(page: Page, id: string, isRight: boolean): Promise<void> {
   await expect(question.getByRole('heading')).toBeFocused();
   await page.keyboard.type(digitsOf(id, isRight));
   if (questionById(id).quiz.kind !== 'single') await page.keyboard.press('Enter');
-  await expect(question.locator('[role=status], [aria-live]').first()).toContainText(isRight ? 'Right' : 'Wrong');
+  await expect(question.locator('[role=status]:not(:empty), [aria-live]').first()).toContainText(
+    isRight ? 'Right' : 'Wrong',
+  );
   await page.keyboard.press('Enter');
 }
 

@@ -15,7 +15,7 @@ import { listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
 import { findLogs } from '#lib/node/store/review-log.ts';
 import { closingQuiz, intro, passageKey } from '#lib/plan/types.ts';
 import type { Point } from '#lib/practice/rubric.ts';
-import { isDontKnow, showsKnowledge } from '#lib/quiz/placement.ts';
+import { mayBeFromPlacement, showsKnowledge } from '#lib/quiz/placement.ts';
 import { readEvenings, readLessons } from '../request/reads.ts';
 
 /** The anchors of the passages that are open for a reader of this level. */
@@ -85,9 +85,7 @@ export async function knownIdeas(owner: Owner): Promise<ReadonlySet<string> | nu
     return log.some((event) => event.kind === 'grade' && event.grade === 1 && event.at > since && !isUndone(event.id));
   };
   const known = passed.filter(({ cards, at }) => !cards.some((card) => isFailed(card, at)));
-  return answers.some(({ sureness, given }) => sureness !== null || isDontKnow(given))
-    ? new Set(known.flatMap(({ ideas }) => ideas))
-    : null;
+  return answers.some(mayBeFromPlacement) ? new Set(known.flatMap(({ ideas }) => ideas)) : null;
 }
 
 /** One right answer says too little about a whole core. */

@@ -8,13 +8,15 @@ import { questionById } from '#lib/node/course/quiz/bank.ts';
 import { questionsNamed, subjectOf } from '#lib/node/course/quiz/round.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { type RoundAddress, roundKinds, usualRound } from '#lib/quiz/address.ts';
-import type { Quiz, QuizResponse } from '#lib/quiz/quiz.ts';
+import { dontKnow, type Quiz, type QuizResponse } from '#lib/quiz/quiz.ts';
 import type { Sureness } from '#lib/quiz/sureness.ts';
 import { loadOpenMistakes } from '../cards/mistakes.ts';
 import { appendEvent, bringMissedCards } from '../cards/reviews.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { storeLessonRead } from '../lessons/reading.ts';
+import { knownIdeas } from '../plan/taught.ts';
 import { newRound } from './new-round.ts';
+import { newestAnswers } from './quiz-answers.ts';
 import { saveAnswer } from './save-answer.ts';
 
 let site: Site;
@@ -64,6 +66,19 @@ async function answer(
   if (correct) return;
   await transact(user, (tx) => bringMissedCards(tx, [`missed-quiz-${quizId}`], randomUUID(), at));
 }
+
+test('“I don’t know” outside the placement test is the newest answer, closes nothing, and is no such test', async () => {
+  const user = await site.newUser();
+  const quizId = placement[0].quiz;
+  const pass = (at: number): Promise<unknown> =>
+    saveAnswer(user, { id: randomUUID(), quizId, given: dontKnow, sureness: 0 }, at, async () => dayAt(at, 'UTC'));
+  expect(await pass(timeOn(0))).toEqual({ kind: 'saved', correct: false });
+  expect(await newestAnswers(user)).toEqual([{ quizId, given: dontKnow, correct: false }]);
+  expect(await knownIdeas(user)).toBeNull();
+  await answer(user, quizId, false, timeOn(1));
+  await pass(timeOn(2));
+  expect(await countOpen(user, timeOn(2))).toBe(1);
+});
 
 test('a newcomer gets two rounds of essentials, also after an essential card, and then the chapters', async () => {
   const user = await site.newUser();

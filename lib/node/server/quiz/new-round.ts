@@ -9,7 +9,7 @@ import { firstLessons, questionsOf } from '#lib/node/course/quiz/round.ts';
 import { listQuizAnswers, type QuizAnswer } from '#lib/node/store/quiz-answers.ts';
 import { maxRoundSeed, type RoundAddress } from '#lib/quiz/address.ts';
 import { upTo } from '#lib/quiz/mix.ts';
-import { isDontKnow } from '#lib/quiz/placement.ts';
+import { isPlacementPass } from '#lib/quiz/placement.ts';
 import { readCourseStates, readLessons, readMistakes } from '../request/reads.ts';
 import { cardsOfQuestion } from './question-card.ts';
 
@@ -24,7 +24,7 @@ async function loadLearner(userId: string | undefined, now: number, today: Day):
     readMistakes(userId, today),
     listQuizAnswers(userId),
   ]);
-  const answers = stored.filter(({ given }) => !isDontKnow(given));
+  const answers = stored.filter((answer) => !isPlacementPass(answer));
   const byQuestion = new Map<string, QuizAnswer[]>(answers.map(({ quizId }) => [quizId, []]));
   for (const answer of answers) byQuestion.get(answer.quizId)?.push(answer);
   const isDrilled = ({ id }: { id: string }): boolean => Boolean(states.get(id)?.memory?.lastReview);

@@ -3,7 +3,7 @@ import 'server-only';
 import { placement } from '#content/path.ts';
 import { listQuizAnswers, type QuizAnswer } from '#lib/node/store/quiz-answers.ts';
 import type { Predicted } from '#lib/quiz/calibration.ts';
-import { isDontKnow, showsKnowledge } from '#lib/quiz/placement.ts';
+import { isPlacementPass, mayBeFromPlacement, showsKnowledge } from '#lib/quiz/placement.ts';
 import type { QuizResponse } from '#lib/quiz/quiz.ts';
 
 type KeptAnswer = { readonly quizId: string; readonly given: QuizResponse; readonly correct: boolean };
@@ -20,12 +20,12 @@ export async function placementAnswers(userId: string): Promise<readonly QuizAns
 
 /**
  * The newest answer to each question, or only to the given questions. What the learner did not know in the placement
- * test is left out, so that its lesson asks it again. Only an answer in a round has a sureness.
+ * test is left out, so that its lesson asks it again.
  */
 export async function newestAnswers(userId: string, quizIds?: readonly string[]): Promise<readonly KeptAnswer[]> {
   const all = await listQuizAnswers(userId, quizIds);
-  const untaught = firstToPlacement(all).filter((one) => one.sureness !== null && !showsKnowledge(one));
-  const answers = all.filter((one) => !isDontKnow(one.given) && !untaught.includes(one)).toReversed();
+  const untaught = firstToPlacement(all).filter((one) => mayBeFromPlacement(one) && !showsKnowledge(one));
+  const answers = all.filter((one) => !isPlacementPass(one) && !untaught.includes(one)).toReversed();
   const seen = new Set<string>();
   const newest = answers.filter(({ quizId }) => !seen.has(quizId) && seen.add(quizId));
   return newest.map(({ quizId, given, correct }) => ({ quizId, given, correct }));

@@ -5,9 +5,9 @@ import type { Day } from '#lib/day.ts';
 import { judgeAnswer } from '#lib/node/course/quiz/bank.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { addQuizAnswer } from '#lib/node/store/quiz-answers.ts';
-import { isDontKnow, showsKnowledge } from '#lib/quiz/placement.ts';
-import type { QuizResponse } from '#lib/quiz/quiz.ts';
-import type { Sureness } from '#lib/quiz/sureness.ts';
+import { showsKnowledge } from '#lib/quiz/placement.ts';
+import { isDontKnow, type QuizResponse } from '#lib/quiz/quiz.ts';
+import { notStated, type Sureness } from '#lib/quiz/sureness.ts';
 import { closeMistake } from './close-mistake.ts';
 
 type AnswerResult =
@@ -25,10 +25,10 @@ type GivenAnswer = {
 
 type Fault = Exclude<AnswerResult, { kind: 'saved' }>;
 
-function judge({ quizId, given }: GivenAnswer): boolean | Fault {
-  if (isDontKnow(given) && placement.some(({ quiz }) => quiz === quizId)) return false;
+function judge({ quizId, given, sureness }: GivenAnswer): boolean | Fault {
   const judged = judgeAnswer(quizId, given);
   if (judged === 'no-such-question') return { kind: judged };
+  if (isDontKnow(given) && (sureness === notStated || placement.some(({ quiz }) => quiz === quizId))) return false;
   return judged === 'no-answer' ? { kind: 'bad-input', message: 'given: not an answer to this question' } : judged;
 }
 
