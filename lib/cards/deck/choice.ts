@@ -3,8 +3,8 @@
 import { State } from 'ts-fsrs';
 import { type Day, dayName, type LocalDay } from '#lib/day.ts';
 import { dayMs } from '#lib/time.ts';
-import type { Card, CardKind, Depth } from '../card.ts';
-import type { DeckEntry } from '../schedule/priority.ts';
+import { type Card, type CardKind, type Depth, isQuestionId } from '../card.ts';
+import { type DeckEntry, highestFirst } from '../schedule/priority.ts';
 import { dueDate, isDue } from '../schedule/queue.ts';
 import { isKnownToday } from '../schedule/review.ts';
 import type { Memory } from '../schedule/schedule.ts';
@@ -140,11 +140,11 @@ export function chosenCards<E extends Scheduled & Pick<DeckEntry, 'card'>>(
   today: Day,
 ): readonly (E & { readonly ahead: boolean })[] {
   const partOf = (item: E): Standing => (!item.aside && isKnownToday(item, today) ? 'later' : standingOf(item, today));
-  return sessionParts
-    .flatMap((wanted) => {
-      const part = found.filter((item) => wanted.includes(partOf(item)));
-      if (!wanted.includes('new')) part.sort((one, two) => one.memory!.due - two.memory!.due);
-      return spreadApart(part.slice(0, maxSpread)).map((item) => ({ ...item, ahead: wanted.includes('later') }));
-    })
-    .slice(0, maxChosen);
+  const chosen = sessionParts.flatMap((wanted) => {
+    const part = found.filter((item) => wanted.includes(partOf(item)));
+    if (!wanted.includes('new')) part.sort((one, two) => one.memory!.due - two.memory!.due);
+    return spreadApart(part.slice(0, maxSpread)).map((item) => ({ ...item, ahead: wanted.includes('later') }));
+  });
+  // A question that was cut would come in the next session, after the cards that may give its answer away.
+  return highestFirst(chosen, ({ card, ahead }) => Number(isQuestionId(card.id) && !ahead)).slice(0, maxChosen);
 }

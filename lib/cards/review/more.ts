@@ -4,7 +4,15 @@ import type { Day } from '#lib/day.ts';
 import { isBeyond } from '../depth.ts';
 import { type DeckEntry, highestFirst } from '../schedule/priority.ts';
 import { isDue } from '../schedule/queue.ts';
-import { asDealt, cardsPerMore, isUnsettled, type Learner, type Review, reviewOf } from '../schedule/review.ts';
+import {
+  asDealt,
+  cardsPerMore,
+  isUnsettled,
+  type Learner,
+  type Review,
+  reviewOf,
+  withoutGivenAway,
+} from '../schedule/review.ts';
 import { isGradedToday, shareOf } from '../schedule/share.ts';
 import { onePerNote } from '../schedule/siblings.ts';
 
@@ -44,7 +52,8 @@ export function moreOf(
   const open = [...shareOf(deck, learner, learner.minutes, today).waiting, ...unseen, ...ahead].filter(
     (entry) => !taken.has(entry.card.id) && canBeTaken(entry, today),
   );
-  const offered = onePerNote(open, [...dealt, ...deck.filter((entry) => isGradedToday(entry, today))]);
+  const seen = [...dealt, ...deck.filter((entry) => isGradedToday(entry, today))];
+  const offered = onePerNote(withoutGivenAway(open, seen, learner.planned, today), seen);
   return offered.length > 0 ? idsOf(offered.slice(0, cardsPerMore)) : null;
 }
 

@@ -3,13 +3,14 @@
 import { State } from 'ts-fsrs';
 import { type Day, dateAt, type LocalDay } from '#lib/day.ts';
 import { dayMs } from '#lib/time.ts';
+import { isQuestionId } from '../card.ts';
 import type { Memory } from './schedule.ts';
 
 export type QueuedCard = {
   readonly id: string;
   readonly memory: Memory;
   readonly version: number;
-  /** A mistake that waits: it comes before all others, until it is graded. */
+  /** A mistake that waits: it comes before the other cards of its kind, until it is graded. */
   readonly front?: boolean | undefined;
   /** Set aside by the learner: never asked. */
   readonly aside?: boolean | undefined;
@@ -41,8 +42,7 @@ export function dueDate(memory: Memory, today: LocalDay): string {
   return isDue(memory, today) ? today.date : dateAt(Math.max(memory.due, today.end), today.zone);
 }
 
-/** The cards still to be asked in this session, in order. */
-export function remaining<C extends QueuedCard>(cards: readonly C[], now: number, today: Day): readonly C[] {
+function byUrgency<C extends QueuedCard>(cards: readonly C[], now: number, today: Day): readonly C[] {
   const asked = cards.filter((card) => !card.aside);
   const due = asked.filter((card) => isDue(card.memory, today));
   const others = due.filter((card) => !card.front);
@@ -59,4 +59,15 @@ export function remaining<C extends QueuedCard>(cards: readonly C[], now: number
     ...asked.filter((card) => card.ahead && !isDue(card.memory, today)),
     ...learning.filter((card) => card.memory.due > now),
   ];
+}
+
+/**
+ * The cards still to be asked in this session, in order. Any recall card may give away the answer to a question, so
+ * the questions come first. A question that repeats has shown its own answer, and keeps its place.
+ */
+export function remaining<C extends QueuedCard>(cards: readonly C[], now: number, today: Day): readonly C[] {
+  const isFirst = ({ id, front, memory }: C): boolean =>
+    isQuestionId(id) && (front === true || (memory.lastReview ?? 0) < today.start);
+  const ordered = byUrgency(cards, now, today);
+  return [...ordered.filter(isFirst), ...ordered.filter((card) => !isFirst(card))];
 }

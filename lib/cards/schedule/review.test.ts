@@ -5,9 +5,11 @@ import { expect, test } from 'vitest';
 import { type Day, dayAt } from '#lib/day.ts';
 import { chance } from '#lib/seeded-random.ts';
 import { isOwnId } from '../card.ts';
+import { moreOf } from '../review/more.ts';
+import { cardsLeft, startSession } from '../review/session-state.ts';
 import type { DeckEntry } from './priority.ts';
 import { isDue, isNew } from './queue.ts';
-import { type Learner, reviewOf } from './review.ts';
+import { type Learner, type Planned, reviewOf } from './review.ts';
 import { type GradeNumber, graded, newMemory, retrievability } from './schedule.ts';
 
 const timeOn = (day: number): number => Date.UTC(2026, 8, 1 + day, 20);
@@ -161,4 +163,31 @@ test('a review belongs to a plan only on its date, and until the plan is stopped
     undefined,
     undefined,
   ]);
+});
+
+const missedOn = (id: string, day: number): DeckEntry => ({ ...pressed(fresh(id), 1, day), missedAt: timeOn(day) });
+const date = '2026-09-01';
+const planOf = (cards: readonly string[], more: Partial<Planned> = {}): Learner => ({
+  ...learner,
+  planned: { date, cards, since: today.start, ...more },
+});
+
+test.each([
+  ['without', learner],
+  ['with', planOf(['card', 'missed-open', 'other', 'missed-closed'])],
+])('%s a plan, each question comes before every recall card, even one that was missed earlier', (_, who) => {
+  const deck = [missedOn('card', -2), due('other'), due('missed-closed'), missedOn('missed-open', -1)];
+  const { cards, planned } = reviewOf(deck, who, today);
+  const session = startSession(cards, timeOn(0), today, {}, null, planned);
+  expect(cardsLeft(session, timeOn(0)).map(({ id }) => id)).toEqual(['missed-open', 'missed-closed', 'card', 'other']);
+});
+
+test('a question that the evening cut is not asked after its recall cards, unless the interview is today', () => {
+  const before = [due('card'), missedOn('missed-cut', -1), missedOn('cut-card', -1)];
+  const who = planOf(['card']);
+  expect(moreOf(before, [], who, today, [before[0]])).toEqual(['cut-card']);
+  const after = knowing(before, ['card']);
+  expect(asked(after, who)).toEqual(['cut-card']);
+  expect(asked(after, planOf(['card'], { interview: date }))).toEqual(['missed-cut', 'cut-card']);
+  expect(reviewOf(after, planOf([], { date: '2026-09-02' }), dayOf(1)).cards[0].card.id).toBe('missed-cut');
 });

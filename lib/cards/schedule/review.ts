@@ -2,6 +2,7 @@
 // today's share.
 import { State } from 'ts-fsrs';
 import type { Day } from '#lib/day.ts';
+import { isOwnId, isQuestionId } from '../card.ts';
 import { secondsPerCard } from './effort.ts';
 import { isWaitingMistake } from './mistake.ts';
 import type { DeckEntry, Priorities } from './priority.ts';
@@ -67,6 +68,21 @@ export function asDealt<E extends DeckEntry>(entry: E, today: Day): Review<E>['c
   };
 }
 
+/**
+ * Leaves out the questions whose mistake a right answer would close, if a recall card of the course was `seen` before
+ * and may have given that answer away. They come first tomorrow. On the day of the interview nothing can wait.
+ */
+export function withoutGivenAway<E extends DeckEntry>(
+  entries: readonly E[],
+  seen: readonly Pick<DeckEntry, 'card'>[],
+  planned: Planned | null,
+  today: Day,
+): readonly E[] {
+  const hasSeenAnswers = seen.some(({ card }) => !isQuestionId(card.id) && !isOwnId(card.id));
+  if (!planned || planned.isStopped || planned.interview === planned.date || !hasSeenAnswers) return entries;
+  return entries.filter(({ card, missedAt = today.start }) => !isQuestionId(card.id) || missedAt >= today.start);
+}
+
 /** A step gets no more cards than it promised. Other mistakes, and cards made or kept today, come right after it. */
 function plannedCards<E extends DeckEntry>(
   deck: readonly E[],
@@ -78,7 +94,15 @@ function plannedCards<E extends DeckEntry>(
   const isOpen = (entry: E): boolean => !isFinished(entry, planned.since);
   const left = planned.cards.flatMap((id) => byId.get(id) ?? []).filter(isOpen);
   if (left.length > 0) return left;
-  return share.filter((entry) => isWaitingMistake(entry, today) || (isBroughtToday(entry, today) && isOpen(entry)));
+  const after = share.filter(
+    (entry) => isWaitingMistake(entry, today) || (isBroughtToday(entry, today) && isOpen(entry)),
+  );
+  return withoutGivenAway(
+    after,
+    deck.filter((entry) => isGradedToday(entry, today)),
+    planned,
+    today,
+  );
 }
 
 function nextDueOf(deck: readonly DeckEntry[], asked: ReadonlySet<DeckEntry>, today: Day): number | null {
