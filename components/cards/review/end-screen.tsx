@@ -1,5 +1,5 @@
 'use client';
-// The end of a review: what was learnt, what is due next, and the offer of more.
+// The end of a review: the score, what is due next, and the offer of more.
 import Link from 'next/link';
 import { type ReactNode, useEffect, useRef } from 'react';
 import { StepEnd } from '#components/plan/step-end.tsx';
@@ -15,7 +15,6 @@ import { forecastAfter } from '#lib/cards/review/week.ts';
 import { dayName } from '#lib/day.ts';
 import { isImminent } from '#lib/plan/dates.ts';
 import { KeepStorage } from './keep-storage.tsx';
-import { Learnt } from './learnt.tsx';
 import { MoreLink } from './more-link.tsx';
 import { WeekChart } from './week-chart.tsx';
 
@@ -77,13 +76,8 @@ export function EndScreen({ page, state, firsts }: Props): ReactNode {
         {aside > 0 && `You set ${cardsOf(aside)} aside. `}
         <span data-silent-tonight="">{whatIsNext(othersWait, sharedOver, next && onDay(next, today))}</span>
       </p>
-      <div className="grid items-start gap-x-8 sm:auto-cols-fr sm:grid-flow-col">
-        <div className="min-w-0 empty:hidden">
-          <Learnt graded={grades} titles={page.lessonTitles} />
-        </div>
-        {/* The last morning asks a few cards, whatever is due then. */}
-        {!isImminent(page.interview ?? null, today) && <WeekChart {...forecastAfter(state, page.week)} today={today} />}
-      </div>
+      {/* The last morning asks a few cards, whatever is due then. */}
+      {!isImminent(page.interview ?? null, today) && <WeekChart {...forecastAfter(state, page.week)} today={today} />}
       <StepEnd kind="cards" isMain />
       {isInEvening ? (
         more && <MoreLink ids={more} className={quietClass} />

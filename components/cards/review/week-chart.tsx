@@ -12,7 +12,7 @@ export function WeekChart({ counts, isSharedOut, today }: DueForecast & { readon
   const dates = counts.map((_, at) => addDays(today, at + 1));
   const words = dates.flatMap((date, at) => (counts[at] ? `${dayName(date, today)}: ${counts[at]}` : []));
   return (
-    <div className="raised-sheet mt-3 py-3 max-sm:order-first sm:mt-5 sm:p-5">
+    <div className="raised-sheet mt-3 py-3 sm:mt-5 sm:p-5">
       <h3 className="text-sm font-[600]">Due in the next seven days</h3>
       <div role="img" aria-label={`Cards due ${words.join(', ')}`} className="mt-2 text-sm tabular-nums">
         <Bars counts={counts} tallestRem={3} className="gap-2" />
