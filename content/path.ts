@@ -40,6 +40,15 @@ export const removedChapters: ReadonlyMap<string, string> = new Map([
 
 export const chapterNow = (slug: string): string => removedChapters.get(slug) ?? slug;
 
+/**
+ * Sections that joined a core after its release. A learner who has read the rest has read that core, and gets these in
+ * spare time. Another core section must follow each, or a newcomer who stops before it would count as such a learner.
+ */
+export const promotedToCores: readonly string[] = [
+  'redlock-debate#pauses-and-restarts',
+  'trade-offs#four-properties-of-a-good-lock',
+];
+
 /** A short plan keeps the cores of these chapters, whatever else it drops. */
 export const essentialChapters: readonly string[] = ['seat-14a', 'redis', 'fencing'];
 

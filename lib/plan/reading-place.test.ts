@@ -10,7 +10,7 @@ test('the place of each screen leads back to it', () => {
 test('a place outlasts changes to the lesson, and an older release’s place leads to its heading', () => {
   expect(screenAt(passages.slice(1), readingPlaceOf(passages, 4))).toBe(3);
   expect(screenAt(passages, { heading: 'two' })).toBe(2);
-  expect(screenAt(passages, { heading: 'two', offset: 9 })).toBe(5);
+  expect(screenAt(passages, { heading: 'two', offset: 9 })).toBe(4);
   expect(screenAt(passages, { heading: 'gone', offset: 1 })).toBe(0);
 });
 

@@ -28,7 +28,8 @@ const successors: ReadonlyMap<string, readonly string[]> = new Map([
 
 export function screenAt(passages: readonly string[], place: ReadingPlace | null): number {
   const start = passages.indexOf(place?.heading ?? '');
-  if (start >= 0) return Math.min(passages.length - 1, start + (place?.offset ?? 0));
+  // A passage may have lost screens since, and its reader must not land in the middle of the next.
+  if (start >= 0) return Math.min(passages.lastIndexOf(passages[start]!), start + (place?.offset ?? 0));
   const next = successors.get(place?.heading ?? '') ?? [];
   return Math.max(
     0,

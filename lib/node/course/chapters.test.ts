@@ -14,7 +14,7 @@ import { shownAt } from './mdx/folds.ts';
 import { attributes, elements, type MdxNode, plainText } from './mdx/mdx.ts';
 import { isDealt, minutesAt, passagesOf } from './mdx/minutes.ts';
 import { screensOf } from './mdx/screens.ts';
-import { dealtOf } from './path.ts';
+import { coreOf, dealtOf, pathChapters } from './path.ts';
 import { allIdeas } from './practice/ideas.ts';
 
 const chapters = mainLessons.map((slug) => lessonBySlug(slug)!);
@@ -154,6 +154,20 @@ test('the first evening has an answer and its attack within five minutes', () =>
   expect(elements({ type: 'root', children }, 'Try')).not.toEqual([]);
   const passages = passagesOf({ type: 'root', children }, { demoSeconds: playingSeconds[chapters[0].slug] });
   expect(passages.reduce((sum, { minutes }) => sum + minutes, 0)).toBeLessThan(5);
+});
+
+test('the cores teach ZooKeeper’s lock, and ask the four properties and what both sides of the debate agree on', () => {
+  const passages = pathChapters().flatMap(({ passages }) => passages.filter(({ isCore }) => isCore));
+  expect(passages.flatMap(({ cards }) => cards)).toEqual(
+    expect.arrayContaining(['properties-four', 'redlock-both-agree']),
+  );
+  const terms = chapters.flatMap(({ slug, tree }) =>
+    screensOf(tree)
+      .filter(({ passage }) => coreOf(slug).includes(`${slug}#${passage}`))
+      .flatMap(({ nodes }) => nodes.flatMap(({ children = [] }) => children))
+      .flatMap((node) => (node.type === 'emphasis' ? plainText(node) : [])),
+  );
+  expect(terms).toEqual(expect.arrayContaining(['znode', 'ephemeral sequential', 'session']));
 });
 
 test.each(['fencing-who-checks', 'sql-skip-locked', 'redlock-kleppmann-time', 'redlock-antirez-tokens'])(

@@ -3,7 +3,7 @@ import { chapterNow, mainLessons, removedChapters } from '#content/path.ts';
 import { closingQuiz, intro, passageKey } from '#lib/plan/types.ts';
 import { lessonBySlug, passageOf } from './lessons.ts';
 import { allMoves, type LessonPlace, placeNow } from './moved.ts';
-import { coreOf, passageAt } from './path.ts';
+import { neededForCore, passageAt } from './path.ts';
 import { allIdeas } from './practice/ideas.ts';
 
 /** Sections of cores that no earlier lesson had. They alone are no reason to read a core again. */
@@ -106,7 +106,7 @@ export function creditFor(
   );
   const read = new Set([...kept, ...elsewhere]);
   for (const slug of mainLessons) {
-    const core = coreOf(slug);
+    const core = neededForCore(slug);
     const own = parts.filter((part) => part.slug === slug);
     const earlier = [...elsewhere, ...(own.length > 0 ? perhaps : [])].filter((key) => core.includes(key));
     const isOld =

@@ -11,7 +11,7 @@ import {
   type UnreadText,
 } from '#lib/plan/types.ts';
 import { cardById } from './cards.ts';
-import { pathChapters, pathExtras, pathQuestions } from './path.ts';
+import { neededForCore, pathChapters, pathExtras, pathQuestions } from './path.ts';
 
 export type Studied = {
   /** Keys of the passages that were read, or that the placement test lets the learner skip. */
@@ -31,6 +31,10 @@ export function openPath({ taught, begun, said, played, exercised }: Studied): O
   const isUntaught = (key: string): boolean => !taught.has(key);
   const unread = ({ lesson, passages }: UnreadText): readonly PlanPassage[] =>
     passages.filter(({ anchor }) => isUntaught(passageKey(lesson, anchor)));
+  function unreadOfChapter(chapter: UnreadText): readonly PlanPassage[] {
+    const isCoreOpen = neededForCore(chapter.lesson).some(isUntaught);
+    return unread(chapter).map((passage) => ({ ...passage, isCore: passage.isCore && isCoreOpen }));
+  }
   function isOpen(extra: Extra): boolean {
     if (extra.kind === 'lesson') return unread(extra).some(({ anchor }) => anchor !== intro);
     if (extra.kind === 'answer') return !said.has(extra.question);
@@ -42,7 +46,7 @@ export function openPath({ taught, begun, said, played, exercised }: Studied): O
       passages.flatMap(({ anchor, cards }) => (taught.has(passageKey(lesson, anchor)) ? cards : [])),
   );
   return {
-    chapters: pathChapters().map((chapter) => ({ ...chapter, passages: unread(chapter) })),
+    chapters: pathChapters().map((chapter) => ({ ...chapter, passages: unreadOfChapter(chapter) })),
     extras: pathExtras()
       .filter(isOpen)
       .map((extra) => (extra.kind === 'lesson' ? { ...extra, passages: unread(extra) } : extra))

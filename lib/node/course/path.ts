@@ -1,6 +1,14 @@
 // The path of content/path.ts with the course's minutes and levels, and the lessons for a reader without a plan.
 
-import { chapters, essentialChapters, extras, mainLessons, type PathExtra, reservedQuestions } from '#content/path.ts';
+import {
+  chapters,
+  essentialChapters,
+  extras,
+  mainLessons,
+  type PathExtra,
+  promotedToCores,
+  reservedQuestions,
+} from '#content/path.ts';
 import { exerciseById } from '#content/puzzles/exercises.ts';
 import {
   type AtDepth,
@@ -44,6 +52,10 @@ const keysOf = (slug: string, isMeant: (passage: LessonPassage) => boolean): rea
 /** The keys of the passages of a chapter's core. */
 export const coreOf = (slug: string): readonly string[] => keysOf(slug, ({ mark }) => mark === 'core');
 
+/** The keys of the passages after which a core counts as read. */
+export const neededForCore = (slug: string): readonly string[] =>
+  coreOf(slug).filter((key) => !promotedToCores.includes(key));
+
 /** The keys of all that an ordinary evening deals of a chapter. */
 export const dealtOf = (slug: string): readonly string[] => keysOf(slug, isDealt);
 
@@ -64,7 +76,7 @@ const sectionsOf = (slug: string): readonly string[] =>
 function needsOf(questionId: string): readonly AtDepth[] {
   const chapter = chapters.find(({ question }) => question === questionId);
   const background = backgroundOf(questionId);
-  const first = chapter ? coreOf(chapter.lesson) : background ? sectionsOf(background) : [];
+  const first = chapter ? neededForCore(chapter.lesson) : background ? sectionsOf(background) : [];
   const points = found(questionById(questionId), questionId).points.filter(({ level }) => !chapter || level === 'mid');
   return [
     ...first.map((id): AtDepth => ({ id, depth: 'mid' })),

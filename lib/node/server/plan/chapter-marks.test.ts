@@ -79,6 +79,49 @@ test('a chapter that was marked on its page shows in Progress, and is not dealt'
   expect(await hasMore(user, 'trade-offs')).toBe(false);
 });
 
+describe.each([
+  [
+    'redlock-debate',
+    'pauses-and-restarts',
+    'one-lock-granted-twice what-redlock-is what-the-lock-is-for tokens clocks summarising-the-debate',
+    'try-to-break-it',
+  ],
+  [
+    'trade-offs',
+    'four-properties-of-a-good-lock',
+    'five-locks-one-fault latency-throughput-and-cost which-one-to-choose several-regions how-to-say-it-in-the-interview',
+    'the-holder-pauses four-questions-in-this-order',
+  ],
+])('a plan from before the core of %s had %s', (slug, promoted, sections, further) => {
+  const core = ['intro', ...sections.split(' '), 'in-30-seconds'];
+  const openOf = async (user) =>
+    (await loadProgress(user, now, today)).chapters.find(({ lesson }) => lesson === slug).passages;
+
+  test('keeps that core as read, and leaves the section unread, for spare time', async () => {
+    const user = await learnerWith(reading(slug, core));
+    await finish(user);
+    expect(await readingOf(user, slug)).toBe('core');
+    const open = await openOf(user);
+    expect(open.filter(({ isCore }) => isCore)).toEqual([]);
+    expect(open.map(({ anchor }) => anchor)).toContain(promoted);
+    const { questions } = await loadProgress(user, now, today);
+    expect(questions.flatMap(({ needs }) => needs.map(({ id }) => id))).not.toContain(`${slug}#${promoted}`);
+  });
+
+  test('finishes the chapter with the sections that its whole evening had', async () => {
+    const user = await learnerWith(reading(slug, [...core, promoted, ...further.split(' '), 'check-yourself']));
+    await finish(user);
+    expect([await readingOf(user, slug), await openOf(user)]).toEqual(['whole', []]);
+  });
+
+  test('deals the section as core to a learner who stopped just before it', async () => {
+    const anchors = coreOf(slug).map((key) => key.split('#')[1]);
+    const user = await learnerWith(reading(slug, anchors.slice(0, anchors.indexOf(promoted))));
+    await finish(user);
+    expect(await openOf(user)).toContainEqual(expect.objectContaining({ anchor: promoted, isCore: true }));
+  });
+});
+
 describe('a plan from before the summaries', () => {
   const anchorsOf = (keys) =>
     keys.map((key) => key.split('#')[1]).filter((anchor) => !['in-30-seconds', 'the-holder-pauses'].includes(anchor));

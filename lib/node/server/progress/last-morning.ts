@@ -7,7 +7,7 @@ import { questionCardId } from '#lib/cards/miss.ts';
 import type { LocalDay } from '#lib/day.ts';
 import { cardById } from '#lib/node/course/cards.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
-import { coreOf } from '#lib/node/course/path.ts';
+import { neededForCore } from '#lib/node/course/path.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { summaryOf } from '#lib/node/course/summary.ts';
 import {
@@ -58,7 +58,7 @@ async function loadEvidence(
     ),
     cardsRecalled: recalled.size,
     read: Object.entries(readInCore).flatMap(([slug, phrase]) =>
-      coreOf(slug).every((key) => passagesRead.has(key)) ? phrase : [],
+      neededForCore(slug).every((key) => passagesRead.has(key)) ? phrase : [],
     ),
     summaries: rows.flatMap(({ title, reading }) => (reading === 'summary' ? title : [])),
     answered: answers.filter(({ last }) => last).length,

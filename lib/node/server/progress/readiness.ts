@@ -8,7 +8,7 @@ import { eventToUndo } from '#lib/cards/schedule/fold.ts';
 import type { LocalDay } from '#lib/day.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { slugNow } from '#lib/node/course/moved.ts';
-import { coreOf, dealtOf } from '#lib/node/course/path.ts';
+import { dealtOf, neededForCore } from '#lib/node/course/path.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { questionById as quizById } from '#lib/node/course/quiz/bank.ts';
 import { findDraftTimes } from '#lib/node/store/drafts.ts';
@@ -149,7 +149,8 @@ function chaptersRead(
   const isTaught = (key: string): boolean => taught.has(key);
   function readingOf(slug: string): ChapterReading {
     if (dealtOf(slug).every(isTaught)) return 'whole';
-    if (coreOf(slug).every(isTaught)) return coreOf(slug).every((key) => read.has(key)) ? 'core' : 'skipped';
+    if (neededForCore(slug).every(isTaught))
+      return neededForCore(slug).every((key) => read.has(key)) ? 'core' : 'skipped';
     if (read.has(passageKey(slug, summary))) return 'summary';
     return begun.includes(slug) || dealtOf(slug).some(isTaught) ? 'part' : 'unread';
   }

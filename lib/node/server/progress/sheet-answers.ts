@@ -2,7 +2,7 @@
 import 'server-only';
 import { chapters } from '#content/path.ts';
 import type { LocalDay } from '#lib/day.ts';
-import { coreOf } from '#lib/node/course/path.ts';
+import { neededForCore } from '#lib/node/course/path.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { findAttempts } from '#lib/node/store/attempts.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
@@ -32,7 +32,7 @@ export async function loadSheetAnswers(userId: string, day: LocalDay): Promise<r
   const putRight = await loadPointsPutRight(userId, attempts, day);
   const tried = standings.map(({ question }) => question.id);
   const ofChapters = chapters.flatMap(({ lesson, question }) =>
-    question && (tried.includes(question) || coreOf(lesson).every((key) => taught.has(key))) ? question : [],
+    question && (tried.includes(question) || neededForCore(lesson).every((key) => taught.has(key))) ? question : [],
   );
   return [...new Set([...ofChapters, ...tried])].map((id) => {
     const own = attempts
