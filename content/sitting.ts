@@ -14,38 +14,71 @@ export type PlannedPart =
       /** `after` has the sections that teach its blanks, as `lesson#anchor`. */
       | { readonly template: string; readonly after: readonly string[] }
       | { readonly quiz: readonly string[] }
-      | { readonly play: 'wizard' | 'mock' | 'break' }
+      | { readonly play: 'mock' | 'break' }
     ));
 
-/** Every sitting then ends on tonight's misses and the cheat sheet. */
+/**
+ * The chapters keep the course's order. Up to an hour they tell one story, which explains each thing once. Every
+ * sitting then ends on tonight's misses and the cheat sheet.
+ */
 export const sitting: readonly PlannedPart[] = [
-  { lesson: 'seat-14a', sections: { 60: [core], 120: ['taking-the-money'] } },
+  {
+    lesson: 'seat-14a',
+    sections: {
+      60: [
+        intro,
+        'the-race-in-four-steps',
+        'the-fix-check-and-write-in-one-step',
+        'when-there-is-no-row-yet',
+        'would-a-lock-work',
+      ],
+      120: [core, 'taking-the-money'],
+    },
+  },
   { from: 120, answer: 'booking' },
-  { lesson: 'redis', sections: { 30: [core] } },
+  { lesson: 'redis', sections: { 30: [core], 60: ['waiting-for-the-lock'] } },
   { from: 180, answer: 'redis-lock' },
-  { lesson: 'fencing', sections: { 30: [core], 120: ['what-fencing-does-not-fix'] } },
+  {
+    lesson: 'fencing',
+    sections: {
+      30: [
+        intro,
+        'a-paused-holder-wakes-up',
+        'why-checking-the-lease-cannot-close-the-gap',
+        'what-the-resource-must-do',
+        'the-check-and-where-the-number-comes-from',
+        'when-the-old-write-arrives-first',
+        'would-a-better-lock-help',
+      ],
+      // The hour has no chapter on retries, so this section explains the idempotency key.
+      60: ['what-fencing-does-not-fix'],
+      120: [core],
+    },
+  },
   { from: 180, answer: 'long-job' },
   {
     lesson: 'redlock-debate',
     sections: { 30: [intro, 'one-lock-granted-twice', 'what-redlock-is', summary], 60: [core] },
   },
-  // The hour has no chapter on retries, so this section explains the idempotency key and the queue.
-  { lesson: 'common-mistakes', sections: { 30: [summary], 60: ['locks-solve-all-concurrency-problems'], 120: [core] } },
-  { from: 120, play: 'break' },
-  { lesson: 'use-cases', sections: { 60: [summary], 180: [core] } },
   {
     lesson: 'trade-offs',
     sections: {
       30: [summary],
       60: [
-        'how-each-takes-the-lock',
         'four-properties-of-a-good-lock',
         'latency-throughput-and-cost',
+        'four-questions-in-this-order',
         'which-one-to-choose',
-        'several-regions',
+        'how-to-say-it-in-the-interview',
       ],
       120: [core],
     },
+  },
+  { from: 120, play: 'break' },
+  { lesson: 'use-cases', sections: { 60: [summary], 180: [core] } },
+  {
+    lesson: 'common-mistakes',
+    sections: { 30: [summary], 60: [intro], 120: [core] },
   },
   // It asks for a lock and for “Why not Redlock?”, so it waits for both chapters.
   {
@@ -59,28 +92,44 @@ export const sitting: readonly PlannedPart[] = [
       `trade-offs#${summary}`,
     ],
   },
-  { lesson: 'sql', sections: { 120: [core] } },
   { lesson: 'idempotency', sections: { 120: [core] } },
   { from: 180, answer: 'payments' },
+  { lesson: 'sql', sections: { 120: [core] } },
   { lesson: 'leader-election', sections: { 180: [core] } },
   { lesson: 'scale', sections: { 180: [core] } },
   { lesson: 'sagas', sections: { 180: [core] } },
-  { from: 60, play: 'wizard' },
   {
     from: 60,
-    // No pair, since a question that the learner knows is left out.
+    // No pair, since a question that the learner knows is left out. None asks what the answer below asks.
     quiz: [
-      'redis-quiz-after-crash',
-      'seat-14a-quiz-name',
-      'redlock-debate-quiz-proof',
-      'fencing-quiz-count',
-      'redis-quiz-host-name',
-      'redlock-quiz-counter',
-      'jepsen-etcd-quiz-safest',
+      'redis-quiz-first-heartbeat',
+      'seat-14a-quiz-stale-list',
+      'redlock-debate-quiz-retold',
+      'redis-quiz-finally-code',
+      'fencing-quiz-sealed-then-saved',
+      'seat-14a-quiz-mutex-gap',
+      'redlock-debate-quiz-review-acquire',
     ],
   },
-  { from: 120, answer: 'which-lock' },
+  { from: 60, answer: 'which-lock' },
   { from: 120, play: 'mock' },
+];
+
+/** The sections that only their chapter's own question needs. */
+export const sideTopics: readonly string[] = [
+  'seat-14a#holding-a-seat-during-checkout',
+  'seat-14a#taking-the-money',
+  'fencing#claiming-a-job-from-a-table',
+];
+
+/** These sections leave the hour's story, or tell a part of it again. So freed minutes never go to them. */
+export const detours: readonly string[] = [
+  ...sideTopics,
+  `trade-offs#${intro}`,
+  'trade-offs#five-locks-one-fault',
+  'common-mistakes#just-use-redis-setnx',
+  'common-mistakes#set-a-long-ttl-to-be-safe',
+  'common-mistakes#locks-solve-all-concurrency-problems',
 ];
 
 export const sittingQuiz: readonly string[] = sitting.flatMap((part) => ('quiz' in part ? part.quiz : []));

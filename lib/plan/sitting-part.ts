@@ -4,15 +4,17 @@
 type Needy = { readonly needs: readonly string[] };
 type From = { readonly from: number };
 
+/** A sitting that is shorter than `from` never takes a detour, even if it has the minutes. */
+type SittingPassage = From & { readonly anchor: string; readonly minutes: number; readonly isDetour: boolean };
+
 export type SittingPart =
   | {
       readonly kind: 'lesson';
       readonly lesson: string;
-      readonly passages: readonly (From & { readonly anchor: string; readonly minutes: number })[];
+      readonly passages: readonly SittingPassage[];
     }
-  | (From & { readonly kind: 'answer'; readonly question: string })
-  | (From & Needy & { readonly kind: 'template'; readonly question: string })
-  | (From & Needy & { readonly kind: 'wizard' | 'mock' | 'break' })
+  | (From & Needy & { readonly kind: 'answer' | 'template'; readonly question: string })
+  | (From & Needy & { readonly kind: 'mock' | 'break' })
   | (From & {
       readonly kind: 'quiz';
       readonly questions: readonly (Needy & { readonly id: string; readonly minutes: number })[];

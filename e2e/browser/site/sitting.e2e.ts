@@ -15,7 +15,7 @@ import { test } from '../../support/test.ts';
 
 test.use({ viewport: { width: 390, height: 664 } });
 
-const missed = questionById('redlock-debate-quiz-proof')!.quiz;
+const missed = questionById('redlock-debate-quiz-retold')!.quiz;
 
 async function takeQuiz(page: Page): Promise<void> {
   for (const id of sittingQuiz) {
@@ -29,9 +29,6 @@ async function takeQuiz(page: Page): Promise<void> {
   }
   await expect(page.getByRole('heading', { name: `${sittingQuiz.length - 1} of ${sittingQuiz.length}` })).toBeVisible();
 }
-
-/** A template takes the address of its attempt when it is saved. */
-const isOwnAddress = (now: string, step: string): boolean => now.startsWith(step.replace(/build$/, ''));
 
 async function doStepAt(page: Page, path: string): Promise<void> {
   if (path.startsWith('/lessons/')) return skimToEnd(page, rightChoices());
@@ -70,9 +67,10 @@ test('one press shows the hour, its screens fit it, and it ends on tonight’s m
     // Each way forward counts the step as done.
     if (path === '/cheat-sheet') await page.keyboard.press('Enter');
     else await (path === '/quiz' ? inBar : page.locator('[data-step-end]').getByRole('button')).click();
-    await page.waitForURL((url) => !isOwnAddress(url.pathname, path) && url.search !== '?misses');
+    // An answer takes the address of its attempt when it is saved.
+    await page.waitForURL((url) => !url.pathname.startsWith(path) && url.search !== '?misses');
   }
-  expect(paths.slice(-5)).toEqual(['/practice/which-lock/build', '/wizard', '/quiz', '/review', '/cheat-sheet']);
+  expect(paths.slice(-4)).toEqual(['/quiz', '/practice/which-lock', '/review', '/cheat-sheet']);
   await expect(page.getByRole('heading', { level: 1, name: 'Done for tonight' })).toBeVisible();
   await expect(page.getByText('The morning has some cards and your cheat sheet.')).toBeVisible();
   const { steps } = await (await page.request.get('/api/tonight')).json();

@@ -27,7 +27,7 @@ import { readingSteps } from './chapters.ts';
 import { cutsOf } from './cuts.ts';
 import { type Filled, forecast, type Outlook } from './forecast.ts';
 import { loadOf } from './review-load.ts';
-import { sittingOf } from './sitting.ts';
+import { mainIdeasOf, sittingOf } from './sitting.ts';
 import { distinct, isClosedQuestion, mistakesOf, spareCards, waitingCards } from './waiting-cards.ts';
 
 const cardsOnTheDay = 10;
@@ -183,6 +183,6 @@ function morningOf(progress: Progress, minutes: number): readonly Step[] {
   );
   const cores = chapters
     .filter(({ isEssential }) => isEssential)
-    .flatMap(({ lesson, passages }) => readingSteps({ lesson, passages: passages.filter(({ isCore }) => isCore) }));
+    .flatMap((chapter) => readingSteps(mainIdeasOf(progress, chapter)));
   return [...cardStep(asked), ...cores, sheetStep(afterSteps(progress, cores))];
 }

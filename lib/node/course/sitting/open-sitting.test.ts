@@ -1,7 +1,7 @@
 // The sitting for an interview tomorrow, planned from the real course.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { sitting, sittingQuiz } from '#content/sitting.ts';
+import { detours, sitting, sittingQuiz } from '#content/sitting.ts';
 import { depths } from '#lib/cards/card.ts';
 import { isBeyond } from '#lib/cards/depth.ts';
 import { addDays } from '#lib/day.ts';
@@ -10,8 +10,11 @@ import { planFor } from '#lib/plan/planner/plan.ts';
 import { sittingsOffered } from '#lib/plan/settings.ts';
 import { keysReadIn, passageKey, summary } from '#lib/plan/types.ts';
 import { askedIn, live } from '../learner.fixture.ts';
+import { lessonBySlug } from '../lessons.ts';
+import { plainText } from '../mdx/mdx.ts';
+import { screensOf } from '../mdx/screens.ts';
 import { openPath } from '../open-path.ts';
-import { coreOf, passageAt, pathChapters } from '../path.ts';
+import { coreOf, dealtOf, passageAt, pathChapters } from '../path.ts';
 import { questionById } from '../practice/questions.ts';
 import { questionById as quizById } from '../quiz/bank.ts';
 import { openSitting } from './open-sitting.ts';
@@ -29,16 +32,16 @@ const namesOf = (steps) =>
   steps.map((step) => (step.isMisses ? 'misses' : (step.slug ?? [step.kind, step.question ?? []].flat().join(' '))));
 
 test.each([
-  [30, 'redis, fencing, redlock-debate, common-mistakes, trade-offs, template which-lock, misses, sheet'],
+  [30, 'redis, fencing, redlock-debate, trade-offs, common-mistakes, template which-lock, misses, sheet'],
   [
     60,
-    'seat-14a, redis, fencing, redlock-debate, common-mistakes, use-cases, trade-offs, template which-lock, wizard, ' +
-      'quiz, misses, sheet',
+    'seat-14a, redis, fencing, redlock-debate, trade-offs, use-cases, common-mistakes, quiz, answer which-lock, ' +
+      'misses, sheet',
   ],
   [
     120,
-    'seat-14a, answer booking, redis, fencing, redlock-debate, common-mistakes, break, use-cases, trade-offs, ' +
-      'template which-lock, sql, idempotency, wizard, quiz, answer which-lock, mock, misses, sheet',
+    'seat-14a, answer booking, redis, fencing, redlock-debate, trade-offs, break, use-cases, common-mistakes, ' +
+      'template which-lock, idempotency, sql, quiz, answer which-lock, mock, misses, sheet',
   ],
 ])('a newcomer’s %i minutes have all their parts, in order', (minutes, names) => {
   for (const level of depths) {
@@ -55,6 +58,41 @@ test.each([
     );
     expect(new Set(keysReadIn(steps))).toEqual(new Set(listed));
   }
+});
+
+const textOf = (steps) =>
+  steps
+    .filter(({ kind }) => kind === 'lesson')
+    .flatMap(({ slug, passages }) =>
+      screensOf(lessonBySlug(slug).tree).filter(({ passage }) => passages.includes(passage)),
+    )
+    .flatMap(({ nodes }) => nodes.map(plainText))
+    .join(' ');
+
+test('the hour explains each thing once, and has pauses and restarts', () => {
+  const steps = sittingFor(60);
+  const text = textOf(steps);
+  for (const explanation of [
+    /only if it is absent|if the key is absent/g,
+    /a number that .{0,24}rises/g,
+    /€150\b.{0,60}wakes up/g,
+  ])
+    expect(text.match(explanation), String(explanation)).toHaveLength(1);
+  expect(keysReadIn(steps)).toContain('redlock-debate#pauses-and-restarts');
+});
+
+test.each([30, 60])('%i minutes take no detour, whichever chapters were read before', (minutes) => {
+  const chapters = ['seat-14a', 'redis', 'fencing', 'redlock-debate', 'trade-offs'];
+  fc.assert(
+    fc.property(fc.subarray(chapters), fc.boolean(), (slugs, isWhole) => {
+      const read = slugs.flatMap(dealtOf).filter((key) => isWhole || !detours.includes(key));
+      const steps = sittingFor(minutes, { read });
+      expect(keysReadIn(steps).filter((key) => detours.includes(key))).toEqual([]);
+      expect(textOf(steps)).not.toMatch(/SKIP LOCKED|home region|expired hold/);
+      expect(namesOf(steps).join()).not.toMatch(/wizard|template which-lock,(quiz,)?answer which-lock/);
+    }),
+    { numRuns: 40 },
+  );
 });
 
 /** The sections that a step asks about. A chapter's summary stands for its conclusion. */
@@ -104,7 +142,7 @@ test.each([true, false])('mistakes take no part away from a full half hour; made
 
 test('what was done is skipped, and its minutes go to what a longer sitting has next', () => {
   const steps = sittingFor(60, {
-    read: ['seat-14a', 'redis', 'fencing'].flatMap(coreOf),
+    read: ['seat-14a', 'redis', 'fencing'].flatMap(dealtOf),
     known: sittingQuiz.slice(1),
     hasTemplate: true,
   });

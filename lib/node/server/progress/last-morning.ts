@@ -1,6 +1,7 @@
 // Gathers what the day of the interview and the evening before it say about a learner's work.
 import 'server-only';
 import { lastLookChapters, readInCore, recalledByCard, taskOfQuestion } from '#content/abilities.ts';
+import { sideTopics } from '#content/sitting.ts';
 import type { Card } from '#lib/cards/card.ts';
 import { plainAnswer, plainQuestion } from '#lib/cards/gaps.ts';
 import { questionCardId } from '#lib/cards/miss.ts';
@@ -58,7 +59,7 @@ async function loadEvidence(
     ),
     cardsRecalled: recalled.size,
     read: Object.entries(readInCore).flatMap(([slug, phrase]) =>
-      neededForCore(slug).every((key) => passagesRead.has(key)) ? phrase : [],
+      neededForCore(slug).every((key) => passagesRead.has(key) || sideTopics.includes(key)) ? phrase : [],
     ),
     summaries: rows.flatMap(({ title, reading }) => (reading === 'summary' ? title : [])),
     answered: answers.filter(({ last }) => last).length,
