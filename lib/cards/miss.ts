@@ -17,7 +17,7 @@ export type Miss =
    * `of` is the demo or practice question. A mistake is asked by its follow-up, and an attack is named by its threat.
    */
   | {
-      readonly kind: 'prediction' | 'point' | 'follow-up' | 'rule' | 'attack';
+      readonly kind: 'prediction' | 'point' | 'blank' | 'follow-up' | 'rule' | 'attack';
       readonly id: string;
       readonly of: string;
     };

@@ -6,6 +6,8 @@ import type { RoundQuestion } from './round-state.ts';
 export type MissedQuestion = RoundQuestion & {
   /** What its page told before the question. */
   readonly situation?: string | undefined;
+  /** For a blank of the template: its place in the answer. It quotes the right words of earlier blanks. */
+  readonly blankNumber?: number;
   /** It is a question of the quiz, so its answers count there too. */
   readonly isInQuiz?: true;
 };

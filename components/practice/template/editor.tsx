@@ -18,6 +18,7 @@ import { newId } from '#lib/browser/storage/id.ts';
 import { answerSeconds } from '#lib/practice/clock.ts';
 import { parseChoices, queryOfChoices, type TemplateChoices, withPick } from '#lib/practice/template/address.ts';
 import { openedChoices, unusedWordsIn } from '#lib/practice/template/former.ts';
+import { missOfBlank } from '#lib/practice/template/missed-blank.ts';
 import { foreseenIn, paragraphOf, placeOf } from '#lib/practice/template/paragraph.ts';
 import {
   type AnswerTemplate,
@@ -166,8 +167,8 @@ export function Editor({ template, given, verdict, picked, serverId, post }: Pro
     const next = withPick(choices, name, option);
     const filled = fillingOf(template, next);
     // The attempt is saved only at its last blank, and the learner may leave before that.
-    const point = open?.blank.wrong.find((one) => one.id === option)?.point;
-    if (point) void save({ kind: 'miss', input: { kind: 'point', id: point, of: questionId } });
+    if (open?.blank.wrong.some((one) => one.id === option))
+      void save({ kind: 'miss', input: missOfBlank(questionId, filling.answer, open.blank) });
     watch.startByTyping();
     show({ choices: next, id: filled.open ? undefined : record(filled) }, filled.open !== undefined);
   }

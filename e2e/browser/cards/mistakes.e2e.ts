@@ -10,7 +10,7 @@ import { allQuestions, questionById } from '#lib/node/course/quiz/bank.ts';
 import { blanksIn } from '#lib/practice/template/whole-answer.ts';
 import { cardGrades, cardName, gradeCard, shownCard } from '../../support/answers/card.ts';
 import { answerMissed, continueButton, missedQuestion } from '../../support/answers/missed-question.ts';
-import { pickGroup, pickOption } from '../../support/answers/pick.ts';
+import { offeredPicks, pickGroup, pickOption } from '../../support/answers/pick.ts';
 import { answerQuestion, answerQuiz, checkButton } from '../../support/answers/question.ts';
 import { shownText } from '../../support/answers/shown-text.ts';
 import { stepsOfStory } from '../../support/first-minute.ts';
@@ -325,14 +325,16 @@ test('a wrong pick comes back from an abandoned mock', async ({ browser }) => {
   await meetFirst(page, 'no plan', await pickFlawed(page, 'Your design'));
 });
 
-test('a wrong pick comes back from an abandoned template', async ({ browser }) => {
+test('a wrong pick comes back from an abandoned template, as that blank with its options', async ({ browser }) => {
   const page = await newLearner(browser, 'plan');
-  const [{ says, point }] = blanksIn(booking.answers[0])[0].wrong;
-  await page.goto('/practice/booking/build');
+  const { cue, right, wrong } = blanksIn(booking.answers[1])[1];
+  await page.goto(`/practice/booking/build?lock=${booking.answers[1].id}`);
   await hydrated(pickGroup(page));
-  await pickOption(page, says);
+  await pickOption(page, wrong[0].says);
   await expect(pickGroup(page)).toContainText('Wrong.');
-  await meetAndClose(page, 'plan', booking.points.find(({ id }) => id === point).ask);
+  await meetAndClose(page, 'plan', cue.asks);
+  const options = (await offeredPicks(page).allInnerTexts()).map(shownText);
+  expect(options.toSorted()).toEqual([right, ...wrong].map(({ says }) => shownText(says)).toSorted());
 });
 
 test('a card that was graded in a chapter comes back, whether it was missed or known', async ({ browser }) => {

@@ -8,6 +8,7 @@ import type { Memory } from './schedule.ts';
 
 export type QueuedCard = {
   readonly id: string;
+  readonly card?: { readonly id: string; readonly asks?: { readonly blankNumber?: number } };
   readonly memory: Memory;
   readonly version: number;
   /** A mistake that waits: it comes before the other cards of its kind, until it is graded. */
@@ -69,5 +70,8 @@ export function remaining<C extends QueuedCard>(cards: readonly C[], now: number
   const isFirst = ({ id, front, memory }: C): boolean =>
     isQuestionId(id) && (front === true || (memory.lastReview ?? 0) < today.start);
   const ordered = byUrgency(cards, now, today);
-  return [...ordered.filter(isFirst), ...ordered.filter((card) => !isFirst(card))];
+  // A blank of the template quotes the right words of those before it.
+  const placeOf = ({ card }: C): number => card?.asks?.blankNumber ?? 0;
+  const questions = ordered.filter(isFirst).sort((one, two) => placeOf(one) - placeOf(two));
+  return [...questions, ...ordered.filter((card) => !isFirst(card))];
 }

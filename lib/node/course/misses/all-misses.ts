@@ -5,6 +5,7 @@ import { allExercises } from '#content/puzzles/exercises.ts';
 import { breakPuzzles, repairPuzzles } from '#content/puzzles/index.ts';
 import { retiredPredictions } from '#content/retired-predictions.ts';
 import type { Miss } from '#lib/cards/miss.ts';
+import { allBlanksIn, missOfBlank } from '#lib/practice/template/missed-blank.ts';
 import { allLessons, type Lesson } from '../lessons.ts';
 import { allQuestions as allPractice } from '../practice/questions.ts';
 import { allQuestions } from '../quiz/bank.ts';
@@ -30,6 +31,9 @@ export function missesWithOptions(): readonly Miss[] {
       (retiredPredictions[of] ?? []).map((id): Miss => ({ kind: 'prediction', id, of })),
     ),
     ...allPractice().flatMap(({ id: of, points }) => points.map(({ id }): Miss => ({ kind: 'point', id, of }))),
+    ...allPractice().flatMap(({ id, answers }) =>
+      allBlanksIn(answers).map(({ answer, blank }) => missOfBlank(id, answer, blank)),
+    ),
     ...allExercises.filter(({ review }) => review).map(({ id }): Miss => ({ kind: 'exercise', id })),
   ];
 }

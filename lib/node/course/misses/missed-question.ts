@@ -13,10 +13,12 @@ import type { Quiz } from '#lib/quiz/quiz.ts';
 import { lessonAsking, lessonBySlug } from '../lessons.ts';
 import { questionById as practiceById } from '../practice/questions.ts';
 import { questionsNamed } from '../quiz/round.ts';
+import { ofBlank } from './blank-question.ts';
 
 /** `place` is `lesson#anchor`. */
-type Choice = Pick<Quiz, 'question' | 'options'> &
+export type Choice = Pick<Quiz, 'question' | 'options'> &
   Partial<Pick<Quiz, 'depth' | 'code'>> &
+  Pick<MissedQuestion, 'blankNumber'> &
   Readonly<Record<'situation' | 'remember' | 'place', string>>;
 
 function ofPrediction(demo: string, question: string): Choice {
@@ -65,7 +67,7 @@ function ofExercise(id: string): Choice {
   };
 }
 
-function asQuestion(id: string, { situation, remember, place, ...quiz }: Choice): MissedQuestion {
+function asQuestion(id: string, { situation, remember, place, blankNumber, ...quiz }: Choice): MissedQuestion {
   const { slug, title } = lessonBySlug(place.split('#')[0]!)!;
   return {
     quiz: { id, kind: 'single', depth: 'mid', ...quiz },
@@ -74,6 +76,7 @@ function asQuestion(id: string, { situation, remember, place, ...quiz }: Choice)
     history: null,
     situation,
     remember,
+    ...(blankNumber !== undefined && { blankNumber }),
   };
 }
 
@@ -82,6 +85,7 @@ export function missedQuestionOf(miss: Miss, seed = seedOf(miss.id)): MissedQues
   const id = questionCardId(miss);
   if (miss.kind === 'prediction') return asQuestion(id, ofPrediction(miss.of, miss.id));
   if (miss.kind === 'point') return asQuestion(id, ofPoint(miss.of, miss.id));
+  if (miss.kind === 'blank') return asQuestion(id, ofBlank(miss.of, miss.id));
   if (miss.kind === 'exercise') return asQuestion(id, ofExercise(miss.id));
   const [question] = questionsNamed([miss.id], seed);
   return question && { ...question, isInQuiz: true };

@@ -8,7 +8,9 @@ import { sharedCards } from '#content/misses/shared-cards.ts';
 import { retiredPredictions } from '#content/retired-predictions.ts';
 import { guidOfMiss, type Miss } from '#lib/cards/miss.ts';
 import { problemWith } from '#lib/cards/own-card.ts';
+import { allBlanksIn, missOfBlank } from '#lib/practice/template/missed-blank.ts';
 import { offeredWays } from '#lib/practice/template/options.ts';
+import { blanksIn } from '#lib/practice/template/whole-answer.ts';
 import { isRetiredCard, quizById } from '../cards.ts';
 import { lessonBySlug } from '../lessons.ts';
 import { allQuestions as allPractice } from '../practice/questions.ts';
@@ -123,4 +125,21 @@ test('a question that is written out has its code and its options, and an answer
     if (kind !== 'number') expect(question.match(/^- /gm) ?? [], card.id).toHaveLength(options.length);
     for (const text of [answer, card.answer]) expect(text, card.id).not.toMatch(/^$|undefined|NaN/);
   }
+});
+
+test('a blank returns with its own question and options, its tool, and the TTL that its heartbeat depends on', () => {
+  for (const { id, answers } of allPractice())
+    for (const { answer, blank } of allBlanksIn(answers)) {
+      const { quiz, situation, remember } = courseCardById(cardOfMiss(missOfBlank(id, answer, blank))).asks;
+      const wordsOf = (isRight: boolean): string[] =>
+        quiz.options.flatMap(({ text, correct }) => (correct === isRight ? text : []));
+      expect([wordsOf(true), wordsOf(false)]).toEqual([[blank.right.says], blank.wrong.map(({ says }) => says)]);
+      expect(quiz.question).toContain(blank.cue.asks);
+      expect(remember).toContain(blank.right.says);
+      const asked = `${situation} ${quiz.question}`;
+      expect(asked, quiz.id).not.toContain(blank.right.says);
+      const needed = { lock: [], heartbeat: ['lock', 'ttl'] }[blank.name] ?? ['lock'];
+      for (const { right } of blanksIn(answer).filter(({ name }) => needed.includes(name)))
+        expect(asked, quiz.id).toContain(right.says);
+    }
 });

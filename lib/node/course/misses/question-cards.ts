@@ -64,7 +64,7 @@ function cardOf({ id, miss, isOther }: Entry): QuestionCard | undefined {
     tags: [],
     lesson: lesson.slug,
     heading: page === `/lessons/${lesson.slug}` ? heading : null,
-    ...(miss.kind === 'point' && { practice: miss.of }),
+    ...((miss.kind === 'point' || miss.kind === 'blank') && { practice: miss.of }),
     extraSeconds: Math.max(0, secondsFor(asks) - secondsKnown),
     asks,
   };

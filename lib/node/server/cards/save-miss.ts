@@ -16,7 +16,7 @@ const named = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('quiz'), id, seed, isShared: z.boolean().optional() }),
   z.strictObject({ kind: z.literal('drill'), id, seed }),
   z.strictObject({ kind: z.literal(['level', 'exercise']), id }),
-  z.strictObject({ kind: z.literal(['prediction', 'point', 'follow-up', 'rule', 'attack']), id, of: id }),
+  z.strictObject({ kind: z.literal(['prediction', 'point', 'blank', 'follow-up', 'rule', 'attack']), id, of: id }),
 ]);
 
 type Result = { readonly kind: string; readonly ids?: readonly string[] };

@@ -33,7 +33,7 @@ const answer = (more: Partial<Filled> = {}): Filled => ({
   ...more,
 });
 
-test('an attempt is stored with its paragraph and score, and its missed point becomes a card once', async () => {
+test('an attempt is stored with its paragraph and score, and its missed blank becomes a card once', async () => {
   const userId = await newUser();
   const input = answer({ choices: { ...choices, unknown: 'dropped' } });
   for (const now of [1, 2]) expect(await storeAttempt(userId, input, now)).toMatchObject({ kind: 'saved' });
@@ -47,7 +47,7 @@ test('an attempt is stored with its paragraph and score, and its missed point be
     at: new Date(1),
   });
   const cards = (await site.db.reviewLog.findMany({ where: { userId } })).map(({ cardId }) => cardId);
-  expect(cards).toEqual(['missed-point-booking-expiring-hold']);
+  expect(cards).toEqual(['missed-blank-booking-none-expiring-hold']);
 });
 
 test('recalled words join their attempt in any order of saves, and a second text is kept too', async () => {

@@ -1,6 +1,7 @@
 // Saves answers that were built with the template, and sums up a learner's attempts.
 import 'server-only';
 import { createHash } from 'node:crypto';
+import { type Miss, questionCardId } from '#lib/cards/miss.ts';
 import { type CourseQuestion, questionById } from '#lib/node/course/practice/questions.ts';
 import { templateOf } from '#lib/node/course/practice/templates.ts';
 import { addAttempt, findAttempt, type ListedScore, listScores, updateAttempt } from '#lib/node/store/attempts.ts';
@@ -10,9 +11,11 @@ import type { Tried } from '#lib/practice/help.ts';
 import type { Level } from '#lib/practice/rubric.ts';
 import { queryOfChoices, type TemplateChoices } from '#lib/practice/template/address.ts';
 import { formerWaysIn, unusedWordsIn } from '#lib/practice/template/former.ts';
+import { missedBlanksIn } from '#lib/practice/template/missed-blank.ts';
 import { choicesIn, fillingOf, firstMissesIn } from '#lib/practice/template/template.ts';
 import { type BlankOption, textOfAnswer } from '#lib/practice/template/whole-answer.ts';
 import { countedPoints } from '#lib/practice/verdict/score.ts';
+import { bringMissedCards } from '../cards/reviews.ts';
 import { bringPointCards } from './point-cards.ts';
 
 type SaveResult =
@@ -32,9 +35,19 @@ type FilledTemplate = {
   recalled?: string | undefined;
 };
 
-type JudgedChoices = { choices: TemplateChoices; paragraph: string; misses: readonly BlankOption[]; isScored: boolean };
+type JudgedChoices = {
+  choices: TemplateChoices;
+  paragraph: string;
+  misses: readonly BlankOption[];
+  isScored: boolean;
+  /** What returns as a question. */
+  returning: readonly Miss[];
+};
 
-/** The choices of an earlier template make no reviewed text. Their flaws are known, but they cannot pass. */
+/**
+ * The choices of an earlier template make no reviewed text. Their flaws are known, but they cannot pass.
+ * It had other blanks, so its misses return as their points.
+ */
 function judgedChoices(question: CourseQuestion, { level, choices }: FilledTemplate): JudgedChoices {
   const filling = fillingOf(templateOf(question, level), choices);
   if (!filling.open)
@@ -43,23 +56,27 @@ function judgedChoices(question: CourseQuestion, { level, choices }: FilledTempl
       paragraph: textOfAnswer(filling.answer),
       misses: firstMissesIn(filling),
       isScored: true,
+      returning: missedBlanksIn(question.id, filling).map(({ miss }) => miss),
     };
   const ways = formerWaysIn(question, choices);
   const misses = ways.filter(({ flaw }) => flaw);
   const tool = unusedWordsIn(choices);
   const paragraph = [tool && `I’d use ${tool}.`, ...ways.map(({ says }) => says)].join(' ').replaceAll('`', '').trim();
-  return { choices, paragraph, misses, isScored: misses.length > 0 };
+  const returning = misses.flatMap(({ point }): Miss | [] =>
+    point ? { kind: 'point', id: point, of: question.id } : [],
+  );
+  return { choices, paragraph, misses, isScored: misses.length > 0, returning };
 }
 
 /**
- * Saves a filled template by its first picks, and makes cards of its missed points. The client makes the `id`, so a
+ * Saves a filled template by its first picks, and makes cards of its missed blanks. The client makes the `id`, so a
  * repeat is safe, and can add the recalled words.
  */
 export async function storeAttempt(userId: string, input: FilledTemplate, now: number): Promise<SaveResult> {
   const { questionId, level, seconds, recalled } = input;
   const question = questionById(questionId);
   if (!question) return { kind: 'no-such-question' };
-  const { choices, paragraph, misses, isScored } = judgedChoices(question, input);
+  const { choices, paragraph, misses, isScored, returning } = judgedChoices(question, input);
   const missed = misses.flatMap(({ point }) => point ?? []);
   // A point that the design does not need is ticked, so that neither the plan nor a card asks for it.
   const ticked = countedPoints(question, level, missed).map((point) => question.points.indexOf(point));
@@ -74,7 +91,7 @@ export async function storeAttempt(userId: string, input: FilledTemplate, now: n
       return saved(input.id);
     }
     if (await addAttempt(tx, { ...attempt, id: input.id })) {
-      await bringPointCards(tx, questionId, missed, input.id, now);
+      await bringMissedCards(tx, returning.map(questionCardId), input.id, now);
       return saved(input.id);
     }
     // Other words for a taken id, as from a second tab, get an attempt of their own.

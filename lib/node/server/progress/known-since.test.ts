@@ -2,14 +2,19 @@
 // @module-tag slow
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { cardsLeft, startSession } from '#lib/cards/review/session-state.ts';
 import { dayAt } from '#lib/day.ts';
+import { questionById } from '#lib/node/course/practice/questions.ts';
 import { findAttempt } from '#lib/node/store/attempts.ts';
 import { finish, hearing, rubric, textOn } from '#lib/practice/interview/interview.fixture.ts';
+import { blanksIn } from '#lib/practice/template/whole-answer.ts';
 import { loadOpenMistakes } from '../cards/mistakes.ts';
 import { appendEvent } from '../cards/reviews.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { storeLessonRead } from '../lessons/reading.ts';
+import { loadDeck } from '../plan/due-cards.ts';
 import { storeSettings } from '../plan/plan.ts';
+import { storeAttempt } from '../practice/attempts.ts';
 import { replaceInterview, startInterview } from '../practice/interviews.ts';
 import { loadMarks } from './chapters.ts';
 import { all, timeOn } from './history.fixture.ts';
@@ -85,4 +90,25 @@ test('a closed mistake earns the flawed answer no praise, no mark and no step to
   expect(last).toMatchObject({ shows: null, hasFlaw: true, correction: null, note: shortfallNotes['put-right'] });
   expect(mark).toMatchObject({ fill: 0, words: 'had a flaw' });
   expect(abilities.map(({ claim }) => claim).join()).not.toMatch(/can say|sound way/);
+});
+
+test('missed blanks return in the order of their answer, and the sheet marks them until they are closed', async () => {
+  const user = await site.newUser();
+  const missed = ['lock', 'because', 'ttl', 'heartbeat'];
+  const picks = blanksIn(questionById('leader').answers[0]).map(({ name, right, wrong }) => [
+    name,
+    missed.includes(name) ? `${wrong[0].id},${right.id}` : right.id,
+  ]);
+  const choices = Object.fromEntries(picks);
+  await storeAttempt(user, { id: randomUUID(), questionId: 'leader', level: 'senior', choices, seconds: 1 }, timeOn(0));
+  const { cards } = await loadDeck(user, dayOf(1));
+  const ids = cardsLeft(startSession(cards, timeOn(1), dayOf(1)), timeOn(1)).map(({ id }) => id);
+  expect(ids).toEqual(['lock', 'etcd-because', 'etcd-ttl', 'etcd-heartbeat'].map((id) => `missed-blank-leader-${id}`));
+  const marked = async (): Promise<readonly string[]> => (await loadSheetAnswers(user, today))[0].marked;
+  expect(await marked()).toEqual(missed);
+  for (const cardId of ids) {
+    expect(await marked()).toContain('heartbeat');
+    await appendEvent(user, { id: randomUUID(), cardId, seenVersion: 'any', kind: 'grade', grade: 3 }, timeOn(1));
+  }
+  expect(await marked()).toEqual([]);
 });

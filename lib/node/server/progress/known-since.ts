@@ -6,8 +6,12 @@ import { missedAfterEvent } from '#lib/cards/schedule/mistake.ts';
 import { type Day, dateAt, type LocalDay } from '#lib/day.ts';
 import { cardById } from '#lib/node/course/cards.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
+import { templateOf } from '#lib/node/course/practice/templates.ts';
 import type { Attempt } from '#lib/node/store/attempts.ts';
 import { findLogs, findLogsWithMisses } from '#lib/node/store/review-log.ts';
+import { storedChoicesIn } from '#lib/practice/template/address.ts';
+import { missedBlanksIn } from '#lib/practice/template/missed-blank.ts';
+import { fillingOf } from '#lib/practice/template/template.ts';
 import { readEvenings, readLessons } from '../request/reads.ts';
 
 /** The rule that closes a mistake: right on a later day than `since`, and than any miss after it. */
@@ -19,6 +23,14 @@ function isKnownSince(log: readonly CardEvent[], since: number, today: Day): boo
 const pointCardsOf = ({ questionId }: Attempt): readonly (readonly [point: string, card: string])[] =>
   (questionById(questionId)?.points ?? []).map(({ id }) => [id, questionCardId({ kind: 'point', id, of: questionId })]);
 
+/** The card of each blank that a template missed, with the point that its pick failed. */
+function blankCardsOf({ questionId, isSpoken, blanks }: Attempt): ReturnType<typeof pointCardsOf> {
+  const question = questionById(questionId);
+  if (isSpoken || !question) return [];
+  const filling = fillingOf(templateOf(question, 'staff'), storedChoicesIn(blanks));
+  return missedBlanksIn(questionId, filling).map(({ miss, pick }) => [pick.point ?? '', questionCardId(miss)]);
+}
+
 /** By attempt, the ids of the points that have since returned as a question, and were right on a later day. */
 export async function loadPointsPutRight(
   userId: string,
@@ -27,12 +39,17 @@ export async function loadPointsPutRight(
 ): Promise<ReadonlyMap<string, readonly string[]>> {
   const logs = await findLogsWithMisses(
     userId,
-    attempts.flatMap(pointCardsOf).map(([, card]) => card),
+    attempts.flatMap((attempt) => [...pointCardsOf(attempt), ...blankCardsOf(attempt)]).map(([, card]) => card),
   );
-  const putRightAfter = (attempt: Attempt): readonly string[] =>
-    pointCardsOf(attempt).flatMap(([point, card]) =>
-      isKnownSince(logs.get(card) ?? [], attempt.at.getTime(), today) ? point : [],
-    );
+  function putRightAfter(attempt: Attempt): readonly string[] {
+    const isKnown = (card: string): boolean => isKnownSince(logs.get(card) ?? [], attempt.at.getTime(), today);
+    // In earlier releases a missed blank returned as its point, so its own card has no log.
+    const blanks = blankCardsOf(attempt).filter(([, card]) => logs.get(card)?.length);
+    return pointCardsOf(attempt).flatMap(([point, card]) => {
+      const ofBlanks = blanks.flatMap(([failed, blankCard]) => (failed === point ? blankCard : []));
+      return (ofBlanks.length > 0 ? ofBlanks : [card]).every(isKnown) ? point : [];
+    });
+  }
   return new Map(attempts.map((attempt) => [attempt.id, putRightAfter(attempt)]));
 }
 
