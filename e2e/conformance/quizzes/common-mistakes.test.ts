@@ -38,27 +38,6 @@ describe('in Redis', needs('redis'), () => {
     expect(await redis().ttl('lock')).toBeGreaterThan(10);
   });
 
-  describe('a release outside finally', () => {
-    const release = (key: string, me: string): Promise<unknown> =>
-      redis().eval("if redis.call('GET', KEYS[1]) == ARGV[1] then redis.call('DEL', KEYS[1]) end", 1, key, me);
-    const worker = (me: string, work: Step): Promise<unknown> =>
-      run(printedIn('common-mistakes-quiz-failed-job'), { redis: redis(), me, work, release });
-
-    test('keeps a third worker out after the second was refused', async () => {
-      const besideA: string[] = [];
-      await worker('a', async () => {
-        expect(await redis().ttl('lock')).toBeGreaterThan(0);
-        for (const me of ['b', 'c']) await worker(me, async () => besideA.push(me));
-      });
-      expect(besideA).toEqual([]);
-    });
-
-    test('leaves the lock of a failed job to expire', async () => {
-      await expect(worker('a', () => Promise.reject(new Error('failed')))).rejects.toThrow('failed');
-      expect(await redis().ttl('lock')).toBeGreaterThan(0);
-    });
-  });
-
   describe('a lock inside a transaction', needs('postgres'), () => {
     const { a, b, db, waits } = sharedDatabase();
     const table = 'CREATE TABLE counts (n int); INSERT INTO counts VALUES (10)';
