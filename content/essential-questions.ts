@@ -1,8 +1,8 @@
 // The quiz questions that a newcomer gets first.
 
 /**
- * Two rounds for a learner who has read nothing, in order. Each opens on an easy single choice. None is in the
- * placement test, where only a first answer counts.
+ * Two rounds for a learner who has read nothing, in order. Each opens on an easy single choice, and has code and a
+ * candidate's claim. None is in the placement test, where only a first answer counts.
  */
 export const essentialQuestions: readonly string[] = [
   'redis-quiz-after-crash',
@@ -11,18 +11,18 @@ export const essentialQuestions: readonly string[] = [
   'fencing-case-database',
   'fencing-case-etcd',
   'redlock-debate-quiz-proof',
-  'three-mistakes-quiz-ttl',
+  'common-mistakes-quiz-failed-job',
+  'common-mistakes-quiz-short-for-long',
   'zookeeper-quiz-crash',
-  'seat-14a-case-servers',
-  'seat-14a-case-row',
+  'seat-14a-quiz-stale-list',
   'redlock-quiz-warm',
   'recall-table-quiz-dilemma',
+  'redis-quiz-first-heartbeat',
   'redlock-quiz-dispute',
   'fencing-quiz-count',
   'jepsen-etcd-quiz-safest',
   'trade-offs-quiz-gain',
-  'redlock-debate-quiz-jump',
-  'leader-election-quiz-redis',
-  'decide-case-thumbnails',
-  'decide-case-balances',
+  'trade-offs-quiz-checked-token',
+  'trade-offs-quiz-long-freeze',
+  'idempotency-quiz-assume-paid',
 ];

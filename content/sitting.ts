@@ -108,7 +108,7 @@ export const sitting: readonly PlannedPart[] = [
       'redis-quiz-finally-code',
       'fencing-quiz-sealed-then-saved',
       'seat-14a-quiz-mutex-gap',
-      'redlock-debate-quiz-review-acquire',
+      'redis-quiz-extend-code',
     ],
   },
   { from: 60, answer: 'which-lock' },

@@ -1,9 +1,11 @@
 // An evening shows only its part of a chapter, and the server ends it.
 import { expect, type Page } from '@playwright/test';
+import { mainLessons } from '#content/path.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { isDealt } from '#lib/node/course/mdx/minutes.ts';
 import { questionById } from '#lib/node/course/quiz/bank.ts';
-import { answerQuiz } from '../../support/answers/question.ts';
+import { questionsOf } from '#lib/node/course/quiz/round.ts';
+import { answerQuiz, optionsIn, pickHint } from '../../support/answers/question.ts';
 import { lessonBar, partEnd, skimToEnd } from '../../support/lesson-page.ts';
 import { allSent } from '../../support/outbox.ts';
 import { markRead } from '../../support/site/given-work.ts';
@@ -109,4 +111,21 @@ test('one of three closing questions is from a chapter that was read, also offli
   await expect(page.locator(`#${quiz.section}`)).toBeInViewport();
   await page.goBack();
   await expect(question).toBeVisible();
+});
+
+test('the longest code of an evening fits between its two bars, with its question and every option', async ({
+  page,
+}) => {
+  const linesOf = ({ quiz }): number => quiz.code?.text.split('\n').length ?? 0;
+  const [{ id, lesson }] = questionsOf(mainLessons)
+    .filter(({ quiz }) => quiz.core)
+    .toSorted((one, two) => linesOf(two) - linesOf(one));
+  await beginReading(page, lesson, ['check-yourself']);
+  const question = page.locator(`#${id}`);
+  while (await question.isHidden()) await page.getByRole('button', { name: 'Skip the question' }).click();
+  await expect(question.locator('.question-title')).toBeInViewport({ ratio: 1 });
+  await expect(question.locator('pre')).toBeInViewport({ ratio: 1 });
+  const last = await optionsIn(question).last().boundingBox();
+  const button = await lessonBar(page).getByRole('button', { name: pickHint }).boundingBox();
+  expect(last.y + last.height).toBeLessThan(button.y);
 });

@@ -5,7 +5,7 @@ import { mainLessons, standaloneChapters } from '#content/path.ts';
 import { sittingsOffered } from '#lib/plan/settings.ts';
 import { keysReadIn, passageKey, summary } from '#lib/plan/types.ts';
 import { live } from './learner.fixture.ts';
-import { lessonBySlug } from './lessons.ts';
+import { lessonBySlug, quizzesOf } from './lessons.ts';
 import { attributes, lineOf, type MdxNode, plainText } from './mdx/mdx.ts';
 import { screensOf } from './mdx/screens.ts';
 import { coreOf, dealtOf } from './path.ts';
@@ -94,6 +94,24 @@ test('each term is defined once, except where a chapter can be read alone', () =
     'idempotency key',
     'idempotency key',
   ]);
+});
+
+/** The chapter on SQL explains these names without italics. */
+const isolationLevels = /read committed|repeatable read|serializable/i;
+
+test('no quiz question of a chapter uses a term that only a later chapter explains', () => {
+  const chapterOf = (term) => mainLessons.indexOf(pieces.find((piece) => piece.terms.includes(term)).slug);
+  const taught = [
+    ...terms.map((term) => [patternOf(term), chapterOf(term)]),
+    [isolationLevels, mainLessons.indexOf('sql')],
+  ];
+  const early = mainLessons.flatMap((slug, at) =>
+    quizzesOf(lessonBySlug(slug)).flatMap(({ id, question, options, why, remember }) => {
+      const text = [question, why, remember, ...options.flatMap((option) => [option.text, option.why])].join(' ');
+      return taught.flatMap(([pattern, chapter]) => (chapter > at && pattern.test(text) ? `${pattern} in ${id}` : []));
+    }),
+  );
+  expect(early).toEqual([]);
 });
 
 function planOf(days, minutes, missed = []) {

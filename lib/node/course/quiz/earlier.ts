@@ -1,6 +1,7 @@
 // Chooses the question of an earlier chapter that an evening asks in place of one of a chapter's closing questions. It
-// replaces one that retells the chapter, if there is one, and fits into the minutes that the plan has counted.
-import { mainLessons, placement } from '#content/path.ts';
+// fits into the minutes that the plan has counted. It replaces one that retells the chapter, if there is one, and never
+// one with code or a candidate's claim.
+import { mainLessons } from '#content/path.ts';
 import type { Depth } from '#lib/cards/card.ts';
 import { intro, passageKey } from '#lib/plan/types.ts';
 import type { EarlierQuestion } from '#lib/quiz/earlier-question.ts';
@@ -9,6 +10,7 @@ import { upTo } from '#lib/quiz/mix.ts';
 import { lessonBySlug, passageOf } from '../lessons.ts';
 import { added, minutesToAnswer, minutesToDo } from '../mdx/minutes.ts';
 import type { QuizQuestion } from './bank.ts';
+import { hasCodeOrClaim, isPreferred } from './preferred.ts';
 import { questionsNamed, questionsOf } from './round.ts';
 
 type Reader = {
@@ -21,9 +23,8 @@ type Reader = {
 
 const closingCount = 3;
 
-/** Its own chapter asks a core question. Code would not fit between the evening's two bars on a phone. */
-const suitsEvening = ({ id, quiz }: QuizQuestion): boolean =>
-  quiz.kind === 'single' && !quiz.core && !quiz.code && !placement.some((test) => test.quiz === id);
+/** Its own chapter asks a core question. */
+const suitsEvening = ({ quiz }: QuizQuestion): boolean => isPreferred(quiz) && !quiz.core;
 
 function isTaught({ lesson, quiz: { section } }: QuizQuestion, { read }: Reader): boolean {
   return (
@@ -38,15 +39,18 @@ export function earlierQuestionOf(slug: string, reader: Reader): EarlierQuestion
   const closing = lessonBySlug(slug)!
     .quizzes.filter(({ core }) => core)
     .slice(-closingCount);
-  const retold = closing.filter(({ newCase }) => !newCase);
-  const longest = (retold.length > 0 ? retold : closing).reduce((one, two) =>
+  const plain = closing.filter((quiz) => !hasCodeOrClaim(quiz));
+  if (plain.length === 0) return undefined;
+  const retold = plain.filter(({ newCase }) => !newCase);
+  const longest = (retold.length > 0 ? retold : plain).reduce((one, two) =>
     minutesToAnswer(two) > minutesToAnswer(one) ? two : one,
   );
   // Each question has its own lot, so the choice seldom changes when more questions become possible.
   const lotOf = ({ id }: QuizQuestion): number => seedOf(`${slug} ${id}`);
+  const rankOf = ({ quiz }: QuizQuestion): number => (hasCodeOrClaim(quiz) ? 0 : 1);
   const chosen = upTo(questionsOf(mainLessons.slice(0, place)), reader.level)
     .filter((one) => suitsEvening(one) && !reader.asked.has(one.id) && isTaught(one, reader))
-    .sort((one, two) => lotOf(one) - lotOf(two))
+    .sort((one, two) => rankOf(one) - rankOf(two) || lotOf(one) - lotOf(two))
     .find(({ quiz }) => minutesToAnswer(quiz) <= minutesToAnswer(longest) + minutesToDo(added.earlierQuestion));
   return chosen && { ...questionsNamed([chosen.id])[0]!, replaces: longest.id };
 }

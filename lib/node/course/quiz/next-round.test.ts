@@ -7,9 +7,12 @@ import { usualRound } from '#lib/quiz/address.ts';
 import { upTo } from '#lib/quiz/mix.ts';
 import { lessonBySlug } from '../lessons.ts';
 import { pathLessons } from '../path.ts';
+import { questionById } from './bank.ts';
 import { nextRoundOf, type QuizLearner } from './next-round.ts';
 import { mixWithPairs } from './pairs.ts';
+import { hasCodeOrClaim, isPreferred } from './preferred.ts';
 import { questionsOf } from './round.ts';
+import { unclearQuestions } from './unclear.fixture.ts';
 
 const now = 1e9;
 const seeds = [...Array(20).keys()];
@@ -52,6 +55,12 @@ describe.each(mainLessons)('%s', (slug) => {
         expect(second.filter((id) => first.includes(id))).toEqual([]);
       }
   });
+
+  test.each(depths)('begins with its preferred questions at level %s', (depth) => {
+    const preferred = idsOf(upTo(all, depth).filter(({ quiz }) => isPreferred(quiz)));
+    const first = nextRoundOf({ ...usualRound, of: [slug], depth, seed: 1 }, visitor);
+    expect(first.filter((id) => preferred.includes(id))).toHaveLength(Math.min(first.length, preferred.length));
+  });
 });
 
 const pairs = pathLessons()
@@ -92,3 +101,18 @@ test('a newcomer’s first two rounds are the essentials as listed', () => {
   const first = nextRoundOf(wanted, visitor);
   expect([...first, ...nextRoundOf(wanted, withAnswers(visitor, first, {}))]).toEqual(essentialQuestions);
 });
+
+test.each(depths)(
+  'a quarter of a newcomer’s first five rounds at level %s has code or a claim, and none is unclear',
+  (depth) => {
+    for (const seed of seeds) {
+      let learner = visitor;
+      for (let round = 0; round < 5; round += 1)
+        learner = withAnswers(learner, nextRoundOf({ ...usualRound, depth, seed: seed + round }, learner), {});
+      const asked = [...learner.answers.keys()].map((id) => questionById(id).quiz);
+      expect(asked).toHaveLength(5 * usualRound.count);
+      expect(asked.filter(hasCodeOrClaim).length / asked.length).toBeGreaterThanOrEqual(1 / 4);
+      expect(idsOf(asked).filter((id) => unclearQuestions.includes(id))).toEqual([]);
+    }
+  },
+);

@@ -1,12 +1,13 @@
 // Chooses the questions of a learner's next round: earlier mistakes, then what they have studied, and when rounds have
-// asked all of that, the next chapters of the course. A newcomer gets the essentials first.
+// asked all of that, the next chapters of the course. A newcomer gets the essentials first, and
+// every chapter begins with its preferred questions.
 import { essentialQuestions } from '#content/essential-questions.ts';
 import { mainLessons } from '#content/path.ts';
 import { counts, type RoundAddress, usualRound } from '#lib/quiz/address.ts';
 import { upTo } from '#lib/quiz/mix.ts';
-import { lessonBySlug } from '../lessons.ts';
 import { type QuizQuestion, questionById } from './bank.ts';
 import { filledWith, mixWithPairs } from './pairs.ts';
+import { isPreferred } from './preferred.ts';
 import { questionsOf } from './round.ts';
 
 /** Only an answer in a round has a sureness, even if it is not stated. */
@@ -42,9 +43,6 @@ function ofNextChapters(questions: Questions, enough: number): Questions {
   return taken;
 }
 
-/** Unread chapters begin with these, so that a round a day reaches the last chapter within two weeks. */
-const isOnPage = ({ lesson, quiz }: QuizQuestion): boolean => lessonBySlug(lesson)!.quizzes.includes(quiz);
-
 /** A round of the usual length on one chapter leaves half of its questions for a second round. */
 function lengthOf({ count, of }: Wanted, available: number): number {
   const isOneChapter = of !== 'all' && of?.length === 1 && mainLessons.includes(of[0]!);
@@ -58,6 +56,7 @@ export function nextRoundOf(wanted: Wanted, learner: QuizLearner): readonly stri
   const askedAt = (one: QuizQuestion): number => answersTo(one).at(-1)?.at ?? 0;
   const oldestFirst = (some: Questions): Questions => some.toSorted((one, two) => askedAt(one) - askedAt(two));
   const isUnanswered = (one: QuizQuestion): boolean => answersTo(one).length === 0;
+  const comesFirst = (one: QuizQuestion): boolean => isUnanswered(one) && isPreferred(one.quiz);
   const isNewToRounds = (one: QuizQuestion): boolean => answersTo(one).every(({ sureness }) => sureness === null);
   const wasLeftWrong = (one: QuizQuestion): boolean =>
     answersTo(one).at(-1)?.correct === false && askedAt(one) < learner.now - sittingMs;
@@ -81,9 +80,11 @@ export function nextRoundOf(wanted: Wanted, learner: QuizLearner): readonly stri
     const free = some.filter((one) => !chosen.includes(one));
     chosen = [...chosen, ...mixWithPairs(free, { seed, count: count - chosen.length })];
   }
-  take([...own.filter(isUnanswered), ...all.filter((one) => wasLeftWrong(one) && !isMistake(one))]);
-  // Twice as many as fit, so that a round mixes chapters and two rounds differ.
-  take(ofNextChapters(all.filter(isUnanswered).filter(isOnPage), 2 * count));
+  take([...own.filter(comesFirst), ...all.filter((one) => wasLeftWrong(one) && !isMistake(one))]);
+  take(own.filter(isUnanswered));
+  // Only the preferred ones, so that a round a day reaches the last chapter within two weeks. Twice as many as fit, so
+  // that a round mixes chapters and two rounds differ.
+  take(ofNextChapters(all.filter(comesFirst), 2 * count));
   take(all.filter(isUnanswered));
   take(mistakes);
   take(all.filter(isNewToRounds));

@@ -3,6 +3,7 @@
 import 'server-only';
 import { defaultDepth } from '#lib/cards/depth.ts';
 import { earlierQuestionOf } from '#lib/node/course/quiz/earlier.ts';
+import { withColours } from '#lib/node/course/quiz/shown-quiz.ts';
 import { listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
 import type { ShownEvening, ShownStep } from '#lib/plan/shown.ts';
 import { closingQuiz } from '#lib/plan/types.ts';
@@ -21,11 +22,11 @@ export async function withEarlierQuestions(
   const level = (await readSettings(userId))?.level ?? defaultDepth;
   const read = await passagesRead(userId, level, await readEvenings(userId));
   const asked = new Set((await listQuizAnswers(userId)).flatMap(({ quizId, at }) => (at < startedAt ? quizId : [])));
-  const steps = evening.steps.map((step): StepWithEarlier => {
+  const steps: StepWithEarlier[] = [];
+  for (const step of evening.steps) {
     const earlier = asksQuestions(step) && earlierQuestionOf(step.id, { level, read, asked });
-    if (!earlier) return step;
-    asked.add(earlier.quiz.id);
-    return { ...step, earlier };
-  });
+    if (earlier) asked.add(earlier.quiz.id);
+    steps.push(earlier ? { ...step, earlier: { ...earlier, quiz: await withColours(earlier.quiz) } } : step);
+  }
   return { ...evening, steps };
 }
