@@ -77,7 +77,7 @@ test('a chapter shows its reading, cards, quiz and answer, and only a plan bring
   await main.getByRole('link', { name: '1 chapter read' }).click();
   await expect(main).toContainText('0 of 10 evenings done.');
   await expect(main).toContainText(/Expected on \d+ \w+, even without another review/);
-  await expect(chapterRows(page, 'Locks in the database')).toContainText('Tonight');
+  await expect(chapterRows(page, pathLessons()[1].title)).toContainText('Tonight');
 });
 
 test('Lessons gets the marks of Progress without moving, and keeps the reading if they fail', async ({ page }) => {

@@ -3,6 +3,7 @@
 import { expect, type Page } from '@playwright/test';
 import { chapters } from '#content/path.ts';
 import { addDays, dateAt } from '#lib/day.ts';
+import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { storeLessonRead } from '#lib/node/server/lessons/reading.ts';
 import { storeAnswer } from '#lib/node/server/practice/answers.fixture.ts';
 import { closeDatabase, setDatabase } from '#lib/node/store/database.ts';
@@ -142,34 +143,36 @@ test('a learner on a phone does four of fourteen evenings, and ends the plan', a
   await openAnswer(page);
   await expect(toSay).toContainText('Your own words');
   await expect(toSay.getByText('Learn the underlined')).toBeHidden();
-  await expect(page.getByRole('region', { name: 'Tomorrow’s question' })).toContainText('move money');
+  const tomorrow = page.getByRole('region', { name: 'Tomorrow’s question' });
+  await expect(tomorrow).toContainText(lessonBySlug(chapters[1].lesson)!.question);
 
-  await study(page, chapters.slice(1, 5), at(2, 20));
+  const useCases = chapters.findIndex(({ lesson }) => lesson === 'use-cases');
+  await study(page, chapters.slice(1, useCases), at(2, 20));
   await comeBack(page, at(6, 20));
-  const steps = await readTonight(page, 9);
-  expect(steps.join()).toContain('Answer again');
-  expect(await doInTime(page, steps, byEnter)).toEqual([
+  expect(await doInTime(page, await readTonight(page, 9), byEnter)).toEqual([
     '/review',
-    '/practice/booking',
-    '/practice/redis-lock',
-    '/lessons/redlock-debate',
+    '/lessons/use-cases',
+    '/practice/cron',
   ]);
+  await openAnswer(page);
+  await expect(toSay.getByText('Learn the underlined')).toBeVisible();
 
   await study(
     page,
-    chapters.slice(6).filter(({ lesson }) => lesson !== 'scale'),
-    at(8, 20),
+    chapters.slice(useCases).filter(({ lesson }) => lesson !== 'scale'),
+    at(7, 20),
     ['long-job', 'which-lock'],
   );
   await comeBack(page, at(13, 20));
   await expect(page.getByText('Welcome back.')).toBeVisible();
-  expect(await doInTime(page, await readTonight(page, 2), byTouch)).toEqual([
+  const steps = await readTonight(page, 2);
+  expect(steps.join()).toContain('Answer again');
+  expect(await doInTime(page, steps, byTouch)).toEqual([
     '/review',
+    '/practice/booking',
+    '/practice/redis-lock',
     '/lessons/scale',
-    '/practice/flash-sale',
   ]);
-  await openAnswer(page);
-  await expect(toSay.getByText('Learn the underlined')).toBeVisible();
 
   // It begins earlier than the one before, and yesterday's cards are due all the same.
   await comeBack(page, at(14, 19));
@@ -184,7 +187,7 @@ test('a learner on a phone does four of fourteen evenings, and ends the plan', a
   await expect(page.getByText('✓ Done')).toHaveCount(4);
   await page.goBack();
   await byTouch(page, page.getByRole('link', { name: 'Progress' }));
-  await expect(page.getByRole('heading', { name: '4 questions ready, 6 more answered' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: '4 questions ready, 5 more answered' })).toBeVisible();
   await expect(chapterRows(page, 'Seat 14A')).toContainText('Answer: ready');
   await expect(page.getByRole('region', { name: /questions ready/ })).toContainText(/Ready.*No one has read/);
   await expect(page.getByRole('main')).not.toContainText(/\b0 of \d|on a later day, without/);

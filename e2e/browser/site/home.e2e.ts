@@ -1,6 +1,7 @@
 // Home without a plan, on a short phone: what a newcomer and a returning visitor get on the first screen.
 import { expect, type Locator, type Page } from '@playwright/test';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
+import { pathLessons } from '#lib/node/course/path.ts';
 import { gradeCard } from '../../support/answers/card.ts';
 import { answerQuiz } from '../../support/answers/question.ts';
 import { chapterRows } from '../../support/chapter-list.ts';
@@ -10,6 +11,8 @@ import { markRead } from '../../support/site/given-work.ts';
 import { test } from '../../support/test.ts';
 
 test.use({ viewport: { width: 390, height: 664 } });
+
+const [, secondChapter] = pathLessons();
 
 const link = (page: Page, name: string | RegExp): Locator => page.getByRole('main').getByRole('link', { name });
 const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name });
@@ -56,7 +59,7 @@ test('a returning visitor sees what to continue and the fence, also after Back',
     'Quiz me',
     'Progress',
   ];
-  await expect(title(page)).toHaveText('Locks in the database');
+  await expect(title(page)).toHaveText(secondChapter.title);
   await expectAboveTabs(
     page,
     names.map((name) => link(page, name)),
@@ -100,7 +103,7 @@ test('work that arrives does not change the page under a newcomer’s hands', as
   await expect(page.getByText('One seat, two tickets')).toBeVisible();
   await expect(title(page)).toHaveText(/^Learn distributed locks/);
   await page.reload();
-  await expect(title(page)).toHaveText('Locks in the database');
+  await expect(title(page)).toHaveText(secondChapter.title);
 });
 
 test('a wrong quiz answer shows on home and Progress, and both lead to its question first', async ({ page }) => {

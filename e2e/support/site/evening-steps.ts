@@ -59,11 +59,11 @@ async function say(page: Page, press: InputMethod, label: string, text: string):
   await page.keyboard.insertText(text);
 }
 
-/** Each question gets every point, but for the flash sale, whose answer is weak. */
+/** Each question gets every point, but for the nightly job, whose answer is weak. */
 async function answerAloud(page: Page, press: InputMethod): Promise<void> {
   const question = page.url();
   const id = question.split('/').at(-1)!;
-  const points = rubricOf(id).points.slice(0, id === 'flash-sale' ? 1 : undefined);
+  const points = rubricOf(id).points.slice(0, id === 'cron' ? 1 : undefined);
   await say(page, press, 'Your answer', points.map(({ reply }) => reply).join(' '));
   await press(page, button(page, /^Done/));
   await expect(currentStep(page)).toBeVisible();

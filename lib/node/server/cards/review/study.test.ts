@@ -146,6 +146,8 @@ test('a learner who only drills gets the next unseen cards each day, in the orde
   tags: 'slow',
 }, async () => {
   const user = await site.newUser();
+  const firstRound = ids(await loadStudy(user, {}, today));
+  const unseen = fromReading.filter(({ id }) => !firstRound.includes(id));
   for (const days of [0, 1, 2]) {
     const at = now + days * dayMs;
     const then = dayAt(at, 'UTC');
@@ -153,7 +155,7 @@ test('a learner who only drills gets the next unseen cards each day, in the orde
     const offer = await loadOffer(user, due, then);
     for (const id of ids(due)) await know(user, id, at);
     const dealt = ids(await loadStudy(user, { more: offer?.join() }, then));
-    expect(dealt).toEqual(fromReading.slice(days * 8, days * 8 + 8).map(({ id }) => id));
+    expect(dealt).toEqual(unseen.slice(days * 8, days * 8 + 8).map(({ id }) => id));
     for (const id of dealt) await know(user, id, at);
     expect(await dueCount(user, then)).toBe(0);
   }
