@@ -1,13 +1,17 @@
 // What a plan cuts from the course, and the minutes that would save it.
 import { afterSteps } from '../adjusted.ts';
 import { maxMinutes } from '../settings.ts';
-import { type Cuts, hasAllChapters, hasCuts, lacksCore, type Plan, type Progress } from '../types.ts';
+import { type Cuts, hasAllChapters, hasCuts, lacksCore, type OpenChapter, type Plan, type Progress } from '../types.ts';
 import { restOf } from './extras.ts';
+import { mainIdeasOf } from './sitting.ts';
 
 export function cutsOf(progress: Progress, { tonight, later }: Omit<Plan, 'leftOut'>): Cuts {
   const steps = [...tonight, ...later.flatMap((evening) => evening.steps)];
   const { chapters, extras, hasTemplate } = afterSteps({ ...progress, cards: [] }, steps);
-  const taught = chapters.filter((chapter) => !lacksCore(chapter));
+  // The morning teaches the essential chapters that are left out, and a side topic alone is no reason for that.
+  const isLeftOut = (chapter: OpenChapter): boolean =>
+    lacksCore(chapter.isEssential ? mainIdeasOf(progress, chapter) : chapter);
+  const taught = chapters.filter((chapter) => !isLeftOut(chapter));
   const questions = taught.flatMap(({ question }) => progress.questions.filter(({ id }) => id === question));
   const timesAsked = (id: string): number =>
     steps.filter((step) => step.kind === 'answer' && step.question === id).length;
@@ -20,7 +24,7 @@ export function cutsOf(progress: Progress, { tonight, later }: Omit<Plan, 'leftO
     mock: progress.lastMock !== last.date && last.steps.every(({ kind }) => kind !== 'mock'),
   };
   return {
-    lessons: chapters.filter(lacksCore).map(({ lesson }) => lesson),
+    lessons: chapters.filter(isLeftOut).map(({ lesson }) => lesson),
     shortened: taught.filter((chapter) => restOf(chapter).length > 0).map(({ lesson }) => lesson),
     questions: questions.filter(({ id, said }) => !said && timesAsked(id) === 0).map(({ id }) => id),
     askedOnce: mayReturn

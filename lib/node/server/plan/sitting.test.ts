@@ -8,7 +8,7 @@ import { endStepAt } from './end-step.fixture.ts';
 import { findOpenAnswer } from './evenings.ts';
 import { loadPlan, storeSettings } from './plan.ts';
 import { untaughtPoints } from './taught.ts';
-import { runningEvening, startTonight } from './tonight.ts';
+import { loadTonight, morningLessonsOf, runningEvening, startTonight } from './tonight.ts';
 
 const now = Date.UTC(2027, 2, 2, 19);
 const today = dayAt(now, 'UTC');
@@ -27,6 +27,7 @@ test.each(depths)(
     const user = await site.newUser();
     await storeSettings(user, { interview: addDays(today.date, 1), minutes: 60, level, zone: 'UTC', kept: [] }, now);
     await startTonight(user, now, today);
+    expect(morningLessonsOf(await loadTonight(user, now, today))).toEqual([]);
     const { steps } = await runningEvening(user, today);
     expect(steps.slice(-3).map(({ kind }) => kind)).toEqual(['answer', 'cards', 'sheet']);
     expect((await untaughtPoints(user)).get('which-lock')).not.toEqual([]);
