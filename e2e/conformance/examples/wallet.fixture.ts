@@ -1,4 +1,4 @@
-// The wallet of the SQL chapter as printed, with a pool of connections that lets a test hold a transfer before any query.
+// The SQL chapter's wallet as printed, with a connection pool that lets a test hold a transfer before any query.
 import pg from 'pg';
 import { onTestFinished } from 'vitest';
 import { load, printed, without } from './printed.ts';
