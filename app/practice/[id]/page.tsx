@@ -62,10 +62,8 @@ export default async function QuestionPage({ params, searchParams }: Props) {
   const isTonight = who !== null && (await findOpenAnswer(who.id, id, day)) !== undefined;
   // Tonight's step leads to this page, also when the learner left in the middle of the interview.
   if (isTonight && unfinished && unfinished.at.getTime() >= day.start) redirect(addressOf(unfinished));
-  // A question that comes back gets no help.
-  const hasStarters =
-    !attempts.some(({ isSpoken }) => isSpoken) &&
-    chapters.some((one) => one.question === id && one.help === 'template');
+  // The starters say that no lock is needed, which suits only the first chapter. A question that returns gets no help.
+  const hasStarters = id === chapters[0]?.question && !attempts.some(({ isSpoken }) => isSpoken);
   return (
     <article className="page">
       <Heading isLong>{asks}</Heading>

@@ -28,9 +28,9 @@ function shown(slug, id) {
 const terms = [
   [/idempoten/i, 'idempotency'],
   [/\b(lease|TTL)/i, 'redis'],
-  [/token|fencing/i, 'fencing'],
+  [/token|fencing|ZooKeeper|etcd/i, 'fencing'],
   [/Redlock|replica|failover/i, 'redlock-debate'],
-  [/ZooKeeper|etcd|epoch/i, 'leader-election'],
+  [/epoch/i, 'use-cases'],
 ] as const;
 
 test.each(mainLessons.flatMap((slug) => demosOf(slug).map((id) => [slug, id])))(
