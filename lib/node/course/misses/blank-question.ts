@@ -24,7 +24,7 @@ const maxStatement = 180;
 
 /** The filled sentence, after as much of its case as fits. A TTL or a heartbeat holds only for its tool. */
 function statementOn(title: string, answer: WholeAnswer, { name }: Blank, sentence: string): string {
-  const cases = ['ttl', 'heartbeat'].includes(name) ? [`${title}, using ${toolOf(answer)}`, title] : [title];
+  const cases = ['ttl', 'heartbeat'].includes(name) ? [`${title} (${toolOf(answer)})`, title] : [title];
   return cases.map((words) => `${words}: ${sentence}`).find(({ length }) => length <= maxStatement) ?? sentence;
 }
 
