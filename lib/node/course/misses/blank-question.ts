@@ -9,7 +9,7 @@ import {
   type WholeAnswer,
 } from '#lib/practice/template/whole-answer.ts';
 import { questionById } from '../practice/questions.ts';
-import type { Choice } from './missed-question.ts';
+import type { Choice } from './choice.ts';
 
 const toolOf = (answer: WholeAnswer): string => blanksIn(answer)[0]!.right.says;
 

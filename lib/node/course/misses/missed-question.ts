@@ -9,17 +9,11 @@ import { offeredWays } from '#lib/practice/template/options.ts';
 import { seedOf } from '#lib/quiz/history.ts';
 import { pose } from '#lib/quiz/prediction.ts';
 import type { MissedQuestion } from '#lib/quiz/question-card.ts';
-import type { Quiz } from '#lib/quiz/quiz.ts';
 import { lessonAsking, lessonBySlug } from '../lessons.ts';
 import { questionById as practiceById } from '../practice/questions.ts';
 import { questionsNamed } from '../quiz/round.ts';
 import { ofBlank } from './blank-question.ts';
-
-/** `place` is `lesson#anchor`. */
-export type Choice = Pick<Quiz, 'question' | 'options'> &
-  Partial<Pick<Quiz, 'depth' | 'code'>> &
-  Pick<MissedQuestion, 'blankNumber'> &
-  Readonly<Record<'situation' | 'remember' | 'place', string>>;
+import type { Choice } from './choice.ts';
 
 function ofPrediction(demo: string, question: string): Choice {
   const { slug, runs } = lessonAsking(demo, question)!;
