@@ -57,7 +57,9 @@ export async function newRound(
   }
   // A saved address with a seed and no lessons means the lessons that were read.
   const own = round.seed === null ? learner.studied : learner.read;
-  const of = round.of ?? (own.length === allLessons().length ? 'all' : own.length > 0 ? own : firstLessons());
+  // The first lessons have too few drills for a round.
+  const forNewcomer = round.kind === 'drills' ? 'all' : firstLessons();
+  const of = round.of ?? (own.length === allLessons().length ? 'all' : own.length > 0 ? own : forNewcomer);
   // Many lessons have no drill and no history.
   const hasNone = upTo(questionsOf(of, round.kind), round.depth).length === 0;
   const filled: RoundAddress = { ...round, seed, of: hasNone ? 'all' : of };
