@@ -4,11 +4,12 @@ import type { Engine } from './engines/engine.ts';
 import { engines } from './engines/index.ts';
 import { type BenchQuestion, questions } from './engines/questions.ts';
 
-export const usage = `usage: npm run bench -- [--runs N] [--question ID]… [--engine ID]… [--json] [--page] [--live] [--recall] [--grader] [--exercises] [--review] [--request NAME]… [--load] [--help]
+export const usage = `usage: npm run bench -- [--runs N] [--question ID]… [--engine ID]… [--json] [--page] [--live] [--recall] [--promise] [--grader] [--exercises] [--review] [--request NAME]… [--load] [--help]
 
 With --live, the presses and frames of each live demo, with the processor slowed fourfold. A whole run includes it.
 With --page, how a demo's page answers in Chromium while a knob is turned and while a search runs. With --recall, how much
 simulated learners recall on the morning of an interview, following the real plan (N learners, 20 unless told). With
+--promise, whether each kind of plan gives them all that its first day promised (N learners each, 1 unless told). With
 --grader, how well and how fast the grader judges inputs that it has not learnt from. With --exercises, the time to the
 verdict on each exercise in code, and to the first and the last verdict on ordinary locks at a terminal.
 With --review, the server's processor time
@@ -28,7 +29,18 @@ engines
 ${engines.map(({ id, title, about }) => `  ${id.padEnd(11)} ${title.padEnd(18)} ${about}`).join('\n')}`;
 
 type Asked = {
-  readonly what: 'help' | 'page' | 'live' | 'recall' | 'grader' | 'exercises' | 'review' | 'load' | 'engines' | 'all';
+  readonly what:
+    | 'help'
+    | 'page'
+    | 'live'
+    | 'recall'
+    | 'promise'
+    | 'grader'
+    | 'exercises'
+    | 'review'
+    | 'load'
+    | 'engines'
+    | 'all';
   readonly runs: number;
   readonly json: boolean;
   readonly requests: readonly string[];
@@ -61,6 +73,7 @@ export function readArguments(args: readonly string[]): Asked {
       page: { type: 'boolean', default: false },
       live: { type: 'boolean', default: false },
       recall: { type: 'boolean', default: false },
+      promise: { type: 'boolean', default: false },
       grader: { type: 'boolean', default: false },
       exercises: { type: 'boolean', default: false },
       review: { type: 'boolean', default: false },
@@ -69,11 +82,11 @@ export function readArguments(args: readonly string[]): Asked {
     },
   });
   const { json, recall } = values;
-  const alone = (['help', 'page', 'live', 'recall', 'grader', 'exercises', 'review', 'load'] as const).find(
+  const alone = (['help', 'page', 'live', 'recall', 'promise', 'grader', 'exercises', 'review', 'load'] as const).find(
     (name) => values[name],
   );
   const what = alone ?? (values.request ? 'review' : values.question || values.engine ? 'engines' : 'all');
-  const runs = Number(values.runs ?? (recall ? 20 : what === 'load' ? 1 : 5));
+  const runs = Number(values.runs ?? (recall ? 20 : what === 'load' || what === 'promise' ? 1 : 5));
   if (!Number.isInteger(runs) || runs < 1 || runs > 1000)
     throw new Error('--runs must be a whole number from 1 to 1000');
   return {

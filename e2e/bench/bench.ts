@@ -36,9 +36,15 @@ if (what === 'page') {
 }
 if (what === 'recall') {
   const { benchOfRecall, recallTable } = await import('./recall/recall.ts');
-  const rows = benchOfRecall(runs);
+  const rows = await benchOfRecall(runs);
   console.log(json ? JSON.stringify({ learners: runs, rows }, null, 2) : recallTable(rows, runs));
   process.exit(0);
+}
+if (what === 'promise') {
+  const { benchOfPromise, promiseTable } = await import('./recall/promise.ts');
+  const result = await benchOfPromise(runs);
+  console.log(json ? JSON.stringify(result, null, 2) : promiseTable(result));
+  process.exit(result.broken.length > 0 ? 1 : 0);
 }
 if (what === 'grader') {
   const { benchOfGrader } = await import('./grader/grader.ts');

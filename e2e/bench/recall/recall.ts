@@ -1,10 +1,11 @@
 // `npm run bench -- --recall`: how soon a learner's mistakes come back, and how many of them and of the first plan's
-// cards they recall on the morning of the interview, with the real plan and its real minutes.
+// cards they recall on the morning of the interview, through the site's real actions and store.
 
-import { type Life, live } from '#lib/node/course/learner.fixture.ts';
+import { essentialCards } from '#content/essential-cards.ts';
+import { type Life, live } from '#lib/node/server/plan/learner/life.fixture.ts';
+import { drawEvenings, foreseenBy } from '#lib/node/server/plan/learner/promise.fixture.ts';
 import { minutesOf } from '#lib/plan/minutes.ts';
 import { cardsIn, cardsReadIn } from '#lib/plan/types.ts';
-import { chance } from '#lib/seeded-random.ts';
 
 type Task = Pick<Life, 'days' | 'minutes' | 'level'> & { readonly missed: number };
 
@@ -14,6 +15,7 @@ type RecallRow = Task & {
   readonly cards: number;
   /** Of the first plan's `cards`. */
   readonly recall: number;
+  readonly recallOfEssential: number;
   /** Wrong answers, and the share of them whose card one of the next two sittings deals. The morning is a sitting. */
   readonly mistakes: number;
   readonly dealtSoon: number;
@@ -36,21 +38,14 @@ const plans = [
 const tasks: readonly Task[] = [
   // One evening in six is missed.
   ...plans.flatMap((plan) => [0, Math.round(plan.days / 6)].map((missed) => ({ ...plan, missed }))),
+  { days: 7, minutes: 25, missed: 2 },
   ...[0, 1, 2].map((missed) => ({ days: 14, minutes: 25, missed })),
 ].map((task) => ({ ...task, level: 'senior' }));
 
-/** Any evenings but the first. */
-function missedEvenings({ days, missed }: Task, seed: number): readonly number[] {
-  const draw = chance(seed + 1000);
-  const found = new Set<number>();
-  while (found.size < missed) found.add(1 + draw(days - 1));
-  return [...found];
-}
-
-function measure(task: Task, seed: number): Omit<RecallRow, keyof Task | 'way'> {
-  const { evenings, morning, recallOf } = live({ ...task, seed, missed: missedEvenings(task, seed) });
-  const { progress, plan } = evenings[0]!;
-  const cards = cardsReadIn(progress, [...plan.tonight, ...plan.later.flatMap(({ steps }) => steps)]);
+async function measure(task: Task, seed: number): Promise<Omit<RecallRow, keyof Task | 'way'>> {
+  const missed = drawEvenings(task.missed, 1, task.days - 1, seed);
+  const { promised, progressAtFirst, evenings, morning, recallOf } = await live({ ...task, seed, missed });
+  const cards = cardsReadIn(progressAtFirst, foreseenBy(promised));
   const taught = evenings.flatMap((one) => cardsReadIn(one.progress, one.plan.tonight));
   const sittings = [...evenings.map((one) => one.plan), morning].map(({ tonight }) => cardsIn(tonight));
   const mistakes = evenings.flatMap((one) => one.mistakes);
@@ -66,6 +61,7 @@ function measure(task: Task, seed: number): Omit<RecallRow, keyof Task | 'way'> 
   return {
     cards: cards.length,
     recall: recallOfAll(cards),
+    recallOfEssential: recallOfAll(essentialCards),
     mistakes: mistakes.length,
     dealtSoon: mistakes.length > 0 ? dealt.length / mistakes.length : 1,
     recallWithMistakes: recallOfAll([...new Set([...cards, ...mistakes])]),
@@ -75,24 +71,29 @@ function measure(task: Task, seed: number): Omit<RecallRow, keyof Task | 'way'> 
   };
 }
 
-export function benchOfRecall(learners: number): readonly RecallRow[] {
-  return tasks.map((task) => {
-    const results = Array.from({ length: learners }, (_, seed) => measure(task, seed + 1));
+/** One life after the other, since each has the site to itself. */
+export async function benchOfRecall(learners: number): Promise<readonly RecallRow[]> {
+  const rows: RecallRow[] = [];
+  for (const task of tasks) {
+    const results: Awaited<ReturnType<typeof measure>>[] = [];
+    for (let seed = 1; seed <= learners; seed += 1) results.push(await measure(task, seed));
     const mean = (name: keyof (typeof results)[number]): number =>
       results.reduce((sum, result) => sum + result[name], 0) / learners;
-    return {
+    rows.push({
       ...task,
       way: 'Fencepost',
       cards: mean('cards'),
       recall: mean('recall'),
+      recallOfEssential: mean('recallOfEssential'),
       mistakes: mean('mistakes'),
       dealtSoon: mean('dealtSoon'),
       recallWithMistakes: mean('recallWithMistakes'),
       recallOfTaught: mean('recallOfTaught'),
       spent: mean('spent'),
       planned: mean('planned'),
-    };
-  });
+    });
+  }
+  return rows;
 }
 
 const percent = (share: number): string => `${(100 * share).toFixed(1)} %`;
@@ -104,6 +105,7 @@ export function recallTable(rows: readonly RecallRow[], learners: number): strin
     missed,
     cards,
     percent(recall),
+    percent(row.recallOfEssential),
     spent.toFixed(0),
     planned.toFixed(0),
     row.mistakes.toFixed(0),
@@ -117,6 +119,7 @@ export function recallTable(rows: readonly RecallRow[], learners: number): strin
     'missed',
     'cards',
     'recalled',
+    'essential',
     'card min',
     'planned',
     'mistakes',

@@ -1,10 +1,12 @@
 // The minutes that a plan of fourteen evenings promises for its steps, against what their screens show.
 import { expect, type Page } from '@playwright/test';
 import { mainLessons } from '#content/path.ts';
-import { live } from '#lib/node/course/learner.fixture.ts';
 import { wordsIn } from '#lib/node/course/mdx/minutes.ts';
+import { pathChapters, pathQuestions } from '#lib/node/course/path.ts';
 import { allQuestions } from '#lib/node/course/practice/questions.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
+import { readingSteps } from '#lib/plan/planner/chapters.ts';
+import { firstAnswerOf, minutesToRehearse } from '#lib/plan/question-choice.ts';
 import { offeredWays } from '#lib/practice/template/options.ts';
 import { textOfAnswer } from '#lib/practice/template/whole-answer.ts';
 import { byEnter } from '../../support/input-methods.ts';
@@ -20,11 +22,6 @@ import { test } from '../../support/test.ts';
 test.use({ viewport: { width: 390, height: 664 } });
 test.beforeEach(({ page }) => watchScreensOf(page));
 
-const plannedSteps = () =>
-  live({ days: 14, minutes: 25, level: 'senior' })
-    .evenings.slice(0, 12)
-    .flatMap(({ plan }) => plan.tonight);
-
 async function open(page: Page, step): Promise<void> {
   await beginEveningWith(page, { title: 'A step', name: 'A step', ...step });
   await page.goto(step.href);
@@ -33,7 +30,7 @@ async function open(page: Page, step): Promise<void> {
 
 test('each chapter takes the minutes that its evening promises', async ({ page }) => {
   test.slow();
-  const readings = plannedSteps().filter(({ slug }) => mainLessons.includes(slug));
+  const readings = pathChapters().flatMap(readingSteps);
   expect(readings).toHaveLength(12);
   for (const { kind, slug, passages, minutes } of readings) {
     await open(page, { kind, id: slug, href: `/lessons/${slug}`, passages });
@@ -52,19 +49,18 @@ const wordsOf = (question: string): number => {
 };
 
 test('the first answer with the most text fits its minutes, and so does its return', async ({ page }) => {
-  const answers = plannedSteps().filter((step) => step.kind === 'answer');
-  const [{ kind, question, minutes }] = answers
-    .filter((step) => !step.isRehearsal)
+  const [{ kind, question, minutes }] = pathQuestions()
+    .filter(({ id }) => pathChapters().some((chapter) => chapter.question === id))
+    .map(firstAnswerOf)
     .sort((one, other) => wordsOf(other.question) - wordsOf(one.question));
   const href = `/practice/${question}`;
   await markRead(page, mainLessons);
   await open(page, { kind, id: question, href });
   await doStep(page, byEnter, href);
   expect(await takeMinutes(page), question).toBeLessThan(minutes + 1);
-  const returnMinutes = Math.min(...answers.map((step) => step.minutes));
   await page.goto(href);
   await doStep(page, byEnter, href);
-  expect(await takeMinutes(page), question).toBeLessThan(returnMinutes + 1);
+  expect(await takeMinutes(page), question).toBeLessThan(minutesToRehearse + 1);
 });
 
 test('with right picks, a learner reads at most 700 words after the answer with the most text', async ({ page }) => {

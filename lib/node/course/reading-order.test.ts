@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { mainLessons, standaloneChapters } from '#content/path.ts';
 import { sittingsOffered } from '#lib/plan/settings.ts';
 import { keysReadIn, passageKey, summary } from '#lib/plan/types.ts';
-import { live } from './learner.fixture.ts';
+import { live } from '../server/plan/learner/life.fixture.ts';
 import { lessonBySlug, quizzesOf } from './lessons.ts';
 import { attributes, lineOf, type MdxNode, plainText } from './mdx/mdx.ts';
 import { screensOf } from './mdx/screens.ts';
@@ -114,8 +114,8 @@ test('no quiz question of a chapter uses a term that only a later chapter explai
   expect(early).toEqual([]);
 });
 
-function planOf(days, minutes, missed = []) {
-  const { evenings } = live({ days, minutes, missed, level: 'senior' });
+async function planOf(days, minutes, missed = []) {
+  const { evenings } = await live({ days, minutes, missed, level: 'senior', isFlawless: true });
   const read = keysReadIn(evenings.flatMap(({ plan }) => plan.tonight));
   // A sitting deals some summaries without their chapters. They name terms as a table of contents does.
   const isLoneSummary = (key) => key.endsWith(summary) && !coreOf(key.split('#')[0]).every((one) => read.includes(one));
@@ -123,14 +123,20 @@ function planOf(days, minutes, missed = []) {
   return [`${days} evenings of ${minutes} minutes, ${missed.length} missed`, book];
 }
 
+const lived = [];
+for (const plan of [
+  ...[2, 3, 4, 5, 7, 10, 12, 14].flatMap((days) => [15, 25, 45].map((minutes) => [days, minutes])),
+  ...[15, 25, 45, ...sittingsOffered].map((minutes) => [1, minutes]),
+  [14, 25, [3]],
+  [14, 25, [5, 8]],
+])
+  lived.push(await planOf(...plan));
+
 describe.each([
   ['the whole pages', pieces],
   ['the evenings', bookOf(mainLessons.flatMap(dealtOf))],
   ['the cores alone', bookOf(mainLessons.flatMap(coreOf))],
-  ...[1, 2, 3, 4, 5, 7, 10, 12, 14].flatMap((days) => [15, 25, 45].map((minutes) => planOf(days, minutes))),
-  ...sittingsOffered.map((minutes) => planOf(1, minutes)),
-  planOf(14, 25, [3]),
-  planOf(14, 25, [5, 8]),
+  ...lived,
 ])('in %s', (_, book) => {
   test('no passage names a function whose listing was skipped', () => {
     const skipped = pieces.filter((piece) => !book.includes(piece));

@@ -52,12 +52,17 @@ async function freshFile() {
 
 const tables = Object.values(Prisma.ModelName).filter((name) => name !== 'Throttle');
 
-export async function openSite(): Promise<Site> {
-  const { file, db, open, close } = await (isOnPostgres ? freshSchema() : freshFile());
-  process.env.DATABASE_URL = isOnPostgres ? file : `file:${file}`;
+/** What sessions need, for a test that brings its own database. */
+export function setSiteSettings(): void {
   process.env.NEXTAUTH_SECRET = 'a secret that only the tests know';
   process.env.NEXTAUTH_URL = 'http://localhost:3000';
   jar.clear();
+}
+
+export async function openSite(): Promise<Site> {
+  const { file, db, open, close } = await (isOnPostgres ? freshSchema() : freshFile());
+  process.env.DATABASE_URL = isOnPostgres ? file : `file:${file}`;
+  setSiteSettings();
   setDatabase(open);
   await database();
   // Tests date reviews in the past, but expect today's rules.

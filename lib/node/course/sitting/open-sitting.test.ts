@@ -9,7 +9,8 @@ import { minutesOf } from '#lib/plan/minutes.ts';
 import { planFor } from '#lib/plan/planner/plan.ts';
 import { sittingsOffered } from '#lib/plan/settings.ts';
 import { keysReadIn, passageKey, summary } from '#lib/plan/types.ts';
-import { askedIn, live } from '../learner.fixture.ts';
+import { newcomersProgress } from '../../server/plan/learner/life.fixture.ts';
+import { askedIn } from '../asked-in.fixture.ts';
 import { lessonBySlug } from '../lessons.ts';
 import { plainText } from '../mdx/mdx.ts';
 import { screensOf } from '../mdx/screens.ts';
@@ -19,7 +20,7 @@ import { questionById } from '../practice/questions.ts';
 import { questionById as quizById } from '../quiz/bank.ts';
 import { openSitting } from './open-sitting.ts';
 
-const newcomer = live({ days: 1, minutes: 5, level: 'senior' }).evenings[0].progress;
+const newcomer = await newcomersProgress();
 
 function sittingFor(minutes, { level = 'senior', read = [], known = [], said = new Map(), ...more } = {}) {
   const taught = new Set(read);

@@ -8,7 +8,8 @@ import type { PlanSettings } from '#lib/plan/types.ts';
 import { dayMs } from '#lib/time.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { storeAnswer } from '../practice/answers.fixture.ts';
-import { liveEvening } from '../progress/lived-evening.fixture.ts';
+import { followPlan } from './learner/life.fixture.ts';
+import { stepsOf } from './learner/promise.fixture.ts';
 import { loadPlan, loadProgress, storeSettings } from './plan.ts';
 import { readStandings } from './standing.ts';
 
@@ -121,15 +122,15 @@ test('an answer that came before its lesson is not weak, and the question is ask
   expect(steps).toContainEqual({ kind: 'answer', question: 'cron', minutes: 7 });
 });
 
-test('a point that a short plan never teaches does not bring the first answer back, nor make it ready', async () => {
-  const user = await newLearner({ interview: addDays(first.date, 7) });
-  for (let day = 0; day < 7; day += 1) await liveEvening(user, timeOn(day));
-  const steps = (await site.db.evening.findMany({ where: { userId: user } })).flatMap((row) => JSON.parse(row.steps));
-  const seat = steps.filter(({ question }) => question === 'booking');
+test('a point that a short plan never teaches does not bring the first answer back, nor make it ready', {
+  tags: 'slow',
+}, async () => {
+  const lived = await followPlan({ days: 7, minutes: 25, level: 'senior', isFlawless: true, types: true });
+  const seat = stepsOf(lived).filter(({ question }) => question === 'booking');
   expect(seat.map(({ isRehearsal }) => isRehearsal)).toEqual([undefined, true]);
   const lacksPoint = ({ question, last }) =>
     question.points.some(({ id, level }) => level !== 'staff' && last?.untaught.includes(id));
-  const partly = (await readStandings(user, 'senior', 'UTC')).filter(lacksPoint);
+  const partly = (await readStandings(lived.userId, 'senior', 'UTC')).filter(lacksPoint);
   expect(partly.filter(({ isRepeated }) => isRepeated)).not.toEqual([]);
   expect(partly.filter(({ isReady }) => isReady)).toEqual([]);
 });

@@ -16,8 +16,9 @@ import { openSqlite } from '#lib/node/store/sqlite/open.ts';
 import type { ChapterReading } from '#lib/plan/progress/readiness.ts';
 import { keysReadIn, lessonsIn } from '#lib/plan/types.ts';
 import { dayMs } from '#lib/time.ts';
-import { liveEvening } from '../progress/lived-evening.fixture.ts';
+import { setSiteSettings } from '../fresh-site.fixture.ts';
 import { loadReadiness } from '../progress/readiness.ts';
+import { liveEvening, signedIn } from './learner/life.fixture.ts';
 import { storeSettings } from './plan.ts';
 import { loadTonight, wholePlan } from './tonight.ts';
 
@@ -30,6 +31,7 @@ beforeAll(async () => {
   usersByFirstDay = Object.fromEntries(sample.prepare('SELECT startedOn, userId FROM Plan').raw().all());
   sample.close();
   await migrate(file);
+  setSiteSettings();
   setDatabase(() => openSqlite(file));
 });
 afterAll(async () => {
@@ -86,14 +88,15 @@ test.each(learners)(
     expect(await marksAt(start)).toEqual(marks);
     expect(await openAt(start)).toEqual(open);
 
-    await liveEvening(user, start, {}, zone);
+    const learner = await signedIn(user, start, { zone });
+    await liveEvening(learner, start);
     const later = start + 3_600_000;
     expect(await openAt(later)).toEqual([]);
     const interview = putOffUntil ?? settings.interview;
     if (putOffUntil) await storeSettings(user, { ...settings, zone, interview, minutes: 25 }, later);
     const { leftOut } = await wholePlan(user, await findSettings(user), await tonightAt(later));
     let time = start + dayMs;
-    for (; dayAt(time, zone).date < interview; time += dayMs) await liveEvening(user, time, {}, zone);
+    for (; dayAt(time, zone).date < interview; time += dayMs) await liveEvening(learner, time);
 
     const evenings = await listEvenings(user);
     const dealt = keysReadIn(evenings.flatMap(({ steps }) => steps));

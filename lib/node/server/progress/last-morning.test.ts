@@ -17,13 +17,14 @@ import { appendEvent, bringMissedCards } from '../cards/reviews.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { storeLessonRead } from '../lessons/reading.ts';
 import { beginEvening } from '../plan/evenings.ts';
+import type { Habits } from '../plan/learner/learner.fixture.ts';
+import { liveEvening, signedIn } from '../plan/learner/life.fixture.ts';
 import { storeSettings } from '../plan/plan.ts';
 import { loadTonight, wholePlan } from '../plan/tonight.ts';
 import { storeInterview } from '../practice/answers.fixture.ts';
 import { loadMarks } from './chapters.ts';
 import { interviews, learnerAfter, timeOn } from './history.fixture.ts';
 import { loadLastMorning } from './last-morning.ts';
-import { type Habits, liveEvening } from './lived-evening.fixture.ts';
 import { loadOverview } from './overview.ts';
 
 let site: Site;
@@ -190,11 +191,12 @@ test('a core and a summary count under their own names, and a core that was skip
   });
 });
 
-describe('a learner who follows the plan', () => {
+describe('a learner who follows the plan', { tags: 'slow' }, () => {
   async function learnerOf(evenings: number, minutes: number, missed: readonly number[] = [], habits: Habits = {}) {
     const user = await site.newUser();
     await planUntil(user, evenings, minutes);
-    for (let day = 0; day < evenings; day += 1) if (!missed.includes(day)) await liveEvening(user, timeOn(day), habits);
+    const learner = await signedIn(user, timeOn(0), { isFlawless: true, types: true, ...habits });
+    for (let day = 0; day < evenings; day += 1) if (!missed.includes(day)) await liveEvening(learner, timeOn(day));
     return screensOn(user, evenings);
   }
 
@@ -223,9 +225,8 @@ describe('a learner who follows the plan', () => {
     // The plan has brought the other flaws back as questions, and the learner has closed those mistakes.
     const open = answers.filter(({ question }) => mistakes.some(({ practice }) => practice === question.id));
     expect(open.length).toBeLessThan(answers.filter(({ last }) => last.hasFlaw).length);
-    expect(sources.filter((source) => source.startsWith('From your answer')).toSorted()).toEqual(
-      open.map(({ question }) => `From your answer: ${question.title}`).toSorted(),
-    );
+    const titles = sources.flatMap((source) => source.match(/^From your (?:answer|mock interview): (.*)/)?.[1] ?? []);
+    expect(titles.toSorted()).toEqual(open.map(({ question }) => question.title).toSorted());
   });
 });
 

@@ -57,10 +57,12 @@ function quizMark(work: ChapterWork): Mark {
   const { answered, right } = quiz;
   const total = Math.max(answered, minQuizzed);
   const rest = total > answered ? `, ${total - answered} more to answer` : '';
+  // No time is left for further questions once the interview is near.
+  const showsRest = showsTotals(work) && work.deadline !== 'imminent';
   return {
     kind: 'quiz',
     fill: right === 0 ? 0 : right === total ? 1 : partly(right / total),
-    words: answered > 0 ? `${right} of ${answered} right${showsTotals(work) ? rest : ''}` : 'not yet',
+    words: answered > 0 ? `${right} of ${answered} right${showsRest ? rest : ''}` : 'not yet',
     // A new round would never ask a retired question or a history again.
     href:
       wrong.length > 0 && !rest ? retryAddress({ ...usualRound, seed: answered, of: [id] }, wrong) : quizAddress(id),

@@ -7,6 +7,8 @@ export type Trace = FSRSState & {
   readonly at: number;
   /** Missed outside the review, and not asked since. It is then known no better than a new card. */
   readonly isShaken?: boolean;
+  /** It was asked as a card at least once. */
+  readonly wasAsked: boolean;
 };
 
 /** The share of new cards that learners know at first sight. */
@@ -16,12 +18,14 @@ const model = fsrs();
 const daysSince = ({ at }: Trace, now: number): number => Math.max(0, now - at) / dayMs;
 
 export function answered(trace: Trace | undefined, grade: number, now: number): Trace {
-  return { ...model.next_state(trace ?? null, trace ? Math.round(daysSince(trace, now)) : 0, grade), at: now };
+  const state = model.next_state(trace ?? null, trace ? Math.round(daysSince(trace, now)) : 0, grade);
+  return { ...state, at: now, wasAsked: true };
 }
 
 export const shaken = (trace: Trace | undefined, now: number): Trace => ({
   ...answered(trace, Rating.Again, now),
   isShaken: true,
+  wasAsked: trace?.wasAsked ?? false,
 });
 
 export const chanceOf = (trace: Trace, now: number): number =>
