@@ -42,7 +42,7 @@ export const chapterNow = (slug: string): string => removedChapters.get(slug) ??
 
 /**
  * Sections that joined a core after its release. A learner who has read the rest has read that core, and gets these in
- * spare time. Another core section must follow each, or a newcomer who stops before it would count as such a learner.
+ * spare time.
  */
 export const promotedToCores: readonly string[] = [
   'redlock-debate#pauses-and-restarts',

@@ -1,12 +1,12 @@
 // When a question is answered again. A chapter's question needs a second answer, unseen. After that, any question
 // returns after some days, sooner if the answer was weak.
 import { daysBetween } from '#lib/day.ts';
-import type { LastAnswer, PracticeQuestion, Progress, Step, Strength, Weakness } from './types.ts';
+import type { LastAnswer, PracticeQuestion, Step, Strength, Weakness } from './types.ts';
 
 /** The answer, a follow-up with its pick for each point, “Why not …?” and the verdict. */
 const minutesToAnswer = 7;
 /** The answer, follow-ups only on the deciding point and on what was missed, and the verdict. */
-const minutesToRehearse = 4;
+export const minutesToRehearse = 4;
 
 /** Below this share nearly every point was missed, and a return asks all of those. */
 const minShareOfShortReturn = 1 / 3;
@@ -44,13 +44,6 @@ export function answeredBefore(questions: readonly PracticeQuestion[], date: str
   return questions
     .filter((question): question is Answered => question.said !== null && question.said.on < date)
     .sort((one, two) => urgency(two) - urgency(one) || lateness(two) - lateness(one));
-}
-
-/** The chapters' questions that still need their second answer, and were last answered before this date. */
-export function secondAnswers({ chapters, questions }: Progress, date: string): readonly Step[] {
-  return answeredBefore(questions, date)
-    .filter(({ id, said }) => !said.isRepeated && chapters.some(({ question }) => question === id))
-    .map(rehearsalOf);
 }
 
 export const firstAnswerOf = ({ id }: PracticeQuestion): Step => ({

@@ -38,6 +38,8 @@ export type AtDepth = { readonly id: string; readonly depth: Depth };
 
 export type PlanPassage = Omit<Passage, 'depth'> & {
   readonly isCore: boolean;
+  /** Its core can count as read without it, since earlier releases did not have it there. */
+  readonly isCredited?: boolean;
   /** The ids of the cards that are graded in it. */
   readonly cards: readonly string[];
 };
@@ -47,10 +49,10 @@ export type UnreadText = { readonly lesson: string; readonly passages: readonly 
 
 export type OpenChapter = UnreadText & {
   readonly question: string | null;
-  /** Lower for a chapter that interviewers ask about more often. */
-  readonly rank: number;
   /** No plan drops its core. */
   readonly isEssential: boolean;
+  /** Its core teaches essential cards, and comes before the wizard. */
+  readonly isMuchAsked: boolean;
   /** A plan reserves the minutes for a second answer to its question. */
   readonly isReserved: boolean;
 };
@@ -121,7 +123,7 @@ export type Progress = {
   readonly today: Day;
   /** The first day of the plan. */
   readonly startedOn: string;
-  /** Every chapter in order, also those that are read. */
+  /** Every chapter, the most asked first, also those that are read. */
   readonly chapters: readonly OpenChapter[];
   readonly extras: readonly Extra[];
   /** For an interview today or tomorrow, in order. */
@@ -136,6 +138,12 @@ export type Progress = {
   readonly passedOver: readonly AtDepth[];
   /** The quick recall cards that are not begun. Every plan asks them, even if it has no time for their chapter. */
   readonly quickRecall: readonly string[];
+  /** The cards that come first in the last days. The quick recall cards lead the list. */
+  readonly essentialCards: readonly string[];
+  /** What the plan promised when an evening was last begun. */
+  readonly promise: PlanPromise | null;
+  /** The date of the last evening before today that the learner began. */
+  readonly lastEvening: string | null;
   /** Whether the cheat sheet was among today's steps already. */
   readonly hadSheet: boolean;
   /** Whether the learner has filled a template, or has skipped that step for good. */
@@ -198,6 +206,12 @@ export function cardsReadIn({ chapters, extras }: Progress, steps: readonly Step
 /** In a coming evening, the reviews have their expected minutes but no cards yet. */
 export type Evening = { readonly date: string; readonly steps: readonly Step[] };
 
+/** The evenings that have steps of the course, and the settings that these steps were planned for. */
+export type PlanPromise = Omit<PlanSettings, 'level'> & {
+  readonly kept: readonly string[];
+  readonly evenings: readonly Evening[];
+};
+
 /** What has no time before the interview. */
 export type Cuts = {
   /** The chapters whose core is not read. */
@@ -224,6 +238,8 @@ export type Plan = {
   /** One for each evening after tonight and before the interview; empty without a date. */
   readonly later: readonly Evening[];
   readonly leftOut: Cuts;
+  /** Only for evenings that lead to a date. */
+  readonly promise?: PlanPromise;
   /** Tonight is the fixed sitting for an interview today or tomorrow. */
   readonly isSitting?: boolean;
 };

@@ -1,7 +1,7 @@
 // What a learner's reading counts for, now that some of its text stands in other lessons.
-import { chapterNow, mainLessons, removedChapters } from '#content/path.ts';
+import { chapterNow, mainLessons, promotedToCores, removedChapters } from '#content/path.ts';
 import { closingQuiz, intro, passageKey } from '#lib/plan/types.ts';
-import { lessonBySlug, passageOf } from './lessons.ts';
+import { lessonBySlug, passageOf, perCourse } from './lessons.ts';
 import { allMoves, type LessonPlace, placeNow } from './moved.ts';
 import { neededForCore, passageAt } from './path.ts';
 import { allIdeas } from './practice/ideas.ts';
@@ -68,6 +68,16 @@ export const formerAnchors = (slug: string): readonly string[] =>
 /** The keys of today's passages for these anchors of a lesson. */
 const keysNow = (slug: string, anchors: readonly string[]): readonly string[] =>
   anchors.flatMap((anchor) => passageNow(slug, anchor) ?? []).map((place) => passageKey(place.slug, place.anchor));
+
+/** The keys of the sections without which a core can count as read, for the sake of an earlier release's readers. */
+export const creditedKeys = perCourse(
+  (): ReadonlySet<string> =>
+    new Set([
+      ...addedToCores,
+      ...promotedToCores,
+      ...mainLessons.flatMap((slug) => keysNow(slug, formerAnchors(slug)).filter((key) => !key.startsWith(`${slug}#`))),
+    ]),
+);
 
 type Reading = { readonly slug: string; readonly anchors: readonly string[] };
 

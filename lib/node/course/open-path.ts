@@ -1,6 +1,6 @@
 // What is left of the path for a learner who has read, learnt and answered some of it.
 
-import { quickRecallCards } from '#content/essential-cards.ts';
+import { essentialCards, quickRecallCards } from '#content/essential-cards.ts';
 import {
   type Extra,
   intro,
@@ -11,6 +11,7 @@ import {
   type UnreadText,
 } from '#lib/plan/types.ts';
 import { cardById } from './cards.ts';
+import { creditedKeys } from './former-reading.ts';
 import { neededForCore, pathChapters, pathExtras, pathQuestions } from './path.ts';
 
 export type Studied = {
@@ -25,7 +26,7 @@ export type Studied = {
   readonly exercised: ReadonlySet<string>;
 };
 
-type OpenPath = Pick<Progress, 'chapters' | 'extras' | 'questions' | 'passedOver' | 'quickRecall'>;
+type OpenPath = Pick<Progress, 'chapters' | 'extras' | 'questions' | 'passedOver' | 'quickRecall' | 'essentialCards'>;
 
 export function openPath({ taught, begun, said, played, exercised }: Studied): OpenPath {
   const isUntaught = (key: string): boolean => !taught.has(key);
@@ -33,7 +34,11 @@ export function openPath({ taught, begun, said, played, exercised }: Studied): O
     passages.filter(({ anchor }) => isUntaught(passageKey(lesson, anchor)));
   function unreadOfChapter(chapter: UnreadText): readonly PlanPassage[] {
     const isCoreOpen = neededForCore(chapter.lesson).some(isUntaught);
-    return unread(chapter).map((passage) => ({ ...passage, isCore: passage.isCore && isCoreOpen }));
+    return unread(chapter).map((passage) => ({
+      ...passage,
+      isCore: passage.isCore && isCoreOpen,
+      ...(creditedKeys().has(passageKey(chapter.lesson, passage.anchor)) && { isCredited: true }),
+    }));
   }
   function isOpen(extra: Extra): boolean {
     if (extra.kind === 'lesson') return unread(extra).some(({ anchor }) => anchor !== intro);
@@ -57,6 +62,7 @@ export function openPath({ taught, begun, said, played, exercised }: Studied): O
       said: said.get(question.id) ?? null,
     })),
     quickRecall: quickRecallCards.filter((id) => !begun.has(id)),
+    essentialCards,
     passedOver: [...new Set(seen)].filter((id) => !begun.has(id)).map((id) => ({ id, depth: cardById(id)!.depth })),
   };
 }

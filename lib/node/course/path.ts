@@ -1,5 +1,6 @@
 // The path of content/path.ts with the course's minutes and levels, and the lessons for a reader without a plan.
 
+import { essentialCards } from '#content/essential-cards.ts';
 import {
   chapters,
   essentialChapters,
@@ -103,11 +104,11 @@ function readingOf(slug: string, isMeant: (passage: LessonPassage) => boolean): 
 
 /** Every chapter, for a learner who has read nothing. */
 export const pathChapters = perCourse((): readonly OpenChapter[] =>
-  chapters.map(({ lesson, question }, rank) => ({
+  chapters.map(({ lesson, question }) => ({
     ...readingOf(lesson, isDealt),
     question,
-    rank,
     isEssential: essentialChapters.includes(lesson),
+    isMuchAsked: found(lessonBySlug(lesson), lesson).cards.some(({ id }) => essentialCards.includes(id)),
     isReserved: question !== null && reservedQuestions.includes(question),
   })),
 );

@@ -2,7 +2,7 @@
 import { type Depth, depths } from '#lib/cards/card.ts';
 import { defaultDepth } from '#lib/cards/depth.ts';
 import { dateAt, isDate, isZone } from '#lib/day.ts';
-import { type InterviewOutcome, outcomes, type PlanSettings } from '#lib/plan/types.ts';
+import { type InterviewOutcome, outcomes, type PlanPromise, type PlanSettings } from '#lib/plan/types.ts';
 import { connect, type Owner, type Transaction } from './database.ts';
 
 export type StoredSettings = PlanSettings & {
@@ -17,7 +17,7 @@ export type StoredSettings = PlanSettings & {
 /** Null if the learner has not chosen any. */
 export async function findSettings(owner: Owner): Promise<StoredSettings | null> {
   const { prisma, userId } = await connect(owner);
-  const row = await prisma.plan.findFirst({ where: { userId } });
+  const row = await prisma.plan.findFirst({ where: { userId }, omit: { promised: true } });
   if (!row) return null;
   const zone = isZone(row.zone) ? row.zone : 'UTC';
   // A plan of an older release has no first day.
@@ -52,4 +52,15 @@ export async function saveSettings(
   const changedAt = new Date(now);
   const row = { ...columns, kept: JSON.stringify(kept), stoppedAt: isStopped ? changedAt : null, changedAt };
   await prisma.plan.upsert({ where: { userId }, create: { userId, ...row }, update: row });
+}
+
+/** Null before the first evening of a plan with a date. */
+export async function findPromise(owner: Owner): Promise<PlanPromise | null> {
+  const { prisma, userId } = await connect(owner);
+  const row = await prisma.plan.findFirst({ where: { userId }, select: { promised: true } });
+  return JSON.parse(row?.promised ?? 'null') as PlanPromise | null;
+}
+
+export async function savePromise({ prisma, userId }: Transaction, promise: PlanPromise): Promise<void> {
+  await prisma.plan.updateMany({ where: { userId }, data: { promised: JSON.stringify(promise) } });
 }

@@ -2,12 +2,17 @@
 // steps, the other cores, their answers, and then the rest.
 
 import { afterSteps } from '../adjusted.ts';
-import { minutesOf } from '../minutes.ts';
 import { topicsOf } from '../posts.ts';
 import { firstAnswerOf, isFirstAnswer } from '../question-choice.ts';
 import { closingQuiz, lacksCore, type OpenChapter, type Progress, passageKey } from '../types.ts';
-import { type ChapterSchedule, type EveningCapacity, type Portion, scheduleChapters } from './chapters.ts';
-import { missedAnswers } from './extras.ts';
+import {
+  type ChapterSchedule,
+  type EveningCapacity,
+  isSideTopic,
+  type Portion,
+  type Schedule,
+  scheduleChapters,
+} from './chapters.ts';
 import { begunUnanswered, packChapters } from './packed-chapters.ts';
 import { type FullSchedule, type ReservedStep, withReserved } from './reserved.ts';
 
@@ -24,10 +29,11 @@ type Task = {
   readonly reserved: readonly ReservedStep[];
 };
 
-/** Three cores in a row are hard to take in, so an evening has them only if a core would be lost otherwise. */
+/** Three cores in a row are hard to take in, so an evening has them only to save a core or a reserved question. */
 const maxUnanswered = 2;
 
-function portionsOf(chosen: Sizes, { chapters, questions }: Progress): readonly Portion[] {
+function portionsOf(chosen: Sizes, progress: Progress): readonly Portion[] {
+  const { chapters, questions } = progress;
   const taught = new Map<string, Portion['passages']>();
   function isTaught(key: string): boolean {
     const [lesson = '', anchor] = key.split('#');
@@ -60,6 +66,11 @@ const isUnanswered = ({ question }: OpenChapter, { questions }: Progress): boole
 const isAtBreak = (chapter: OpenChapter, progress: Progress): boolean =>
   isUnanswered(chapter, progress) && chapter.passages[0]?.anchor === closingQuiz;
 
+/** A side topic whose chapter was read without its answer waits for minutes that nothing else needs. */
+const isOwed = (chapter: OpenChapter, progress: Progress): boolean =>
+  isUnanswered(chapter, progress) &&
+  (lacksCore(chapter) || isAtBreak(chapter, progress) || !isSideTopic(chapter, progress));
+
 const answersIn = ({ evenings }: ChapterSchedule): number => evenings.flat().filter(isFirstAnswer).length;
 const answersTonight = ({ evenings }: ChapterSchedule): boolean => evenings[0]?.some(isFirstAnswer) ?? false;
 
@@ -71,7 +82,7 @@ export function chooseChapters(
   progress: Progress,
   rooms: EveningCapacity,
   reserved: readonly ReservedStep[],
-): ChapterSchedule['evenings'] {
+): Schedule {
   const task = { progress, rooms, reserved };
   const unbroken = chooseOrder(task, 'unbroken');
   if (!rooms.hasEnd) return unbroken.evenings;
@@ -83,21 +94,12 @@ export function chooseChapters(
 }
 
 /** Counts each kind of thing that a schedule gives up, the worst kind first. */
-function lossesOf({ evenings, placed }: FullSchedule, { progress, rooms, reserved }: Task): readonly number[] {
-  const dealt = afterSteps({ ...progress, cards: [] }, evenings.flat());
-  const spare = rooms.evenings.map(({ minutes, forCards }, at) => minutes - forCards - minutesOf(evenings[at]!));
-  // Spare minutes will go to the questions of chapters that were read earlier.
-  const caughtUp = missedAnswers({ ...dealt, chapters: progress.chapters.filter((one) => !lacksCore(one)) }).filter(
-    ({ minutes }) => {
-      const at = spare.findIndex((free) => free >= minutes);
-      if (at >= 0) spare[at]! -= minutes;
-      return at >= 0;
-    },
-  );
-  const after = afterSteps(dealt, caughtUp);
+function lossesOf({ evenings, placed }: FullSchedule, { progress, reserved }: Task): readonly number[] {
+  const after = afterSteps({ ...progress, cards: [] }, evenings.flat());
   const unread = after.chapters.filter(lacksCore);
-  const unasked = after.chapters.filter((chapter) => isUnanswered(chapter, after));
-  // A packed plan must not give up the whole chapters that it has promised. A first evening has promised nothing.
+  // An answer on a side topic may still give way to the cards, so it is no reason to pack a plan.
+  const unasked = after.chapters.filter((one) => isUnanswered(one, after) && !isSideTopic(one, progress));
+  // A plan that is under way is packed to keep its chapters whole. A new one is not.
   const shortened = after.chapters.filter(
     ({ passages }, at) => progress.hasRead && passages.length > 0 && lacksCore(progress.chapters[at]!),
   );
@@ -112,14 +114,14 @@ function lossesOf({ evenings, placed }: FullSchedule, { progress, rooms, reserve
     ),
     unasked.filter(({ isEssential }) => isEssential),
     dropped.filter(({ step }) => step.kind === 'answer'),
-    dropped,
+    dropped.filter(({ step }) => step.kind !== 'wizard'),
+    unread.filter(({ isMuchAsked }) => isMuchAsked),
     unread.length + unasked.length > 0 ? waiting : [],
     unread,
     unasked,
     // Of two schedules that ask as many questions, the better one has those that are asked most.
-    ...after.chapters
-      .toSorted((one, two) => one.rank - two.rank)
-      .map((one) => unasked.filter((other) => other === one)),
+    ...after.chapters.map((one) => unasked.filter((other) => other === one)),
+    dropped,
     evenings.filter((steps) => begunUnanswered(steps) > maxUnanswered),
     shortened.filter(({ isEssential }) => isEssential),
     shortened,
@@ -128,10 +130,15 @@ function lossesOf({ evenings, placed }: FullSchedule, { progress, rooms, reserve
 
 function chooseOrder(task: Task, manner: Manner): FullSchedule {
   const { progress, rooms } = task;
-  for (const way of [{ ...rooms, maxUnanswered }, rooms]) {
-    const inCourseOrder = chooseInOrder(progress.chapters, { ...task, rooms: way }, manner);
-    if (inCourseOrder.hasAllCores) return inCourseOrder;
-  }
+  const asksMain = ({ evenings }: ChapterSchedule): boolean =>
+    afterSteps({ ...progress, cards: [] }, evenings.flat()).questions.every(
+      ({ id, said }) => said || !progress.chapters.some(({ question, isReserved }) => isReserved && question === id),
+    );
+  const gentle = chooseInOrder(progress.chapters, { ...task, rooms: { ...rooms, maxUnanswered } }, manner);
+  if (gentle.hasAllCores && (!rooms.hasEnd || asksMain(gentle))) return gentle;
+  const dense = chooseInOrder(progress.chapters, task, manner);
+  if (dense.hasAllCores && (!gentle.hasAllCores || asksMain(dense))) return dense;
+  if (gentle.hasAllCores) return gentle;
   // A plan without room may lose an evening, so it begins with what matters most.
   const urgency = (chapter: OpenChapter): number =>
     2 * Number(lacksCore(chapter) || isAtBreak(chapter, progress)) + Number(chapter.isEssential);
@@ -147,9 +154,8 @@ function chooseInOrder(
   const { chapters, questions, kept } = progress;
   const isPacked = manner === 'packed';
   const deal = isPacked ? packChapters : scheduleChapters;
-  const byRank = chapters.toSorted((one, two) => one.rank - two.rank);
-  const unread = byRank.filter(lacksCore);
-  const atBreak = isPacked ? [] : byRank.filter((chapter) => isAtBreak(chapter, progress));
+  const unread = chapters.filter(lacksCore);
+  const atBreak = isPacked ? [] : chapters.filter((chapter) => isAtBreak(chapter, progress));
   const attempt = (chosen: Sizes, hasEnd = rooms.hasEnd): FullSchedule =>
     withReserved(deal(portionsOf(chosen, { ...progress, chapters: inOrder }), { ...rooms, hasEnd }), reserved, rooms);
   if (!isPacked) {
@@ -179,7 +185,7 @@ function chooseInOrder(
     return true;
   }
 
-  const unanswered = byRank.filter((chapter) => isUnanswered(chapter, progress) && (isPacked || lacksCore(chapter)));
+  const unanswered = chapters.filter((chapter) => isOwed(chapter, progress) && (isPacked || lacksCore(chapter)));
   const first = hasAnswered ? [] : (isPacked ? unanswered : [...atBreak, ...chapters.filter(lacksCore)]).slice(0, 1);
   for (const chapter of first) grow(chapter, sizes.answer, true);
   // An evening too short for a core and its answer stops at the break, and the next one has the first answer.
@@ -192,14 +198,20 @@ function chooseInOrder(
   for (const chapter of unanswered)
     if (guarded.some(({ step }) => step.kind === 'answer' && step.question === chapter.question))
       grow(chapter, sizes.answer);
-  guarded = reserved;
+  /** The wizard gives way to what interviewers ask most. */
+  function growBeside(chapter: OpenChapter, size: number, isMuchAsked: boolean): boolean {
+    guarded = reserved.filter(({ step }) => !isMuchAsked || step.kind !== 'wizard');
+    return grow(chapter, size);
+  }
   // A core that does not fit ends the list, so that a shorter one that is asked less does not take its place.
-  for (const chapter of unread) if (!grow(chapter, sizes.core)) break;
+  for (const chapter of unread) if (!growBeside(chapter, sizes.core, chapter.isMuchAsked)) break;
   const hasAllCores = best.left.length === 0 && unread.every((one) => chosen.has(one));
   // The course's order is given up if it loses a core, so the rest of its choice is not needed.
   const isCourseOrder = inOrder === chapters;
   if (isCourseOrder && !hasAllCores) return { ...best, hasAllCores };
-  for (const chapter of unanswered) if (chosen.has(chapter) || !lacksCore(chapter)) grow(chapter, sizes.answer);
+  for (const chapter of unanswered)
+    if (chosen.has(chapter) || !lacksCore(chapter)) growBeside(chapter, sizes.answer, chapter.isReserved);
+  guarded = reserved;
   for (const chapter of [...atBreak, ...unread.filter((one) => chosen.has(one))]) {
     const mayLackAnswer = isCourseOrder && sizeOf(chapter) < sizes.answer;
     const isWhole = grow(chapter, sizes.whole) || (mayLackAnswer && grow(chapter, sizes.text));

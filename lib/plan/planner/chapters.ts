@@ -1,12 +1,16 @@
 // Deals chapters to evenings, in order. A chapter comes with its answer, and is cut only if no evening could hold it.
 import { minutesOf, wholeMinutes } from '../minutes.ts';
-import { closingQuiz, type Step, type UnreadText } from '../types.ts';
+import { closingQuiz, type OpenChapter, type Progress, type Step, type UnreadText } from '../types.ts';
 
 /** What a plan takes of a chapter. */
 export type Portion = UnreadText & {
   readonly answer: Step | undefined;
   readonly isEssential: boolean;
 };
+
+/** No minutes are reserved for its question, and the learner has not asked to keep it. */
+export const isSideTopic = ({ question, isReserved }: OpenChapter, { kept }: Progress): boolean =>
+  question !== null && !isReserved && !kept.includes(question);
 
 export type EveningRoom = { readonly minutes: number; readonly forCards: number; readonly forMistakes: number };
 
@@ -21,7 +25,9 @@ export type EveningCapacity = {
   readonly maxUnanswered?: number;
 };
 
-export type ChapterSchedule = { readonly evenings: readonly (readonly Step[])[]; readonly left: readonly Portion[] };
+/** The steps of each evening, without its cards. */
+export type Schedule = readonly (readonly Step[])[];
+export type ChapterSchedule = { readonly evenings: Schedule; readonly left: readonly Portion[] };
 
 /** Less than this of a lesson is not worth opening it. */
 export const minReading = 2;

@@ -15,8 +15,6 @@ export function cutsOf(progress: Progress, { tonight, later }: Omit<Plan, 'leftO
   const questions = taught.flatMap(({ question }) => progress.questions.filter(({ id }) => id === question));
   const timesAsked = (id: string): number =>
     steps.filter((step) => step.kind === 'answer' && step.question === id).length;
-  // A question returns on a later day, so more minutes cannot bring back one that the last evening asks first.
-  const mayReturn = questions.filter(({ said }) => later.length > 0 || (said && said.on < progress.today.date));
   const last = later.at(-1) ?? { date: progress.today.date, steps: tonight };
   const isMissing = {
     template: !hasTemplate,
@@ -27,7 +25,7 @@ export function cutsOf(progress: Progress, { tonight, later }: Omit<Plan, 'leftO
     lessons: chapters.filter(isLeftOut).map(({ lesson }) => lesson),
     shortened: taught.filter((chapter) => restOf(chapter).length > 0).map(({ lesson }) => lesson),
     questions: questions.filter(({ id, said }) => !said && timesAsked(id) === 0).map(({ id }) => id),
-    askedOnce: mayReturn
+    askedOnce: questions
       .filter(({ id, said }) => !said?.isRepeated && timesAsked(id) === (said ? 0 : 1))
       .map(({ id }) => id),
     practice: (['template', 'wizard', 'mock'] as const).filter((kind) => isMissing[kind]),
@@ -55,10 +53,14 @@ const maxGap = 10;
  * chapters fit. It makes many plans, so only the pages that offer the result call it.
  */
 export function minutesToSave(minutes: number, cuts: Cuts, planWith: (minutes: number) => Plan): MinutesOffer | null {
-  const atBest = planWith(maxMinutes).leftOut;
+  const { leftOut: atBest, later } = planWith(maxMinutes);
+  // A question returns on a later day, so more minutes cannot bring back one that the last evening asks first.
+  const tooLate = later.length > 0 ? [] : atBest.askedOnce;
+  const has = (aim: MinutesOffer['saves'], some: Cuts): boolean =>
+    isSaved[aim]({ ...some, askedOnce: some.askedOnce.filter((id) => !tooLate.includes(id)) });
   const aims = ['chapters', 'cores', 'returns', 'practice'] as const;
-  const saves = aims.find((aim) => !isSaved[aim](cuts) && isSaved[aim](atBest));
-  return saves ? { saves, minutes: fewestAbove(minutes, (more) => isSaved[saves](planWith(more).leftOut)) } : null;
+  const saves = aims.find((aim) => !has(aim, cuts) && has(aim, atBest));
+  return saves ? { saves, minutes: fewestAbove(minutes, (more) => has(saves, planWith(more).leftOut)) } : null;
 }
 
 function fewestAbove(minutes: number, saves: (minutes: number) => boolean): number {

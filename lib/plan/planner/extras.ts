@@ -54,15 +54,6 @@ export const restOf = (chapter: UnreadText): readonly Step[] =>
     (step) => step.minutes >= minReading || chapter.passages.some(({ anchor }) => anchor === closingQuiz),
   );
 
-/** The questions of chapters that were read without their answer. Those that the learner keeps come first. */
-export function missedAnswers(progress: Progress): readonly Step[] {
-  const isKept = (id: string): number => Number(progress.kept.includes(id));
-  return progress.chapters
-    .flatMap(({ question }) => question ?? [])
-    .sort((one, two) => isKept(two) - isKept(one))
-    .flatMap((id) => answerSteps(progress, id));
-}
-
 /**
  * The steps that the learner is ready for and that fit, the most useful first. The `opened` lessons have their own
  * steps.

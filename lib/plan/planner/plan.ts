@@ -4,7 +4,6 @@ import type { Depth } from '#lib/cards/card.ts';
 import { isBeyond } from '#lib/cards/depth.ts';
 import { isNew } from '#lib/cards/schedule/queue.ts';
 import { maxEveningsForFaded } from '#lib/cards/schedule/review.ts';
-import { retrievability } from '#lib/cards/schedule/schedule.ts';
 import { addDays, daysBetween } from '#lib/day.ts';
 import { afterSteps } from '../adjusted.ts';
 import { interviewMorning, isImminent, reviewEvenings } from '../dates.ts';
@@ -22,19 +21,19 @@ import {
   type Progress,
   type Step,
 } from '../types.ts';
-import { cardsWithin, dueCards, fadedCards, mostUsefulFirst, secondsOfAll } from './card-choice.ts';
+import { cardsWithin, dueCards, fadedCards, mayFade, mostUsefulFirst, secondsOfAll } from './card-choice.ts';
 import { readingSteps } from './chapters.ts';
+import type { Outlook } from './course-steps.ts';
 import { cutsOf } from './cuts.ts';
-import { type Filled, forecast, type Outlook } from './forecast.ts';
+import { essentialsToAsk, warmUpCards } from './essential-cards.ts';
+import { type Filled, forecast } from './forecast.ts';
+import { promiseOf } from './promise.ts';
 import { loadOf } from './review-load.ts';
 import { mainIdeasOf, sittingOf } from './sitting.ts';
-import { distinct, isClosedQuestion, mistakesOf, spareCards, waitingCards } from './waiting-cards.ts';
+import { distinct, isClosedQuestion, mistakesOf, spareCards, waitingCards, withoutResting } from './waiting-cards.ts';
 
-const cardsOnTheDay = 10;
 /** The plan looks at most a year ahead. */
 const maxEvenings = 366;
-/** A card that the learner will know this surely on the day needs no other look. */
-const knownEnough = 0.97;
 
 /** The plan leaves out new cards above the learner's level, but keeps those they have begun. */
 function atLevel(progress: Progress, level: Depth): Progress {
@@ -62,7 +61,8 @@ export function planFor(
   wanted: PlanSettings,
   { minutes: minutesTonight = wanted.minutes, isExtra = false }: PlanOptions = {},
 ): Plan {
-  const progress = atLevel(all, wanted.level);
+  // A learner who asks for more works ahead of the promise.
+  const progress = withoutResting(atLevel(isExtra ? { ...all, promise: null } : all, wanted.level));
   const { today, now, startedOn, chapters } = progress;
   const morning = interviewMorning(wanted.interview, today, now);
   const interview = morning === null ? null : wanted.interview;
@@ -111,11 +111,11 @@ function planWithin(progress: Progress, frame: Frame): Plan {
   const { settings, minutesTonight, evenings, teaching, morning } = frame;
   const { now, today, cards } = progress;
   const mistakes = mistakesOf(progress);
-  const waiting = waitingCards(progress, settings.minutes, teaching > 0);
-  const faded = fadedCards(cards, today, morning).filter(
-    (card) => !waiting.includes(card) && retrievability(card.memory!, morning) < knownEnough,
-  );
-  const [{ steps }, ...coming] = forecast(progress, {
+  const essentials = settings.interview === null ? [] : essentialsToAsk(progress, evenings, morning);
+  const first = [...mistakes, ...essentials];
+  const waiting = distinct([...first, ...waitingCards(progress, settings.minutes, teaching > 0)]);
+  const faded = fadedCards(cards, today, morning).filter((card) => !waiting.includes(card) && mayFade(card, morning));
+  const filled = forecast(progress, {
     ...frame,
     load: loadOf(
       cards.filter((card) => !isClosedQuestion(card)),
@@ -124,13 +124,14 @@ function planWithin(progress: Progress, frame: Frame): Plan {
     ).with(0, secondsOfAll(waiting)),
     mistakeSeconds: secondsOfAll(mistakes),
     fadedSeconds: secondsOfAll(faded),
-  }) as [Filled, ...Filled[]];
+  });
+  const [{ steps }, ...coming] = filled as [Filled, ...Filled[]];
   const isAllRead = !progress.chapters.some(lacksCore) && steps.every(({ kind }) => kind !== 'lesson');
   const free = minutesTonight - minutesOf(steps);
   const isLastWeek = settings.interview !== null && evenings <= maxEveningsForFaded;
-  const due = waiting.filter((card) => !card.isMistake && !isNew(card));
+  const due = waiting.filter((card) => !first.includes(card) && !isNew(card));
   // If some due cards must wait anyway, they compete with the fading ones.
-  const settled = fitsRounded(secondsOfAll([...mistakes, ...due]), free) ? waiting : mistakes;
+  const settled = fitsRounded(secondsOfAll([...first, ...due]), free) ? waiting : first;
   const useful = distinct([
     ...(isLastWeek ? [...settled, ...mostUsefulFirst([...due, ...faded], now, morning)] : []),
     ...waiting,
@@ -138,7 +139,7 @@ function planWithin(progress: Progress, frame: Frame): Plan {
     ...(teaching > 0 && isAllRead ? spareCards(progress, waiting) : []),
   ]);
   const plan = {
-    tonight: [...cardsFor(useful, free, [mistakes, waiting]), ...steps],
+    tonight: [...cardsFor(useful, free, [mistakes, first, waiting]), ...steps],
     later: coming.map(
       ({ reviewMinutes: minutes, steps }, at): Evening => ({
         date: addDays(today.date, at + 1),
@@ -146,7 +147,9 @@ function planWithin(progress: Progress, frame: Frame): Plan {
       }),
     ),
   };
-  return { ...plan, leftOut: settings.interview === null ? noCuts : cutsOf(progress, plan) };
+  if (settings.interview === null) return { ...plan, leftOut: noCuts };
+  const promised = filled.map((evening) => evening.promised);
+  return { ...plan, leftOut: cutsOf(progress, plan), promise: promiseOf(promised, progress, settings) };
 }
 
 /** The sheet has an answer to each question that the learner has tried, or whose chapter they have read. */
@@ -171,16 +174,12 @@ function cardsFor(
   return cardStep(cardsWithin(cards, Math.max(60 * minutes, ...finished)), minutes);
 }
 
-/** On the day of the interview: the mistakes, a few unseen or faded cards, unread essential cores, and the sheet. */
+/** On the day of the interview: the mistakes, a few essential cards, unread essential cores, and the sheet. */
 function morningOf(progress: Progress, minutes: number): readonly Step[] {
-  const { cards, chapters, now, today } = progress;
+  const { chapters } = progress;
   const others = chapters.filter(({ isEssential }) => !isEssential);
   const mistakes = cardsWithin(mistakesOf(progress), 60 * minutes);
-  const needed = distinct([...mistakes, ...quickRecallIn(progress, others)]);
-  const asked = distinct([...needed, ...fadedCards(cards, today, now)]).slice(
-    0,
-    Math.max(cardsOnTheDay, needed.length),
-  );
+  const asked = [...mistakes, ...warmUpCards(progress, quickRecallIn(progress, others))];
   const cores = chapters
     .filter(({ isEssential }) => isEssential)
     .flatMap((chapter) => readingSteps(mainIdeasOf(progress, chapter)));

@@ -83,7 +83,7 @@ function dealtOn({ evenings, left }: ChapterSchedule): Map<string, number> {
 }
 
 /** Long returns take minutes from the cards, but never all of them. */
-const holds = ({ minutes, forCards }: EveningRoom, steps: readonly Step[]): boolean =>
+export const holds = ({ minutes, forCards }: Omit<EveningRoom, 'forMistakes'>, steps: readonly Step[]): boolean =>
   minutesBesideCards(steps) <= minutes - forCards && minutesOf(steps) <= minutes - Math.min(1, forCards);
 
 export type FullSchedule = ChapterSchedule & { readonly placed: readonly ReservedStep[] };
@@ -108,7 +108,7 @@ function placeInOrder(
   return { evenings, left: schedule.left, placed };
 }
 
-/** Returns choose their evenings first, unless all steps fit only if the returns take what the others leave. */
+/** Returns choose their evenings first, unless they all fit only in what the mock and the template leave. */
 export function withReserved(
   schedule: ChapterSchedule,
   reserved: readonly ReservedStep[],
@@ -116,7 +116,9 @@ export function withReserved(
 ): FullSchedule {
   const byImportance = placeInOrder(schedule, reserved, rooms);
   if (byImportance.placed.length === reserved.length) return byImportance;
-  const returnsLast = reserved.toSorted((one, two) => Number(isReturn(one.step)) - Number(isReturn(two.step)));
-  const other = placeInOrder(schedule, returnsLast, rooms);
-  return other.placed.length === reserved.length ? other : byImportance;
+  const turnOf = ({ step }: ReservedStep): number => (step.kind === 'wizard' ? 2 : Number(isReturn(step)));
+  const longFirst = reserved.toSorted((one, two) => turnOf(one) - turnOf(two));
+  const other = placeInOrder(schedule, longFirst, rooms);
+  const isEnough = reserved.every((one) => other.placed.includes(one) || one.step.kind === 'wizard');
+  return isEnough && other.placed.length >= byImportance.placed.length ? other : byImportance;
 }

@@ -9,7 +9,8 @@ import { minutesForFirstPage } from '../sheet-minutes.ts';
 import type { SittingPart } from '../sitting-part.ts';
 import { keysReadIn, type PlanCard, type Progress, type Step, type UnreadText } from '../types.ts';
 import { cardsWithin, fadedCards, mostUsefulFirst, secondsOfAll } from './card-choice.ts';
-import { mistakesOf } from './waiting-cards.ts';
+import { essentialsToAsk } from './essential-cards.ts';
+import { distinct, mistakesOf } from './waiting-cards.ts';
 
 /** The time to ask again what a learner misses who gets one answer in four wrong. */
 const shareForMisses = 1 / 15;
@@ -99,11 +100,12 @@ function listedSteps(progress: Progress, minutes: number, rooms: Rooms): readonl
   return steps.filter(({ kind }, at) => kind !== 'break' || minutesAround(at) >= minMinutesAroundBreak);
 }
 
-/** The open mistakes of earlier days, and then the cards that gain most by `morning` from one more look. */
+/** The open mistakes of earlier days, the essential cards, and then those that gain most by `morning` from one more look. */
 function openingOf(progress: Progress, minutes: number, morning: number): readonly Step[] {
   const { cards, today, now } = progress;
   const begun = fadedCards(cards, today, morning).filter(({ isMistake }) => !isMistake);
-  const asked = cardsWithin([...earlierMistakes(progress), ...mostUsefulFirst(begun, now, morning)], 60 * minutes);
+  const first = [...earlierMistakes(progress), ...essentialsToAsk(progress, 1, morning)];
+  const asked = cardsWithin(distinct([...first, ...mostUsefulFirst(begun, now, morning)]), 60 * minutes);
   const taken = Math.min(minutes, wholeMinutes(secondsOfAll(asked) / 60));
   return asked.length > 0 && taken > 0 ? [{ kind: 'cards', cards: asked.map(({ id }) => id), minutes: taken }] : [];
 }

@@ -1,6 +1,8 @@
 // The cards that wait for tonight, in the order in which a sitting asks them: mistakes, due cards, new cards.
 import { isQuestionId } from '#lib/cards/card.ts';
 import { isNew, newCardsPerDay } from '#lib/cards/schedule/queue.ts';
+import { daysBetween } from '#lib/day.ts';
+import { dayMs } from '#lib/time.ts';
 import type { PlanCard, Progress } from '../types.ts';
 import { cardsWithin, dueCards } from './card-choice.ts';
 
@@ -12,6 +14,14 @@ export const mistakesOf = ({ cards }: Progress): readonly PlanCard[] => cards.fi
 /** A missed question that was right on a later day. It is as long as two cards, so it gets only time that is left. */
 export const isClosedQuestion = ({ id, isMistake, first }: PlanCard): boolean =>
   isQuestionId(id) && !isMistake && !first;
+
+/** Asking a closed question again on the next evening would prove little. Its due date stays as it is. */
+export function withoutResting(progress: Progress): Progress {
+  const { cards, today, lastEvening } = progress;
+  const since = today.start - dayMs * (lastEvening ? daysBetween(lastEvening, today.date) : 1);
+  const rests = (card: PlanCard): boolean => isClosedQuestion(card) && (card.memory?.lastReview ?? 0) >= since;
+  return { ...progress, cards: cards.filter((card) => !rests(card)) };
+}
 
 /** New cards are those that the learner kept or passed over, and on an evening that `teaches` some extra ones. */
 export function waitingCards(progress: Progress, minutes: number, teaches: boolean): readonly PlanCard[] {

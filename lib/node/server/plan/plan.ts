@@ -14,7 +14,7 @@ import { lessonsOfPath } from '#lib/node/course/path.ts';
 import { openSitting } from '#lib/node/course/sitting/open-sitting.ts';
 import { transact } from '#lib/node/store/database.ts';
 import type { StoredEvening, StoredStep } from '#lib/node/store/evenings.ts';
-import { findSettings, type StoredSettings, saveSettings } from '#lib/node/store/plans.ts';
+import { findPromise, findSettings, type StoredSettings, saveSettings } from '#lib/node/store/plans.ts';
 import { listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
 import { afterSteps, withoutSteps } from '#lib/plan/adjusted.ts';
 import { isImminent } from '#lib/plan/dates.ts';
@@ -104,13 +104,14 @@ export async function loadProgress(userId: string, now: number, today: LocalDay,
   const settings = await readSettings(userId);
   const { level = defaultDepth, kept = [], startedOn = today.date } = settings ?? {};
   const { entries, learner } = deck ?? (await loadCandidates(userId, today, settings));
-  const [evenings, scores, won, results, known, quizAnswers] = await Promise.all([
+  const [evenings, scores, won, results, known, quizAnswers, promise] = await Promise.all([
     readEvenings(userId),
     readScores(userId),
     readPuzzlesWon(userId),
     readExerciseResults(userId),
     knownIdeas(userId),
     listQuizAnswers(userId, sittingQuiz),
+    findPromise(userId),
   ]);
   const read = await passagesRead(userId, level, evenings);
   const mock = scores.findLast(({ isMock }) => isMock);
@@ -138,6 +139,8 @@ export async function loadProgress(userId: string, now: number, today: LocalDay,
     now,
     today,
     startedOn,
+    promise,
+    lastEvening: evenings.findLast(({ date }) => date < today.date)?.date ?? null,
     begunToday: entries.filter((entry) => isBegunToday(entry, today)).length,
     hasRead: read.size > 0,
     lastMock:

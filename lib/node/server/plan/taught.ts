@@ -64,8 +64,11 @@ export async function passagesRead(
   return creditFor(whole, parts, await knownIdeas(owner));
 }
 
+/** The ideas whose questions the learner has `passed`, and those that are still `known`: no card was failed since. */
+type Placement = Readonly<Record<'passed' | 'known', ReadonlySet<string>>>;
+
 /** Null for a learner who has not answered any question of the placement test. */
-export async function knownIdeas(owner: Owner): Promise<ReadonlySet<string> | null> {
+async function loadPlacement(owner: Owner): Promise<Placement | null> {
   const answers = await listQuizAnswers(
     owner,
     placement.map(({ quiz }) => quiz),
@@ -85,8 +88,12 @@ export async function knownIdeas(owner: Owner): Promise<ReadonlySet<string> | nu
     return log.some((event) => event.kind === 'grade' && event.grade === 1 && event.at > since && !isUndone(event.id));
   };
   const known = passed.filter(({ cards, at }) => !cards.some((card) => isFailed(card, at)));
-  return answers.some(mayBeFromPlacement) ? new Set(known.flatMap(({ ideas }) => ideas)) : null;
+  const ideasOf = (tests: typeof passed): ReadonlySet<string> => new Set(tests.flatMap(({ ideas }) => ideas));
+  return answers.some(mayBeFromPlacement) ? { passed: ideasOf(passed), known: ideasOf(known) } : null;
 }
+
+export const knownIdeas = async (owner: Owner): Promise<ReadonlySet<string> | null> =>
+  (await loadPlacement(owner))?.known ?? null;
 
 /** One right answer says too little about a whole core. */
 const minTestsOfCore = 2;
@@ -100,10 +107,10 @@ export function passagesKnown(known: ReadonlySet<string> | null): readonly strin
   });
 }
 
-/** What the placement test lets the learner skip counts as read. */
+/** What the placement test has let the learner skip counts as read, since the plan may have no room to bring it back. */
 export async function passagesTaught(userId: string, level: Depth): Promise<ReadonlySet<string>> {
   const read = await passagesRead(userId, level, await readEvenings(userId));
-  return new Set([...read, ...passagesKnown(await knownIdeas(userId))]);
+  return new Set([...read, ...passagesKnown((await loadPlacement(userId))?.passed ?? null)]);
 }
 
 /** For each question, the ids of the points that the plan has not taught yet. Without a plan, every point counts. */

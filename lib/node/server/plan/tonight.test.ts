@@ -169,7 +169,9 @@ describe('the settings', () => {
     await storeLessonRead(user, 'seat-14a', now);
     await storeSettings(user, { ...(await findSettings(user))!, interview: interview.date, minutes: 180 }, then);
     const begun = await startTonight(user, then, tomorrow);
-    expect(begun.steps.slice(0, 3).map(({ kind, id }) => id || kind)).toEqual(['booking', 'redis', 'redis-lock']);
+    // The chapter was read on its page, without its essential cards.
+    const opening = begun.steps.slice(0, 4).map(({ kind, id }) => id || kind);
+    expect(opening).toEqual(['cards', 'booking', 'redis', 'redis-lock']);
     expect(minutesLeft(begun)).toBeGreaterThan(150);
     const { evening: morning } = await loadTonight(user, interview.start + 1, interview);
     expect(morning.steps.map(({ kind, id }) => id || kind)).toEqual(['cards', 'redis', 'fencing', 'sheet']);

@@ -4,7 +4,8 @@ import 'server-only';
 import { essentialChapters } from '#content/path.ts';
 import { defaultDepth } from '#lib/cards/depth.ts';
 import { addDays, type Day, dayAt, type LocalDay } from '#lib/day.ts';
-import type { StoredSettings } from '#lib/node/store/plans.ts';
+import { transact } from '#lib/node/store/database.ts';
+import { type StoredSettings, savePromise } from '#lib/node/store/plans.ts';
 import { isImminent } from '#lib/plan/dates.ts';
 import { type EveningNow, isOpen, type StepNow } from '#lib/plan/evening-now.ts';
 import { minutesOf } from '#lib/plan/minutes.ts';
@@ -158,6 +159,10 @@ export async function runningEvening(userId: string, day: Day): Promise<ShownEve
   return running && shownEvening(running, day);
 }
 
+async function storePromise(userId: string, { promise }: Plan): Promise<void> {
+  if (promise) await transact(userId, (tx) => savePromise(tx, promise));
+}
+
 /** Begins tonight's planned evening, continues it, or adds steps when it is over and it `mayAdd`. */
 export async function startTonight(
   userId: string,
@@ -169,6 +174,7 @@ export async function startTonight(
   if (begun && (!mayAdd || begun.steps.some(isOpen))) return shownEvening(begun, day);
   const { plan } = await planTonight(userId, now, day, begun);
   await beginEvening(userId, day, plan.tonight, now);
+  if (!begun) await storePromise(userId, plan);
   const running = await runningEvening(userId, day);
   return running ?? { date: day.date, ends: day.end, steps: [] };
 }
@@ -213,6 +219,8 @@ export async function replanTonight(
   const instead = [...underWay, ...(left < minMinutes ? [] : plan.tonight)];
   const isReplaced = await replaceOpenSteps(userId, day, running, instead, now);
   if (!isReplaced) await replanTonight(userId, now, day, { hasMoreMinutes });
+  // This plan has left out the steps that were put off, and tomorrow's must be free to take them.
+  else if (moved.length === 0 && left >= minMinutes) await storePromise(userId, plan);
 }
 
 /** Callers of the route know a lesson by its planned id and passages, also after its text has moved. */

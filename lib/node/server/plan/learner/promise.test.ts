@@ -1,0 +1,61 @@
+// A plan gives what its first day promised. `npm run bench -- --promise` lives every kind of plan, and this a sample.
+// @module-tag slow
+import fc from 'fast-check';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { essentialCards } from '#content/essential-cards.ts';
+import { mainLessons, reservedQuestions } from '#content/path.ts';
+import { coreOf, pathChapters } from '#lib/node/course/path.ts';
+import { cardsIn, cardsReadIn, keysReadIn } from '#lib/plan/types.ts';
+import { type Lived, live } from './life.fixture.ts';
+import { faultsOf, promiseLives, stepsOf } from './promise.fixture.ts';
+import { firstAnswers, namesIn } from './step-lists.fixture.ts';
+
+const [sample] = fc.sample(fc.shuffledSubarray([...promiseLives()], { minLength: 10, maxLength: 10 }), {
+  seed: 104,
+  numRuns: 1,
+});
+
+test.each([
+  ...sample,
+  // A search from scratch would trade one of their promised steps for another.
+  { days: 7, minutes: 40, level: 'senior', isPlaced: true },
+  { days: 16, minutes: 15, level: 'mid' },
+])('the promise is kept: %j', async (life) => {
+  expect(faultsOf(life, await live(life))).toEqual([]);
+});
+
+describe('the default week', () => {
+  let lived: Lived;
+  beforeAll(async () => {
+    lived = await live({ days: 7, minutes: 25, level: 'senior' });
+  });
+
+  test('teaches every core, and asks each main question once in full', () => {
+    const steps = stepsOf(lived);
+    expect(keysReadIn(steps)).toEqual(expect.arrayContaining(mainLessons.flatMap(coreOf)));
+    expect(namesIn(firstAnswers(steps))).toEqual(reservedQuestions);
+    expect(namesIn(steps)).toEqual(expect.arrayContaining(['template', 'wizard', 'mock']));
+  });
+
+  test('asks every essential card in its last three days', () => {
+    const steps = [...stepsOf({ evenings: lived.evenings.slice(-3) }), ...lived.morning.tonight];
+    const asked = [...cardsIn(steps), ...cardsReadIn(lived.progressAtFirst, steps)];
+    expect(asked).toEqual(expect.arrayContaining([...essentialCards]));
+  });
+});
+
+test('every essential card is in the core of one of the first seven chapters', () => {
+  const passages = pathChapters()
+    .slice(0, 7)
+    .flatMap((chapter) => chapter.passages);
+  const inCores = passages.flatMap(({ isCore, cards }) => (isCore ? cards : []));
+  expect(inCores).toEqual(expect.arrayContaining([...essentialCards]));
+  expect(essentialCards).toEqual(expect.arrayContaining(['properties-four', 'redlock-both-agree']));
+});
+
+test('a core that the placement test skipped returns after a failed card, unless that costs a promised step', async () => {
+  const habits = { level: 'senior', isPlaced: true, isFlawless: true, missedCards: ['options-release'] } as const;
+  const readsRedis = async (days: number, minutes: number) =>
+    keysReadIn(stepsOf(await live({ days, minutes, ...habits }))).includes('redis#acquire');
+  expect([await readsRedis(10, 60), await readsRedis(5, 15)]).toEqual([true, false]);
+});
