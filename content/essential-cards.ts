@@ -11,7 +11,7 @@ export const quickRecallCards: readonly string[] = [
   'recall-ttl-dilemma',
 ];
 
-/** They come first in the last three days, and on the morning. Each is in the core of one of the first seven chapters. */
+/** They come first in the last three days, and on the morning. The cores of the first seven chapters teach them. */
 export const essentialCards: readonly string[] = [
   ...quickRecallCards,
   'seat-14a-race',

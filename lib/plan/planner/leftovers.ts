@@ -92,7 +92,7 @@ function withReturn(evenings: Schedule, question: PracticeQuestion, task: Task):
   return withStep(evenings, rehearsalOf(question), task, 'forUrgentCards', mayHave);
 }
 
-/** Adds the rests and the returns, and drops the last answer that `mayGiveWay` until each one that stays has its return. */
+/** Adds the rests and the returns. Drops answers that `mayGiveWay`, from the last, until the others all return. */
 function settled(
   schedule: Schedule,
   questions: readonly PracticeQuestion[],

@@ -100,7 +100,7 @@ function listedSteps(progress: Progress, minutes: number, rooms: Rooms): readonl
   return steps.filter(({ kind }, at) => kind !== 'break' || minutesAround(at) >= minMinutesAroundBreak);
 }
 
-/** The open mistakes of earlier days, the essential cards, and then those that gain most by `morning` from one more look. */
+/** The open mistakes of earlier days, the essential cards, and then those that gain most by `morning`. */
 function openingOf(progress: Progress, minutes: number, morning: number): readonly Step[] {
   const { cards, today, now } = progress;
   const begun = fadedCards(cards, today, morning).filter(({ isMistake }) => !isMistake);

@@ -107,7 +107,7 @@ export function passagesKnown(known: ReadonlySet<string> | null): readonly strin
   });
 }
 
-/** What the placement test has let the learner skip counts as read, since the plan may have no room to bring it back. */
+/** A core that the placement test has ever skipped counts as read, since the plan may have no room for its return. */
 export async function passagesTaught(userId: string, level: Depth): Promise<ReadonlySet<string>> {
   const read = await passagesRead(userId, level, await readEvenings(userId));
   return new Set([...read, ...passagesKnown((await loadPlacement(userId))?.passed ?? null)]);
