@@ -12,14 +12,11 @@ import { choosing, useTask } from '#components/ui/lesson-screen.ts';
 import { save } from '#lib/browser/save.ts';
 import { newId } from '#lib/browser/storage/id.ts';
 import type { Posed } from '#lib/quiz/prediction.ts';
-import { dontKnowWords } from '#lib/quiz/quiz.ts';
+import { dontKnowWords, notKnown } from '#lib/quiz/quiz.ts';
 import { notStated } from '#lib/quiz/sureness.ts';
 
 /** `given` is null if the reader skipped the question. */
 type Answer = { readonly given: string | null };
-
-/** Stands for “I don’t know”. No option has this id. */
-const notKnown = '?';
 
 /** So that a reader who comes back from a demo's page is not asked again. */
 const answers = new Map<string, Answer>();
@@ -45,7 +42,7 @@ export function AskFirst({ posed, name, children }: Props): ReactNode {
   const predict = (given: string): void => {
     reveal(given, true);
     const input = { id: newId(), demo: posed.demo, question: posed.question, given, sureness: notStated } as const;
-    if (given !== notKnown) void save({ kind: 'prediction', input });
+    void save({ kind: 'prediction', input });
     if (given !== posed.right)
       void save({ kind: 'miss', input: { kind: 'prediction', id: posed.question, of: posed.demo } });
   };

@@ -1,16 +1,15 @@
 // A learner's progress after some steps are done or put off.
-import { afterAnswers } from './question-choice.ts';
+import { afterAnswers, asks } from './question-choice.ts';
 import { cardsIn, type Extra, keysReadIn, type Progress, passageKey, type Step, type UnreadText } from './types.ts';
 
 const has = (steps: readonly Step[], kind: Step['kind']): boolean => steps.some((step) => step.kind === kind);
-const asks = (steps: readonly Step[], id: string): boolean =>
-  steps.some((step) => step.kind === 'answer' && step.question === id);
+const answers = (steps: readonly Step[], id: string): boolean => steps.some((step) => asks(step, id));
 const reads = (steps: readonly Step[], slug: string): boolean =>
   steps.some((step) => step.kind === 'lesson' && step.slug === slug);
 
 function isAmong(steps: readonly Step[], extra: Extra): boolean {
   if (extra.kind === 'lesson') return reads(steps, extra.lesson);
-  if (extra.kind === 'answer') return asks(steps, extra.question);
+  if (extra.kind === 'answer') return answers(steps, extra.question);
   if (extra.kind !== 'exercise') return has(steps, extra.kind);
   return steps.some((step) => step.kind === 'exercise' && step.exercise === extra.exercise);
 }
@@ -21,7 +20,7 @@ export function withoutSteps(progress: Progress, moved: readonly Step[]): Progre
     ...progress,
     chapters: progress.chapters.filter(({ lesson }) => !reads(moved, lesson)),
     extras: progress.extras.filter((extra) => !isAmong(moved, extra)),
-    questions: progress.questions.filter(({ id }) => !asks(moved, id)),
+    questions: progress.questions.filter(({ id }) => !answers(moved, id)),
     hadSheet: progress.hadSheet || has(moved, 'sheet'),
     hasTemplate: progress.hasTemplate || has(moved, 'template'),
     puzzles: has(moved, 'puzzle') ? [] : progress.puzzles,

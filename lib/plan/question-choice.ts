@@ -59,6 +59,7 @@ export function rehearsalOf({ id, said }: PracticeQuestion): Step {
   return { kind: 'answer', question: id, minutes, isRehearsal: true, ...(weakness && { weakness }) };
 }
 
+export const asks = (step: Step, id: string): boolean => step.kind === 'answer' && step.question === id;
 export const isFirstAnswer = (step: Step): boolean => step.kind === 'answer' && !step.isRehearsal;
 export const isReturn = (step: Step): boolean => step.kind === 'answer' && step.isRehearsal === true;
 
@@ -77,7 +78,7 @@ export function afterAnswers(
 ): readonly PracticeQuestion[] {
   return questions.map((question) => {
     const { id, said } = question;
-    if (!steps.some((step) => step.kind === 'answer' && step.question === id)) return question;
+    if (!steps.some((step) => asks(step, id))) return question;
     const isRepeated = said !== null && (said.isRepeated || said.on < date);
     return {
       ...question,

@@ -1,6 +1,5 @@
 // A step of an evening as any release has stored it. Apart from types.ts, so that pages do not load zod.
 import * as z from 'zod';
-import { isDate } from '#lib/day.ts';
 import { maxFirstTry } from './shown.ts';
 import { weaknesses } from './types.ts';
 
@@ -49,11 +48,3 @@ export const stepSchema = z.union([
   z.object({ ...common, kind: z.literal('exercise'), exercise: text }),
   z.object({ ...common, kind: z.enum(['wizard', 'mock', 'sheet', 'break']) }),
 ]);
-
-/** A promise has only steps of the course, so it is short however long the plan is. */
-export const promiseSchema = z.object({
-  interview: text.nullable(),
-  minutes: z.number(),
-  kept: z.array(z.string().max(80)).max(40),
-  evenings: z.array(z.object({ date: text.refine(isDate), steps: z.array(stepSchema).max(maxEvening.steps) })).max(200),
-});

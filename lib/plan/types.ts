@@ -138,8 +138,10 @@ export type Progress = {
   readonly passedOver: readonly AtDepth[];
   /** The quick recall cards that are not begun. Every plan asks them, even if it has no time for their chapter. */
   readonly quickRecall: readonly string[];
-  /** The cards that come first in the last days. The quick recall cards lead the list. */
+  /** The cards that come first in the last days. */
   readonly essentialCards: readonly string[];
+  /** Those of them that the last morning always asks. */
+  readonly morningCards: readonly string[];
   /** What the plan promised when an evening was last begun. */
   readonly promise: PlanPromise | null;
   /** The date of the last evening before today that the learner began. */

@@ -84,6 +84,8 @@ export type QuizResponse = readonly number[] | number;
 /** “I don’t know”, to a question of any kind. It chooses nothing, and is never right. */
 export const dontKnow: QuizResponse = [];
 export const isDontKnow = (given: QuizResponse | null): boolean => Array.isArray(given) && given.length === 0;
+/** The same for a prediction. No option has this id. */
+export const notKnown = '?';
 export const dontKnowWords = 'You didn’t know. Here is the answer.';
 
 /** Whether an answer has the right shape for this question. Any other shape is bad input, not a wrong answer. */

@@ -250,7 +250,9 @@ test('“I don’t know” in a chapter, to a prediction or to a drill comes bac
   await page.goto('/quiz?n=1&only=hot-row');
   await press(page, 'I don’t know');
   await expect(page.getByText(promise)).toBeVisible();
-  await returnOn(page, 2, '/review');
+  await returnOn(page, 2, '/progress');
+  await expect(page.getByText('Predictions: 0 of 1 right.')).toBeAttached();
+  await page.goto('/review');
   expect(await know(page, 3)).toEqual([
     askedIn('sql-case-tips'),
     expect.stringContaining('What happens to B?'),

@@ -131,7 +131,7 @@ test('a learner on a phone does four of fourteen evenings, and ends the plan', a
 
   // whole-plan.test.ts lives every evening of many plans, and minutes.e2e.ts measures every chapter.
   const toSay = page.getByRole('region', { name: 'Say it like this' });
-  await expect(page.getByText('There is time for every chapter.')).toBeVisible();
+  await expect(page.getByText('One question is left out.')).toBeVisible();
   expect(await doInTime(page, await readTonight(page, 14), byTouch)).toEqual([
     '/review',
     '/lessons/seat-14a',

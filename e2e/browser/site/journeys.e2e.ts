@@ -54,7 +54,7 @@ test('a short plan names its cuts, and one press saves them, in the form and on 
   await date.fill(addDays((await date.getAttribute('min'))!, 7));
   await expect(leftOut).toContainText('Shortened to the core: “');
   await offer.click();
-  await expect(page.getByText('There is time for every chapter.')).toBeVisible();
+  await expect(page.getByText('All chapters and questions fit.')).toBeVisible();
 
   await page.goto('/plan');
   await hydrated(date);
@@ -63,11 +63,8 @@ test('a short plan names its cuts, and one press saves them, in the form and on 
   await expect(page.getByText(/to your interview/)).toContainText(/chapters? (is|are)/);
   await hydrated(offer);
   await offer.click();
-  await expect(page.getByText('There is time for every chapter.')).toBeVisible();
-  await expect(page.getByText(/^Your plan now has/)).toBeFocused();
-  await expect(leftOut).toContainText('these questions are asked a second time');
-  await offer.click();
   await expect(page.getByText('All chapters and questions fit.')).toBeVisible();
+  await expect(page.getByText(/^Your plan now has/)).toBeFocused();
   await expect(leftOut).toHaveCount(0);
 });
 

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { type Day, dateAt, dayAt } from '#lib/day.ts';
 import { dayMs } from '#lib/time.ts';
 import { type CardEvent, fold, standardRules } from './fold.ts';
-import { isWaitingMistake, missedAtOf, withMistake } from './mistake.ts';
+import { isWaitingMistake, missedAtOf, waitingMistakes, withMistake } from './mistake.ts';
 import type { DeckEntry } from './priority.ts';
 import { isDue } from './queue.ts';
 import type { GradeNumber } from './schedule.ts';
@@ -84,4 +84,14 @@ test('a learner who fails one card a day meets each mistake in turn', () => {
     return first;
   });
   expect(met.join('')).toBe('abcabc');
+});
+
+test('blanks that were missed together wait in the order of their template', () => {
+  const today = dayAt(5 * dayMs, 'UTC');
+  const blanks = [2, 0, 1].map((blankNumber) => ({
+    card: { id: 'any', asks: { blankNumber } },
+    memory: null,
+    missedAt: 1,
+  }));
+  expect(waitingMistakes(blanks, today).map(({ card }) => card.asks.blankNumber)).toEqual([0, 1, 2]);
 });

@@ -4,6 +4,7 @@ import type { Day } from '#lib/day.ts';
 import { dayMs } from '#lib/time.ts';
 import { isOwnId } from '../card.ts';
 import { type CardEvent, effectiveEvents, isAside, isImported, type Rules, standardRules } from './fold.ts';
+import { blankNumberOf, type QueuedCard } from './queue.ts';
 import type { GradeNumber, Memory } from './schedule.ts';
 
 /** 0 for today. Other days count as 24 hours, so before a change of the clocks they begin at 3 or 5 instead of 4. */
@@ -71,8 +72,16 @@ export function isWaitingMistake({ memory, aside, missedAt }: Missable, today: D
   return missedAt < today.start || !memory || memory.due <= missedAt;
 }
 
-/** The mistakes that wait, those that were asked longest ago first, so that each gets its turn on short evenings. */
-export function waitingMistakes<E extends Missable>(deck: readonly E[], today: Day): readonly E[] {
+/**
+ * The mistakes that wait, those that were asked longest ago first, so that each gets its turn on short evenings. The
+ * blanks of one template keep its order, since each quotes the right words of those before it.
+ */
+export function waitingMistakes<E extends Missable & Pick<QueuedCard, 'card'>>(
+  deck: readonly E[],
+  today: Day,
+): readonly E[] {
   const askedAt = ({ memory, missedAt = 0 }: E): number => Math.max(missedAt, memory?.lastReview ?? 0);
-  return deck.filter((entry) => isWaitingMistake(entry, today)).sort((one, two) => askedAt(one) - askedAt(two));
+  return deck
+    .filter((entry) => isWaitingMistake(entry, today))
+    .sort((one, two) => askedAt(one) - askedAt(two) || blankNumberOf(one) - blankNumberOf(two));
 }

@@ -19,6 +19,9 @@ export type QueuedCard = {
   readonly ahead?: boolean | undefined;
 };
 
+/** A blank of the template quotes the right words of those with a lower number. */
+export const blankNumberOf = ({ card }: Pick<QueuedCard, 'card'>): number => card?.asks?.blankNumber ?? 0;
+
 /** New cards on one day, so that reading many lessons does not add too many cards at once. */
 export const newCardsPerDay = 20;
 const isReview = ({ state }: Memory) => state === State.Review;
@@ -70,8 +73,6 @@ export function remaining<C extends QueuedCard>(cards: readonly C[], now: number
   const isFirst = ({ id, front, memory }: C): boolean =>
     isQuestionId(id) && (front === true || (memory.lastReview ?? 0) < today.start);
   const ordered = byUrgency(cards, now, today);
-  // A blank of the template quotes the right words of those before it.
-  const placeOf = ({ card }: C): number => card?.asks?.blankNumber ?? 0;
-  const questions = ordered.filter(isFirst).sort((one, two) => placeOf(one) - placeOf(two));
+  const questions = ordered.filter(isFirst).sort((one, two) => blankNumberOf(one) - blankNumberOf(two));
   return [...questions, ...ordered.filter((card) => !isFirst(card))];
 }

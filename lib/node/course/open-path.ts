@@ -26,7 +26,10 @@ export type Studied = {
   readonly exercised: ReadonlySet<string>;
 };
 
-type OpenPath = Pick<Progress, 'chapters' | 'extras' | 'questions' | 'passedOver' | 'quickRecall' | 'essentialCards'>;
+type OpenPath = Pick<
+  Progress,
+  'chapters' | 'extras' | 'questions' | 'passedOver' | 'quickRecall' | 'essentialCards' | 'morningCards'
+>;
 
 export function openPath({ taught, begun, said, played, exercised }: Studied): OpenPath {
   const isUntaught = (key: string): boolean => !taught.has(key);
@@ -63,6 +66,7 @@ export function openPath({ taught, begun, said, played, exercised }: Studied): O
     })),
     quickRecall: quickRecallCards.filter((id) => !begun.has(id)),
     essentialCards,
+    morningCards: quickRecallCards,
     passedOver: [...new Set(seen)].filter((id) => !begun.has(id)).map((id) => ({ id, depth: cardById(id)!.depth })),
   };
 }

@@ -7,8 +7,6 @@ import { distinct, isClosedQuestion } from './waiting-cards.ts';
 
 const lastDays = 3;
 const cardsOnTheDay = 10;
-/** The quick recall cards at the top of the list. */
-const alwaysOnTheDay = 7;
 
 /** The essential cards of taught passages that were never graded. */
 const passedOver = ({ passedOver, cards, essentialCards }: Progress): readonly PlanCard[] =>
@@ -36,16 +34,13 @@ export function essentialsToAsk(progress: Progress, days: number, morning: numbe
 
 /** The morning's cards beside its mistakes: the quick recall cards, and then those that have faded most. */
 export function warmUpCards(progress: Progress, untaught: readonly PlanCard[]): readonly PlanCard[] {
-  const { cards, essentialCards, today, now } = progress;
+  const { cards, essentialCards, morningCards, today, now } = progress;
   const faded = fadedCards(
     cards.filter((card) => !card.isMistake && !isClosedQuestion(card)),
     today,
     now,
   );
-  const placeOf = ({ id }: PlanCard): number => {
-    const at = essentialCards.indexOf(id);
-    return at < 0 ? 2 : Number(at >= alwaysOnTheDay);
-  };
+  const placeOf = ({ id }: PlanCard): number => (morningCards.includes(id) ? 0 : essentialCards.includes(id) ? 1 : 2);
   const unbegun = untaught.filter(({ id }) => !cards.some((card) => card.id === id && card.isMistake));
   return distinct([...unbegun, ...passedOver(progress), ...faded])
     .toSorted((one, two) => placeOf(one) - placeOf(two))

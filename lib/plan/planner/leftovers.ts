@@ -3,7 +3,7 @@
 // it gives way to the cards.
 import { daysBetween } from '#lib/day.ts';
 import { afterSteps } from '../adjusted.ts';
-import { daysUntilReturn, firstAnswerOf, isFirstAnswer, isReturn, rehearsalOf } from '../question-choice.ts';
+import { asks, daysUntilReturn, firstAnswerOf, isFirstAnswer, isReturn, rehearsalOf } from '../question-choice.ts';
 import {
   keysReadIn,
   lacksCore,
@@ -31,8 +31,6 @@ export type LeftoverRoom = {
 type Task = { readonly progress: Progress; readonly rooms: readonly LeftoverRoom[]; readonly hasEnd: boolean };
 
 const never = Number.POSITIVE_INFINITY;
-
-const asks = (step: Step, id: string): boolean => step.kind === 'answer' && step.question === id;
 
 const firstAnsweredOn = (evenings: Schedule, id: string): number =>
   evenings.findIndex((steps) => steps.some((step) => isFirstAnswer(step) && asks(step, id)));

@@ -55,25 +55,34 @@ function fitted(steps: readonly Step[], { minutes, forCards }: EveningRoom): rea
   return steps.map((step) => (isReturn(step) ? { ...step, minutes: minutesToRehearse } : step));
 }
 
-/** The promised steps from tonight on. Null if the settings have changed, or a step of an earlier day is not done. */
+/** A learner who has worked this share of an evening ahead has made room for more than was promised. */
+const maxShareAhead = 1 / 2;
+
+/**
+ * The promised steps from tonight on. Null if the settings have changed, if a step of an earlier day is not done, or if
+ * the learner is well ahead.
+ */
 function promisedSchedule(progress: Progress, settings: PlanSettings, rooms: readonly EveningRoom[]): Schedule | null {
   const { promise, kept, today } = progress;
   if (promise?.interview !== settings.interview || promise.minutes !== settings.minutes) return null;
   if (promise.kept.join() !== kept.join()) return null;
   let schedule: Schedule = rooms.map(() => []);
   let left: Progress = { ...progress, cards: [] };
+  let minutesAhead = 0;
   for (const { date, steps } of promise.evenings) {
     const open = steps.flatMap((step) => leftOf(step, date, left));
-    if (open.length === 0) continue;
     const at = daysBetween(today.date, date);
     const room = rooms[at];
+    // An evening under way has no minutes to plan, and its steps count as done.
+    if (room?.minutes === settings.minutes) minutesAhead += Math.max(0, minutesOf(steps) - minutesOf(open));
+    if (open.length === 0) continue;
     const isTooSoon = (step: Step): boolean =>
       step.kind === 'answer' && left.questions.some(({ id, said }) => id === step.question && said?.on === date);
     if (!room || minutesOf(fitted(open, room)) > room.minutes || open.some(isTooSoon)) return null;
     schedule = schedule.with(at, fitted(open, room));
     left = afterSteps(left, open, date);
   }
-  return schedule;
+  return minutesAhead < settings.minutes * maxShareAhead ? schedule : null;
 }
 
 const partsOf = (schedule: Schedule): readonly string[] =>

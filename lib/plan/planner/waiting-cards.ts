@@ -3,6 +3,7 @@ import { isQuestionId } from '#lib/cards/card.ts';
 import { isNew, newCardsPerDay } from '#lib/cards/schedule/queue.ts';
 import { daysBetween } from '#lib/day.ts';
 import { dayMs } from '#lib/time.ts';
+import { week } from '../dates.ts';
 import type { PlanCard, Progress } from '../types.ts';
 import { cardsWithin, dueCards } from './card-choice.ts';
 
@@ -15,10 +16,10 @@ export const mistakesOf = ({ cards }: Progress): readonly PlanCard[] => cards.fi
 export const isClosedQuestion = ({ id, isMistake, first }: PlanCard): boolean =>
   isQuestionId(id) && !isMistake && !first;
 
-/** Asking a closed question again on the next evening would prove little. Its due date stays as it is. */
+/** Asking a closed question again on the next evening would prove little, unless a week has passed. Its due date stays. */
 export function withoutResting(progress: Progress): Progress {
   const { cards, today, lastEvening } = progress;
-  const since = today.start - dayMs * (lastEvening ? daysBetween(lastEvening, today.date) : 1);
+  const since = today.start - dayMs * Math.min(week, lastEvening ? daysBetween(lastEvening, today.date) : 1);
   const rests = (card: PlanCard): boolean => isClosedQuestion(card) && (card.memory?.lastReview ?? 0) >= since;
   return { ...progress, cards: cards.filter((card) => !rests(card)) };
 }

@@ -47,7 +47,7 @@ function resultOf(
     shows: isReady || !shortfall ? 'words' : choices,
     gap: shortfall === 'flaw' || shortfall === 'left-out' ? gapOf(question, interview, putRight) : null,
     note: reason ? shortfallNotes[reason] : noteIfMet,
-    share: strengthOf(question, last, level).share,
+    share: strengthOf(question, { ...last, untaught: [] }, level).share,
     hasFlaw: mistakesOf(question, interview).length > 0,
     correction,
     opinionHref: reason === 'another-way' || reason === 'unheard' ? attemptHrefOf(question.id, attempt) : null,

@@ -8,6 +8,7 @@ import { lessonAsking } from '#lib/node/course/lessons.ts';
 import { isKnownLesson } from '#lib/node/course/moved.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { type Posed, pose } from '#lib/quiz/prediction.ts';
+import { notKnown } from '#lib/quiz/quiz.ts';
 import type { WorkInputs } from '#lib/sync/operation.ts';
 import { saveNote } from '../cards/notes.ts';
 import { appendEvent } from '../cards/reviews.ts';
@@ -43,7 +44,7 @@ const prediction = z.strictObject({ id, demo: name, question: name, given: name,
 function predictionQuestion({ demo, question, given }: z.output<typeof prediction>): Posed | null {
   const scenario = lessonAsking(demo, question) && scenarioById(demo);
   const posed = scenario ? pose(scenario, question) : null;
-  return posed?.options.some((option) => option.id === given) ? posed : null;
+  return given === notKnown || posed?.options.some((option) => option.id === given) ? posed : null;
 }
 
 const step = z.strictObject({

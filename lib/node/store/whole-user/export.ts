@@ -53,7 +53,8 @@ export async function exportTables(
     // A consent holds for this site alone.
     User: [await prisma.user.findMany({ where: { id: userId }, omit: { ...secrets, modelConsent: true } })],
     OAuthAccount: [await prisma.oAuthAccount.findMany({ where: { userId }, omit })],
-    Plan: parts('Plan', 'kept', 'promised'),
+    // What a plan has promised is computed, and no work of the learner.
+    Plan: [parsed(await prisma.plan.findMany({ where: { userId }, omit: { ...omit, promised: true } }), ['kept'])],
     Evening: parts('Evening', 'steps'),
     LessonRead: parts('LessonRead'),
     Note: parts('Note'),

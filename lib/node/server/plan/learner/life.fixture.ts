@@ -68,15 +68,19 @@ export async function signedIn(userId: string, now: number, habits: Habits): Pro
   return new Learner(userId, now, habits);
 }
 
-/** Presses Start or Continue at this time, and does every step that is open. */
-export async function liveEvening(learner: Learner, now: number): Promise<LivedEvening> {
+/** Presses Start or Continue at this time, or asks for `more` after an evening, and does every step that is open. */
+export async function liveEvening(
+  learner: Learner,
+  now: number,
+  round: 'current' | 'more' = 'current',
+): Promise<LivedEvening> {
   learner.now = now;
   const home = await homeOf(learner);
   const { today } = learner;
   const known = learner.mistakes.length;
   const steps: Step[] = [];
   let seconds = 0;
-  if (home.plan.tonight.length > 0) await submit(now, { round: 'current' }, startEvening);
+  if (home.plan.tonight.length > 0) await submit(now, { round }, startEvening);
   const evening = await get(now, () => eveningAsPlanned(learner.id, today));
   for (const [offset, step] of home.plan.tonight.entries()) {
     const at = currentStep(evening!) + offset;

@@ -1,12 +1,14 @@
 // A plan gives what its first day promised. `npm run bench -- --promise` lives every kind of plan, and this a sample.
 // @module-tag slow
 import fc from 'fast-check';
-import { beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { essentialCards } from '#content/essential-cards.ts';
 import { mainLessons, reservedQuestions } from '#content/path.ts';
 import { coreOf, pathChapters } from '#lib/node/course/path.ts';
-import { cardsIn, cardsReadIn, keysReadIn } from '#lib/plan/types.ts';
-import { type Lived, live } from './life.fixture.ts';
+import { cardsIn, cardsReadIn, keysReadIn, lessonsIn } from '#lib/plan/types.ts';
+import { dayMs } from '#lib/time.ts';
+import { openSite } from '../../fresh-site.fixture.ts';
+import { followPlan, type Lived, live, liveEvening, signedIn } from './life.fixture.ts';
 import { faultsOf, promiseLives, stepsOf } from './promise.fixture.ts';
 import { firstAnswers, namesIn } from './step-lists.fixture.ts';
 
@@ -58,4 +60,21 @@ test('a core that the placement test skipped returns after a failed card, unless
   const readsRedis = async (days: number, minutes: number) =>
     keysReadIn(stepsOf(await live({ days, minutes, ...habits }))).includes('redis#acquire');
   expect([await readsRedis(10, 60), await readsRedis(5, 15)]).toEqual([true, false]);
+});
+
+test('a learner who works an evening ahead gets more chapters, and no empty evening', async () => {
+  const site = await openSite();
+  onTestFinished(() => site.close());
+  const { userId, promised, progressAtFirst } = await followPlan({
+    days: 5,
+    minutes: 25,
+    level: 'senior',
+    missed: [1, 2, 3, 4],
+  });
+  const late = progressAtFirst.now + 2 * 3_600_000;
+  const learner = await signedIn(userId, late, {});
+  await liveEvening(learner, late, 'more');
+  const { plan, steps } = await liveEvening(learner, late + dayMs);
+  expect(lessonsIn(steps)).not.toEqual([]);
+  expect(plan.leftOut.lessons.length).toBeLessThan(promised.leftOut.lessons.length);
 });

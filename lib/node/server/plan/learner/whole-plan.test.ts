@@ -119,27 +119,19 @@ test.each([
   [7, 25],
   [4, 60],
 ])(
-  '%i evenings of %i minutes offer the fewest minutes for the chapters, and then for the second answers',
+  '%i evenings of %i minutes offer the fewest minutes for the chapters, and those hold their second answers too',
   async (days, minutes) => {
     const progress = await newcomersProgress();
     const interview = addDays(progress.today.date, days);
     const planWith = (minutes) => planFor(progress, { interview, minutes, level: 'senior' });
-    const offerAt = (minutes) => minutesToSave(minutes, planWith(minutes).leftOut, planWith);
-    // The minutes that save the chapters may already hold their second answers.
-    let from = minutes;
-    for (let offer = offerAt(from); offer; offer = offerAt(from)) {
-      expect(offer.saves).toBe(from === minutes ? 'chapters' : 'returns');
-      for (let fewer = from; fewer < offer.minutes; fewer += 1)
-        expect(planWith(fewer).leftOut, `${fewer}`).not.toSatisfy(isSaved[offer.saves]);
-      const lived = await live({ days, minutes: offer.minutes, level: 'senior', seed: days });
-      const asked = (offer.saves === 'chapters' ? firstAnswers : rehearsalsIn)(stepsOf(lived));
-      for (const { at, plan } of lived.evenings)
-        expect(plan.leftOut, JSON.stringify({ ...offer, at })).toSatisfy(isSaved[offer.saves]);
-      expect(keysReadIn(stepsOf(lived))).toEqual(expect.arrayContaining(allDealt));
-      expect(namesIn(asked)).toEqual(expect.arrayContaining(chapterQuestions));
-      from = offer.minutes;
-    }
-    expect(planWith(from).leftOut).toSatisfy(isSaved.returns);
+    const offer = minutesToSave(minutes, planWith(minutes).leftOut, planWith);
+    expect(offer.saves).toBe('chapters');
+    for (let fewer = minutes; fewer < offer.minutes; fewer += 1)
+      expect(planWith(fewer).leftOut, `${fewer}`).not.toSatisfy(isSaved.chapters);
+    const lived = await live({ days, minutes: offer.minutes, level: 'senior', seed: days });
+    for (const { at, plan } of lived.evenings) expect(plan.leftOut, `${at}`).toSatisfy(isSaved.returns);
+    expect(keysReadIn(stepsOf(lived))).toEqual(expect.arrayContaining(allDealt));
+    expect(namesIn(rehearsalsIn(stepsOf(lived)))).toEqual(expect.arrayContaining(chapterQuestions));
   },
 );
 
@@ -286,6 +278,18 @@ describe('a beginner', async () => {
     expect(courseIn(planIn(null, 25, next).tonight)).toMatchObject([
       { passages: anchorsOf('redis') },
       { question: 'redis-lock' },
+    ]);
+  });
+
+  test('who has read and answered everything is offered the minutes for the second answers', () => {
+    const { tonight, later } = planIn(14, 60);
+    const done = afterSteps(progress, courseIn([...tonight, ...later.flatMap(({ steps }) => steps)]));
+    const planWith = (minutes) => planIn(3, minutes, done);
+    const offer = minutesToSave(15, planWith(15).leftOut, planWith);
+    expect(offer.saves).toBe('returns');
+    expect([offer.minutes - 1, offer.minutes].map((one) => isSaved.returns(planWith(one).leftOut))).toEqual([
+      false,
+      true,
     ]);
   });
 
