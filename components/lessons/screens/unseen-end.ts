@@ -8,10 +8,21 @@ const overlapPx = 56;
 
 export const lessonText = (): HTMLElement | null => document.querySelector('[data-lesson-text]');
 
-const edgeOf = (selector: string, edge: 'top' | 'bottom'): number | undefined =>
-  document.querySelector(selector)?.getBoundingClientRect()[edge];
+const boxOf = (selector: string): DOMRect | undefined => document.querySelector(selector)?.getBoundingClientRect();
 
-const barTop = (): number => edgeOf('[data-screen] [data-bottom-bar]', 'top') ?? Number.POSITIVE_INFINITY;
+/** Since the text or the window last changed its size. */
+let tallestBarPx = 0;
+
+/**
+ * Where the bar begins at its tallest. This measurement chooses the bar's button, and a long label makes the bar
+ * taller. By its present height, the bar could cover the end, shrink to “Scroll down” and grow again, for ever.
+ */
+function barTop(): number {
+  const bar = boxOf('[data-screen] [data-bottom-bar]');
+  if (!bar) return Number.POSITIVE_INFINITY;
+  tallestBarPx = Math.max(tallestBarPx, bar.height);
+  return bar.bottom - tallestBarPx;
+}
 
 /** Never more than the page can scroll, so that the reader always gets on. */
 function unseenPx(): number {
@@ -23,7 +34,7 @@ export const isEndUnseen = (): boolean => unseenPx() > slackPx;
 
 /** At most one window at a time, so that no line is passed over. */
 export function scrollTowardsEnd(): void {
-  const inView = barTop() - (edgeOf('.session-bar', 'bottom') ?? 0);
+  const inView = barTop() - (boxOf('.session-bar')?.bottom ?? 0);
   window.scrollBy({
     top: Math.min(unseenPx() + 2 * slackPx, Math.max(overlapPx, inView - overlapPx)),
     behavior: matchMedia('(prefers-reduced-motion: reduce)').matches ? 'instant' : 'smooth',
@@ -31,15 +42,19 @@ export function scrollTowardsEnd(): void {
 }
 
 function subscribe(changed: () => void): () => void {
+  function resized(): void {
+    tallestBarPx = 0;
+    changed();
+  }
   // An answer adds its explanation, and a prediction its picture.
-  const sizes = new ResizeObserver(changed);
+  const sizes = new ResizeObserver(resized);
   sizes.observe(lessonText() ?? document.body);
   window.addEventListener('scroll', changed, { passive: true });
-  window.addEventListener('resize', changed);
+  window.addEventListener('resize', resized);
   return () => {
     sizes.disconnect();
     window.removeEventListener('scroll', changed);
-    window.removeEventListener('resize', changed);
+    window.removeEventListener('resize', resized);
   };
 }
 

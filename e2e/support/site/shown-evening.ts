@@ -5,12 +5,12 @@ import type { ShownEvening, ShownStep } from '#lib/plan/shown.ts';
 
 type FirstStep = Pick<ShownStep, 'kind' | 'id' | 'title' | 'name' | 'href' | 'passages'>;
 
-/** The evening has this step, and two cards after it. */
-export async function beginEveningWith(page: Page, first: FirstStep): Promise<void> {
+/** The evening has this step, and two cards after it, under the title `next`. */
+export async function beginEveningWith(page: Page, first: FirstStep, next = 'Learn 2 cards'): Promise<void> {
   const common = { about: '', until: null, minutes: 5, state: 'open', done: 0 } as const;
   const steps: readonly ShownStep[] = [
     { ...common, ...first },
-    { ...common, kind: 'cards', id: '', title: 'Learn 2 cards', name: 'Cards', href: '/review' },
+    { ...common, kind: 'cards', id: '', title: next, name: 'Cards', href: '/review' },
   ];
   const evening: ShownEvening = { date: '2026-12-18', ends: Date.now() + 3_600_000, steps };
   // After an empty reply, the browser keeps its own state.
