@@ -15,7 +15,7 @@ let tallestBarPx = 0;
 
 /**
  * Where the bar begins at its tallest. This measurement chooses the bar's button, and a long label makes the bar
- * taller. By its present height, the bar could cover the end, shrink to “Scroll down” and grow again, for ever.
+ * taller. If the current height counted, the two buttons could replace each other endlessly.
  */
 function barTop(): number {
   const bar = boxOf('[data-screen] [data-bottom-bar]');
