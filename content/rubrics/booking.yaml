@@ -4,7 +4,7 @@ trap:
   reply: Ann’s confirmation updates the seat only if her order still holds it and the hold hasn’t expired. No row changes, so Ben keeps the seat, and I void Ann’s card authorisation.
 deciding: [conditional-update, expiring-hold]
 whyNot:
-  ask: Why not lock each seat with Redlock?
+  ask: Why not lock each seat with Redlock, a vote among five Redis servers?
   reply: It needs several Redis servers, and a holder can still pause, lose the lock and write. So the database must check each sale anyway, and that check is enough.
 points:
   - id: no-lock-first

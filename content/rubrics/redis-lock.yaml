@@ -4,7 +4,7 @@ trap:
   reply: Its key expires, and another worker may render the report again, which is harmless. When it wakes, its release script no longer finds its own value in the key, so it deletes nothing.
 deciding: [safe-release, atomic-acquire]
 whyNot:
-  ask: Why not Redlock?
+  ask: Why not Redlock, which takes the lock on three of five servers?
   reply: Redlock survives the loss of a server, but it needs several independent ones, and a paused worker still outlives its lock. A second render is harmless here, so one Redis is enough.
 points:
   - id: atomic-acquire

@@ -61,7 +61,7 @@ export function GradedAnswer({ cardId, children, more }: Props): ReactNode {
           </div>
         )}
         <p ref={status} tabIndex={-1} className="text-sm text-muted outline-none not-empty:mt-2 print:hidden">
-          {given && `${given === 1 ? 'You missed it' : 'You knew it'}. It comes back in your cards.`}
+          {given && `${given === 1 ? 'You missed it. It comes back in' : 'You knew it. It is now in'} your cards.`}
         </p>
         <div data-whole-lesson="">{more}</div>
       </div>

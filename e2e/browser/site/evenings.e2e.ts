@@ -194,7 +194,7 @@ test('a learner on a phone does four of fourteen evenings, and ends the plan', a
 
   await comeBack(page, at(15, 8));
   await expect(title(page)).toHaveText(/^This morning/);
-  await expect(page.getByText('Recall 10 cards')).toBeVisible();
+  await expect(page.getByText('Recall 11 cards'), 'one mistake and ten cards').toBeVisible();
   const abilities = page.getByRole('region', { name: 'What you take into the interview' });
   const sections = page.getByRole('region', { name: 'Three things to look at' }).getByRole('link');
   await expect(abilities).toContainText('You can say how to');

@@ -59,11 +59,6 @@ export function mostUsefulFirst(cards: readonly PlanCard[], now: number, when: n
   );
 }
 
-/** A card that the learner will know this surely on the day needs no other look. */
-const knownEnough = 0.97;
-
-export const mayFade = ({ memory }: PlanCard, when: number): boolean => retrievability(memory!, when) < knownEnough;
-
 /** The course's cards that were not asked today, least likely to be known at `when` first. */
 export function fadedCards(cards: readonly PlanCard[], today: Day, when: number): readonly PlanCard[] {
   const begun = cards.filter((card) => !isNew(card) && !isOwnId(card.id) && card.memory!.lastReview! < today.start);

@@ -1,8 +1,9 @@
 // The essential cards that the last three evenings and the last morning ask directly after the mistakes.
+import { highestFirst } from '#lib/cards/schedule/priority.ts';
 import { isDue } from '#lib/cards/schedule/queue.ts';
 import { dayMs } from '#lib/time.ts';
 import type { PlanCard, Progress } from '../types.ts';
-import { fadedCards, mayFade, mostUsefulFirst } from './card-choice.ts';
+import { fadedCards, mostUsefulFirst } from './card-choice.ts';
 import { distinct, isClosedQuestion } from './waiting-cards.ts';
 
 const lastDays = 3;
@@ -15,10 +16,7 @@ const passedOver = ({ passedOver, cards, essentialCards }: Progress): readonly P
     .map((card) => cards.find(({ id }) => id === card.id) ?? { ...card, memory: null })
     .filter(({ isMistake }) => !isMistake);
 
-/**
- * For an interview in `days` days. Each card is asked once in the last three, and again if it is due or may fade by
- * the `morning`.
- */
+/** For an interview in `days` days. Each card is asked once in the last three, and again if it is due. */
 export function essentialsToAsk(progress: Progress, days: number, morning: number): readonly PlanCard[] {
   const { cards, essentialCards, today, now } = progress;
   if (days > lastDays) return [];
@@ -28,8 +26,18 @@ export function essentialsToAsk(progress: Progress, days: number, morning: numbe
     morning,
   );
   const isUnasked = ({ memory }: PlanCard): boolean => memory!.lastReview! < today.start - (lastDays - days) * dayMs;
-  const wanted = begun.filter((card) => isUnasked(card) || isDue(card.memory!, today) || mayFade(card, morning));
+  const wanted = begun.filter((card) => isUnasked(card) || isDue(card.memory!, today));
   return [...passedOver(progress), ...mostUsefulFirst(wanted, now, morning)];
+}
+
+/** Orders the cards of one of the last days: the mistakes, the essential ones, and then the others. */
+export function essentialsFirst(
+  { essentialCards }: Progress,
+  days: number,
+  cards: readonly PlanCard[],
+): readonly PlanCard[] {
+  if (days > lastDays) return cards;
+  return highestFirst(cards, ({ id, isMistake }) => (isMistake ? 2 : Number(essentialCards.includes(id))));
 }
 
 /** The morning's cards beside its mistakes: the quick recall cards, and then those that have faded most. */

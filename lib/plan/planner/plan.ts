@@ -4,6 +4,7 @@ import type { Depth } from '#lib/cards/card.ts';
 import { isBeyond } from '#lib/cards/depth.ts';
 import { isNew } from '#lib/cards/schedule/queue.ts';
 import { maxEveningsForFaded } from '#lib/cards/schedule/review.ts';
+import { retrievability } from '#lib/cards/schedule/schedule.ts';
 import { addDays, daysBetween } from '#lib/day.ts';
 import { afterSteps } from '../adjusted.ts';
 import { interviewMorning, isImminent, reviewEvenings } from '../dates.ts';
@@ -21,11 +22,11 @@ import {
   type Progress,
   type Step,
 } from '../types.ts';
-import { cardsWithin, dueCards, fadedCards, mayFade, mostUsefulFirst, secondsOfAll } from './card-choice.ts';
+import { cardsWithin, dueCards, fadedCards, mostUsefulFirst, secondsOfAll } from './card-choice.ts';
 import { readingSteps } from './chapters.ts';
 import type { Outlook } from './course-steps.ts';
 import { cutsOf } from './cuts.ts';
-import { essentialsToAsk, warmUpCards } from './essential-cards.ts';
+import { essentialsFirst, essentialsToAsk, warmUpCards } from './essential-cards.ts';
 import { type Filled, forecast } from './forecast.ts';
 import { promiseOf } from './promise.ts';
 import { loadOf } from './review-load.ts';
@@ -34,6 +35,8 @@ import { distinct, isClosedQuestion, mistakesOf, spareCards, waitingCards, witho
 
 /** The plan looks at most a year ahead. */
 const maxEvenings = 366;
+/** A card that the learner will know this surely on the day needs no other look. */
+const knownEnough = 0.97;
 
 /** The plan leaves out new cards above the learner's level, but keeps those they have begun. */
 function atLevel(progress: Progress, level: Depth): Progress {
@@ -111,10 +114,12 @@ function planWithin(progress: Progress, frame: Frame): Plan {
   const { settings, minutesTonight, evenings, teaching, morning } = frame;
   const { now, today, cards } = progress;
   const mistakes = mistakesOf(progress);
-  const essentials = settings.interview === null ? [] : essentialsToAsk(progress, evenings, morning);
-  const first = [...mistakes, ...essentials];
+  const days = settings.interview === null ? Number.POSITIVE_INFINITY : evenings;
+  const first = [...mistakes, ...essentialsToAsk(progress, days, morning)];
   const waiting = distinct([...first, ...waitingCards(progress, settings.minutes, teaching > 0)]);
-  const faded = fadedCards(cards, today, morning).filter((card) => !waiting.includes(card) && mayFade(card, morning));
+  const faded = fadedCards(cards, today, morning).filter(
+    (card) => !waiting.includes(card) && retrievability(card.memory!, morning) < knownEnough,
+  );
   const filled = forecast(progress, {
     ...frame,
     load: loadOf(
@@ -138,8 +143,9 @@ function planWithin(progress: Progress, frame: Frame): Plan {
     ...dueCards(cards.filter(isClosedQuestion), today),
     ...(teaching > 0 && isAllRead ? spareCards(progress, waiting) : []),
   ]);
+  const asked = essentialsFirst(progress, days, cardsFor(useful, free, [mistakes, first, waiting]));
   const plan = {
-    tonight: [...cardsFor(useful, free, [mistakes, first, waiting]), ...steps],
+    tonight: [...cardStep(asked, free), ...steps],
     later: coming.map(
       ({ reviewMinutes: minutes, steps }, at): Evening => ({
         date: addDays(today.date, at + 1),
@@ -164,14 +170,14 @@ function cardStep(cards: readonly PlanCard[], maxMinutes = Number.POSITIVE_INFIN
   return cards.length > 0 && minutes > 0 ? [{ kind: 'cards', cards: cards.map(({ id }) => id), minutes }] : [];
 }
 
-/** A step with the first cards that fit. Its minutes are rounded down only to finish one of the `groups` at its top. */
+/** The first cards that fit. Their minutes are rounded down only to finish one of the `groups` at its top. */
 function cardsFor(
   cards: readonly PlanCard[],
   minutes: number,
   groups: readonly (readonly PlanCard[])[],
-): readonly Step[] {
+): readonly PlanCard[] {
   const finished = groups.map(secondsOfAll).filter((seconds) => fitsRounded(seconds, minutes));
-  return cardStep(cardsWithin(cards, Math.max(60 * minutes, ...finished)), minutes);
+  return cardsWithin(cards, Math.max(60 * minutes, ...finished));
 }
 
 /** On the day of the interview: the mistakes, a few essential cards, unread essential cores, and the sheet. */

@@ -19,7 +19,7 @@ export type WorkShown = {
   readonly read: readonly string[];
   /** The titles of the chapters whose summary was read, but not their core. */
   readonly summaries: readonly string[];
-  /** Questions with an answer in own words, whatever its verdict. */
+  /** Questions with an answer in own words outside a mock, whatever its verdict. */
   readonly answered: number;
   readonly hasMock: boolean;
   readonly hasTemplate: boolean;

@@ -51,6 +51,9 @@ async function loadEvidence(
     mistakes.some(({ lesson, heading }) => lesson === cardById(id)!.lesson && heading === cardById(id)!.heading);
   const tasksWith = (shows: 'words' | 'choices'): readonly string[] =>
     answers.filter((answer) => answer.last?.shows === shows && !isMissedSince(answer)).map(taskOf);
+  const outsideMocks = new Set(
+    scores.flatMap(({ isSpoken, isMock, questionId }) => (isSpoken && !isMock ? questionId : [])),
+  );
   return {
     said: tasksWith('words'),
     picked: tasksWith('choices'),
@@ -62,7 +65,7 @@ async function loadEvidence(
       neededForCore(slug).every((key) => passagesRead.has(key) || sideTopics.includes(key)) ? phrase : [],
     ),
     summaries: rows.flatMap(({ title, reading }) => (reading === 'summary' ? title : [])),
-    answered: answers.filter(({ last }) => last).length,
+    answered: answers.filter(({ question, last }) => last && outsideMocks.has(question.id)).length,
     hasMock: scores.some((score) => score.isMock && isScored(score)),
     hasTemplate: scores.some(({ isSpoken }) => !isSpoken),
     quizzed: quizzed.length,
