@@ -51,7 +51,7 @@ export type OpenChapter = UnreadText & {
   readonly question: string | null;
   /** No plan drops its core. */
   readonly isEssential: boolean;
-  /** Its core teaches essential cards, and comes before the wizard. */
+  /** Its core teaches essential cards, and comes before the template and the wizard. */
   readonly isMuchAsked: boolean;
   /** A plan reserves the minutes for a second answer to its question. */
   readonly isReserved: boolean;

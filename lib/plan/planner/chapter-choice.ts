@@ -4,7 +4,7 @@
 import { afterSteps } from '../adjusted.ts';
 import { topicsOf } from '../posts.ts';
 import { firstAnswerOf, isFirstAnswer } from '../question-choice.ts';
-import { closingQuiz, lacksCore, type OpenChapter, type Progress, passageKey } from '../types.ts';
+import { closingQuiz, lacksCore, type OpenChapter, type Progress, passageKey, type Step } from '../types.ts';
 import {
   type ChapterSchedule,
   type EveningCapacity,
@@ -114,8 +114,9 @@ function lossesOf({ evenings, placed }: FullSchedule, { progress, reserved }: Ta
     ),
     unasked.filter(({ isEssential }) => isEssential),
     dropped.filter(({ step }) => step.kind === 'answer'),
-    dropped.filter(({ step }) => step.kind !== 'wizard'),
+    dropped.filter(({ step }) => step.kind === 'mock'),
     unread.filter(({ isMuchAsked }) => isMuchAsked),
+    dropped.filter(({ step }) => step.kind === 'template'),
     unread.length + unasked.length > 0 ? waiting : [],
     unread,
     unasked,
@@ -198,19 +199,22 @@ function chooseInOrder(
   for (const chapter of unanswered)
     if (guarded.some(({ step }) => step.kind === 'answer' && step.question === chapter.question))
       grow(chapter, sizes.answer);
-  /** The wizard gives way to what interviewers ask most. */
-  function growBeside(chapter: OpenChapter, size: number, isMuchAsked: boolean): boolean {
-    guarded = reserved.filter(({ step }) => !isMuchAsked || step.kind !== 'wizard');
-    return grow(chapter, size);
+  const reservedBut = (...kinds: readonly Step['kind'][]): readonly ReservedStep[] =>
+    reserved.filter(({ step }) => !kinds.includes(step.kind));
+  for (const chapter of unread) {
+    // The template and the wizard practise what the most asked chapters teach, so they give way to those.
+    guarded = chapter.isMuchAsked ? reservedBut('template', 'wizard') : reserved;
+    // A core that does not fit ends the list, so that a shorter one that is asked less does not take its place.
+    if (!grow(chapter, sizes.core)) break;
   }
-  // A core that does not fit ends the list, so that a shorter one that is asked less does not take its place.
-  for (const chapter of unread) if (!growBeside(chapter, sizes.core, chapter.isMuchAsked)) break;
   const hasAllCores = best.left.length === 0 && unread.every((one) => chosen.has(one));
   // The course's order is given up if it loses a core, so the rest of its choice is not needed.
   const isCourseOrder = inOrder === chapters;
   if (isCourseOrder && !hasAllCores) return { ...best, hasAllCores };
-  for (const chapter of unanswered)
-    if (chosen.has(chapter) || !lacksCore(chapter)) growBeside(chapter, sizes.answer, chapter.isReserved);
+  for (const chapter of unanswered.filter((one) => chosen.has(one) || !lacksCore(one))) {
+    guarded = chapter.isReserved ? reservedBut('wizard') : reserved;
+    grow(chapter, sizes.answer);
+  }
   guarded = reserved;
   for (const chapter of [...atBreak, ...unread.filter((one) => chosen.has(one))]) {
     const mayLackAnswer = isCourseOrder && sizeOf(chapter) < sizes.answer;
