@@ -26,7 +26,6 @@ export const sitting: readonly PlannedPart[] = [
     lesson: 'seat-14a',
     sections: {
       60: [
-        intro,
         'the-race-in-four-steps',
         'the-fix-check-and-write-in-one-step',
         'when-there-is-no-row-yet',
@@ -42,17 +41,13 @@ export const sitting: readonly PlannedPart[] = [
     lesson: 'fencing',
     sections: {
       30: [
-        intro,
         'a-paused-holder-wakes-up',
-        'why-checking-the-lease-cannot-close-the-gap',
         'what-the-resource-must-do',
         'the-check-and-where-the-number-comes-from',
         'when-the-old-write-arrives-first',
         'would-a-better-lock-help',
       ],
-      // The hour has no chapter on retries, so this section explains the idempotency key.
-      60: ['what-fencing-does-not-fix'],
-      120: [core],
+      120: [core, 'what-fencing-does-not-fix'],
     },
   },
   { from: 180, answer: 'long-job' },
@@ -67,11 +62,10 @@ export const sitting: readonly PlannedPart[] = [
       60: [
         'four-properties-of-a-good-lock',
         'latency-throughput-and-cost',
-        'four-questions-in-this-order',
         'which-one-to-choose',
         'how-to-say-it-in-the-interview',
       ],
-      120: [core],
+      120: [core, 'four-questions-in-this-order'],
     },
   },
   { from: 120, play: 'break' },
@@ -122,9 +116,17 @@ export const sideTopics: readonly string[] = [
   'fencing#claiming-a-job-from-a-table',
 ];
 
+/** The rest of their chapter's core makes the same point. */
+export const retellings: readonly string[] = [
+  `seat-14a#${intro}`,
+  `fencing#${intro}`,
+  'fencing#why-checking-the-lease-cannot-close-the-gap',
+];
+
 /** These sections leave the hour's story, or tell a part of it again. So freed minutes never go to them. */
 export const detours: readonly string[] = [
   ...sideTopics,
+  ...retellings,
   `trade-offs#${intro}`,
   'trade-offs#five-locks-one-fault',
   'common-mistakes#just-use-redis-setnx',

@@ -13,7 +13,9 @@ import { essentialsToAsk } from './essential-cards.ts';
 import { distinct, mistakesOf } from './waiting-cards.ts';
 
 /** The time to ask again what a learner misses who gets one answer in four wrong. */
-const shareForMisses = 1 / 15;
+const shareForMisses = 1 / 9;
+/** More would cost two hours their mock. */
+const maxMinutesForMisses = 8;
 /** Earlier mistakes get up to this share before any part of a longer sitting. */
 const maxShareForEarlierMisses = 1 / 5;
 /** What belongs to a longer sitting may fill this one only up to this share, so that it has slack too. */
@@ -122,7 +124,7 @@ export function sittingOf(progress: Progress, minutes: number, morning: number, 
   const wanted = Math.min(secondsOfAll(earlierMistakes(progress)) / 60, minutes * maxShareForEarlierMisses);
   // Earlier mistakes always get a minute. It comes from tonight's misses, so that a full sitting keeps all its parts.
   const lent = Number(wanted > 0);
-  const forMisses = Math.max(1, wholeMinutes(minutes * shareForMisses) - lent);
+  const forMisses = Math.max(1, Math.min(wholeMinutes(minutes * shareForMisses), maxMinutesForMisses) - lent);
   const ending: readonly Step[] = [
     { kind: 'cards', cards: [], isMisses: true, minutes: forMisses },
     ...(isExtra && progress.hadSheet ? [] : [{ kind: 'sheet', minutes: minutesForFirstPage } as const]),

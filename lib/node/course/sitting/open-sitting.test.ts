@@ -1,6 +1,7 @@
 // The sitting for an interview tomorrow, planned from the real course.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { quickRecallCards } from '#content/essential-cards.ts';
 import { detours, sitting, sittingQuiz } from '#content/sitting.ts';
 import { depths } from '#lib/cards/card.ts';
 import { isBeyond } from '#lib/cards/depth.ts';
@@ -10,7 +11,7 @@ import { planFor } from '#lib/plan/planner/plan.ts';
 import { sittingsOffered } from '#lib/plan/settings.ts';
 import { keysReadIn, passageKey, summary } from '#lib/plan/types.ts';
 import { newcomersProgress } from '../../server/plan/learner/life.fixture.ts';
-import { askedIn } from '../asked-in.fixture.ts';
+import { askedIn, cardsAskedIn } from '../asked-in.fixture.ts';
 import { lessonBySlug } from '../lessons.ts';
 import { plainText } from '../mdx/mdx.ts';
 import { screensOf } from '../mdx/screens.ts';
@@ -33,23 +34,24 @@ const namesOf = (steps) =>
   steps.map((step) => (step.isMisses ? 'misses' : (step.slug ?? [step.kind, step.question ?? []].flat().join(' '))));
 
 test.each([
-  [30, 'redis, fencing, redlock-debate, trade-offs, common-mistakes, template which-lock, misses, sheet'],
+  [30, 28, 'redis, fencing, redlock-debate, trade-offs, common-mistakes, template which-lock, misses, sheet'],
   [
     60,
+    53,
     'seat-14a, redis, fencing, redlock-debate, trade-offs, use-cases, common-mistakes, quiz, answer which-lock, ' +
       'misses, sheet',
   ],
   [
     120,
+    116,
     'seat-14a, answer booking, redis, fencing, redlock-debate, trade-offs, break, use-cases, common-mistakes, ' +
       'template which-lock, idempotency, sql, quiz, answer which-lock, mock, misses, sheet',
   ],
-])('a newcomer’s %i minutes have all their parts, in order', (minutes, names) => {
+])('a newcomer’s %i minutes promise %i, and have all their parts in order', (minutes, promised, names) => {
   for (const level of depths) {
     const steps = sittingFor(minutes, { level });
     expect(namesOf(steps).join(', ')).toBe(names);
-    expect(minutesOf(steps)).toBeLessThanOrEqual(minutes);
-    expect(minutesOf(steps)).toBeGreaterThan(0.95 * minutes);
+    expect(minutesOf(steps)).toBe(promised);
     const listed = sitting.flatMap(({ lesson, sections = {} }) =>
       Object.entries(sections).flatMap(([from, anchors]) =>
         Number(from) > minutes
@@ -82,6 +84,25 @@ test('the hour explains each thing once, and has pauses and restarts', () => {
   expect(keysReadIn(steps)).toContain('redlock-debate#pauses-and-restarts');
 });
 
+test('the hour and the cores explain the locks that “Which lock?” offers', () => {
+  const read = keysReadIn(sittingFor(60));
+  for (const [slug, anchor, explanation] of [
+    ['fencing', 'would-a-better-lock-help', /lowest number holds the lock/],
+    ['fencing', 'would-a-better-lock-help', /In etcd, each worker creates a key.*token is that key’s revision/],
+    ['trade-offs', 'which-one-to-choose', /lease row: .*synchronous replication/],
+  ]) {
+    expect(textOf([{ kind: 'lesson', slug, passages: [anchor] }])).toMatch(explanation);
+    for (const keys of [read, coreOf(slug)]) expect(keys).toContain(passageKey(slug, anchor));
+  }
+});
+
+test('the hour has the cards for quick recall, the four properties and what both sides agree on', () => {
+  const asked = sittingFor(60).flatMap(({ kind, slug, passages }) =>
+    kind === 'lesson' ? cardsAskedIn(slug, passages) : [],
+  );
+  expect(asked).toEqual(expect.arrayContaining([...quickRecallCards, 'properties-four', 'redlock-both-agree']));
+});
+
 test.each([30, 60])('%i minutes take no detour, whichever chapters were read before', (minutes) => {
   const chapters = ['seat-14a', 'redis', 'fencing', 'redlock-debate', 'trade-offs'];
   fc.assert(
@@ -89,7 +110,7 @@ test.each([30, 60])('%i minutes take no detour, whichever chapters were read bef
       const read = slugs.flatMap(dealtOf).filter((key) => isWhole || !detours.includes(key));
       const steps = sittingFor(minutes, { read });
       expect(keysReadIn(steps).filter((key) => detours.includes(key))).toEqual([]);
-      expect(textOf(steps)).not.toMatch(/SKIP LOCKED|home region|expired hold/);
+      expect(textOf(steps)).not.toMatch(/SKIP LOCKED|home region|expired hold|Kubernetes|Spanner|Study guides often/);
       expect(namesOf(steps).join()).not.toMatch(/wizard|template which-lock,(quiz,)?answer which-lock/);
     }),
     { numRuns: 40 },
@@ -128,7 +149,7 @@ test('the quiz has no half of a pair, and no question that a chapter has just as
   expect(sittingQuiz.filter((id) => quizById(id).quiz.pair)).toEqual([]);
 });
 
-test.each([true, false])('mistakes take no part away from a full half hour; made today: %s', (first) => {
+test.each([true, false])('mistakes take no part away from half an hour; made today: %s', (first) => {
   const cards = ['recall-redlock', 'pauses-gap', 'fencing-who-checks', 'fencing-seal'].map((id) => ({
     id,
     depth: 'mid',
@@ -138,7 +159,7 @@ test.each([true, false])('mistakes take no part away from a full half hour; made
   }));
   const steps = sittingFor(30, { cards });
   expect(namesOf(steps)).toEqual([...(first ? [] : ['cards']), ...namesOf(sittingFor(30))]);
-  expect(minutesOf(steps)).toBe(30);
+  expect(minutesOf(steps)).toBe(first ? 28 : 29);
 });
 
 test('what was done is skipped, and its minutes go to what a longer sitting has next', () => {

@@ -201,7 +201,7 @@ describe('a learner who follows the plan', { tags: 'slow' }, () => {
   }
 
   test.each([
-    [1, 30, /cores and \d summaries read$/],
+    [1, 30, /^1 chapter core and 3 summaries read$/],
     [1, 60, /cores and \d summar(y|ies) read$/],
     [1, 120, /cores and \d summar(y|ies) read$/],
     [7, 25, /cores read$/],

@@ -1,7 +1,7 @@
 // Gathers what the day of the interview and the evening before it say about a learner's work.
 import 'server-only';
 import { lastLookChapters, readInCore, recalledByCard, taskOfQuestion } from '#content/abilities.ts';
-import { sideTopics } from '#content/sitting.ts';
+import { retellings, sideTopics } from '#content/sitting.ts';
 import type { Card } from '#lib/cards/card.ts';
 import { plainAnswer, plainQuestion } from '#lib/cards/gaps.ts';
 import { questionCardId } from '#lib/cards/miss.ts';
@@ -62,7 +62,9 @@ async function loadEvidence(
     ),
     cardsRecalled: recalled.size,
     read: Object.entries(readInCore).flatMap(([slug, phrase]) =>
-      neededForCore(slug).every((key) => passagesRead.has(key) || sideTopics.includes(key)) ? phrase : [],
+      neededForCore(slug).every((key) => passagesRead.has(key) || sideTopics.includes(key) || retellings.includes(key))
+        ? phrase
+        : [],
     ),
     summaries: rows.flatMap(({ title, reading }) => (reading === 'summary' ? title : [])),
     answered: answers.filter(({ question, last }) => last && outsideMocks.has(question.id)).length,
