@@ -1,5 +1,6 @@
 // A step of an evening as any release has stored it. Apart from types.ts, so that pages do not load zod.
 import * as z from 'zod';
+import { isDate } from '#lib/day.ts';
 import { maxFirstTry } from './shown.ts';
 import { weaknesses } from './types.ts';
 
@@ -48,3 +49,28 @@ export const stepSchema = z.union([
   z.object({ ...common, kind: z.literal('exercise'), exercise: text }),
   z.object({ ...common, kind: z.enum(['wizard', 'mock', 'sheet', 'break']) }),
 ]);
+
+const { minutes } = common;
+
+const promisedStep = z.union([
+  z.object({ minutes, kind: z.literal('lesson'), slug: text, passages: z.array(text).max(maxEvening.steps) }),
+  z.object({
+    minutes,
+    kind: z.literal('answer'),
+    question: text,
+    weakness: z.enum(weaknesses).optional(),
+    isRehearsal: flag,
+  }),
+  z.object({ minutes, kind: z.literal('template'), question: text }),
+  z.object({ minutes, kind: z.enum(['wizard', 'mock']) }),
+]);
+
+/** A promise has only steps of the course, so it is short however long the plan is. */
+export const promiseSchema = z.object({
+  interview: text,
+  minutes,
+  kept: z.array(text).max(40),
+  evenings: z
+    .array(z.object({ date: text.refine(isDate), steps: z.array(promisedStep).max(maxEvening.steps) }))
+    .max(200),
+});

@@ -14,7 +14,7 @@ import { maxSourceLength } from '#lib/code/question.ts';
 import { isDate, isZone } from '#lib/day.ts';
 import type { UserRow, UserTable } from '#lib/node/store/whole-user/rows.ts';
 import { maxDays } from '#lib/plan/settings.ts';
-import { maxEvening, stepSchema } from '#lib/plan/step-schema.ts';
+import { maxEvening, promiseSchema, stepSchema } from '#lib/plan/step-schema.ts';
 import { outcomes } from '#lib/plan/types.ts';
 import { maxAnswer } from '#lib/practice/rubric.ts';
 import { formerNames, maxBlankText } from '#lib/practice/template/address.ts';
@@ -103,8 +103,10 @@ export function rowSchemas(now: number) {
       startedOn: orNull(date(2)),
       outcome: orNull(z.enum(outcomes)),
       stoppedAt: orNull(time),
-      // The next evening makes its own.
-      promised: z.null().catch(null),
+      // One that cannot be read is no loss, since the next evening makes another.
+      promised: orNull(
+        asJson(promiseSchema).refine((json) => json.length <= maxEvening.characters && isStorable(json)),
+      ).catch(null),
       changedAt: time,
     } satisfies Columns<'Plan'>),
     Evening: z.object({

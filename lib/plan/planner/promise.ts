@@ -33,11 +33,13 @@ function leftOf(step: Step, date: string, progress: Progress): readonly Step[] {
     }
     case 'answer': {
       const question = progress.questions.find(({ id }) => id === step.question);
-      if (!question || (isReturn(step) ? question.said?.isRepeated : question.said)) return [];
-      return [isReturn(step) ? rehearsalOf(question) : firstAnswerOf(question)];
+      if (!question?.said) return question && !isReturn(step) ? [firstAnswerOf(question)] : [];
+      return isReturn(step) && !question.said.isRepeated ? [rehearsalOf(question)] : [];
     }
     case 'template':
-      return progress.hasTemplate ? [] : [templateStep(step.question)];
+      return progress.extras.flatMap((one) =>
+        one.kind === 'template' && !progress.hasTemplate ? templateStep(one.question) : [],
+      );
     case 'wizard':
       return progress.extras.some(({ kind }) => kind === 'wizard')
         ? [{ kind: 'wizard', minutes: minutesForWizard }]

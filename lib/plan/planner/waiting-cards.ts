@@ -16,7 +16,7 @@ export const mistakesOf = ({ cards }: Progress): readonly PlanCard[] => cards.fi
 export const isClosedQuestion = ({ id, isMistake, first }: PlanCard): boolean =>
   isQuestionId(id) && !isMistake && !first;
 
-/** Asking a closed question again on the next evening would prove little, unless a week has passed. Its due date stays. */
+/** A closed question rests on the next evening, unless a week has passed. Its due date stays as it is. */
 export function withoutResting(progress: Progress): Progress {
   const { cards, today, lastEvening } = progress;
   const since = today.start - dayMs * Math.min(week, lastEvening ? daysBetween(lastEvening, today.date) : 1);

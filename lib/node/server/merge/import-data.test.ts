@@ -286,7 +286,18 @@ test('a data file may be larger than a deck, and is refused at its first bytes i
 });
 
 describe('the file of an earlier release', () => {
-  const jsonColumns = ['value', 'kept', 'steps', 'blanks', 'ticked', 'interview', 'weights', 'tags', 'memory'];
+  const jsonColumns = [
+    'value',
+    'kept',
+    'promised',
+    'steps',
+    'blanks',
+    'ticked',
+    'interview',
+    'weights',
+    'tags',
+    'memory',
+  ];
 
   /** As every release exports a column. */
   function exported(table: string, { name, type }: FileRow, value: never): unknown {

@@ -53,8 +53,7 @@ export async function exportTables(
     // A consent holds for this site alone.
     User: [await prisma.user.findMany({ where: { id: userId }, omit: { ...secrets, modelConsent: true } })],
     OAuthAccount: [await prisma.oAuthAccount.findMany({ where: { userId }, omit })],
-    // What a plan has promised is computed, and no work of the learner.
-    Plan: [parsed(await prisma.plan.findMany({ where: { userId }, omit: { ...omit, promised: true } }), ['kept'])],
+    Plan: parts('Plan', 'kept', 'promised'),
     Evening: parts('Evening', 'steps'),
     LessonRead: parts('LessonRead'),
     Note: parts('Note'),
