@@ -94,7 +94,7 @@ export function cardsLeft({ cards, done, today, planned }: SessionState, now: nu
     planned
       ? done.every(({ cardId }) => cardId !== card.id) && (card.ahead || !isFinished(card, planned.since))
       : card.ahead || !isKnownToday(card, today);
-  return remaining(cards.filter(isOpen), now, today);
+  return remaining(cards.filter(isOpen), now, today, planned?.cards);
 }
 
 /** The ids of all cards of this review. It keeps those that were finished before a reload. */

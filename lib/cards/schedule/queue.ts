@@ -67,12 +67,20 @@ function byUrgency<C extends QueuedCard>(cards: readonly C[], now: number, today
 
 /**
  * The cards still to be asked in this session, in order. Any recall card may give away the answer to a question, so
- * the questions come first. A question that repeats has shown its own answer, and keeps its place.
+ * the questions come first. A question that repeats has shown its own answer, and keeps its place. The cards that
+ * a plan has chosen follow the mistakes in its order.
  */
-export function remaining<C extends QueuedCard>(cards: readonly C[], now: number, today: Day): readonly C[] {
+export function remaining<C extends QueuedCard>(
+  cards: readonly C[],
+  now: number,
+  today: Day,
+  planned: readonly string[] = [],
+): readonly C[] {
   const isFirst = ({ id, front, memory }: C): boolean =>
     isQuestionId(id) && (front === true || (memory.lastReview ?? 0) < today.start);
-  const ordered = byUrgency(cards, now, today);
+  const places = new Map(planned.map((id, at) => [id, at]));
+  const placeOf = ({ id, front }: C): number => (front ? -1 : (places.get(id) ?? planned.length));
+  const ordered = byUrgency(cards, now, today).toSorted((one, two) => placeOf(one) - placeOf(two));
   const questions = ordered.filter(isFirst).sort((one, two) => blankNumberOf(one) - blankNumberOf(two));
   return [...questions, ...ordered.filter((card) => !isFirst(card))];
 }

@@ -264,11 +264,11 @@ describe('any plan', async () => {
     }
   });
 
-  test('asks the essential cards directly after the mistakes in its last three days', () => {
-    forEachEvening(({ at, plan: { tonight }, progress }, { days }, name) => {
+  test('shows the essential cards directly after the questions and mistakes in its last three days', () => {
+    forEachEvening(({ at, steps, progress }, { days }, name) => {
       if (at < days - 3) return;
-      const mistakes = mistakesIn(progress);
-      const areEssential = cardsIn(tonight).flatMap((id) => (mistakes.includes(id) ? [] : essentialCards.includes(id)));
+      const others = cardsIn(steps).filter((id) => !isQuestionId(id) && !mistakesIn(progress).includes(id));
+      const areEssential = others.map((id) => essentialCards.includes(id));
       expect(areEssential, name).toEqual(areEssential.toSorted().toReversed());
     });
   });
