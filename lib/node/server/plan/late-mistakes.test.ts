@@ -79,7 +79,7 @@ test('it keeps the misses when the length of the sitting is changed', async () =
 test('it stays ahead while nothing is missed, and is passed over if that remains so', async () => {
   const user = await site.newUser();
   await sit(user);
-  expect((await runningEvening(user, today))!.steps.at(-2)).toMatchObject({ state: 'open', minutes: 2 });
+  expect((await runningEvening(user, today))!.steps.at(-2)).toMatchObject({ state: 'open', minutes: 3 });
   await reachMisses(user);
   expect(await missesHref(user, today)).toBe('/cheat-sheet');
   expect(await current(user)).toBe('Cheat sheet');
@@ -94,5 +94,6 @@ test('a miss after the sheet does not open the sitting again, and more work has 
   expect(await current(user)).toBeUndefined();
   const { more } = await loadTonight(user, minute(27), today);
   const added = more!.steps.filter(({ state }) => state === 'open').map(({ name }) => name);
-  expect([added[0], added.at(-1)]).toEqual(['Seat 14A: the race', 'Your misses']);
+  // They graded none of the essential cards in their lessons.
+  expect([...added.slice(0, 2), added.at(-1)]).toEqual(['Cards', 'Seat 14A: the race', 'Your misses']);
 });
