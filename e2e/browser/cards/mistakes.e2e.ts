@@ -347,7 +347,8 @@ test('a card that was graded in a chapter comes back, whether it was missed or k
     await page.locator('summary', { hasText: question }).click();
     await expect(cardGrades(page)).toHaveText(/due today.*due tomorrow/);
     await press(page, cardName(grade));
-    await expect(page.getByText(`You ${grade} it. ${promise}`)).toBeVisible();
+    const words = grade === 'missed' ? promise : 'It is now in your cards.';
+    await expect(page.getByText(`You ${grade} it. ${words}`)).toBeVisible();
   }
   await returnOn(page, 6, '/review');
   expect(await know(page, 4)).toEqual(expect.arrayContaining(Object.values(graded)));
