@@ -46,6 +46,12 @@ const stepsOf = (portion: Portion): readonly Step[] => [
 
 const fits = (portion: Portion, minutes: number): boolean => minutesOf(stepsOf(portion)) <= minutes;
 
+/** A core whose rest is all credited would count as read, and the next evening would not go on with it. */
+function losesCoreAt(passages: Portion['passages'], end: number): boolean {
+  const core = passages.slice(end).filter(({ isCore }) => isCore);
+  return core.length > 0 && core.every(({ isCredited }) => isCredited);
+}
+
 /** The ways to take a portion, best first. Each is what one evening gets, and then what is left for the next. */
 function waysToTake(portion: Portion): readonly (readonly [Portion, ...Portion[]])[] {
   const { passages } = portion;
@@ -54,12 +60,13 @@ function waysToTake(portion: Portion): readonly (readonly [Portion, ...Portion[]
     { ...portion, passages: passages.slice(end) },
   ];
   const breakAt = passages.findIndex(({ anchor }) => anchor === closingQuiz);
+  const ends = [...passages.keys()].slice(1).toReversed();
   return [
     [portion],
     ...(breakAt > 0 ? [cutAt(breakAt)] : []),
     [{ ...portion, answer: undefined }],
     // An older plan may have evenings that are too short even for a core.
-    ...passages.slice(1).map((_, at) => cutAt(passages.length - 1 - at)),
+    ...ends.filter((end) => !losesCoreAt(passages, end)).map(cutAt),
   ];
 }
 

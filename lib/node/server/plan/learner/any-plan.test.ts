@@ -11,7 +11,6 @@ import { depths, isQuestionId } from '#lib/cards/card.ts';
 import { isDue, isNew } from '#lib/cards/schedule/queue.ts';
 import { addDays } from '#lib/day.ts';
 import { cardById } from '#lib/node/course/cards.ts';
-import { creditedKeys } from '#lib/node/course/former-reading.ts';
 import { coreOf } from '#lib/node/course/path.ts';
 import { minutesOf } from '#lib/plan/minutes.ts';
 import { secondsOfAll } from '#lib/plan/planner/card-choice.ts';
@@ -111,8 +110,7 @@ describe('any plan', async () => {
         const steps = stepsOf(one);
         const at = namesIn(steps).indexOf(kind);
         expect(namesIn(steps).lastIndexOf(kind), JSON.stringify(life)).toBe(at);
-        // Evenings of a few minutes can stop before the last sections, without which a core counts as read.
-        const needed = at < 0 ? [] : essentialChapters.flatMap(coreOf).filter((key) => !creditedKeys().has(key));
+        const needed = at < 0 ? [] : essentialChapters.flatMap(coreOf);
         expect(keysReadIn(steps.slice(0, at)), JSON.stringify(life)).toEqual(expect.arrayContaining(needed));
       }
   });
@@ -253,10 +251,7 @@ describe('any plan', async () => {
       const read = keysReadIn(stepsOf(one));
       expect(withoutCards(morning.tonight).filter(({ kind }) => kind !== 'lesson')).toMatchObject([{ kind: 'sheet' }]);
       const isUnread = (key) => !read.includes(key) && !detours.includes(key);
-      // Evenings of a few minutes can stop before the last sections, without which a core counts as read.
-      const open = essentialChapters.filter((slug) =>
-        coreOf(slug).some((key) => !read.includes(key) && !creditedKeys().has(key)),
-      );
+      const open = essentialChapters.filter((slug) => coreOf(slug).some(isUnread));
       expect(keysReadIn(morning.tonight)).toEqual(open.flatMap(coreOf).filter(isUnread));
       const missed = mistakesIn(one.progressOnTheDay);
       expect(cardsIn(morning.tonight)).toEqual(expect.arrayContaining(one.evenings.at(-1).mistakes));
