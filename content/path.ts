@@ -45,6 +45,7 @@ export const chapterNow = (slug: string): string => removedChapters.get(slug) ??
  * spare time.
  */
 export const promotedToCores: readonly string[] = [
+  'seat-14a#taking-the-money',
   'redlock-debate#pauses-and-restarts',
   'trade-offs#four-properties-of-a-good-lock',
 ];

@@ -31,7 +31,7 @@ export const sitting: readonly PlannedPart[] = [
         'when-there-is-no-row-yet',
         'would-a-lock-work',
       ],
-      120: [core, 'taking-the-money'],
+      120: [core],
     },
   },
   { from: 120, answer: 'booking' },
