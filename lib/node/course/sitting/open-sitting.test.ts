@@ -43,7 +43,7 @@ test.each([
   ],
   [
     120,
-    114,
+    113,
     'seat-14a, answer booking, redis, fencing, redlock-debate, trade-offs, break, use-cases, common-mistakes, ' +
       'template which-lock, idempotency, sql, quiz, answer which-lock, mock, misses, sheet',
   ],
@@ -79,6 +79,8 @@ test('the hour explains each thing once, and has pauses and restarts', () => {
     /only if it is absent|if the key is absent/g,
     /a number that .{0,24}rises/g,
     /€150\b.{0,60}wakes up/g,
+    /cannot tell a (?:dead|slow)/g,
+    /watchdog freezes too|stops the watchdog/g,
   ])
     expect(text.match(explanation), String(explanation)).toHaveLength(1);
   expect(keysReadIn(steps)).toContain('redlock-debate#pauses-and-restarts');
@@ -96,11 +98,13 @@ test('the hour and the cores explain the locks that “Which lock?” offers', (
   }
 });
 
-test('the hour has the cards for quick recall, the four properties and what both sides agree on', () => {
+test('the hour has the cards for quick recall, the gap after a check, the four properties and what both sides agree on', () => {
   const asked = sittingFor(60).flatMap(({ kind, slug, passages }) =>
     kind === 'lesson' ? cardsAskedIn(slug, passages) : [],
   );
-  expect(asked).toEqual(expect.arrayContaining([...quickRecallCards, 'properties-four', 'redlock-both-agree']));
+  expect(asked).toEqual(
+    expect.arrayContaining([...quickRecallCards, 'pauses-gap', 'properties-four', 'redlock-both-agree']),
+  );
 });
 
 test.each([30, 60])('%i minutes take no detour, whichever chapters were read before', (minutes) => {
