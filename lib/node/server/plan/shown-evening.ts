@@ -45,12 +45,13 @@ const misses = {
 function lessonWords({ slug, passages }: Extract<Step, { kind: 'lesson' }>, isDone: boolean): Words {
   const lesson = lessonBySlug(slugNow(slug));
   const name = lesson?.title ?? slug;
-  const isFirst = passages.includes(intro);
-  const about = isFirst ? lesson?.question : lesson?.headings.find(({ anchor }) => passages.includes(anchor))?.text;
   const page = { id: slug, name, href: `/lessons/${slug}`, passages };
   // A sitting deals the summary of a chapter that it has no time for, with at most a few sections.
-  if (!isFirst && passages.includes(summary) && !passages.includes(closingQuiz))
+  if (!passages.includes(intro) && passages.includes(summary) && !passages.includes(closingQuiz))
     return { ...page, title: `Read “${name}” in short`, about: lesson?.question ?? '' };
+  // It may also skip the opening, and begin at the first section.
+  const isFirst = [intro, lesson?.passages[1]?.anchor].some((anchor) => anchor && passages.includes(anchor));
+  const about = isFirst ? lesson?.question : lesson?.headings.find(({ anchor }) => passages.includes(anchor))?.text;
   return { ...page, title: `${isFirst || isDone ? 'Read' : 'Continue'} “${name}”`, about: about ?? '' };
 }
 

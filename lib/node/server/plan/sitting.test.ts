@@ -42,3 +42,12 @@ test.each(depths)(
     expect(keysReadIn(plan.tonight)).toEqual([]);
   },
 );
+
+test('a newcomer is not told to continue a chapter', { tags: 'slow' }, async () => {
+  const user = await site.newUser();
+  const settings = { interview: addDays(today.date, 1), minutes: 60, level: 'senior', zone: 'UTC', kept: [] };
+  await storeSettings(user, settings, now);
+  const { evening } = await loadTonight(user, now, today);
+  const verbs = evening.steps.flatMap(({ kind, title }) => (kind === 'lesson' ? title.split(' ')[0] : []));
+  expect(verbs).toEqual(Array(7).fill('Read'));
+});
