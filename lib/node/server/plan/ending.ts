@@ -92,8 +92,10 @@ export async function loadEnding(userId: string, day: Day, tomorrow: readonly St
   }
 
   const mocks = attempts.flatMap(({ questionId, interview }) => (interview?.mock ? questionId : []));
-  // An evening with a chapter ends on that chapter alone.
-  const ofChapters = questionsAfter(read).flatMap(resultOf);
+  // An evening with a chapter ends on that chapter alone. Of several, those whose question was asked come first.
+  const ofChapters = questionsAfter(read)
+    .toSorted((one, two) => Number(asked.includes(two)) - Number(asked.includes(one)))
+    .flatMap(resultOf);
   const summaries = chapters.flatMap(({ lesson, question }): readonly QuestionResult[] => {
     const sayThis = question === null && read.includes(lesson) ? summaryOf(lesson).say : undefined;
     return sayThis ? [{ question: lessonBySlug(lesson)!.question, firstTries: [], toSay: null, sayThis }] : [];

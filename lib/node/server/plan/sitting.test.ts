@@ -2,9 +2,11 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { depths } from '#lib/cards/card.ts';
 import { addDays, dayAt } from '#lib/day.ts';
+import { questionById } from '#lib/node/course/practice/questions.ts';
 import { keysReadIn } from '#lib/plan/types.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { endStepAt } from './end-step.fixture.ts';
+import { loadEnding } from './ending.ts';
 import { findOpenAnswer } from './evenings.ts';
 import { loadPlan, storeSettings } from './plan.ts';
 import { untaughtPoints } from './taught.ts';
@@ -21,7 +23,7 @@ beforeAll(async () => {
 afterAll(() => site.close());
 
 test.each(depths)(
-  'at the level %s, the last task is “Which lock?” with every point taught, and the morning has no reading',
+  'at the level %s, the last task is “Which lock?” with every point taught, the evening ends on it, and the morning has no reading',
   { tags: 'slow' },
   async (level) => {
     const user = await site.newUser();
@@ -38,6 +40,8 @@ test.each(depths)(
       minutes: 7,
     });
     expect((await untaughtPoints(user)).get('which-lock')).toEqual([]);
+    for (const at of [3, 2, 1]) await endStepAt(user, today, steps.length - at, 'done', now);
+    expect((await loadEnding(user, today, [])).results[0].question).toBe(questionById('which-lock').asks);
     const { plan } = await loadPlan(user, tomorrow.start + 1, tomorrow);
     expect(keysReadIn(plan.tonight)).toEqual([]);
   },
