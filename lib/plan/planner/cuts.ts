@@ -15,6 +15,8 @@ export function cutsOf(progress: Progress, { tonight, later }: Omit<Plan, 'leftO
   const questions = taught.flatMap(({ question }) => progress.questions.filter(({ id }) => id === question));
   const timesAsked = (id: string): number =>
     steps.filter((step) => step.kind === 'answer' && step.question === id).length;
+  // A filled template is no answer aloud.
+  const unasked = questions.filter(({ id, said }) => (!said || said.isOnlyTemplate) && timesAsked(id) === 0);
   const last = later.at(-1) ?? { date: progress.today.date, steps: tonight };
   const isMissing = {
     template: !hasTemplate,
@@ -24,8 +26,9 @@ export function cutsOf(progress: Progress, { tonight, later }: Omit<Plan, 'leftO
   return {
     lessons: chapters.filter(isLeftOut).map(({ lesson }) => lesson),
     shortened: taught.filter((chapter) => restOf(chapter).length > 0).map(({ lesson }) => lesson),
-    questions: questions.filter(({ id, said }) => !said && timesAsked(id) === 0).map(({ id }) => id),
+    questions: unasked.map(({ id }) => id),
     askedOnce: questions
+      .filter((one) => !unasked.includes(one))
       .filter(({ id, said }) => !said?.isRepeated && timesAsked(id) === (said ? 0 : 1))
       .map(({ id }) => id),
     practice: (['template', 'wizard', 'mock'] as const).filter((kind) => isMissing[kind]),

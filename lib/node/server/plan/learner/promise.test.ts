@@ -22,6 +22,8 @@ test.each([
   // A search from scratch would trade one of their promised steps for another.
   { days: 7, minutes: 40, level: 'senior', isPlaced: true },
   { days: 16, minutes: 15, level: 'mid' },
+  // The template of “Which lock?” comes, and its answer aloud is cut.
+  { days: 7, minutes: 25, level: 'senior', seed: 33, missed: [0, 3] },
 ])('the promise is kept: %j', async (life) => {
   expect(faultsOf(life, await live(life))).toEqual([]);
 });
