@@ -168,8 +168,14 @@ test.each([
   expect(results).toMatchObject([{ sayThis: expect.stringContaining(words) }]);
 });
 
+test('an evening that stops before a chapter’s summary does not end on its sentence', async () => {
+  const user = await begin([{ ...chapter('redlock-debate'), passages: ['intro', 'one-lock-granted-twice'] }]);
+  await end(user, today, 'done');
+  expect((await loadEnding(user, today, [chapter('redlock-debate')])).results).toEqual([]);
+});
+
 test('a chapter without a question is announced, and its evening ends on its sentence', async () => {
-  const user = await begin([chapter('redlock-debate')]);
+  const user = await begin([{ ...chapter('redlock-debate'), passages: ['intro', 'in-30-seconds'] }]);
   await end(user, today, 'done');
   expect(await loadEnding(user, today, [answer('cron'), chapter('common-mistakes')])).toMatchObject({
     results: [{ sayThis: expect.stringContaining('Kleppmann') }],

@@ -97,7 +97,8 @@ export async function loadEnding(userId: string, day: Day, tomorrow: readonly St
     .toSorted((one, two) => Number(asked.includes(two)) - Number(asked.includes(one)))
     .flatMap(resultOf);
   const summaries = chapters.flatMap(({ lesson, question }): readonly QuestionResult[] => {
-    const sayThis = question === null && read.includes(lesson) ? summaryOf(lesson).say : undefined;
+    const isSummed = read.includes(lesson) && passages.has(passageKey(lesson, summary));
+    const sayThis = question === null && isSummed ? summaryOf(lesson).say : undefined;
     return sayThis ? [{ question: lessonBySlug(lesson)!.question, firstTries: [], toSay: null, sayThis }] : [];
   });
   const answered = asked.filter((id) => attempts.some(({ questionId }) => questionId === id));
