@@ -215,7 +215,7 @@ sound:
     cards: [use-cases-cron, decide-dedup]
   - id: resume
     name: Resuming after a crash
-    section: fencing#a-worker-dies-during-an-hour-long-job
+    section: fencing#claiming-a-job-from-a-table
     cards: [leases-takeover]
   - id: repeatable-work
     name: Work that is safe to repeat

@@ -46,6 +46,7 @@ export const chapterNow = (slug: string): string => removedChapters.get(slug) ??
  */
 export const promotedToCores: readonly string[] = [
   'seat-14a#taking-the-money',
+  'redis#waiting-for-the-lock',
   'redlock-debate#pauses-and-restarts',
   'trade-offs#four-properties-of-a-good-lock',
 ];

@@ -35,7 +35,20 @@ export const sitting: readonly PlannedPart[] = [
     },
   },
   { from: 120, answer: 'booking' },
-  { lesson: 'redis', sections: { 30: [core], 60: ['waiting-for-the-lock'] } },
+  {
+    lesson: 'redis',
+    sections: {
+      30: [
+        intro,
+        'acquire',
+        'release-and-extend',
+        'too-short-or-too-long',
+        'when-the-work-takes-longer-than-the-lease',
+        'first-ask-what-it-is-for',
+      ],
+      60: [core],
+    },
+  },
   { from: 180, answer: 'redis-lock' },
   {
     lesson: 'fencing',
