@@ -183,3 +183,13 @@ describe.each([
     await expectOnlyTheRest(user);
   });
 });
+
+test.each([
+  ['seat-14a', 'taking-the-money'],
+  ['redis', 'waiting-for-the-lock'],
+])('the core of %s stays read for a learner whose plan ended it before %s', async (slug, promoted) => {
+  const anchors = coreOf(slug).map((key) => key.split('#')[1]);
+  const user = await learnerWith(reading(slug, anchors.slice(0, anchors.indexOf(promoted))));
+  await finish(user);
+  expect(await readingOf(user, slug)).toBe('core');
+});

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { addDays, dayAt } from '#lib/day.ts';
 import { quizById } from '#lib/node/course/cards.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
-import { coreOf, dealtOf } from '#lib/node/course/path.ts';
+import { coreOf, dealtOf, neededForCore } from '#lib/node/course/path.ts';
 import { namesOfCourse } from '#lib/node/course/plan-names.ts';
 import { findSettings } from '#lib/node/store/plans.ts';
 import { followingMoves } from '#lib/plan/shown.ts';
@@ -105,9 +105,10 @@ test.each([beforeChapters, now])(
     expect(await plannedOf(user, 'redis')).toEqual([
       'redis#too-short-or-too-long',
       'redis#when-the-work-takes-longer-than-the-lease',
+      'redis#waiting-for-the-lock',
     ]);
     await storeLessonRead(user, 'leases', at);
-    expect(await plannedOf(user, 'redis')).toEqual([]);
+    expect((await planned(user)).filter((key) => neededForCore('redis').includes(key))).toEqual([]);
   },
 );
 
@@ -184,7 +185,10 @@ describe('the plan of release 00ed069', { tags: 'slow' }, () => {
   test('keeps the cores that it taught or tested, and deals the other chapters, the most asked ones whole', async () => {
     const user = await upgraded();
     const keys = await planned(user, next);
-    expect(keys.filter((key) => [...coreOf('seat-14a'), ...coreOf('redis')].includes(key))).toEqual([]);
+    expect(keys.filter((key) => [...coreOf('seat-14a'), ...coreOf('redis')].includes(key))).toEqual([
+      // It was no part of that release’s core, and is unread.
+      'redis#waiting-for-the-lock',
+    ]);
     const whole = ['fencing', 'redlock-debate', 'trade-offs', 'common-mistakes'].flatMap(dealtOf);
     const cores = ['sql', 'idempotency', 'leader-election', 'sagas', 'scale'].flatMap(coreOf);
     expect([...whole, ...cores].filter((key) => !keys.includes(key))).toEqual([]);
