@@ -57,6 +57,9 @@ export type OpenChapter = UnreadText & {
   readonly isReserved: boolean;
 };
 
+/** A core counts as read from the next day on, once no such passage is unread. */
+export const keepsCoreOpen = ({ isCore, isCredited }: PlanPassage): boolean => isCore && !isCredited;
+
 export const lacksCore = ({ passages }: UnreadText): boolean => passages.some(({ isCore }) => isCore);
 
 /** Something for the time that the chapters leave. `needs` has the keys of the unread passages that it builds on. */

@@ -1,6 +1,6 @@
 // Deals chapters to evenings, in order. A chapter comes with its answer, and is cut only if no evening could hold it.
 import { minutesOf, wholeMinutes } from '../minutes.ts';
-import { closingQuiz, type OpenChapter, type Progress, type Step, type UnreadText } from '../types.ts';
+import { closingQuiz, keepsCoreOpen, type OpenChapter, type Progress, type Step, type UnreadText } from '../types.ts';
 
 /** What a plan takes of a chapter. */
 export type Portion = UnreadText & {
@@ -49,7 +49,7 @@ const fits = (portion: Portion, minutes: number): boolean => minutesOf(stepsOf(p
 /** A core whose rest is all credited would count as read, and the next evening would not go on with it. */
 function losesCoreAt(passages: Portion['passages'], end: number): boolean {
   const core = passages.slice(end).filter(({ isCore }) => isCore);
-  return core.length > 0 && core.every(({ isCredited }) => isCredited);
+  return core.length > 0 && !core.some(keepsCoreOpen);
 }
 
 /** The ways to take a portion, best first. Each is what one evening gets, and then what is left for the next. */

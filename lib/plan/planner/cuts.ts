@@ -1,7 +1,15 @@
 // What a plan cuts from the course, and the minutes that would save it.
 import { afterSteps } from '../adjusted.ts';
 import { maxMinutes } from '../settings.ts';
-import { type Cuts, hasAllChapters, hasCuts, lacksCore, type OpenChapter, type Plan, type Progress } from '../types.ts';
+import {
+  type Cuts,
+  hasAllChapters,
+  hasCuts,
+  keepsCoreOpen,
+  type OpenChapter,
+  type Plan,
+  type Progress,
+} from '../types.ts';
 import { restOf } from './extras.ts';
 import { mainIdeasOf } from './sitting.ts';
 
@@ -10,7 +18,7 @@ export function cutsOf(progress: Progress, { tonight, later }: Omit<Plan, 'leftO
   const { chapters, extras, hasTemplate } = afterSteps({ ...progress, cards: [] }, steps);
   // The morning teaches the essential chapters that are left out, and a side topic alone is no reason for that.
   const isLeftOut = (chapter: OpenChapter): boolean =>
-    lacksCore(chapter.isEssential ? mainIdeasOf(progress, chapter) : chapter);
+    (chapter.isEssential ? mainIdeasOf(progress, chapter) : chapter).passages.some(keepsCoreOpen);
   const taught = chapters.filter((chapter) => !isLeftOut(chapter));
   const questions = taught.flatMap(({ question }) => progress.questions.filter(({ id }) => id === question));
   const timesAsked = (id: string): number =>

@@ -1,13 +1,13 @@
 // Deals chapters to the evenings of a plan that is short of time. A core may go on the next evening, and an answer may
 // wait for it, so that few minutes stay unused.
 import { minutesOf, wholeMinutes } from '../minutes.ts';
-import { intro, type Step } from '../types.ts';
+import { intro, keepsCoreOpen, type Step } from '../types.ts';
 import { type ChapterSchedule, type EveningCapacity, minReading, type Portion, readingSteps } from './chapters.ts';
 
 /** How many passages fit. A break leaves some of the core, since only that makes the next evening go on with it. */
 function passagesWithin({ passages, answer }: Portion, minutes: number): number {
   if (wholeMinutes(minutesOf(passages)) <= minutes) return passages.length;
-  for (let end = passages.findLastIndex(({ isCore, isCredited }) => isCore && !isCredited); end > 0; end -= 1) {
+  for (let end = passages.findLastIndex(keepsCoreOpen); end > 0; end -= 1) {
     const taken = minutesOf(passages.slice(0, end));
     // A short rest is worth opening if the chapter's answer follows it.
     const rest = minutesOf(passages.slice(end)) + (answer?.minutes ?? 0);
