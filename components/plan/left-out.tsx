@@ -10,8 +10,8 @@ import { type Cuts, hasCuts } from '#lib/plan/types.ts';
 const kinds: readonly (readonly [keyof Cuts, string])[] = [
   ['lessons', 'No time to teach'],
   ['shortened', 'Shortened to the core'],
-  ['questions', 'No time to ask'],
-  ['askedOnce', 'No time to ask again'],
+  ['questions', 'No answer planned'],
+  ['askedOnce', 'No second answer planned'],
 ];
 
 const promises: Readonly<Record<MinutesOffer['saves'], string>> = {
