@@ -34,6 +34,7 @@ import { type APIRequestContext, type Browser, expect, type Page, test } from '@
 import Sqlite from 'better-sqlite3';
 import { lab } from '#lib/node/cli/lab/index.ts';
 import { migrate } from '#lib/node/store/sqlite/apply-migrations.ts';
+import { copyOnto } from '#lib/node/store/sqlite/safety-copy.ts';
 import { connectPostgres, type PostgresServer, startPostgres } from '../conformance/servers/postgres.ts';
 import { freePort } from '../support/free-port.ts';
 import { needs } from '../support/programs.ts';
@@ -246,9 +247,10 @@ test.describe('between releases', () => {
       expect(needsOwnSite || existsSync(sampleOf(`${format}.pgdump`)), 'add the line “start fencepost”').toBe(false);
       const file = loadSqlite(format);
       await migrate(file);
-      // SQLite's backup replaces all of a database, also one that the site has open.
+      // The site has its database open, and locks it while its maintenance writes.
       const sample = new Sqlite(file);
-      await sample.backup(site.file).finally(() => sample.close());
+      await expect(() => copyOnto(sample, site.file)).toPass();
+      sample.close();
       await site.moveTo(timeOf(format));
       await followTable(browser, format, site.address);
     });

@@ -1,10 +1,11 @@
-// After a power cut, the next start never gives up a whole file for a damaged one.
+// A start never gives up a whole file for one that a power cut damaged, or for a copy that did not happen.
 // @module-tag slow
-import { copyFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { copyFileSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import Sqlite from 'better-sqlite3';
+import { expect, onTestFinished, test } from 'vitest';
 import { migrate } from './apply-migrations.ts';
 import { all, databaseAfter, expectWhole, folder, namesOf, query, rowsIn, run } from './databases.fixture.ts';
-import { copyOf } from './safety-copy.ts';
+import { copyOf, makeCopy, restore } from './safety-copy.ts';
 
 test.each([
   ['before', all.slice(0, -1)],
@@ -73,4 +74,44 @@ test('an interrupted first start leaves an empty database and an empty copy, and
   const file = `${folder}/first.db`;
   for (const name of [file, copyOf(file)]) writeFileSync(name, '');
   expect(await migrate(file)).toEqual(namesOf(all));
+});
+
+function open(file: string): Sqlite.Database {
+  const db = new Sqlite(file);
+  onTestFinished(() => void db.close());
+  return db;
+}
+
+const locks = { writer: 'BEGIN IMMEDIATE', reader: 'BEGIN; SELECT * FROM sqlite_master' };
+const notCopied = { code: 'SQLITE_BUSY', message: expect.stringContaining('nothing was copied') };
+
+// A writer stops the copy at its first page, and a reader at its commit. Both come after the check for other programs.
+test.each([
+  ['writer', 'WAL'],
+  ['writer', 'DELETE'],
+  ['reader', 'DELETE'],
+] as const)('a restore that a %s blocks in %s mode fails, and the next start restores the copy', async (who, mode) => {
+  const file = await databaseAfter(all.slice(0, -1));
+  query(file, `PRAGMA journal_mode = ${mode}`);
+  const before = rowsIn(file);
+  copyFileSync(file, copyOf(file));
+  query(file, 'UPDATE _prisma_migrations SET finished_at = NULL');
+  query(file, "UPDATE User SET name = 'half migrated'");
+  const restoring = restore(copyOf(file), file);
+  const other = open(file).exec(locks[who]);
+  await expect(restoring).rejects.toMatchObject(notCopied);
+  other.close();
+  await migrate(file);
+  expectWhole(file, before);
+});
+
+test.each(['writer', 'reader'] as const)('a copy that a %s blocks fails, and the earlier copy stays', async (who) => {
+  const file = await databaseAfter(all);
+  const copy = copyOf(file);
+  copyFileSync(file, copy);
+  const copying = makeCopy(open(file), copy);
+  open(`${copy}.part`).exec(locks[who]);
+  await expect(copying).rejects.toMatchObject(notCopied);
+  expect(rowsIn(copy)).toEqual(rowsIn(file));
+  expect(existsSync(`${copy}.part`)).toBe(false);
 });

@@ -23,15 +23,22 @@ export function isDamaged(file: string, other: string): boolean {
   return !readDatabase(file, hasUsers) && readDatabase(other, hasUsers);
 }
 
+/**
+ * Replaces all of a database, or throws. The driver's `backup` also reports success when the target is locked, and if
+ * a reader has blocked the commit, it even counts every page. Only a real copy changes the target's schema version.
+ */
+export async function copyOnto(source: Sqlite.Database, target: string): Promise<void> {
+  const version = (): unknown => readDatabase(target, (db) => db.pragma('schema_version', { simple: true }));
+  const before = version();
+  await source.backup(target);
+  if (version() === before) throw new Sqlite.SqliteError(`${target} is in use, so nothing was copied`, 'SQLITE_BUSY');
+}
+
 /** Earlier releases migrated without a transaction. If one was stopped halfway, its copy has the whole database. */
 export async function restore(copy: string, file: string): Promise<void> {
   openExclusive(file).close();
   const db = new Sqlite(copy);
-  try {
-    await db.backup(file);
-  } finally {
-    db.close();
-  }
+  await copyOnto(db, file).finally(() => db.close());
   console.log('The last migration was not finished; starting again from the copy that was made before it.');
 }
 
@@ -41,14 +48,14 @@ export function removeCopy(copy: string): void {
 
 /** The transaction is enough when this program is killed. The copy is for a disk that loses writes in a power cut. */
 export async function makeCopy(db: Sqlite.Database, copy: string): Promise<void> {
+  const part = `${copy}.part`;
   // SQLite refuses to overwrite a damaged file, such as a power cut can leave.
-  rmSync(`${copy}.part`, { force: true });
-  makePrivate(`${copy}.part`);
+  rmSync(part, { force: true });
+  makePrivate(part);
   try {
-    await db.backup(`${copy}.part`);
-    renameSync(`${copy}.part`, copy);
-  } catch (error) {
-    removeCopy(copy);
-    throw error;
+    await copyOnto(db, part);
+    renameSync(part, copy);
+  } finally {
+    rmSync(part, { force: true });
   }
 }
