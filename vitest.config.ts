@@ -21,7 +21,6 @@ export const isolated = [
   'lib/node/server/cards/import/import.test.ts',
   'lib/node/server/merge/both-texts.test.ts',
   'lib/node/server/account/password.test.ts',
-  'lib/node/server/cards/rule-change.test.ts',
   'lib/node/store/sqlite/*.test.ts',
   'lib/testing/recipes.test.ts',
 ];

@@ -2,7 +2,7 @@
 import { type Card, comesWithReading } from '#lib/cards/card.ts';
 import { type DeckCard, forgottenDays } from '#lib/cards/deck/choice.ts';
 import { guidOfMiss, questionCardId } from '#lib/cards/miss.ts';
-import { againOpensSince, missedAfter, withMistake } from '#lib/cards/schedule/mistake.ts';
+import { isLaterDay, missedAfter, withMistake } from '#lib/cards/schedule/mistake.ts';
 import type { DeckEntry } from '#lib/cards/schedule/priority.ts';
 import { isFinished, type Learner } from '#lib/cards/schedule/review.ts';
 import type { Weights } from '#lib/cards/schedule/schedule.ts';
@@ -67,12 +67,12 @@ function marked(one: StoredCard, change: Change, now: number, today: Day): Store
   if (change.kind === 'keep') return { ...one, broughtAt: at };
   if (change.kind === 'miss') {
     // The copy may have a review from a later day, which has closed this mistake.
-    const unlessKnown = missedAfter(at, 3, one.memory?.lastReview ?? 0, today);
+    const unlessKnown = isLaterDay(one.memory?.lastReview ?? 0, at, today) ? undefined : at;
     return { ...one, broughtAt: at, missedAt: one.missedAt ? Math.max(one.missedAt, at) : unlessKnown };
   }
   if (change.kind !== 'grade') return one;
   const forgotten = one.forgotten || (change.grade === 1 && now - at < forgottenDays * dayMs);
-  const missedAt = missedAfter(one.missedAt, change.grade, at, today, againOpensSince(one.card.id));
+  const missedAt = missedAfter(one.card.id, one.missedAt, { kind: 'grade', grade: change.grade, at }, today);
   return { ...one, forgotten, missedAt, begunAt: one.begunAt ?? (one.memory?.reps ? undefined : at) };
 }
 

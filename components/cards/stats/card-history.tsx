@@ -39,26 +39,28 @@ function summaryOf(memory: Memory | undefined, isMissed: boolean, now: number): 
 }
 
 export function CardHistory({
+  cardId,
   history,
-  opensSince,
+  memory,
   today,
   now,
 }: {
+  cardId: string;
   history: readonly HistoryStep[];
-  /** From when Again opens a mistake on this card. */
-  opensSince: number;
+  /** As it is stored, which an earlier release may have done by its own rules. */
+  memory: Memory | undefined;
   today: LocalDay;
   now: number;
 }): ReactNode {
   const events = history.map(({ event }) => event);
-  const isMissed = missedAtOf(events, today, opensSince) !== undefined;
-  const intervals = intervalsOf(history, today, opensSince);
+  const isMissed = missedAtOf(cardId, events, today) !== undefined;
+  const intervals = intervalsOf(cardId, history, today);
   const rows = history.map((step, at) => rowOf(step, intervals[at]!, today)).reverse();
   return (
     <section aria-labelledby="history" className="mt-8">
       <ListHead id="history">History</ListHead>
       <p className="my-3">
-        {summaryOf(history.at(-1)?.after, isMissed, now)}
+        {summaryOf(memory, isMissed, now)}
         {isMissed && ' You missed it, so it comes back each day until you know it on a later day.'}
       </p>
       {rows.length > 0 && <Table caption="History, newest first" head={head} rows={rows.slice(0, unfolded)} />}

@@ -1,5 +1,5 @@
 // The learners whose review is measured. Each has read every lesson, and has 200 cards due.
-import { type CardEvent, fold, standardRules } from '#lib/cards/schedule/fold.ts';
+import { type CardEvent, fold } from '#lib/cards/schedule/fold.ts';
 import { addDays, dateAt } from '#lib/day.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
@@ -18,7 +18,7 @@ function logOf(cardId: string, place: number, length: number, now: number): read
     return { id: String(seen), seen, at: (seen + 1) * dayMs, kind: 'grade', grade: isLapse ? 1 : 3 };
   });
   const late = place < dueCards ? draw(10) : -2;
-  const shift = now - late * dayMs - fold(cardId, events, standardRules)!.due;
+  const shift = now - late * dayMs - fold(cardId, events, null)!.due;
   return events.map((event) => ({ ...event, at: event.at + shift }));
 }
 

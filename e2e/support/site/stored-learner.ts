@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import Sqlite from 'better-sqlite3';
 import { encode } from 'next-auth/jwt';
 import pg from 'pg';
-import { type CardEvent, fold, standardRules } from '#lib/cards/schedule/fold.ts';
+import { type CardEvent, fold } from '#lib/cards/schedule/fold.ts';
 
 export const siteSecret = 'a secret for this test alone, and no other';
 export const sessionCookie = 'next-auth.session-token';
@@ -23,7 +23,7 @@ export function cardTables(logs: readonly (readonly [cardId: string, events: rea
       }),
     ),
     CardState: logs.map(([cardId, events]) => {
-      const { due, lastReview, ...memory } = fold(cardId, events, standardRules)!;
+      const { due, lastReview, ...memory } = fold(cardId, events, null)!;
       const times = { due: new Date(due), lastReview: lastReview === null ? null : new Date(lastReview) };
       return { cardId, version: events.length, ...memory, ...times };
     }),
@@ -33,13 +33,9 @@ export function cardTables(logs: readonly (readonly [cardId: string, events: rea
 const asStored = (value: LearnerRow[string]): unknown =>
   value instanceof Date ? value.toISOString().replace('Z', '+00:00') : value;
 
-// The history is older than the database, but was folded by today's rules.
-const backdateRules = `UPDATE "RuleChange" SET since = '${asStored(new Date(0))}'`;
-
 function storeInSqlite(file: string, tables: Tables): void {
   const db = new Sqlite(file);
   db.transaction(() => {
-    db.exec(backdateRules);
     for (const [table, rows] of Object.entries(tables)) {
       const names = Object.keys(rows[0]!);
       const statement = db.prepare(`INSERT INTO ${table} (${names}) VALUES (${names.map(() => '?')})`);
@@ -53,7 +49,6 @@ async function storeInPostgres(url: string, tables: Tables): Promise<void> {
   const client = new pg.Client(url);
   await client.connect();
   try {
-    await client.query(backdateRules);
     for (const [table, rows] of Object.entries(tables)) {
       const names = Object.keys(rows[0]!).map((name) => `"${name}"`);
       const given = `SELECT ${names} FROM json_populate_recordset(NULL::"${table}", $1)`;

@@ -1,7 +1,7 @@
 // The rules of a review for a card that the site judges. Only a right answer on a later day closes its mistake.
 import { addDays } from '#lib/day.ts';
 import { isQuestionId } from '../card.ts';
-import { missedAfter } from '../schedule/mistake.ts';
+import { isLaterDay } from '../schedule/mistake.ts';
 import { returnsOf } from './returns.ts';
 import { type DoneCard, type SessionCard, type SessionState, shownCard } from './session-state.ts';
 
@@ -15,8 +15,10 @@ export function stepToUndo({ undoable }: SessionState): DoneCard | undefined {
 export const maySetAside = ({ id, missedAt }: SessionCard): boolean => !isQuestionId(id) || missedAt === undefined;
 
 /** The question on the screen was missed today, so a right answer proves nothing. */
-export const isRetry = (state: SessionState, now: number): boolean =>
-  missedAfter(shownCard(state)?.missedAt, 3, now, state.today) !== undefined;
+export function isRetry(state: SessionState, now: number): boolean {
+  const missedAt = shownCard(state)?.missedAt;
+  return missedAt !== undefined && !isLaterDay(now, missedAt, state.today);
+}
 
 /** Shortly before the interview, “a later day” would sound like one after it. */
 function retryOutlook({ planned, today }: SessionState): string {

@@ -2,7 +2,7 @@
 
 import { cardAsked } from '../card-face.ts';
 import { plainQuestion } from '../gaps.ts';
-import { againOpensSince, missedAfter } from '../schedule/mistake.ts';
+import { missedAfter } from '../schedule/mistake.ts';
 import { type GradeNumber, graded, type Memory, newMemory } from '../schedule/schedule.ts';
 import { type DoneCard, type SessionCard, type SessionState, showNext, shownCard } from './session-state.ts';
 
@@ -55,7 +55,7 @@ function finish(state: SessionState, grade: GradeNumber | null, { id, now }: Sta
       ? { aside: true }
       : {
           memory: graded(before.id, before.memory, grade, now, state.weights),
-          missedAt: missedAfter(before.missedAt, grade, now, state.today, againOpensSince(before.id)),
+          missedAt: missedAfter(before.id, before.missedAt, { kind: 'grade', grade, at: now }, state.today),
           front: undefined,
           ahead: undefined,
         };

@@ -1,18 +1,14 @@
 // A card's state is fully determined by its log. These laws allow the database to store a copy of it.
 import fc from 'fast-check';
-import { State } from 'ts-fsrs';
 import { describe, expect, test } from 'vitest';
 import { dayMs } from '#lib/time.ts';
-import { type CardEvent, eventToUndo, fold as foldBy, isAside, standardRules } from './fold.ts';
-import { type GradeNumber, graded, gradedByMidnights, type Memory, newMemory } from './schedule.ts';
+import { type CardEvent, eventToUndo, fold as foldBy, isAside } from './fold.ts';
+import { type GradeNumber, graded, newMemory } from './schedule.ts';
 
 const start = Date.UTC(2026, 0, 1);
 const card = 'fencing-who-checks';
 
-const foldSince = (cardId: string, events: readonly CardEvent[], since: number) =>
-  foldBy(cardId, events, { ...standardRules, elapsedDaysSince: since });
-/** Folds by today's rule. */
-const fold = (cardId: string, events: readonly CardEvent[]) => foldSince(cardId, events, 0);
+const fold = (cardId: string, events: readonly CardEvent[]) => foldBy(cardId, events, null);
 
 type Wish = { readonly kind: CardEvent['kind']; readonly grade: GradeNumber; readonly gap: number };
 
@@ -64,53 +60,6 @@ describe('fold', () => {
         fold(card, events);
         eventToUndo(events);
         expect(events).toEqual(before);
-      }),
-    );
-  });
-});
-
-describe('grades from before days were counted by elapsed time', () => {
-  const minute = 60_000;
-  /** 15:50, 15:51 and 16:01 in California. Midnight in UTC is between the last two. */
-  const evening: CardEvent[] = [0, 1, 11].map((after, at) => ({
-    id: `event-${at}`,
-    kind: 'grade',
-    grade: at === 0 ? 1 : 3,
-    at: Date.UTC(2026, 11, 1, 23, 50) + after * minute,
-  }));
-  const since = Date.UTC(2026, 11, 10);
-
-  test('are folded by the rule of their time', () => {
-    // The state that the released version stored.
-    const old: Memory = {
-      due: Date.UTC(2026, 11, 4, 0, 1),
-      stability: 2.02147724,
-      difficulty: 6.39094132,
-      scheduledDays: 2,
-      learningSteps: 0,
-      reps: 3,
-      lapses: 0,
-      state: State.Review,
-      lastReview: Date.UTC(2026, 11, 2, 0, 1),
-    };
-    expect(foldSince(card, evening, since)).toEqual(old);
-    expect(foldSince(card, evening, 0)?.scheduledDays).toBe(1);
-  });
-
-  test('do not change when others follow, and an undo restores them exactly', () => {
-    fc.assert(
-      fc.property(someLog, fc.constantFrom<GradeNumber>(1, 2, 3, 4), fc.nat(30 * dayMs), (events, grade, later) => {
-        const changed = events.at(-1)!.at + 1;
-        const before = foldSince(card, events, changed)!;
-        const byMidnights = foldSince(card, events, Number.POSITIVE_INFINITY);
-        expect(before).toEqual(byMidnights);
-        const next = { id: 'next', kind: 'grade', grade, at: changed + later } as const;
-        expect(foldSince(card, [...events, next], changed)).toEqual(graded(card, before, grade, next.at));
-        expect(foldSince(card, [...events, next], next.at + 1)).toEqual(
-          gradedByMidnights(card, before, grade, next.at),
-        );
-        const undo = { id: 'undo', kind: 'undo', undoes: 'next', at: next.at } as const;
-        expect(foldSince(card, [...events, next, undo], changed)).toEqual(before);
       }),
     );
   });

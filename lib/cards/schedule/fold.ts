@@ -1,11 +1,9 @@
 // A card's log is a set of events, joined by id. Its state is their fold in order of time, so the order in which they
-// arrive does not matter. An undo is one more event, so nothing is lost. `CardState` in the database caches the result
-// of this file.
+// arrive does not matter. An undo is one more event, so nothing is lost. `CardState` in the database keeps the result
+// until the card's next event, so a change of the rules moves no date before then.
 import {
   type GradeNumber,
   graded,
-  gradedByElapsedDays,
-  gradedByMidnights,
   isLapse,
   lapsed,
   type Memory,
@@ -37,16 +35,6 @@ export type CardEvent = {
   | { readonly kind: 'set'; readonly memory: Memory }
 );
 
-/** An event keeps the rule of its time, so states stored by an older version still equal the fold of their logs. */
-export type Rules = {
-  readonly elapsedDaysSince: number;
-  readonly sameDaySince: number;
-  readonly lapsesSince: number;
-  readonly weights: Weights;
-};
-
-export const standardRules: Rules = { elapsedDaysSince: 0, sameDaySince: 0, lapsesSince: 0, weights: null };
-
 /** Whether the event with this id happened in another program. */
 export const isImported = (id: string): boolean => id.startsWith('import-');
 
@@ -60,17 +48,12 @@ export function effectiveEvents(events: readonly CardEvent[]): readonly CardEven
   return [...byId.values()].filter((event) => event.kind !== 'undo' && !undone.has(event.id)).sort(byTime);
 }
 
-const brings = ({ kind }: CardEvent): boolean => kind === 'bring' || kind === 'miss';
-
 /** The memory after one more event that counts. */
-function applied(cardId: string, memory: Memory, event: CardEvent, rules: Rules): Memory {
-  if (event.kind === 'miss' && event.at >= rules.lapsesSince) return lapsed(memory, event.at, rules.weights);
-  if (brings(event)) return { ...memory, due: Math.min(memory.due, event.at) };
+function applied(cardId: string, memory: Memory, event: CardEvent, weights: Weights): Memory {
+  if (event.kind === 'miss') return lapsed(memory, event.at, weights);
+  if (event.kind === 'bring') return { ...memory, due: Math.min(memory.due, event.at) };
   if (event.kind === 'set') return event.memory;
-  if (event.kind !== 'grade') return memory;
-  const { at, grade } = event;
-  const rule = at < rules.elapsedDaysSince ? gradedByMidnights : at < rules.sameDaySince ? gradedByElapsedDays : graded;
-  return rule(cardId, memory, grade, at, rules.weights);
+  return event.kind === 'grade' ? graded(cardId, memory, event.grade, event.at, weights) : memory;
 }
 
 /** A pause leaves no trace in the memory, so a new card keeps its place among the new cards. */
@@ -83,19 +66,22 @@ function memoryBefore(events: readonly CardEvent[]): Memory {
 }
 
 /** The memory after these events, given in any order; null when there are none. */
-export function fold(cardId: string, events: readonly CardEvent[], rules: Rules): Memory | null {
+export function fold(cardId: string, events: readonly CardEvent[], weights: Weights): Memory | null {
   if (events.length === 0) return null;
-  return effectiveEvents(events).reduce((memory, event) => applied(cardId, memory, event, rules), memoryBefore(events));
+  return effectiveEvents(events).reduce(
+    (memory, event) => applied(cardId, memory, event, weights),
+    memoryBefore(events),
+  );
 }
 
 export type HistoryStep = { readonly event: CardEvent; readonly before: Memory; readonly after: Memory };
 
 /** Each step of the fold. */
-export function historyOf(cardId: string, events: readonly CardEvent[], rules: Rules): readonly HistoryStep[] {
+export function historyOf(cardId: string, events: readonly CardEvent[], weights: Weights): readonly HistoryStep[] {
   const steps: HistoryStep[] = [];
   for (const event of effectiveEvents(events)) {
     const before = steps.at(-1)?.after ?? memoryBefore(events);
-    steps.push({ event, before, after: applied(cardId, before, event, rules) });
+    steps.push({ event, before, after: applied(cardId, before, event, weights) });
   }
   return steps;
 }
@@ -104,12 +90,13 @@ export function historyOf(cardId: string, events: readonly CardEvent[], rules: R
 export function withLapsesAsAgain(history: readonly HistoryStep[]): readonly HistoryStep[] {
   if (!history.at(-1)?.after.reps) return history;
   return history.map((step) => {
-    const { event, before, after } = step;
-    const counts = event.kind === 'miss' && after.lapsedAt !== undefined && isLapse(before, event.at);
+    const { event, before } = step;
+    const counts = event.kind === 'miss' && isLapse(before, event.at);
     return counts ? { ...step, event: { ...event, kind: 'grade', grade: 1 } } : step;
   });
 }
 
+const brings = ({ kind }: CardEvent): boolean => kind === 'bring' || kind === 'miss';
 const takesBack = (event: CardEvent): boolean => event.kind === 'back' || brings(event);
 
 /** `aside`: the card is in no queue, because it is set aside or paused. The memory does not say. */

@@ -5,7 +5,7 @@ import { dayAt } from '#lib/day.ts';
 import { dayMs } from '#lib/time.ts';
 import { intervalsOf } from '../stats/intervals.ts';
 import { seriesOf } from '../stats/series.ts';
-import { type CardEvent, fold, historyOf, type Rules, standardRules } from './fold.ts';
+import { type CardEvent, fold, historyOf } from './fold.ts';
 import { type GradeNumber, type Memory, retrievability } from './schedule.ts';
 
 const hour = 3_600_000;
@@ -19,8 +19,7 @@ function eventOf(press: Press, at: number, seen = 0): CardEvent {
 }
 
 const on = (press: Press, ...days: number[]): CardEvent[] => days.map((at) => eventOf(press, start + at * dayMs));
-const memoryOf = (log: readonly CardEvent[], rules: Rules = standardRules): Memory =>
-  fold('fencing-who-checks', log, rules)!;
+const memoryOf = (log: readonly CardEvent[]): Memory => fold('fencing-who-checks', log, null)!;
 
 test('a miss anywhere in any history never makes the card due later, more stable or more likely to be recalled', () => {
   const gap = fc.oneof(
@@ -32,16 +31,15 @@ test('a miss anywhere in any history never makes the card due later, more stable
     maxLength: 25,
     size: 'max',
   });
-  const property = fc.property(presses, fc.nat(), fc.nat(), gap, fc.string(), (all, place, old, later, cardId) => {
+  const property = fc.property(presses, fc.nat(), gap, fc.string(), (all, place, later, cardId) => {
     let now = start;
     const added = place % all.length;
     const log = all.map(([press, passed], seen) => {
       now += passed;
       return eventOf(seen === added ? 'miss' : press, now, seen);
     });
-    const rules = { ...standardRules, lapsesSince: log[old % (2 * log.length)]?.at ?? 0 };
-    const missed = fold(cardId, log, rules)!;
-    const plain = fold(cardId, log.toSpliced(added, 1), rules)!;
+    const missed = fold(cardId, log, null)!;
+    const plain = fold(cardId, log.toSpliced(added, 1), null)!;
     expect(missed.due).toBeLessThanOrEqual(plain.due);
     expect(missed.stability).toBeLessThanOrEqual(plain.stability);
     expect(retrievability(missed, now + later)).toBeLessThanOrEqual(retrievability(plain, now + later));
@@ -50,16 +48,13 @@ test('a miss anywhere in any history never makes the card due later, more stable
 });
 
 test.each([
-  { knew: [0, 1], wrong: [], due: 10, formerly: 10 },
-  { knew: [0, 1, 5], wrong: [4], due: 8, formerly: 27 },
-  { knew: [0, 1, 3, 5, 7], wrong: [2, 4, 6], due: 8, formerly: 40 },
-])('known on days $knew and missed on $wrong, a card is due on day $due', ({ knew, wrong, due, formerly }) => {
+  { knew: [0, 1], wrong: [], due: 10 },
+  { knew: [0, 1, 5], wrong: [4], due: 8 },
+  { knew: [0, 1, 3, 5, 7], wrong: [2, 4, 6], due: 8 },
+])('known on days $knew and missed on $wrong, a card is due on day $due', ({ knew, wrong, due }) => {
   const log = [...on(3, ...knew), ...on('miss', ...wrong)];
   const { stability, difficulty } = memoryOf([...on(3, ...knew), ...on(1, ...wrong)]);
   expect(memoryOf(log)).toMatchObject({ due: start + due * dayMs, lapses: wrong.length, stability, difficulty });
-  // Misses from before the rule keep the schedule that was stored.
-  const stored = memoryOf(log, { ...standardRules, lapsesSince: start + 8 * dayMs });
-  expect(stored).toMatchObject({ due: start + formerly * dayMs, lapses: 0 });
 });
 
 test('only the first miss of a day weakens the card, and a right answer on that day does not strengthen it', () => {
@@ -71,13 +66,9 @@ test('only the first miss of a day weakens the card, and a right answer on that 
 });
 
 test('a history shows when the card really returns, not the minutes of a learning step', () => {
-  const history = historyOf(
-    'fencing-who-checks',
-    [...on(3, 0, 1, 60.01), ...on(1, 60), ...on('miss', 70)],
-    standardRules,
-  );
+  const history = historyOf('fencing-who-checks', [...on(3, 0, 1, 60.01), ...on(1, 60), ...on('miss', 70)], null);
   expect(history[3]!.after.scheduledDays).toBeGreaterThan(1);
-  expect(intervalsOf(history, dayAt(start, 'UTC'), 0)).toEqual([
+  expect(intervalsOf('fencing-who-checks', history, dayAt(start, 'UTC'))).toEqual([
     '1 day',
     '9 days',
     'within 1 day',
@@ -87,10 +78,9 @@ test('a history shows when the card really returns, not the minutes of a learnin
 });
 
 test('the statistics and the fit read each lapse as Again, once the card is studied', () => {
-  const gradesOf = (log: readonly CardEvent[], lapsesSince = 0): number[] =>
-    seriesOf(log, { ...standardRules, lapsesSince }).flatMap(({ reviews }) => reviews.map(({ grade }) => grade));
+  const gradesOf = (log: readonly CardEvent[]): number[] =>
+    seriesOf(log).flatMap(({ reviews }) => reviews.map(({ grade }) => grade));
   const log = [...on('miss', 0, 4, 4.1), ...on(3, 1, 5)];
   expect(gradesOf(log)).toEqual([1, 3, 1, 3]);
-  expect(gradesOf(log, start + 9 * dayMs)).toEqual([3, 3]);
   expect(gradesOf(on('miss', 0))).toEqual([]);
 });

@@ -4,10 +4,10 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { dayMs } from '#lib/time.ts';
 import { distinctTimes, interleavings, onOneDevice } from './devices.fixture.ts';
-import { type CardEvent, effectiveEvents, fold, isAside, standardRules } from './fold.ts';
+import { type CardEvent, effectiveEvents, fold, isAside } from './fold.ts';
 
 const stateOf = (events: readonly CardEvent[]) => ({
-  memory: fold('card', events, standardRules),
+  memory: fold('card', events, null),
   aside: isAside(events),
 });
 

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Day, dateAt, dayAt } from '#lib/day.ts';
 import { dayMs } from '#lib/time.ts';
-import { type CardEvent, fold, standardRules } from './fold.ts';
+import { type CardEvent, fold } from './fold.ts';
 import { isWaitingMistake, missedAtOf, waitingMistakes, withMistake } from './mistake.ts';
 import type { DeckEntry } from './priority.ts';
 import { isDue } from './queue.ts';
@@ -27,7 +27,7 @@ function logOf(...presses: readonly Press[]): CardEvent[] {
 
 function entryOf(id: string, log: readonly CardEvent[], today: Day): DeckEntry {
   const card = { id, lesson: 'other', depth: 'staff' } as const;
-  return withMistake({ card, memory: fold(id, log, standardRules) }, missedAtOf(log, today), today);
+  return withMistake({ card, memory: fold(id, log, null) }, missedAtOf(id, log, today), today);
 }
 
 const dealt = (deck: readonly DeckEntry[], today: Day): string[] =>
@@ -38,10 +38,11 @@ test('a mistake is asked at once and on each later day, until the first try of a
   const zones = fc.constantFrom('UTC', 'America/Los_Angeles', 'Asia/Kolkata');
   const property = fc.property(fc.array(press, { minLength: 1, maxLength: 8 }), zones, (presses, zone) => {
     const log = logOf(...presses);
-    const sinceMiss = log.filter((_, at) => log.slice(at + 1).every(({ kind }) => kind !== 'miss'));
+    const isWrong = (event: CardEvent): boolean => event.kind !== 'grade' || event.grade === 1;
+    const sinceMiss = log.filter((_, at) => !log.slice(at + 1).some(isWrong));
     const isFirstOfDay = (at: number): boolean => dateAt(sinceMiss[at]!.at, zone) > dateAt(sinceMiss[at - 1]!.at, zone);
     const isOpen =
-      sinceMiss[0]!.kind === 'miss' &&
+      isWrong(sinceMiss[0]!) &&
       !sinceMiss.some((event, at) => event.kind === 'grade' && event.grade > 1 && isFirstOfDay(at));
     const arrived = [...log.toReversed(), ...log];
     const today = dayAt(log.at(-1)!.at, zone);
@@ -58,7 +59,7 @@ test('a mistake is asked at once and on each later day, until the first try of a
 });
 
 test('keeping opens no mistake, setting aside and pausing hide one, and an undo opens it again', () => {
-  const open = (log: readonly CardEvent[]): number | undefined => missedAtOf(log, dayAfter(1));
+  const open = (log: readonly CardEvent[]): number | undefined => missedAtOf('card', log, dayAfter(1));
   const undo: CardEvent = { id: 'undo', kind: 'undo', undoes: '1', at: start + 25 * hour, seen: 2 };
   expect(open(logOf(['bring', 0]))).toBeUndefined();
   for (const what of ['aside', 'pause', 3] as const) {

@@ -3,7 +3,7 @@
 import type { Day } from '#lib/day.ts';
 import { dayMs } from '#lib/time.ts';
 import { isOwnId } from '../card.ts';
-import { type CardEvent, effectiveEvents, isAside, isImported, type Rules, standardRules } from './fold.ts';
+import { type CardEvent, effectiveEvents, isAside, isImported } from './fold.ts';
 import { blankNumberOf, type QueuedCard } from './queue.ts';
 import type { GradeNumber, Memory } from './schedule.ts';
 
@@ -11,39 +11,33 @@ import type { GradeNumber, Memory } from './schedule.ts';
 export const dayNumberOf = (at: number, { start, end }: Day): number =>
   at < end ? Math.min(0, Math.floor((at - start) / dayMs)) : 1 + Math.floor((at - end) / dayMs);
 
-const never = Number.POSITIVE_INFINITY;
+export const isLaterDay = (at: number, than: number, today: Day): boolean =>
+  dayNumberOf(at, today) > dayNumberOf(than, today);
 
-/** From when Again opens a mistake. Mistakes pass the day's limits, so a large deck of own cards must not open any. */
-export const againOpensSince = (cardId: string, { lapsesSince }: Rules = standardRules): number =>
-  isOwnId(cardId) ? never : lapsesSince;
+/** One that is not in a log yet. */
+type NewGrade = { readonly kind: 'grade'; readonly grade: GradeNumber; readonly at: number; readonly id?: undefined };
 
-/** `missedAt` after a grade. Again is one more miss: knowing the answer a minute after reading it proves nothing. */
+/**
+ * `missedAt` after an event. Again is one more miss: knowing the answer a minute after reading it proves nothing. But
+ * mistakes pass the day's limits, so it opens none on an own card or in an imported history, which can be large.
+ */
 export function missedAfter(
+  cardId: string,
   missedAt: number | undefined,
-  grade: GradeNumber,
-  at: number,
+  event: CardEvent | NewGrade,
   today: Day,
-  opensSince: number = never,
-): number | undefined {
-  if (missedAt === undefined) return grade === 1 && at >= opensSince ? at : undefined;
-  if (grade === 1) return Math.max(missedAt, at);
-  return dayNumberOf(at, today) > dayNumberOf(missedAt, today) ? undefined : missedAt;
-}
-
-export function missedAfterEvent(
-  missedAt: number | undefined,
-  event: CardEvent,
-  today: Day,
-  opensSince: number,
 ): number | undefined {
   if (event.kind !== 'grade') return event.kind === 'miss' ? event.at : missedAt;
-  return missedAfter(missedAt, event.grade, event.at, today, isImported(event.id) ? never : opensSince);
+  const { id = '', grade, at } = event;
+  if (missedAt === undefined) return grade === 1 && !isOwnId(cardId) && !isImported(id) ? at : undefined;
+  if (grade === 1) return Math.max(missedAt, at);
+  return isLaterDay(at, missedAt, today) ? undefined : missedAt;
 }
 
 /** When a card with this log was last missed, if that mistake is open. */
-export function missedAtOf(events: readonly CardEvent[], today: Day, opensSince: number = never): number | undefined {
+export function missedAtOf(cardId: string, events: readonly CardEvent[], today: Day): number | undefined {
   let missedAt: number | undefined;
-  for (const event of effectiveEvents(events)) missedAt = missedAfterEvent(missedAt, event, today, opensSince);
+  for (const event of effectiveEvents(events)) missedAt = missedAfter(cardId, missedAt, event, today);
   return missedAt === undefined || isAside(events) ? undefined : missedAt;
 }
 

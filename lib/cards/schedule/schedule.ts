@@ -114,18 +114,13 @@ export const isUntouched = (memory: Memory | null): boolean => !memory || (memor
 /** The memory after one grade. */
 type Rule = (cardId: string, memory: Memory, grade: GradeNumber, now: EpochMs, weights?: Weights) => Memory;
 
-/** The library's own rule, which counts midnights in UTC. Only for reviews from when it applied. */
-export const gradedByMidnights: Rule = (cardId, memory, grade, now, weights = null) => {
-  const scheduler = schedulerOf(weights);
-  const { card } = scheduler.next(toLibrary(cardId, memory), new Date(notBefore(memory, now)), grade as Grade);
-  return weights ? { ...fromLibrary(card), decay: scheduler.parameters.w[20]! } : fromLibrary(card);
-};
-
-/** Midnight in UTC is afternoon in California. So the library gets a last review a whole number of days ago. */
-export const gradedByElapsedDays: Rule = (cardId, memory, grade, now, weights) => {
+/** The library counts midnights in UTC, which is afternoon in California. So it gets a last review whole days ago. */
+const gradedByElapsedDays: Rule = (cardId, memory, grade, now, weights = null) => {
   const at = notBefore(memory, now);
   const lastReview = memory.lastReview === null ? null : at - elapsedDays(memory.lastReview, at) * dayMs;
-  return gradedByMidnights(cardId, { ...memory, lastReview }, grade, at, weights);
+  const scheduler = schedulerOf(weights);
+  const { card } = scheduler.next(toLibrary(cardId, { ...memory, lastReview }), new Date(at), grade as Grade);
+  return weights ? { ...fromLibrary(card), decay: scheduler.parameters.w[20]! } : fromLibrary(card);
 };
 
 /** Knowing a learnt card again on the same day proves nothing, so its interval does not grow. */
@@ -179,8 +174,8 @@ export function asFailed({ lapsedAt, ...memory }: Memory, weights: Weights = nul
 }
 
 /**
- * Today's rule. After a miss, a grade counts the days since that miss, and gains nothing on the same day. It also gets
- * no more than it would by the days since the last grade: FSRS alone rates Again and a late Good above a first Good.
+ * After a miss, a grade counts the days since that miss, and gains nothing on the same day. It also gets no more than
+ * it would by the days since the last grade: FSRS alone rates Again and a late Good above a first Good.
  */
 export const graded: Rule = (cardId, memory, grade, now, weights = null) => {
   if (memory.lapsedAt === undefined) return gradedOncePerDay(cardId, memory, grade, now, weights);

@@ -2,7 +2,7 @@
 // learning steps are minutes long, and it knows nothing of open mistakes.
 import type { Day } from '#lib/day.ts';
 import type { HistoryStep } from '../schedule/fold.ts';
-import { missedAfterEvent } from '../schedule/mistake.ts';
+import { missedAfter } from '../schedule/mistake.ts';
 import { isLearning } from '../schedule/queue.ts';
 import { durationText } from '../schedule/schedule.ts';
 
@@ -17,10 +17,10 @@ function intervalOf({ event, after }: HistoryStep, isMistake: boolean): string {
   return isLearning(after) || isMistake ? '1 day' : durationText(after.due - event.at);
 }
 
-export function intervalsOf(history: readonly HistoryStep[], today: Day, opensSince: number): readonly string[] {
+export function intervalsOf(cardId: string, history: readonly HistoryStep[], today: Day): readonly string[] {
   let missedAt: number | undefined;
   return history.map((step) => {
-    missedAt = missedAfterEvent(missedAt, step.event, today, opensSince);
+    missedAt = missedAfter(cardId, missedAt, step.event, today);
     return intervalOf(step, missedAt !== undefined);
   });
 }

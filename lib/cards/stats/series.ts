@@ -1,13 +1,6 @@
 // The grades of a card in order of time, which is all that the statistics and the fit need of its log.
-import {
-  type CardEvent,
-  effectiveEvents,
-  historyOf,
-  type Rules,
-  standardRules,
-  withLapsesAsAgain,
-} from '../schedule/fold.ts';
-import type { GradeNumber } from '../schedule/schedule.ts';
+import { type CardEvent, effectiveEvents, historyOf, withLapsesAsAgain } from '../schedule/fold.ts';
+import type { GradeNumber, Weights } from '../schedule/schedule.ts';
 
 export type DatedGrade = { readonly at: number; readonly grade: GradeNumber };
 
@@ -18,15 +11,15 @@ export type Series = {
 };
 
 /** Folding is slow, and the thousands of cards of an imported deck have no miss. */
-function eventsOf(log: readonly CardEvent[], rules: Rules): readonly CardEvent[] {
+function eventsOf(log: readonly CardEvent[], weights: Weights): readonly CardEvent[] {
   if (log.every(({ kind }) => kind !== 'miss')) return effectiveEvents(log);
-  return withLapsesAsAgain(historyOf('', log, rules)).map(({ event }) => event);
+  return withLapsesAsAgain(historyOf('', log, weights)).map(({ event }) => event);
 }
 
 /** One series, and another one each time that an import made the card new again. */
-export function seriesOf(log: readonly CardEvent[], rules: Rules = standardRules): readonly Series[] {
+export function seriesOf(log: readonly CardEvent[], weights: Weights = null): readonly Series[] {
   const all: { reviews: DatedGrade[]; reviewedBefore: number | null }[] = [{ reviews: [], reviewedBefore: null }];
-  for (const event of eventsOf(log, rules)) {
+  for (const event of eventsOf(log, weights)) {
     const { reviews } = all.at(-1)!;
     if (event.kind === 'grade') reviews.push({ at: event.at, grade: event.grade });
     if (event.kind !== 'set') continue;

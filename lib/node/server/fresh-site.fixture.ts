@@ -65,8 +65,6 @@ export async function openSite(): Promise<Site> {
   setSiteSettings();
   setDatabase(open);
   await database();
-  // Tests date reviews in the past, but expect today's rules.
-  await db.ruleChange.updateMany({ data: { since: new Date(0) } });
   return {
     db,
     file,

@@ -9,7 +9,12 @@ export async function findFit(owner: Owner): Promise<Fit | null> {
   return row && { ...row, weights: JSON.parse(row.weights) as readonly number[], at: row.at.getTime() };
 }
 
-export const findWeights = async (owner: Owner): Promise<Weights> => (await findFit(owner))?.weights ?? null;
+/** Raw SQL, since each grade waits for it. */
+export async function findWeights(owner: Owner): Promise<Weights> {
+  const { query, userId } = await connect(owner);
+  const [row] = await query<[string]>('SELECT weights FROM Fit WHERE userId = :userId', { userId });
+  return row ? JSON.parse(row[0]) : null;
+}
 
 /** Null goes back to the standard parameters. */
 export async function saveFit({ prisma, userId }: Transaction, fit: Fit | null): Promise<void> {

@@ -1,20 +1,25 @@
 // Databases of earlier releases open with all their rows. `prisma/formats` has a small one of each format as SQL, named
 // after the commit that wrote it. When you change the format, add one.
 // @module-tag slow
+
+import { randomUUID } from 'node:crypto';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
 import Sqlite from 'better-sqlite3';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { fold, isAside } from '#lib/cards/schedule/fold.ts';
+import { fold } from '#lib/cards/schedule/fold.ts';
+import { dueAsMistake } from '#lib/cards/schedule/mistake.ts';
 import { dayAt } from '#lib/day.ts';
 import { deckCards } from '#lib/node/server/cards/deck.ts';
+import { appendEvent } from '#lib/node/server/cards/reviews.ts';
 import { loadPlan } from '#lib/node/server/plan/plan.ts';
+import { dayMs } from '#lib/time.ts';
 import { closeDatabase, setDatabase } from './database.ts';
 import { listEvenings } from './evenings.ts';
 import { findWeights } from './fits.ts';
-import { columnsOf, eventOf, memoryOf } from './rows.fixture.ts';
+import { findLog } from './review-log.ts';
+import { memoryOf } from './rows.fixture.ts';
 import { migrate } from './sqlite/apply-migrations.ts';
 import { openSqlite } from './sqlite/open.ts';
 import { prismaOn } from './sqlite/prisma.fixture.ts';
@@ -69,7 +74,7 @@ describe.each(formats)('a database of %s', (format) => {
     const after = rowsIn(file);
     expect(Object.values(before).flat().length).toBe(sql.match(/^INSERT INTO (?!"?(_|Clock))/gm)?.length);
     for (const [name, rows] of Object.entries(before)) {
-      // A migration adds a row for each new rule.
+      // Later migrations add rows to this table.
       const kept = name === 'RuleChange' ? after[name]?.slice(0, rows.length) : after[name];
       expect(kept, name).toMatchObject(rows);
     }
@@ -90,29 +95,21 @@ describe.each(formats)('a database of %s', (format) => {
     }
   });
 
-  test('has states that are the fold of their logs', async () => {
-    const since = async (name: string) => (await db.ruleChange.findUniqueOrThrow({ where: { name } })).since.getTime();
-    const times = {
-      elapsedDaysSince: await since('elapsed-days'),
-      sameDaySince: await since('same-day'),
-      lapsesSince: await since('miss-is-lapse'),
-    };
-    const states = await db.cardState.findMany();
-    const folded = await Promise.all(
-      states.map(async ({ userId, cardId }) => {
-        const log = await db.reviewLog.findMany({ where: { userId, cardId }, orderBy: { version: 'asc' } });
-        const events = log.map(eventOf);
-        return {
-          ...columnsOf(fold(cardId, events, { ...times, weights: await findWeights(userId) })!),
-          aside: isAside(events),
-        };
-      }),
-    );
-    const differ = states.filter((state, at) => {
-      const { aside, ...columns } = folded[at]!;
-      return aside !== state.aside || !isDeepStrictEqual(columns, columnsOf(memoryOf(state)));
-    });
-    // All dates of this sample were shifted by the same time, which moved one review near midnight to another day.
-    expect(differ.map(({ cardId }) => cardId)).toEqual(format === '7b1ab2b' ? ['seat-14a-window'] : []);
+  test('shows each card in its stored state until its next event, which folds its log by today’s rule', async () => {
+    for (const { id } of await db.user.findMany()) {
+      const states = await db.cardState.findMany({ where: { userId: id } });
+      const now = states.reduce((last, { lastReview }) => Math.max(last, Number(lastReview)), 0) + dayMs;
+      const today = dayAt(now, 'UTC');
+      const deck = new Map((await deckCards(id, today)).map((one) => [one.card.id, one]));
+      for (const state of states) {
+        const { memory, missedAt, aside } = deck.get(state.cardId)!;
+        expect([memory, aside]).toEqual([dueAsMistake(memoryOf(state), missedAt, today), state.aside]);
+      }
+      for (const { cardId } of states) {
+        const grade = { id: randomUUID(), cardId, kind: 'grade', grade: 3, seenVersion: 'any' } as const;
+        const saved = await appendEvent(id, grade, now);
+        expect(saved).toMatchObject({ memory: fold(cardId, await findLog(id, cardId), await findWeights(id)) });
+      }
+    }
   });
 });

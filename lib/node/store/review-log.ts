@@ -1,8 +1,8 @@
 // The table ReviewLog: all that happened to each card. Raw SQL, since each grade reads a log and adds to it, and
 // an import stores thousands of rows: Prisma would block other requests for too long.
 import { ownPrefix } from '#lib/cards/card.ts';
-import type { CardEvent, Rules } from '#lib/cards/schedule/fold.ts';
-import { againOpensSince, missedAtOf } from '#lib/cards/schedule/mistake.ts';
+import type { CardEvent } from '#lib/cards/schedule/fold.ts';
+import { missedAtOf } from '#lib/cards/schedule/mistake.ts';
 import type { GradeNumber, Memory } from '#lib/cards/schedule/schedule.ts';
 import type { Day } from '#lib/day.ts';
 import type { CardRange } from './card-states.ts';
@@ -128,10 +128,10 @@ const selectMissed = selectWithMisses(`(${missedAmong(`cardId < '${ownPrefix}'`)
   UNION ${missedAmong(`cardId > '${ownPrefix}~'`)} UNION ${madeForMisses})`);
 
 /** The cards with an open mistake, and when each was last missed. */
-export async function findMistakes(owner: Owner, today: Day, rules: Rules): Promise<ReadonlyMap<string, number>> {
+export async function findMistakes(owner: Owner, today: Day): Promise<ReadonlyMap<string, number>> {
   const mistakes = new Map<string, number>();
   for (const [cardId, log] of await readLogs(owner, selectMissed, {})) {
-    const missedAt = missedAtOf(log, today, againOpensSince(cardId, rules));
+    const missedAt = missedAtOf(cardId, log, today);
     if (missedAt !== undefined) mistakes.set(cardId, missedAt);
   }
   return mistakes;

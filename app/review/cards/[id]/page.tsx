@@ -16,7 +16,6 @@ import type { Card } from '#lib/cards/card.ts';
 import { isQuestionId } from '#lib/cards/card.ts';
 import { cardAddress } from '#lib/cards/card-address.ts';
 import { aboutCard } from '#lib/cards/note.ts';
-import { againOpensSince } from '#lib/cards/schedule/mistake.ts';
 import { isRetiredCard } from '#lib/node/course/cards.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { writtenOut } from '#lib/node/course/misses/miss-text.ts';
@@ -26,8 +25,8 @@ import { cardHistory } from '#lib/node/server/cards/stats/history.ts';
 import { textOfCard } from '#lib/node/server/cards/texts.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
+import { findStates } from '#lib/node/store/card-states.ts';
 import { findNotes } from '#lib/node/store/notes.ts';
-import { findRules } from '#lib/node/store/site/rule-changes.ts';
 import type { Query } from '#lib/query.ts';
 import { visitorId } from '#lib/sync/operation.ts';
 import { deleteCard } from '../actions.ts';
@@ -44,10 +43,10 @@ export default async function CardPage({ params, searchParams }: Props): Promise
   const now = Date.now();
   const card = await findCard(viewerId, id);
   if (!card) notFound();
-  const [notes, history, rules, stored, today, other] = await Promise.all([
+  const [notes, history, states, stored, today, other] = await Promise.all([
     findNotes(viewerId, [about]),
     cardHistory(viewerId, id),
-    findRules(viewerId),
+    findStates(viewerId, [id]),
     textOfCard(viewerId, id),
     learnerDay(now),
     typeof beside === 'string' ? findCard(viewerId, beside) : undefined,
@@ -76,7 +75,7 @@ export default async function CardPage({ params, searchParams }: Props): Promise
       </div>
       <Links card={card} />
       <NoteField viewerId={viewerId} about={about} text={notes[about] ?? ''} />
-      <CardHistory history={history} opensSince={againOpensSince(id, rules)} today={today} now={now} />
+      <CardHistory cardId={id} history={history} memory={states.get(id)?.memory} today={today} now={now} />
       {stored && (
         <DeleteButton count={stored.ids.length} remove={deleteCard.bind(null, { viewerId, cardId: id })}>
           {stored.ids.length > 1 ? `Delete all ${stored.ids.length} cards of this text` : 'Delete this card'}

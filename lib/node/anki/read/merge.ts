@@ -1,8 +1,8 @@
 // The events that a file adds to a card's log. Each is dated when it happened in the other program, so the fold puts
 // anything that was done here later on top of it.
 import { createHash } from 'node:crypto';
-import { type CardEvent, effectiveEvents, fold, isAside, isImported, type Rules } from '#lib/cards/schedule/fold.ts';
-import type { Memory } from '#lib/cards/schedule/schedule.ts';
+import { type CardEvent, effectiveEvents, fold, isAside, isImported } from '#lib/cards/schedule/fold.ts';
+import type { Memory, Weights } from '#lib/cards/schedule/schedule.ts';
 import { type FileSchedule, longAgo } from './file-note.ts';
 
 export type LogMerge = {
@@ -63,14 +63,14 @@ function missesGrades({ log, file: { grades, since } }: LogMerge): boolean {
 }
 
 /** The file's memory counts only if the file knows something new, misses nothing, and our fold would end elsewhere. */
-function memoryEvents(merge: LogMerge, grades: readonly CardEvent[], rules: Rules): readonly CardEvent[] {
+function memoryEvents(merge: LogMerge, grades: readonly CardEvent[], weights: Weights): readonly CardEvent[] {
   const { cardId, log, file } = merge;
   const { memory, since: at } = file;
   const lastHere = latest(log.filter((event) => isAnswer(event) || event.kind === 'set'));
   if (!memory || (grades.length === 0 && at <= lastHere + toleranceMs) || missesGrades(merge)) return [];
   const earlier = [...log.filter((event) => event.at <= at || event.kind === 'undo'), ...grades];
   // Folding is slow. Our intervals are whole minutes, so any other cannot agree.
-  const folded = (memory.due - (memory.lastReview ?? 0)) % 60_000 === 0 && fold(cardId, earlier, rules);
+  const folded = (memory.due - (memory.lastReview ?? 0)) % 60_000 === 0 && fold(cardId, earlier, weights);
   if (folded && agree(folded, memory)) return [];
   return [{ id: `${idPrefix(merge)}-${at}-set`, kind: 'set', memory, at, seen: earlier.length }];
 }
@@ -93,9 +93,9 @@ function asideEvents(merge: LogMerge, now: number): readonly CardEvent[] {
 export function otherEvents(
   merge: LogMerge,
   grades: readonly CardEvent[],
-  { rules, now, isInDeck }: { readonly rules: Rules; readonly now: number; readonly isInDeck: boolean },
+  { weights, now, isInDeck }: { readonly weights: Weights; readonly now: number; readonly isInDeck: boolean },
 ): readonly CardEvent[] {
-  const events = [...memoryEvents(merge, grades, rules), ...asideEvents(merge, now)];
+  const events = [...memoryEvents(merge, grades, weights), ...asideEvents(merge, now)];
   if (!isInDeck && events.length + grades.length === 0) return [placeEvent(merge, 'back', now)];
   return events.filter(({ id }) => !merge.log.some((event) => event.id === id));
 }

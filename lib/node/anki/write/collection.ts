@@ -2,14 +2,8 @@
 // grade and miss that counts.
 import { createHash } from 'node:crypto';
 import type { Card } from '#lib/cards/card.ts';
-import {
-  type CardEvent,
-  type HistoryStep,
-  historyOf,
-  type Rules,
-  withLapsesAsAgain,
-} from '#lib/cards/schedule/fold.ts';
-import type { Memory } from '#lib/cards/schedule/schedule.ts';
+import { type CardEvent, type HistoryStep, historyOf, withLapsesAsAgain } from '#lib/cards/schedule/fold.ts';
+import type { Memory, Weights } from '#lib/cards/schedule/schedule.ts';
 import type { LocalDay } from '#lib/day.ts';
 import { givingWay } from '#lib/node/give-way.ts';
 import { dayMs } from '#lib/time.ts';
@@ -93,11 +87,11 @@ function reviewRows(history: readonly HistoryStep[], cid: number, takeId: TakeId
 export async function writeCollection(
   deck: readonly ExportedCard[],
   logs: LogStream,
-  rules: Rules,
+  weights: Weights,
   today: LocalDay,
 ): Promise<Uint8Array> {
   const file = newCollection();
-  file.add({ col: [settingsRow(today, rules.weights)] });
+  file.add({ col: [settingsRow(today, weights)] });
   const ankiIds = new Map<string, number>();
   const noteId = uniqueIds();
   const cardId = uniqueIds();
@@ -113,7 +107,7 @@ export async function writeCollection(
   }
   for await (const [id, log] of givingWay(logs)) {
     const cid = ankiIds.get(id);
-    if (cid) file.add({ revlog: reviewRows(historyOf(id, log, rules), cid, reviewId) });
+    if (cid) file.add({ revlog: reviewRows(historyOf(id, log, weights), cid, reviewId) });
   }
   return file.finish();
 }

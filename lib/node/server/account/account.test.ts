@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import fc from 'fast-check';
 import { default_w } from 'ts-fsrs';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { effectiveEvents, fold, isAside, standardRules } from '#lib/cards/schedule/fold.ts';
+import { effectiveEvents, fold, isAside } from '#lib/cards/schedule/fold.ts';
 import { type GradeNumber, newMemory } from '#lib/cards/schedule/schedule.ts';
 import { dayAt } from '#lib/day.ts';
 import { allCards } from '#lib/node/course/cards.ts';
@@ -87,7 +87,7 @@ function expectFolded({ states, logs }: Kept): void {
     const rows = logs.filter((row) => row.cardId === state.cardId);
     expect(rows.map((row) => row.version)).toEqual(rows.map((_, at) => at + 1));
     expect(state.version).toBe(rows.length);
-    expect(memoryOf(state)).toEqual(fold(state.cardId, rows.map(eventOf), standardRules));
+    expect(memoryOf(state)).toEqual(fold(state.cardId, rows.map(eventOf), null));
     expect(state.aside).toBe(isAside(rows.map(eventOf)));
   }
 }

@@ -1,9 +1,11 @@
-// Adds events to the logs of cards and stores their folds. A state is always the fold of its log.
+// Adds events to the logs of cards and stores their folds.
 import 'server-only';
-import { type CardEvent, fold, queuePlaceOf, type Rules } from '#lib/cards/schedule/fold.ts';
+import { type CardEvent, fold, queuePlaceOf } from '#lib/cards/schedule/fold.ts';
+import type { Weights } from '#lib/cards/schedule/schedule.ts';
 import { givingWay } from '#lib/node/give-way.ts';
 import { type CardStates, listCardRanges, type StoredState, saveStates } from '#lib/node/store/card-states.ts';
 import type { Transaction } from '#lib/node/store/database.ts';
+import { findWeights } from '#lib/node/store/fits.ts';
 import { addEvents, findLogsIn } from '#lib/node/store/review-log.ts';
 
 export type LogChange = {
@@ -14,16 +16,17 @@ export type LogChange = {
 };
 
 /** Null if no event counts. */
-export function foldState(cardId: string, events: readonly CardEvent[], rules: Rules): StoredState | null {
-  const memory = fold(cardId, events, rules);
+export function foldState(cardId: string, events: readonly CardEvent[], weights: Weights): StoredState | null {
+  const memory = fold(cardId, events, weights);
   return memory && { version: events.length, memory, ...queuePlaceOf(events) };
 }
 
 /** Returns the new states. */
-export async function storeEvents(tx: Transaction, changes: readonly LogChange[], rules: Rules): Promise<CardStates> {
+export async function storeEvents(tx: Transaction, changes: readonly LogChange[]): Promise<CardStates> {
+  const weights = await findWeights(tx);
   const states = new Map<string, StoredState>();
   for (const { cardId, log, added } of changes) {
-    const state = foldState(cardId, [...log, ...added], rules);
+    const state = foldState(cardId, [...log, ...added], weights);
     if (state) states.set(cardId, state);
   }
   const stored = changes.filter(({ cardId }) => states.has(cardId));

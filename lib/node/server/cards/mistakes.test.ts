@@ -82,19 +82,14 @@ test('a miss counts at its own time, when it arrives late and when it follows an
   expect(await open(3)).toEqual([card]);
 });
 
-test('“I missed it” opens a mistake, but not on an own card, in another program, or before that rule', async () => {
-  const [imported, old] = allCards().map(({ id }) => id) as [string, string];
+test('“I missed it” opens a mistake, but not on an own card or in another program', async () => {
+  const imported = allCards()[0]!.id;
   await storeText(user, { ...text, guid: 'mine' }, timeOn(0));
   await press(1, 0, ownCardId('mine', 0));
   await appendEvent(user, { id: 'import-a', cardId: imported, kind: 'grade', grade: 1, seenVersion: 'any' }, timeOn(0));
-  await press(1, -1, old);
   await press(1, 0);
   await press(3, 0);
-  const ruleSince = (at: number) =>
-    site.db.ruleChange.update({ where: { name: 'miss-is-lapse' }, data: { since: new Date(at) } });
-  await ruleSince(timeOn(0));
-  const mistakes = await open(1).finally(() => ruleSince(0));
-  expect(mistakes).toEqual([card]);
+  expect(await open(1)).toEqual([card]);
   await press(3, 1);
   expect(await open(1)).not.toContain(card);
 });

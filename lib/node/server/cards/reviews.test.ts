@@ -3,7 +3,7 @@
 import { randomUUID } from 'node:crypto';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { fold, isAside, standardRules } from '#lib/cards/schedule/fold.ts';
+import { fold, isAside } from '#lib/cards/schedule/fold.ts';
 import { newCardsPerDay } from '#lib/cards/schedule/queue.ts';
 import { type GradeNumber, graded, newMemory } from '#lib/cards/schedule/schedule.ts';
 import { dayAt } from '#lib/day.ts';
@@ -64,7 +64,7 @@ async function expectFolded(userId: string): Promise<void> {
     const rows = logged.filter((row) => row.cardId === state.cardId);
     expect(rows.map((row) => row.version)).toEqual(rows.map((_, at) => at + 1));
     expect(state.version).toBe(rows.length);
-    expect(memoryOf(state)).toEqual(fold(state.cardId, rows.map(eventOf), standardRules));
+    expect(memoryOf(state)).toEqual(fold(state.cardId, rows.map(eventOf), null));
     expect(state.aside).toBe(isAside(rows.map(eventOf)));
   }
 }
@@ -193,7 +193,7 @@ describe('another process that holds the lock when a review arrives', () => {
     const added = [{ id, kind: 'grade', grade: 1, at: now, seen: 0 }] as const;
     await new Promise<void>((written) => {
       const write = async (connection: Connection) => {
-        await storeEvents({ ...connection, userId }, [{ cardId: card, log: [], added }], standardRules);
+        await storeEvents({ ...connection, userId }, [{ cardId: card, log: [], added }]);
         written();
         for (let turn = 0; turn < 50; turn += 1) await new Promise(setImmediate);
       };

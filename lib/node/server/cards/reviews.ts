@@ -7,7 +7,6 @@ import type { GradeNumber, Memory } from '#lib/cards/schedule/schedule.ts';
 import { type CardStatus, findStates, unstarted } from '#lib/node/store/card-states.ts';
 import { type Transaction, transact } from '#lib/node/store/database.ts';
 import { findLog, findLogFor } from '#lib/node/store/review-log.ts';
-import { findRules } from '#lib/node/store/site/rule-changes.ts';
 import { availableCards } from '../plan/studied-cards.ts';
 import { storeEvents } from './card-log.ts';
 import { findCard } from './cards.ts';
@@ -72,7 +71,7 @@ export async function appendEventIn(tx: Transaction, wanted: NewEvent, now: numb
   if (isIdTaken || (isFenced && seenVersion !== log.length)) return { kind: 'stale', ...(await stored()) };
   const event = eventFor(wanted, log, now);
   if (!event) return { kind: 'nothing-to-undo' };
-  const states = await storeEvents(tx, [{ cardId, log, added: [event] }], await findRules(tx));
+  const states = await storeEvents(tx, [{ cardId, log, added: [event] }]);
   return { kind: 'saved', ...shown(states.get(cardId) ?? unstarted) };
 }
 

@@ -14,7 +14,6 @@ import {
   saveOwnRows,
 } from '#lib/node/store/own-cards.ts';
 import { findLog } from '#lib/node/store/review-log.ts';
-import { findRules } from '#lib/node/store/site/rule-changes.ts';
 import { deleteCards } from './card-deletion.ts';
 import { storeEvents } from './card-log.ts';
 import { ownCardId, secondGuidOf } from './cards.ts';
@@ -42,7 +41,7 @@ export async function renameCard(tx: Transaction, from: string, cardId: string):
   const added = await findLog(tx, from);
   await renameNote(tx, aboutCard(from), aboutCard(cardId));
   await deleteCards(tx, [from]);
-  await storeEvents(tx, [{ cardId, log: [], added }], await findRules(tx));
+  await storeEvents(tx, [{ cardId, log: [], added }]);
 }
 
 async function write(

@@ -11,9 +11,9 @@ import { lastRevised } from '#lib/node/course/revised.ts';
 import { givingWay } from '#lib/node/give-way.ts';
 import { makeMutex } from '#lib/node/mutex.ts';
 import { findStates, unstarted } from '#lib/node/store/card-states.ts';
+import { findWeights } from '#lib/node/store/fits.ts';
 import { eachMediaFile } from '#lib/node/store/media.ts';
 import { cardOfRow } from '#lib/node/store/own-cards.ts';
-import { findRules } from '#lib/node/store/site/rule-changes.ts';
 import { eachSlice, type UserRow } from '#lib/node/store/whole-user/rows.ts';
 import { eachLog } from '../cards/card-log.ts';
 import { courseDeck } from '../plan/candidates.ts';
@@ -73,7 +73,7 @@ const inTurn = makeMutex();
 
 export async function deckPackage(userId: string, today: LocalDay): Promise<AsyncIterable<Uint8Array>> {
   const collection = await inTurn(async () =>
-    writeCollection(await exportedCards(userId), eachLog(userId), await findRules(userId), today),
+    writeCollection(await exportedCards(userId), eachLog(userId), await findWeights(userId), today),
   );
   return packageOf(collection, eachMediaFile(userId));
 }

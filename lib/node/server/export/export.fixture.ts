@@ -11,7 +11,7 @@ import { allCards } from '#lib/node/course/cards.ts';
 import { questionCardsAmong } from '#lib/node/course/misses/question-cards.ts';
 import { allPointCards } from '#lib/node/course/practice/point-cards.ts';
 import { transact } from '#lib/node/store/database.ts';
-import { findRules } from '#lib/node/store/site/rule-changes.ts';
+import { findWeights } from '#lib/node/store/fits.ts';
 import { storeEvents } from '../cards/card-log.ts';
 import { ownCardId } from '../cards/cards.ts';
 import { appendEvent } from '../cards/reviews.ts';
@@ -46,13 +46,13 @@ const histories = ['333', '4', '33133', '3', '1', '41', '444', '1233', '41313', 
 
 /** Each grade is given when the card is due, or earlier if that is in the future. */
 async function study(userId: string, cardId: string, grades: string, first: number): Promise<void> {
-  const rules = await findRules(userId);
+  const weights = await findWeights(userId);
   const log: CardEvent[] = [];
   for (const [seen, grade] of [...grades].entries()) {
-    const at = Math.min(fold(cardId, log, rules)?.due ?? first, now - (9 - seen) * 60_000 - (first - began) / 1000);
+    const at = Math.min(fold(cardId, log, weights)?.due ?? first, now - (9 - seen) * 60_000 - (first - began) / 1000);
     log.push({ id: randomUUID(), at, seen, kind: 'grade', grade: Number(grade) as GradeNumber });
   }
-  await transact(userId, (tx) => storeEvents(tx, [{ cardId, log: [], added: log }], rules));
+  await transact(userId, (tx) => storeEvents(tx, [{ cardId, log: [], added: log }]));
 }
 
 async function write(site: Site, userId: string): Promise<void> {

@@ -15,7 +15,6 @@ import { findWeights, saveFit } from '#lib/node/store/fits.ts';
 import { findNotes } from '#lib/node/store/notes.ts';
 import { countOwnCards, filterOwnIds, findTexts, type OwnCardRow, saveOwnRows } from '#lib/node/store/own-cards.ts';
 import { addEvents, findLogs, findLogsIn, type NewEvents } from '#lib/node/store/review-log.ts';
-import { findRules } from '#lib/node/store/site/rule-changes.ts';
 import { countRows } from '#lib/node/store/whole-user/rows.ts';
 import { deleteCards } from '../cards/card-deletion.ts';
 import { foldState, storeEvents } from '../cards/card-log.ts';
@@ -37,7 +36,7 @@ export async function mergeFit(owner: Owner, fit: Fit, merge: Merge): Promise<vo
   await saveFit(owner, fit);
   for (const range of await listCardRanges(owner, minReviews)) {
     const logs = [...(await findLogsIn(owner, range))].map(([cardId, log]) => ({ cardId, log, added: [] }));
-    await storeEvents(owner, logs, await findRules(owner));
+    await storeEvents(owner, logs);
   }
 }
 
@@ -135,16 +134,13 @@ function newEvents(events: readonly CardEvent[], log: readonly CardEvent[]): rea
     );
 }
 
-/**
- * A memory that already covers the whole log stays as it is. Folding takes long, and could move its due date: a site
- * folds reviews from before its installation by older rules.
- */
+/** A memory that already covers the whole log stays as it is: folding takes long, and could move its due date. */
 export async function mergeLogs(owner: Owner, incoming: readonly CardLog[], merge: Merge): Promise<void> {
   const ids = incoming.map(({ cardId }) => cardId);
   const logs = await findLogs(owner, ids);
   const own = await ownCardsAmong(owner, ids, merge);
-  const rules = await findRules(owner);
-  const hasSameWeights = isDeepStrictEqual(rules.weights, merge.weights);
+  const weights = await findWeights(owner);
+  const hasSameWeights = isDeepStrictEqual(weights, merge.weights);
   const changes: NewEvents[] = [];
   const states: Map<string, StoredState> = new Map();
   for (const { cardId, events, memory } of incoming) {
@@ -164,7 +160,7 @@ export async function mergeLogs(owner: Owner, incoming: readonly CardLog[], merg
       changes.push({ cardId, length: log.length, added });
       states.set(
         cardId,
-        isCovered ? { memory, version: all.length, ...queuePlaceOf(all) } : foldState(cardId, all, rules)!,
+        isCovered ? { memory, version: all.length, ...queuePlaceOf(all) } : foldState(cardId, all, weights)!,
       );
     }
   }

@@ -3,13 +3,13 @@
 import 'server-only';
 import { secondsToGrade } from '#lib/cards/schedule/effort.ts';
 import { fold } from '#lib/cards/schedule/fold.ts';
-import { againOpensSince, isWaitingMistake, missedAtOf, withMistake } from '#lib/cards/schedule/mistake.ts';
+import { isWaitingMistake, missedAtOf, withMistake } from '#lib/cards/schedule/mistake.ts';
 import { isFinished } from '#lib/cards/schedule/review.ts';
 import { isGradedToday } from '#lib/cards/schedule/share.ts';
 import type { Day, LocalDay } from '#lib/day.ts';
+import { findWeights } from '#lib/node/store/fits.ts';
 import type { StoredSettings } from '#lib/node/store/plans.ts';
 import { findLogsWithMisses } from '#lib/node/store/review-log.ts';
-import { findRules } from '#lib/node/store/site/rule-changes.ts';
 import { wholeMinutes } from '#lib/plan/minutes.ts';
 import type { Plan, Step } from '#lib/plan/types.ts';
 import { sharedRead } from '../request/shared-read.ts';
@@ -23,13 +23,13 @@ async function beforeGrades(
 ): Promise<readonly CandidateCard[]> {
   const graded = entries.filter((entry) => isGradedToday(entry, today)).map(({ card }) => card.id);
   if (graded.length === 0) return entries;
-  const rules = await findRules(userId);
+  const weights = await findWeights(userId);
   const logs = await findLogsWithMisses(userId, graded);
   return entries.map((entry) => {
     const earlier = logs.get(entry.card.id)?.filter(({ kind, at }) => kind !== 'grade' || at < today.start);
     if (!earlier) return entry;
-    const missedAt = missedAtOf(earlier, today, againOpensSince(entry.card.id, rules));
-    return withMistake({ ...entry, memory: fold(entry.card.id, earlier, rules) }, missedAt, today);
+    const missedAt = missedAtOf(entry.card.id, earlier, today);
+    return withMistake({ ...entry, memory: fold(entry.card.id, earlier, weights) }, missedAt, today);
   });
 }
 

@@ -2,7 +2,7 @@
 import 'server-only';
 import { questionCardId } from '#lib/cards/miss.ts';
 import { type CardEvent, effectiveEvents } from '#lib/cards/schedule/fold.ts';
-import { missedAfterEvent } from '#lib/cards/schedule/mistake.ts';
+import { missedAfter } from '#lib/cards/schedule/mistake.ts';
 import { type Day, dateAt, type LocalDay } from '#lib/day.ts';
 import { cardById } from '#lib/node/course/cards.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
@@ -15,9 +15,9 @@ import { fillingOf } from '#lib/practice/template/template.ts';
 import { readEvenings, readLessons } from '../request/reads.ts';
 
 /** The rule that closes a mistake: right on a later day than `since`, and than any miss after it. */
-function isKnownSince(log: readonly CardEvent[], since: number, today: Day): boolean {
+function isKnownSince(cardId: string, log: readonly CardEvent[], since: number, today: Day): boolean {
   const later = effectiveEvents(log).filter(({ at }) => at >= since);
-  return later.reduce<number | undefined>((at, event) => missedAfterEvent(at, event, today, 0), since) === undefined;
+  return later.reduce<number | undefined>((at, event) => missedAfter(cardId, at, event, today), since) === undefined;
 }
 
 const pointCardsOf = ({ questionId }: Attempt): readonly (readonly [point: string, card: string])[] =>
@@ -42,7 +42,7 @@ export async function loadPointsPutRight(
     attempts.flatMap((attempt) => [...pointCardsOf(attempt), ...blankCardsOf(attempt)]).map(([, card]) => card),
   );
   function putRightAfter(attempt: Attempt): readonly string[] {
-    const isKnown = (card: string): boolean => isKnownSince(logs.get(card) ?? [], attempt.at.getTime(), today);
+    const isKnown = (card: string): boolean => isKnownSince(card, logs.get(card) ?? [], attempt.at.getTime(), today);
     // In earlier releases a missed blank returned as its point, so its own card has no log.
     const blanks = blankCardsOf(attempt).filter(([, card]) => logs.get(card)?.length);
     return pointCardsOf(attempt).flatMap(([point, card]) => {

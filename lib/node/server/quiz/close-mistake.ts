@@ -1,12 +1,11 @@
 // A missed question that is right in a round on a later day counts as “Good” for its card. That closes the mistake by
 // the log's own rule, also for a learner who never opens their cards.
 import 'server-only';
-import { againOpensSince, missedAtOf } from '#lib/cards/schedule/mistake.ts';
+import { missedAtOf } from '#lib/cards/schedule/mistake.ts';
 import type { Day } from '#lib/day.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
 import { findLogsWithMisses } from '#lib/node/store/review-log.ts';
-import { findRules } from '#lib/node/store/site/rule-changes.ts';
 import type { QuizResponse } from '#lib/quiz/quiz.ts';
 import { appendEventIn } from '../cards/reviews.ts';
 import { cardsOfQuestion } from './question-card.ts';
@@ -19,10 +18,7 @@ export async function closeMistake(userId: string, { id, quizId, given, at }: Ri
   const cardIds = cardsOfQuestion(quizId, [given].flat()[0]);
   await transact(userId, async (tx) => {
     const logs = await findLogsWithMisses(tx, cardIds);
-    const rules = await findRules(tx);
-    const open = cardIds.filter(
-      (one) => (missedAtOf(logs.get(one) ?? [], day, againOpensSince(one, rules)) ?? day.start) < day.start,
-    );
+    const open = cardIds.filter((one) => (missedAtOf(one, logs.get(one) ?? [], day) ?? day.start) < day.start);
     const good = { kind: 'grade', grade: 3, seenVersion: 'any', waited: true } as const;
     for (const cardId of open) await appendEventIn(tx, { ...good, id: `${id} ${cardId}`, cardId }, at);
   });

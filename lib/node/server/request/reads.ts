@@ -1,9 +1,7 @@
 // The rows that a request would otherwise read several times.
 import 'server-only';
-import type { Day } from '#lib/day.ts';
 import { listScores } from '#lib/node/store/attempts.ts';
 import { findCourseStates } from '#lib/node/store/card-states.ts';
-import type { Owner } from '#lib/node/store/database.ts';
 import { listEvenings } from '#lib/node/store/evenings.ts';
 import { listExerciseResults } from '#lib/node/store/exercise-work.ts';
 import { findLessonsRead } from '#lib/node/store/lessons-read.ts';
@@ -11,7 +9,6 @@ import { listNotedCards } from '#lib/node/store/notes.ts';
 import { findSettings } from '#lib/node/store/plans.ts';
 import { listPuzzlesWon } from '#lib/node/store/puzzle-results.ts';
 import { findActivity, findMistakes } from '#lib/node/store/review-log.ts';
-import { findRules } from '#lib/node/store/site/rule-changes.ts';
 import { sharedRead } from './shared-read.ts';
 
 export const readActivity = sharedRead(findActivity);
@@ -19,9 +16,7 @@ export const readCourseStates = sharedRead(findCourseStates);
 export const readEvenings = sharedRead(listEvenings);
 export const readExerciseResults = sharedRead(listExerciseResults);
 export const readLessons = sharedRead(findLessonsRead);
-export const readMistakes = sharedRead(async (owner: Owner, today: Day) =>
-  findMistakes(owner, today, await findRules(owner)),
-);
+export const readMistakes = sharedRead(findMistakes);
 export const readNotedCards = sharedRead(listNotedCards);
 export const readPuzzlesWon = sharedRead(listPuzzlesWon);
 export const readScores = sharedRead(listScores);

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { State } from 'ts-fsrs';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { fileTooLarge, type ImportChoices, type ImportResult, maxMegabytes, megabyte } from '#lib/cards/import.ts';
-import { fold, standardRules } from '#lib/cards/schedule/fold.ts';
+import { fold } from '#lib/cards/schedule/fold.ts';
 import { ankiPackage, clozeType, png, start, studied, type TestCard } from '#lib/node/anki/read/package.fixture.ts';
 import { readFile } from '#lib/node/import-reader/file.ts';
 import { findLog } from '#lib/node/store/review-log.ts';
@@ -46,7 +46,7 @@ const forget = (days: number, id = cardId): Promise<unknown> =>
 async function expectState(expected: object): Promise<void> {
   const row = await site.db.cardState.findFirstOrThrow({ where: { userId, cardId } });
   const log = await findLog(userId, cardId);
-  expect([memoryOf(row), row.version]).toEqual([fold(cardId, log, standardRules), log.length]);
+  expect([memoryOf(row), row.version]).toEqual([fold(cardId, log, null), log.length]);
   expect({ ...row, ...memoryOf(row) }).toMatchObject(expected);
 }
 

@@ -58,7 +58,7 @@ export async function importCards(
         // Another import may have used some of it.
         run.room = await roomFor(tx);
         const stored = await storedFor(tx, notes);
-        await storePlan(tx, planBatch(notes, stored, run), stored.rules);
+        await storePlan(tx, planBatch(notes, stored, run), stored.weights);
       });
     }
   }

@@ -13,7 +13,8 @@ import {
 } from '#lib/cards/import.ts';
 import { aboutCard, joinedTexts, maxJoinedNote, type Notes, noteTooLong } from '#lib/cards/note.ts';
 import { cardGaps, maxOwnCards, maxTags, nameOf } from '#lib/cards/own-card.ts';
-import type { CardEvent, Rules } from '#lib/cards/schedule/fold.ts';
+import type { CardEvent } from '#lib/cards/schedule/fold.ts';
+import type { Weights } from '#lib/cards/schedule/schedule.ts';
 import { type FileNote, positionOf } from '#lib/node/anki/read/file-note.ts';
 import { newGrades, otherEvents } from '#lib/node/anki/read/merge.ts';
 import { isFileTag } from '#lib/node/anki/read/tags.ts';
@@ -46,7 +47,7 @@ export type StoredCards = {
   /** The guids of the batch, and of the second cards that its texts have made before. */
   readonly taken: ReadonlySet<string>;
   readonly lessonsRead: ReadonlySet<string>;
-  readonly rules: Rules;
+  readonly weights: Weights;
 };
 
 export type ImportPlan = {
@@ -73,7 +74,7 @@ function planLog(card: Card, note: FileNote, isInDeck: boolean, { stored, run, p
   run.report.reviews += grades.length;
   // Folding takes most of the time, and cannot change these counts.
   if (!run.write && grades.length > 0) return true;
-  const added = [...grades, ...otherEvents(merge, grades, { rules: stored.rules, now: run.now, isInDeck })];
+  const added = [...grades, ...otherEvents(merge, grades, { weights: stored.weights, now: run.now, isInDeck })];
   if (added.length > 0) plan.logs.push({ ...merge, added });
   return added.length > 0;
 }

@@ -4,8 +4,8 @@ import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { matching, standingOf } from '#lib/cards/deck/choice.ts';
 import { findAllStates } from '#lib/node/store/card-states.ts';
+import { findWeights } from '#lib/node/store/fits.ts';
 import { findLogs } from '#lib/node/store/review-log.ts';
-import { findRules } from '#lib/node/store/site/rule-changes.ts';
 import { mergeGuest } from '../../account/merge-guest.ts';
 import { openSite, type Site } from '../../fresh-site.fixture.ts';
 import { fileOf, importHere } from '../../merge/merge.fixture.ts';
@@ -39,9 +39,9 @@ async function learnerWith(cards: number): Promise<{ userId: string; tagged: rea
 
 async function expectStatesToBeFolds(userId: string): Promise<void> {
   const states = await findAllStates(userId);
-  const rules = await findRules(userId);
+  const weights = await findWeights(userId);
   const logs = [...(await findLogs(userId, [...states.keys()]))];
-  expect(states).toEqual(new Map(logs.map(([id, log]) => [id, foldState(id, log, rules)])));
+  expect(states).toEqual(new Map(logs.map(([id, log]) => [id, foldState(id, log, weights)])));
 }
 
 test.each([

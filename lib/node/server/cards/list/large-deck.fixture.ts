@@ -4,7 +4,6 @@ import type { CardEvent } from '#lib/cards/schedule/fold.ts';
 import { dayAt } from '#lib/day.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { saveOwnRows } from '#lib/node/store/own-cards.ts';
-import { findRules } from '#lib/node/store/site/rule-changes.ts';
 import { chance } from '#lib/seeded-random.ts';
 import { dayMs } from '#lib/time.ts';
 import { storeEvents } from '../card-log.ts';
@@ -44,6 +43,6 @@ export async function addDeck(userId: string, size: number): Promise<void> {
   });
   await transact(userId, async (tx) => {
     await saveOwnRows(tx, rows);
-    await storeEvents(tx, changes, await findRules(tx));
+    await storeEvents(tx, changes);
   });
 }

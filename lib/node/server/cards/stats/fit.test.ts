@@ -8,11 +8,10 @@ import { sampleInterval } from '#lib/cards/stats/fit.ts';
 import { forgetful, simulate } from '#lib/cards/stats/learner.fixture.ts';
 import type { Series } from '#lib/cards/stats/series.ts';
 import { database } from '#lib/node/store/database.ts';
-import { findFit } from '#lib/node/store/fits.ts';
+import { findFit, findWeights } from '#lib/node/store/fits.ts';
 import { findLogsIn } from '#lib/node/store/review-log.ts';
 import { cardIds, storeReviews } from '#lib/node/store/reviews.fixture.ts';
 import { memoryOf } from '#lib/node/store/rows.fixture.ts';
-import { findRules } from '#lib/node/store/site/rule-changes.ts';
 import { dayMs } from '#lib/time.ts';
 import { openSite, type Site } from '../../fresh-site.fixture.ts';
 import { appendEvent } from '../reviews.ts';
@@ -40,9 +39,9 @@ async function learnerWith(log: readonly Series[]): Promise<string> {
 
 async function expectStatesAreFolds(userId: string): Promise<void> {
   const logs = await findLogsIn(userId, { first: '', last: '~' });
-  const rules = await findRules(userId);
+  const weights = await findWeights(userId);
   const states = await site.db.cardState.findMany({ where: { userId } });
-  expect(states.map(memoryOf)).toEqual(states.map((row) => fold(row.cardId, logs.get(row.cardId)!, rules)));
+  expect(states.map(memoryOf)).toEqual(states.map((row) => fold(row.cardId, logs.get(row.cardId)!, weights)));
 }
 
 test('a forgetful learner gets shorter intervals from one of two presses, and going back restores every row', async () => {

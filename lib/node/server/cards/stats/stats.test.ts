@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { type CardEvent, standardRules } from '#lib/cards/schedule/fold.ts';
+import type { CardEvent } from '#lib/cards/schedule/fold.ts';
 import { graded, newMemory } from '#lib/cards/schedule/schedule.ts';
 import { dayAt } from '#lib/day.ts';
 import { allCards } from '#lib/node/course/cards.ts';
@@ -31,11 +31,7 @@ async function importCard(userId: string, cardId: string, due: number, lapses = 
   const at = now - 30 * dayMs;
   const memory = { ...graded(cardId, newMemory(at), 4, at), due, lapses };
   await transact(userId, (tx) =>
-    storeEvents(
-      tx,
-      [{ cardId, log: [], added: [{ id: randomUUID(), at, seen: 0, kind: 'set', memory }] }],
-      standardRules,
-    ),
+    storeEvents(tx, [{ cardId, log: [], added: [{ id: randomUUID(), at, seen: 0, kind: 'set', memory }] }]),
   );
 }
 
@@ -50,7 +46,7 @@ test('the statistics see the same grades as a card’s history, in whatever orde
   const property = fc.asyncProperty(fc.array(step), async (steps) => {
     const userId = await site.newUser();
     const events = steps.map((one, at): CardEvent => ({ ...one, id: userId + at, undoes: userId + one.target }));
-    await transact(userId, (tx) => storeEvents(tx, [{ cardId, log: [], added: events }], standardRules));
+    await transact(userId, (tx) => storeEvents(tx, [{ cardId, log: [], added: events }]));
     const history = await cardHistory(userId, cardId);
     const grades = history.flatMap(({ event }) =>
       event.kind === 'grade' ? [{ at: event.at, grade: event.grade }] : [],

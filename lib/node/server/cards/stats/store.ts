@@ -8,19 +8,18 @@ import { listVersions, type StoredState, saveStates } from '#lib/node/store/card
 import { type Transaction, transact } from '#lib/node/store/database.ts';
 import { saveFit } from '#lib/node/store/fits.ts';
 import { findLogs } from '#lib/node/store/review-log.ts';
-import { findRules } from '#lib/node/store/site/rule-changes.ts';
 import { inChunks } from '#lib/node/store/sql.ts';
 import { eachLog, foldState } from '../card-log.ts';
 
 /** Null goes back to the standard weights. */
 export async function storeFit(userId: string, fit: Fit | null): Promise<void> {
-  const rules = { ...(await findRules(userId)), weights: fit?.weights ?? null };
+  const weights = fit?.weights ?? null;
   const states = new Map<string, StoredState | null>();
-  for await (const [cardId, log] of eachLog(userId)) states.set(cardId, foldState(cardId, log, rules));
+  for await (const [cardId, log] of eachLog(userId)) states.set(cardId, foldState(cardId, log, weights));
   async function store(tx: Transaction): Promise<void> {
     const stored = await listVersions(tx);
     const changed = stored.flatMap(([cardId, version]) => (states.get(cardId)?.version === version ? [] : cardId));
-    for (const [cardId, log] of await findLogs(tx, changed)) states.set(cardId, foldState(cardId, log, rules));
+    for (const [cardId, log] of await findLogs(tx, changed)) states.set(cardId, foldState(cardId, log, weights));
     for await (const some of givingWay(inChunks(stored))) {
       const folded = some.flatMap(([cardId]) => (states.get(cardId) ? [[cardId, states.get(cardId)!] as const] : []));
       await saveStates(tx, new Map(folded));
