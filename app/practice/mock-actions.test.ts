@@ -20,6 +20,7 @@ import { saveAnswer } from './interview-actions.ts';
 import { askInterviewer, saveMockDesign } from './mock-actions.ts';
 
 vi.mock('next/headers', () => import('#lib/node/server/request/next-headers.fixture.ts'));
+// A test dictates which points are untaught. plan/taught.test.ts follows them from real evenings.
 const untaught = vi.hoisted(() => new Map<string, readonly string[]>());
 vi.mock('#lib/node/server/plan/taught.ts', async (original) => ({
   ...(await original<object>()),

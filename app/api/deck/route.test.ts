@@ -1,4 +1,5 @@
 // @module-tag slow
+
 import { randomUUID } from 'node:crypto';
 import fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
@@ -11,6 +12,7 @@ import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { missesWithOptions, missesWithoutOptions } from '#lib/node/course/misses/all-misses.ts';
 import { cardOfMiss } from '#lib/node/course/misses/course-card.ts';
 import { allPointCards } from '#lib/node/course/practice/point-cards.ts';
+import { ownCardId } from '#lib/node/server/cards/cards.ts';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
 import { beginEvening } from '#lib/node/server/plan/evenings.ts';
 import { startSession } from '#lib/node/server/session/session.ts';
@@ -47,7 +49,7 @@ function asked(stored: DeckCopy, changes: readonly Change[]): DeckCopy['deck'] {
 }
 
 test('the deck stays the same until it is changed, and is sent only to its owner', async () => {
-  const own = { userId, id: 'own_1', guid: '1', gap: 0, front: 'a', back: 'b', createdAt: new Date(0) };
+  const own = { userId, id: ownCardId('1', 0), guid: '1', gap: 0, front: 'a', back: 'b', createdAt: new Date(0) };
   const changes = [
     () => save(read('leases')),
     () => save(easy('fencing-who-checks')),
@@ -67,7 +69,7 @@ test('the deck stays the same until it is changed, and is sent only to its owner
 });
 
 test('an old copy and the ids make the whole copy, after each kind of change', async () => {
-  const own = { id: 'own_2', guid: '2', gap: 0, front: 'a', back: 'b', lesson: 'leases' };
+  const own = { id: ownCardId('2', 0), guid: '2', gap: 0, front: 'a', back: 'b', lesson: 'leases' };
   const times = { createdAt: new Date(0), changedAt: new Date(0) };
   const changes = [
     () => startSession(userId),

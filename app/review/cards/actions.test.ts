@@ -118,6 +118,7 @@ test('a full deck takes edits but no new card, until the confirmed cards of a fi
 }, async () => {
   await save();
   const count = maxOwnCards - 1;
+  // Real ids are hashes, which SQL cannot make. These cards are only counted and deleted, so theirs do not matter.
   await site.db.$executeRaw`
     WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ${count})
     INSERT INTO "OwnCard" ("userId", id, guid, gap, front, back, tags, "createdAt", "changedAt")

@@ -1,7 +1,10 @@
 // A click in the list of the deck. It is saved once, only from an up-to-date page, and only for the user of that page.
+
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { listAddress } from '#lib/cards/deck/choice-address.ts';
 import { allCards } from '#lib/node/course/cards.ts';
+import { ownCardId } from '#lib/node/server/cards/cards.ts';
+import { importOwnCards } from '#lib/node/server/cards/imported.fixture.ts';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
 import { startSession } from '#lib/node/server/session/session.ts';
 import { postAside } from './actions.ts';
@@ -95,9 +98,8 @@ describe('a value that no button has', () => {
 test('one click pauses or resumes the own cards of a list, and only for the user of the page', async () => {
   const ada = await site.newUser();
   const user = await signedIn();
-  const text = { gap: 0, front: 'Why?', back: 'Because.', createdAt: new Date(), changedAt: new Date() };
-  const rows = ['c++', 'c++', 'c'].map((tag, at) => ({ ...text, id: `own_${at}`, guid: `${at}`, tags: `["${tag}"]` }));
-  await site.db.ownCard.createMany({ data: [ada, user].flatMap((userId) => rows.map((row) => ({ ...row, userId }))) });
+  const cards = ['c++', 'c++', 'c'].map((tag, at) => ({ guid: `${at}`, tags: `["${tag}"]` }));
+  for (const userId of [ada, user]) await importOwnCards(userId, cards, 0);
   const address = listAddress({ tag: 'c++' });
   const before = await site.everything();
   expect(await press(ada, `pause ${address}`)).toMatchObject({ kind: 'wrong-user' });
@@ -109,6 +111,6 @@ test('one click pauses or resumes the own cards of a list, and only for the user
   expect((await press(user, `pause ${address}`)).message).toMatch(/^Paused 2 cards/);
   expect((await press(user, `pause ${address}`)).message).toBe('No cards were left to pause.');
   expect(await site.db.cardState.count({ where: { userId: ada } })).toBe(0);
-  expect((await press(user, 'resume own_0')).message).toBe('Resumed 1 card.');
+  expect((await press(user, `resume ${ownCardId('0', 0)}`)).message).toBe('Resumed 1 card.');
   expect((await press(user, `resume ${address}`)).message).toBe('Resumed 1 card.');
 });

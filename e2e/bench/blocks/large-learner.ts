@@ -9,7 +9,7 @@ import { cardTables, type Tables } from '../../support/site/stored-learner.ts';
 import { learnersAt } from '../review/learners.ts';
 
 export const reviewsPerCard = 20;
-/** Folding takes long, so the cards share this many histories. */
+/** Folding takes long, so the cards share this many histories. Their ids and dates change no cost that is measured. */
 const histories = 100;
 
 /** The learner forgets more than the standard parameters expect, so a fit is applied. */

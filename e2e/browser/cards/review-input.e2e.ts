@@ -50,7 +50,7 @@ async function handOf(page: Page, hasTouch: boolean): Promise<Press> {
 }
 
 const later = 1_000;
-const allLinks = { id: 'own_links-0', text: { front: 'Long?', back: `[${'a long link '.repeat(200)}](/sources)` } };
+const allLinks = { id: 'links', text: { front: 'Long?', back: `[${'a long link '.repeat(200)}](/sources)` } };
 
 for (const width of [360, 1200]) {
   test.describe(`${width} px wide`, () => {

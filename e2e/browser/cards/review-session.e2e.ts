@@ -86,7 +86,7 @@ test('from its sixth lapse a card offers its paragraph, a run and a simpler card
   const text = { front: 'What does this do?\n\n```\nSET k v NX\n```', back: 'It takes a lock.' };
   await openReviewOf(page, [
     { id: 'options-release', lapses: 5 },
-    { id: 'own_leech-0', lapses: 7, text },
+    { id: 'leech', lapses: 7, text },
   ]);
   const help = page.getByRole('region', { name: 'Another way to learn it' });
   await reveal(page);

@@ -19,7 +19,7 @@ const dealtIn = (slug: string): readonly string[] =>
     .passages.filter(isDealt)
     .map(({ anchor }) => anchor);
 
-/** Begins a stored evening whose only step has these passages. */
+/** Begins an evening whose only step has these passages. The page reads only its step, whichever plan dealt it. */
 async function beginReading(page: Page, slug: string, passages: readonly string[], read?: string): Promise<void> {
   const userId = await openReviewOf(page, []);
   if (read) await markRead(page, [read]);

@@ -12,7 +12,7 @@ test('media and formulas that were never shown are there offline, and a picture 
   const name = `${'a'.repeat(32)}.png`;
   const path = `/api/media/${name}`;
   const userId = await openReviewOf(page, [
-    { id: 'own_fence', text: { front: 'Which? \\(\\sqrt n\\) \\(\\frac{\\)', back: `![A fence](${path})` } },
+    { id: 'fence', text: { front: 'Which? \\(\\sqrt n\\) \\(\\frac{\\)', back: `![A fence](${path})` } },
   ]);
   const bytes = new Uint8Array(await (await page.request.get('/icons/192.png')).body());
   await withDatabase((db) => db.media.create({ data: { userId, name, bytes } }));

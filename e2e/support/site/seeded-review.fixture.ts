@@ -1,16 +1,18 @@
 // Gives a new learner exactly the cards that a test needs, and reads what the server has stored of them.
+
 import path from 'node:path';
 import type { Page } from '@playwright/test';
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
 import { State } from 'ts-fsrs';
 import type { Memory } from '#lib/cards/schedule/schedule.ts';
+import { ownCardId } from '#lib/node/server/cards/cards.ts';
 import { PrismaClient } from '#lib/node/store/generated/client.ts';
 import { dayMs } from '#lib/time.ts';
 import { hydrated } from '../scripts.ts';
 import { data } from '../settings.ts';
 import { markRead, viewerOf } from './given-work.ts';
 
-/** A card of the course, or an own card if it has `text`. */
+/** A card of the course, or an own card with this `text` and `id` as its guid. */
 type Seed = { readonly id: string; readonly lapses?: number; readonly text?: { front: string; back: string } };
 
 export async function withDatabase<T>(
@@ -21,7 +23,10 @@ export async function withDatabase<T>(
   return work(db).finally(() => db.$disconnect());
 }
 
-async function addCard(db: PrismaClient, userId: string, { id, lapses = 0, text }: Seed, due: number): Promise<void> {
+/** The rows of a card that came from Anki with its schedule, but without its reviews. */
+async function addCard(db: PrismaClient, userId: string, seed: Seed, due: number): Promise<void> {
+  const { id: guid, lapses = 0, text } = seed;
+  const id = text ? ownCardId(guid, 0) : guid;
   const at = new Date(due - 5 * dayMs);
   const learnt = {
     stability: 5,
@@ -34,9 +39,9 @@ async function addCard(db: PrismaClient, userId: string, { id, lapses = 0, text 
   };
   const memory: Memory = { ...learnt, due, lastReview: at.getTime() };
   const key = { userId, cardId: id, version: 1 };
-  if (text) await db.ownCard.create({ data: { userId, id, guid: id, gap: 0, ...text, createdAt: at, changedAt: at } });
+  if (text) await db.ownCard.create({ data: { userId, id, guid, gap: 0, ...text, createdAt: at, changedAt: at } });
   await db.reviewLog.create({
-    data: { ...key, id: crypto.randomUUID(), kind: 'set', memory: JSON.stringify(memory), at },
+    data: { ...key, id: `import-${crypto.randomUUID()}`, kind: 'set', memory: JSON.stringify(memory), at },
   });
   await db.cardState.create({ data: { ...key, ...learnt, due: new Date(due), lastReview: at } });
 }

@@ -1,9 +1,11 @@
 // Writes a learner with a history straight into a site's database, where studying for weeks would take too long.
+
 import { randomUUID } from 'node:crypto';
 import Sqlite from 'better-sqlite3';
 import { encode } from 'next-auth/jwt';
 import pg from 'pg';
 import { type CardEvent, fold } from '#lib/cards/schedule/fold.ts';
+import { columnsOf } from '#lib/node/store/rows.fixture.ts';
 
 export const siteSecret = 'a secret for this test alone, and no other';
 export const sessionCookie = 'next-auth.session-token';
@@ -22,11 +24,11 @@ export function cardTables(logs: readonly (readonly [cardId: string, events: rea
         return { cardId, version: index + 1, kind: event.kind, grade, at: new Date(event.at) };
       }),
     ),
-    CardState: logs.map(([cardId, events]) => {
-      const { due, lastReview, ...memory } = fold(cardId, events, null)!;
-      const times = { due: new Date(due), lastReview: lastReview === null ? null : new Date(lastReview) };
-      return { cardId, version: events.length, ...memory, ...times };
-    }),
+    CardState: logs.map(([cardId, events]) => ({
+      cardId,
+      version: events.length,
+      ...columnsOf(fold(cardId, events, null)!),
+    })),
   };
 }
 

@@ -1,4 +1,5 @@
 // Gives a user a row in every table that refers to users, so that a test also covers tables that are added later.
+// No site would write these values. They serve tests of whether a row is kept, moved or deleted, not of what it means.
 import Sqlite from 'better-sqlite3';
 import { transact } from './database.ts';
 import { insertRows } from './sql.ts';

@@ -1,22 +1,26 @@
 // Signing up and signing in lose nothing that a guest has learned. Runs on a real database.
+
 import { randomUUID } from 'node:crypto';
 import fc from 'fast-check';
 import { default_w } from 'ts-fsrs';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { effectiveEvents, fold, isAside } from '#lib/cards/schedule/fold.ts';
-import { type GradeNumber, newMemory } from '#lib/cards/schedule/schedule.ts';
+import type { GradeNumber } from '#lib/cards/schedule/schedule.ts';
 import { dayAt } from '#lib/day.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { env } from '#lib/node/settings/schema.ts';
+import { transact } from '#lib/node/store/database.ts';
 import { fillTables } from '#lib/node/store/fill-tables.fixture.ts';
-import { columnsOf, eventOf, memoryOf } from '#lib/node/store/rows.fixture.ts';
+import { eventOf, memoryOf } from '#lib/node/store/rows.fixture.ts';
 import { dayMs } from '#lib/time.ts';
+import { storeEvents } from '../cards/card-log.ts';
 import { appendEvent, type NewEvent } from '../cards/reviews.ts';
 import { storeFit } from '../cards/stats/store.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { storeLessonRead } from '../lessons/reading.ts';
 import { loadDeck } from '../plan/due-cards.ts';
+import { storeTemplate } from '../practice/answers.fixture.ts';
 import { storeAnswer } from '../quiz/save-answer.ts';
 import { takeGuess } from '../session/limits.ts';
 import { findViewer } from '../session/viewer.ts';
@@ -60,8 +64,7 @@ async function learn(userId: string, cardId: string, at: number): Promise<void> 
   await grade(userId, cardId, 3, at);
   await storeLessonRead(userId, lessonA, at);
   await storeAnswer(userId, { id: randomUUID(), quizId: quiz.id, given: [0] }, at);
-  const attempt = { questionId: 'booking', blanks: '{}', paragraph: 'said', seconds: 1, createdAt: new Date(at) };
-  await site.db.attempt.create({ data: { id: randomUUID(), userId, ...attempt } });
+  await storeTemplate(userId, 'booking', at);
 }
 
 const kept = async (userId: string) => ({
@@ -309,25 +312,20 @@ describe('moving a guest into an account', () => {
     const { id: account } = await withAccount();
     const guest = await site.newUser();
     const cards = allCards().slice(0, 100);
-    const log = cards.flatMap((card) =>
-      Array.from({ length: 30 }, (_, at) => ({
+    for (const [turn, userId] of [guest, account].entries()) {
+      const good = (_, seen) => ({
         id: randomUUID(),
-        userId: at % 2 === 0 ? guest : account,
-        cardId: card.id,
-        version: Math.floor(at / 2) + 1,
         kind: 'grade',
         grade: 3,
-        at: new Date(now + at * dayMs),
-      })),
-    );
-    await site.db.reviewLog.createMany({ data: log });
-    const state = { version: 15, ...columnsOf(newMemory(now)) };
-    await site.db.cardState.createMany({
-      data: [guest, account].flatMap((userId) => cards.map((card) => ({ userId, cardId: card.id, ...state }))),
-    });
+        at: now + (2 * seen + turn) * dayMs,
+        seen,
+      });
+      const changes = cards.map(({ id }) => ({ cardId: id, log: [], added: Array.from({ length: 15 }, good) }));
+      await transact(userId, (tx) => storeEvents(tx, changes));
+    }
     await mergeGuest(guest, account);
     const after = await kept(account);
-    expect(after.logs).toHaveLength(log.length);
+    expect(after.logs).toHaveLength(30 * cards.length);
     expectFolded(after);
   });
 

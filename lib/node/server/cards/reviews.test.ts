@@ -437,7 +437,9 @@ describe('the deck', () => {
   test('keeps the log of a card that the course has dropped, and does not ask it', async () => {
     const user = await site.newUser();
     await appendEvent(user, bring(), now);
-    await site.db.cardState.updateMany({ where: { userId: user }, data: { cardId: 'a-card-of-old' } });
+    const renamed = { where: { userId: user }, data: { cardId: 'a-card-of-old' } };
+    await site.db.cardState.updateMany(renamed);
+    await site.db.reviewLog.updateMany(renamed);
     expect(await loadDeck(user, dayOf(now + dayMs))).toMatchObject({ cards: [], nextDue: null, inDeck: 0 });
   });
 

@@ -29,6 +29,7 @@ async function newLearner(settings: Partial<PlanSettings> = {}): Promise<string>
   return user;
 }
 
+/** Only the score, which is all that the plan reads. The simulated learner gives whole answers (`learner`). */
 async function answer(userId: string, day: number, points: readonly number[], more = {}): Promise<void> {
   const row = {
     id: randomUUID(),

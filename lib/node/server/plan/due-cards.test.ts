@@ -4,12 +4,13 @@ import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { isOwnId } from '#lib/cards/card.ts';
 import { reviewOf } from '#lib/cards/schedule/review.ts';
-import { graded, newMemory } from '#lib/cards/schedule/schedule.ts';
 import { dayAt } from '#lib/day.ts';
 import { allCards } from '#lib/node/course/cards.ts';
-import { columnsOf } from '#lib/node/store/rows.fixture.ts';
+import { transact } from '#lib/node/store/database.ts';
 import { cardsIn } from '#lib/plan/types.ts';
+import { storeEvents } from '../cards/card-log.ts';
 import { wholeDeck } from '../cards/deck.ts';
+import { importOwnCards } from '../cards/imported.fixture.ts';
 import { appendEvent } from '../cards/reviews.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { loadDeck, loadToday } from './due-cards.ts';
@@ -34,22 +35,19 @@ const put = (
   id: string = randomUUID(),
 ): Promise<unknown> => appendEvent(user, { id, cardId, seenVersion: 'any', kind, grade: 4 }, now);
 
-async function addOwn(userId: string, count: number, name = 'card'): Promise<readonly string[]> {
-  const ids = Array.from({ length: count }, (_, at) => `own_${name}-${at}`);
-  const text = { gap: 0, front: 'Why?', back: 'Because.', createdAt: new Date(now), changedAt: new Date(now) };
-  await site.db.ownCard.createMany({ data: ids.map((id) => ({ userId, id, guid: id, ...text })) });
-  return ids;
-}
+const addOwn = (userId: string, count: number, name = 'card'): Promise<readonly string[]> =>
+  importOwnCards(
+    userId,
+    Array.from({ length: count }, (_, at) => ({ guid: `${name}-${at}` })),
+    longAgo,
+  );
 
 async function makeDue(userId: string, ids: readonly string[]): Promise<void> {
-  const keys = ids.map((cardId) => ({ userId, cardId, version: 1 }));
-  const at = new Date(longAgo);
-  await site.db.reviewLog.createMany({
-    data: keys.map((key) => ({ ...key, id: randomUUID(), kind: 'grade', grade: 4, at })),
+  const changes = ids.map((cardId) => {
+    const easy = { id: randomUUID(), kind: 'grade', grade: 4, at: longAgo, seen: 0 } as const;
+    return { cardId, log: [], added: [easy] };
   });
-  await site.db.cardState.createMany({
-    data: keys.map((key) => ({ ...key, ...columnsOf(graded(key.cardId, newMemory(longAgo), 4, longAgo)) })),
-  });
+  await transact(userId, (tx) => storeEvents(tx, changes));
 }
 
 describe.each([
@@ -106,19 +104,18 @@ test('the planner gets one evening of a large imported deck', async () => {
 
 test('gaps and reversed cards come one a day, online and offline, and leave room for other new cards', async () => {
   const userId = await site.newUser();
-  const guids = [...Array<string>(200).fill('long'), 'pair', 'pair#2', 'row#2', 'row#3'];
-  const text = { userId, front: 'Why?', back: 'Because.', changedAt: new Date(now) };
-  await site.db.ownCard.createMany({
-    data: guids.map((guid, at) => ({ ...text, id: `own_${at}`, guid, gap: at, createdAt: new Date(longAgo + at) })),
-  });
+  const gaps = Array.from({ length: 200 }, (_, at) => at + 1);
+  const front = gaps.map((gap) => `{{c${gap}::a}}`).join(' ');
+  const others = ['pair', 'pair#2', 'row#2', 'row#3'].map((guid) => ({ guid }));
+  const own = await importOwnCards(userId, [...gaps.map((gap) => ({ guid: 'long', gap, front })), ...others], longAgo);
   const expectAsked = async (ids: readonly string[]): Promise<void> => {
     const { learner } = await loadToday(userId, today);
     const offline = reviewOf(await wholeDeck(userId, today, learner), learner, today);
     expect([await asked(userId), offline.cards.map(({ card }) => card.id)]).toEqual([ids, ids]);
   };
-  await expectAsked(['own_0', 'own_200', 'own_202', 'own_203']);
-  for (const id of ['own_0', 'own_201']) await put(userId, id, 'grade');
-  await expectAsked(['own_202', 'own_203']);
+  await expectAsked([own[0], own[200], own[202], own[203]]);
+  for (const id of [own[0], own[201]]) await put(userId, id, 'grade');
+  await expectAsked([own[202], own[203]]);
 });
 
 test('the promised count is dealt and recalled, although a miss makes a card during the evening', async () => {

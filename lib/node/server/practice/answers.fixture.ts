@@ -1,13 +1,18 @@
 // Stores attempts as the site does, for the tests of what reads them.
+
 import { randomUUID } from 'node:crypto';
 import { hearAnswer } from '#lib/node/course/practice/grader.ts';
+import { questionById } from '#lib/node/course/practice/questions.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
+import { templateOf } from '#lib/node/course/practice/templates.ts';
 import { addAttempt } from '#lib/node/store/attempts.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { beginInterview } from '#lib/practice/interview/begin.ts';
 import { finish } from '#lib/practice/interview/interview.fixture.ts';
 import { type Interview, turnOf } from '#lib/practice/interview/interview.ts';
+import { completed } from '#lib/practice/template/template.fixture.ts';
 import { scoreOf } from '#lib/practice/verdict/score.ts';
+import { storeAttempt } from './attempts.ts';
 
 export const fullAnswer = (questionId: string): string =>
   rubricOf(questionId)
@@ -36,4 +41,16 @@ export function storeAnswer(
   const rubric = rubricOf(questionId);
   const begun = beginInterview(rubric, turnOf(text, hearAnswer(questionId, text)), 'senior');
   return storeInterview(user, questionId, time, finish(rubric, begun));
+}
+
+/** The learner picks the right words in each blank, but first a flawed way where the point `missed` is said. */
+export async function storeTemplate(user: string, questionId: string, time: number, missed?: string): Promise<void> {
+  const template = templateOf(questionById(questionId)!, 'senior');
+  let toMiss = missed;
+  const choices = completed(template, {}, ({ blank }) => {
+    const flawed = blank.points.includes(toMiss) ? blank.wrong[0] : undefined;
+    if (flawed) toMiss = undefined;
+    return flawed ?? blank.right;
+  });
+  await storeAttempt(user, { id: randomUUID(), questionId, level: 'senior', choices, seconds: 60 }, time);
 }

@@ -1,5 +1,4 @@
 // Stores a learner's history with the question on booking a seat, from one word for each event.
-import { randomUUID } from 'node:crypto';
 import { dayAt } from '#lib/day.ts';
 import type { Step } from '#lib/plan/types.ts';
 import { beginInterview } from '#lib/practice/interview/begin.ts';
@@ -24,7 +23,7 @@ import { countedPoints } from '#lib/practice/verdict/score.ts';
 import type { Site } from '../fresh-site.fixture.ts';
 import { storeLessonRead } from '../lessons/reading.ts';
 import { beginEvening } from '../plan/evenings.ts';
-import { storeInterview } from '../practice/answers.fixture.ts';
+import { storeInterview, storeTemplate } from '../practice/answers.fixture.ts';
 
 export const timeOn = (day: number, hour = 0): number => Date.UTC(2026, 11, 18 + day, 20 + hour);
 export const all = countedPoints(rubric, 'senior').map(({ id }) => id);
@@ -77,21 +76,17 @@ const evenings = {
   'answer-first': [answer, lesson],
 };
 
-function act(site: Site, userId: string, event: string, time: number): Promise<unknown> {
+function act(userId: string, event: string, time: number): Promise<unknown> {
   if (event in interviews) return storeInterview(userId, 'booking', time, interviews[event]);
   if (event in evenings) return beginEvening(userId, dayAt(time, 'UTC'), evenings[event], time);
   if (event === 'read') return storeLessonRead(userId, 'seat-14a', time);
-  const ticked = { template: '[0,1,2,3,4,5]', 'weak-template': '[1,2,3,4,5]' }[event];
-  const template = { blanks: '{"lock":""}', paragraph: '', seconds: 1, ticked, mistakes: 0 };
-  return site.db.attempt.create({
-    data: { ...template, id: randomUUID(), userId, questionId: 'booking', createdAt: new Date(time) },
-  });
+  return storeTemplate(userId, 'booking', time, event === 'weak-template' ? all[0] : undefined);
 }
 
 /** A bar separates the days. */
 export async function learnerAfter(site: Site, history: string): Promise<string> {
   const user = await site.newUser();
   for (const [day, events] of history.split(' | ').entries())
-    for (const [at, event] of events.split(' ').entries()) await act(site, user, event, timeOn(day, at));
+    for (const [at, event] of events.split(' ').entries()) await act(user, event, timeOn(day, at));
   return user;
 }

@@ -69,7 +69,7 @@ export const appliedTo = (file: string) =>
 export function expectWhole(file: string, before: ReturnType<typeof rowsIn>): void {
   expect(appliedTo(file)).toEqual(namesOf(all));
   const after = rowsIn(file);
-  // A migration adds a row for each new rule.
+  // Later migrations add rows to this table.
   expect({ ...after, RuleChange: after.RuleChange?.slice(0, before.RuleChange?.length) }).toMatchObject(before);
   expect(query(file, 'PRAGMA foreign_key_check')).toEqual([]);
   expect(query(file, 'PRAGMA integrity_check')).toEqual([{ integrity_check: 'ok' }]);

@@ -9,7 +9,6 @@ import { forecastAfter, weekOf } from '#lib/cards/review/week.ts';
 import type { GradeNumber } from '#lib/cards/schedule/schedule.ts';
 import { dayAt, type LocalDay } from '#lib/day.ts';
 import { cardById, recallTable } from '#lib/node/course/cards.ts';
-import { columnsOf } from '#lib/node/store/rows.fixture.ts';
 import type { Query } from '#lib/query.ts';
 import { openSite, type Site } from '../../fresh-site.fixture.ts';
 import { storeLessonRead } from '../../lessons/reading.ts';
@@ -17,6 +16,7 @@ import { loadDeck, loadToday } from '../../plan/due-cards.ts';
 import { storeEnding, storeSettings } from '../../plan/plan.ts';
 import { loadWeek } from '../coming-days.ts';
 import { wholeDeck } from '../deck.ts';
+import { importMemories, importOwnCards } from '../imported.fixture.ts';
 import { appendEvent } from '../reviews.ts';
 import { loadStatistics } from '../stats/stats.ts';
 import { loadReturns } from './lesson-returns.ts';
@@ -182,17 +182,15 @@ test('the chart after a round equals the statistics, also offline and with hundr
   await storeLessonRead(userId, 'sagas', timeOn(0));
   await put(userId, card.id, 4, timeOn(-2));
   const { memory } = (await roundOn(userId, 0, { state: 'later' })).cards[0]!;
-  const ids = Array.from({ length: 200 }, (_, at) => `own_${at}-0`);
-  const text = { gap: 0, front: 'Why?', back: 'Because.', createdAt: new Date(0), changedAt: new Date(0) };
-  await site.db.ownCard.createMany({ data: ids.map((id) => ({ userId, id, guid: id, ...text })) });
-  await site.db.cardState.createMany({
-    data: ids.map((cardId, at) => ({
-      userId,
-      cardId,
-      version: 1,
-      ...columnsOf({ ...memory, due: timeOn(at < 100 ? 2 : 7) }),
-    })),
-  });
+  const ids = await importOwnCards(
+    userId,
+    Array.from({ length: 200 }, (_, at) => ({ guid: `${at}` })),
+    timeOn(-2),
+  );
+  await importMemories(
+    userId,
+    ids.map((id, at) => [id, { ...memory, due: timeOn(at < 100 ? 2 : 7) }]),
+  );
   let state = await roundOn(userId, 0);
   const { learner } = await loadToday(userId, today);
   const copy = new Map((await wholeDeck(userId, today, learner)).map((entry) => [entry.card.id, entry]));

@@ -1,4 +1,5 @@
 // @module-tag slow
+
 import { randomUUID } from 'node:crypto';
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -12,6 +13,7 @@ import { openSite, type Site } from '../../fresh-site.fixture.ts';
 import { dueCount } from '../../plan/due-cards.ts';
 import { storeSettings } from '../../plan/plan.ts';
 import { storeEvents } from '../card-log.ts';
+import { importMemories } from '../imported.fixture.ts';
 import { appendEvent } from '../reviews.ts';
 import { allSeries, cardHistory } from './history.ts';
 import { loadStatistics } from './stats.ts';
@@ -30,9 +32,7 @@ afterAll(() => site.close());
 async function importCard(userId: string, cardId: string, due: number, lapses = 0): Promise<void> {
   const at = now - 30 * dayMs;
   const memory = { ...graded(cardId, newMemory(at), 4, at), due, lapses };
-  await transact(userId, (tx) =>
-    storeEvents(tx, [{ cardId, log: [], added: [{ id: randomUUID(), at, seen: 0, kind: 'set', memory }] }]),
-  );
+  await importMemories(userId, [[cardId, memory]]);
 }
 
 test('the statistics see the same grades as a card’s history, in whatever order grades and undos arrived', async () => {
