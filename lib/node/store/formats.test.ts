@@ -13,12 +13,14 @@ import { dueAsMistake } from '#lib/cards/schedule/mistake.ts';
 import { dayAt } from '#lib/day.ts';
 import { deckCards } from '#lib/node/server/cards/deck.ts';
 import { appendEvent } from '#lib/node/server/cards/reviews.ts';
+import { fileOf, importHere } from '#lib/node/server/merge/merge.fixture.ts';
 import { loadPlan } from '#lib/node/server/plan/plan.ts';
 import { dayMs } from '#lib/time.ts';
+import { findAllStates } from './card-states.ts';
 import { closeDatabase, setDatabase } from './database.ts';
 import { listEvenings } from './evenings.ts';
 import { findWeights } from './fits.ts';
-import { findLog } from './review-log.ts';
+import { findLog, findMistakes } from './review-log.ts';
 import { memoryOf } from './rows.fixture.ts';
 import { migrate } from './sqlite/apply-migrations.ts';
 import { openSqlite } from './sqlite/open.ts';
@@ -92,6 +94,17 @@ describe.each(formats)('a database of %s', (format) => {
       expect((await listEvenings(id)).length).toBe(_count.evenings);
       const hasEnded = (await db.plan.count({ where: { userId: id, stoppedAt: { not: null } } })) > 0;
       expect((await loadPlan(id, now, today)).plan.tonight.length === 0).toBe(hasEnded);
+    }
+  });
+
+  test('gives each learner a data file that brings the same cards and mistakes', async () => {
+    const today = dayAt(Date.now(), 'UTC');
+    for (const { id } of await db.user.findMany()) {
+      const twin = (await db.user.create({ data: { id: randomUUID() } })).id;
+      await importHere(twin, await fileOf(id), { now: Date.UTC(2100, 0) });
+      expect(await findAllStates(twin)).toEqual(await findAllStates(id));
+      expect(await findMistakes(twin, today)).toEqual(await findMistakes(id, today));
+      await db.user.delete({ where: { id: twin } });
     }
   });
 
