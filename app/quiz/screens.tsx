@@ -9,6 +9,8 @@ import { scenarioById } from '#content/scenarios/index.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { pathLessons, pathPlaceOf } from '#lib/node/course/path.ts';
 import { questionsOf, subjectOf } from '#lib/node/course/quiz/round.ts';
+import { savedAnswers } from '#lib/node/server/quiz/begun-round.ts';
+import { viewer } from '#lib/node/server/session/viewer.ts';
 import { drillAddress, historyAddress, quizAddress, type RoundAddress } from '#lib/quiz/address.ts';
 import type { RoundQuestion } from '#lib/quiz/round-state.ts';
 
@@ -26,9 +28,9 @@ export function BadLinkScreen({ why }: { readonly why: string }): ReactNode {
   );
 }
 
-type RoundProps = { readonly questions: readonly RoundQuestion[]; readonly round: RoundAddress };
+type RoundProps = { readonly questions: readonly RoundQuestion[]; readonly round: RoundAddress & { since: number } };
 
-export function RoundScreen({ questions, round }: RoundProps): ReactNode {
+export async function RoundScreen({ questions, round }: RoundProps): Promise<ReactNode> {
   const lesson = round.of !== 'all' && round.of?.length === 1 ? lessonBySlug(round.of[0]!) : undefined;
   const next = lesson && pathPlaceOf(lesson.slug).next;
   const settings = (
@@ -55,6 +57,7 @@ export function RoundScreen({ questions, round }: RoundProps): ReactNode {
       </noscript>
       <Round
         questions={questions}
+        saved={await savedAnswers((await viewer())?.id, questions, round.since)}
         about={subjectOf(questions, round)}
         round={round}
         settings={settings}

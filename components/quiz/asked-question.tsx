@@ -7,10 +7,9 @@ import { buttonClass } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
 import { Actions, MainButton, mainButtonClass } from '#components/ui/screen.tsx';
-import { newId } from '#lib/browser/storage/id.ts';
 import { drillAddress, historyAddress } from '#lib/quiz/address.ts';
 import { isDontKnow } from '#lib/quiz/quiz.ts';
-import { isRight, type RoundAnswer, type RoundQuestion } from '#lib/quiz/round-state.ts';
+import { type GivenAnswer, isRight, type RoundQuestion } from '#lib/quiz/round-state.ts';
 import { notStated, type Sureness } from '#lib/quiz/sureness.ts';
 import { QuizQuestion } from './quiz-question.tsx';
 import { limitOf, RoundClock } from './round-clock.tsx';
@@ -20,7 +19,7 @@ import { useResponse } from './use-response.ts';
 type Props = {
   readonly question: RoundQuestion;
   /** Null until the reader answers. */
-  readonly answer: RoundAnswer | null;
+  readonly answer: GivenAnswer | null;
   readonly focus: boolean;
   readonly isLast: boolean;
   /** It was opened by itself, and not as part of a round. */
@@ -29,7 +28,7 @@ type Props = {
   readonly asksSureness: boolean;
   /** Null where no clock runs. */
   readonly stopClock: (() => void) | null;
-  readonly check: (answer: RoundAnswer) => void;
+  readonly check: (answer: Omit<GivenAnswer, 'at'>) => void;
   readonly next: () => void;
 };
 
@@ -39,7 +38,7 @@ function renewalOf({ quiz, history }: RoundQuestion): { readonly words: string; 
   return history && { words: 'Another history', href: historyAddress(quiz.id) };
 }
 
-function remarkOn({ correct, sureness }: RoundAnswer): string {
+function remarkOn({ correct, sureness }: GivenAnswer): string {
   if (correct) return sureness === 1 ? ', though you guessed' : '';
   return sureness === 3 ? ', and you were certain' : '';
 }
@@ -54,7 +53,7 @@ export function AskedQuestion(props: Props): ReactNode {
     quiz,
     (given) => {
       const stated = isDontKnow(given) ? notStated : sureness;
-      check({ id: newId(), given, sureness: stated, correct: isRight(question, given), late, kept: false });
+      check({ quizId: quiz.id, given, sureness: stated, correct: isRight(question, given), late });
     },
     asksSureness,
   );

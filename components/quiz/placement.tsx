@@ -6,24 +6,20 @@ import { RoundHead } from '#components/question/round-head.tsx';
 import { useOutboxState } from '#components/sync/use-save.ts';
 import { buttonClass } from '#components/ui/button.tsx';
 import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
-import type { RoundQuestion } from '#lib/quiz/round-state.ts';
+import { showsKnowledge } from '#lib/quiz/placement.ts';
+import { answersTo, type RoundAnswer, type RoundQuestion } from '#lib/quiz/round-state.ts';
 import { Round } from './round.tsx';
 
-type Props = {
-  /** Those that the learner has never answered. */
-  readonly questions: readonly RoundQuestion[];
-  readonly known: number;
-  readonly topics: number;
-};
+type Props = { readonly questions: readonly RoundQuestion[]; readonly saved: readonly RoundAnswer[] };
 
 const about = 'Skip what you know';
 
-export function Placement({ questions, known, topics }: Props): ReactNode {
-  // The server sends fewer questions after each answer, and the round must keep its own.
-  const [asked] = useState(questions);
+export function Placement({ questions, saved }: Props): ReactNode {
   const title = useRef<HTMLHeadingElement>(null);
-  const isOver = questions.length === 0;
-  const wasTakenBefore = asked.length === 0;
+  const answers = answersTo(questions, saved);
+  const known = answers.filter(showsKnowledge).length;
+  const isOver = answers.length === questions.length;
+  const [wasTakenBefore] = useState(isOver);
   useEffect(() => {
     if (isOver && !wasTakenBefore) title.current?.focus();
   }, [isOver, wasTakenBefore]);
@@ -31,7 +27,7 @@ export function Placement({ questions, known, topics }: Props): ReactNode {
   if (!isOver) {
     return (
       <>
-        <Round questions={asked} about={about} answeredBefore={topics - asked.length} placementEnd={<Saving />} />
+        <Round questions={questions} saved={saved} about={about} placementEnd={<Saving />} />
         <p className="mt-3 text-sm text-muted">
           Your plan skips what you get right, unless you mark it as a guess. A wrong answer comes back in your cards.
         </p>
@@ -42,7 +38,7 @@ export function Placement({ questions, known, topics }: Props): ReactNode {
     <div>
       <RoundHead name="Placement" about={about} />
       <h2 ref={title} tabIndex={-1} className="question-title">
-        {known === 0 ? 'Your plan teaches every topic' : `Your plan skips ${known} of ${topics} topics`}
+        {known === 0 ? 'Your plan teaches every topic' : `Your plan skips ${known} of ${questions.length} topics`}
       </h2>
       <p className="mt-2 font-serif text-lg/snug">
         {known === 0

@@ -18,19 +18,18 @@ import {
   certaintyWords,
   type Missed,
   missedOf,
+  type RoundAnswer,
   type RoundQuestion,
-  type RoundState,
 } from '#lib/quiz/round-state.ts';
-import { notStated } from '#lib/quiz/sureness.ts';
 
 type Props = {
   readonly questions: readonly RoundQuestion[];
-  readonly state: RoundState;
+  readonly answers: readonly RoundAnswer[];
+  /** How many answers came after time had run out. */
+  readonly late: number;
   readonly focus: boolean;
   readonly round: RoundAddress;
   readonly nextLesson: RoundQuestion['lesson'] | undefined;
-  /** Drops the stored answers. A retry of every question would otherwise open on this result. */
-  readonly forget: () => void;
 };
 
 const rowClass = 'grid grid-cols-[auto_minmax(0,1fr)] items-start gap-x-3 border-t border-line py-3';
@@ -40,7 +39,7 @@ function summaryOf(misses: number): string {
   return misses === 1 ? 'Here is one thing to remember.' : `Here are ${misses} things to remember.`;
 }
 
-export function RoundEnd({ questions, state, focus, round, nextLesson, forget }: Props): ReactNode {
+export function RoundEnd({ questions, answers, late, focus, round, nextLesson }: Props): ReactNode {
   const title = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     if (!focus) return;
@@ -49,14 +48,13 @@ export function RoundEnd({ questions, state, focus, round, nextLesson, forget }:
   }, [focus]);
   // A sitting asks the misses again in a step of its own.
   const isTonight = useIsStep('quiz');
-  const missed = missedOf(questions, state);
-  const late = state.answers.filter((answer) => answer.late).length;
+  const missed = missedOf(questions, answers);
   // In the round's order, so that a retry does not reverse a pair.
   const ids = questions.flatMap((one) => (missed.some(({ question }) => question === one) ? one.quiz.id : []));
-  const chapters = byLesson(questions, state);
+  const chapters = byLesson(questions, answers);
   const known = chapters.filter(({ right, asked }) => right === asked);
   const retry = {
-    href: retryAddress(round, ids),
+    href: retryAddress(round, ids, Math.max(round.since ?? 0, ...answers.map(({ at }) => at)) + 1),
     words: ids.length === 1 ? 'Retry my miss' : `Retry my ${ids.length} misses`,
   };
   const another = { href: anotherAddress(round), words: 'Another round' };
@@ -73,7 +71,7 @@ export function RoundEnd({ questions, state, focus, round, nextLesson, forget }:
         <span className="text-2xl/none font-normal text-muted">right</span>
       </h2>
       <p className="mt-2 mb-4 font-serif text-lg/snug sm:text-xl/snug">
-        {certaintyWords(state)}{' '}
+        {certaintyWords(answers)}{' '}
         {late > 0 && `${late === 1 ? 'One answer' : `${late} answers`} came after time ran out. `}
         {summaryOf(missed.length)}
       </p>
@@ -110,7 +108,6 @@ export function RoundEnd({ questions, state, focus, round, nextLesson, forget }:
           <a
             href={main.href}
             data-enter=""
-            onClick={main === retry ? forget : undefined}
             className={`${buttonClass('primary')} ${mainButtonClass} text-center leading-tight`}
           >
             {main.words} <Kbd>enter</Kbd>
@@ -139,7 +136,7 @@ function Remember({ question: { remember, paragraph }, answer }: Missed): ReactN
             Read: <InlineCode text={paragraph.section ?? paragraph.title} />
           </span>
         </Anchor>
-        {answer.sureness !== notStated && <span>{surenessThen[answer.sureness]}</span>}
+        {answer.sureness ? <span>{surenessThen[answer.sureness]}</span> : null}
       </p>
     </div>
   );

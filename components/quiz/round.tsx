@@ -2,90 +2,80 @@
 // A round of mixed questions, one at a time. The lesson of a question is named only in the result, since it would
 // give part of it away. The page judges the answers and saves them in the background. The placement test is a
 // round without verdicts: it asks what was not taught yet, so it explains nothing.
-import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { type Piece, RoundHead } from '#components/question/round-head.tsx';
+import { nextTime, saveDraftRows } from '#lib/browser/drafts/store.ts';
 import { showProgress } from '#lib/browser/evening.ts';
+import { outbox } from '#lib/browser/outbox/outbox.ts';
 import { save } from '#lib/browser/save.ts';
-import { readText, writeText } from '#lib/browser/storage/local-store.ts';
-import type { RoundAddress } from '#lib/quiz/address.ts';
+import { newId } from '#lib/browser/storage/id.ts';
+import { serverTime } from '#lib/browser/storage/server-time.ts';
+import { type RoundAddress, toAddress } from '#lib/quiz/address.ts';
 import { isDontKnow } from '#lib/quiz/quiz.ts';
-import {
-  emptyRound,
-  fromStore,
-  questionIndexOf,
-  type RoundAnswer,
-  type RoundQuestion,
-  type RoundState,
-  toStore,
-} from '#lib/quiz/round-state.ts';
+import { type GivenAnswer, type RoundAnswer, type RoundQuestion, roundDraftName } from '#lib/quiz/round-state.ts';
 import { AskedQuestion } from './asked-question.tsx';
 import { RoundEnd } from './round-end.tsx';
 import { saveAnswer } from './save-answer.ts';
-
-const key = 'fencepost-round';
+import { useRound } from './use-round.ts';
 
 type Mixed = {
-  readonly round: RoundAddress;
-  /** Shown under the first question and under the result. */
+  readonly round: RoundAddress & { readonly since: number };
+  /** Shown under the first question of a visit, and under the result. */
   readonly settings: ReactNode;
   /** For a round on one lesson: the lesson after it. */
   readonly nextLesson: RoundQuestion['lesson'] | undefined;
 };
 
-type Props = { readonly questions: readonly RoundQuestion[]; readonly about: string } & (
-  | Mixed
-  | { readonly placementEnd: ReactNode; readonly answeredBefore: number }
-);
+type Props = {
+  readonly questions: readonly RoundQuestion[];
+  readonly saved: readonly RoundAnswer[];
+  readonly about: string;
+} & (Mixed | { readonly placementEnd: ReactNode });
+
+/** Lets “Quiz” find the round again. The server stores no answer to a drill, so their verdicts are kept here. */
+function saveAddress(round: RoundAddress, drills: readonly RoundAnswer[]): void {
+  // A chapter's quiz, or that of a sitting, keeps its place while the learner takes another.
+  const writer = `${round.kind ?? 'link'}-${round.of?.length === 1 ? round.of[0] : 'mixed'}`;
+  const value = JSON.stringify({ address: toAddress(round), drills });
+  saveDraftRows(roundDraftName, [{ writer, at: nextTime(roundDraftName), value }], true);
+  void outbox.flush();
+}
 
 export function Round(props: Props): ReactNode {
   const { questions } = props;
   const isPlacement = 'placementEnd' in props;
-  const seed = isPlacement ? null : props.round.seed;
-  const [state, setState] = useState<RoundState>(emptyRound);
+  const since = isPlacement ? 0 : props.round.since;
+  const isOnly = !isPlacement && !props.round.ask && questions.length === 1;
+  const { answers, given, explained, change } = useRound(questions, props.saved, since);
   const [ticking, setTicking] = useState(!isPlacement && props.round.clock);
   /** Once the reader has done something in this visit, the focus follows what is shown. */
   const touched = useRef(false);
-  const loaded = useRef(false);
-  const place = questionIndexOf(state);
+  const place = explained ? questions.findIndex(({ quiz }) => quiz.id === explained.quizId) : answers.length;
   const question = questions[place];
 
-  // In a layout effect, so that a reload does not flash the first question. Only once: the server sends the questions
-  // again when the first answer has created a guest account. The server knows where a placement test goes on.
-  useLayoutEffect(() => {
-    if (loaded.current || isPlacement) return;
-    loaded.current = true;
-    setState(fromStore(questions, readText(key, 'sessionStorage'), seed));
-  }, [questions, isPlacement, seed]);
-  useEffect(() => {
-    if (!loaded.current || (state === emptyRound && !touched.current)) return;
-    writeText(key, toStore(questions, state, seed), 'sessionStorage');
-  }, [questions, state, seed]);
-
-  const change = (to: (before: RoundState) => RoundState) => {
+  function check(answer: Omit<GivenAnswer, 'at'>): void {
+    const { quiz, history } = question!;
+    const input = { id: newId(), quizId: quiz.id, given: answer.given, since };
+    // Nothing was taught before the placement test, so “I don’t know” opens no mistake there.
+    if (isPlacement && isDontKnow(answer.given)) void save({ kind: 'answer', input });
+    else if (!quiz.sum) saveAnswer({ ...input, sureness: answer.sureness }, answer.correct, history?.seed);
+    else if (!answer.correct) void save({ kind: 'miss', input: { kind: 'drill', id: quiz.id, seed: quiz.sum.seed } });
+    const taken = { ...answer, at: serverTime() };
+    const drills = [...answers, taken].filter((_, at) => questions[at]?.quiz.sum);
+    if (!isPlacement && !isOnly) saveAddress(props.round, drills);
     touched.current = true;
-    setState(to);
-  };
-  // The stored round of an older release may also have answers that are not in the outbox yet.
-  useEffect(() => {
-    if (state.answers.every(({ kept }) => kept)) return;
-    for (const [at, { id, given, sureness, correct, kept }] of state.answers.entries()) {
-      if (kept) continue;
-      const { quiz, history } = questions[at]!;
-      const input = { id, quizId: quiz.id, given };
-      // Nothing was taught before the placement test, so “I don’t know” opens no mistake there.
-      if (isPlacement && isDontKnow(given)) void save({ kind: 'answer', input });
-      else if (!quiz.sum) saveAnswer({ ...input, sureness }, correct, history?.seed);
-      // Of a drill, only a miss is saved.
-      else if (!correct) void save({ kind: 'miss', input: { kind: 'drill', id: quiz.id, seed: quiz.sum.seed } });
-    }
-    setState((before) => ({ ...before, answers: before.answers.map((one) => ({ ...one, kept: true })) }));
-  }, [questions, state.answers, isPlacement]);
+    change({ since, given: [...given, taken], ...(!isPlacement && { explained: taken }) });
+  }
 
-  const answered = state.answers.length / questions.length;
+  function next(): void {
+    touched.current = true;
+    change({ since, given });
+  }
+
+  const answered = answers.length / questions.length;
   useEffect(() => showProgress('quiz', answered), [answered]);
 
-  const earlier = Array<Piece>(isPlacement ? props.answeredBefore : 0).fill('done');
-  const pieces = [...earlier, ...questions.map((_, at) => pieceOf(state.answers[at], at === place, isPlacement))];
+  const pieces = questions.map((_, at) => pieceOf(answers[at], at === place, isPlacement));
   const head = (
     <RoundHead
       name={isPlacement ? 'Placement' : 'Quiz'}
@@ -94,7 +84,7 @@ export function Round(props: Props): ReactNode {
         question && (
           <>
             <span className="sr-only">Question </span>
-            {`${earlier.length + place + 1} of ${pieces.length}`}
+            {`${place + 1} of ${pieces.length}`}
           </>
         )
       }
@@ -103,15 +93,15 @@ export function Round(props: Props): ReactNode {
     />
   );
   const end = isPlacement ? (
-    state.answers.every(({ kept }) => kept) && props.placementEnd
+    props.placementEnd
   ) : (
     <RoundEnd
       questions={questions}
-      state={state}
+      answers={answers}
+      late={given.filter(({ late }) => late).length}
       focus={touched.current}
       round={props.round}
       nextLesson={props.nextLesson}
-      forget={() => writeText(key, '', 'sessionStorage')}
     />
   );
   return (
@@ -121,20 +111,20 @@ export function Round(props: Props): ReactNode {
         <AskedQuestion
           key={question.quiz.id}
           question={question}
-          answer={state.explaining ? (state.answers[place] ?? null) : null}
+          answer={explained ?? null}
           focus={touched.current}
           isLast={place + 1 === questions.length}
-          isOnly={!isPlacement && !props.round.ask && questions.length === 1}
+          isOnly={isOnly}
           isPlacement={isPlacement}
           asksSureness={isPlacement || props.round.sure === true}
           stopClock={ticking ? () => setTicking(false) : null}
-          check={(answer) => change(({ answers }) => ({ answers: [...answers, answer], explaining: !isPlacement }))}
-          next={() => change((before) => ({ ...before, explaining: false }))}
+          check={check}
+          next={next}
         />
       ) : (
         end
       )}
-      {!isPlacement && (state.answers.length === 0 || !question) && props.settings}
+      {!isPlacement && (given.length === 0 || !question) && props.settings}
     </>
   );
 }

@@ -24,6 +24,8 @@ export type RoundAddress = {
   readonly clock: boolean;
   /** Asks how sure the learner is of each answer. */
   readonly sure?: true | undefined;
+  /** When the round began. The learner's first answer to each question since then belongs to it. */
+  readonly since?: number | undefined;
 };
 
 type FromAddress =
@@ -48,7 +50,7 @@ export const usualRound: RoundAddress = {
 
 /** A whole number between these limits, written in digits; else null. */
 export function numberIn(text: string | readonly string[] | undefined, from: number, to: number): number | null {
-  if (typeof text !== 'string' || !/^\d{1,9}$/.test(text)) return null;
+  if (typeof text !== 'string' || !/^\d{1,15}$/.test(text)) return null;
   const number = Number(text);
   return number >= from && number <= to ? number : null;
 }
@@ -74,10 +76,11 @@ export function fromAddress(query: Query, level: Depth = defaultDepth): FromAddr
   const kind = kindIn(query);
   if (query.kind !== undefined && !kind) return bad(`The kind in the link must be one of ${roundKinds.join(', ')}.`);
   const round = { seed: number, count, depth: known, of: lessons, only: questions, kind, clock: clock === 'on' };
-  return { kind: 'round', round: { ...round, ask: ask ?? undefined, sure: query.sure === 'on' || undefined } };
+  const since = numberIn(query.since, 1, Number.MAX_SAFE_INTEGER) ?? undefined;
+  return { kind: 'round', round: { ...round, ask: ask ?? undefined, sure: query.sure === 'on' || undefined, since } };
 }
 
-export function toAddress({ seed, count, depth, of, only, ask, kind, clock, sure }: RoundAddress): string {
+export function toAddress({ seed, count, depth, of, only, ask, kind, clock, sure, since }: RoundAddress): string {
   return withQuery('/quiz', {
     seed: seed ?? undefined,
     n: count,
@@ -88,6 +91,7 @@ export function toAddress({ seed, count, depth, of, only, ask, kind, clock, sure
     clock: clock ? 'on' : undefined,
     sure: sure && 'on',
     ask: ask?.join('.'),
+    since,
   });
 }
 
@@ -99,14 +103,15 @@ export const anotherAddress = (round: RoundAddress): string =>
     of: round.only ? null : round.of,
     only: null,
     ask: undefined,
+    since: undefined,
     count: Math.max(round.count, counts[0]),
   });
 
 /** Some questions of this round again. The same seed gives them the same numbers and histories. */
-export const retryAddress = (round: RoundAddress, ask: readonly string[]): string =>
-  toAddress({ ...round, only: null, ask });
+export const retryAddress = (round: RoundAddress, ask: readonly string[], since?: number): string =>
+  toAddress({ ...round, only: null, ask, since });
 
-/** Opens a new round. Link to it with a full page load, because the router would keep the round that it fetched. */
+/** Opens the unfinished round, or a new one. Link to it with a full page load, or the router would keep its round. */
 export const quizAddress = (lesson?: string): string => withQuery('/quiz', { of: lesson });
 
 /** A round of one drill. Without a seed, the server draws one. */
@@ -114,7 +119,8 @@ export const drillAddress = (id: string, seed?: number): string =>
   withQuery('/quiz', { seed: seed && seed % (maxRoundSeed + 1), n: 1, only: id });
 
 /** A round of one history. Without a seed, the server draws one. */
-export const historyAddress = (id: string, seed?: number): string => withQuery('/quiz/history', { q: id, seed });
+export const historyAddress = (id: string, seed?: number, since?: number): string =>
+  withQuery('/quiz/history', { q: id, seed, since });
 
 function namesIn(text: string | readonly string[]): readonly string[] | undefined {
   if (typeof text !== 'string' || !/^[a-z0-9-]+(\.[a-z0-9-]+)*$/.test(text)) return undefined;

@@ -24,13 +24,12 @@ export default async function HistoryPage({ searchParams }: Props): Promise<Reac
   const question = query.q === undefined ? all[fresh % all.length] : questionById(String(query.q));
   if (question?.quiz.kind !== 'trace') return <BadLinkScreen why="The question in the link does not exist." />;
   const { id, depth } = question;
-  if (query.q === undefined || query.seed === undefined) redirect(historyAddress(id, fresh));
-  const seed = numberIn(query.seed, 0, maxSeed);
+  const seed = query.q === undefined || query.seed === undefined ? fresh : numberIn(query.seed, 0, maxSeed);
   const questions = seed === null ? [] : questionsNamed([id], seed);
-  if (questions.length === 0) {
+  if (seed === null || questions.length === 0) {
     return <BadLinkScreen why={`The seed in the link must be a whole number from 0 to ${maxSeed}.`} />;
   }
-  return (
-    <RoundScreen key={`${id} ${seed}`} questions={questions} round={{ ...usualRound, depth, kind: 'histories' }} />
-  );
+  const since = numberIn(query.since, 1, Date.now());
+  if (!since || query.q === undefined || query.seed === undefined) redirect(historyAddress(id, seed, Date.now()));
+  return <RoundScreen key={since} questions={questions} round={{ ...usualRound, depth, kind: 'histories', since }} />;
 }

@@ -13,10 +13,11 @@ import { showScreen, type Task } from '#components/ui/lesson-screen.ts';
 import { pressOnce } from '#components/ui/press-once.ts';
 import { Actions, MainButton, mainButtonClass } from '#components/ui/screen.tsx';
 import { openPlace } from '#lib/browser/drafts/place.ts';
-import { showProgress } from '#lib/browser/evening.ts';
+import { showProgress, useEvening, usePageStep } from '#lib/browser/evening.ts';
 import { linkedElement, onAnchorChange } from '#lib/browser/linked-element.ts';
 import type { GradeNumber } from '#lib/cards/schedule/schedule.ts';
 import { shareAt } from '#lib/plan/reading-place.ts';
+import { indexOfStep } from '#lib/plan/shown.ts';
 import { intro } from '#lib/plan/types.ts';
 import type { EarlierQuestion } from '#lib/quiz/earlier-question.ts';
 import { isEndUnseen, lessonText, scrollTowardsEnd, useIsEndUnseen } from './unseen-end.ts';
@@ -50,7 +51,11 @@ export function LessonScreens({ slug, screens: planned, earlier, showWhole }: Pr
   const { number } = screens[at]!;
   const [source, setSource] = useState<Element | null>(null);
   const [open, setTask] = useState<{ readonly now: () => Task | null } | null>(null);
-  const task = place === at ? open?.now() : null;
+  const evening = useEvening();
+  const step = usePageStep();
+  // Another device may have finished the lesson.
+  const isDone = evening !== null && step !== null && evening.steps[indexOfStep(evening, step)]?.state === 'done';
+  const task = place === at && !isDone ? open?.now() : null;
 
   function show(to: number): void {
     // A reload would otherwise return to the anchor.
@@ -101,9 +106,9 @@ export function LessonScreens({ slug, screens: planned, earlier, showWhole }: Pr
   const skip = task && 'words' in task ? task.skip : undefined;
   const words = task && 'words' in task ? task.words : 'Continue';
   const isHint = Boolean(task && 'words' in task && task.isHint);
-  const isOver = !task && at === screens.length - 1;
+  const isOver = isDone || (!task && at === screens.length - 1);
   const leaves = !task || 'grade' in task || task.leaves === true;
-  const scrollsFirst = useIsEndUnseen() && leaves;
+  const scrollsFirst = useIsEndUnseen() && leaves && !isDone;
 
   function press(): void {
     // The screen may have grown since the button was drawn.
@@ -140,13 +145,13 @@ export function LessonScreens({ slug, screens: planned, earlier, showWhole }: Pr
         <Actions>
           <Button
             variant="plain"
-            className={`min-w-11 px-0! ${at === 0 ? 'invisible' : ''}`}
+            className={`min-w-11 px-0! ${at === 0 || isDone ? 'invisible' : ''}`}
             onClick={() => go(at - 1)}
           >
             Back
           </Button>
           <p role="status" className="min-w-14 text-[0.9375rem] whitespace-nowrap text-muted tabular-nums">
-            {`${at + 1} of ${screens.length}`}
+            {isDone ? 'Finished' : `${at + 1} of ${screens.length}`}
           </p>
           <div className="contents" {...pressOnce}>
             {isOver && !scrollsFirst ? (

@@ -59,7 +59,7 @@ test('digits and Enter answer every kind of question, and the result leads to th
   await link(page, 'Read: Release and extend').click();
   await expect(page.locator('#release-and-extend')).toBeInViewport();
   await page.goBack();
-  // The second retry has the address of the first.
+  // The second retry has the seed and the question of the first.
   for (const isRight of [false, true]) {
     await link(page, 'Retry my miss').click();
     await answer(page, missed, isRight);

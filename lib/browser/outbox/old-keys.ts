@@ -18,9 +18,23 @@ function moveOperations(prefix: string, store: typeof unsent): void {
   }
 }
 
+/** A tab kept its quiz round, with the answers that it could not send. */
+function moveRound(key: string): void {
+  const { asked, answers } = Object(readLocal(key, 'sessionStorage'));
+  const ids = String(asked).split(',');
+  for (const [at, { id, given, sureness, kept }] of listIn<WorkInputs['answer'] & { kept: boolean }>(
+    answers,
+  ).entries()) {
+    const input = { id, quizId: String(ids[at]).split(' ')[0]!, given, ...(sureness !== undefined && { sureness }) };
+    if (!kept) unsent.add([{ kind: 'answer', input, id: newId(), owner: browserUser().id }]);
+  }
+  if (unsent.isDurable()) writeLocal(key, null, 'sessionStorage');
+}
+
 export function moveOldKeys(): void {
   moveOperations('fencepost-answered-', answered);
   moveOperations('fencepost-outbox-', unsent);
+  moveRound('fencepost-round');
   for (const key of localKeys('fencepost.note.')) {
     const { viewerId: owner, ...input } = (readLocal(key) ?? {}) as WorkInputs['note'] & { viewerId?: string };
     if (owner) unsent.add([{ kind: 'note', input, id: newId(), owner }]);

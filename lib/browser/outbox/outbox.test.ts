@@ -105,6 +105,17 @@ test('the queues of an older release are sent first, in batches, and leave no ke
   expect(Object.keys(localStorage).filter((key) => /outbox|note/.test(key))).toEqual([]);
 });
 
+test('the unsent answers of a quiz round that an older release kept in its tab are sent once', async () => {
+  const answers = [true, false].map((kept, at) => ({ id: `a${at}`, given: [5, at], sureness: 2, kept }));
+  vi.stubGlobal('sessionStorage', localStorage);
+  emptyStorage();
+  sessionStorage.setItem('fencepost-round', JSON.stringify({ asked: 'one,history 5,three', answers }));
+  const server = serverOf();
+  for (const _ of [1, 2]) await new Outbox(server.send).flush();
+  const sent = server.batches.flat().map(({ input }) => input);
+  expect(sent).toEqual([{ id: 'a1', quizId: 'history', given: [5, 1], sureness: 2 }]);
+});
+
 test('without storage, operations last as long as the page, and the state says so', async () => {
   vi.stubGlobal('localStorage', undefined);
   const server = serverOf('down');

@@ -1,22 +1,12 @@
 // Answers to quiz questions. All are stored, and the newest counts.
 import 'server-only';
 import { placement } from '#content/path.ts';
-import { listQuizAnswers, type QuizAnswer } from '#lib/node/store/quiz-answers.ts';
+import { listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
 import type { Predicted } from '#lib/quiz/calibration.ts';
 import { isPlacementPass, mayBeFromPlacement, showsKnowledge } from '#lib/quiz/placement.ts';
 import type { QuizResponse } from '#lib/quiz/quiz.ts';
 
 type KeptAnswer = { readonly quizId: string; readonly given: QuizResponse; readonly correct: boolean };
-
-const placementIds = placement.map(({ quiz }) => quiz);
-
-const firstToPlacement = (answers: readonly QuizAnswer[]): readonly QuizAnswer[] =>
-  placementIds.flatMap((id) => answers.find(({ quizId }) => quizId === id) ?? []);
-
-/** The first answer to each question of the placement test, wherever it was given. */
-export async function placementAnswers(userId: string): Promise<readonly QuizAnswer[]> {
-  return firstToPlacement(await listQuizAnswers(userId, placementIds));
-}
 
 /**
  * The newest answer to each question, or only to the given questions. What the learner did not know in the placement
@@ -24,7 +14,8 @@ export async function placementAnswers(userId: string): Promise<readonly QuizAns
  */
 export async function newestAnswers(userId: string, quizIds?: readonly string[]): Promise<readonly KeptAnswer[]> {
   const all = await listQuizAnswers(userId, quizIds);
-  const untaught = firstToPlacement(all).filter((one) => mayBeFromPlacement(one) && !showsKnowledge(one));
+  const first = placement.flatMap(({ quiz }) => all.find(({ quizId }) => quizId === quiz) ?? []);
+  const untaught = first.filter((one) => mayBeFromPlacement(one) && !showsKnowledge(one));
   const answers = all.filter((one) => !isPlacementPass(one) && !untaught.includes(one)).toReversed();
   const seen = new Set<string>();
   const newest = answers.filter(({ quizId }) => !seen.has(quizId) && seen.add(quizId));
