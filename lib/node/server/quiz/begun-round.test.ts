@@ -54,6 +54,15 @@ test('a round keeps its first answer, also from a browser whose clock is behind'
   expect(await savedAnswers(user, questionsNamed(ask), since)).toMatchObject([{ quizId: ask[0], given: [0] }]);
 });
 
+test('a wrong second answer is not taken for the right first one, which would close a mistake', async () => {
+  const user = await site.newUser();
+  const { options } = questionsNamed(ask)[0].quiz;
+  for (const correct of [true, false]) {
+    const option = options.findIndex((one) => one.correct === correct);
+    expect(await answer(user, ask[0], option, since + 1)).toEqual({ kind: 'saved', correct });
+  }
+});
+
 test.each([7, { address: 'https://elsewhere.example', drills: [] }, { address: '/quiz?seed=x', drills: [] }])(
   'the damaged draft %j leads to a new round',
   async (value) => {

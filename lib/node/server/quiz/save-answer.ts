@@ -48,8 +48,8 @@ export async function storeAnswer(userId: string, input: GivenAnswer, now: numbe
   const at = Math.max(now, Math.min(since ?? 0, Date.now()));
   const answer = { quizId, given: input.given, correct, sureness: input.sureness ?? null, at };
   const stored = await transact(userId, async (tx) => {
-    const first = since !== undefined && (await listQuizAnswers(tx, [quizId])).find((one) => one.at >= since);
-    return first ? first.correct : addQuizAnswer(tx, input.id, answer);
+    const isSecond = since !== undefined && (await listQuizAnswers(tx, [quizId])).some((one) => one.at >= since);
+    return isSecond ? correct : addQuizAnswer(tx, input.id, answer);
   });
   return stored === null ? { kind: 'bad-input', message: 'id: already used' } : { kind: 'saved', correct: stored };
 }
