@@ -50,7 +50,7 @@ export function labelled(text: string): Pick<NoteLine, 'label' | 'words'> | null
   };
 }
 
-function lineOf(text: string): NoteLine {
+export function lineOf(text: string): NoteLine {
   if (!text.trim()) return { kind: 'blank', text: '' };
   if (/^\s*([-*_=])(?: ?\1){2,200}$/.test(text)) return { kind: 'rule', text };
   // A comment in indented code is no heading.

@@ -72,6 +72,40 @@ test('any sentences come back from every form', { tags: 'slow' }, () => {
   );
 });
 
+test.each([
+  ['styles', '<div style="color: red; padding: 2px;">Why?</div>', '<div style="color: blue;">So.</div>', 'Why?', 'So.'],
+  ['semicolons', 'Does for(;;) end?', 'No;never'],
+  ['commas', 'What is max(a,b)?', 'a,or b'],
+  ['tabs', 'Is a\tb one cell?', 'No\ttwo', 'Is a b one cell?', 'No two'],
+  ['quotes', 'Is "a";"b" a row?', '"Yes";"it is"'],
+  ['two colons', 'What is Lock::new?', 'Like Mutex::new'],
+  ['several lines of code', 'How?', 'So:\nget(k);del(k);\nset(k);ok();\nget(k);end();'],
+])('labelled lines with %s are no sheet', (_, question, answer, front = question, back = answer) => {
+  for (const name of ['cards.txt', 'cards.csv']) {
+    expect(sidesIn(`Front: ${question}\r\nBack: ${answer}\r\n`, { name })).toEqual([[front, back]]);
+    expect(sidesIn(`Locks\nQ: ${question}\nA: ${answer}\nQ: a;b\nA: c;d`, { name })).toEqual([
+      [front, back],
+      ['a;b', 'c;d'],
+    ]);
+  }
+});
+
+test('both labels on one line win over the semicolons between them', () => {
+  expect(sidesIn('Q: Does for(;;) end? A: No;never')).toEqual([['Does for(;;) end?', 'No;never']]);
+});
+
+test.each([
+  ['Q: Why?;A: So\nQ: Who?;A: You', 'A: So'],
+  ['Q: Why?\tA: So\nQ: Who?\tA: You', 'A: So'],
+  ['Q: Why?;"So\nA: pauses"\nQ: Who?;"You\nA: writes"', 'So\nA: pauses'],
+  ['Q: Which? A: one B: two;B\nQ: Who? A: me B: you;A', 'B'],
+  ['Q: Why?;So\nA: what then?;It pauses\nlease;It ends\ntoken;It rises\nfence;It rejects', 'So'],
+])('a sheet whose cells begin with labels stays a sheet: %j', (sheet, back) => {
+  const { format, notes } = read(sheet) as { format: { separator: string }; notes: { back: string }[] };
+  expect(format.separator).not.toBe('notes');
+  expect(notes[0]?.back).toBe(back);
+});
+
 test('an answer keeps its paragraphs, lists and code, whatever the code says', () => {
   const answer =
     'Two steps:\n\n1. Set it\n2. Why?\n\n```sh\n# take\nA: [[x]] ==y== <!-- z -->\n\n---\n```\n\n**Why?**\nSo.';

@@ -2,6 +2,7 @@
 // commas of sentences for separators. Its choice stands unless another separator makes cards of more lines.
 import Papa from 'papaparse';
 import { areNames } from './column-names.ts';
+import { labelled, lineOf } from './note-lines.ts';
 import { isTableRule, rowsOf, type TextRow, typedSigns } from './rows.ts';
 import { maskInLinks } from './wiki-links.ts';
 
@@ -68,6 +69,30 @@ function fitOf(rows: readonly TextRow[], lines: readonly string[], sign: string,
   const sum = (weight: (row: TextRow) => number): number =>
     rows.reduce((total, row) => total + row.lineCount * weight(row), 0);
   return sum((row) => surenessOf(row, lines, sign, hint)) / (sum(() => 1) || 1);
+}
+
+/** `Q: Why? A: So`, but not the options `A: one B: two`. */
+const answerInLine = /\S \**(A|Answer)\**:(?!.* B:)/;
+
+/**
+ * Whether labels rather than this sign divide the cards, because most questions have a labelled answer. In a sheet,
+ * that label would begin a later cell, or stand inside a quoted one.
+ */
+export function isLabelled(lines: readonly string[], sign: string): boolean {
+  const rows = rowsOf(lines, 0, sign).map(({ line, cells }) => ({
+    label: lineOf(lines[line - 1]!).label,
+    isSplit: cells.filter(Boolean).length > 1,
+    hasAnswer: cells.some((cell) => answerInLine.test(cell)) && !cells.slice(1).some(labelled),
+  }));
+  const marked = rows.filter(({ label }) => label);
+  const questions = marked.filter(({ label }) => label === 'question');
+  const cards = marked.filter(
+    (row, at) => row.label === 'question' && (row.hasAnswer || marked[at + 1]?.label === 'answer'),
+  );
+  if (cards.length <= questions.length / 2) return false;
+  // Long answers outnumber the labels, but so do the rows of a sheet in which a few happen to begin with one.
+  const above = rows.slice(0, rows.indexOf(cards[0]!)).filter(({ isSplit }) => isSplit);
+  return marked.length > rows.length / 2 || (above.length <= 1 && (cards.length > 1 || !cards[0]!.isSplit));
 }
 
 const minFit = 0.55;

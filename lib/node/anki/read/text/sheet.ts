@@ -6,7 +6,7 @@ import type { CellFormat } from './cell.ts';
 import { labelled } from './note-lines.ts';
 import { isMostlyCards, noteRows } from './notes.ts';
 import { maxColumns, rowsOf, type TextRow } from './rows.ts';
-import { type FileHint, guessSeparator, isPunctuation, looksWrong, oddsOfSheet } from './separator.ts';
+import { type FileHint, guessSeparator, isLabelled, isPunctuation, looksWrong, oddsOfSheet } from './separator.ts';
 
 export type Headers = ReadonlyMap<string, string>;
 export type Sheet = {
@@ -76,6 +76,7 @@ function delimiterIn(lines: readonly string[], headers: Headers, length: number,
   const isKnown = Object.values<string>(separators).includes(stated);
   if (isKnown && start.some((line) => line.includes(stated) || line.includes('{{c'))) return stated;
   const sign = guessSeparator(start, hint);
+  if (isLabelled(start, sign)) return separators.notes;
   const odds = headers.size > 0 ? 'sure' : oddsOfSheet(start, sign, hint);
   return odds === 'sure' || (odds === 'likely' && !isMostlyCards(startOf(lines, 0))) ? sign : separators.notes;
 }
