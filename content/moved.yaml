@@ -464,6 +464,7 @@ redis:
   more-on-cache-stampedes: caches#stopping-a-cache-stampede
   recall-table-quiz-dilemma: fencing#recall-table-quiz-dilemma
   recall-table-quiz-order: fencing#recall-table-quiz-order
+  redis-quiz-two-locks: sql#two-rows-two-orders
   redisson-watchdog-and-reentrancy: redis-client#redisson-watchdog-and-reentrancy
   releasing-with-watch: redis-client#releasing-with-watch
   stopping-a-cache-stampede: caches#stopping-a-cache-stampede
@@ -573,6 +574,7 @@ sql:
   isolation-levels-and-write-skew: isolation#what-a-transaction-sees
   naming-an-advisory-lock: sql-locks#naming-an-advisory-lock
   row-locks-wait-fail-or-skip: sql#lock-the-row
+  sql-quiz-slow-call: sql#where-a-row-lock-does-nothing
   timeouts-and-failover: sql-locks#timeouts-and-failover
   two-threads-on-one-connection: sql-locks#two-threads-on-one-connection
   what-a-transaction-sees: isolation#what-a-transaction-sees

@@ -47,8 +47,8 @@ const formerSections: Readonly<Record<string, string>> = {
   lease: 'redis#too-short-or-too-long',
 };
 
-/** Links to a lesson's top and to its quiz must lead somewhere, but those passages did not teach that place. */
-const teachNothingElse = [intro, closingQuiz];
+/** Links to a lesson's top, its quiz or a question must lead somewhere, but those did not teach that place. */
+const teachNothingElse = [intro, closingQuiz, 'redis-quiz-two-locks'];
 
 /** The passage that teaches today what this one taught. */
 export function passageNow(slug: string, anchor: string): LessonPlace | undefined {

@@ -47,6 +47,8 @@ test.each([
   ['recall-table#recall-fencing-token', '/lessons/fencing#recall-fencing-token'],
   ['pauses#pauses-next-write', '/lessons/fencing#a-paused-holder-wakes-up'],
   ['fencing#the-story-33-34-35', '/lessons/fencing#a-paused-holder-wakes-up'],
+  ['sql#sql-quiz-slow-call', '/lessons/sql#where-a-row-lock-does-nothing'],
+  ['redis#redis-quiz-two-locks', '/lessons/sql#two-rows-two-orders'],
   ['fencing#no-such-heading', 'nowhere'],
 ])('%s ends at %s', (address, end) => {
   expect(endOf(address)).toBe(end);
