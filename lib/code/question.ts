@@ -136,6 +136,8 @@ export type LockReading = {
   readonly isClientGuessed?: boolean;
   /** The parameters through which the caller names the owner. Each call got another value. */
   readonly owners?: readonly string[];
+  /** The settings that are part of the key. Every process had the same values. */
+  readonly sharedSettings?: readonly string[];
   /** Such as “node-redis 4”, if the project may have another version that behaves differently. */
   readonly foundWith?: string;
   /** The imports, services and other names that got a harmless stub. */

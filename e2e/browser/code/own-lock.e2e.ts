@@ -78,6 +78,23 @@ test('verdicts show during the search, and a stopped one has no verdict', async 
   await expect(heading(page)).toHaveText('No verdict: the search has not ended');
 });
 
+test('a key’s prefix from a setting is a condition in the headline', async ({ page }) => {
+  await page.goto(own);
+  const source = `import Redis from 'ioredis';
+const redis = new Redis();
+const release = "if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call('del', KEYS[1]) end";
+export async function withLock(name, work) {
+  const key = (process.env.LOCK_PREFIX ?? 'lock') + ':' + name;
+  const token = crypto.randomUUID();
+  if (!(await redis.set(key, token, 'PX', 9000, 'NX'))) throw new Error('busy');
+  try { return await work(); } finally { await redis.eval(release, 1, key, token); }
+}`;
+  await write(page, source);
+  await button(page, 'Attack').click();
+  const headline = 'No bug found (if LOCK_PREFIX is the same in all processes)';
+  await expect(heading(page)).toHaveText(headline, { timeout: 40_000 });
+});
+
 test('another entry point can be chosen', async ({ page }) => {
   await page.goto(own);
   await write(page, `${mutex}\n${mutex.replace(/^import.*/, '').replace('Mutex', 'OtherMutex')}`);

@@ -21,8 +21,9 @@ describe('a key is partly checked if it depends on', () => {
     ['os.hostname()', "(os.hostname().toLowerCase().split('.')[1] ?? 'local')"],
     ['process.env.HOSTNAME', 'process.env.HOSTNAME'],
     ['process.env.POD_NAME', 'pod', "const { POD_NAME: pod = 'local' } = process.env;"],
-    ['process.env.SPLIT', "(process.env.SPLIT === 'yes' ? os.hostname() : '')"],
+    ['os.hostname()', "(process.env.SPLIT === 'yes' ? os.hostname() : '')"],
     ['process.env.POD', 'env.POD', "const env = { POD: 'local', ...process.env };"],
+    ['process.env.pm_id', 'env.APP + env.pm_id', 'const env = { ...process.env };'],
     ['process.pid', '(process.pid % 2)'],
     ['process.cwd()', "require('path').resolve('job')"],
     ['process.argv', "(process.argv[2] ?? 'all')"],
@@ -33,24 +34,75 @@ describe('a key is partly checked if it depends on', () => {
     ['import.meta.url', 'import.meta.url'],
     ['threadId', 'threadId', "import { threadId } from 'node:worker_threads';"],
     ['cluster.worker.id', 'cluster.worker.id', "import cluster from 'node:cluster';"],
-    ['config.region', "(config.region ?? 'eu')", "import config from '../config';"],
-    [
-      'process.env.APP',
-      'scope.at',
-      "const { APP, ZONE } = process.env; const scope = { at: APP && ZONE ? ZONE : '' };",
-    ],
+    ['config.workerId', "(config.workerId ?? 'one')", "import config from '../config';"],
+    ['config.get(POD_IP)', "config.get('POD_IP')", "import config from 'config';"],
+    ['env(HOSTNAME)', "env('HOSTNAME')", "import { env } from '../read';"],
+    ['machineIdSync()', 'machineIdSync()', "import { machineIdSync } from 'node-machine-id';"],
+    ...[
+      'POD_IP',
+      'COMPUTERNAME',
+      'DYNO',
+      'NODE_APP_INSTANCE',
+      'pm_id',
+      'FLY_ALLOC_ID',
+      'K8S_NODE_NAME',
+      'RUN_DATE',
+    ].map((name) => [`process.env.${name}`, `process.env.${name}`]),
+    ['process.env.HOSTNAME', 'process.env.PREFIX + process.env.HOSTNAME'],
+    ['process.env.POD_NAME', "(process.env.PREFIX ?? process.env.POD_NAME ?? 'app')"],
+    ['process.pid', '(process.env.PREFIX || process.pid)'],
+    ['the date', 'process.env.PREFIX + new Date().getDate()'],
+    ['process.env.SCOPE', "(/^per-/.test(process.env.SCOPE) ? os.hostname() : '')"],
+    ['process.env.APP', 'all.at', "const all = { at: process.env.APP ? process.env.APP + os.hostname() : '' };"],
     ['os.hostname()', 'replica()', "function replica() { return os.hostname().match(/-(\\d+)$/)?.[1] ?? '0'; }"],
     ['process.argv', 'shard', "const shard = process.argv.find((one) => /^--shard=/.test(one)) ?? '';"],
-    ['process.env.APP', 'app.id', "const app = JSON.parse(process.env.APP ?? '{}');"],
     ['globalThis.instance', 'globalThis.instance'],
     ['fn.name', 'fn.name'],
-    ['PREFIX', 'PREFIX', "import { PREFIX } from '@acme/constants';"],
     ['the date', 'new Date().toISOString().slice(0, 10)'],
     ['the time zone', 'new Date(0).getTimezoneOffset()'],
     ['a random number', '(Math.random() < 0.995)'],
   ])('%s, as in %s', (name, key, head = '') => {
     expect(headlineOf({ head, key: `${key} + name` })).toContain(
       `Partly checked: line 4 uses a key that depends on ${name}, which`,
+    );
+  });
+});
+
+describe('a prefix from a setting is a condition', () => {
+  test.each([
+    ['LOCK_PREFIX', 'prefix', "const prefix = process.env.LOCK_PREFIX ?? 'app';"],
+    ['LOCK_PREFIX', `(process.env["LOCK_PREFIX"] || 'app')`],
+    ['APP', 'app', "const { APP: app = 'shop' } = process.env;"],
+    ['APP', 'env.APP', "const env = { APP: 'shop', ...process.env };"],
+    ['APP', 'app.id', "const app = JSON.parse(process.env.APP ?? '{}');"],
+    ['STAGE', 'all.prefix', 'const all = { prefix: process.env.STAGE, pod: process.env.POD_NAME };'],
+    ['STAGE', "setting('STAGE')", "function setting(name) { return process.env[name]?.trim() ?? ''; }"],
+    ['NODE_ENV', 'process.env.NODE_ENV'],
+    ['POD_NAMESPACE', 'process.env.POD_NAMESPACE'],
+    ['WORKER_LOCK_PREFIX', 'process.env.WORKER_LOCK_PREFIX'],
+    ['config.region', "(config.region ?? 'eu')", "import config from '../config';"],
+    ['config.get(redis.prefix)', "config.get('redis.prefix')", "import config from 'config';"],
+    ['PREFIX', 'PREFIX', "import { PREFIX } from '@acme/constants';"],
+  ])('%s, as in %s', (name, key, head = '') => {
+    expect(headlineOf({ head, key: `${key} + name`, owner: 'os.hostname()' })).toBe(
+      `No bug found (if ${name} is the same in all processes)`,
+    );
+  });
+
+  test('also if it takes two settings', () => {
+    const head = "const { APP, ZONE } = process.env; const scope = { at: APP && ZONE ? ZONE : '' };";
+    expect(headlineOf({ head, key: 'scope.at + name' })).toBe(
+      'No bug found (if APP and ZONE are the same in all processes)',
+    );
+  });
+
+  test.each([
+    ['the release leaves it out', { end: drop.replace('key', "'lock:' + name") }],
+    ['it also decides the release', { end: "if (process.env.STAGE !== 'debug') await release()" }],
+  ])('but not if %s', (_, parts) => {
+    const source = lock({ key: "(process.env.STAGE ?? '') + name", ...parts });
+    expect(firstVerdictOf(source.replace(/const release = .*?token\);(?!.*release\(\))/s, '')).headline).toMatch(
+      /^Partly checked: line \d releases the lock in a way that depends on process.env.STAGE/,
     );
   });
 });
@@ -138,6 +190,17 @@ test('a renewal is partly checked if an event stops it', () => {
   });
   expect(headlineOf(renewing('isUp = false'))).toContain('renews the lock in a way that depends on the client’s event');
   expect(headlineOf(renewing('console.error(isUp)'))).toBe('No bug found');
+});
+
+test('a prefix that the renewal leaves out is partly checked', () => {
+  const renew = `redis.eval(${script.replace("'del', KEYS[1]", "'pexpire', KEYS[1], 9000")}, 1, 'lock:' + name, token)`;
+  expect(
+    headlineOf({
+      key: "(process.env.STAGE ?? '') + name",
+      during: `const timer = setInterval(() => ${renew}.catch(() => {}), 2000);`,
+      end: 'clearInterval(timer); await release()',
+    }),
+  ).toContain('renews the lock in a way that depends on process.env.STAGE');
 });
 
 test('a setting is named if the code crashes with every other value', () => {

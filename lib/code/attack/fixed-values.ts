@@ -9,6 +9,7 @@
 //   client's status turns to reconnecting once the work has begun.
 // A key that is computed from a setting of `os` or `process`, a property of `globalThis` or the work's `name` counts
 // whatever the runs show. A stub's function of the lock's name alone, such as `md5(name)`, is the same everywhere.
+// A setting that all processes can share is only a condition, if it does no more than rename the lock.
 // entry/fixed-arguments.ts does the same for the caller's arguments.
 import { CodeError, type Ms, type NodeId } from '#lib/lock/index.ts';
 import type { CodeFault } from '../question.ts';
@@ -20,6 +21,7 @@ import { scaleFor } from '../search/scale.ts';
 import { type CodeTrial, leasesOf, releasesDuringWork, requestsOf, trial } from '../search/trial.ts';
 import { comparedWordsIn, literalsIn } from '../source/compared-words.ts';
 import { keySourcesIn } from '../source/key-sources.ts';
+import { isSharedSetting } from './shared-settings.ts';
 
 /** The part of the lock that a variation changes. */
 type Part = 'key' | 'grant' | 'renewal' | 'release';
@@ -32,6 +34,8 @@ type Effect = Change | 'none' | 'unclear' | 'throws';
 const otherTexts = ['30012', 'Web-7.eu.example', '41003', 'b9_X', 'https://node-2.example:8443/c'];
 /** The sandbox's name for all variables together. */
 const environment = 'process.env';
+/** A setting may lead to these in a branch that no trial value reaches. */
+const ownSources = /^(os\.\w+|hostname|process\.pid|Date|HOSTNAME|POD_NAME)$/;
 const maxComparedWords = 12;
 const maxLiterals = 30;
 /** The numbers are on either side of any likely threshold. */
@@ -58,13 +62,13 @@ const kindWords: Record<FixedKind, string> = {
   event: 'which never came during a call',
 };
 
-/** The words follow the place. */
-export function fixedValueGaps(program: CodeProgram): readonly CodeFault[] {
+/** The words of a gap follow its place. `shared` has the settings that must be the same in all processes. */
+export function fixedValueLimits(program: CodeProgram): { gaps: readonly CodeFault[]; shared: readonly string[] } {
   const { sandbox, lockKey, alone } = program;
-  if (lockKey === null) return [];
+  if (lockKey === null) return { gaps: [], shared: [] };
   const { text: code } = sandbox;
   const kinds = fixedValuesOf(sandbox);
-  const effectOf = effectFinder(program, kinds);
+  const { effectOf, effectInAll } = effectFinder(program, kinds);
   const changes = new Map<string, Change>();
   const crashes: string[] = [];
   /** Most values change nothing, so they are tried together, and a group is split only if it has an effect. */
@@ -100,6 +104,8 @@ export function fixedValueGaps(program: CodeProgram): readonly CodeFault[] {
   for (const round of [0, 1]) tryGroup({ names: open('event'), text: '', round });
   for (const names of [open('status'), [throwsAtOnce]]) tryGroup({ names, text: '', round: 0 });
 
+  // The code reads some values only when a setting is set.
+  Object.assign(kinds, fixedValuesOf(sandbox));
   const lines = lockLinesOf(alone, lockKey);
   const sources = keySourcesIn(code, lines);
   for (const name of open('setting')) {
@@ -110,16 +116,29 @@ export function fixedValueGaps(program: CodeProgram): readonly CodeFault[] {
   const isFixed = new RegExp(`^(global(This)?\\.(?!crypto$)\\w+|${sandbox.workName?.replaceAll('$', '\\$')}\\.name)$`);
   for (const name of sources.filter((one) => isFixed.test(one))) changes.set(name, { part: 'key' });
 
-  return [...changes].map(([name, { part, line }]) => {
-    const kind = kinds[name] ?? 'setting';
-    // A stub's label begins with its module, which the code need not mention.
-    const shown = kind === 'stub' ? name.replace(/^[\w-]+\./, (start) => (code.includes(start) ? start : '')) : name;
-    return {
+  // A stub's label begins with its module, which the code need not mention.
+  const shown = (name: string): string =>
+    kinds[name] === 'stub' ? name.replace(/^[\w-]+\./, (start) => (code.includes(start) ? start : '')) : name;
+  const names = Object.keys(kinds).filter((name) => changes.get(name)?.part === 'key' && isSharedSetting(shown(name)));
+  let doubt: Change | undefined = sources.some((one) => ownSources.test(one)) ? { part: 'key' } : undefined;
+  for (const [round, text] of names.length > 0 ? texts.entries() : []) doubt ??= effectInAll({ names, text, round });
+  for (const name of names) {
+    // Setting it again moves it to the end, so that the headline names the host rather than the prefix beside it.
+    changes.delete(name);
+    if (doubt) changes.set(name, doubt);
+  }
+
+  return {
+    gaps: [...changes].map(([name, { part, line }]) => ({
       line: part === 'unknown' ? null : (line ?? lines.at(part === 'release' ? -1 : 0) ?? null),
-      words: `${partWords[part]} ${shown}, ${kindWords[kind]}`,
-    };
-  });
+      words: `${partWords[part]} ${shown(name)}, ${kindWords[kinds[name] ?? 'setting']}`,
+    })),
+    shared: doubt ? [] : names.map((name) => shown(name).replace(`${environment}.`, '')),
+  };
 }
+
+const wordsOf = (run: CodeTrial | null): readonly string[] =>
+  run ? requestsOf(run).flatMap(({ calls }) => calls.flat()) : [];
 
 const lockLinesOf = (run: CodeTrial, lockKey: string | null): readonly number[] =>
   requestsOf(run).flatMap(({ calls, line }) => (calls.flat().some((word) => word === lockKey) && line) || []);
@@ -131,15 +150,21 @@ function isAmong(sources: readonly string[], setting: string): boolean {
   return sources.some((one) => one === path || one === short);
 }
 
-/** If the code copies the whole environment, any name in capitals may be a variable that it reads from the copy. */
+/** If the code copies the whole environment, it may read any name in capitals from the copy, or PM2's `pm_id`. */
 function fixedValuesOf(sandbox: Sandbox): FixedValues {
   const { [environment]: isCopied, ...used } = sandbox.fixedValues();
-  const names = (isCopied && sandbox.text.match(/\b[A-Z][A-Z\d_]+\b/g)) || [];
+  const names = (isCopied && sandbox.text.match(/\b([A-Z][A-Z\d_]+|pm_id)\b/g)) || [];
   return { ...used, ...Object.fromEntries(names.map((name) => [`${environment}.${name}`, 'setting'])) };
 }
 
-/** In runs of two clients, only one has the variation. */
-function effectFinder(program: CodeProgram, kinds: FixedValues): (variation: Variation) => Effect {
+type Effects = {
+  /** In runs of two clients, only one has the variation, unless it has moved the lock to `key`. */
+  effectOf(variation: Variation, key?: string): Effect;
+  /** What the variation changes, apart from the lock's name, if all processes have it. */
+  effectInAll(variation: Variation): Change | undefined;
+};
+
+function effectFinder(program: CodeProgram, kinds: FixedValues): Effects {
   const { sandbox, runner, lockKey, leases, renews } = program;
   const lease = Math.max(...leases);
   const { msPerTick } = scaleFor(lease);
@@ -154,11 +179,12 @@ function effectFinder(program: CodeProgram, kinds: FixedValues): (variation: Var
   };
   let lastError = '';
   /** Null if the code cannot run like this. */
-  function run(plan: keyof typeof plans, variation?: Variation, client: NodeId = 'A'): CodeTrial | null {
-    const varied = { ...sandbox, codeWith: (ttl: Ms) => sandbox.codeWith(ttl, variation && { [client]: variation }) };
+  function run(plan: keyof typeof plans, variation?: Variation, key = lockKey, client: NodeId = 'A'): CodeTrial | null {
+    const variations = variation && (key === lockKey ? { [client]: variation } : { A: variation, B: variation });
+    const varied = { ...sandbox, codeWith: (ttl: Ms) => sandbox.codeWith(ttl, variations) };
     const marks = sandbox.marks();
     try {
-      return aside(varied, runner.ttl, (own) => trial(own, plans[plan]));
+      return aside(varied, runner.ttl, (own) => trial(own, { ...plans[plan], lockKey: key }));
     } catch (error) {
       if (!(error instanceof CodeError)) throw error;
       sandbox.setMarks(marks);
@@ -174,16 +200,16 @@ function effectFinder(program: CodeProgram, kinds: FixedValues): (variation: Var
     long: renews ? run('long') : null,
   };
 
-  return (variation) => {
+  function effectOf(variation: Variation, key = lockKey): Effect {
     const varies = (...wanted: FixedKind[]): boolean =>
       variation.names.some((name) => wanted.some((kind) => kind === kinds[name]));
     if (!usual.alone?.events.leases.length) return 'unclear';
-    const alone = run('alone', variation);
+    const alone = run('alone', variation, key);
     if (!alone) return /^(Syntax|Type)Error/.test(lastError) ? 'throws' : 'unclear';
     const gains = (plan: keyof typeof plans, flaw: (one: CodeTrial) => boolean, client?: NodeId): boolean => {
       const before = usual[plan];
       if (!before || flaw(before)) return false;
-      const after = run(plan, variation, client);
+      const after = run(plan, variation, key, client);
       return after !== null && flaw(after);
     };
     const part = 'release';
@@ -192,16 +218,32 @@ function effectFinder(program: CodeProgram, kinds: FixedValues): (variation: Var
     if (alone.events.leases.length === 0) return { part: requestsOf(alone).length > 0 ? 'key' : 'grant' };
     if (releasesDuringWork(alone) && !releasesDuringWork(usual.alone)) {
       const usualLines = lockLinesOf(usual.alone, lockKey);
-      return { part, line: lockLinesOf(alone, lockKey).find((line) => !usualLines.includes(line)) };
+      return { part, line: lockLinesOf(alone, key).find((line) => !usualLines.includes(line)) };
     }
     if (leasesOf(alone)[0] !== leasesOf(usual.alone)[0]) return 'unclear';
     if ((keepsLock(alone) && !keepsLock(usual.alone)) || gains('failing', keepsLock)) return { part };
-    // A setting is left out here, since any trial value may be too long for the time between two renewals.
-    if (varies('event', 'status')) return gains('long', losesLease) ? { part: 'renewal' } : 'none';
+    // Other settings are left out here, since any trial value may be too long for the time between two renewals.
+    if ((varies('event', 'status') || key !== lockKey) && gains('long', losesLease)) return { part: 'renewal' };
     if (!varies('setting', 'stub')) return 'none';
     if (gains('rival', letsRivalIn, 'B')) return { part: 'grant' };
     return gains('lateRelease', deletesOthersLock) ? { part } : 'none';
-  };
+  }
+
+  function effectInAll(variation: Variation): Change | undefined {
+    const key = wordsOf(run('alone', variation))[wordsOf(usual.alone).indexOf(lockKey ?? '')];
+    const effect = effectOf(variation, key);
+    if (typeof effect !== 'string') return effect;
+    if (key === undefined || key === lockKey) return undefined;
+    // The new key may have a part that the usual one lacks, such as the host name.
+    const changeKey = (others: readonly string[]): boolean => {
+      const words = wordsOf(run('alone', { ...variation, names: [...variation.names, ...others] }));
+      if (words.includes(key)) return false;
+      const half = others.length >> 1;
+      return half === 0 ? words.length > 0 : changeKey(others.slice(0, half)) || changeKey(others.slice(half));
+    };
+    return changeKey(Object.keys(fixedValuesOf(sandbox))) ? { part: 'key' } : undefined;
+  }
+  return { effectOf, effectInAll };
 }
 
 const losesLease = ({ events }: CodeTrial): boolean => events.leases.some(({ ended }) => ended === 'expired');

@@ -9,7 +9,7 @@ import { unsearchedAfterError } from '../search/failed-work.ts';
 import type { CodeProgram } from '../search/program.ts';
 import { releaseCause } from './evidence.ts';
 import { findingOf } from './finding.ts';
-import { fixedValueGaps } from './fixed-values.ts';
+import { fixedValueLimits } from './fixed-values.ts';
 import { findFlaws } from './flaws.ts';
 
 export function outcomeOf(program: CodeProgram, answers: readonly SearchAnswer[]): Checked {
@@ -43,12 +43,13 @@ export function* withOutcomes<Step extends SearchStep>(
 function finalOutcomeOf(program: CodeProgram, reading: LockReading, answers: readonly SearchAnswer[]): Checked {
   // Only the usual searches include long work. A search that flags describe leaves code out on purpose.
   const isSurvey = answers.some(({ question }) => question.hold === 'long');
-  const outcome = { ...outcomeOf(program, answers), warnings: flawsOf(program, reading), reading };
+  const outcome = { ...outcomeOf(program, answers), warnings: flawsOf(program, reading) };
   const unrun = program.unrun(isSurvey);
   const unsearched = isSurvey ? [...idleTimerOf(program), ...unsearchedAfterError(program)] : [];
-  const fixed = fixedValueGaps(program);
+  const { gaps: fixed, shared } = fixedValueLimits(program);
   return {
     ...outcome,
+    reading: { ...reading, sharedSettings: shared },
     // The reason why a line never ran says more than the fact.
     unrun: unrun.filter(({ name, line }) => name || !fixed.some((gap) => gap.line === line)),
     unjudged: [...unsearched, ...fixed],

@@ -78,6 +78,9 @@ const gapAdvice = ({ unrun = [] }: Checked): string =>
   `The rest showed no bug. Review this part yourself${unrun.length > 0 ? ', or call it from a function `fencepost(ctx, work)` in the file' : ''}.`;
 const all = new Intl.ListFormat('en-GB');
 
+const sharedClauses = ({ sharedSettings: names = [] }: Partial<LockReading> = {}): readonly string[] =>
+  names.length > 0 ? [`${all.format(names)} ${names.length > 1 ? 'are' : 'is'} the same in all processes`] : [];
+
 export function gapsOf({ unrun = [], unjudged = [], reading }: Checked, maxNamed = unrun.length): readonly string[] {
   const places = unrun.map(({ name, line, isLoop }) => {
     if (isLoop) return `the repeat of the work at ${placeOf(line, reading)}`;
@@ -113,6 +116,7 @@ export function verdictOf(outcome: Checked): LockVerdict {
   const conditions = [
     ...(reading?.isClientGuessed ? [`the client is ${reading.client}`] : []),
     ...(reading?.owners ?? []).map((name) => `${name} differs for each call`),
+    ...sharedClauses(reading),
   ];
   const noBug = [
     'No bug found',
@@ -159,6 +163,7 @@ export function readingLines(reading: LockReading): readonly string[] {
     isInternal && 'It is not exported. The exported functions may choose another lock, and were not checked.',
     objects && objectWords[objects],
     ...assumptions,
+    ...sharedClauses(reading).map((clause) => `Assumed that ${clause}.`),
     standIns.length > 0 && `These were not run, and got a stub that does nothing: ${standIns.join(', ')}.`,
     ...notes,
   ].filter((line) => typeof line === 'string');

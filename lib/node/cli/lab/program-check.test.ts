@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { drop } from '#lib/code/entry/locks.fixture.ts';
 import { getThenDelete, lock, take } from '#lib/code/locks.fixture.ts';
 import { UsageError } from '../usage-error.ts';
 import { lab } from './index.ts';
@@ -210,4 +211,25 @@ test('lock code that never ran exits with 3, unless --entry has left it out', as
     uncalled: ['steal'],
     unrun: [{ name: 'steal', file: null, line: 11 }],
   });
+});
+
+test('a key’s prefix from a setting passes --strict on a stated condition, and the host’s name does not', async () => {
+  const keyedBy = (name) => `import Redis from 'ioredis';
+    const redis = new Redis(process.env.REDIS_URL);
+    const prefix = process.env.${name} ?? 'lock';
+    export async function withLock(name, work) {
+      const key = prefix + ':' + name;
+      const token = crypto.randomUUID();
+      if (!(await redis.set(key, token, 'PX', 30000, 'NX'))) throw new Error('busy');
+      try { return await work(); } finally { ${drop}; }
+    }`;
+  const headline = 'No bug found (if LOCK_PREFIX is the same in all processes)';
+  const { code, lines } = await told(keyedBy('LOCK_PREFIX'), '--strict');
+  expect([code, lines[0]]).toEqual([0, headline]);
+  expect(await json(keyedBy('LOCK_PREFIX'), '--clients 1 --property one-believer')).toMatchObject({
+    sharedSettings: ['LOCK_PREFIX'],
+    headline: expect.stringContaining('(if LOCK_PREFIX is the same in all processes)'),
+    gaps: [],
+  });
+  expect((await told(keyedBy('HOSTNAME'), '--clients 1 --strict')).code).toBe(3);
 });

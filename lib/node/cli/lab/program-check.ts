@@ -146,8 +146,8 @@ function answer({ lock, isOnly, isAside, named, file, program, flags, print, rep
       print(JSON.stringify(reports.length === 1 && !isSurvey(flags) ? reports[0] : reports, null, 2));
     }
   }
-  const { warnings = [], unrun, unjudged, isPartial } = ended.at(-1) ?? {};
-  return { outcome: { ...outcomeOf(program, answers), warnings, unrun, unjudged, isPartial, reading }, end };
+  const { findings, bounds } = outcomeOf(program, answers);
+  return { outcome: { kind: 'checked', warnings: [], reading, ...ended.at(-1), findings, bounds }, end };
 }
 
 function searchesOf(program: CodeProgram, flags: Flags): readonly Generator<SearchStep, readonly SearchAnswer[]>[] {
