@@ -92,6 +92,7 @@ test.each([
 
 test('both labels on one line win over the semicolons between them', () => {
   expect(sidesIn('Q: Does for(;;) end? A: No;never')).toEqual([['Does for(;;) end?', 'No;never']]);
+  expect(sidesIn('Q: Is f(x,a,y) pure? A: Yes')).toEqual([['Is f(x,a,y) pure?', 'Yes']]);
 });
 
 test.each([

@@ -82,7 +82,7 @@ export function isLabelled(lines: readonly string[], sign: string): boolean {
   const rows = rowsOf(lines, 0, sign).map(({ line, cells }) => ({
     label: lineOf(lines[line - 1]!).label,
     isSplit: cells.filter(Boolean).length > 1,
-    hasAnswer: cells.some((cell) => answerInLine.test(cell)) && !cells.slice(1).some(labelled),
+    hasAnswer: cells.some((cell) => answerInLine.test(cell)) && !cells.slice(1).some((cell) => labelled(cell)?.words),
   }));
   const marked = rows.filter(({ label }) => label);
   const questions = marked.filter(({ label }) => label === 'question');
