@@ -68,10 +68,11 @@ function memoryBefore(events: readonly CardEvent[]): Memory {
 /** The memory after these events, given in any order; null when there are none. */
 export function fold(cardId: string, events: readonly CardEvent[], weights: Weights): Memory | null {
   if (events.length === 0) return null;
-  return effectiveEvents(events).reduce(
-    (memory, event) => applied(cardId, memory, event, weights),
-    memoryBefore(events),
-  );
+  const counts = effectiveEvents(events);
+  // What came before a `set` changes nothing, and folding it would take most of an import's time.
+  const lastSet = counts.findLastIndex(({ kind }) => kind === 'set');
+  const apply = (memory: Memory, event: CardEvent): Memory => applied(cardId, memory, event, weights);
+  return counts.slice(Math.max(0, lastSet)).reduce(apply, memoryBefore(events));
 }
 
 export type HistoryStep = { readonly event: CardEvent; readonly before: Memory; readonly after: Memory };

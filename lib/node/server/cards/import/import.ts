@@ -57,8 +57,7 @@ export async function importCards(
       await store(async (tx) => {
         // Another import may have used some of it.
         run.room = await roomFor(tx);
-        const stored = await storedFor(tx, notes);
-        await storePlan(tx, planBatch(notes, stored, run), stored.weights);
+        await storePlan(tx, planBatch(notes, await storedFor(tx, notes), run));
       });
     }
   }
