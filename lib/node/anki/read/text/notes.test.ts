@@ -90,6 +90,20 @@ test.each([
   }
 });
 
+test('lines that all have a label come back whole, whatever signs and quotes they hold', { tags: 'slow' }, () => {
+  const part = fc.constantFrom(';', ',', '"', '";"', '","', '|', 'a - b', '::', 'key', 'f(', ')');
+  const side = fc.array(part, { maxLength: 6 }).map((parts) => `x${parts.join('')}y`);
+  const cards = fc.array(fc.tuple(side, side), { minLength: 1, maxLength: 3 });
+  const property = fc.property(cards, fc.constantFrom('cards.txt', 'cards.csv'), (sides, name) => {
+    const numbered = sides.map(([front, back], at) => [`${at} ${front}`, back]);
+    const found = sidesIn(numbered.map(([front, back]) => `Q: ${front}\nA: ${back}`).join('\n'), { name });
+    // Cards are Markdown, which escapes a pipe.
+    expect(found.map((card) => card.map((text) => text.replaceAll('\\|', '|')))).toEqual(numbered);
+  });
+  const quotedAcrossLines = [[['x,"y', 'x",y']], 'cards.csv'];
+  fc.assert(property, { numRuns: 300, examples: [quotedAcrossLines] });
+});
+
 test('both labels on one line win over the semicolons between them', () => {
   expect(sidesIn('Q: Does for(;;) end? A: No;never')).toEqual([['Does for(;;) end?', 'No;never']]);
   expect(sidesIn('Q: Is f(x,a,y) pure? A: Yes')).toEqual([['Is f(x,a,y) pure?', 'Yes']]);
@@ -98,7 +112,7 @@ test('both labels on one line win over the semicolons between them', () => {
 test.each([
   ['Q: Why?;A: So\nQ: Who?;A: You', 'A: So'],
   ['Q: Why?\tA: So\nQ: Who?\tA: You', 'A: So'],
-  ['Q: Why?;"So\nA: pauses"\nQ: Who?;"You\nA: writes"', 'So\nA: pauses'],
+  ['Q: Why?;"So\nA: pauses"\nQ: Who?;"You\nA: writes"\nlease;It ends', 'So\nA: pauses'],
   ['Q: Which? A: one B: two;B\nQ: Who? A: me B: you;A', 'B'],
   ['Q: Why?;So\nA: what then?;It pauses\nlease;It ends\ntoken;It rises\nfence;It rejects', 'So'],
 ])('a sheet whose cells begin with labels stays a sheet: %j', (sheet, back) => {

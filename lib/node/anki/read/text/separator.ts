@@ -75,10 +75,12 @@ function fitOf(rows: readonly TextRow[], lines: readonly string[], sign: string,
 const answerInLine = /\S \**(A|Answer)\**:(?!.* B:)/;
 
 /**
- * Whether labels rather than this sign divide the cards, because most questions have a labelled answer. In a sheet,
- * that label would begin a later cell, or stand inside a quoted one.
+ * Whether labels rather than this sign divide the cards, because all lines have one, or most questions have a labelled
+ * answer. In a sheet, that label would begin a later cell, or stand inside a quoted one.
  */
 export function isLabelled(lines: readonly string[], sign: string): boolean {
+  const labels = lines.filter((line) => line.trim()).map((line) => lineOf(line).label);
+  if (labels.every(Boolean) && labels.includes('question') && labels.includes('answer')) return true;
   const rows = rowsOf(lines, 0, sign).map(({ line, cells }) => ({
     label: lineOf(lines[line - 1]!).label,
     isSplit: cells.filter(Boolean).length > 1,
