@@ -5,6 +5,7 @@ import { retiredPredictions } from '#content/retired-predictions.ts';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { pose } from '#lib/quiz/prediction.ts';
 import config from '../../../next.config.mjs';
+import { creditedKeys } from './former-reading.ts';
 import { allLessons, lessonAsking, lessonBySlug } from './lessons.ts';
 import {
   addressOf,
@@ -104,6 +105,12 @@ describe('the table', () => {
       false,
     ]);
   });
+});
+
+test('a question’s anchor that leads to another lesson does not count that section as read', () => {
+  const { slug, anchor } = placeNow('redis', 'redis-quiz-two-locks');
+  expect(slug).toBe('sql');
+  expect([...creditedKeys()]).not.toContain(`${slug}#${anchor}`);
 });
 
 test('each removed lesson redirects, without an anchor that would replace the reader’s', async () => {
