@@ -29,7 +29,7 @@ export default async function SignInPage({ searchParams }: { searchParams: Promi
       />
       <div className="mt-2 border-t border-line">
         {isSignUpOpen() && (
-          <LinkRow href="/sign-up" note="It keeps your progress">
+          <LinkRow href="/sign-up" note="If you have none">
             Create an account
           </LinkRow>
         )}

@@ -2,8 +2,7 @@ import type { Metadata } from 'next';
 import Link from 'next/link';
 import { redirect } from 'next/navigation';
 import type { ReactNode } from 'react';
-import { AccountForm } from '#components/account/account-form.tsx';
-import { emailField, newPasswordField } from '#components/account/form-fields.ts';
+import { SignUpForm } from '#components/account/sign-up-form.tsx';
 import { LinkRow } from '#components/ui/list/rows.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { isSignUpOpen } from '#lib/node/server/account/account.ts';
@@ -13,22 +12,13 @@ import { createAccount } from './actions.ts';
 export const metadata: Metadata = { title: 'Create an account' };
 export const dynamic = 'force-dynamic';
 
-function Open({ hasProgress }: { hasProgress: boolean }): ReactNode {
+function Open({ hasGuest }: { hasGuest: boolean }): ReactNode {
   return (
     <>
       <PageHeader title="Create an account">
-        <p>
-          {hasProgress
-            ? 'Your progress so far will be saved to your account.'
-            : 'An account carries your progress from one device to another.'}{' '}
-          No e-mail will be sent.
-        </p>
+        <p>An account carries your progress from one device to another. No e-mail will be sent.</p>
       </PageHeader>
-      <AccountForm
-        action={createAccount}
-        fields={[emailField, { ...newPasswordField, label: 'Password' }]}
-        button="Create the account"
-      />
+      <SignUpForm create={createAccount} hasGuest={hasGuest} />
     </>
   );
 }
@@ -48,7 +38,7 @@ export default async function SignUpPage(): Promise<ReactNode> {
   if (who && !who.guest) redirect('/account');
   return (
     <article className="page page-form">
-      {isSignUpOpen() ? <Open hasProgress={who !== null} /> : <Closed />}
+      {isSignUpOpen() ? <Open hasGuest={who !== null} /> : <Closed />}
       <div className="mt-6 border-t border-line">
         <LinkRow href="/sign-in" note="If you have an account">
           Sign in

@@ -16,6 +16,8 @@ type Props = {
   readonly button: string;
   /** Hidden inputs. */
   readonly children?: ReactNode;
+  /** The question about a guest, which follows the fields. */
+  readonly question?: ReactNode;
 };
 
 const linked = /(Sign in instead|Sign in again)/;
@@ -33,7 +35,7 @@ function withSignInLink(error: string | undefined): ReactNode {
   );
 }
 
-export function AccountForm({ action, fields, button, children }: Props): ReactNode {
+export function AccountForm({ action, fields, button, children, question }: Props): ReactNode {
   const [{ email, errors }, submit, busy] = useFormAction(action, { email: '', errors: {} }, (sent) => ({
     email: String(sent.get('email') ?? ''),
     errors: { form: notSaved },
@@ -41,7 +43,8 @@ export function AccountForm({ action, fields, button, children }: Props): ReactN
   const form = useRef<HTMLFormElement>(null);
   // A screen reader reads a field's message when the field gets the focus.
   useEffect(() => {
-    if (Object.keys(errors).length > 0) form.current?.querySelector<HTMLElement>('[aria-invalid]')?.focus();
+    const wrong = errors.guest ? '[name=guest]' : '[aria-invalid]';
+    if (Object.keys(errors).length > 0) form.current?.querySelector<HTMLElement>(wrong)?.focus();
   }, [errors]);
   return (
     <form ref={form} action={submit} onSubmit={(event) => busy && event.preventDefault()} className="space-y-4">
@@ -55,11 +58,12 @@ export function AccountForm({ action, fields, button, children }: Props): ReactN
           error={withSignInLink(errors[field.name])}
         />
       ))}
+      {question}
       <Button type="submit" variant="primary" aria-disabled={busy} className="mt-2 min-h-13 w-full">
         {button}
       </Button>
       <p role="alert" className="font-[560] text-wrong">
-        {withSignInLink(errors.form)}
+        {withSignInLink(errors.form ?? errors.guest)}
       </p>
     </form>
   );

@@ -1,14 +1,12 @@
 'use client';
 // Signs in through next-auth, then loads the page again, since its content may belong to another user.
-import { type FormEvent, useEffect, useRef, useState } from 'react';
+import { type FormEvent, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { Button } from '#components/ui/button.tsx';
 import { type SignInWay, signIn } from '#lib/browser/account/sign-in.ts';
-import { hasGuestProgress } from '#lib/browser/hand-over.ts';
 import { leaveFor } from '#lib/browser/storage/tab-reset.ts';
-import { guestChoices } from '#lib/sync/me.ts';
 import { Field } from './field.tsx';
-import { GuestQuestion } from './guest-question.tsx';
+import { choiceIn, GuestQuestion, unanswered, useAsksAboutGuest } from './guest-question.tsx';
 
 const messages: Record<string, string> = {
   CredentialsSignin: 'Wrong e-mail or password. Check both and try again.',
@@ -36,24 +34,21 @@ export function SignInForm({
 }) {
   const [error, setError] = useState(firstError && messageFor(firstError));
   const [busy, setBusy] = useState(false);
-  const [asks, setAsks] = useState(hasGuest);
+  const [asks, setAsks] = useAsksAboutGuest(hasGuest);
   const form = useRef<HTMLFormElement>(null);
-  useEffect(() => {
-    if (hasGuestProgress()) setAsks(true);
-  }, []);
 
   const typedIn = (name: string): string => String(new FormData(form.current!).get(name));
 
   function askForChoice(): void {
     flushSync(() => setAsks(true));
-    setError('First say whether the progress in this browser is yours.');
+    setError(unanswered);
     form.current?.querySelector<HTMLElement>('[name=guest]')?.focus();
   }
 
   /** Resolves to whether the browser leaves this page. */
   async function press(way: SignInWay): Promise<boolean> {
     setError(null);
-    const result = await signIn(way, guestChoices.find((one) => one === typedIn('guest')) ?? null).catch(() => null);
+    const result = await signIn(way, choiceIn(new FormData(form.current!))).catch(() => null);
     if (!result) setError('The server did not answer. Check your connection and try again.');
     else if (result.kind === 'needs-choice') askForChoice();
     else if (result.kind === 'refused') setError(messageFor(result.error));

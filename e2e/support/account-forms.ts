@@ -8,12 +8,21 @@ export function freshEmail(): string {
   return `learner-${Date.now()}-${process.pid}-${people}@example.com`;
 }
 
+/** If the form asks whose progress the browser has, the new account takes it. */
 export async function signUp(page: Page, email: string, site = ''): Promise<void> {
+  const create = page.getByRole('button', { name: 'Create the account' });
+  const ready = page.getByText('Your account is ready.');
+  const yes = guestAnswer(page, 'Yes');
   await page.goto(`${site}/sign-up`);
   await page.getByLabel('E-mail').fill(email);
   await page.getByLabel('Password').fill(password);
-  await page.getByRole('button', { name: 'Create the account' }).click();
-  await expect(page.getByText('Your account is ready.')).toBeVisible();
+  await create.click();
+  await expect(ready.or(yes)).toBeVisible();
+  if (await yes.isVisible()) {
+    await yes.check();
+    await create.click();
+  }
+  await expect(ready).toBeVisible();
 }
 
 export const guestAnswer = (page: Page, answer: 'Yes' | 'No'): Locator =>

@@ -18,7 +18,7 @@ beforeEach(() => {
   vi.useFakeTimers({ now: 0 });
   vi.stubGlobal('window', globalThis);
   vi.stubGlobal('location', { pathname: '/', reload: vi.fn(), replace: vi.fn() });
-  vi.stubGlobal('document', { body: {} });
+  vi.stubGlobal('document', { body: {}, cookie: '' });
   emptyStorage();
   Object.assign(server, { isUp: true, received: [], answer: () => ({ kind: 'saved' }) });
   vi.stubGlobal('fetch', async (_, { body }) => {
@@ -39,7 +39,7 @@ export async function openTab() {
   vi.resetModules();
   return {
     ...(await import('./outbox/outbox.ts')),
-    ...(await import('./code/released-code.ts')),
+    ...(await import('./drafts/released-code.ts')),
     ...(await import('./code/results.ts')),
     ...(await import('./drafts/field.ts')),
     ...(await import('./drafts/store.ts')),

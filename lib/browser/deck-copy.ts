@@ -1,5 +1,5 @@
 // The copy of the deck in IndexedDB, from which the review works without a network.
-import { delMany, get, setMany } from 'idb-keyval';
+import { get, setMany } from 'idb-keyval';
 import type { Backing } from '#lib/cards/backing.ts';
 import type { Faces } from '#lib/cards/card-face.ts';
 import { mayHaveFormula } from '#lib/cards/formulas.ts';
@@ -40,14 +40,6 @@ export async function storedCopy(): Promise<TaggedCopy | null> {
     return lastRead && [browserUser().id, visitor.id].includes(lastRead.viewerId) ? lastRead : null;
   } catch {
     return null;
-  }
-}
-
-export async function forgetCopy(): Promise<void> {
-  try {
-    await delMany([key, tagKey]);
-  } catch {
-    // Storage is forbidden, so there is no copy.
   }
 }
 

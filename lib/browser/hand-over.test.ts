@@ -1,9 +1,6 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { openTab, server } from './browser.fixture.ts';
 
-vi.mock('./deck-copy.ts', () => ({ forgetCopy: async () => {} }));
-vi.mock('./offline/media.ts', () => ({ forgetMedia: async () => {} }));
-
 const visitor = { id: 'visitor', guest: true };
 const guest = { id: 'guest', guest: true, proof: 'device.signed' };
 const [ada, bob] = ['ada', 'bob'].map((id) => ({ id, guest: false }));
@@ -81,4 +78,53 @@ test('a browser that stores nothing does not reload for a declined guest', async
   expect(await follow(bob, { hasDeclinedGuest: true })).toBe(true);
   await vi.runAllTimersAsync();
   expect(location.reload).not.toHaveBeenCalled();
+});
+
+async function useCode(reply): Promise<void> {
+  await openTab();
+  vi.stubGlobal('fetch', async () => Response.json({ kind: 'carried', ...reply }));
+  await (await import('./account/phone.ts')).redeemCode('code', false);
+}
+
+const personal = ['fencepost.voice-consent', 'fencepost-depth', 'fencepost-setting-of-a-later-release'];
+const lasting = ['fencepost-theme', 'another-site', 'fenceposts'];
+
+async function keysAfter(change: () => Promise<unknown>): Promise<string[]> {
+  for (const key of [...personal, ...lasting]) localStorage.setItem(key, 'allowed');
+  await change();
+  return [...personal, ...lasting].filter((key) => localStorage.getItem(key));
+}
+
+test.each([
+  ...Object.entries(waysOut).map(([way, change]) => [`an account ${way}`, bob, change]),
+  ['another account signs in', bob, () => follow(ada)],
+  ['an account declines the guest', guest, () => follow(bob, { hasDeclinedGuest: true })],
+  ['an account follows a visitor, who has no progress to ask about', visitor, () => follow(bob)],
+  ['a code opens a guest', visitor, () => useCode(guest)],
+])('consent and every unlisted setting end when %s', async (_, user, change) => {
+  setUser(user);
+  expect(await keysAfter(change)).toEqual(lasting);
+});
+
+test.each([
+  ['a visitor becomes a guest', visitor, guest],
+  ['a guest signs up', guest, { id: guest.id, guest: false }],
+  ['a guest adds their progress to their account', guest, ada],
+])('the settings stay when %s', async (_, user, next) => {
+  setUser(user);
+  expect(await keysAfter(async () => (await openTab()).switchUser(next))).toEqual([...personal, ...lasting]);
+});
+
+test.each([
+  ['fencepost-outbox-ada', [{ kind: 'grade', reviewId: 'unsent-work', cardId: 'card' }]],
+  ['fencepost.note.ada', { viewerId: 'ada', about, text: 'unsent-work' }],
+  ['fencepost-tonight', { unsent: [{ date: 'unsent-work' }] }],
+  ['fencepost.draft.cron', { text: 'unsent-work' }],
+  ['fencepost.draft.code.draft.sale', { source: 'unsent-work', at: 1 }],
+])('what an earlier release left under %s waits for its owner after a sign-out', async (key, value) => {
+  localStorage.setItem(key, JSON.stringify(value));
+  await waysOut['signs out']();
+  expect((await openTab()).outbox.waiting()).toEqual([]);
+  await follow(ada);
+  expect(JSON.stringify((await openTab()).outbox.waiting())).toContain('unsent-work');
 });

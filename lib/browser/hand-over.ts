@@ -1,14 +1,13 @@
 // What happens when the browser passes to another person: an account leaves, or one signs in and declines the guest's
 // progress. Unsent work stays under its owner's id, where nobody else sees or sends it, and every tab is reset.
+// storage/clear.ts lists all that stays.
 import { isPlace } from '#lib/sync/operation.ts';
-import { forgetCopy } from './deck-copy.ts';
-import { draftsKey, dropDrafts, localRows, mergeLocal, removeLocal } from './drafts/local.ts';
+import { localRows, mergeLocal, removeLocal } from './drafts/local.ts';
+import { moveReleasedCode } from './drafts/released-code.ts';
 import { liveDrafts, moveOldDrafts } from './drafts/store.ts';
 import { leaveEvening } from './evening.ts';
-import { forgetLessonGrades } from './lesson-grades.ts';
-import { requeueRefusedNotes } from './notes.ts';
-import { forgetMedia } from './offline/media.ts';
-import { answered, ownedBy, unsent, unsentKey } from './outbox/operation-store.ts';
+import { dropRefusedNotes, requeueRefusedNotes } from './notes.ts';
+import { answered, ownedBy, unsent } from './outbox/operation-store.ts';
 import { outbox } from './outbox/outbox.ts';
 import {
   type BrowserUser,
@@ -18,8 +17,8 @@ import {
   userKey,
   visitor,
 } from './storage/browser-user.ts';
-import { resetKey, themeKey } from './storage/head-scripts.ts';
-import { localKeys, readLocal, writeLocal } from './storage/local-store.ts';
+import { clearCopies, clearSettings } from './storage/clear.ts';
+import { readLocal, writeLocal } from './storage/local-store.ts';
 import { forgetSteps } from './storage/review-storage.ts';
 import { isTabOutdated, leaveFor, reloadIfOutdated, resetTabs } from './storage/tab-reset.ts';
 
@@ -32,6 +31,9 @@ export const mergedKey = 'fencepost-merged-guests';
 
 const declinedGuests = (): readonly BrowserUser[] =>
   [readLocal(declinedKey)].flat().filter((one): one is BrowserUser => typeof Object(one).id === 'string');
+
+export const noteDeclined = (guest: BrowserUser): void =>
+  writeLocal(declinedKey, [...declinedGuests().filter(({ id }) => id !== guest.id), guest]);
 
 /** Also a visitor's drafts, which the server does not know. */
 export function hasGuestProgress(): boolean {
@@ -59,13 +61,23 @@ function takeDeclinedGuest(): BrowserUser {
 export async function forgetCopies(userId: string): Promise<void> {
   forgetSteps(userId);
   answered.remove(ownedBy(userId, answered));
-  await Promise.all([forgetCopy(), forgetMedia()]);
+  await clearCopies();
+}
+
+/** Clears the settings at once, and resolves when the copies are gone too. Work without an owner goes to this one. */
+export function forgetPerson(owner: string): Promise<void> {
+  claimUnowned();
+  requeueRefusedNotes(owner);
+  leaveEvening();
+  clearSettings();
+  return clearCopies();
 }
 
 /** What is stored without an owner gets one, before the browser's user changes. */
 export function claimUnowned(): void {
   outbox.waiting();
   moveOldDrafts();
+  moveReleasedCode();
 }
 
 function isWriting(): boolean {
@@ -75,14 +87,11 @@ function isWriting(): boolean {
 
 async function passTo(next: BrowserUser, former: BrowserUser, keepsThisTab = false): Promise<void> {
   const wasWriting = isWriting();
-  requeueRefusedNotes(former.id);
-  dropDrafts('code.');
-  leaveEvening();
-  forgetLessonGrades();
+  const cleared = forgetPerson(former.id);
   const user = next.id === visitor.id ? takeDeclinedGuest() : next;
   writeLocal(userKey, user.id === visitor.id ? null : user);
   resetTabs({ exceptThis: keepsThisTab && user.id === next.id });
-  await forgetCopies(former.id);
+  await cleared;
   // After a reload, the rest of the sentence would go into the next person's draft.
   if (wasWriting) leaveFor('/sign-in');
   else reloadIfOutdated();
@@ -104,7 +113,7 @@ export function leaveAccount(next: BrowserUser, keepsThisTab = false): Promise<v
 /** For an account that has signed in, and has said that the progress in this browser is somebody else's. */
 export function declineGuest(account: BrowserUser): Promise<void> {
   const guest = browserUser();
-  writeLocal(declinedKey, [...declinedGuests().filter(({ id }) => id !== guest.id), guest]);
+  noteDeclined(guest);
   writeLocal(lostGuestKey, null);
   requeueRefusedNotes(guest.id);
   if (guest.id === visitor.id) moveWork(visitor.id, absentVisitorId);
@@ -124,19 +133,18 @@ export async function forgetSignedOut({ keepsUnsent = !browserUser().guest } = {
   claimUnowned();
   const user = browserUser();
   dropDraftsOf(user.id, keepsUnsent);
-  if (!keepsUnsent) dropDrafts('note.');
+  if (!keepsUnsent) dropRefusedNotes();
   // This browser has not learnt who was signed in, so it could never hand the work back to them.
   if (user.id === visitor.id) unsent.remove(ownedBy(visitor.id, unsent));
   writeLocal(mergedKey, null);
   return passTo(visitor, user);
 }
 
-/** Leaves only the theme, and the work of other people. */
+/** Also deletes the user's unsent work. That of other people stays. */
 export async function forgetDeleted(): Promise<void> {
   if (isTabOutdated()) return;
   claimUnowned();
   unsent.remove(ownedBy(browserUser().id, unsent));
-  const kept = [themeKey, resetKey, userKey, declinedKey, unsentKey, draftsKey];
-  for (const key of localKeys('fencepost')) if (!kept.some((start) => key.startsWith(start))) writeLocal(key, null);
+  writeLocal(lostGuestKey, null);
   return forgetSignedOut({ keepsUnsent: false });
 }

@@ -27,5 +27,3 @@ export function gradeInLesson(cardId: string, grade: GradeNumber): void {
   // A static page cannot know the card's version, so the server merges the grade by its time, as for a stored deck.
   outbox.push({ ...given, kind: 'grade', id: newId(), seenVersion: 0 }, { isFromCopy: true });
 }
-
-export const forgetLessonGrades = (): void => writeLocal(key, null);

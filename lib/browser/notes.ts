@@ -53,6 +53,10 @@ const openEdit = (about: string): Edit | null => unsentNote(about)?.input ?? (re
 
 export const hasRefusedNote = (): boolean => localKeys(keyOf('')).length > 0;
 
+export function dropRefusedNotes(): void {
+  for (const key of localKeys(keyOf(''))) writeLocal(key, null);
+}
+
 /** Their keys name no owner, so they go back into the outbox before another person has the browser. */
 export function requeueRefusedNotes(owner: string): void {
   for (const key of localKeys(keyOf(''))) {

@@ -1,9 +1,6 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { openTab } from './browser.fixture.ts';
 
-vi.mock('./deck-copy.ts', () => ({ forgetCopy: async () => {} }));
-vi.mock('./offline/media.ts', () => ({ forgetMedia: async () => {} }));
-
 const guest = { id: 'guest', guest: true };
 const account = (id) => ({ id, guest: false });
 

@@ -6,10 +6,12 @@ import {
   declineGuest,
   dropDraftsOf,
   forgetCopies,
+  forgetPerson,
   forgetSignedOut,
   hasGuestProgress,
   leaveAccount,
   mergedKey,
+  noteDeclined,
   noteSessionEnd,
 } from './hand-over.ts';
 import { fetchJson } from './offline/fetch-json.ts';
@@ -65,13 +67,16 @@ export async function switchUser(next: BrowserUser): Promise<void> {
   }
   if (isSame) return;
   takeOverDrafts(former.id);
+  // A visitor may have had no progress to ask about, so the account can be another person's.
+  const cleared = former.id === visitor.id && !next.guest ? forgetPerson(next.id) : undefined;
   userChanged.emit();
   if (!next.guest) resetTabs({ exceptThis: true });
   if (former.id === visitor.id) {
     // The first grade of a round makes the guest, and still belongs to that round.
     const steps = storedSteps(visitor.id);
     if (next.guest && steps.length > 0) storeSteps(next.id, [], steps);
-    return writeLocal(undoKey(visitor.id), null);
+    writeLocal(undoKey(visitor.id), null);
+    return cleared;
   }
   unsent.transfer(former.id, next.id);
   await forgetCopies(former.id);
@@ -118,7 +123,7 @@ async function followGuest(known: BrowserUser): Promise<GuestReply['kind'] | 'un
 export async function followServer(
   named: BrowserUser,
   askAgain: () => void,
-  { signedOutId, isDeleted, hasDeclinedGuest }: Partial<Me> = {},
+  { signedOutId, isDeleted, hasDeclinedGuest, declinedGuest }: Partial<Me> = {},
 ): Promise<boolean> {
   // What the server told this tab may be from before the reset.
   if (isTabOutdated()) return false;
@@ -142,6 +147,7 @@ export async function followServer(
   if (!isTabOutdated()) await switchUser(named);
   hasFollowed = true;
   if (isTabOutdated()) return false;
+  if (declinedGuest) noteDeclined({ ...declinedGuest, guest: true });
   void outbox.flush();
   // A proof of an earlier release lacks the device's id before the dot.
   if (isStoredGuest(named) && !browserUser().proof?.includes('.')) void findGuest(named);

@@ -12,8 +12,10 @@ export type Me = {
   readonly signedOutId?: string;
   /** Whether that user's data is deleted. */
   readonly isDeleted?: boolean;
-  /** At this sign-in, the account has said that the browser's progress is somebody else's. */
+  /** At this sign-in or sign-up, the account has said that the browser's progress is somebody else's. */
   readonly hasDeclinedGuest?: boolean;
+  /** The guest whom a sign-up has declined, in case this browser has not stored their proof. */
+  readonly declinedGuest?: { readonly id: string; readonly proof: string } | undefined;
   readonly due: number;
   readonly read: readonly string[];
   /** For each lesson: how many corrections were made since the learner read it. */
@@ -44,7 +46,7 @@ export type GuestReply = {
   readonly isSignedOut?: boolean;
 };
 
-/** What a sign-in does with the progress of the browser's guest. */
+/** What a sign-in or a sign-up does with the progress of the browser's guest. */
 export const guestChoices = ['add', 'leave'] as const;
 export type GuestChoice = (typeof guestChoices)[number];
 

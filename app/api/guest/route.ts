@@ -1,35 +1,17 @@
-// A guest has no password, so their browser stores a proof beside the cookie. This gives a guest that proof, and opens
-// their session again for it. The proof ends when the guest signs up, or its device signs out.
+// POST /api/guest: gives a guest the proof that their browser stores, and opens their session again for it.
 import * as z from 'zod';
 import { countDevice, joinSession, signOutDevice } from '#lib/node/server/account/devices.ts';
+import { proofOf, provenSession } from '#lib/node/server/account/guest-proof.ts';
 import { mergeGuest } from '#lib/node/server/account/merge-guest.ts';
 import { postedJson } from '#lib/node/server/request/posted-json.ts';
-import {
-  type DeviceSession,
-  hasDeclinedGuest,
-  isSignatureOf,
-  oldDeviceId,
-  session,
-  signatureOf,
-} from '#lib/node/server/session/session.ts';
-import { hasOldSignOut, wasSignedOut } from '#lib/node/server/session/sign-outs.ts';
+import { type DeviceSession, hasDeclinedGuest, session } from '#lib/node/server/session/session.ts';
+import { wasSignedOut } from '#lib/node/server/session/sign-outs.ts';
 import { findViewer, type Viewer, viewer } from '#lib/node/server/session/viewer.ts';
 import { findProfile } from '#lib/node/store/users.ts';
 import { findSurvivor, isStaying } from '#lib/node/store/whole-user/departures.ts';
 import type { GuestReply } from '#lib/sync/me.ts';
 
 const knownGuest = z.object({ id: z.string().min(1).max(80), proof: z.string().max(80).default('') });
-
-const claimOf = (id: string, device: string): string => `proof ${id} ${device}`;
-const proofOf = (id: string, device: string): string => `${device}.${signatureOf(claimOf(id, device))}`;
-
-/** The session that a proof stands for, which may have ended. A proof of an earlier release names no device. */
-async function provenSession(userId: string, proof: string): Promise<DeviceSession | null> {
-  const [device = '', signature = ''] = proof.split('.');
-  if (isSignatureOf(claimOf(userId, device), signature)) return { userId, version: 0, device };
-  const isOld = isSignatureOf(`guest ${userId}`, proof) && !(await hasOldSignOut(userId));
-  return isOld ? { userId, version: 0, device: oldDeviceId() } : null;
-}
 
 /** Why a guest does not open. `ended` is the session that this browser had with them. */
 async function explain(guestId: string, ended: DeviceSession | null, who: Viewer | null): Promise<GuestReply> {

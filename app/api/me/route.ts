@@ -2,6 +2,7 @@
 
 import * as z from 'zod';
 import { lessonBySlug, quizzesOf } from '#lib/node/course/lessons.ts';
+import { heldProof } from '#lib/node/server/account/guest-proof.ts';
 import { jsonRoute } from '#lib/node/server/http/json-route.ts';
 import { changedLessons } from '#lib/node/server/lessons/reading.ts';
 import { dueCount } from '#lib/node/server/plan/due-cards.ts';
@@ -49,7 +50,7 @@ export const GET = jsonRoute(async (request) => {
   const name = who.name ?? who.email;
   const levels = won.map(({ puzzle, best }) => ({ level: puzzle, best }));
   const own = { due, read, changed, kept, answers, levels, exercises, depth: settings?.level };
-  const declined = (await hasDeclinedGuest()) && { hasDeclinedGuest: true };
+  const declined = (await hasDeclinedGuest()) && { hasDeclinedGuest: true, declinedGuest: await heldProof() };
   // Read the clock last, because the browser compares it with its own when the response arrives.
   return { now: Date.now(), viewerId: who.id, who: { name, guest: who.guest }, ...declined, ...own };
 });

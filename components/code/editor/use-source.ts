@@ -1,7 +1,7 @@
 // The code in the editor, and its draft. Loading or editing a given program never overwrites the learner's own code.
 import { useEffect, useState } from 'react';
-import { moveReleasedCode } from '#lib/browser/code/released-code.ts';
 import type { OtherDraft } from '#lib/browser/drafts/field.ts';
+import { moveReleasedCode } from '#lib/browser/drafts/released-code.ts';
 import { useDraft } from '#lib/browser/drafts/use-draft.ts';
 import { maxSourceLength } from '#lib/code/question.ts';
 import { codeDraftName } from '#lib/sync/code-draft.ts';
@@ -19,7 +19,7 @@ export type EditorText = {
 
 /** The first of `given` is what the editor starts with. */
 export function useSource(id: string, given: readonly [string, ...string[]]): EditorText {
-  useEffect(() => moveReleasedCode(id), [id]);
+  useEffect(moveReleasedCode, []);
   // What the editor shows in place of the draft: a given program, or code that is too long to save.
   const [unsaved, setUnsaved] = useState<string | null>(null);
   const [isLoaded, setLoaded] = useState(false);

@@ -4,7 +4,7 @@ import { freshEmail, guestAnswer, password, signIn, signUp } from '../../support
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { allSent } from '../../support/outbox.ts';
 import { paceBrowser, test } from '../../support/pace.ts';
-import { hydrated } from '../../support/scripts.ts';
+import { holdScripts, hydrated } from '../../support/scripts.ts';
 import { flags } from '../../support/settings.ts';
 import { markRead, viewerOf } from '../../support/site/given-work.ts';
 import { pause } from '../../support/site/pause.ts';
@@ -179,4 +179,110 @@ test('a visitor’s draft is asked about too, and is back after “No” and a s
   await signOut(page);
   await page.goto('/practice/cron');
   await expect(answer(page)).toHaveValue('the visitor’s draft');
+});
+
+async function fillSignUp(page: Page, email: string): Promise<void> {
+  await page.getByLabel('E-mail').fill(email);
+  await page.getByLabel('Password').fill(password);
+}
+
+test('“No” at a sign-up leaves a guest whole on both devices, with their unsent draft', async ({ page, browser }) => {
+  const taken = await newAccount(browser);
+  await markRead(page, ['leases']);
+  const guestId = await viewerOf(page);
+  const phone = await browser.newPage({ storageState: await page.context().storageState() });
+  await page.context().route('/api/reviews', (route) => route.abort());
+  await typeAnswer(page, 'the guest’s draft');
+
+  await page.goto('/sign-in');
+  await guestAnswer(page, 'No').check();
+  await page.getByRole('link', { name: 'Create an account' }).click();
+  await page.waitForURL('/sign-up');
+  await fillSignUp(page, taken);
+  await button(page, 'Create the account').click();
+  await expect(guestAnswer(page, 'Yes')).toBeFocused();
+  expect(await objectionsInBothThemes(page)).toEqual([]);
+  await guestAnswer(page, 'No').check();
+  await button(page, 'Create the account').click();
+  await expect(page.getByText('There is already an account')).toBeVisible();
+  await expect(guestAnswer(page, 'No')).toBeChecked();
+  await fillSignUp(page, freshEmail());
+  await expectReset(page, () => button(page, 'Create the account').click());
+  await expect(page.getByText('Your account is ready.')).toBeVisible();
+  await page.context().unrouteAll();
+  await page.goto('/practice/cron');
+  await hydrated(answer(page));
+  await expect(answer(page)).toHaveValue('');
+  expect(await exported(page)).not.toMatch(/guest’s draft|leases/);
+  await phone.goto('/lessons/leases');
+  await expect(phone.getByText('You have read this lesson.')).toBeVisible();
+
+  await signOut(page);
+  await expect.poll(() => Promise.all([viewerOf(page), viewerOf(phone)])).toEqual([guestId, guestId]);
+  await expect.poll(() => exported(phone)).toContain('the guest’s draft');
+  await phone.close();
+});
+
+test('a sign-up that is pressed before the scripts arrive asks about a visitor’s draft', async ({ page }) => {
+  await typeAnswer(page, 'the visitor’s draft');
+  const release = await holdScripts(page);
+  await page.goto('/sign-up', { waitUntil: 'domcontentloaded' });
+  await fillSignUp(page, freshEmail());
+  await button(page, 'Create the account').click();
+  release();
+  await guestAnswer(page, 'No').check();
+  await expectReset(page, () => button(page, 'Create the account').click());
+  await expect(page.getByText('Your account is ready.')).toBeVisible();
+  expect(await exported(page)).not.toContain('visitor’s draft');
+  await signOut(page);
+  await page.goto('/practice/cron');
+  await expect(answer(page)).toHaveValue('the visitor’s draft');
+});
+
+test('a guest who is declined without scripts is back after the sign-out', async ({ page, browser }) => {
+  const plain = await browser.newPage({ javaScriptEnabled: false });
+  await markRead(plain, ['leases']);
+  const guestId = await viewerOf(plain);
+  await plain.goto('/sign-up');
+  await fillSignUp(plain, freshEmail());
+  await guestAnswer(plain, 'No').check();
+  await button(plain, 'Create the account').click();
+  await expect(plain.getByText('Your account is ready.')).toBeVisible();
+  expect(await exported(plain)).not.toContain('leases');
+
+  // The same browser with scripts switched on, which a sign-out needs.
+  await page.context().addCookies(await plain.context().cookies());
+  await plain.close();
+  await page.goto('/account');
+  await expect.poll(() => page.localStorage.getItem('fencepost-declined-guests')).toContain(guestId);
+  await signOut(page);
+  await expect.poll(() => viewerOf(page)).toBe(guestId);
+});
+
+test('a sign-out clears what a later release may store, and leaves other sites’ data', async ({ page }) => {
+  await signUp(page, freshEmail());
+  await page.evaluate(async () => {
+    const opening = indexedDB.open('keyval-store');
+    opening.onupgradeneeded = () => opening.result.createObjectStore('keyval');
+    await new Promise((resolve) => opening.addEventListener('success', resolve));
+    for (const name of ['fencepost-novel', 'other-novel']) {
+      for (const storage of [localStorage, sessionStorage]) storage.setItem(name, 'on');
+      await Promise.all([caches.open(name), cookieStore.set(name, 'on')]);
+      const put = opening.result.transaction('keyval', 'readwrite').objectStore('keyval').put('on', name);
+      await new Promise((resolve) => put.addEventListener('success', resolve));
+    }
+  });
+  await signOut(page);
+  const left = await page.evaluate(async () => {
+    const result = (request) => new Promise((resolve) => (request.onsuccess = () => resolve(request.result)));
+    const database = await result(indexedDB.open('keyval-store'));
+    return [
+      Object.keys(localStorage),
+      Object.keys(sessionStorage),
+      await caches.keys(),
+      (await cookieStore.getAll()).map(({ name }) => name),
+      await result(database.transaction('keyval').objectStore('keyval').getAllKeys()),
+    ].map((names) => names.filter((name) => name.endsWith('-novel')));
+  });
+  expect(left).toEqual(Array(5).fill(['other-novel']));
 });

@@ -1,5 +1,6 @@
 // The answer field's clock, and speech with simulated recognisers.
 import { expect, type Locator, type Page } from '@playwright/test';
+import { freshEmail, signUp } from '../../support/account-forms.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { address, insecureHost } from '../../support/settings.ts';
@@ -186,6 +187,21 @@ test.describe('on a phone', () => {
     await button(page, 'Speak').tap();
     await expect(refusal(page)).toContainText('sends your voice');
     expect(await microphone(page)).toBe('off');
+  });
+
+  test('the next person is asked for their own consent after a sign-out', async ({ page }) => {
+    await page.addInitScript(phoneRecogniser, 'chrome' as const);
+    await signUp(page, freshEmail());
+    await page.goto('/practice/booking');
+    await button(page, /^Speak/).tap();
+    await button(page, /^Allow and speak/).tap();
+    await expect(field(page)).toHaveValue(/^I update the seat/);
+    await page.goto('/account');
+    await button(page, /^Sign out$/).tap();
+    await page.waitForURL('/');
+    await page.goto('/practice/booking');
+    await button(page, /^Speak/).tap();
+    await expect(refusal(page)).toContainText('sends your voice');
   });
 
   test('after “No, thanks”, the main button starts the clock, also on the next visit', async ({ page }) => {

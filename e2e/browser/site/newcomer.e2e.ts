@@ -1,7 +1,7 @@
 // The whole way of a newcomer, with an empty database and no account: seat 14A, a lesson, its quiz, its cards by
 // keyboard, the wizard, practice, an account, and everything again in a second browser.
-
 import { expect, type Page } from '@playwright/test';
+import { guestAnswer } from '../../support/account-forms.ts';
 import { cardButton, gradeCard } from '../../support/answers/card.ts';
 import { answerQuestion, questionsSaying } from '../../support/answers/question.ts';
 import { stepsOfStory } from '../../support/first-minute.ts';
@@ -93,6 +93,7 @@ test('a newcomer walks all four journeys, signs up, and finds everything in a se
   await page.goto('/sign-up');
   await page.getByLabel('E-mail').fill(email);
   await page.getByLabel('Password').fill('a long enough password');
+  await guestAnswer(page, 'Yes').check();
   await page.getByRole('button', { name: 'Create the account' }).click();
   await expect(page.getByText('Your account is ready.')).toBeVisible();
 

@@ -3,6 +3,7 @@
 import { expect, type Page } from '@playwright/test';
 import { mainLessons } from '#content/path.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
+import { guestAnswer } from '../../support/account-forms.ts';
 import { reveal } from '../../support/answers/card.ts';
 import { answerQuestion, questionsSaying } from '../../support/answers/question.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
@@ -144,6 +145,7 @@ async function visitAsLearner(page: Page, look: (what: string) => Promise<void>)
   await page.goto('/sign-up');
   await page.getByLabel('E-mail').fill(`looker-${Date.now()}-${Math.random()}@example.com`);
   await page.getByLabel('Password').fill('a long enough password');
+  await guestAnswer(page, 'Yes').check();
   await page.getByRole('button', { name: 'Create the account' }).click();
   await expect(page.getByText('Your account is ready.')).toBeVisible();
   await look('the account');

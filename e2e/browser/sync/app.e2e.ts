@@ -1,9 +1,9 @@
 // The installed app: what works without a network, what is stored for that, and how a new build replaces the old one.
-
 import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { pathChapters, pathExtras, pathLessons } from '#lib/node/course/path.ts';
+import { guestAnswer } from '../../support/account-forms.ts';
 import { gradeCard } from '../../support/answers/card.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { moment, openMore } from '../../support/demo-page.ts';
@@ -130,6 +130,7 @@ test('an evening goes on offline and is saved later, and no personal page is sto
   await page.goto('/sign-up');
   await page.getByLabel('E-mail').fill(email);
   await page.getByLabel('Password').fill('correct horse battery');
+  await guestAnswer(page, 'Yes').check();
   await button(page, 'Create the account').click();
   await page.getByRole('link', { name: 'Set a date' }).click();
   await button(page, /^Plan my evenings/).click();

@@ -1,12 +1,13 @@
 // The browser's side of “Open on my phone”. These functions reject if the server does not answer, and are safe to call
 // again.
 import type { PhoneArrival, PhoneOffer, PhonePreview, PhoneRefusal } from '#lib/sync/phone.ts';
-import { leaveEvening } from '../evening.ts';
+import { forgetPerson } from '../hand-over.ts';
 import { refreshMe } from '../me.ts';
 import { outbox } from '../outbox/outbox.ts';
 import { browserUser, guestKey, lostGuestKey, visitor } from '../storage/browser-user.ts';
 import { newId } from '../storage/id.ts';
 import { readText, writeLocal, writeText } from '../storage/local-store.ts';
+import { resetTabs } from '../storage/tab-reset.ts';
 import { followServer, sendWaitingWork, switchUser } from '../switch-user.ts';
 
 const timeoutMs = 30_000;
@@ -46,7 +47,9 @@ export async function redeemCode(code: string, keepsPlan: boolean): Promise<Phon
   const wasVisitor = browserUser().id === visitor.id;
   const reply = await post<PhoneArrival | PhoneRefusal>({ kind: 'redeem', code, pressId: pressId(), keepsPlan });
   if (reply.kind !== 'carried') return reply;
-  leaveEvening();
+  // The code may be another person's.
+  await forgetPerson(browserUser().id);
+  resetTabs({ exceptThis: true });
   const user = { id: reply.id, guest: reply.guest };
   // A save may have made a guest while the reply was on its way. Only their proof leads to that work.
   if (wasVisitor && browserUser().proof) await followServer(user, refreshMe);

@@ -19,17 +19,23 @@ async function sendVisitorsWork(): Promise<void> {
   if (ownedBy(visitor.id, unsent).length > 0) throw new Error('/api/reviews did not answer');
 }
 
+/** Before a sign-in or a sign-up. False if the learner has yet to choose. Rejects if the server does not answer. */
+export async function prepareForAccount(choice: GuestChoice | null): Promise<boolean> {
+  if (choice === 'leave') await sendVisitorsWork();
+  const before = await fetchViewer();
+  await follow(before);
+  if (isTabOutdated() || (!choice && (before.who?.guest || hasGuestProgress()))) return false;
+  // The account's cookie replaces the guest's, so only their proof will lead back to them.
+  if (choice === 'leave') await sendWaitingWork();
+  return true;
+}
+
 /** Rejects if the server does not answer. `needs-choice`: nothing was sent. */
 export async function signIn(
   way: SignInWay,
   choice: GuestChoice | null,
 ): Promise<AuthResult | { kind: 'needs-choice' }> {
-  if (choice === 'leave') await sendVisitorsWork();
-  const before = await fetchViewer();
-  await follow(before);
-  if (isTabOutdated() || (!choice && (before.who?.guest || hasGuestProgress()))) return { kind: 'needs-choice' };
-  // The account's cookie replaces the guest's, so only their proof will lead back to them.
-  if (choice === 'leave') await sendWaitingWork();
+  if (!(await prepareForAccount(choice))) return { kind: 'needs-choice' };
   if ('provider' in way) return signInWithProvider(way.provider, choice);
   const result = await signInWithPassword(way.email, way.password, choice);
   // The next page would do this too, but only after it has shown the former user's evening.

@@ -1,9 +1,6 @@
 // Drafts and results in the browser: they outlast the page and the network, and stay with their user.
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { openTab, server } from '../browser.fixture.ts';
-
-vi.mock('../deck-copy.ts', () => ({ forgetCopy: async () => {} }));
-vi.mock('../offline/media.ts', () => ({ forgetMedia: async () => {} }));
 
 const [ada, bob] = ['ada', 'bob'].map((id) => ({ id, guest: false }));
 const [guest, visitor] = ['guest', 'visitor'].map((id) => ({ id, guest: true }));
@@ -15,7 +12,7 @@ const type = (tab, source) =>
   tab.saveDraftRows(name, [{ writer: 'w', at: 1, value: JSON.stringify({ source }) }], true);
 
 function opened(tab) {
-  tab.moveReleasedCode('own');
+  tab.moveReleasedCode();
   return tab.readDraft(name)?.source ?? null;
 }
 

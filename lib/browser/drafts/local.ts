@@ -2,7 +2,7 @@
 // the owner, so the drafts of an account whose session has ended wait unseen until it signs in again.
 import { draftIdOf, type NamedDraft, supersedes } from '#lib/sync/draft.ts';
 import { newId } from '../storage/id.ts';
-import { localKeys, readLocal, removeKeys, writeLocal } from '../storage/local-store.ts';
+import { localKeys, readLocal, writeLocal } from '../storage/local-store.ts';
 
 export const draftsKey = 'fencepost.draft.';
 
@@ -57,6 +57,3 @@ export function takeOldDrafts(owner: string, at: number): readonly NamedDraft[] 
     return value === 'null' ? [] : { name, writer: oldWriter(owner, name, at, value), at, value };
   });
 }
-
-/** For what is stored without an owner. */
-export const dropDrafts = (namesFrom: 'code.' | 'note.'): void => removeKeys(draftsKey + namesFrom);

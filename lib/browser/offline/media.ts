@@ -33,7 +33,3 @@ export async function keepMedia(texts: readonly string[]): Promise<void> {
     // No network, or storage is full or forbidden. The next call fetches what is missing.
   }
 }
-
-export async function forgetMedia(): Promise<void> {
-  await globalThis.caches?.delete(mediaCache).catch(() => false);
-}

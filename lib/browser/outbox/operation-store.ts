@@ -48,8 +48,7 @@ function storeAt(prefix: string): OperationStore {
   };
 }
 
-export const unsentKey = 'fencepost-outbox.';
-export const unsent = storeAt(unsentKey);
+export const unsent = storeAt('fencepost-outbox.');
 
 /** What the server has answered about cards and lessons since the deck was last copied. */
 export const answered = storeAt('fencepost-answered.');

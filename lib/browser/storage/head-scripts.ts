@@ -22,10 +22,13 @@ export const zoneCookie = (zone: string) => `fencepost-zone=${zone};path=/;max-a
 /** In the head, so that the cookie is set before the page sends its first request. */
 export const zoneScript = `try{document.cookie='${zoneCookie("'+Intl.DateTimeFormat().resolvedOptions().timeZone+'")}'}catch(e){}`;
 
+/** Matches all that this site stores in a browser. Other apps may share its origin, as on localhost. */
+export const ownName = /^fencepost[-.]/;
+
 export const resetKey = 'fencepost-reset';
 
 /** Notes the mark of tab-reset.ts, and empties what this tab has stored under an earlier one. */
-const resetScript = `try{var r=window.fencepostReset=localStorage.getItem('${resetKey}');if(r&&r!==sessionStorage.getItem('${resetKey}')){sessionStorage.clear();sessionStorage.setItem('${resetKey}',r)}}catch(e){}`;
+const resetScript = `try{var r=window.fencepostReset=localStorage.getItem('${resetKey}');if(r&&r!==sessionStorage.getItem('${resetKey}')){for(var k of Object.keys(sessionStorage))if(${ownName}.test(k))sessionStorage.removeItem(k);sessionStorage.setItem('${resetKey}',r)}}catch(e){}`;
 
 /** Joined, since each script adds a hash to a page's headers. Every part catches its own errors. */
 export const headScript = [themeScript, depthScript, zoneScript, resetScript].join(';');

@@ -54,7 +54,3 @@ function storedKeys(area: Area): readonly string[] {
 export function localKeys(prefix: string, area: Area = 'localStorage'): readonly string[] {
   return [...new Set([...storedKeys(area), ...unstored.keys()])].filter((key) => key.startsWith(prefix)).sort();
 }
-
-export function removeKeys(prefix: string, area?: Area): void {
-  for (const key of localKeys(prefix, area)) writeText(key, null, area);
-}

@@ -1,6 +1,8 @@
 'use client';
-// Whether the learner lets this browser send their voice to its speech service.
+// Whether the learner lets this browser send their voice to its speech service. It ends when the browser changes
+// hands.
 import { useSyncExternalStore } from 'react';
+import { userChanged } from './browser-user.ts';
 import { readText, writeText } from './local-store.ts';
 import { makeSignal } from './signal.ts';
 
@@ -16,11 +18,12 @@ function current(): VoiceConsent {
 }
 
 function subscribe(listener: () => void): () => void {
-  const unsubscribe = changed.subscribe(listener);
+  // A change of user can end it without a reload.
+  const stops = [changed.subscribe(listener), userChanged.subscribe(listener)];
   // Another tab can take it back.
   addEventListener('storage', listener);
   return () => {
-    unsubscribe();
+    for (const stop of stops) stop();
     removeEventListener('storage', listener);
   };
 }

@@ -1,7 +1,9 @@
-// What a sign-in does with the browser's guest, by the answer that it sends.
+// What a sign-in or a sign-up does with the browser's guest, by the answer that it sends.
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { savePassword } from '../../../../app/account/actions.ts';
 import { POST as findGuest } from '../../../../app/api/guest/route.ts';
+import { GET as getMe } from '../../../../app/api/me/route.ts';
+import { createAccount } from '../../../../app/sign-up/actions.ts';
 import { saveNote } from '../cards/notes.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { refuseOthers } from '../session/action.ts';
@@ -64,6 +66,36 @@ test.each(choices)('a sign-in with GitHub and %j takes the guest: %s', async (ch
   }
 });
 
+const newcomer = () => ({ email: `${crypto.randomUUID()}@example.org`, password });
+
+test.each(choices)('a sign-up with %j takes the guest: %s', { tags: 'slow' }, async (choice, isTaken) => {
+  const guest = await newGuest();
+  expect(await submit(createAccount, { ...newcomer(), ...choice })).toBe('/account?new=1');
+  expect((await find(guest)).kind).toBe(isTaken ? 'signed-in' : 'left-behind');
+  expect(await notesOf((await viewer()).id)).toBe(isTaken ? 1 : 0);
+  site.cookies.clear();
+  expect((await find(guest)).kind).toBe(isTaken ? 'signed-up' : 'found');
+});
+
+test('“No” gives no second account to somebody who is signed in', { tags: 'slow' }, async () => {
+  const { id } = await newAccount(site);
+  expect(await submit(createAccount, { ...newcomer(), guest: 'leave' })).toEqual({
+    form: expect.stringContaining('already signed in'),
+  });
+  expect((await viewer()).id).toBe(id);
+});
+
+test('only the session that declined a guest is given their proof', { tags: 'slow' }, async () => {
+  const declined = async () => (await (await getMe(new Request('http://localhost/api/me'))).json()).declinedGuest;
+  const guest = await newGuest();
+  const account = { ...newcomer(), guest: 'leave' };
+  await submit(createAccount, account);
+  expect(await declined()).toEqual(guest);
+  await answerAuth(['callback', 'credentials'], new URLSearchParams(account));
+  expect(await declined()).toBeUndefined();
+});
+
 test('an unknown answer is no yes', async () => {
   expect(await declinesGuest(['callback', 'credentials'], new URLSearchParams({ guest: 'No' }))).toBeNull();
+  expect(await submit(createAccount, { ...newcomer(), guest: 'No' })).toHaveProperty('guest');
 });

@@ -58,7 +58,7 @@ export const deviceId = (seed: string = randomUUID()): string => signatureOf(`de
 export const oldDeviceId = (seed?: string): string => `old-${deviceId(seed)}`;
 export const isOldDevice = (id: string): boolean => id.startsWith('old-');
 
-/** For a sign-in that has declined the browser's guest. The id carries that through each renewal of the cookie. */
+/** For a session that has declined the browser's guest. The id carries that through each renewal of the cookie. */
 export const decliningDeviceId = (): string => `declining-${deviceId()}`;
 
 /** Such a session takes no guest's or visitor's work, whichever tab sends it. */

@@ -81,7 +81,7 @@ class Tab {
     this.#life.abort();
     this.#life = new AbortController();
     const { signal } = this.#life;
-    const document = Object.assign(new EventTarget(), { body: {}, documentElement: { dataset: {} } });
+    const document = Object.assign(new EventTarget(), { body: {}, cookie: '', documentElement: { dataset: {} } });
     const setTimeout = (run, delayMs, ...values) => {
       const call = () => signal.aborted || run(...values);
       return this.#network.setTimeout(() => (this.isAsleep ? this.#overdue.push(call) : call()), delayMs);
