@@ -47,6 +47,8 @@ export default {
   images: { unoptimized: true },
   env: { FENCEPOST_VERSION: version },
   poweredByHeader: false,
+  // React's Link header names what a page preloads. The default is more than the 4 kB that nginx allows for headers.
+  reactMaxHeadersLength: 500,
   devIndicators: false,
   allowedDevOrigins: [URL.parse(process.env.NEXTAUTH_URL ?? '')?.hostname ?? 'localhost'],
   // Otherwise `next dev` writes an AGENTS.md into the project.

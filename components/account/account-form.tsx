@@ -38,7 +38,7 @@ function withSignInLink(error: string | undefined): ReactNode {
 export function AccountForm({ action, fields, button, children, question }: Props): ReactNode {
   const [{ email, errors }, submit, busy] = useFormAction(action, { email: '', errors: {} }, (sent) => ({
     email: String(sent.get('email') ?? ''),
-    errors: { form: notSaved },
+    errors: { form: notSaved() },
   }));
   const form = useRef<HTMLFormElement>(null);
   // A screen reader reads a field's message when the field gets the focus.

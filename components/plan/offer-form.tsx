@@ -12,7 +12,7 @@ export type AcceptOffer = (before: OfferReply | null, form: FormData) => Promise
 export function OfferForm({ accept, ...cuts }: LeftOutProps & { readonly accept: AcceptOffer }): ReactNode {
   const [answer, post] = useFormAction<OfferReply | null>(accept, null, () => ({
     kind: 'not-saved',
-    message: notSaved,
+    message: notSaved(),
   }));
   const router = useRouter();
   const line = useRef<HTMLParagraphElement>(null);

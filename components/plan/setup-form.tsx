@@ -64,7 +64,7 @@ export function SetupForm(props: Props) {
   const today = present.today.date;
   const [posted, post, pending] = useFormAction<PlanFault | null>(save, null, () => ({
     field: 'form',
-    message: notSaved,
+    message: notSaved(),
   }));
   const [date, setDate] = useState(settings.interview ?? suggested);
   const [hasNone, setHasNone] = useState(settings.interview === null);

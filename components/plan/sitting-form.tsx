@@ -28,7 +28,7 @@ type Props = {
 export function SittingForm({ sittings, level: planned, start }: Props): ReactNode {
   const [fault, post, pending] = useFormAction<PlanFault | null>(start, null, () => ({
     field: 'form',
-    message: notSaved,
+    message: notSaved(),
   }));
   const [minutes, setMinutes] = useState<number>(defaultSitting);
   const readingLevel = useDepth();

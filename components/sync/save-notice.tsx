@@ -3,10 +3,11 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { Button, buttonClass } from '#components/ui/button.tsx';
 import { type Answered, outbox } from '#lib/browser/outbox/outbox.ts';
-import { watchPosts } from '#lib/browser/outbox/watch-posts.ts';
+import { type PostFailure, watchPosts } from '#lib/browser/outbox/watch-posts.ts';
 import { browserUser, isStoredGuest, lostGuestKey } from '#lib/browser/storage/browser-user.ts';
 import { readLocal, writeLocal } from '#lib/browser/storage/local-store.ts';
 import { isPlace, type Operation } from '#lib/sync/operation.ts';
+import { notThisSite } from '#lib/sync/this-site.ts';
 import { useOutboxState } from './use-save.ts';
 
 const names: Readonly<Record<Operation['kind'], string>> = {
@@ -93,7 +94,7 @@ const signIn = (
 
 export function SaveNotice(): ReactNode {
   const { trouble, isDurable } = useOutboxState();
-  const [failure, setFailure] = useState<'outdated' | 'limited' | null>(null);
+  const [failure, setFailure] = useState<PostFailure | null>(null);
   const [refused, setRefused] = useState<Answered | null>(null);
   const [lostGuest, setLostGuest] = useState<string | null>(null);
   // The outbox reports on each page, and after each change of user.
@@ -109,6 +110,7 @@ export function SaveNotice(): ReactNode {
       </Notice>
     );
   }
+  if (failure === 'not-set-up') return <Notice text={notThisSite} />;
   if (failure)
     return (
       <Notice text="Not saved yet: too many new visitors from your network. Wait an hour, or sign in.">{signIn}</Notice>

@@ -2,11 +2,12 @@
 // `useActionState` for a server action. If the post fails, the form stays and shows `failed`.
 import { unstable_rethrow } from 'next/navigation';
 import { useActionState } from 'react';
+import { unlessRefused } from '#lib/browser/outbox/watch-posts.ts';
 import { useHydrated } from './use-hydrated.ts';
 
 type Action<State> = (before: Awaited<State>, form: FormData) => Promise<State>;
 
-export const notSaved = 'Not saved: the server did not answer. Try again.';
+export const notSaved = (): string => unlessRefused('Not saved: the server did not answer. Try again.');
 
 export function useFormAction<State>(
   action: Action<State>,

@@ -22,8 +22,8 @@ test('the front finds the built pages, and joins their scripts', async ({ reques
 
 test('the key in the package does not render a built page again', async ({ request }) => {
   const { preview } = JSON.parse(readFileSync(inBuild('prerender-manifest.json'), 'utf8'));
-  const headers = { [constants.PRERENDER_REVALIDATE_HEADER]: preview.previewModeId };
-  expect((await request.head('/lessons/fencing', { headers })).headers()['x-nextjs-cache']).toBe('HIT');
+  const headers = { rsc: '1', [constants.PRERENDER_REVALIDATE_HEADER]: preview.previewModeId };
+  expect((await request.get('/lessons/fencing?_rsc', { headers })).headers()['x-nextjs-cache']).toBe('HIT');
 });
 
 test('the site writes no page into its build', async ({ request }) => {

@@ -1,23 +1,21 @@
 // The manual's examples for nginx and Caddy, and nginx with nothing but `proxy_pass`. Only ports and the certificate
 // are changed.
 
-import { execFileSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
-import { allLessons } from '#lib/node/course/lessons.ts';
 import { freshEmail, signUp } from '../support/account-forms.ts';
 import { gradeCard } from '../support/answers/card.ts';
 import { freePort } from '../support/free-port.ts';
 import { allSent } from '../support/outbox.ts';
 import { lacks, needs, programPath } from '../support/programs.ts';
 import { collectErrors } from '../support/scripts.ts';
-import { type OwnSite, type Running, root, startProgram, startSite } from '../support/site/own-site.ts';
+import { type OwnSite, type Running, startProgram, startSite } from '../support/site/own-site.ts';
+import { makeCertificate, proxyExample, startNginx } from '../support/site/proxies.ts';
 import { grade, newFolder } from './client.ts';
 
 /** Browsers find every name under localhost on this machine. */
 const host = 'study.localhost';
-const [, manual = ''] = readFileSync(path.join(root, 'content/manual/running.md'), 'utf8').split('# Behind a proxy');
 
 let folder = '';
 let port = 0;
@@ -29,41 +27,14 @@ test.skip(...lacks('openssl'));
 test.beforeAll(async () => {
   folder = newFolder('proxy');
   port = await freePort();
-  const certificate = [
-    '-x509',
-    '-newkey',
-    'rsa:2048',
-    '-nodes',
-    '-subj',
-    `/CN=${host}`,
-    '-addext',
-    `subjectAltName=DNS:${host}`,
-  ];
-  execFileSync(programPath('openssl'), ['req', ...certificate, '-keyout', `${host}.key`, '-out', `${host}.crt`], {
-    cwd: folder,
-    stdio: 'ignore',
-  });
+  makeCertificate(folder, host);
   const env = { NEXTAUTH_URL: `https://${host}:${port}`, LISTEN_ADDRESS: '127.0.0.1' };
   site = await startSite(path.join(folder, 'site.db'), { env });
 });
 test.afterEach(() => proxy?.stop());
 test.afterAll(() => site.stop());
 
-function example(language: string): string {
-  const [, text = ''] = new RegExp(`\`\`\`${language}\\n([^\`]+)`).exec(manual) ?? [];
-  return text.replaceAll('study.example.org', host).replace(':3000', `:${site.port}`);
-}
-
-function startNginx(server: string): Promise<Running> {
-  const folders = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map(
-    (name) => `${name}_temp_path ${folder}/${name};`,
-  );
-  const local = server.replace('443', `127.0.0.1:${port}`).replaceAll('/etc/ssl', folder);
-  const user = process.getuid?.() === 0 ? 'user root;' : '';
-  const settings = `${user} daemon off; pid ${folder}/pid; error_log stderr notice; events {} http { access_log off; ${folders.join(' ')} ${local} }`;
-  writeFileSync(`${folder}/nginx.conf`, settings);
-  return startProgram([programPath('nginx'), '-e', 'stderr', '-c', `${folder}/nginx.conf`], {}, 'start worker process');
-}
+const example = (language: string): string => proxyExample(language, host, site.port);
 
 function startCaddy(): Promise<Running> {
   const local = example('caddyfile').replace(' {', `:${port} {\n bind 127.0.0.1\n tls ${host}.crt ${host}.key`);
@@ -83,10 +54,10 @@ const importStatus = (page: Page): Promise<number> =>
   );
 
 const proxies: readonly (readonly [string, () => Promise<Running>, boolean])[] = [
-  ['nginx as in the manual', () => startNginx(example('nginx')), true],
+  ['nginx as in the manual', () => startNginx(folder, example('nginx'), port), true],
   [
     'nginx with its defaults',
-    () => startNginx(example('nginx').replace(/^ *(client_max_body_size|proxy_set_header).*/gm, '')),
+    () => startNginx(folder, example('nginx').replace(/^ *(client_max_body_size|proxy_set_header).*/gm, ''), port),
     false,
   ],
   ['Caddy as in the manual', startCaddy, true],
@@ -123,15 +94,4 @@ for (const [name, start, takesLargeFiles] of proxies) {
 test('a request from another site is still refused', async () => {
   expect((await grade(`http://127.0.0.1:${site.port}`, { origin: 'https://other.example' })).status).toBe(403);
   expect((await grade(`http://127.0.0.1:${site.port}`, { origin: `https://${host}:${port}` })).status).toBe(200);
-});
-
-test('the headers of every lesson, and of its data for the router, fit the 4 kB that nginx allows', async () => {
-  for (const { slug } of allLessons()) {
-    for (const headers of [{}, { RSC: '1' }] as Record<string, string>[]) {
-      const response = await fetch(`http://127.0.0.1:${site.port}/lessons/${slug}`, { headers });
-      await response.body?.cancel();
-      expect(response.status).toBe(200);
-      expect([...response.headers].join('\r\n').length, slug).toBeLessThan(3_900);
-    }
-  }
 });

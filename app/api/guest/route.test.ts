@@ -14,8 +14,8 @@ beforeAll(async () => {
 afterAll(() => site.close());
 beforeEach(() => site.cookies.clear());
 
-const post = (body: unknown, headers = {}): Promise<Response> =>
-  POST(new Request('http://localhost/api/guest', { method: 'POST', headers, body: JSON.stringify(body) }));
+const post = (body: unknown): Promise<Response> =>
+  POST(new Request('http://localhost/api/guest', { method: 'POST', body: JSON.stringify(body) }));
 const find = async (guest: object): Promise<{ kind: string; proof?: string }> => (await post(guest)).json();
 const notesOf = async (userId: string): Promise<readonly string[]> =>
   (await site.db.note.findMany({ where: { userId } })).map(({ text }) => text).sort();
@@ -72,8 +72,8 @@ test.each([
   expect([await find(guest), site.cookies.size]).toEqual([reply, 0]);
 });
 
-test('bad input and a post from another site are refused', async () => {
-  const guest = await lostGuest();
-  const responses = [await post(null), await post({ id: 7 }), await post(guest, { 'sec-fetch-site': 'same-site' })];
-  expect([responses.map(({ status }) => status), site.cookies.size]).toEqual([[400, 400, 403], 0]);
+test('bad input is refused', async () => {
+  await lostGuest();
+  const responses = [await post(null), await post({ id: 7 })];
+  expect([responses.map(({ status }) => status), site.cookies.size]).toEqual([[400, 400], 0]);
 });

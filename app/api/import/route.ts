@@ -12,7 +12,6 @@ import {
   refused,
 } from '#lib/cards/import.ts';
 import { importUpload, type Upload } from '#lib/node/server/merge/upload.ts';
-import { isFromThisSite } from '#lib/node/server/request/posted-json.ts';
 import { viewer, viewerOrGuest } from '#lib/node/server/session/viewer.ts';
 
 const keyOf = <Key extends string>(options: Record<Key, string>): z.ZodType<Key, string> =>
@@ -39,7 +38,6 @@ const querySchema = z
 const refusal = (status: number, message: string): Response => Response.json(refused(message), { status });
 
 export async function POST(request: Request): Promise<Response> {
-  if (!isFromThisSite(request)) return refusal(403, 'Import from this site’s own page.');
   const query = querySchema.safeParse(Object.fromEntries(new URL(request.url).searchParams));
   if (!query.success) return refusal(400, 'The options are not valid. Reload the page.');
   const statedSize = Number(request.headers.get('content-length'));

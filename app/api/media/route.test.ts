@@ -21,10 +21,10 @@ beforeEach(async () => {
 
 const png = (size: number): Buffer => Buffer.concat([Buffer.from('\x89PNG\r\n', 'latin1')], size);
 
-async function post(bytes: Buffer | string, viewerId = userId, headers = {}): Promise<Record<string, string>> {
+async function post(bytes: Buffer | string, viewerId = userId): Promise<Record<string, string>> {
   const body = new Blob([bytes as BlobPart]);
   const address = `http://localhost/api/media?viewerId=${viewerId}`;
-  return (await POST(new Request(address, { method: 'POST', body, headers }))).json();
+  return (await POST(new Request(address, { method: 'POST', body }))).json();
 }
 
 test('a picture is stored once, for its owner only', async () => {
@@ -43,11 +43,8 @@ test('what is no picture, too large, or from the page of another user or site is
     await post(''),
     await post(png(maxPictureBytes + 1)),
     await post(png(20), 'another'),
-    await post(png(20), userId, { 'sec-fetch-site': 'cross-site' }),
   ];
-  expect(results.map(({ kind }) => kind).join(' ')).toBe(
-    'no-picture no-picture no-picture too-large wrong-user bad-input',
-  );
+  expect(results.map(({ kind }) => kind).join(' ')).toBe('no-picture no-picture no-picture too-large wrong-user');
   expect((await findMediaSizes(userId)).size).toBe(0);
 });
 

@@ -4,14 +4,13 @@ import { maxPictureBytes, type PictureResult } from '#lib/cards/picture.ts';
 import { mediaName } from '#lib/node/reading/media.ts';
 import { extensionOf, mediaTypeOf } from '#lib/node/reading/media-formats.ts';
 import { storeFile } from '#lib/node/server/cards/media.ts';
-import { isFromThisSite, readBytes } from '#lib/node/server/request/posted-json.ts';
+import { readBytes } from '#lib/node/server/request/posted-json.ts';
 import { refuseOthers } from '#lib/node/server/session/action.ts';
 import { viewer, viewerOrGuest } from '#lib/node/server/session/viewer.ts';
 
 const answer = (status: number, result: PictureResult): Response => Response.json(result, { status });
 
 export async function POST(request: Request): Promise<Response> {
-  if (!isFromThisSite(request)) return answer(403, { kind: 'bad-input' });
   const viewerId = new URL(request.url).searchParams.get('viewerId');
   const isTooLong = Number(request.headers.get('content-length')) > maxPictureBytes;
   const bytes = isTooLong ? null : await readBytes(request, maxPictureBytes).catch(() => undefined);

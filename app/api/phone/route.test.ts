@@ -204,7 +204,6 @@ test('the phone’s work follows a laptop that signs in during the move', async 
   expect(await notesOf(id)).toEqual(['fencing', 'leases']);
 });
 
-test('bad input and a post from another site are refused', async () => {
+test('bad input is refused', async () => {
   expect((await post({ kind: 'redeem', code: 7 })).status).toBe(400);
-  expect((await post({ kind: 'offer' }, { origin: 'http://other.test' })).status).toBe(403);
 });

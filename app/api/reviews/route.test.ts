@@ -32,8 +32,8 @@ const grade = (fields: object = {}): object => ({
   waited: true,
   ...fields,
 });
-const post = (body: string, headers: HeadersInit = {}): Promise<Response> =>
-  POST(new Request('http://localhost/api/reviews', { method: 'POST', body, headers }));
+const post = (body: string): Promise<Response> =>
+  POST(new Request('http://localhost/api/reviews', { method: 'POST', body }));
 
 async function send(operations: readonly unknown[], viewerId = userId): Promise<string[] | string> {
   const { kind, answers } = await (await post(JSON.stringify({ viewerId, operations }))).json();
@@ -83,17 +83,11 @@ test('a damaged operation does not block the next one', async () => {
   ]);
 });
 
-test('nothing is written for another user, another site, or a body that is too large', async () => {
+test('nothing is written for another user, or for a body that is too large', async () => {
   const before = await site.everything();
   const body = (count: number): string => JSON.stringify({ viewerId: userId, operations: Array(count).fill(grade()) });
-  const refused = [
-    post(body(1), { origin: 'http://localhost:1', host: 'localhost' }),
-    post(body(1), { 'sec-fetch-site': 'same-site' }),
-    post(body(5_000)),
-    post(body(51)),
-    post('{'),
-  ];
-  expect((await Promise.all(refused)).map(({ status }) => status)).toEqual([403, 403, 413, 400, 400]);
+  const refused = [post(body(5_000)), post(body(51)), post('{')];
+  expect((await Promise.all(refused)).map(({ status }) => status)).toEqual([413, 400, 400]);
   expect(await send([grade()], randomUUID())).toBe('somebody-else');
   site.cookies.clear();
   expect(await send([grade()])).toBe('somebody-else');

@@ -35,8 +35,7 @@ const on = (device, work) =>
     return result;
   });
 
-const request = (body, headers = {}) =>
-  new Request('http://localhost/api', { method: 'POST', headers, body: JSON.stringify(body) });
+const request = (body) => new Request('http://localhost/api', { method: 'POST', body: JSON.stringify(body) });
 const post = (device, route, body) => on(device, async () => (await route(request(body))).json());
 const userOf = async (device) => (await on(device, viewer))?.id;
 const leave = async (device, seen = 'last-device') => (await post(device, signOut, { seen })).kind;
@@ -220,7 +219,6 @@ describe('signing out', { tags: 'slow' }, () => {
   });
 });
 
-test('bad input and a post from another site are refused', async () => {
+test('bad input is refused', async () => {
   expect((await signOut(request({}))).status).toBe(400);
-  expect((await signOut(request({ seen: null }, { 'sec-fetch-site': 'same-site' }))).status).toBe(403);
 });

@@ -5,6 +5,7 @@ import { calendarFile, isTimeOfDay, startsAt, usualTime } from '#lib/node/server
 import { loadTonight } from '#lib/node/server/plan/tonight.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
+import { sharedUrlOf } from '#lib/node/settings/addresses.ts';
 import { env } from '#lib/node/settings/schema.ts';
 import { postsOf, purposeOf } from '#lib/plan/posts.ts';
 
@@ -36,7 +37,10 @@ export async function GET(request: Request): Promise<Response> {
     .filter((post) => post.date < interview && isAhead(post))
     .map((post) => ({ date: post.date, minutes: post.cards + post.lesson + post.answer, about: purposeOf(post) }))
     .filter(({ minutes }) => minutes > 0);
-  const file = calendarFile({ userId: who.id, evenings, interview, at, site: env().NEXTAUTH_URL, now });
+  const site = env().NEXTAUTH_URL;
+  // A proxy may hide the host, but the browser names the page that has the link to this file.
+  const link = sharedUrlOf(site) ? null : request.headers.get('referer');
+  const file = calendarFile({ userId: who.id, evenings, interview, at, site, link, now });
   return new Response(file, {
     headers: {
       ...kept,

@@ -18,8 +18,6 @@ import { refreshMe } from '#lib/browser/me.ts';
 export type AsideResult = { readonly kind: string; readonly message: string };
 type PostAside = (before: AsideResult | null, form: FormData) => Promise<AsideResult>;
 
-const unanswered: AsideResult = { kind: 'failed', message: notSaved };
-
 /** The first click may have turned the button into its opposite. */
 function ignoreSecondClick(event: MouseEvent): void {
   if (event.detail > 1 && (event.target as Element).matches('[type=submit]')) event.preventDefault();
@@ -39,10 +37,10 @@ export function AsideForm({ viewerId, post, children }: { viewerId: string; post
     pressed.current = submitter;
     const form = new FormData(event.currentTarget, submitter);
     startSaving(async () => {
-      const answer = await post(null, form).catch(() => unanswered);
-      setResult(answer);
+      const answer = await post(null, form).catch(() => null);
+      setResult(answer ?? { kind: 'failed', message: notSaved() });
       // Offline, a refresh would replace this page with an error page.
-      if (answer === unanswered) return;
+      if (!answer) return;
       refreshMe();
       router.refresh();
     });

@@ -7,6 +7,7 @@ import {
   refused,
   sizeLimitOf,
 } from '#lib/cards/import.ts';
+import { notThisSite, pageOriginHeader, refusalHeader } from '#lib/sync/this-site.ts';
 
 export type Sending = { readonly file: File; readonly chosen: ImportChoices; readonly write: boolean };
 
@@ -35,11 +36,13 @@ export async function sendFile(
   const options = Object.entries({ ...chosen, name: file.name, write }).filter(([, value]) => value !== undefined);
   request.open('POST', `/api/import?${new URLSearchParams(options.map(([name, value]) => [name, String(value)]))}`);
   request.setRequestHeader('Content-Type', 'application/octet-stream');
+  request.setRequestHeader(pageOriginHeader, location.origin);
   request.responseType = 'json';
   request.upload.onprogress = ({ loaded, total }) => onSent(total > 0 ? loaded / total : 1);
   signal.onabort = () => request.abort();
   request.send(file);
   await new Promise((resolve) => request.addEventListener('loadend', resolve));
   if (signal.aborted) return refused(write ? 'Stopped. Import again to add the rest.' : 'Stopped.');
+  if (request.getResponseHeader(refusalHeader)) return refused(notThisSite);
   return request.response?.kind ? request.response : refused(failureOf(request.status));
 }

@@ -11,6 +11,7 @@ import { keyOf } from '#components/ui/shortcut.ts';
 import { useHydrated } from '#components/ui/use-hydrated.ts';
 import { useRetry } from '#components/ui/use-retry.ts';
 import { useDraft } from '#lib/browser/drafts/use-draft.ts';
+import { unlessRefused } from '#lib/browser/outbox/watch-posts.ts';
 import { refusalOf, refusals } from '#lib/practice/interview/wording.ts';
 import { Countdown } from '../field/countdown.tsx';
 import { type FieldPress, pressesOf } from '../field/presses.ts';
@@ -81,7 +82,7 @@ export function AnswerField(props: Props) {
   const isEmpty = text.trim() === '';
   const canSpeak = speech.state === 'available';
   const news = props.news || (others.length > 0 && !isBusy && 'Another draft is below this field.');
-  const shownMessage = message === refusals.offline && isEmpty ? offlineWithoutText : message;
+  const shownMessage = message === refusals.offline ? unlessRefused(isEmpty ? offlineWithoutText : message) : message;
   const { main, beside, below } = pressesOf({
     // Without script, the main button posts whatever was typed.
     isEmpty: isEmpty && (isHydrated || !props.action),

@@ -1,16 +1,27 @@
-// Finds out why a form's save failed when trying again will not help. Next sends server actions itself, and to their
-// callers these failures look like a server that does not answer. So this watches all posts of the page.
+// Marks each post as this page's own, and finds out why one failed when trying again will not help. Next sends server
+// actions itself, and to their callers these failures look like a server that does not answer. So this wraps `fetch`.
+import { pageOriginHeader, refusalHeader } from '#lib/sync/this-site.ts';
 
-/** `outdated`: the id of a server action changes with each build. Null after a post that worked. */
-type Listener = (failure: 'outdated' | 'limited' | null) => void;
+/** `outdated`: the id of a server action changes with each build. `not-set-up`: the site needs NEXTAUTH_URL. */
+export type PostFailure = 'outdated' | 'limited' | 'not-set-up';
 
-/** Returns how to stop. */
-export function watchPosts(listener: Listener): () => void {
+let isRefused = false;
+
+/** Returns `text`, which says that the server did not answer, unless it has refused this page's address. */
+export const unlessRefused = (text: string): string =>
+  isRefused ? 'The site cannot save yet. The note at the top says why.' : text;
+
+/** The listener gets null after a post that worked. Returns how to stop. */
+export function watchPosts(listener: (failure: PostFailure | null) => void): () => void {
   const { fetch } = window;
   window.fetch = async (address, options) => {
-    const response = await fetch(address, options);
-    if (options?.method !== 'POST') return response;
+    if (options?.method !== 'POST') return fetch(address, options);
+    const headers = new Headers(options.headers);
+    headers.set(pageOriginHeader, location.origin);
+    const response = await fetch(address, { ...options, headers });
+    isRefused = response.headers.has(refusalHeader);
     if (response.ok) listener(null);
+    else if (isRefused) listener('not-set-up');
     else if (response.status === 429) listener('limited');
     else if ([404, 409].includes(response.status) && !response.url.includes('/api/')) listener('outdated');
     return response;

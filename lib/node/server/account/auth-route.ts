@@ -38,16 +38,16 @@ async function readable(request: NextRequest): Promise<NextRequest | null> {
   }
 }
 
-/** next-auth leads to NEXTAUTH_URL. If that is localhost, a visitor who came by another address stays at theirs. */
-async function atVisitorsHost(response: Response, { headers: asked }: NextRequest): Promise<Response> {
+/** next-auth leads to NEXTAUTH_URL, which is localhost unless set. A visitor at another address stays there. */
+async function atVisitorsHost(response: Response): Promise<Response> {
   const site = new URL(env().NEXTAUTH_URL);
-  const host = asked.get('x-forwarded-host') ?? asked.get('host') ?? '';
-  const theirs = `${thisRequest()?.isHttps ? 'https' : 'http'}://${host}`;
-  if (site.hostname !== 'localhost' || !/^[\w.:[\]-]+$/.test(host)) return response;
   const headers = new Headers(response.headers);
   const location = headers.get('location');
   if (location?.startsWith(site.origin)) headers.set('location', location.slice(site.origin.length) || '/');
-  const body = (await response.text()).replace(`{"url":"${site.origin}`, `{"url":"${theirs}`);
+  const body = (await response.text()).replace(
+    `{"url":"${site.origin}`,
+    `{"url":"${thisRequest()?.origin ?? site.origin}`,
+  );
   return new Response(body || null, { status: response.status, headers });
 }
 
@@ -83,5 +83,5 @@ export async function answerAuth(request: NextRequest, context: Context): Promis
   const isRefused = response?.status === 401 || /[?&]error=/.test(response?.headers.get('location') ?? '');
   if (isRefused && hadOutageSince(startedAt)) return tryLater();
   // Its settings are checked at the start, so what is left for it to fail on is an odd address or cookie.
-  return !response || response.status === 500 ? badInput() : atVisitorsHost(response, request);
+  return !response || response.status === 500 ? badInput() : atVisitorsHost(response);
 }

@@ -9,7 +9,6 @@ import { gzipSync } from 'node:zlib';
 import { makeMemo } from '#lib/memo.ts';
 import { codeTools } from './code-tools.ts';
 import { hashesIn, policyAt } from './policy.ts';
-import { previewImageTag, withPreviewOrigin } from './preview-image.ts';
 
 type BuiltPage = {
   readonly body: Buffer;
@@ -17,38 +16,39 @@ type BuiltPage = {
   /** It depends only on the body, so a browser keeps a file over an update that does not change it. */
   readonly etag: string;
   readonly policy: string;
-  /** Those of the scripts before they were joined, for when Next sends the page. */
-  readonly originalHashes: readonly string[];
   readonly hasPreviewImage?: boolean;
   zipped?: Buffer;
 };
 
+const previewImageTag = '<meta property="og:image" content="';
+const errorPages = ['_not-found.html', '_global-error.html'];
+
 const etagOf = (body: Buffer): string => `W/"${createHash('sha1').update(body).digest('base64url')}"`;
 
 function readPage(file: string, pathname: string): BuiltPage {
-  const original = readFileSync(`${file}.html`, 'utf8');
   // A lesson has dozens of scripts in a row, and their hashes would fill the 4 kB that nginx allows for headers.
-  const text = original.replaceAll('])</script><script>self.', ']);self.');
+  const text = readFileSync(`${file}.html`, 'utf8').replaceAll('])</script><script>self.', ']);self.');
   const body = Buffer.from(text);
   const policy = policyAt(pathname, hashesIn(text));
-  return {
-    body,
-    type: 'text/html; charset=utf-8',
-    etag: etagOf(body),
-    policy,
-    originalHashes: hashesIn(original),
-    hasPreviewImage: text.includes(previewImageTag),
-  };
+  const hasPreviewImage = text.includes(previewImageTag);
+  return { body, type: 'text/html; charset=utf-8', etag: etagOf(body), policy, hasPreviewImage };
 }
 
 function readTool(file: string, pathname: string, type: string): BuiltPage {
   const body = readFileSync(`${file}.body`);
-  return { body, type, etag: etagOf(body), policy: policyAt(pathname, []), originalHashes: [] };
+  return { body, type, etag: etagOf(body), policy: policyAt(pathname, []) };
 }
+
+/** Next may answer any address with one of its error pages. These hashes cover the layout's scripts too. */
+export const errorPageHashes = (folder: string): readonly string[] => [
+  ...new Set(errorPages.flatMap((name) => hashesIn(readFileSync(path.join(folder, name), 'utf8')))),
+];
 
 /** Returns a way to find the page of an address. Each is read at its first use. */
 export function builtPages(folder: string): (pathname: string) => BuiltPage | undefined {
-  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.html'));
+  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) =>
+    /^[^_].*\.html$/.test(name),
+  );
   const pages = new Set(names.map((name) => `/${name.slice(0, -'.html'.length).replaceAll(path.sep, '/')}`));
   const tools = new Map(Object.entries(codeTools).map(([name, type]) => [`/code-tools/${name}`, type]));
   const read = makeMemo<BuiltPage>(pages.size + tools.size);
@@ -62,13 +62,14 @@ export function builtPages(folder: string): (pathname: string) => BuiltPage | un
 const acceptsGzip = ({ headers }: IncomingMessage): boolean =>
   /\bgzip\b(?!;\s*q=0(?!\.0*[1-9]))/.test(`${headers['accept-encoding']}`);
 
-function withPreview(page: BuiltPage, site: URL, { headers }: IncomingMessage): BuiltPage {
-  const body = Buffer.from(withPreviewOrigin(page.body.toString(), site, headers));
+/** The preview of a link needs the whole address of its image, and the build does not know the site's host. */
+function withPreview(page: BuiltPage, origin: string): BuiltPage {
+  const body = Buffer.from(page.body.toString().replace(previewImageTag, previewImageTag + origin));
   return { ...page, body, etag: etagOf(body) };
 }
 
-export function sendBuiltPage(built: BuiltPage, site: URL, request: IncomingMessage, response: ServerResponse): void {
-  const page = built.hasPreviewImage ? withPreview(built, site, request) : built;
+export function sendBuiltPage(file: BuiltPage, site: string, request: IncomingMessage, response: ServerResponse): void {
+  const page = file.hasPreviewImage ? withPreview(file, site) : file;
   response.setHeader('Content-Security-Policy', page.policy);
   // The router asks the same address for its data, with the header RSC.
   response
@@ -76,8 +77,11 @@ export function sendBuiltPage(built: BuiltPage, site: URL, request: IncomingMess
     .setHeader('Cache-Control', 'no-cache')
     .setHeader('ETag', page.etag);
   if (request.headers['if-none-match']?.includes(page.etag)) return void response.writeHead(304).end();
-  response.setHeader('Content-Type', page.type);
-  if (!acceptsGzip(request)) return void response.end(page.body);
-  page.zipped ??= gzipSync(page.body);
-  response.setHeader('Content-Encoding', 'gzip').end(page.zipped);
+  let { body } = page;
+  if (acceptsGzip(request)) {
+    body = page.zipped ??= gzipSync(body);
+    response.setHeader('Content-Encoding', 'gzip');
+  }
+  // Node leaves out the body for HEAD, and would leave out its length too.
+  response.setHeader('Content-Type', page.type).setHeader('Content-Length', body.length).end(body);
 }

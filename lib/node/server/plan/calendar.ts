@@ -21,6 +21,8 @@ export type CalendarInput = {
   readonly at: string;
   /** The address of the site: `https://fencepost.example`. */
   readonly site: string;
+  /** Where the events lead, if not to `site`. */
+  readonly link?: string | null;
   readonly now: number;
 };
 
@@ -49,8 +51,9 @@ export function startsAt({ start }: Day, at: string): number {
 const withAlarmsLast = (file: string): string =>
   file.replace(/^(BEGIN:VALARM\r\n.*?^END:VALARM\r\n)(.*?)(?=^END:VEVENT)/gms, '$2$1');
 
-export function calendarFile({ userId, evenings, interview, at, site, now }: CalendarInput): string {
-  const { origin, hostname } = new URL(site);
+export function calendarFile({ userId, evenings, interview, at, site, link, now }: CalendarInput): string {
+  const { hostname } = new URL(site);
+  const { origin } = URL.parse(link ?? '') ?? new URL(site);
   // The same in every file of one learner, so that a new file updates the old events. Different for each learner,
   // because a family may share a calendar.
   const owner = createHash('sha256').update(userId).digest('hex').slice(0, 16);

@@ -1,16 +1,6 @@
-// Reads the JSON body of a POST. Route handlers lack the two guards that Next gives to server actions: the origin and
-// the size.
+// Reads the JSON body of a POST. Next limits its size only for server actions.
 import 'server-only';
 import type * as z from 'zod';
-
-/** A browser names the origin of every POST. Other clients have no learner's cookie to misuse. */
-export function isFromThisSite({ headers }: Request): boolean {
-  const site = headers.get('sec-fetch-site');
-  const origin = headers.get('origin');
-  if (site !== null) return site === 'same-origin';
-  const host = headers.get('x-forwarded-host') ?? headers.get('host');
-  return origin === null || (URL.canParse(origin) && new URL(origin).host === host);
-}
 
 /** Null as soon as the body is too long. */
 export async function readBytes({ body }: Request, maxBytes: number): Promise<Buffer<ArrayBuffer> | null> {
@@ -38,7 +28,6 @@ export async function postedJson<S extends z.ZodType>(
   schema: S,
   maxBytes: number,
 ): Promise<z.output<S> | Response> {
-  if (!isFromThisSite(request)) return refusal(403, 'The request comes from another site.');
   try {
     const text = await readBody(request, maxBytes);
     return text === null ? refusal(413, `The body is longer than ${maxBytes} bytes.`) : schema.parse(JSON.parse(text));

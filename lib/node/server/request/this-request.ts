@@ -7,8 +7,8 @@ import { perProcess } from '#lib/node/per-process.ts';
 export type ThisRequest = {
   /** The visitor's, also behind a proxy. */
   readonly address: string;
-  /** A proxy says that the visitor came by HTTPS. */
-  readonly isHttps?: boolean;
+  /** Where a link to this site leads the visitor. */
+  readonly origin?: string;
   /** A GET or HEAD. */
   readonly isReadOnly?: boolean;
   /** A POST to a page. */

@@ -18,7 +18,7 @@ type Cookies = Map<string, string>;
 export type Connection = { cookies: Cookies; isOnline: boolean; mishaps: (Mishap | null)[] };
 
 /** A page on localhost would get no code for a phone on a machine without a network. */
-const headers = { origin: 'https://fencepost.example', 'sec-fetch-site': 'same-origin' };
+const headers = { origin: 'https://fencepost.example' };
 const handlers = {};
 
 export async function route(address: string, { method = 'GET', body }: RequestInit = {}): Promise<Response> {
