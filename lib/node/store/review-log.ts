@@ -153,11 +153,11 @@ export async function listFailures(owner: Owner, since: number): Promise<readonl
   return query(selectFailures, { userId, since: storedTime(since) });
 }
 
-/** `length` is that of the card's log before. */
-export type NewEvents = { readonly cardId: string; readonly length: number; readonly added: readonly CardEvent[] };
+/** `log` is what is stored already. */
+export type LogChange = { readonly cardId: string } & Readonly<Record<'log' | 'added', readonly CardEvent[]>>;
 
-export function addEvents(tx: Transaction, cards: readonly NewEvents[]): Promise<void> {
-  const rows = cards.flatMap(({ cardId, length, added }) =>
+export function addEvents(tx: Transaction, cards: readonly LogChange[]): Promise<void> {
+  const rows = cards.flatMap(({ cardId, log: { length }, added }) =>
     added.map(
       (event, at): SqlRow<ReviewLog> => ({
         userId: tx.userId,

@@ -5,19 +5,19 @@ import { isOwnId } from '#lib/cards/card.ts';
 import { leaveOut, overLimit } from '#lib/cards/import.ts';
 import { aboutCard } from '#lib/cards/note.ts';
 import { cardGaps, maxOwnCards, nameOf } from '#lib/cards/own-card.ts';
-import { type CardEvent, queuePlaceOf } from '#lib/cards/schedule/fold.ts';
+import type { CardEvent } from '#lib/cards/schedule/fold.ts';
 import { type Fit, minReviews } from '#lib/cards/stats/fit.ts';
 import { isCopy } from '#lib/node/anki/read/merge.ts';
 import { type CardLog, maxCardEvents } from '#lib/node/data-file/parts.ts';
-import { listCardRanges, type StoredState, saveStates } from '#lib/node/store/card-states.ts';
+import { listCardRanges } from '#lib/node/store/card-states.ts';
 import type { Owner } from '#lib/node/store/database.ts';
 import { findWeights, saveFit } from '#lib/node/store/fits.ts';
 import { findNotes } from '#lib/node/store/notes.ts';
 import { countOwnCards, filterOwnIds, findTexts, type OwnCardRow, saveOwnRows } from '#lib/node/store/own-cards.ts';
-import { addEvents, findLogs, findLogsIn, type NewEvents } from '#lib/node/store/review-log.ts';
+import { findLogs, findLogsIn } from '#lib/node/store/review-log.ts';
 import { countRows } from '#lib/node/store/whole-user/rows.ts';
 import { deleteCards } from '../cards/card-deletion.ts';
-import { foldState, storeEvents } from '../cards/card-log.ts';
+import { type NewEvents, storeEvents } from '../cards/card-log.ts';
 import { secondGuidOf } from '../cards/cards.ts';
 import { settleTexts } from '../cards/import/two-texts.ts';
 import { countChanges, type FileMerge, isWriting, type Merge } from './merge.ts';
@@ -139,32 +139,22 @@ export async function mergeLogs(owner: Owner, incoming: readonly CardLog[], merg
   const ids = incoming.map(({ cardId }) => cardId);
   const logs = await findLogs(owner, ids);
   const own = await ownCardsAmong(owner, ids, merge);
-  const weights = await findWeights(owner);
-  const hasSameWeights = isDeepStrictEqual(weights, merge.weights);
+  const hasSameWeights = isDeepStrictEqual(await findWeights(owner), merge.weights);
   const changes: NewEvents[] = [];
-  const states: Map<string, StoredState> = new Map();
   for (const { cardId, events, memory } of incoming) {
     const log = logs.get(cardId) ?? [];
     const added = newEvents(events, log);
-    const all = [...log, ...added];
+    const length = log.length + added.length;
     if (isOwnId(cardId) && !own.has(cardId)) merge.omit('History of a card that is not here', '', []);
     else if (added.length === 0) merge.cards.set(cardId, merge.cards.get(cardId) ?? 'unchanged');
-    else if (merge.hasQuotas && all.length > maxCardEvents) {
+    else if (merge.hasQuotas && length > maxCardEvents) {
       merge.omit(overLimit(maxCardEvents, 'reviews of one card'), '', []);
     } else {
       const isNew = isOwnId(cardId) ? merge.cards.get(cardId) === 'added' : log.length === 0;
       merge.cards.set(cardId, isNew ? 'added' : 'updated');
       countChanges(merge, 'ReviewLog', added.filter(({ kind }) => kind === 'grade').length);
-      if (!isWriting(owner)) continue;
-      const isCovered = memory && hasSameWeights && all.length === events.length;
-      changes.push({ cardId, length: log.length, added });
-      states.set(
-        cardId,
-        isCovered ? { memory, version: all.length, ...queuePlaceOf(all) } : foldState(cardId, all, weights)!,
-      );
+      changes.push({ cardId, log, added, memory: hasSameWeights && length === events.length ? memory : null });
     }
   }
-  if (!isWriting(owner)) return;
-  await addEvents(owner, changes);
-  await saveStates(owner, states);
+  if (isWriting(owner)) await storeEvents(owner, changes);
 }

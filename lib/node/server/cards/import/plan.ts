@@ -25,7 +25,7 @@ import { isKnownLesson } from '#lib/node/course/moved.ts';
 import { storable } from '#lib/node/storable.ts';
 import type { NoteRow } from '#lib/node/store/notes.ts';
 import { cardOfRow, type OwnCardRow } from '#lib/node/store/own-cards.ts';
-import type { LogChange } from '../card-log.ts';
+import type { LogChange } from '#lib/node/store/review-log.ts';
 import { ownCardId } from '../cards.ts';
 import { countOverlap, isSameText, matchOf, maxAnswers, type Overlap } from './match.ts';
 import { addDifference, type Settled, settleTexts } from './two-texts.ts';

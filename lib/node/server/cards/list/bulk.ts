@@ -5,14 +5,14 @@ import { randomUUID } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
 import type { CardChoice } from '#lib/cards/deck/choice.ts';
 import type { CardGroup } from '#lib/cards/deck/tally.ts';
-import { queuePlaceOf } from '#lib/cards/schedule/fold.ts';
 import { untouchedMemory } from '#lib/cards/schedule/schedule.ts';
 import type { Day } from '#lib/day.ts';
-import { findStates, type StoredState, saveStates } from '#lib/node/store/card-states.ts';
+import { findStates } from '#lib/node/store/card-states.ts';
 import { type Transaction, transact } from '#lib/node/store/database.ts';
 import { filterOwnIds } from '#lib/node/store/own-cards.ts';
-import { addEvents, findLogs, type NewEvents } from '#lib/node/store/review-log.ts';
+import { findLogs } from '#lib/node/store/review-log.ts';
 import { deleteOwnCards } from '../card-deletion.ts';
+import { type NewEvents, storeEvents } from '../card-log.ts';
 import { findCards, listBetween, partsWith } from './found.ts';
 
 /** In rows of the log. A card counts as several, and so does a long text. */
@@ -47,7 +47,6 @@ async function addToEach(tx: Transaction, listed: readonly string[], kind: Pause
   const logs = await findLogs(tx, ids);
   const before = await findStates(tx, ids);
   const changes: NewEvents[] = [];
-  const states = new Map<string, StoredState>();
   // Ids with one beginning stay together in the index.
   const prefix = randomUUID();
   for (const cardId of ids) {
@@ -57,12 +56,9 @@ async function addToEach(tx: Transaction, listed: readonly string[], kind: Pause
     // After all other events, even if the clock of another process is ahead.
     const at = log.reduce((newest, event) => Math.max(newest, event.at), now);
     const event = { id: `${prefix}-${changes.length}`, kind, at, seen: log.length };
-    changes.push({ cardId, length: log.length, added: [event] });
-    const memory = state?.memory ?? untouchedMemory;
-    states.set(cardId, { version: log.length + 1, memory, ...queuePlaceOf([...log, event]) });
+    changes.push({ cardId, log, added: [event], memory: state?.memory ?? untouchedMemory });
   }
-  await addEvents(tx, changes);
-  await saveStates(tx, states);
+  await storeEvents(tx, changes);
   return changes.length;
 }
 
