@@ -6,7 +6,8 @@ import { histories } from '#content/histories.ts';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
 import { fromQuery } from '#lib/demo/demo-url.ts';
 import { compile, type Scenario, type Trace } from '#lib/lock/index.ts';
-import { cardById, quizById } from '#lib/node/course/cards.ts';
+import { cardById } from '#lib/node/course/cards.ts';
+import { quizzes } from '#lib/node/course/course.fixture.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { judge } from '#lib/node/course/quiz/judge.ts';
 import { maxLines, maxSeed } from './history.ts';
@@ -154,7 +155,7 @@ describe('the questions outside of lessons', () => {
   test('each has a unique id and a card of the course', () => {
     const ids = histories.map(({ id }) => id);
     expect(new Set(ids).size).toBe(ids.length);
-    expect(ids.filter((id) => quizById(id))).toEqual([]);
+    expect(quizzes.filter(({ id }) => ids.includes(id))).toEqual([]);
     expect(histories.filter(({ card }) => !cardById(card)).map(({ id, card }) => `${id}: ${card}`)).toEqual([]);
   });
 });

@@ -1,22 +1,13 @@
-// Every card and every quiz question of the course, by permanent id.
+// Every card of the course, by permanent id.
 import { type Card, isEssentialId } from '#lib/cards/card.ts';
-import type { Quiz } from '#lib/quiz/quiz.ts';
 import { allLessons, perCourse } from './lessons.ts';
 import { placeNow } from './moved.ts';
 import { pointCardsAmong } from './practice/point-cards.ts';
 import { allRetired } from './retired.ts';
 
-type Index = {
-  readonly cards: ReadonlyMap<string, Card>;
-  readonly quizzes: ReadonlyMap<string, Quiz>;
-};
-
 /** Some pages look up a card for every row. */
 const index = perCourse(
-  (): Index => ({
-    cards: new Map(allLessons().flatMap(({ cards }) => cards.map((card) => [card.id, card]))),
-    quizzes: new Map(allLessons().flatMap(({ quizzes }) => quizzes.map((quiz) => [quiz.id, quiz]))),
-  }),
+  (): ReadonlyMap<string, Card> => new Map(allLessons().flatMap(({ cards }) => cards.map((card) => [card.id, card]))),
 );
 
 const retiredIndex = perCourse(
@@ -37,7 +28,7 @@ export const isRetiredCard = (id: string): boolean => retiredIndex().has(id);
 
 /** The cards of the lessons, in the order of the course. */
 export function allCards(): readonly Card[] {
-  return [...index().cards.values()];
+  return [...index().values()];
 }
 
 /** The cards that a learner with these ids can be asked. Their missed points come first, and are learnt first. */
@@ -52,9 +43,5 @@ export function recallTable(): readonly Card[] {
 
 /** Also finds a retired card. */
 export function cardById(id: string): Card | undefined {
-  return index().cards.get(id) ?? retiredIndex().get(id) ?? pointCardsAmong([id])[0];
-}
-
-export function quizById(id: string): Quiz | undefined {
-  return index().quizzes.get(id);
+  return index().get(id) ?? retiredIndex().get(id) ?? pointCardsAmong([id])[0];
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { extras, mainLessons, placement } from '#content/path.ts';
-import { cardById, quizById } from './cards.ts';
+import { cardById } from './cards.ts';
 import { allLessons } from './lessons.ts';
 import { dealtOf, lessonsInDepth, pathLessons, pathPlaceOf } from './path.ts';
 import { allIdeas } from './practice/ideas.ts';
@@ -34,7 +34,8 @@ test('no extra is dealt with a chapter or comes twice', () => {
 });
 
 test('the placement test names quizzes and ideas that exist, and cards that the chapters ask', () => {
-  expect(placement.filter(({ quiz }) => !quizById(quiz))).toEqual([]);
+  const onPages = allLessons().flatMap(({ quizzes }) => quizzes.map(({ id }) => id));
+  expect(placement.filter(({ quiz }) => !onPages.includes(quiz))).toEqual([]);
   expect(allIdeas().map(({ id }) => id)).toEqual(expect.arrayContaining(placement.flatMap((one) => one.ideas)));
   const isAsked = (card) => card?.core && mainLessons.includes(card.lesson);
   expect(placement.flatMap(({ cards }) => cards).filter((id) => !isAsked(cardById(id)))).toEqual([]);

@@ -11,7 +11,7 @@ import { problemWith } from '#lib/cards/own-card.ts';
 import { allBlanksIn, missOfBlank } from '#lib/practice/template/missed-blank.ts';
 import { offeredWays } from '#lib/practice/template/options.ts';
 import { blanksIn } from '#lib/practice/template/whole-answer.ts';
-import { isRetiredCard, quizById } from '../cards.ts';
+import { isRetiredCard } from '../cards.ts';
 import { lessonBySlug } from '../lessons.ts';
 import { allQuestions as allPractice } from '../practice/questions.ts';
 import { allQuestions, questionById } from '../quiz/bank.ts';
@@ -55,7 +55,7 @@ test('a written card is sound, and equal questions have equal answers', () => {
 });
 
 test('the card of a missed question ends the answer before it gives the reason', () => {
-  const { id, options } = quizById('in-process-quiz-tool');
+  const { id, options } = questionById('in-process-quiz-tool').quiz;
   expect(missText({ kind: 'quiz', id }).back).toBe(`A semaphore.\n${options.find(({ correct }) => correct).why}`);
 });
 

@@ -4,7 +4,8 @@ import { expect, test } from 'vitest';
 import { targetOf } from '#content/attacks.ts';
 import type { Card } from '#lib/cards/card.ts';
 import { guidOfMiss, type Miss } from '#lib/cards/miss.ts';
-import { allCards, quizById, retiredCards } from '../cards.ts';
+import { allCards, retiredCards } from '../cards.ts';
+import { quizzes } from '../course.fixture.ts';
 import { allPointCards } from '../practice/point-cards.ts';
 import { allQuestions } from '../practice/questions.ts';
 import { allRetired } from '../retired.ts';
@@ -18,7 +19,8 @@ const writtenFor = (miss: Miss): Card =>
   own('Which statements hold? Choose all that apply.\n\n- One\n- Two', 'Two.', { siblingKey: guidOfMiss(miss) });
 
 const retiredIds = new Set(allRetired().map(({ id }) => id));
-const isRetired = ({ kind, id }: Miss): boolean => kind === 'quiz' && retiredIds.has(id) && !quizById(id);
+const isRetired = ({ kind, id }: Miss): boolean =>
+  kind === 'quiz' && retiredIds.has(id) && !quizzes.some((quiz) => quiz.id === id);
 const attacks = allQuestions().flatMap(({ id: of }) =>
   targetOf(of).threats.map((id): Miss => ({ kind: 'attack', id, of })),
 );

@@ -4,10 +4,10 @@ import { readFileSync } from 'node:fs';
 import Sqlite from 'better-sqlite3';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { addDays, dayAt } from '#lib/day.ts';
-import { quizById } from '#lib/node/course/cards.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { coreOf, dealtOf, neededForCore } from '#lib/node/course/path.ts';
 import { namesOfCourse } from '#lib/node/course/plan-names.ts';
+import { questionById } from '#lib/node/course/quiz/bank.ts';
 import { findSettings } from '#lib/node/store/plans.ts';
 import { followingMoves } from '#lib/plan/shown.ts';
 import { cardsIn, keysReadIn } from '#lib/plan/types.ts';
@@ -228,7 +228,7 @@ describe('the plan of release 00ed069', { tags: 'slow' }, () => {
 });
 
 const answer = (user, quizId, isRight, sureness, at = now) => {
-  const given = quizById(quizId).options.flatMap(({ correct }, place) => (correct === isRight ? place : []));
+  const given = questionById(quizId).quiz.options.flatMap(({ correct }, place) => (correct === isRight ? place : []));
   return storeAnswer(user, { id: randomUUID(), quizId, given: isRight ? given : given.slice(0, 1), sureness }, at);
 };
 const onTheRace = 'seat-14a-quiz-3';
