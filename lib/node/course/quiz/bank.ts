@@ -12,12 +12,8 @@ import { judge } from './judge.ts';
 
 export type QuizQuestion = Askable & { readonly quiz: Quiz };
 
-let kept: { readonly lessons: unknown; readonly questions: ReadonlyMap<string, QuizQuestion> } | undefined;
-
-/** In the order of the course. Computed again only when the lessons are read again. */
-function index(): ReadonlyMap<string, QuizQuestion> {
-  const lessons = allLessons();
-  if (kept?.lessons === lessons) return kept.questions;
+/** In the order of the course. */
+const index = perCourse((): ReadonlyMap<string, QuizQuestion> => {
   const made: readonly Quiz[] = histories.map((history) => ({
     ...history,
     kind: 'trace',
@@ -25,7 +21,7 @@ function index(): ReadonlyMap<string, QuizQuestion> {
     options: [],
   }));
   const questions = new Map<string, QuizQuestion>();
-  for (const { slug, quizzes, roundQuizzes } of lessons) {
+  for (const { slug, quizzes, roundQuizzes } of allLessons()) {
     const own = made.filter(({ card }) => cardById(card ?? '')?.lesson === slug);
     for (const quiz of [...quizzes, ...roundQuizzes, ...own]) {
       const contrast = cardById(quiz.card ?? '')?.contrast;
@@ -33,9 +29,8 @@ function index(): ReadonlyMap<string, QuizQuestion> {
       questions.set(id, { id, lesson: slug, depth, quiz, ...(contrast === undefined ? {} : { contrast }) });
     }
   }
-  kept = { lessons, questions };
   return questions;
-}
+});
 
 const retiredIndex = perCourse(
   (): ReadonlyMap<string, QuizQuestion> =>

@@ -1,29 +1,20 @@
 // Judges an answer to any question, also on the server, which does not trust the verdict of the page. For a question
 // about a generated run, it generates the run again from the seed.
 import { scenarioById } from '#content/scenarios/index.ts';
+import { makeMemo } from '#lib/memo.ts';
 import { maxSeed } from '#lib/quiz/history.ts';
 import { fitsQuestion, isCorrect, type Quiz, type QuizResponse } from '#lib/quiz/quiz.ts';
 import { type TraceQuestion, traceQuestion } from '#lib/quiz/trace-question.ts';
 
+const maxKept = 100;
 /** The same question is usually shown and judged several times in a row. */
-const cache = new Map<string, TraceQuestion | null>();
-const maxCached = 100;
+const kept = makeMemo<TraceQuestion | null>(maxKept);
 
 /** Null if this question shows no run, or has none for this seed. */
-export function traceQuestionOf(quiz: Quiz, seed: number): TraceQuestion | null {
-  const name = `${quiz.demo} ${quiz.ask} ${quiz.property} ${seed}`;
-  const known = cache.get(name);
-  if (known !== undefined) return known;
-  if (cache.size >= maxCached) cache.clear();
-  const fresh = makeTraceQuestion(quiz, seed);
-  cache.set(name, fresh);
-  return fresh;
-}
-
-function makeTraceQuestion({ demo, ask, property }: Quiz, seed: number): TraceQuestion | null {
+export function traceQuestionOf({ demo, ask, property }: Quiz, seed: number): TraceQuestion | null {
   const scenario = demo === undefined ? undefined : scenarioById(demo);
   if (!scenario || !ask || !property || !Number.isInteger(seed) || seed < 0 || seed > maxSeed) return null;
-  return traceQuestion(scenario, { ask, property }, seed);
+  return kept(`${demo} ${ask} ${property} ${seed}`, () => traceQuestion(scenario, { ask, property }, seed));
 }
 
 /** Whether the answer is right; null if it does not fit the question. */
