@@ -14,3 +14,12 @@ export function makeMemo<T>(maxResults: number): Memo<T> {
     return result;
   };
 }
+
+/** Computes once for each object, and keeps the result for as long as that object lives. */
+export function perObject<Key extends object, T>(compute: (key: Key) => T): (key: Key) => T {
+  const results = new WeakMap<Key, T>();
+  return (key) => {
+    if (!results.has(key)) results.set(key, compute(key));
+    return results.get(key) as T;
+  };
+}

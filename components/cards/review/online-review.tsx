@@ -7,6 +7,7 @@ import { RoundHead } from '#components/question/round-head.tsx';
 import { useHydrated } from '#components/ui/use-hydrated.ts';
 import { fetchReview, isOutdated, noteShown } from '#lib/browser/fetch-review.ts';
 import type { ReviewData } from '#lib/cards/review/session-props.ts';
+import { perObject } from '#lib/memo.ts';
 import { Session } from './session.tsx';
 import { StoredReview } from './stored-review.tsx';
 
@@ -36,13 +37,7 @@ type Sent = { readonly json: string };
 type Props = { readonly query: string; readonly sent: Sent | undefined };
 
 /** After Back, the same data must be the same object, or it would not count as shown. */
-const parsed = new WeakMap<Sent, ReviewData>();
-
-function dataOf(sent: Sent): ReviewData {
-  const data = parsed.get(sent) ?? (JSON.parse(sent.json) as ReviewData);
-  parsed.set(sent, data);
-  return data;
-}
+const dataOf = perObject((sent: Sent): ReviewData => JSON.parse(sent.json));
 
 /** Mount it again for each query. */
 export function OnlineReview({ query, sent }: Props): ReactNode {

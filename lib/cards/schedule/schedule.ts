@@ -10,6 +10,7 @@ import {
   State,
   StrategyMode,
 } from 'ts-fsrs';
+import { perObject } from '#lib/memo.ts';
 import { dayMs, type EpochMs } from '#lib/time.ts';
 
 export const grades = ['Again', 'Hard', 'Good', 'Easy'] as const;
@@ -49,14 +50,9 @@ function makeScheduler(weights: Weights): FSRS {
 }
 
 const standard = makeScheduler(null);
-const personal = new WeakMap<readonly number[], FSRS>();
+const personal = perObject<readonly number[], FSRS>(makeScheduler);
 
-function schedulerOf(weights: Weights): FSRS {
-  if (!weights) return standard;
-  const scheduler = personal.get(weights) ?? makeScheduler(weights);
-  personal.set(weights, scheduler);
-  return scheduler;
-}
+const schedulerOf = (weights: Weights): FSRS => (weights ? personal(weights) : standard);
 
 const minute = 60_000;
 const hour = 60 * minute;

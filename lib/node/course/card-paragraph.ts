@@ -2,6 +2,7 @@
 import type { Card } from '#lib/cards/card.ts';
 import { mayBecomeLeech } from '#lib/cards/schedule/leech.ts';
 import type { Memory } from '#lib/cards/schedule/schedule.ts';
+import { perObject } from '#lib/memo.ts';
 import { type Lesson, lessonBySlug } from './lessons.ts';
 import { attributes, elements, lineOf, type MdxNode, plainText } from './mdx/mdx.ts';
 
@@ -25,14 +26,13 @@ function paragraphsIn(node: MdxNode): readonly Paragraph[] {
 }
 
 /** Cutting a lesson again for each of its cards could block other requests for over 200 ms. */
-const kept = new WeakMap<Lesson, readonly Paragraph[]>();
+const paragraphsOf = perObject((lesson: Lesson): readonly Paragraph[] => paragraphsIn(lesson.tree));
 
 /** Plain text with code in backticks. Null if the card has no lesson, or no paragraph is about it. */
 export function paragraphOf(card: Card): string | null {
   const lesson = lessonBySlug(card.lesson);
   if (!lesson) return null;
-  const paragraphs = kept.get(lesson) ?? paragraphsIn(lesson.tree);
-  kept.set(lesson, paragraphs);
+  const paragraphs = paragraphsOf(lesson);
   const place = elements(lesson.tree, 'Card').find((node) => attributes(node).id === card.id);
   const asked = [...stemsOf(`${card.question} ${card.answer}`)];
   const rarity = (stem: string): number =>
@@ -47,7 +47,7 @@ export function paragraphOf(card: Card): string | null {
 }
 
 /** Each copy of the deck asks again for every card that is often forgotten, and one search reads a whole lesson. */
-const found = new WeakMap<Card, string | null>();
+const keptParagraphOf = perObject(paragraphOf);
 
 /** The paragraphs that a review of these cards may need, by card id. */
 export function leechParagraphs(
@@ -56,8 +56,7 @@ export function leechParagraphs(
   return Object.fromEntries(
     cards.flatMap(({ card, memory }) => {
       if (!memory || !mayBecomeLeech(memory)) return [];
-      if (!found.has(card)) found.set(card, paragraphOf(card));
-      const text = found.get(card) ?? null;
+      const text = keptParagraphOf(card);
       return text === null ? [] : [[card.id, text]];
     }),
   );

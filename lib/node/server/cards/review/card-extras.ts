@@ -4,6 +4,7 @@ import type { Backing } from '#lib/cards/backing.ts';
 import type { Card } from '#lib/cards/card.ts';
 import { aboutCard } from '#lib/cards/note.ts';
 import type { SessionProps } from '#lib/cards/review/session-props.ts';
+import { perObject } from '#lib/memo.ts';
 import { backingOf } from '#lib/node/course/backing.ts';
 import { facesOf } from '#lib/node/course/card-faces.ts';
 import { leechParagraphs } from '#lib/node/course/card-paragraph.ts';
@@ -12,13 +13,7 @@ import { findWeights } from '#lib/node/store/fits.ts';
 import { findNotes } from '#lib/node/store/notes.ts';
 
 /** Finding a backing reads every card of the course, and a review needs one for each of its cards. */
-const backings = new WeakMap<Card, Backing>();
-
-function backingFor(card: Card): Backing {
-  const backing = backings.get(card) ?? backingOf(card, allLessons());
-  backings.set(card, backing);
-  return backing;
-}
+const backingFor = perObject((card: Card): Backing => backingOf(card, allLessons()));
 
 export const backingsOf = (cards: readonly Card[]): Record<string, Backing> =>
   Object.fromEntries(cards.map((card) => [card.id, backingFor(card)]));
