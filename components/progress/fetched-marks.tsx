@@ -2,6 +2,7 @@
 // Puts the learner's marks on the page of lessons, which is rendered ahead of time so that it opens offline.
 import { type ReactNode, useEffect, useState } from 'react';
 import { useMe } from '#lib/browser/me.ts';
+import { fetchJson } from '#lib/browser/offline/fetch-json.ts';
 import type { CourseMarks, Mark } from '#lib/plan/progress/marks.ts';
 import { ChapterList, type ListedChapter } from './chapter-list.tsx';
 import { NextButtons } from './next-buttons.tsx';
@@ -11,11 +12,6 @@ type Fetched = { readonly viewerId: string; readonly marks: CourseMarks | null }
 
 /** Outlives the page, so that a return to it does not begin with empty marks. */
 let lastFetched: Fetched | undefined;
-
-async function fetchMarks(signal: AbortSignal): Promise<CourseMarks | null> {
-  const response = await fetch('/api/chapters', { signal });
-  return response.ok ? response.json() : null;
-}
 
 /** Without the server, the browser knows only which lessons were read. */
 function readingOnly({ chapters }: CourseMarks, read: readonly string[]): CourseMarks {
@@ -46,13 +42,11 @@ export function FetchedMarks({ listed, empty, links, children }: Props): ReactNo
     const viewerId = me?.who && me.viewerId;
     if (!viewerId) return;
     const stop = new AbortController();
-    void fetchMarks(stop.signal)
-      .catch(() => null)
-      .then((marks) => {
-        if (stop.signal.aborted) return;
-        lastFetched = { viewerId, marks };
-        setFetched(lastFetched);
-      });
+    void fetchJson<CourseMarks>('/api/chapters', { signal: stop.signal }).then((marks) => {
+      if (stop.signal.aborted) return;
+      lastFetched = { viewerId, marks };
+      setFetched(lastFetched);
+    });
     return () => stop.abort();
   }, [me]);
   const own = fetched?.viewerId === me?.viewerId ? fetched : undefined;

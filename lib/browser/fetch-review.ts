@@ -34,9 +34,7 @@ export const sendSoon = (): Promise<unknown> =>
 /** Null if the server does not answer. */
 export async function fetchReview(query: string): Promise<ReviewData | null> {
   if (isServerBehind()) await sendSoon();
-  return fetch(`/api/study?${query}`, { signal: AbortSignal.timeout(timeoutMs) })
-    .then((response) => (response.ok ? response.json() : null))
-    .catch(() => null);
+  return fetchJson(`/api/study?${query}`, { signal: AbortSignal.timeout(timeoutMs) });
 }
 
 /** The cards that have a newer version on the server. One with an operation that waits gets that in its receipt. */

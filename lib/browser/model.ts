@@ -1,5 +1,6 @@
 // Asks the site's language model, and keeps the learner's choice of whether it may read their words.
 import type { AttemptToRead, ModelProgress, OfferedModel, QuestionToRead } from '#lib/practice/model/service.ts';
+import { fetchJson } from './offline/fetch-json.ts';
 import { outbox } from './outbox/outbox.ts';
 import { save } from './save.ts';
 import { makeSignal } from './storage/signal.ts';
@@ -35,9 +36,8 @@ export async function askModel(wanted: AttemptToRead | QuestionToRead): Promise<
   // The server goes by the choice that it has stored.
   if (unsentChoice()) await outbox.flush();
   if (unsentChoice()) return offline;
-  return fetch('/api/model', { method: 'POST', body: JSON.stringify(wanted), signal: AbortSignal.timeout(timeoutMs) })
-    .then((response) => (response.ok ? response.json() : offline))
-    .catch(() => offline);
+  const request = { method: 'POST', body: JSON.stringify(wanted), signal: AbortSignal.timeout(timeoutMs) };
+  return (await fetchJson<ModelProgress>('/api/model', request)) ?? offline;
 }
 
 /** Asks until there is a reading or a failure. Null once `signal` has aborted. */

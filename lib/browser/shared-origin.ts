@@ -1,5 +1,6 @@
 // The site's address for a link that goes to another person, and how far such a link reaches.
 import type { PhoneReach } from '#lib/sync/phone.ts';
+import { fetchJson } from './offline/fetch-json.ts';
 
 export type LinkReach = 'computer' | 'network' | 'anywhere';
 
@@ -14,12 +15,7 @@ export function linkReachOf(address: string): LinkReach {
 /** The page's own origin, unless that means this computer and the server knows a better one. */
 export async function fetchSharedOrigin(own: string): Promise<string> {
   if (linkReachOf(own) !== 'computer') return own;
-  try {
-    const response = await fetch('/api/reach', { signal: AbortSignal.timeout(timeoutMs) });
-    const reach = (await response.json()) as PhoneReach;
-    // A container's address seldom opens outside it.
-    return reach.kind === 'reachable' && !reach.isContainerAddress ? (reach.origins[0] ?? own) : own;
-  } catch {
-    return own;
-  }
+  const reach = await fetchJson<PhoneReach>('/api/reach', { signal: AbortSignal.timeout(timeoutMs) });
+  // A container's address seldom opens outside it.
+  return reach?.kind === 'reachable' && !reach.isContainerAddress ? (reach.origins[0] ?? own) : own;
 }
