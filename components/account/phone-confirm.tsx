@@ -1,10 +1,8 @@
 'use client';
 // The screen that a scanned code opens. It says what will happen, and only its button uses the code.
 import { type FormEvent, type ReactNode, useCallback, useEffect, useState } from 'react';
-import { Button } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
-import { Kbd } from '#components/ui/kbd.tsx';
-import { Actions, Heading, MainButton, MainLink, mainButtonClass } from '#components/ui/screen.tsx';
+import { Actions, Heading, MainButton, MainLink } from '#components/ui/screen.tsx';
 import { previewCode, redeemCode } from '#lib/browser/account/phone.ts';
 import { leaveFor } from '#lib/browser/storage/tab-reset.ts';
 import type { PhonePreview, PhoneRefusal } from '#lib/sync/phone.ts';
@@ -79,15 +77,9 @@ function Confirm({ code, account, phone, plans }: PhonePreview & { code: string 
       {plans && <PlanChoice {...plans} />}
       {!isSame && <p className="text-sm text-muted">Continue only if the code is from your own screen.</p>}
       <Actions>
-        <Button
-          type="submit"
-          variant="primary"
-          data-enter=""
-          aria-disabled={state === 'busy'}
-          className={mainButtonClass}
-        >
-          {state === 'busy' ? 'Opening your progress' : 'Continue here'} <Kbd>enter</Kbd>
-        </Button>
+        <MainButton type="submit" aria-disabled={state === 'busy'}>
+          {state === 'busy' ? 'Opening your progress' : 'Continue here'}
+        </MainButton>
       </Actions>
       <p role="alert" className="font-[560]">
         {state === 'failed' && 'The server did not answer. Check your connection and try again.'}

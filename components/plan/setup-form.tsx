@@ -12,10 +12,9 @@ import {
   useRef,
   useState,
 } from 'react';
-import { Button, buttonClass } from '#components/ui/button.tsx';
+import { buttonClass } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
-import { Kbd } from '#components/ui/kbd.tsx';
-import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
+import { Actions, MainButton } from '#components/ui/screen.tsx';
 import { notSaved, useFormAction } from '#components/ui/use-form-action.ts';
 import { takeLevel, useDepth } from '#lib/browser/depth.ts';
 import { refreshMe } from '#lib/browser/me.ts';
@@ -197,9 +196,9 @@ export function SetupForm(props: Props) {
       {/* Keeps its height, so that the buttons stay in place. */}
       <div className="min-h-[11.5rem]">{preview && <EveningPosts posts={preview.posts} interview={date} />}</div>
       <Actions>
-        <Button type="submit" variant="primary" data-enter="" disabled={pending} className={mainButtonClass}>
-          {isChange ? 'Change the plan' : isSoon ? 'Plan my time' : 'Plan my evenings'} <Kbd>enter</Kbd>
-        </Button>
+        <MainButton type="submit" disabled={pending}>
+          {isChange ? 'Change the plan' : isSoon ? 'Plan my time' : 'Plan my evenings'}
+        </MainButton>
         {!isChange && (
           <Link href="/" className={buttonClass('plain')}>
             Skip

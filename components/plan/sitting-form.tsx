@@ -1,10 +1,8 @@
 'use client';
 // Asks how long the learner has, shows that sitting, and begins it. Without script it is a plain form.
 import { type FormEvent, type ReactNode, startTransition, useEffect, useState } from 'react';
-import { Button } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
-import { Kbd } from '#components/ui/kbd.tsx';
-import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
+import { Actions, MainButton } from '#components/ui/screen.tsx';
 import { notSaved, useFormAction } from '#components/ui/use-form-action.ts';
 import { takeLevel, useDepth } from '#lib/browser/depth.ts';
 import { enterEvening, leaveEvening } from '#lib/browser/evening.ts';
@@ -63,9 +61,9 @@ export function SittingForm({ sittings, level: planned, start }: Props): ReactNo
       </noscript>
       <EveningSteps steps={evening.steps} />
       <Actions>
-        <Button type="submit" variant="primary" data-enter="" aria-disabled={pending} className={mainButtonClass}>
-          {pending ? 'Opening…' : `Start, ${minutesLeft(evening)} min`} <Kbd>enter</Kbd>
-        </Button>
+        <MainButton type="submit" aria-disabled={pending}>
+          {pending ? 'Opening…' : `Start, ${minutesLeft(evening)} min`}
+        </MainButton>
         <p role="alert" className="order-first w-full empty:sr-only">
           {fault?.message}
         </p>

@@ -3,8 +3,7 @@
 import { useFormStatus } from 'react-dom';
 import { Button, type ButtonVariant } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
-import { Kbd } from '#components/ui/kbd.tsx';
-import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
+import { Actions, MainButton } from '#components/ui/screen.tsx';
 import { followLevel } from '#lib/browser/depth.ts';
 import { enterEvening } from '#lib/browser/evening.ts';
 import type { Depth } from '#lib/cards/card.ts';
@@ -20,9 +19,9 @@ function SubmitButton({ words, look }: { words: string; look: ButtonVariant }) {
     );
   return (
     <Actions>
-      <Button type="submit" variant="primary" data-enter="" aria-disabled={pending} className={mainButtonClass}>
-        {words} <Kbd>enter</Kbd>
-      </Button>
+      <MainButton type="submit" aria-disabled={pending}>
+        {words}
+      </MainButton>
     </Actions>
   );
 }

@@ -1,6 +1,6 @@
 'use client';
 // The parts of a screen with one task: a heading that takes the focus, and a bar with the main button.
-import { type ReactNode, useEffect, useRef } from 'react';
+import { type ComponentProps, type ReactNode, useEffect, useRef } from 'react';
 import { Anchor } from './anchor.tsx';
 import { Button, buttonClass } from './button.tsx';
 import { Kbd } from './kbd.tsx';
@@ -64,15 +64,15 @@ export function Actions({ hasEdge = false, children }: { hasEdge?: boolean; chil
 export const mainButtonClass = 'min-h-13 max-sm:order-last max-sm:grow max-sm:basis-36';
 
 /** `isHint`: it only points to what must be done first. */
-type MainProps = { readonly onClick: () => void; readonly isHint?: boolean; readonly children: ReactNode };
+type MainProps = Omit<ComponentProps<'button'>, 'className'> & { readonly isHint?: boolean };
 
-export function MainButton({ onClick, isHint = false, children }: MainProps): ReactNode {
+export function MainButton({ isHint = false, children, ...button }: MainProps): ReactNode {
   return (
     <Button
       variant={isHint ? 'quiet' : 'primary'}
       data-enter=""
       className={`${mainButtonClass} ${isHint ? 'border-line! text-muted!' : ''}`}
-      onClick={onClick}
+      {...button}
     >
       {children} {!isHint && <Kbd>enter</Kbd>}
     </Button>
