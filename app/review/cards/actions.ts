@@ -23,7 +23,7 @@ const edited = z.strictObject({
   changedAt: z.int().nullable(),
 });
 
-const runSave = action(
+export const saveCard = action(
   edited,
   (viewer, text) => storeText(viewer.id, text, Date.now()),
   async (input, who) => {
@@ -32,13 +32,10 @@ const runSave = action(
   },
 );
 
-export async function saveCard(input: z.input<typeof edited>): ReturnType<typeof runSave> {
-  return runSave(input);
-}
-
 const named = z.strictObject({ viewerId: name, cardId: name });
 
-const runDelete = action(
+/** Deletes the card's text, and so the cards of its other gaps too. */
+export const deleteCard = action(
   named,
   async (viewer, { cardId }) => {
     await deleteOwnCards(viewer.id, [(await textOfCard(viewer.id, cardId))?.ids ?? []]);
@@ -47,14 +44,10 @@ const runDelete = action(
   refuseOthers,
 );
 
-/** Deletes the card's text, and so the cards of its other gaps too. */
-export async function deleteCard(input: z.input<typeof named>): ReturnType<typeof runDelete> {
-  return runDelete(input);
-}
-
 const listed = z.strictObject({ viewerId: name, address: z.string().max(4000), count: z.int().positive() });
 
-const runDeleteListed = action(
+/** Deletes the own cards of a filtered list, if they are still as many as the learner confirmed. */
+export const deleteListed = action(
   listed,
   async (viewer, { address, count }) => {
     const asked = fromListAddress(address);
@@ -64,8 +57,3 @@ const runDeleteListed = action(
   },
   refuseOthers,
 );
-
-/** Deletes the own cards of a filtered list, if they are still as many as the learner confirmed. */
-export async function deleteListed(input: z.input<typeof listed>): ReturnType<typeof runDeleteListed> {
-  return runDeleteListed(input);
-}
