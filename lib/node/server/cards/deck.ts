@@ -10,9 +10,19 @@ import { findStates, unstarted } from '#lib/node/store/card-states.ts';
 import { listOwnCards } from '#lib/node/store/own-cards.ts';
 import { findForgotten } from '#lib/node/store/review-log.ts';
 import { inChunks } from '#lib/node/store/sql.ts';
+import type { DeckView } from '#lib/node/store/summaries/own-groups.ts';
 import { dayMs } from '#lib/time.ts';
 import { courseDeck, withActivity } from '../plan/candidates.ts';
 import { readActivity, readMistakes } from '../request/reads.ts';
+
+export async function loadView(userId: string, today: Day): Promise<DeckView> {
+  const forgotten = await findForgotten(userId, today.end - forgottenDays * dayMs);
+  return { userId, today, forgotten, mistakes: await readMistakes(userId, today) };
+}
+
+export function asDeckCard(item: Omit<DeckCard, 'forgotten'>, { today, forgotten, mistakes }: DeckView): DeckCard {
+  return { ...withMistake(item, mistakes.get(item.card.id), today), forgotten: forgotten.has(item.card.id) };
+}
 
 /** `planned` adds cards of unread lessons. */
 export async function deckCards(
@@ -20,8 +30,7 @@ export async function deckCards(
   today: Day,
   planned: readonly string[] = [],
 ): Promise<readonly DeckCard[]> {
-  const forgotten = await findForgotten(userId, today.end - forgottenDays * dayMs);
-  const mistakes = await readMistakes(userId, today);
+  const view = await loadView(userId, today);
   const own = [];
   for await (const cards of givingWay(inChunks(await listOwnCards(userId)))) {
     const states = await findStates(
@@ -30,10 +39,7 @@ export async function deckCards(
     );
     own.push(...cards.map((card) => ({ card, ...(states.get(card.id) ?? unstarted) })));
   }
-  return [...own, ...(await courseDeck(userId, planned))].map((item) => ({
-    ...withMistake(item, mistakes.get(item.card.id), today),
-    forgotten: forgotten.has(item.card.id),
-  }));
+  return [...own, ...(await courseDeck(userId, planned))].map((item) => asDeckCard(item, view));
 }
 
 /** All cards from which a browser picks a review by itself. */

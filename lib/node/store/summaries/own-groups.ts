@@ -14,7 +14,7 @@ import { idList, inMs, storedTime } from '../sql.ts';
 export type DeckView = {
   readonly userId: string;
   readonly today: Day;
-  readonly forgotten: readonly string[];
+  readonly forgotten: ReadonlySet<string>;
   /** When each open mistake was last missed. */
   readonly mistakes: ReadonlyMap<string, number>;
 };
@@ -109,7 +109,7 @@ function valuesOf({ userId, today, forgotten, mistakes }: DeckView, slice: Slice
     userId,
     ...rangeOf(slice),
     ids: slice.ids ?? [],
-    forgotten,
+    forgotten: [...forgotten],
     missed: [...mistakes.keys()],
     missedEarlier: [...mistakes].flatMap(([id, at]) => (at < today.start ? id : [])),
     dayStart: storedTime(today.start),

@@ -2,10 +2,7 @@
 // turn in between.
 import 'server-only';
 import { setImmediate } from 'node:timers/promises';
-import { forgottenDays } from '#lib/cards/deck/choice.ts';
 import { searchedText, searchFor } from '#lib/cards/deck/search.ts';
-import type { Day } from '#lib/day.ts';
-import { findForgotten } from '#lib/node/store/review-log.ts';
 import {
   countGroups,
   type DeckView,
@@ -14,16 +11,9 @@ import {
   type OwnGroup,
   type Slice,
 } from '#lib/node/store/summaries/own-groups.ts';
-import { dayMs } from '#lib/time.ts';
-import { readMistakes } from '../../request/reads.ts';
 
 /** The cards that were found in one slice. */
 export type CountedSlice = { readonly slice: Slice; readonly groups: readonly OwnGroup[] };
-
-export async function loadView(userId: string, today: Day): Promise<DeckView> {
-  const forgotten = await findForgotten(userId, today.end - forgottenDays * dayMs);
-  return { userId, today, forgotten: [...forgotten], mistakes: await readMistakes(userId, today) };
-}
 
 const maxCharactersAtOnce = 200_000;
 

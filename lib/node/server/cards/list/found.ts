@@ -3,7 +3,6 @@ import 'server-only';
 import { setImmediate } from 'node:timers/promises';
 import { type CardChoice, type DeckCard, matching, passes, traitsOf } from '#lib/cards/deck/choice.ts';
 import { addToTally, type CardGroup, type Tally } from '#lib/cards/deck/tally.ts';
-import { withMistake } from '#lib/cards/schedule/mistake.ts';
 import type { Day } from '#lib/day.ts';
 import { givingWay } from '#lib/node/give-way.ts';
 import { findStates, unstarted } from '#lib/node/store/card-states.ts';
@@ -11,7 +10,8 @@ import { findOwnCards } from '#lib/node/store/own-cards.ts';
 import { inChunks } from '#lib/node/store/sql.ts';
 import { type DeckView, type Listed, listInGroups } from '#lib/node/store/summaries/own-groups.ts';
 import { courseDeck } from '../../plan/candidates.ts';
-import { type CountedSlice, countParts, loadView } from './counted.ts';
+import { asDeckCard, loadView } from '../deck.ts';
+import { type CountedSlice, countParts } from './counted.ts';
 
 export type FoundCards = {
   readonly view: DeckView;
@@ -66,11 +66,7 @@ export async function findCards(
   drilled: readonly string[] = [],
 ): Promise<FoundCards> {
   const view = await loadView(userId, today);
-  const forgotten = new Set(view.forgotten);
-  const wholeCourse = (await courseDeck(userId, drilled)).map((item) => ({
-    ...withMistake(item, view.mistakes.get(item.card.id), today),
-    forgotten: forgotten.has(item.card.id),
-  }));
+  const wholeCourse = (await courseDeck(userId, drilled)).map((item) => asDeckCard(item, view));
   const withWords = matching(wholeCourse, { words: choice.words }, today);
   const groupOf = (item: DeckCard): CardGroup => Object.assign(traitsOf(item, today), { count: 1 });
   if (tally) addToTally(tally, wholeCourse.map(groupOf), withWords.map(groupOf), choice);
@@ -103,20 +99,11 @@ export async function listBetween(
 }
 
 /** In the order of the ids, and without cards that were deleted meanwhile. */
-export async function loadOwn(
-  { userId, forgotten, mistakes, today }: DeckView,
-  ids: readonly string[],
-): Promise<readonly DeckCard[]> {
-  const cards = new Map((await findOwnCards(userId, ids)).map((card) => [card.id, card]));
-  const states = await findStates(userId, ids);
+export async function loadOwn(view: DeckView, ids: readonly string[]): Promise<readonly DeckCard[]> {
+  const cards = new Map((await findOwnCards(view.userId, ids)).map((card) => [card.id, card]));
+  const states = await findStates(view.userId, ids);
   return ids.flatMap((id) => {
     const card = cards.get(id);
-    return card
-      ? {
-          card,
-          ...withMistake(states.get(id) ?? unstarted, mistakes.get(id), today),
-          forgotten: forgotten.includes(id),
-        }
-      : [];
+    return card ? asDeckCard({ card, ...(states.get(id) ?? unstarted) }, view) : [];
   });
 }
