@@ -27,23 +27,15 @@ export function mix<A extends Askable>(
 
 /** Takes one question of each lesson in turn, and puts a question's twin after it. `questions` come shuffled. */
 function chosen<A extends Askable>(questions: readonly A[], count: number): readonly A[] {
-  const byLesson = new Map<string, A[]>();
-  for (const question of questions) byLesson.set(question.lesson, [...(byLesson.get(question.lesson) ?? []), question]);
+  const lessons = new Set(questions.map(({ lesson }) => lesson));
   const taken: A[] = [];
-  const take = (question: A) => {
-    taken.push(question);
-    byLesson.set(
-      question.lesson,
-      (byLesson.get(question.lesson) ?? []).filter(({ id }) => id !== question.id),
-    );
-  };
   while (taken.length < count && taken.length < questions.length) {
-    for (const lesson of byLesson.keys()) {
-      const question = byLesson.get(lesson)?.[0];
+    for (const lesson of lessons) {
+      const question = questions.find((one) => one.lesson === lesson && !taken.includes(one));
       if (!question || taken.length >= count) continue;
-      take(question);
+      taken.push(question);
       const twin = question.contrast === undefined ? undefined : twinOf(question, questions, taken);
-      if (twin && taken.length < count) take(twin);
+      if (twin && taken.length < count) taken.push(twin);
     }
   }
   return taken;
