@@ -3,26 +3,25 @@
 import { useCallback, useState, useSyncExternalStore } from 'react';
 import { idle, type OutboxState, outbox } from '#lib/browser/outbox/outbox.ts';
 import { save } from '#lib/browser/save.ts';
-import type { Receipt, Work } from '#lib/sync/operation.ts';
+import type { Work } from '#lib/sync/operation.ts';
 
 type Saving = {
   /** `saved` also while the work waits for the network. */
   readonly state: 'idle' | 'saving' | 'saved';
-  readonly receipt: Receipt | null;
   /** Resolves to whether the server has saved all of it. */
   readonly save: (...work: readonly Work[]) => Promise<boolean>;
 };
 
 export function useSave(): Saving {
-  const [result, setResult] = useState<Omit<Saving, 'save'>>({ state: 'idle', receipt: null });
+  const [state, setState] = useState<Saving['state']>('idle');
   const saveAll = useCallback(async (...work: readonly Work[]) => {
-    setResult({ state: 'saving', receipt: null });
+    setState('saving');
     const receipts = await Promise.all(work.map((one) => save(one)));
     const isRefused = receipts.some((receipt) => receipt && receipt.kind !== 'saved');
-    setResult({ state: isRefused ? 'idle' : 'saved', receipt: receipts[0] ?? null });
+    setState(isRefused ? 'idle' : 'saved');
     return receipts.every((receipt) => receipt?.kind === 'saved');
   }, []);
-  return { ...result, save: saveAll };
+  return { state, save: saveAll };
 }
 
 export const useOutboxState = (): OutboxState =>
