@@ -26,20 +26,15 @@ function derive(password: string, salt: Buffer, { N, r, p }: Cost): Promise<Buff
   return inTurn(hash);
 }
 
+const storedText = (salt: Buffer, key: Buffer): string =>
+  ['scrypt', cost.N, cost.r, cost.p, salt.toString('base64url'), key.toString('base64url')].join('$');
+
 export async function hashPassword(password: string): Promise<string> {
   const salt = randomBytes(16);
-  const key = await derive(password, salt, cost);
-  return ['scrypt', cost.N, cost.r, cost.p, salt.toString('base64url'), key.toString('base64url')].join('$');
+  return storedText(salt, await derive(password, salt, cost));
 }
 
-const dummyHash = [
-  'scrypt',
-  cost.N,
-  cost.r,
-  cost.p,
-  Buffer.alloc(16).toString('base64url'),
-  Buffer.alloc(keyBytes).toString('base64url'),
-].join('$');
+const dummyHash = storedText(Buffer.alloc(16), Buffer.alloc(keyBytes));
 
 /** Without a stored hash it takes the same time and fails, so that timing does not show which e-mails exist. */
 export async function verifyPassword(password: string, stored: string | null): Promise<boolean> {
