@@ -20,16 +20,7 @@ export type StudyCard = {
   readonly aside?: boolean | undefined;
 };
 
-export type SessionCard = {
-  readonly id: string;
-  readonly card: Card;
-  readonly memory: Memory;
-  readonly version: number;
-  readonly missedAt?: number | undefined;
-  readonly front?: boolean | undefined;
-  readonly aside?: boolean | undefined;
-  readonly ahead?: boolean | undefined;
-};
+export type SessionCard = StudyCard & { readonly id: string; readonly memory: Memory };
 
 /** A card that was graded, or set aside if `grade` is null. */
 export type DoneCard = {

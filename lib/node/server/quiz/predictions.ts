@@ -3,17 +3,10 @@
 import 'server-only';
 import { transact } from '#lib/node/store/database.ts';
 import { addPrediction } from '#lib/node/store/predictions.ts';
-import type { Sureness } from '#lib/quiz/sureness.ts';
+import type { Prediction } from '#lib/quiz/prediction.ts';
 
-export type NewPrediction = {
-  /** Made by the client; saving it again changes nothing. */
-  readonly id: string;
-  readonly demo: string;
-  readonly question: string;
-  readonly given: string;
-  readonly sureness: Sureness;
-  readonly correct: boolean;
-};
+/** The client makes the `id`; saving it again changes nothing. */
+export type NewPrediction = Prediction & { readonly correct: boolean };
 
 type PredictionResult =
   | {

@@ -6,8 +6,9 @@ import { judgeAnswer } from '#lib/node/course/quiz/bank.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { addQuizAnswer, listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
 import { showsKnowledge } from '#lib/quiz/placement.ts';
-import { isDontKnow, type QuizResponse } from '#lib/quiz/quiz.ts';
-import { notStated, type Sureness } from '#lib/quiz/sureness.ts';
+import { isDontKnow } from '#lib/quiz/quiz.ts';
+import { notStated } from '#lib/quiz/sureness.ts';
+import type { WorkInputs } from '#lib/sync/operation.ts';
 import { closeMistake } from './close-mistake.ts';
 
 type AnswerResult =
@@ -15,15 +16,7 @@ type AnswerResult =
   | { readonly kind: 'no-such-question' }
   | { readonly kind: 'bad-input'; readonly message: string };
 
-type GivenAnswer = {
-  readonly id: string;
-  readonly quizId: string;
-  readonly given: QuizResponse;
-  /** How certain the learner was, if the question asked. */
-  readonly sureness?: Sureness | undefined;
-  readonly since?: number | undefined;
-};
-
+type GivenAnswer = Readonly<WorkInputs['answer']>;
 type Fault = Exclude<AnswerResult, { kind: 'saved' }>;
 
 function judge({ quizId, given, sureness }: GivenAnswer): boolean | Fault {
