@@ -1,7 +1,6 @@
 // A round of mixed questions as a value: the answers, how sure the reader was, and the results.
 
 import type { PictureRef } from '#lib/cards/answer-picture.ts';
-import { type Calibrated, calibrationOf } from './calibration.ts';
 import { isCorrect, type Quiz, type QuizResponse } from './quiz.ts';
 import type { Sureness } from './sureness.ts';
 import type { TraceQuestion } from './trace-question.ts';
@@ -75,23 +74,20 @@ export function byLesson(questions: readonly RoundQuestion[], answers: Answers):
 
 /** One sentence on how well the reader's certainty matched the results. Empty if they never stated it. */
 export function certaintyWords(answers: Answers): string {
-  const stated = answers.flatMap(({ sureness, correct }, at) =>
-    sureness ? { key: `${at}`, sureness, correct, at } : [],
-  );
-  if (stated.length === 0) return '';
-  const [guess, , certain] = calibrationOf(stated);
-  const right = (row: Calibrated | undefined) => row?.came.filter(Boolean).length ?? 0;
+  if (answers.every(({ sureness }) => !sureness)) return '';
+  const countOf = (stated: Sureness, among: Answers): number => among.filter((one) => one.sureness === stated).length;
+  const right = answers.filter(({ correct }) => correct);
   const times = (count: number) => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`);
-  const sure = certain?.came.length ?? 0;
+  const sure = countOf(3, answers);
   if (sure > 0) {
-    const wrong = sure - right(certain);
+    const wrong = sure - countOf(3, right);
     if (sure === 1) return `You were certain once, and that answer was ${wrong === 0 ? 'right' : 'wrong'}.`;
     if (wrong === 0) return `You were certain ${times(sure)}, and right each time.`;
     return `You were certain ${times(sure)}, and wrong ${wrong === sure ? 'each time' : times(wrong)}.`;
   }
-  const guessed = guess?.came.length ?? 0;
-  if (guessed > 0 && right(guess) > guessed / 2) {
-    return `You guessed ${times(guessed)} and were right ${times(right(guess))}. You know more than you think.`;
+  const guessed = countOf(1, answers);
+  if (countOf(1, right) > guessed / 2) {
+    return `You guessed ${times(guessed)} and were right ${times(countOf(1, right))}. You know more than you think.`;
   }
   return 'You marked no answer as certain in this round.';
 }
