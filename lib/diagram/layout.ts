@@ -1,4 +1,6 @@
 // Places a diagram in the width of a phone. The author's rows decide what is where; the labels decide the heights.
+
+import { sum } from '#lib/lists.ts';
 import { type BoxGroup, type Diagram, type DiagramArrow, type DiagramBox, isClient } from './diagram.ts';
 import { lineHeight, markWidth, wrap } from './wrap.ts';
 
@@ -38,8 +40,6 @@ export type Layout = {
   readonly groups: readonly PlacedGroup[];
   readonly arrows: readonly PlacedArrow[];
 };
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0);
 
 export const bandHeight = (lines: Lines): number => lines.length && lines.length * lineHeight + 2 * bandPadding;
 

@@ -1,6 +1,8 @@
 // How well a learner's certainty matches their results: the share of right answers among guesses, fairly sure and
 // certain ones. Only the first prediction for each question counts, in a demo or a quiz, because afterwards the learner
 // knows the answer.
+
+import { uniqueBy } from '#lib/lists.ts';
 import { type StatedSureness, type Sureness, statedSurenesses } from './sureness.ts';
 
 export type Predicted = {
@@ -29,14 +31,8 @@ export const minPredictions = 3;
 
 /** The first prediction for each question, oldest first. */
 export function firstOfEach<P extends Predicted>(predictions: readonly P[]): readonly P[] {
-  const seen = new Set<string>();
-  return [...predictions]
-    .sort((one, two) => one.at - two.at)
-    .filter(({ key }) => {
-      if (seen.has(key)) return false;
-      seen.add(key);
-      return true;
-    });
+  const oldestFirst = predictions.toSorted((one, two) => one.at - two.at);
+  return uniqueBy(oldestFirst, ({ key }) => key);
 }
 
 /** One row for each sureness, also for those without predictions. */

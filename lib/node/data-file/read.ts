@@ -6,6 +6,7 @@ import * as z from 'zod';
 import { type Losses, leaveOut, leaveOutText, maxMegabytes, maxReviews, megabyte } from '#lib/cards/import.ts';
 import { nameOf } from '#lib/cards/own-card.ts';
 import { type CardEvent, isImported } from '#lib/cards/schedule/fold.ts';
+import { groupBy } from '#lib/lists.ts';
 import { allow } from '#lib/node/reading/cpu-budget.ts';
 import type { ByteSource } from '#lib/node/reading/encoding.ts';
 import { mediaName, type SaveMedia } from '#lib/node/reading/media.ts';
@@ -48,13 +49,10 @@ function checked<Name extends TitledTable>(file: DataFile, table: Name, range: B
 
 /** The ranges of a table's rows, by the value of a column. */
 function grouped(file: DataFile, table: string, column: string): ReadonlyMap<string, readonly ByteRange[]> {
-  const groups = new Map<string, ByteRange[]>();
-  for (const range of file.tables[table] ?? []) {
+  return groupBy(file.tables[table] ?? [], (range) => {
     const value = fieldsAt(file, range)[column];
-    const key = typeof value === 'string' && value.length <= 1000 ? value : '';
-    if (!groups.get(key)?.push(range)) groups.set(key, [range]);
-  }
-  return groups;
+    return typeof value === 'string' && value.length <= 1000 ? value : '';
+  });
 }
 
 /** Joins groups of rows until they are enough for a part. */

@@ -2,6 +2,7 @@
 // time for changes no total. It only decides whether a screen shows that total as a goal.
 import { cardsOf } from '#lib/cards/card.ts';
 import { type Memory, retrievability } from '#lib/cards/schedule/schedule.ts';
+import { sum } from '#lib/lists.ts';
 import type { EpochMs } from '#lib/time.ts';
 
 export type Named = { readonly id: string; readonly title: string };
@@ -112,8 +113,6 @@ export type Readiness = Pick<ChapterRow, 'cards' | 'seen' | 'recalled' | 'expect
  * has just read the answer. Here the card counts 0 until they recall it.
  */
 const chance = ({ memory, knew }: CardDone, when: EpochMs): number => (knew ? retrievability(memory, when) : 0);
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0);
 
 /** `when` is the time for which recall is predicted. A card that was never seen counts as not known. */
 export function readiness(core: readonly CoreChapter[], done: WorkDone, when: EpochMs): Readiness {

@@ -1,6 +1,7 @@
 // Gives each moment of a story its place across. A message takes a millisecond and a pause many seconds, so moments
 // keep their order and get the room that their labels need.
 
+import { sum } from '#lib/lists.ts';
 import { type Moment, storeLane } from '../run.ts';
 import { minWidth } from '../story.ts';
 import { widthOf } from '../text-width.ts';
@@ -116,7 +117,3 @@ function gapsBetween(moments: readonly Moment[], needs: readonly Need[], room: R
 }
 
 const unusedWidthOf = ({ left, right }: Room, gaps: readonly number[]): number => right - left - sum(gaps);
-
-function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, one) => total + one, 0);
-}

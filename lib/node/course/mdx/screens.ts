@@ -1,4 +1,6 @@
 // Cuts a lesson into the screens of an evening: each about as high as a phone, with at most one thing to decide.
+
+import { sum } from '#lib/lists.ts';
 import { intro } from '#lib/plan/types.ts';
 import { shownAt } from './folds.ts';
 import { attributes, headingsOf, lineOf, type MdxNode, plainText } from './mdx.ts';
@@ -33,7 +35,6 @@ const linesPerPicture = 15;
 const linesPerOrders = 20;
 
 const decisions: readonly ScreenDecision[] = ['sentence', 'way', 'demo', 'prediction', 'card', 'question'];
-const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0);
 const linesOf = (blocks: readonly Block[]): number => sum(blocks.map(({ lines }) => lines));
 
 /** An estimate, so that every device gets the same screens. */

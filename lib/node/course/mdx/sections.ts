@@ -1,16 +1,14 @@
 // The sections of a lesson, and the order in which an evening deals them.
+
+import { groupBy } from '#lib/lists.ts';
 import { intro } from '#lib/plan/types.ts';
 import { attributes, headingsOf, lineOf, type MdxNode } from './mdx.ts';
 
 /** The blocks of the top and of each `##` section, by anchor. */
 export function sectionsOf(tree: MdxNode): ReadonlyMap<string, readonly MdxNode[]> {
   const headings = headingsOf(tree).filter(({ depth }) => depth === 2);
-  const sections = new Map<string, readonly MdxNode[]>();
-  for (const block of tree.children ?? []) {
-    const anchor = headings.findLast(({ line }) => line <= lineOf(block))?.anchor ?? intro;
-    sections.set(anchor, [...(sections.get(anchor) ?? []), block]);
-  }
-  return sections;
+  const anchorOf = (block: MdxNode): string => headings.findLast(({ line }) => line <= lineOf(block))?.anchor ?? intro;
+  return groupBy(tree.children ?? [], anchorOf);
 }
 
 function afterOf(blocks: readonly MdxNode[]): string | undefined {

@@ -2,11 +2,12 @@
 import 'server-only';
 import { isEssentialId } from '#lib/cards/card.ts';
 import type { Day } from '#lib/day.ts';
+import { groupBy } from '#lib/lists.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { nextRoundOf, type QuizLearner } from '#lib/node/course/quiz/next-round.ts';
 import { mixWithPairs } from '#lib/node/course/quiz/pairs.ts';
 import { firstLessons, questionsOf } from '#lib/node/course/quiz/round.ts';
-import { listQuizAnswers, type QuizAnswer } from '#lib/node/store/quiz-answers.ts';
+import { listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
 import { maxRoundSeed, type RoundAddress } from '#lib/quiz/address.ts';
 import { upTo } from '#lib/quiz/mix.ts';
 import { isPlacementPass } from '#lib/quiz/placement.ts';
@@ -25,8 +26,7 @@ async function loadLearner(userId: string | undefined, now: number, today: Day):
     listQuizAnswers(userId),
   ]);
   const answers = stored.filter((answer) => !isPlacementPass(answer));
-  const byQuestion = new Map<string, QuizAnswer[]>(answers.map(({ quizId }) => [quizId, []]));
-  for (const answer of answers) byQuestion.get(answer.quizId)?.push(answer);
+  const byQuestion = groupBy(answers, ({ quizId }) => quizId);
   const isDrilled = ({ id }: { id: string }): boolean => Boolean(states.get(id)?.memory?.lastReview);
   return {
     ...time,

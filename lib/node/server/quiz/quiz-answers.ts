@@ -1,6 +1,7 @@
 // Answers to quiz questions. All are stored, and the newest counts.
 import 'server-only';
 import { placement } from '#content/path.ts';
+import { uniqueBy } from '#lib/lists.ts';
 import { listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
 import type { Predicted } from '#lib/quiz/calibration.ts';
 import { isPlacementPass, mayBeFromPlacement, showsKnowledge } from '#lib/quiz/placement.ts';
@@ -17,9 +18,7 @@ export async function newestAnswers(userId: string, quizIds?: readonly string[])
   const first = placement.flatMap(({ quiz }) => all.find(({ quizId }) => quizId === quiz) ?? []);
   const untaught = first.filter((one) => mayBeFromPlacement(one) && !showsKnowledge(one));
   const answers = all.filter((one) => !isPlacementPass(one) && !untaught.includes(one)).toReversed();
-  const seen = new Set<string>();
-  const newest = answers.filter(({ quizId }) => !seen.has(quizId) && seen.add(quizId));
-  return newest.map(({ quizId, given, correct }) => ({ quizId, given, correct }));
+  return uniqueBy(answers, ({ quizId }) => quizId).map(({ quizId, given, correct }) => ({ quizId, given, correct }));
 }
 
 /** Answers that were asked for their certainty, oldest first. */
