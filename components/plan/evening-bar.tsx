@@ -20,6 +20,7 @@ import {
 } from '#lib/browser/evening.ts';
 import { onReturn } from '#lib/browser/offline/on-return.ts';
 import { outbox } from '#lib/browser/outbox/outbox.ts';
+import { minReadingMs } from '#lib/plan/reading-place.ts';
 import {
   currentStep,
   indexOfStep,
@@ -32,9 +33,6 @@ import {
 import { isPlace } from '#lib/sync/operation.ts';
 import { useIsAtEnd } from './step-at-end.ts';
 import { offlineWords, useGoOn } from './use-go-on.ts';
-
-/** A reader who reaches the end sooner has only skimmed. */
-const minReadingMs = 60_000;
 
 function isInSight(element: HTMLElement): boolean {
   const { top, bottom } = element.getBoundingClientRect();
