@@ -2,6 +2,7 @@
 import 'server-only';
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { maxMegabytes, megabyte } from '#lib/cards/import.ts';
+import { sum } from '#lib/lists.ts';
 import { mediaTypeOf } from '#lib/node/reading/media-formats.ts';
 import { type Transaction, transact } from '#lib/node/store/database.ts';
 import { addMedia, deleteMedia, findMedia, findMediaSizes, type MediaRow } from '#lib/node/store/media.ts';
@@ -16,8 +17,7 @@ export async function loadMedia(userId: string, name: string): Promise<MediaFile
   return row && type ? { type, bytes: row.bytes } : null;
 }
 
-const sum = (sizes: Iterable<number>): number => [...sizes].reduce((total, size) => total + size, 0);
-const hasRoom = (sizes: Iterable<number>): boolean => sum(sizes) <= maxMegabytes.allMedia * megabyte;
+const hasRoom = (sizes: Iterable<number>): boolean => sum([...sizes]) <= maxMegabytes.allMedia * megabyte;
 
 /**
  * Which files of this folder are new; null if they do not fit. If room is short, files that no card shows are dropped.
