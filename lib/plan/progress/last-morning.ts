@@ -3,6 +3,7 @@
 // “can say”.
 import { cardsOf } from '#lib/cards/card.ts';
 import { counted, listInWords } from '#lib/in-words.ts';
+import { uniqueBy } from '#lib/lists.ts';
 
 export type Ability = { readonly claim: string; readonly evidence: string };
 
@@ -105,7 +106,5 @@ export type LookCandidates = Readonly<
 export function looksOf({ flaws, missedCards, omissions, essentials }: LookCandidates): readonly LastLook[] {
   const own = Array.from({ length: lookCount }, (_, at) => [flaws[at] ?? [], missedCards[at] ?? []].flat()).flat();
   const all = [...own, ...omissions, ...essentials];
-  return all
-    .filter((look, at) => all.findIndex(({ question }) => question === look.question) === at)
-    .slice(0, lookCount);
+  return uniqueBy(all, ({ question }) => question).slice(0, lookCount);
 }

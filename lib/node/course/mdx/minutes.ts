@@ -4,6 +4,7 @@ import { scenarioById } from '#content/scenarios/index.ts';
 import type { Depth } from '#lib/cards/card.ts';
 import { isBeyond } from '#lib/cards/depth.ts';
 import type { Diagram } from '#lib/diagram/diagram.ts';
+import { sum } from '#lib/lists.ts';
 import { intro, type Passage } from '#lib/plan/types.ts';
 import type { Quiz } from '#lib/quiz/quiz.ts';
 import { levelOf, shownAt } from './folds.ts';
@@ -58,10 +59,7 @@ function reasonsSeen(options: readonly { readonly correct?: unknown; readonly wh
 /** What a passage counts for this question. */
 export function minutesToAnswer({ question, why, code, options }: Quiz): number {
   const words = reading(question, why, code?.text, ...options.map(({ text }) => text));
-  return [added.quiz, words, reasonsSeen(options), following(code?.text)].reduce(
-    (sum: number, one) => sum + minutesToDo(one),
-    0,
-  );
+  return sum([added.quiz, words, reasonsSeen(options), following(code?.text)].map(minutesToDo));
 }
 
 function labelsOf({ boxes, groups = {}, arrows }: Diagram): Effort {
@@ -165,5 +163,5 @@ export function passagesOf(
 /** Whole minutes for the passages that are open at this level. */
 export function minutesAt(passages: readonly Passage[], level: Depth): number {
   const open = passages.filter(({ depth }) => !isBeyond(depth, level));
-  return Math.max(1, Math.round(open.reduce((sum, { minutes }) => sum + minutes, 0)));
+  return Math.max(1, Math.round(sum(open.map(({ minutes }) => minutes))));
 }
