@@ -28,7 +28,7 @@ export function BadLinkScreen({ why }: { readonly why: string }): ReactNode {
   );
 }
 
-type RoundProps = { readonly questions: readonly RoundQuestion[]; readonly round: RoundAddress & { since: number } };
+type RoundProps = { readonly questions: readonly RoundQuestion[]; readonly round: RoundAddress & { id: string } };
 
 export async function RoundScreen({ questions, round }: RoundProps): Promise<ReactNode> {
   const lesson = round.of !== 'all' && round.of?.length === 1 ? lessonBySlug(round.of[0]!) : undefined;
@@ -57,7 +57,7 @@ export async function RoundScreen({ questions, round }: RoundProps): Promise<Rea
       </noscript>
       <Round
         questions={questions}
-        saved={await savedAnswers((await viewer())?.id, questions, round.since)}
+        saved={await savedAnswers((await viewer())?.id, questions, round.id)}
         about={subjectOf(questions, round)}
         round={round}
         settings={settings}

@@ -28,7 +28,7 @@ type Props = {
   readonly asksSureness: boolean;
   /** Null where no clock runs. */
   readonly stopClock: (() => void) | null;
-  readonly check: (answer: Omit<GivenAnswer, 'at'>) => void;
+  readonly check: (answer: GivenAnswer) => void;
   readonly next: () => void;
 };
 

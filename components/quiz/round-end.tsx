@@ -25,8 +25,6 @@ import {
 type Props = {
   readonly questions: readonly RoundQuestion[];
   readonly answers: readonly RoundAnswer[];
-  /** How many answers came after time had run out. */
-  readonly late: number;
   readonly focus: boolean;
   readonly round: RoundAddress;
   readonly nextLesson: RoundQuestion['lesson'] | undefined;
@@ -39,7 +37,7 @@ function summaryOf(misses: number): string {
   return misses === 1 ? 'Here is one thing to remember.' : `Here are ${misses} things to remember.`;
 }
 
-export function RoundEnd({ questions, answers, late, focus, round, nextLesson }: Props): ReactNode {
+export function RoundEnd({ questions, answers, focus, round, nextLesson }: Props): ReactNode {
   const title = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     if (!focus) return;
@@ -49,12 +47,13 @@ export function RoundEnd({ questions, answers, late, focus, round, nextLesson }:
   // A sitting asks the misses again in a step of its own.
   const isTonight = useIsStep('quiz');
   const missed = missedOf(questions, answers);
+  const late = answers.filter((answer) => answer.late).length;
   // In the round's order, so that a retry does not reverse a pair.
   const ids = questions.flatMap((one) => (missed.some(({ question }) => question === one) ? one.quiz.id : []));
   const chapters = byLesson(questions, answers);
   const known = chapters.filter(({ right, asked }) => right === asked);
   const retry = {
-    href: retryAddress(round, ids, Math.max(round.since ?? 0, ...answers.map(({ at }) => at)) + 1),
+    href: retryAddress(round, ids),
     words: ids.length === 1 ? 'Retry my miss' : `Retry my ${ids.length} misses`,
   };
   const another = { href: anotherAddress(round), words: 'Another round' };

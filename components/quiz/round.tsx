@@ -4,22 +4,19 @@
 // round without verdicts: it asks what was not taught yet, so it explains nothing.
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { type Piece, RoundHead } from '#components/question/round-head.tsx';
-import { nextTime, saveDraftRows } from '#lib/browser/drafts/store.ts';
 import { showProgress } from '#lib/browser/evening.ts';
-import { outbox } from '#lib/browser/outbox/outbox.ts';
 import { save } from '#lib/browser/save.ts';
 import { newId } from '#lib/browser/storage/id.ts';
-import { serverTime } from '#lib/browser/storage/server-time.ts';
 import { type RoundAddress, toAddress } from '#lib/quiz/address.ts';
 import { isDontKnow } from '#lib/quiz/quiz.ts';
-import { type GivenAnswer, type RoundAnswer, type RoundQuestion, roundDraftName } from '#lib/quiz/round-state.ts';
+import type { GivenAnswer, RoundAnswer, RoundQuestion } from '#lib/quiz/round-state.ts';
 import { AskedQuestion } from './asked-question.tsx';
 import { RoundEnd } from './round-end.tsx';
 import { saveAnswer } from './save-answer.ts';
-import { useRound } from './use-round.ts';
+import { keepRound, useRound } from './use-round.ts';
 
 type Mixed = {
-  readonly round: RoundAddress & { readonly since: number };
+  readonly round: RoundAddress & { readonly id: string };
   /** Shown under the first question of a visit, and under the result. */
   readonly settings: ReactNode;
   /** For a round on one lesson: the lesson after it. */
@@ -32,44 +29,34 @@ type Props = {
   readonly about: string;
 } & (Mixed | { readonly placementEnd: ReactNode });
 
-/** Lets “Quiz” find the round again. The server stores no answer to a drill, so their verdicts are kept here. */
-function saveAddress(round: RoundAddress, drills: readonly RoundAnswer[]): void {
-  // A chapter's quiz, or that of a sitting, keeps its place while the learner takes another.
-  const writer = `${round.kind ?? 'link'}-${round.of?.length === 1 ? round.of[0] : 'mixed'}`;
-  const value = JSON.stringify({ address: toAddress(round), drills });
-  saveDraftRows(roundDraftName, [{ writer, at: nextTime(roundDraftName), value }], true);
-  void outbox.flush();
-}
-
 export function Round(props: Props): ReactNode {
   const { questions } = props;
   const isPlacement = 'placementEnd' in props;
-  const since = isPlacement ? 0 : props.round.since;
+  const id = isPlacement ? 'placement' : props.round.id;
   const isOnly = !isPlacement && !props.round.ask && questions.length === 1;
-  const { answers, given, explained, change } = useRound(questions, props.saved, since);
+  const { answers, given, explained, change } = useRound(questions, props.saved, id);
   const [ticking, setTicking] = useState(!isPlacement && props.round.clock);
   /** Once the reader has done something in this visit, the focus follows what is shown. */
   const touched = useRef(false);
   const place = explained ? questions.findIndex(({ quiz }) => quiz.id === explained.quizId) : answers.length;
   const question = questions[place];
 
-  function check(answer: Omit<GivenAnswer, 'at'>): void {
+  function check(answer: GivenAnswer): void {
     const { quiz, history } = question!;
-    const input = { id: newId(), quizId: quiz.id, given: answer.given, since };
+    const input = { id: newId(), quizId: quiz.id, given: answer.given, round: id };
     // Nothing was taught before the placement test, so “I don’t know” opens no mistake there.
     if (isPlacement && isDontKnow(answer.given)) void save({ kind: 'answer', input });
     else if (!quiz.sum) saveAnswer({ ...input, sureness: answer.sureness }, answer.correct, history?.seed);
     else if (!answer.correct) void save({ kind: 'miss', input: { kind: 'drill', id: quiz.id, seed: quiz.sum.seed } });
-    const taken = { ...answer, at: serverTime() };
-    const drills = [...answers, taken].filter((_, at) => questions[at]?.quiz.sum);
-    if (!isPlacement && !isOnly) saveAddress(props.round, drills);
+    const drills = [...answers, answer].filter((_, at) => questions[at]?.quiz.sum);
+    if (!isPlacement && !isOnly) keepRound(id, toAddress(props.round), drills);
     touched.current = true;
-    change({ since, given: [...given, taken], ...(!isPlacement && { explained: taken }) });
+    change({ id, given: [...given, answer], ...(!isPlacement && { explained: answer }) });
   }
 
   function next(): void {
     touched.current = true;
-    change({ since, given });
+    change({ id, given });
   }
 
   const answered = answers.length / questions.length;
@@ -98,7 +85,6 @@ export function Round(props: Props): ReactNode {
     <RoundEnd
       questions={questions}
       answers={answers}
-      late={given.filter(({ late }) => late).length}
       focus={touched.current}
       round={props.round}
       nextLesson={props.nextLesson}

@@ -1,39 +1,63 @@
 'use client';
-// The answers of a round: those that the server has, those that wait in the outbox, and those given on this page.
+// The answers of a round: those that the server has, those that wait in this browser, and those given on this page.
 import { useRouter } from 'next/navigation';
 import { useEffect, useLayoutEffect, useState } from 'react';
+import { nextTime, rowsNamed, saveDraftRows } from '#lib/browser/drafts/store.ts';
 import { askAgain } from '#lib/browser/me.ts';
 import { onReturn } from '#lib/browser/offline/on-return.ts';
 import { outbox } from '#lib/browser/outbox/outbox.ts';
-import { answersTo, type GivenAnswer, isRight, type RoundAnswer, type RoundQuestion } from '#lib/quiz/round-state.ts';
-import { notStated } from '#lib/quiz/sureness.ts';
+import {
+  answersTo,
+  drillsIn,
+  type GivenAnswer,
+  isRight,
+  type RoundAnswer,
+  type RoundQuestion,
+  roundDraftName,
+} from '#lib/quiz/round-state.ts';
+import { valueIn } from '#lib/sync/draft.ts';
 
-type Visit = { readonly since: number; readonly given: readonly GivenAnswer[]; readonly explained?: GivenAnswer };
+type Visit = { readonly id: string; readonly given: readonly RoundAnswer[]; readonly explained?: GivenAnswer };
 type OpenRound = Visit & { readonly answers: readonly RoundAnswer[]; readonly change: (to: Visit) => void };
 
 /** After “Read that section” and Back, the router shows the page with the saved answers that it had at first. */
 let lastVisit: Visit | undefined;
 
-function waitingAnswers(questions: readonly RoundQuestion[], since: number): readonly GivenAnswer[] {
-  return outbox.waiting().flatMap((one) => {
-    if (one.kind !== 'answer' || one.input.since !== since) return [];
-    const { quizId, given, sureness = notStated } = one.input;
-    const question = questions.find(({ quiz }) => quiz.id === quizId);
-    return question ? { quizId, given, sureness, correct: isRight(question, given), at: one.at ?? 0, late: false } : [];
-  });
+/** Enough for a round on each chapter. */
+const maxKeptRounds = 20;
+
+/** Lets “Quiz” find the round again. The server stores no answer to a drill, so those are kept here. */
+export function keepRound(id: string, address: string, drills: readonly RoundAnswer[]): void {
+  const others = rowsNamed(roundDraftName).filter(({ writer, value }) => value && writer !== id);
+  const dropped = others.slice(maxKeptRounds - 1).map((row) => ({ ...row, value: null }));
+  const value = JSON.stringify({ address, drills });
+  saveDraftRows(roundDraftName, [{ writer: id, at: nextTime(roundDraftName), value }, ...dropped], true);
+  void outbox.flush();
 }
 
-export function useRound(questions: readonly RoundQuestion[], saved: readonly RoundAnswer[], since: number): OpenRound {
+function waitingAnswers(questions: readonly RoundQuestion[], id: string): readonly RoundAnswer[] {
+  const unsent = outbox.waiting().flatMap((one) => {
+    if (one.kind !== 'answer' || one.input.round !== id) return [];
+    const { quizId, given, sureness = null } = one.input;
+    const question = questions.find(({ quiz }) => quiz.id === quizId);
+    return question ? { quizId, sureness, correct: isRight(question, given) } : [];
+  });
+  return [...unsent, ...drillsIn(valueIn(rowsNamed(roundDraftName).find(({ writer }) => writer === id)))];
+}
+
+export function useRound(questions: readonly RoundQuestion[], saved: readonly RoundAnswer[], id: string): OpenRound {
   const router = useRouter();
-  const [visit, setVisit] = useState<Visit>(lastVisit?.since === since ? lastVisit : { since, given: [] });
+  const [visit, setVisit] = useState<Visit>(lastVisit?.id === id ? lastVisit : { id, given: [] });
   // In a layout effect, so that a reload does not flash a question that is answered.
   useLayoutEffect(() => {
-    setVisit((before) => ({ ...before, given: [...before.given, ...waitingAnswers(questions, since)] }));
-  }, [questions, since]);
+    setVisit((before) => ({ ...before, given: [...before.given, ...waitingAnswers(questions, id)] }));
+  }, [questions, id]);
   useEffect(() => {
     lastVisit = visit;
   }, [visit]);
   // Offline, a refresh would replace this page by the browser's error page.
   useEffect(() => onReturn(async () => (await askAgain()) && router.refresh(), { isCostly: true }), [router]);
-  return { ...visit, answers: answersTo(questions, [...saved, ...visit.given]), change: setVisit };
+  // As on the server, a wrong answer goes before a right one from another device.
+  const known = [...visit.given, ...saved].toSorted((one, two) => Number(one.correct) - Number(two.correct));
+  return { ...visit, answers: answersTo(questions, known), change: setVisit };
 }

@@ -24,8 +24,8 @@ export type RoundAddress = {
   readonly clock: boolean;
   /** Asks how sure the learner is of each answer. */
   readonly sure?: true | undefined;
-  /** When the round began. The learner's first answer to each question since then belongs to it. */
-  readonly since?: number | undefined;
+  /** Saved with each answer, so that the round goes on from them. Without one, the server finds or begins a round. */
+  readonly id?: string | undefined;
 };
 
 type FromAddress =
@@ -55,6 +55,11 @@ export function numberIn(text: string | readonly string[] | undefined, from: num
   return number >= from && number <= to ? number : null;
 }
 
+export const roundIdIn = ({ round }: Query): string | undefined => /^[\w-]{1,40}$/.exec(`${round ?? ''}`)?.[0];
+
+/** It only has to differ among one learner's rounds. */
+export const newRoundId = (now: number): string => now.toString(36);
+
 const kindIn = ({ kind }: Query): RoundKind | undefined => roundKinds.find((one) => one === kind);
 
 /** `level` is the depth of a new round that names none. With a seed and no depth, an address means “staff”. */
@@ -76,11 +81,11 @@ export function fromAddress(query: Query, level: Depth = defaultDepth): FromAddr
   const kind = kindIn(query);
   if (query.kind !== undefined && !kind) return bad(`The kind in the link must be one of ${roundKinds.join(', ')}.`);
   const round = { seed: number, count, depth: known, of: lessons, only: questions, kind, clock: clock === 'on' };
-  const since = numberIn(query.since, 1, Number.MAX_SAFE_INTEGER) ?? undefined;
-  return { kind: 'round', round: { ...round, ask: ask ?? undefined, sure: query.sure === 'on' || undefined, since } };
+  const id = roundIdIn(query);
+  return { kind: 'round', round: { ...round, ask: ask ?? undefined, sure: query.sure === 'on' || undefined, id } };
 }
 
-export function toAddress({ seed, count, depth, of, only, ask, kind, clock, sure, since }: RoundAddress): string {
+export function toAddress({ seed, count, depth, of, only, ask, kind, clock, sure, id }: RoundAddress): string {
   return withQuery('/quiz', {
     seed: seed ?? undefined,
     n: count,
@@ -91,7 +96,7 @@ export function toAddress({ seed, count, depth, of, only, ask, kind, clock, sure
     clock: clock ? 'on' : undefined,
     sure: sure && 'on',
     ask: ask?.join('.'),
-    since,
+    round: id,
   });
 }
 
@@ -103,13 +108,13 @@ export const anotherAddress = (round: RoundAddress): string =>
     of: round.only ? null : round.of,
     only: null,
     ask: undefined,
-    since: undefined,
+    id: undefined,
     count: Math.max(round.count, counts[0]),
   });
 
 /** Some questions of this round again. The same seed gives them the same numbers and histories. */
-export const retryAddress = (round: RoundAddress, ask: readonly string[], since?: number): string =>
-  toAddress({ ...round, only: null, ask, since });
+export const retryAddress = (round: RoundAddress, ask: readonly string[], id?: string): string =>
+  toAddress({ ...round, only: null, ask, id });
 
 /** Opens the unfinished round, or a new one. Link to it with a full page load, or the router would keep its round. */
 export const quizAddress = (lesson?: string): string => withQuery('/quiz', { of: lesson });
@@ -119,8 +124,8 @@ export const drillAddress = (id: string, seed?: number): string =>
   withQuery('/quiz', { seed: seed && seed % (maxRoundSeed + 1), n: 1, only: id });
 
 /** A round of one history. Without a seed, the server draws one. */
-export const historyAddress = (id: string, seed?: number, since?: number): string =>
-  withQuery('/quiz/history', { q: id, seed, since });
+export const historyAddress = (id: string, seed?: number, round?: string): string =>
+  withQuery('/quiz/history', { q: id, seed, round });
 
 function namesIn(text: string | readonly string[]): readonly string[] | undefined {
   if (typeof text !== 'string' || !/^[a-z0-9-]+(\.[a-z0-9-]+)*$/.test(text)) return undefined;

@@ -32,7 +32,6 @@ const answer = (correct: boolean, sureness: RoundAnswer['sureness'] = 2): RoundA
   quizId: 'a',
   sureness,
   correct,
-  at: 1,
 });
 
 test.each(['single', 'several', 'order', 'number', 'predict', 'trace', 'drill'] as const)(

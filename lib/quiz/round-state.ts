@@ -22,16 +22,20 @@ export type RoundAnswer = {
   /** Null if it was not asked for, as in a lesson. */
   readonly sureness: Sureness | null;
   readonly correct: boolean;
-  readonly at: number;
+  /** Given after time had run out. Only the page that took the answer knows that. */
+  readonly late?: boolean;
 };
 
-/** An answer that this page has taken. It is `late` if time had run out. */
-export type GivenAnswer = RoundAnswer & Readonly<{ given: QuizResponse; sureness: Sureness; late: boolean }>;
+/** An answer that this page has taken. */
+export type GivenAnswer = RoundAnswer & Readonly<{ given: QuizResponse; sureness: Sureness }>;
 
 type Answers = readonly RoundAnswer[];
 
-/** The drafts of this name hold the addresses of the latest rounds. */
+/** Each of the latest rounds has a draft of this name. It holds its `address`, and the answers to its `drills`. */
 export const roundDraftName = 'quiz-round';
+
+export const drillsIn = (draft: unknown): Answers =>
+  [Object(draft).drills].flat().filter((one) => typeof one?.quizId === 'string' && typeof one.correct === 'boolean');
 
 /** The verdict of the page. The server computes the same one (judge.ts). */
 export function isRight({ quiz, history }: Pick<RoundQuestion, 'quiz' | 'history'>, given: QuizResponse): boolean {

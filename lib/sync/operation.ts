@@ -31,8 +31,7 @@ export type CardOperation = Stamp & { readonly cardId: string; readonly seenVers
 export type WorkInputs = {
   read: { slug: string };
   keep: { id: string; cardId: string };
-  /** `since`: when its round began. A round keeps only the first answer to each question. */
-  answer: { id: string; quizId: string; given: QuizResponse; sureness?: Sureness; since?: number };
+  answer: { id: string; quizId: string; given: QuizResponse; sureness?: Sureness; round?: string };
   prediction: Prediction;
   miss: Miss;
   draft: { name: string; rows: readonly DraftRow[] };

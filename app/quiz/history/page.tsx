@@ -6,7 +6,7 @@ import type { ReactNode } from 'react';
 import { questionById } from '#lib/node/course/quiz/bank.ts';
 import { questionsNamed, questionsOf } from '#lib/node/course/quiz/round.ts';
 import type { Query } from '#lib/query.ts';
-import { historyAddress, numberIn, usualRound } from '#lib/quiz/address.ts';
+import { historyAddress, newRoundId, numberIn, roundIdIn, usualRound } from '#lib/quiz/address.ts';
 import { maxSeed } from '#lib/quiz/history.ts';
 import { BadLinkScreen, RoundScreen } from '../screens.tsx';
 
@@ -29,7 +29,10 @@ export default async function HistoryPage({ searchParams }: Props): Promise<Reac
   if (seed === null || questions.length === 0) {
     return <BadLinkScreen why={`The seed in the link must be a whole number from 0 to ${maxSeed}.`} />;
   }
-  const since = numberIn(query.since, 1, Date.now());
-  if (!since || query.q === undefined || query.seed === undefined) redirect(historyAddress(id, seed, Date.now()));
-  return <RoundScreen key={since} questions={questions} round={{ ...usualRound, depth, kind: 'histories', since }} />;
+  const round = roundIdIn(query);
+  if (!round || query.q === undefined || query.seed === undefined)
+    redirect(historyAddress(id, seed, newRoundId(Date.now())));
+  return (
+    <RoundScreen key={round} questions={questions} round={{ ...usualRound, depth, kind: 'histories', id: round }} />
+  );
 }

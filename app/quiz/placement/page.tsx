@@ -20,7 +20,7 @@ export default async function PlacementPage(): Promise<ReactNode> {
       <noscript>
         <p className="mb-10">The placement test needs JavaScript.</p>
       </noscript>
-      <Placement questions={questions} saved={await savedAnswers(who?.id, questions, 0)} />
+      <Placement questions={questions} saved={await savedAnswers(who?.id, questions)} />
     </article>
   );
 }

@@ -13,14 +13,14 @@ import { showScreen, type Task } from '#components/ui/lesson-screen.ts';
 import { pressOnce } from '#components/ui/press-once.ts';
 import { Actions, MainButton, mainButtonClass } from '#components/ui/screen.tsx';
 import { openPlace } from '#lib/browser/drafts/place.ts';
-import { showProgress, useEvening, usePageStep } from '#lib/browser/evening.ts';
+import { showProgress } from '#lib/browser/evening.ts';
 import { linkedElement, onAnchorChange } from '#lib/browser/linked-element.ts';
 import type { GradeNumber } from '#lib/cards/schedule/schedule.ts';
 import { shareAt } from '#lib/plan/reading-place.ts';
-import { indexOfStep } from '#lib/plan/shown.ts';
 import { intro } from '#lib/plan/types.ts';
 import type { EarlierQuestion } from '#lib/quiz/earlier-question.ts';
 import { isEndUnseen, lessonText, scrollTowardsEnd, useIsEndUnseen } from './unseen-end.ts';
+import { useIsStepDone } from './use-is-step-done.ts';
 
 /** `number` counts the screens of the whole lesson. */
 export type PlannedScreen = { readonly number: number; readonly passage: string };
@@ -51,10 +51,7 @@ export function LessonScreens({ slug, screens: planned, earlier, showWhole }: Pr
   const { number } = screens[at]!;
   const [source, setSource] = useState<Element | null>(null);
   const [open, setTask] = useState<{ readonly now: () => Task | null } | null>(null);
-  const evening = useEvening();
-  const step = usePageStep();
-  // Another device may have finished the lesson.
-  const isDone = evening !== null && step !== null && evening.steps[indexOfStep(evening, step)]?.state === 'done';
+  const isDone = useIsStepDone();
   const task = place === at && !isDone ? open?.now() : null;
 
   function show(to: number): void {

@@ -4,6 +4,7 @@ import { placement } from '#content/path.ts';
 import { partEnd, skimToEnd } from '../../support/lesson-page.ts';
 import { allSent } from '../../support/outbox.ts';
 import { hydrated } from '../../support/scripts.ts';
+import { evening, learnerAt, openEveningSite } from '../../support/site/evening-site.ts';
 import { button } from '../../support/site/evening-steps.ts';
 import { touchAfterPause } from '../../support/site/pause.ts';
 import { test } from '../../support/test.ts';
@@ -110,15 +111,34 @@ test('a reload goes on after answers that still wait, and Back returns to the ex
   await expectPlace(page, 4);
 });
 
-test('a round of drills goes on at another device', async ({ page, browser }) => {
+test('a round of drills goes on after a reload without a network, and at another device', async ({ page, browser }) => {
+  await page.route('/api/**', (route) => (route.request().method() === 'POST' ? route.abort() : route.continue()));
   await page.goto('/quiz?n=5&kind=drills');
-  await pass(page, 1, 2);
+  await pass(page, 1);
+  await page.reload();
+  await expectPlace(page, 2);
+  await page.unrouteAll();
+  await pass(page, 2);
   const other = await otherDevice(page, browser);
   await other.goto('/quiz');
   await pass(other, 3);
   await allSent(other);
   await page.reload();
   await expectPlace(page, 4);
+});
+
+test('a retry asks its questions each time, and leaves the result of its round as it was', async ({ page }) => {
+  await page.goto('/quiz?n=2&kind=drills');
+  await pass(page, 1, 2);
+  const result = page.url();
+  for (const _ of [1, 2]) {
+    await allSent(page);
+    await page.getByRole('link', { name: /^Retry my 2 misses/ }).click();
+    await pass(page, 1, 2);
+    await allSent(page);
+    await page.goto(result);
+  }
+  await expect(page.getByRole('heading', { name: '0 of 2 right' })).toBeVisible();
 });
 
 test('an open placement test catches up with another device', async ({ page, browser }) => {
@@ -148,4 +168,34 @@ test('a lesson that was finished on the phone leads on at the laptop', async ({ 
   await expect(button(laptop, /^Next: Read/)).toBeInViewport();
   await laptop.keyboard.press('Enter');
   await laptop.waitForURL('/lessons/redis');
+});
+
+test('a lesson that was finished on the phone leads on in a tab that stayed open overnight', async ({ browser }) => {
+  test.slow();
+  const site = await openEveningSite('overnight');
+  const [tonight, tomorrow] = [1, 2].map((days) => evening(days, 19, 0, 'UTC')) as [number, number];
+  try {
+    await site.moveTo(tonight);
+    const [laptop, phone] = await Promise.all(
+      [1, 2].map(() => learnerAt(browser, site, tonight, { timezoneId: 'UTC' })),
+    );
+    await laptop.goto('/plan');
+    await press(laptop, /^Plan my evenings/);
+    await press(laptop, /^Start/);
+    await expect(laptop.locator('[data-screen="1"]')).toBeAttached();
+    await phone.context().addCookies(await laptop.context().cookies());
+    await phone.goto('/');
+    await press(phone, /^Continue/);
+    await skimToEnd(phone);
+    await partEnd(phone).getByRole('button').click();
+    await phone.waitForURL((url) => url.href !== laptop.url());
+    await allSent(phone);
+    await site.moveTo(tomorrow);
+    await laptop.clock.setSystemTime(tomorrow);
+    await touchAfterPause(laptop);
+    await press(laptop, /^Back to tonight/);
+    await laptop.waitForURL('/');
+  } finally {
+    await site.close();
+  }
 });

@@ -127,6 +127,7 @@ export function rowSchemas(now: number) {
       given: asJson(z.union([z.number(), z.array(z.int().nonnegative()).max(20)])),
       correct: z.boolean(),
       sureness: orNull(sureness),
+      round: orNull(name),
       at: time,
     } satisfies Columns<'QuizAnswer'>),
     Prediction: z.object({

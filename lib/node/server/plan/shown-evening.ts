@@ -13,6 +13,7 @@ import type { ShownEvening, ShownStep } from '#lib/plan/shown.ts';
 import { cardsIn, closingQuiz, intro, type Step, summary, type Weakness } from '#lib/plan/types.ts';
 import { puzzleListHref } from '#lib/puzzles/listed.ts';
 import { retryAddress, usualRound } from '#lib/quiz/address.ts';
+import { seedOf } from '#lib/quiz/history.ts';
 import { tasksOf } from './task.ts';
 
 const whyAgain: Readonly<Record<Weakness, string>> = {
@@ -56,7 +57,7 @@ function lessonWords({ slug, passages }: Extract<Step, { kind: 'lesson' }>, isDo
 }
 
 /** A step is also done when its cards were missed or its bug was not found, so its title claims no success. */
-function wordsOf({ step, state, cardsLeft, widened }: StepNow): Words {
+function wordsOf({ step, state, cardsLeft, widened }: StepNow, date: string): Words {
   const isDone = state === 'done';
   switch (step.kind) {
     case 'cards': {
@@ -103,7 +104,8 @@ function wordsOf({ step, state, cardsLeft, widened }: StepNow): Words {
         title: `${isDone ? 'Took' : 'Take'} a quiz`,
         name: 'Quiz',
         about: 'On the chapters of this sitting.',
-        href: retryAddress({ ...usualRound, seed: 1 }, step.questions),
+        // With an id of its own, every device opens the same round, and at its end the result.
+        href: retryAddress({ ...usualRound, seed: 1 }, step.questions, `${date}-${seedOf(step.questions.join())}`),
       };
     case 'puzzle': {
       const name = breakPuzzleById(step.puzzle)?.title ?? 'a lock';
@@ -142,7 +144,7 @@ export function shownEvening({ date, steps }: Pick<EveningNow, 'date' | 'steps'>
   const tasks = tasksOf(steps.map(({ step }) => step));
   const shown = steps.map((now, at): ShownStep => {
     const { step, state, done, from, until = null } = now;
-    const words = wordsOf(now);
+    const words = wordsOf(now, date);
     const href = from ? `${words.href}#${from}` : words.href;
     const kind = step.kind === 'puzzle' ? 'level' : step.kind;
     return { task: tasks[at], kind, state, done, minutes: (now.widened ?? step).minutes, until, ...words, href };

@@ -1,14 +1,15 @@
 // @module-tag slow
-// Which round an address goes on with on later days, and which answers belong to it. Runs on a real database.
+// Which round an address goes on with, and which answers belong to it. Runs on a real database.
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { dayAt } from '#lib/day.ts';
 import { questionsNamed } from '#lib/node/course/quiz/round.ts';
 import { transact } from '#lib/node/store/database.ts';
+import { listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
 import { type RoundAddress, toAddress, usualRound } from '#lib/quiz/address.ts';
 import { roundDraftName } from '#lib/quiz/round-state.ts';
-import { dayMs } from '#lib/time.ts';
+import { mergeGuest } from '../account/merge-guest.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
+import { fileOf, importHere } from '../merge/merge.fixture.ts';
 import { storeDrafts } from '../sync/drafts.ts';
 import { findBegun, savedAnswers } from './begun-round.ts';
 import { storeAnswer } from './save-answer.ts';
@@ -19,55 +20,70 @@ beforeAll(async () => {
 });
 afterAll(() => site.close());
 
-const since = Date.UTC(2024, 0, 10, 12);
+const at = Date.UTC(2024, 0, 10, 12);
+const id = 'first';
 const ask = ['redis-quiz-release', 'bathroom-key-quiz-1'];
 const link: RoundAddress = { ...usualRound, seed: 1, of: ['redis'], ask };
 
-const answer = (user: string, quizId: string, option: number, at: number): Promise<unknown> =>
-  storeAnswer(user, { id: randomUUID(), quizId, given: [option], sureness: 0, since }, at);
-
-function keep(user: string, value: unknown): Promise<unknown> {
-  const draft = { name: roundDraftName, writer: 'link-redis', at: since, value: JSON.stringify(value) };
-  return transact(user, (tx) => storeDrafts(tx, [draft]));
+function answer(user: string, quizId: string, isRight: boolean, round?: string): Promise<unknown> {
+  const option = questionsNamed([quizId])[0].quiz.options.findIndex(({ correct }) => correct === isRight);
+  return storeAnswer(user, { id: randomUUID(), quizId, given: [option], sureness: 0, round }, at);
 }
 
-const sinceOf = async (user: string, asked: RoundAddress, daysLater: number): Promise<number | undefined> =>
-  (await findBegun(user, asked, dayAt(since + daysLater * dayMs, 'UTC')))?.since;
-
-test('a round goes on days later, and a link to a finished one starts again on the next day', async () => {
+async function userWith(value: unknown = { address: toAddress({ ...link, id }), drills: [] }): Promise<string> {
   const user = await site.newUser();
-  await keep(user, { address: toAddress({ ...link, since }), drills: [] });
-  await answer(user, ask[0], 0, since + 1);
-  for (const asked of [link, usualRound, { ...usualRound, of: ['redis'] }])
-    expect(await sinceOf(user, asked, 9)).toBe(since);
-  expect(await sinceOf(user, { ...usualRound, of: ['fencing'] }, 0)).toBeUndefined();
-  expect(await sinceOf(await site.newUser(), link, 0)).toBeUndefined();
-  await answer(user, ask[1], 0, since + 2);
-  expect(await sinceOf(user, link, 0)).toBe(since);
-  expect(await sinceOf(user, link, 1)).toBeUndefined();
-  expect(await sinceOf(user, usualRound, 0)).toBeUndefined();
+  await transact(user, (tx) =>
+    storeDrafts(tx, [{ name: roundDraftName, writer: id, at, value: JSON.stringify(value) }]),
+  );
+  return user;
+}
+
+const begunAt = async (user: string, asked: RoundAddress) => (await findBegun(user, asked))?.id;
+const answersOf = (user: string) => savedAnswers(user, questionsNamed(ask), id);
+
+test('Quiz, its chapter’s quiz and its link go on with a round until it is finished', async () => {
+  const user = await userWith();
+  const ways = [link, usualRound, { ...usualRound, of: ['redis'] }];
+  await answer(user, ask[0], true, id);
+  for (const asked of ways) expect(await begunAt(user, asked)).toBe(id);
+  expect(await begunAt(user, { ...usualRound, of: ['fencing'] })).toBeUndefined();
+  await answer(user, ask[1], true, id);
+  for (const asked of ways) expect(await begunAt(user, asked)).toBeUndefined();
 });
 
-test('a round keeps its first answer, also from a browser whose clock is behind', async () => {
-  const user = await site.newUser();
-  for (const option of [0, 1]) await answer(user, ask[0], option, since - 60_000);
-  expect(await savedAnswers(user, questionsNamed(ask), since)).toMatchObject([{ quizId: ask[0], given: [0] }]);
+test('a round has no answer from a lesson, from another round, or from the friend who shared its link', async () => {
+  const user = await userWith();
+  await answer(user, ask[0], true);
+  await answer(user, ask[0], true, 'second');
+  await answer(await userWith(), ask[0], true, id);
+  expect(await answersOf(user)).toEqual([]);
 });
 
-test('a wrong second answer is not taken for the right first one, which would close a mistake', async () => {
-  const user = await site.newUser();
-  const { options } = questionsNamed(ask)[0].quiz;
-  for (const correct of [true, false]) {
-    const option = options.findIndex((one) => one.correct === correct);
-    expect(await answer(user, ask[0], option, since + 1)).toEqual({ kind: 'saved', correct });
+test('a round goes on after a sign-in, and on another site', async () => {
+  const [guest, account, moved] = [await userWith(), await site.newUser(), await site.newUser()];
+  await answer(guest, ask[0], true, id);
+  await importHere(moved, await fileOf(guest));
+  await mergeGuest(guest, account);
+  for (const user of [account, moved]) {
+    expect([await begunAt(user, usualRound), await answersOf(user)]).toMatchObject([id, [{ quizId: ask[0] }]]);
   }
 });
 
-test.each([7, { address: 'https://elsewhere.example', drills: [] }, { address: '/quiz?seed=x', drills: [] }])(
+test.each([
+  [true, true],
+  [true, false],
+  [false, true],
+  [false, false],
+])('of two answers in a round, right: %s and %s, one stays, and it is right only if both are', async (...both) => {
+  const user = await userWith();
+  for (const correct of both) expect(await answer(user, ask[0], correct, id)).toEqual({ kind: 'saved', correct });
+  expect(await listQuizAnswers(user)).toMatchObject([{ correct: both.every(Boolean) }]);
+});
+
+test.each([7, { address: 'https://elsewhere.example', drills: [7] }, { address: '/quiz?seed=x', drills: null }])(
   'the damaged draft %j leads to a new round',
   async (value) => {
-    const user = await site.newUser();
-    await keep(user, value);
-    expect(await sinceOf(user, usualRound, 0)).toBeUndefined();
+    const user = await userWith(value);
+    expect([await begunAt(user, usualRound), await answersOf(user)]).toEqual([undefined, []]);
   },
 );

@@ -4,7 +4,7 @@ import { placement } from '#content/path.ts';
 import type { Day } from '#lib/day.ts';
 import { judgeAnswer } from '#lib/node/course/quiz/bank.ts';
 import { transact } from '#lib/node/store/database.ts';
-import { addQuizAnswer, listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
+import { addQuizAnswer } from '#lib/node/store/quiz-answers.ts';
 import { showsKnowledge } from '#lib/quiz/placement.ts';
 import { isDontKnow } from '#lib/quiz/quiz.ts';
 import { notStated } from '#lib/quiz/sureness.ts';
@@ -32,18 +32,13 @@ export function answerFault(answer: GivenAnswer): Fault | null {
   return typeof judged === 'boolean' ? null : judged;
 }
 
-/** Saves an answer. The client makes the `id`; repeating it changes nothing. Nor does a round's second answer. */
+/** Saves an answer. The client makes the `id`; repeating it changes nothing. */
 export async function storeAnswer(userId: string, input: GivenAnswer, now: number): Promise<AnswerResult> {
-  const { quizId, since } = input;
+  const { quizId, given, sureness = null, round = null } = input;
   const correct = judge(input);
   if (typeof correct !== 'boolean') return correct;
-  // A browser whose clock is behind must not date an answer before its round.
-  const at = Math.max(now, Math.min(since ?? 0, Date.now()));
-  const answer = { quizId, given: input.given, correct, sureness: input.sureness ?? null, at };
-  const stored = await transact(userId, async (tx) => {
-    const isSecond = since !== undefined && (await listQuizAnswers(tx, [quizId])).some((one) => one.at >= since);
-    return isSecond ? correct : addQuizAnswer(tx, input.id, answer);
-  });
+  const answer = { quizId, given, correct, sureness, round, at: now };
+  const stored = await transact(userId, (tx) => addQuizAnswer(tx, input.id, answer));
   return stored === null ? { kind: 'bad-input', message: 'id: already used' } : { kind: 'saved', correct: stored };
 }
 

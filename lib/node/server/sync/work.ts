@@ -36,7 +36,7 @@ const reading = z.strictObject({ slug: name });
 const keeping = z.strictObject({ id, cardId: name });
 const sureness = z.literal([0, 1, 2, 3]);
 const given = z.union([z.number(), z.array(z.int().nonnegative()).max(20)]);
-const answer = z.strictObject({ id, quizId: name, given, sureness: sureness.optional(), since: z.int().optional() });
+const answer = z.strictObject({ id, quizId: name, given, sureness: sureness.optional(), round: name.optional() });
 
 const prediction = z.strictObject({ id, demo: name, question: name, given: name, sureness });
 
