@@ -1,6 +1,6 @@
 // Remembers the results of a costly computation. The key must name everything that the result depends on.
 
-type Memo<T> = (key: string, compute: () => T) => T;
+export type Memo<T> = (key: string, compute: () => T) => T;
 
 /** Forgets the oldest result beyond `maxResults`, and a promise that fails. */
 export function makeMemo<T>(maxResults: number): Memo<T> {

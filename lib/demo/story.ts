@@ -10,6 +10,7 @@ import {
   type Trace,
   USUAL,
 } from '#lib/lock/index.ts';
+import { perObject } from '#lib/memo.ts';
 import type { StoryRun } from '#lib/story/run.ts';
 import { maxLaneClients, type Rush, rushAt } from '#lib/story/rush.ts';
 import { layOut } from '#lib/story/still/layout.ts';
@@ -29,14 +30,8 @@ export type DemoStory = {
   readonly tickets?: Rush['tickets'];
 };
 
-const stories = new WeakMap<Scenario, DemoStory>();
-
 /** Of the run that the demo opens with. */
-export function storyOf(scenario: Scenario): DemoStory {
-  const story = stories.get(scenario) ?? tellFirst(scenario, {});
-  stories.set(scenario, story);
-  return story;
-}
+export const storyOf = perObject((scenario: Scenario): DemoStory => tellFirst(scenario, {}));
 
 /** The same, for a reader who was asked what the store holds at the end. */
 export const storyWithWrites = (scenario: Scenario): DemoStory => tellFirst(scenario, { withWrites: true });

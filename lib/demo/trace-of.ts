@@ -1,4 +1,5 @@
 // The runs of a demo: they follow a script, and may then continue naturally.
+
 import {
   fingerprint,
   natural,
@@ -11,6 +12,7 @@ import {
   type Trace,
   type World,
 } from '#lib/lock/index.ts';
+import { perObject } from '#lib/memo.ts';
 
 /** Ends a program that loops forever. Runs that people look at are much shorter. */
 export const maxSteps = 3000;
@@ -22,14 +24,8 @@ export function worldAt({ trace, cursor }: RunPosition): World {
   return trace.steps[cursor - 1]?.world ?? trace.start;
 }
 
-const firstTraces = new WeakMap<System, Trace>();
-
 /** The run that a demo opens with: its script, if it has one, and then the natural moves. Cached. */
-export function firstTrace(system: System): Trace {
-  const trace = firstTraces.get(system) ?? continueNaturally(system, system.scenario.script ?? []);
-  firstTraces.set(system, trace);
-  return trace;
-}
+export const firstTrace = perObject((system: System): Trace => continueNaturally(system, system.scenario.script ?? []));
 
 export function isFirstRun(system: System, { steps }: Trace): boolean {
   // Without a script, the first run has no faults. Knowing that saves a run for most links of the matrix.
@@ -80,13 +76,7 @@ function hasRunningProgram(world: World): boolean {
   return Object.keys(world.nodes).some((id) => programState(world, id).line !== null);
 }
 
-const fingerprints = new WeakMap<World, string>();
-
-function fingerprintOf(world: World): string {
-  const known = fingerprints.get(world) ?? fingerprint(world);
-  fingerprints.set(world, known);
-  return known;
-}
+const fingerprintOf = perObject<World, string>(fingerprint);
 
 /** Follows the script and stops. Null if one of its moves is not on offer. */
 export function replayScript(system: System, script: readonly string[]): Trace | null {

@@ -1,7 +1,9 @@
 // A prediction that a demo asks for before it shows its run: the question and the right answer, computed from the run.
 // Runs on the server and gives plain data.
+
 import { firstTrace } from '#lib/demo/trace-of.ts';
 import { compile, type Scenario } from '#lib/lock/index.ts';
+import { type Memo, makeMemo, perObject } from '#lib/memo.ts';
 import { factsOf, questions } from './prediction-questions.ts';
 import type { Sureness } from './sureness.ts';
 
@@ -24,15 +26,10 @@ export type Prediction = {
 };
 
 /** A run with 47 clients takes a while to compute, and the questions are few. */
-const cache = new WeakMap<Scenario, Map<string, Posed>>();
+const posedFor = perObject<Scenario, Memo<Posed>>(() => makeMemo(questions.length));
 
-export function pose(scenario: Scenario, questionId: string): Posed {
-  const known = cache.get(scenario) ?? new Map<string, Posed>();
-  cache.set(scenario, known);
-  const one = known.get(questionId) ?? makePosed(scenario, questionId);
-  known.set(questionId, one);
-  return one;
-}
+export const pose = (scenario: Scenario, questionId: string): Posed =>
+  posedFor(scenario)(questionId, () => makePosed(scenario, questionId));
 
 /** Throws if the lesson names an unknown question, or one that does not fit the run. */
 function makePosed(scenario: Scenario, questionId: string): Posed {

@@ -1,5 +1,6 @@
 // Tells what the speaker proposes from what they only describe. People tell the bug before the fix: as a story, a
 // supposition, the naive way, or an option that they turn down.
+import { perObject } from '#lib/memo.ts';
 import { anyOf, find, type Span, sentencesOf, spanOf, textOf } from './clauses.ts';
 import { isCommentedOn, isRemark, speaks } from './remarks.ts';
 import { type Parsed, stanceAt } from './stance.ts';
@@ -116,15 +117,11 @@ function asidesIn(parsed: Parsed, sentences: readonly Span[], at: number): Span[
 }
 
 type Outline = { readonly sentences: readonly Span[]; readonly asides: readonly Span[] };
-const outlines = new WeakMap<Parsed, Outline>();
 
-function outlineOf(parsed: Parsed): Outline {
-  if (!outlines.has(parsed)) {
-    const sentences = sentencesOf(parsed.clauses).map(spanOf);
-    outlines.set(parsed, { sentences, asides: sentences.flatMap((_, at) => asidesIn(parsed, sentences, at)) });
-  }
-  return outlines.get(parsed)!;
-}
+const outlineOf = perObject((parsed: Parsed): Outline => {
+  const sentences = sentencesOf(parsed.clauses).map(spanOf);
+  return { sentences, asides: sentences.flatMap((_, at) => asidesIn(parsed, sentences, at)) };
+});
 
 /** The word is in a story, a supposition, a description of the bug, or an option that is turned down. */
 export function isDescribed(parsed: Parsed, at: number): boolean {

@@ -1,16 +1,12 @@
 // Finds where a text names an idea by one of its terms, or shows it as code.
+import { perObject } from '#lib/memo.ts';
 import type { Idea, Stance } from '../claim.ts';
 import { anyOf, find, type Span, sentencesOf, spanOf, textOf } from '../language/clauses.ts';
 import { type Parsed, stanceAt } from '../language/stance.ts';
 
 export type Name = Span & { readonly idea: string; readonly stance: Stance };
 
-const patterns = new WeakMap<readonly string[], RegExp>();
-
-function patternOf(terms: readonly string[]): RegExp {
-  if (!patterns.has(terms)) patterns.set(terms, anyOf(...terms));
-  return patterns.get(terms)!;
-}
+const patternOf = perObject((terms: readonly string[]): RegExp => anyOf(...terms));
 
 /** A term that starts with “no” is used by saying so; in “I skip the lock”, the denied end of a term decides. */
 function stanceOf(parsed: Parsed, { from, to }: Span): Stance {
