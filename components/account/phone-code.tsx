@@ -6,12 +6,12 @@ import { renderSVG } from 'uqr';
 import { Button } from '#components/ui/button.tsx';
 import { fetchOffer } from '#lib/browser/account/phone.ts';
 import { copyTextOf } from '#lib/browser/copy.ts';
+import { noAnswer } from '#lib/browser/outbox/watch-posts.ts';
 import { type PhoneOffer, phoneCodeMinutes, reachAdvice } from '#lib/sync/phone.ts';
 
 const messages = {
   ...reachAdvice,
   loading: 'Making your code…',
-  failed: 'The server did not answer. Check your connection.',
   expired: 'The code has expired.',
   code: `Scan this with your phone’s camera. It opens your progress once, within ${phoneCodeMinutes} minutes.`,
   unasked: 'A code lets this device and your phone share their progress.',
@@ -21,7 +21,7 @@ const messages = {
 type State = PhoneOffer | 'loading' | 'failed' | 'limited' | 'expired';
 
 function messageOf(state: State): string {
-  if (typeof state === 'string') return messages[state];
+  if (typeof state === 'string') return state === 'failed' ? noAnswer() : messages[state];
   if (state.reach.kind !== 'reachable') return messages[state.reach.kind];
   return state.code ? messages.code : messages.unasked;
 }

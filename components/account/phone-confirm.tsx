@@ -4,6 +4,7 @@ import { type FormEvent, type ReactNode, useCallback, useEffect, useState } from
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
 import { Actions, Heading, MainButton, MainLink } from '#components/ui/screen.tsx';
 import { previewCode, redeemCode } from '#lib/browser/account/phone.ts';
+import { noAnswer } from '#lib/browser/outbox/watch-posts.ts';
 import { leaveFor } from '#lib/browser/storage/tab-reset.ts';
 import type { PhonePreview, PhoneRefusal } from '#lib/sync/phone.ts';
 import { RadioRow } from './radio-row.tsx';
@@ -82,7 +83,7 @@ function Confirm({ code, account, phone, plans }: PhonePreview & { code: string 
         </MainButton>
       </Actions>
       <p role="alert" className="font-[560]">
-        {state === 'failed' && 'The server did not answer. Check your connection and try again.'}
+        {state === 'failed' && noAnswer()}
       </p>
     </form>
   );
@@ -100,7 +101,8 @@ function Scanned({ code }: { code: string | null }): ReactNode {
   if (state !== 'failed') return state.kind === 'ready' ? <Confirm code={code} {...state} /> : <Refused {...state} />;
   return (
     <>
-      <Heading>The server did not answer</Heading>
+      <Heading>Your code could not be checked</Heading>
+      <p>{noAnswer()}</p>
       <Actions>
         <MainButton onClick={load}>Try again</MainButton>
       </Actions>

@@ -4,7 +4,7 @@ import { type FormEvent, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { Button } from '#components/ui/button.tsx';
 import { type SignInWay, signIn } from '#lib/browser/account/sign-in.ts';
-import { unlessRefused } from '#lib/browser/outbox/watch-posts.ts';
+import { noAnswer } from '#lib/browser/outbox/watch-posts.ts';
 import { leaveFor } from '#lib/browser/storage/tab-reset.ts';
 import { Field } from './field.tsx';
 import { choiceIn, GuestQuestion, unanswered, useAsksAboutGuest } from './guest-question.tsx';
@@ -50,7 +50,7 @@ export function SignInForm({
   async function press(way: SignInWay): Promise<boolean> {
     setError(null);
     const result = await signIn(way, choiceIn(new FormData(form.current!))).catch(() => null);
-    if (!result) setError(unlessRefused('The server did not answer. Check your connection and try again.'));
+    if (!result) setError(noAnswer());
     else if (result.kind === 'needs-choice') askForChoice();
     else if (result.kind === 'refused') setError(messageFor(result.error));
     // Back from a provider's page leads to this form.
@@ -67,7 +67,7 @@ export function SignInForm({
 
   return (
     <>
-      <form ref={form} onSubmit={submit} className="space-y-4" method="post" data-early-press="">
+      <form ref={form} onSubmit={submit} className="space-y-4" method="post">
         <Field label="E-mail" name="email" type="email" autoComplete="username" required />
         <Field label="Password" name="password" type="password" autoComplete="current-password" required />
         {asks && <GuestQuestion />}

@@ -5,6 +5,7 @@ import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
 import { type SignOutScope, type SignOutWarning, signOut } from '#lib/browser/account/sign-out.ts';
+import { noAnswer } from '#lib/browser/outbox/watch-posts.ts';
 import { leaveFor } from '#lib/browser/storage/tab-reset.ts';
 
 const labels: Readonly<Record<SignOutScope, string>> = { here: 'Sign out', everywhere: 'Sign out everywhere' };
@@ -75,7 +76,7 @@ export function SignOutButton({ isGuest = false }: { isGuest?: boolean }): React
       )}
       {status === 'failed' && (
         <p role="alert" className="font-[560]">
-          You may still be signed in: the server did not answer. Try again.
+          You may still be signed in. {noAnswer()}
         </p>
       )}
       <p className="flex flex-wrap gap-3" {...pressOnce}>

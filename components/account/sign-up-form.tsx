@@ -22,15 +22,12 @@ export function SignUpForm({ create, hasGuest }: Props): ReactNode {
     return { email: String(form.get('email')), errors: { guest: unanswered } };
   };
   return (
-    // Only a script can see a visitor's drafts, so a press waits for it.
-    <div data-early-press="">
-      <AccountForm
-        // Only the server action itself makes a form that works without script.
-        action={useHydrated() ? submit : create}
-        fields={[emailField, { ...newPasswordField, label: 'Password' }]}
-        button="Create the account"
-        question={asks && <GuestQuestion chosen={chosen} />}
-      />
-    </div>
+    <AccountForm
+      // Only the server action itself makes a form that works without script.
+      action={useHydrated() ? submit : create}
+      fields={[emailField, { ...newPasswordField, label: 'Password' }]}
+      button="Create the account"
+      question={asks && <GuestQuestion chosen={chosen} />}
+    />
   );
 }

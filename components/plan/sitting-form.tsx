@@ -47,7 +47,7 @@ export function SittingForm({ sittings, level: planned, start }: Props): ReactNo
   }
 
   return (
-    <form action={post} onSubmit={submit} data-early-press="" className="max-w-none!">
+    <form action={post} onSubmit={submit} className="max-w-none!">
       <input type="hidden" name="level" value={level} />
       <Choice
         legend="How much time do you have?"

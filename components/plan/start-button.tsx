@@ -47,7 +47,7 @@ export function StartButton({
     enterEvening(evening);
   }
   return (
-    <form action={start} onSubmit={enter} data-early-press="" className={look === 'primary' ? 'contents' : 'mt-6'}>
+    <form action={start} onSubmit={enter} className={look === 'primary' ? 'contents' : 'mt-6'}>
       <input type="hidden" name="round" value={round} />
       <SubmitButton words={words} look={look} />
       {look === 'primary' && <EnterClicksMainButton />}

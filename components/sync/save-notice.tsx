@@ -110,11 +110,11 @@ export function SaveNotice(): ReactNode {
       </Notice>
     );
   }
-  if (failure === 'not-set-up') return <Notice text={notThisSite} />;
-  if (failure)
+  if (failure === 'limited')
     return (
       <Notice text="Not saved yet: too many new visitors from your network. Wait an hour, or sign in.">{signIn}</Notice>
     );
+  if (failure) return <Notice text={notThisSite(failure.site)} />;
   if (lostGuest) {
     const close = (): void => {
       writeLocal(lostGuestKey, null);

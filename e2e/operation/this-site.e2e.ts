@@ -7,20 +7,19 @@ import { gradeCard } from '../support/answers/card.ts';
 import { freePort } from '../support/free-port.ts';
 import { allSent } from '../support/outbox.ts';
 import { lacks } from '../support/programs.ts';
-import { collectErrors, hydrated } from '../support/scripts.ts';
+import { collectErrors, holdScripts, hydrated } from '../support/scripts.ts';
 import { insecureHost as host } from '../support/settings.ts';
 import { type OwnSite, type Running, startSite } from '../support/site/own-site.ts';
 import { makeCertificate, plainNginx, proxyExample, startNginx } from '../support/site/proxies.ts';
 import { callAction, serverActions } from '../support/site/server-actions.ts';
 import { grade, newFolder, rowsIn } from './client.ts';
 
-const keepsHost = 'proxy_set_header Host $http_host;';
 const setUps = [
-  { name: 'the manual’s nginx, which hides the host', host, more: '', needsScripts: true },
+  { name: 'an nginx that hides the host', host, more: '', needsScripts: true },
   { name: 'a proxy that drops the port', host, more: 'proxy_set_header Host $host;', needsScripts: true },
-  { name: 'a proxy that keeps the host', host, more: keepsHost },
+  { name: 'the manual’s nginx', host },
   { name: 'a proxy that sends X-Forwarded-Host', host, more: 'proxy_set_header X-Forwarded-Host $http_host;' },
-  { name: 'a tunnel to another port of localhost', host: 'localhost', more: keepsHost },
+  { name: 'a tunnel to another port of localhost', host: 'localhost' },
   { name: 'a proxy on localhost that hides the host', host: 'localhost', more: '' },
 ].map((setUp) => ({ ...setUp, port: 0 }));
 
@@ -74,9 +73,14 @@ async function sendSignUpForm(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Create the account' }).click();
 }
 
+async function restart(NEXTAUTH_URL?: string): Promise<void> {
+  await site.stop();
+  site = await startSite(site.file, { port: site.port, env: { NEXTAUTH_URL } });
+}
+
 const adviceOn = (page: Page): Locator => page.getByText(/set NEXTAUTH_URL/);
 
-test('behind the manual’s nginx over plain HTTP, a learner does everything and stays at that address', async ({
+test('behind a plain HTTP proxy that hides the host, a learner does everything and stays at that address', async ({
   browser,
 }) => {
   const baseURL = `http://${host}:${setUps[0].port}`;
@@ -107,6 +111,25 @@ test('behind the manual’s nginx over plain HTTP, a learner does everything and
   await press(page, /^Sign out everywhere/);
   await expect(page).toHaveURL(`${baseURL}/`);
   expect(errors).toEqual([]);
+  await page.close();
+});
+
+test('behind a proxy that hides the host, a form that is sent before its scripts arrive saves', async ({ browser }) => {
+  const baseURL = `http://${host}:${setUps[0].port}`;
+  const page = await browser.newPage({ baseURL });
+  const early = 'I put a unique constraint on the seat, and insert the booking.';
+  let release = await holdScripts(page);
+  await page.goto('/plan', { waitUntil: 'commit' });
+  await page.getByRole('button', { name: /^Plan my evenings/ }).click({ noWaitAfter: true });
+  release();
+  await expect(page).toHaveURL(`${baseURL}/`);
+  release = await holdScripts(page);
+  await page.goto('/practice/booking', { waitUntil: 'commit' });
+  await page.getByLabel('Your answer').fill(early);
+  await page.getByRole('button', { name: /^Done/ }).click({ noWaitAfter: true });
+  release();
+  await page.waitForURL(`${baseURL}/practice/booking/*`);
+  expect(JSON.stringify(rowsIn(site.file))).toContain(early);
   await page.close();
 });
 
@@ -172,11 +195,7 @@ test('over HTTPS nothing is saved, the page and the log name the setting, and th
   browser,
 }) => {
   const baseURL = `https://${host}:${tlsPort}`;
-  const { file, port } = site;
-  async function restart(NEXTAUTH_URL?: string): Promise<void> {
-    await site.stop();
-    site = await startSite(file, { port, env: { NEXTAUTH_URL } });
-  }
+  const { file } = site;
   await restart();
   const before = rowsIn(file);
   const plain = await browser.newPage({ baseURL, ignoreHTTPSErrors: true, javaScriptEnabled: false });
@@ -191,8 +210,17 @@ test('over HTTPS nothing is saved, the page and the log name the setting, and th
     await page.getByLabel('Password').fill(password);
     await press(page, /^Sign in$/);
   };
+  const addCard = async (): Promise<void> => {
+    await page.goto('/review/cards/new');
+    await hydrated(page.getByRole('button', { name: /^Add card/ }));
+    for (const at of [0, 1]) await page.locator('main textarea').nth(at).fill('Why?');
+    await press(page, /^Add card/);
+    await expect(page.getByText('The note at the top says why.')).toBeVisible();
+  };
   const saves = [
     signInAnyone,
+    addCard,
+    () => page.goto('/phone').then(() => page.getByRole('button', { name: 'Try again' }).waitFor()),
     () => chooseFile(page),
     () => page.goto('/plan/tomorrow').then(() => press(page, /^Start/)),
     () => sendAnswer(page),
@@ -211,4 +239,30 @@ test('over HTTPS nothing is saved, the page and the log name the setting, and th
   await expect(adviceOn(page)).toBeHidden();
   expect(rowsIn(file).ReviewLog).toHaveLength(before.ReviewLog.length + 1);
   await page.close();
+});
+
+test('with an https setting, a page on plain HTTP keeps its work and names that address, and localhost saves', async ({
+  browser,
+}) => {
+  const secure = `https://${host}:${tlsPort}`;
+  const baseURL = `http://${host}:${setUps[2].port}`;
+  await restart(secure);
+  const before = rowsIn(site.file);
+  const plain = await browser.newPage({ baseURL, javaScriptEnabled: false });
+  await sendSignUpForm(plain);
+  await expect(adviceOn(plain)).toContainText(`Open ${secure}`);
+  const page = await browser.newPage({ baseURL });
+  await page.goto('/review');
+  await gradeCard(page, 'knew');
+  await expect(adviceOn(page)).toContainText(`Open ${secure}`);
+  expect(rowsIn(site.file).User).toEqual(before.User);
+  expect(site.log().match(/.*Refused.*/g)).toEqual([expect.stringMatching(`${baseURL}.*${secure}.*NEXTAUTH_URL`)]);
+  const local = await browser.newPage({ baseURL: `http://localhost:${site.port}` });
+  await signUp(local, freshEmail());
+  expect(await local.evaluate(async () => (await (await fetch('/api/me')).json()).who)).not.toBeNull();
+  await restart();
+  await page.reload();
+  await allSent(page);
+  expect(rowsIn(site.file).ReviewLog).toHaveLength(before.ReviewLog.length + 1);
+  await Promise.all([plain.close(), page.close(), local.close()]);
 });

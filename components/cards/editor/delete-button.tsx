@@ -2,6 +2,7 @@
 // Deletes own cards after asking once. The first button stays in place, so a double click cannot confirm.
 import { type ReactNode, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
+import { noAnswer } from '#lib/browser/outbox/watch-posts.ts';
 import { cardsOf } from '#lib/cards/card.ts';
 
 type Props = {
@@ -22,9 +23,7 @@ export function DeleteButton({ count, remove, children }: Props): ReactNode {
     // A full load, so that the router forgets the pages that showed these cards.
     if (result?.kind === 'saved') return window.location.replace(`/review/deck?deleted=${count}`);
     setBusy(false);
-    setTrouble(
-      result ? 'Not deleted: your deck has changed. Reload the page.' : 'The server did not answer. Try again.',
-    );
+    setTrouble(result ? 'Not deleted: your deck has changed. Reload the page.' : noAnswer());
   }
 
   return (

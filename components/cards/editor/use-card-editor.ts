@@ -3,6 +3,7 @@ import { useRouter } from 'next/navigation';
 import { useRef, useState, useTransition } from 'react';
 import { useRetry } from '#components/ui/use-retry.ts';
 import { refreshMe } from '#lib/browser/me.ts';
+import { unlessRefused } from '#lib/browser/outbox/watch-posts.ts';
 import { newId } from '#lib/browser/storage/id.ts';
 import { cardAddress } from '#lib/cards/card-address.ts';
 import { deckIsFull, type EditedText, problemWith, type TextResult, tagsIn } from '#lib/cards/own-card.ts';
@@ -89,7 +90,7 @@ export function useCardEditor({ viewerId, cardId, draftName, text, save }: Edito
     others: isBusy ? [] : draft.others,
     change,
     isSaving,
-    trouble,
+    trouble: trouble === troubles.unanswered ? unlessRefused(trouble) : trouble,
     made: justMade,
     submit,
   };

@@ -1,6 +1,7 @@
 // Sends pictures that are pasted, dropped or chosen, and writes their Markdown at the caret.
 import { type DOMAttributes, type RefObject, useState } from 'react';
 import { flushSync } from 'react-dom';
+import { unlessRefused } from '#lib/browser/outbox/watch-posts.ts';
 import { maxPictureBytes, type PictureResult, pictureRefusals } from '#lib/cards/picture.ts';
 import type { CardFields } from './use-card-draft.ts';
 
@@ -54,7 +55,7 @@ export function usePictures(
     for (const file of files) {
       const result = await send(viewerId, file);
       if (result?.kind === 'saved') insert(name, result.address);
-      else setTrouble(result ? pictureRefusals[result.kind] : unanswered);
+      else setTrouble(unlessRefused(result ? pictureRefusals[result.kind] : unanswered));
     }
     setSending((count) => count - 1);
   }

@@ -7,7 +7,7 @@ import {
   refused,
   sizeLimitOf,
 } from '#lib/cards/import.ts';
-import { notThisSite, pageOriginHeader, refusalHeader } from '#lib/sync/this-site.ts';
+import { pageOriginHeader, refusalHeader } from '#lib/sync/this-site.ts';
 
 export type Sending = { readonly file: File; readonly chosen: ImportChoices; readonly write: boolean };
 
@@ -43,6 +43,6 @@ export async function sendFile(
   request.send(file);
   await new Promise((resolve) => request.addEventListener('loadend', resolve));
   if (signal.aborted) return refused(write ? 'Stopped. Import again to add the rest.' : 'Stopped.');
-  if (request.getResponseHeader(refusalHeader)) return refused(notThisSite);
+  if (request.getResponseHeader(refusalHeader)) return refused(request.response.message);
   return request.response?.kind ? request.response : refused(failureOf(request.status));
 }

@@ -4,6 +4,7 @@ import { useRouter } from 'next/navigation';
 import { type ReactNode, useRef, useState, useTransition } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { refreshMe } from '#lib/browser/me.ts';
+import { noAnswer } from '#lib/browser/outbox/watch-posts.ts';
 import type { FitResult } from '#lib/cards/stats/fit.ts';
 
 type Wanted = 'personal' | 'standard';
@@ -31,7 +32,7 @@ export function FitButtons({ isPersonal, change }: { isPersonal: boolean; change
 
   async function send(to: Wanted): Promise<void> {
     const result = await change({ to }).catch(() => null);
-    setStatus(result ? messages[result.kind] : 'The server did not answer. Try again.');
+    setStatus(result ? messages[result.kind] : noAnswer());
     if (result?.kind !== 'applied' && result?.kind !== 'standard') return;
     // The other button is about to disappear.
     if (to === 'standard') fitButton.current?.focus({ preventScroll: true });

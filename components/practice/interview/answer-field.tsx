@@ -232,6 +232,8 @@ export function AnswerField(props: Props) {
           type="submit"
           variant="primary"
           aria-disabled={isSending}
+          // A replayed press meant “Done”, and must not start the microphone or the clock.
+          onClick={(event) => isEmpty && !event.isTrusted && event.preventDefault()}
           ref={mainButton}
           className={mainButtonClass}
           {...pressOnce}

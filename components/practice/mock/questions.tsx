@@ -1,6 +1,7 @@
 // The learner's questions with the interviewer's replies, and the field for the next question.
 import { useEffect, useRef, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
+import { noAnswer } from '#lib/browser/outbox/watch-posts.ts';
 import { type MockTopic, topics } from '#lib/practice/interview/mock.ts';
 import {
   type Exchange,
@@ -13,8 +14,6 @@ import {
 import { topicWords } from '#lib/practice/mock/wording.ts';
 import { AnswerField } from '../interview/answer-field.tsx';
 import { QuestionLog } from './question-log.tsx';
-
-const noReply = 'The server did not answer. Check your connection and ask again.';
 
 function refusalOfQuestion(text: string): string | null {
   if (text.trim() === '') return 'Ask a question, or give your design.';
@@ -32,7 +31,7 @@ type Props = {
 export function Questions({ draftName, exchanges, onAsk, onDesign }: Props) {
   const log = useRef<HTMLOListElement>(null);
   const count = exchanges.length;
-  const ask = (inquiry: Inquiry) => onAsk(inquiry).catch(() => noReply);
+  const ask = (inquiry: Inquiry) => onAsk(inquiry).catch(noAnswer);
 
   // Each question gets a new field. A phone's keyboard stays closed, so that the reply can be read.
   useEffect(() => {

@@ -117,6 +117,15 @@ test.describe('the practice page', () => {
     await expect(field(page)).toHaveValue('hello world');
   });
 
+  test('starts neither clock nor microphone for an early “Done” on an empty field', async ({ page }) => {
+    const wake = await holdScripts(page);
+    await asleep(page, '/practice/booking');
+    await page.getByRole('button', { name: /^Done/ }).click();
+    wake();
+    await hydrated(field(page));
+    await expect(page.locator('main button[type=submit]')).toHaveText(/^(Speak|Start the clock)/);
+  });
+
   test('offers an earlier draft, and does not overwrite newer text with it', async ({ page }) => {
     await page.goto('/practice/booking');
     await hydrated(field(page));

@@ -12,12 +12,12 @@ export function proxyExample(language: string, host: string, sitePort: number): 
   return text.replaceAll('study.example.org', host).replace(':3000', `:${sitePort}`);
 }
 
-/** The manual's nginx without TLS. `more` goes into its `location`. */
-export const plainNginx = (port: number, sitePort: number, more = ''): string =>
+/** The manual's nginx without TLS. `aboutHost` replaces its line that passes the host. */
+export const plainNginx = (port: number, sitePort: number, aboutHost?: string): string =>
   proxyExample('nginx', '_', sitePort)
     .replace('443 ssl', `127.0.0.1:${port}`)
     .replace(/^ *ssl_.*/gm, '')
-    .replace('proxy_pass', () => `${more} proxy_pass`);
+    .replace(/proxy_set_header Host .*/, (line) => aboutHost ?? line);
 
 /** Writes `host.key` and `host.crt`. */
 export function makeCertificate(folder: string, host: string): void {

@@ -67,9 +67,9 @@ function showInstead(page: string, status: number, request: IncomingMessage, res
   beforeHead(response, () => Object.assign(response, { statusCode: status }));
 }
 
-function sendRefusal(response: ServerResponse): void {
-  response.writeHead(403, { 'Content-Type': 'application/json', [refusalHeader]: 'origin' });
-  response.end(JSON.stringify({ kind: 'bad-input', message: notThisSite }));
+function sendRefusal(response: ServerResponse, site: URL): void {
+  response.writeHead(403, { 'Content-Type': 'application/json', [refusalHeader]: site.origin });
+  response.end(JSON.stringify({ kind: 'bad-input', message: notThisSite(site.origin) }));
 }
 
 export function front(next: RequestListener, dev: boolean): RequestListener {
@@ -114,8 +114,8 @@ export function front(next: RequestListener, dev: boolean): RequestListener {
     closeIfUnread(request, response);
     if (pathOf(request) === null) showInstead('/bad-address', 400, request, response);
     if (!isRead(request) && !isFromThisSite(request.headers, site)) {
-      logRefusal(request.headers);
-      if (!request.headers.accept?.includes('text/html')) return sendRefusal(response);
+      logRefusal(request.headers, site);
+      if (!request.headers.accept?.includes('text/html')) return sendRefusal(response, site);
       showInstead('/not-saved', 403, request, response);
     }
     const { headers, socket, url = '' } = request;

@@ -1,10 +1,13 @@
 // e2e/operation/this-site.e2e.ts tries the usual proxies with a browser. These are the rarer headers.
-import { expect, test } from 'vitest';
-import { isFromThisSite, originForLinks } from './origin.ts';
+import { expect, test, vi } from 'vitest';
+import { isFromThisSite, logRefusal, originForLinks } from './origin.ts';
 
 const unset = 'http://localhost:3000';
 const own = { origin: 'http://study.test', host: '127.0.0.1:3000' };
 const secure = { origin: 'https://study.test', host: 'study.test', 'sec-fetch-site': 'same-origin' };
+const port80 = { origin: 'http://study.test', host: 'study.test' };
+const local = { origin: 'http://127.0.0.1:3000', host: '127.0.0.1:3000' };
+const proxied = { 'x-forwarded-for': '192.0.2.7' };
 
 test.each([
   [unset, { host: 'study.test' }],
@@ -14,6 +17,13 @@ test.each([
   ['http://study.test', own],
   ['https://locks.example', secure],
   ['https://locks.example', { origin: unset, host: 'localhost:3000' }],
+  ['https://locks.example', { ...local, ...proxied, 'sec-fetch-site': 'same-origin' }],
+  [unset, { ...port80, ...proxied }],
+  [unset, { origin: 'http://192.168.1.5:3000', host: '192.168.1.5:3000' }],
+  [unset, { ...local, ...proxied, 'x-forwarded-host': local.host }],
+  ['http://first-name.test:4424', port80],
+  ['http://study.test:4424', { origin: 'http://study.test:3000', host: 'study.test:3000' }],
+  ['http://study.test:4424', { ...port80, 'fencepost-origin': port80.origin }],
 ])('the site %s takes a post with %o', (site, headers) => {
   expect(isFromThisSite(headers, new URL(site))).toBe(true);
 });
@@ -29,6 +39,13 @@ test.each([
   [unset, secure],
   ['http://study.test', secure],
   ['https://study.test', { ...secure, origin: 'http://study.test', 'sec-fetch-site': 'cross-site' }],
+  ['https://study.test', port80],
+  ['https://locks.example', { ...own, 'fencepost-origin': own.origin }],
+  ['https://locks.example', { origin: 'http://0.0.0.0', 'fencepost-origin': 'http://0.0.0.0' }],
+  ['http://study.test:4424', port80],
+  [unset, { ...own, origin: unset }],
+  [unset, { origin: unset, host: 'study.test' }],
+  [unset, { ...local, ...proxied }],
 ])('the site %s refuses a post with %o', (site, headers) => {
   expect(isFromThisSite(headers, new URL(site))).toBe(false);
 });
@@ -43,4 +60,19 @@ test.each([
   [unset, {}, unset],
 ])('the site %s, asked with %o, links to %s', (site, headers, origin) => {
   expect(originForLinks(headers, new URL(site))).toBe(origin);
+});
+
+test('the log names each refused origin once in ten minutes, and at most 20 of them', () => {
+  const warn = vi.mocked(console.error);
+  const now = vi.spyOn(performance, 'now').mockReturnValue(0);
+  const refuse = (name: string): void => logRefusal({ origin: `https://${name}.test` }, new URL(unset));
+  for (const name of ['other', 'study', 'other', 'study']) refuse(name);
+  expect(warn.mock.calls.flat()).toEqual(['other', 'study'].map((name) => expect.stringContaining(name)));
+  for (let at = 0; at < 100; at++) refuse(`site-${at}`);
+  expect(warn).toHaveBeenCalledTimes(20);
+  now.mockReturnValue(600_001);
+  refuse('study');
+  expect(warn).toHaveBeenCalledTimes(21);
+  warn.mockClear();
+  now.mockRestore();
 });

@@ -18,10 +18,17 @@ export function isFromThisSite(headers: IncomingHttpHeaders, site: URL): boolean
   if (origin === undefined) return true;
   // A page on HTTPS needs secure cookies, and only the setting turns them on.
   if (!isOrigin(origin) || (origin.startsWith('https:') && site.protocol !== 'https:')) return false;
+  // Browsers send Sec-Fetch-Site only over HTTPS and to localhost. Anywhere else they drop a secure cookie.
+  if (relation) return true;
   const { protocol } = new URL(origin);
-  const proofs = [site.origin, URL.parse(`${protocol}//${hostOf(headers)}`)?.origin, headers[pageOriginHeader]];
-  // Browsers send Sec-Fetch-Site only over HTTPS and to localhost.
-  return relation === 'same-origin' || proofs.includes(origin);
+  if (headers[pageOriginHeader] === origin) return protocol === site.protocol;
+  const opened = URL.parse(`${protocol}//${hostOf(headers)}`);
+  // A visitor has a localhost too, so the default setting proves nothing. Nor does a host that a proxy has put there.
+  const isHostKept = 'x-forwarded-host' in headers || !('x-forwarded-for' in headers);
+  if (protocol === 'http:' && !sharedUrlOf(origin)) return opened?.origin === origin && isHostKept;
+  if (protocol !== site.protocol) return false;
+  // A proxy may drop the port. The setting says which port of its name is this site.
+  return origin === site.origin || (opened?.origin === origin && opened.host !== site.hostname);
 }
 
 /** The site's public address if it has one, and otherwise the one that the request came by. */
@@ -30,12 +37,15 @@ export function originForLinks(headers: IncomingHttpHeaders, site: URL): string 
   return !sharedUrlOf(site.href) && isOrigin(origin) ? origin : site.origin;
 }
 
-/** A browser repeats a refused save every few seconds. */
+/** A browser repeats a refused save every few seconds, and a program can make up any number of origins. */
 const logEveryMs = 600_000;
-let loggedAt = -logEveryMs;
+const maxLogged = 20;
+const loggedAt = new Map<string, number>();
 
-export function logRefusal({ origin = '' }: IncomingHttpHeaders): void {
-  if (!isOrigin(origin) || performance.now() - loggedAt < logEveryMs) return;
-  loggedAt = performance.now();
-  warn(`Refused a save from ${origin.slice(0, 100)}. If that is this site, set NEXTAUTH_URL to it and start again.`);
+export function logRefusal({ origin = '' }: IncomingHttpHeaders, site: URL): void {
+  for (const [one, at] of loggedAt) if (performance.now() - at > logEveryMs) loggedAt.delete(one);
+  if (!isOrigin(origin) || loggedAt.has(origin) || loggedAt.size >= maxLogged) return;
+  loggedAt.set(origin, performance.now());
+  const advice = `${site.protocol === 'https:' ? `open ${site.origin} instead, or ` : ''}set NEXTAUTH_URL to it`;
+  warn(`Refused a save from ${origin.slice(0, 100)}. If that is this site, ${advice} and start again.`);
 }
