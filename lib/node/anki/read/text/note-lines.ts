@@ -30,6 +30,7 @@ const label = new RegExp(
   String.raw`^(\*\*|__|[*_])?(?:\d+[.)] )?(?:(${questionWords})|${answerWords}) ?#?\d{0,5}(?:(\1)?(?: ?[:：]|[.)](?=[\s*_]|$))(\1)?|(?<=[*_].+)(\1)(?<=[*_])|$)`,
   'i',
 );
+const answerInLine = new RegExp(String.raw` \**(${answerWords})\**[:：]\**`, 'gi');
 /** Quotes, list markers and the marks of a heading. */
 const lead = /^[\s>]*(?:[-*+•]\s+|(\d{1,5}[.)])\s+)?(?:(#{1,6})\s+)?/;
 const summary = /^(?:<details[^<>]*>\s*)?<summary[^<>]*>(.*?)(?:<\/summary>(.*))?$/is;
@@ -48,6 +49,16 @@ export function labelled(text: string): Pick<NoteLine, 'label' | 'words'> | null
     label: question ? 'question' : 'answer',
     words: question ? withoutBold(words) : words.replace(/^```(?=\S+ [^`]*$)/, '```\n'),
   };
+}
+
+const isFrontOrBack = (text: string): boolean => /^\W*(front|back)/i.test(text);
+
+/** Divides `words` of this `line` at an answer's label. `Back:` needs `Front:`, and “the answer:” is prose. */
+export function sidesInLine(words: string, line: string): readonly [question: string, answer?: string] {
+  const labels = [...words.matchAll(answerInLine)];
+  const back = isFrontOrBack(line.replace(/^[\W\d_]+/, '')) && labels.find(([, word = '']) => isFrontOrBack(word));
+  const found = back || labels.find(([, word = '']) => !isFrontOrBack(word) && !/^\p{Ll}/u.test(word));
+  return found ? [words.slice(0, found.index), words.slice(found.index + found[0].length)] : [words];
 }
 
 export function lineOf(text: string): NoteLine {
@@ -91,10 +102,9 @@ function endOfComment(texts: readonly string[], start: number, shown: string): n
 /** An answer may tell of a queue's `Front:` and `Back:`, or list `- A:` beside `- C:`. */
 function isInAnswer(texts: readonly string[], at: number, question?: NoteLine): boolean {
   const isItem = (text = ''): boolean => /^\s*[-*+•] /.test(text);
-  const isEnd = (text: string): boolean => /^\W*(front|back)/i.test(text);
-  if (!question?.words || isItem(question.text) || isEnd(question.text)) return false;
+  if (!question?.words || isItem(question.text) || isFrontOrBack(question.text)) return false;
   const text = texts[at]!;
-  if (isEnd(text)) return Boolean(question.label) || (isItem(text) && question.words.endsWith('?'));
+  if (isFrontOrBack(text)) return Boolean(question.label) || (isItem(text) && question.words.endsWith('?'));
   const isLetter = (other = ''): boolean => isItem(other) && /^\W*[b-pr-z]\W*:/i.test(other);
   return isItem(text) && /^\W*a\W/i.test(text) && (isLetter(texts[at - 1]) || isLetter(texts[at + 1]));
 }

@@ -110,6 +110,18 @@ test('both labels on one line win over the semicolons between them', () => {
 });
 
 test.each([
+  ['Front: Does for(;;) end? Back: No;never', 'Does for(;;) end?', 'No;never'],
+  ['**Frage:** Warum? **Antwort:** Darum', 'Warum?', 'Darum'],
+  ['Front: Does client A: wait? Back: Yes', 'Does client A: wait?', 'Yes'],
+  ['Q: What does it send back: OK or nil?\nOK', 'What does it send back: OK or nil?', 'OK'],
+  ['Q: Which end is Back: in a queue? A: The last', 'Which end is Back: in a queue?', 'The last'],
+])('one line may have any pair of labels: %j', (text, front, back) => {
+  expect(sidesIn(text)).toEqual([[front, back]]);
+});
+
+test.each([
+  ['Q: Why?\tSo\nA. Turing was?\tA logician\nQ: Who?\tYou', 'So'],
+  ['Q: Why?\tSo\nQ: Who?\tYou\nQ: When?\tNow\nA. Turing was?\tA logician', 'So'],
   ['Q: Why?;A: So\nQ: Who?;A: You', 'A: So'],
   ['Q: Why?\tA: So\nQ: Who?\tA: You', 'A: So'],
   ['Q: Why?;"So\nA: pauses"\nQ: Who?;"You\nA: writes"\nlease;It ends', 'So\nA: pauses'],

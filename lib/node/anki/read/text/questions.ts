@@ -1,5 +1,5 @@
 // Finds the cards of a note whose questions have a label such as `Q:`, or are its titles.
-import { type NoteLine, type TitleStyle, titleStyles } from './note-lines.ts';
+import { type NoteLine, sidesInLine, type TitleStyle, titleStyles } from './note-lines.ts';
 import { addRow, type TextRow } from './rows.ts';
 
 type Lines = readonly NoteLine[];
@@ -34,8 +34,7 @@ function sidesOf(lines: Lines): readonly string[] {
   const [first, ...rest] = lines as [NoteLine, ...NoteLine[]];
   const middle = lines.findIndex((_, at) => at > 0 && isAnswerLabel(lines, at));
   if (middle > 0) return [textOf(lines.slice(0, middle)), textOf(lines.slice(middle))];
-  const [question = '', sameLine = first.text.split(/<\/summary>/i)[1] ?? ''] =
-    first.words!.split(/ \**(?:A|Answer)\**:\**(.*)/);
+  const [question, sameLine = first.text.split(/<\/summary>/i)[1] ?? ''] = sidesInLine(first.words!, first.text);
   return [question.trim(), textOf([{ ...first, words: sameLine.trim() }, ...rest])];
 }
 

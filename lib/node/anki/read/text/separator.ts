@@ -2,7 +2,7 @@
 // commas of sentences for separators. Its choice stands unless another separator makes cards of more lines.
 import Papa from 'papaparse';
 import { areNames } from './column-names.ts';
-import { labelled, lineOf } from './note-lines.ts';
+import { labelled, lineOf, sidesInLine } from './note-lines.ts';
 import { isTableRule, rowsOf, type TextRow, typedSigns } from './rows.ts';
 import { maskInLinks } from './wiki-links.ts';
 
@@ -72,19 +72,22 @@ function fitOf(rows: readonly TextRow[], lines: readonly string[], sign: string,
 }
 
 /** `Q: Why? A: So`, but not the options `A: one B: two`. */
-const answerInLine = /\S \**(A|Answer)\**:(?!.* B:)/;
+const holdsAnswer = (cell: string, line: string): boolean =>
+  sidesInLine(cell.trim(), line)[1]?.includes(' B:') === false;
 
 /**
- * Whether labels rather than this sign divide the cards, because all lines have one, or most questions have a labelled
- * answer. In a sheet, that label would begin a later cell, or stand inside a quoted one.
+ * Whether labels rather than this sign divide the cards, because the lines are questions and answers in turn, or most
+ * questions have a labelled answer. In a sheet, that label would begin a later cell, or stand inside a quoted one.
  */
 export function isLabelled(lines: readonly string[], sign: string): boolean {
   const labels = lines.filter((line) => line.trim()).map((line) => lineOf(line).label);
-  if (labels.every(Boolean) && labels.includes('question') && labels.includes('answer')) return true;
+  if (/^(question,answer,)+$/.test(`${labels.join()},`)) return true;
   const rows = rowsOf(lines, 0, sign).map(({ line, cells }) => ({
     label: lineOf(lines[line - 1]!).label,
     isSplit: cells.filter(Boolean).length > 1,
-    hasAnswer: cells.some((cell) => answerInLine.test(cell)) && !cells.slice(1).some((cell) => labelled(cell)?.words),
+    hasAnswer:
+      cells.some((cell) => holdsAnswer(cell, lines[line - 1]!)) &&
+      !cells.slice(1).some((cell) => labelled(cell)?.words),
   }));
   const marked = rows.filter(({ label }) => label);
   const questions = marked.filter(({ label }) => label === 'question');
