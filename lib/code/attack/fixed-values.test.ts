@@ -47,6 +47,8 @@ describe('a key is partly checked if it depends on', () => {
       'FLY_ALLOC_ID',
       'K8S_NODE_NAME',
       'RUN_DATE',
+      'POD_PREFIX',
+      'MYHOSTNAME',
     ].map((name) => [`process.env.${name}`, `process.env.${name}`]),
     ['process.env.HOSTNAME', 'process.env.PREFIX + process.env.HOSTNAME'],
     ['process.env.POD_NAME', "(process.env.PREFIX ?? process.env.POD_NAME ?? 'app')"],
@@ -83,10 +85,62 @@ describe('a prefix from a setting is a condition', () => {
     ['config.region', "(config.region ?? 'eu')", "import config from '../config';"],
     ['config.get(redis.prefix)', "config.get('redis.prefix')", "import config from 'config';"],
     ['PREFIX', 'PREFIX', "import { PREFIX } from '@acme/constants';"],
+    ['config.worker.lockPrefix', 'config.worker.lockPrefix', "import config from '../config';"],
+    ['cfg.appName', 'cfg.appName', "import cfg from './cfg.js';"],
+    ['nconf.get(redis:prefix)', "nconf.get('redis:prefix')", "import nconf from 'nconf';"],
+    ['env.get(LOCK_PREFIX)', "env.get('LOCK_PREFIX').default('a').asString()", "import env from 'env-var';"],
   ])('%s, as in %s', (name, key, head = '') => {
     expect(headlineOf({ head, key: `${key} + name`, owner: 'os.hostname()' })).toBe(
       `No bug found (if ${name} is the same in all processes)`,
     );
+  });
+
+  const imports = "import config from '../config'; import { load, keyPrefix } from '@acme/util';";
+  const machine = 'os.hostname() + process.pid + Date.now()';
+  test.each([
+    `const all = { prefix: config.prefix ?? 'app', owner: ${machine} };`,
+    `const usual = { prefix: config.prefix }; const all = { ...usual, owner: ${machine} };`,
+    `const all = Object.freeze({ prefix: process.env.APP, owner: ${machine} });`,
+    `const all = {}; all.prefix = config.prefix; all.owner = ${machine};`,
+  ])('also beside an owner with the host name, as in %s', (head) => {
+    expect(headlineOf({ head: imports + head, key: 'all.prefix + name', owner: 'all.owner' })).toMatch(
+      /^No bug found \(if \S+ is the same/,
+    );
+  });
+
+  test.each([
+    ['(config.prefix ?? process.env.POD_IP)'],
+    ["(config.prefix ?? config.get('host'))"],
+    ['(config.prefix ?? machineId())', "import { machineId } from 'node-machine-id';"],
+    ["(process.env.STAGE?.startsWith('prod') ? process.env.POD_IP : process.env.STAGE)"],
+    ['all.at', 'const all = { at: config.prefix || os.hostname() };'],
+    ['all.at', 'const all = {}; all.at = config.prefix ?? process.pid;'],
+    ['all.at()', 'const all = { at() { return config.prefix ?? new Date().getDate(); } };'],
+    ['at', 'const all = { prefix: config.prefix ?? os.hostname() }; const { prefix: at } = all;'],
+    ['prefix', 'const { prefix } = load({ scope: os.hostname() });'],
+    ['env.PREFIX', 'const env = load(process.env, { PREFIX: load({ default: os.hostname() }) });'],
+    ['all.at', 'const at = config.prefix ?? os.hostname(); const all = { at };'],
+    ['config.prefix', 'config.prefix ??= os.hostname();'],
+    ['keyPrefix({ name, host: os.hostname() })'],
+    ["config.get('prefix')", "config.set('prefix', os.hostname());"],
+  ])('but not if the machine or the date may take its place, as in %s %s', (key, head = '') => {
+    expect(headlineOf({ head: imports + head, key: `${key} + name` })).toContain(
+      'Partly checked: line 4 uses a key that depends on',
+    );
+  });
+
+  test.each([
+    ['{ key, token }', 'ok ? { key, token } : {}'],
+    ['{ key }', '{ key: ok && key }'],
+  ])('also if the release gets %s from the function that took the lock', (parts, result) => {
+    const source = `${client} import os from 'node:os';
+async function acquire(name, token) { const key = process.env.APP + name; const ok = ${take}; return ${result}; }
+export async function withLock(name, fn) {
+  const owner = ${machine} + crypto.randomUUID(); const ${parts} = await acquire(name, owner);
+  if (!key) throw new Error('busy');
+  try { return await fn(); } finally { ${parts.includes('token') ? drop : drop.replace('token', 'owner')}; }
+}`;
+    expect(firstVerdictOf(source).headline).toBe('No bug found (if APP is the same in all processes)');
   });
 
   test('also if it takes two settings', () => {

@@ -21,7 +21,7 @@ import { scaleFor } from '../search/scale.ts';
 import { type CodeTrial, leasesOf, releasesDuringWork, requestsOf, trial } from '../search/trial.ts';
 import { comparedWordsIn, literalsIn } from '../source/compared-words.ts';
 import { keySourcesIn } from '../source/key-sources.ts';
-import { isSharedSetting } from './shared-settings.ts';
+import { isOwnSource, isSharedSetting } from './shared-settings.ts';
 
 /** The part of the lock that a variation changes. */
 type Part = 'key' | 'grant' | 'renewal' | 'release';
@@ -34,8 +34,6 @@ type Effect = Change | 'none' | 'unclear' | 'throws';
 const otherTexts = ['30012', 'Web-7.eu.example', '41003', 'b9_X', 'https://node-2.example:8443/c'];
 /** The sandbox's name for all variables together. */
 const environment = 'process.env';
-/** A setting may lead to these in a branch that no trial value reaches. */
-const ownSources = /^(os\.\w+|hostname|process\.pid|Date|HOSTNAME|POD_NAME)$/;
 const maxComparedWords = 12;
 const maxLiterals = 30;
 /** The numbers are on either side of any likely threshold. */
@@ -107,7 +105,7 @@ export function fixedValueLimits(program: CodeProgram): { gaps: readonly CodeFau
   // The code reads some values only when a setting is set.
   Object.assign(kinds, fixedValuesOf(sandbox));
   const lines = lockLinesOf(alone, lockKey);
-  const sources = keySourcesIn(code, lines);
+  const sources = keySourcesIn(code, lines, 'sure');
   for (const name of open('setting')) {
     if (isAmong(sources, name)) changes.set(name, { part: 'key' });
     else if (crashes.filter((one) => one === name).length === texts.length) changes.set(name, { part: 'unknown' });
@@ -120,7 +118,8 @@ export function fixedValueLimits(program: CodeProgram): { gaps: readonly CodeFau
   const shown = (name: string): string =>
     kinds[name] === 'stub' ? name.replace(/^[\w-]+\./, (start) => (code.includes(start) ? start : '')) : name;
   const names = Object.keys(kinds).filter((name) => changes.get(name)?.part === 'key' && isSharedSetting(shown(name)));
-  let doubt: Change | undefined = sources.some((one) => ownSources.test(one)) ? { part: 'key' } : undefined;
+  // No trial reaches a stub's default, or a branch for a rare value.
+  let doubt: Change | undefined = keySourcesIn(code, lines, 'possible').some(isOwnSource) ? { part: 'key' } : undefined;
   for (const [round, text] of names.length > 0 ? texts.entries() : []) doubt ??= effectInAll({ names, text, round });
   for (const name of names) {
     // Setting it again moves it to the end, so that the headline names the host rather than the prefix beside it.
@@ -133,7 +132,7 @@ export function fixedValueLimits(program: CodeProgram): { gaps: readonly CodeFau
       line: part === 'unknown' ? null : (line ?? lines.at(part === 'release' ? -1 : 0) ?? null),
       words: `${partWords[part]} ${shown(name)}, ${kindWords[kinds[name] ?? 'setting']}`,
     })),
-    shared: doubt ? [] : names.map((name) => shown(name).replace(`${environment}.`, '')),
+    shared: doubt ? [] : names.map((name) => shown(name).replace(/^process\.env\.|(?<=\w\)).*\(\)$/, '')),
   };
 }
 

@@ -11,7 +11,7 @@ function enclosing(node: Syntax, names: RegExp): Syntax {
 }
 
 /** What follows `=` or `:` after a name. */
-function valueAfter(name: Syntax): readonly Syntax[] {
+export function valueAfter(name: Syntax): readonly Syntax[] {
   const [sign, value] = childrenOf(name.parent).filter(
     (one) => one.from >= name.to && !/^(TypeAnnotation|Optional)$/.test(one.name),
   );

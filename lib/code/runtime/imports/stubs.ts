@@ -14,7 +14,8 @@ export function sandboxStubs(parts: ImportParts, state: StubState, settings: Stu
     /^(.*(uuid|nanoid|ulid|cuid|shortid).*|v[147]|u?id|(generate|gen|create|make|new|get(?=Random|Unique)|random|unique)\w*(id|token|random|nonce|random_?string)|random_?(string|hex))$/i;
 
   /** Without arguments, except the name of a setting, as in `config.get(prefix)`. */
-  const nameOf = (label: string): string => label.replace(/(?<!(config|env|setting)[\w.]*)\([^)]*\)/gi, '()');
+  const nameOf = (label: string): string =>
+    label.replace(/(?<!(config|conf\b|cfg|env|setting)[\w.]*)\([^)]*\)/gi, '()');
   /** The calls that get only the lock's name, as `md5(name)`. All processes compute the same from it. */
   const callsOfName = new Set<string>();
   /** The text that stands for a missing value, and is the same for all clients. */
@@ -62,7 +63,7 @@ export function sandboxStubs(parts: ImportParts, state: StubState, settings: Stu
       if (isOwn && !notes.random.includes(name)) notes.random.push(name);
       if (!args.some(isKey)) return randomId();
     }
-    if (/config|env|setting/i.test(label) && /^get|env$/i.test(name) && typeof args[0] === 'string') {
+    if (/config|conf\b|cfg|env|setting/i.test(label) && /^get|env$/i.test(name) && typeof args[0] === 'string') {
       const isDefault = args.length > 1 && (typeof args[1] !== 'object' || args[1] === null);
       const path = `${label}(${args[0]})`;
       if (isDefault) return host.setting(path, undefined, 'stub') ?? args[1];

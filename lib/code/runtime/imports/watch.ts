@@ -80,7 +80,8 @@ export function sandboxWatch(
       given(value: unknown): unknown {
         const label = labelOf(value);
         if (!label || isPresent(label)) return value;
-        if (!label.endsWith(')') || /config|env|setting/i.test(label)) return host.setting(label, undefined, 'stub');
+        if (!label.endsWith(')') || /config|conf\b|cfg|env|setting/i.test(label))
+          return host.setting(label, undefined, 'stub');
         return isFlipped(label) ? undefined : value;
       },
       setting: host.setting,
