@@ -30,7 +30,7 @@ const label = new RegExp(
   String.raw`^(\*\*|__|[*_])?(?:\d+[.)] )?(?:(${questionWords})|${answerWords}) ?#?\d{0,5}(?:(\1)?(?: ?[:：]|[.)](?=[\s*_]|$))(\1)?|(?<=[*_].+)(\1)(?<=[*_])|$)`,
   'i',
 );
-const answerInLine = new RegExp(String.raw` \**(${answerWords})\**[:：]\**`, 'gi');
+const answerInLine = new RegExp(String.raw`(?: \|)? \**(${answerWords})\**[:：]\**`, 'gi');
 /** Quotes, list markers and the marks of a heading. */
 const lead = /^[\s>]*(?:[-*+•]\s+|(\d{1,5}[.)])\s+)?(?:(#{1,6})\s+)?/;
 const summary = /^(?:<details[^<>]*>\s*)?<summary[^<>]*>(.*?)(?:<\/summary>(.*))?$/is;

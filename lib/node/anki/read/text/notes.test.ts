@@ -111,6 +111,7 @@ test('both labels on one line win over the semicolons between them', () => {
 
 test.each([
   ['Front: Does for(;;) end? Back: No;never', 'Does for(;;) end?', 'No;never'],
+  ['Front: Does it end? | Back: No; never', 'Does it end?', 'No; never'],
   ['**Frage:** Warum? **Antwort:** Darum', 'Warum?', 'Darum'],
   ['Front: Does client A: wait? Back: Yes', 'Does client A: wait?', 'Yes'],
   ['Q: What does it send back: OK or nil?\nOK', 'What does it send back: OK or nil?', 'OK'],
