@@ -113,7 +113,7 @@ export function front(next: RequestListener, dev: boolean): RequestListener {
     for (const [name, value] of always) response.setHeader(name, value);
     closeIfUnread(request, response);
     if (pathOf(request) === null) showInstead('/bad-address', 400, request, response);
-    if (!isRead(request) && !isFromThisSite(request.headers, site)) {
+    if (!isRead(request) && !isFromThisSite(request.headers, site, env().PORT)) {
       logRefusal(request.headers, site);
       if (!request.headers.accept?.includes('text/html')) return sendRefusal(response, site);
       showInstead('/not-saved', 403, request, response);

@@ -21,11 +21,14 @@ test.each([
   [unset, { ...port80, ...proxied }],
   [unset, { origin: 'http://192.168.1.5:3000', host: '192.168.1.5:3000' }],
   [unset, { ...local, ...proxied, 'x-forwarded-host': local.host }],
+  [unset, { ...own, origin: unset }],
+  ['http://localhost:8080', { ...own, ...proxied, origin: 'http://localhost:8080' }],
+  [unset, { ...proxied, origin: 'http://localhost:8080', host: 'localhost:8080' }],
   ['http://first-name.test:4424', port80],
   ['http://study.test:4424', { origin: 'http://study.test:3000', host: 'study.test:3000' }],
   ['http://study.test:4424', { ...port80, 'fencepost-origin': port80.origin }],
 ])('the site %s takes a post with %o', (site, headers) => {
-  expect(isFromThisSite(headers, new URL(site))).toBe(true);
+  expect(isFromThisSite(headers, new URL(site), 3000)).toBe(true);
 });
 
 test.each([
@@ -43,11 +46,11 @@ test.each([
   ['https://locks.example', { ...own, 'fencepost-origin': own.origin }],
   ['https://locks.example', { origin: 'http://0.0.0.0', 'fencepost-origin': 'http://0.0.0.0' }],
   ['http://study.test:4424', port80],
-  [unset, { ...own, origin: unset }],
+  [unset, { ...own, ...proxied, origin: unset }],
   [unset, { origin: unset, host: 'study.test' }],
   [unset, { ...local, ...proxied }],
 ])('the site %s refuses a post with %o', (site, headers) => {
-  expect(isFromThisSite(headers, new URL(site))).toBe(false);
+  expect(isFromThisSite(headers, new URL(site), 3000)).toBe(false);
 });
 
 test.each([

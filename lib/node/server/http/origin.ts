@@ -11,7 +11,7 @@ const isOrigin = (text: string): boolean => /^https?:\/\/[\w.:[\]-]+$/.test(text
 const hostOf = (headers: IncomingHttpHeaders): string =>
   `${headers['x-forwarded-host'] ?? headers.host ?? ''}`.replace(/,.*/, '');
 
-export function isFromThisSite(headers: IncomingHttpHeaders, site: URL): boolean {
+export function isFromThisSite(headers: IncomingHttpHeaders, site: URL, ownPort: number): boolean {
   const { origin, 'sec-fetch-site': relation } = headers;
   if (relation && relation !== 'same-origin') return false;
   // A browser names the origin of every POST. Other clients have no learner's cookie to misuse.
@@ -20,13 +20,13 @@ export function isFromThisSite(headers: IncomingHttpHeaders, site: URL): boolean
   if (!isOrigin(origin) || (origin.startsWith('https:') && site.protocol !== 'https:')) return false;
   // Browsers send Sec-Fetch-Site only over HTTPS and to localhost. Anywhere else they drop a secure cookie.
   if (relation) return true;
-  const { protocol } = new URL(origin);
+  const { protocol, port } = new URL(origin);
   if (headers[pageOriginHeader] === origin) return protocol === site.protocol;
   const opened = URL.parse(`${protocol}//${hostOf(headers)}`);
-  // A visitor has a localhost too, so the default setting proves nothing. Nor does a host that a proxy has put there.
-  const isHostKept = 'x-forwarded-host' in headers || !('x-forwarded-for' in headers);
-  if (protocol === 'http:' && !sharedUrlOf(origin)) return opened?.origin === origin && isHostKept;
-  if (protocol !== site.protocol) return false;
+  const isLocal = protocol === 'http:' && !sharedUrlOf(origin);
+  const isFromAfar = sharedUrlOf(`${opened}`) || ('x-forwarded-for' in headers && !('x-forwarded-host' in headers));
+  // A visitor has a localhost too. With the server's port, it equals the default setting, and the host of a proxy.
+  if (isLocal ? Number(port) === ownPort && isFromAfar : protocol !== site.protocol) return false;
   // A proxy may drop the port. The setting says which port of its name is this site.
   return origin === site.origin || (opened?.origin === origin && opened.host !== site.hostname);
 }
