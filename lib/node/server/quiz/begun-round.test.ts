@@ -60,7 +60,9 @@ test('a round has no answer from a lesson, from another round, or from the frien
 });
 
 test('a round goes on after a sign-in, and on another site', async () => {
-  const [guest, account, moved] = [await userWith(), await site.newUser(), await site.newUser()];
+  const guest = await userWith();
+  const account = await site.newUser();
+  const moved = await site.newUser();
   await answer(guest, ask[0], true, id);
   await importHere(moved, await fileOf(guest));
   await mergeGuest(guest, account);
