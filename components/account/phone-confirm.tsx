@@ -6,6 +6,7 @@ import { Actions, Heading, MainButton, MainLink } from '#components/ui/screen.ts
 import { previewCode, redeemCode } from '#lib/browser/account/phone.ts';
 import { noAnswer } from '#lib/browser/outbox/watch-posts.ts';
 import { leaveFor } from '#lib/browser/storage/tab-reset.ts';
+import { listen } from '#lib/listen.ts';
 import type { PhonePreview, PhoneRefusal } from '#lib/sync/phone.ts';
 import { RadioRow } from './radio-row.tsx';
 
@@ -121,8 +122,7 @@ export function PhoneConfirm(): ReactNode {
     }
     read();
     // A second code that opens in the same tab does not load the page again.
-    window.addEventListener('hashchange', read);
-    return () => window.removeEventListener('hashchange', read);
+    return listen(window, 'hashchange', read);
   }, []);
   return (
     <div className="flex max-w-[42rem] flex-col gap-4">

@@ -3,6 +3,7 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { copiedEvent } from '#lib/browser/offline/register.ts';
 import type { Ready } from '#lib/browser/ready-offline.ts';
+import { listen } from '#lib/listen.ts';
 
 /** Null until it is known. Looking reads the whole deck, so a page that can wait does it after the deck is copied. */
 export function useReady(when: 'now' | 'after-copy'): Ready | null {
@@ -13,8 +14,7 @@ export function useReady(when: 'now' | 'after-copy'): Ready | null {
       setReady(loaded ? await loaded.findReady() : { parts: [], opens: () => false });
     }
     if (when === 'now') void look();
-    window.addEventListener(copiedEvent, look);
-    return () => window.removeEventListener(copiedEvent, look);
+    return listen(window, copiedEvent, look);
   }, [when]);
   return ready;
 }

@@ -20,6 +20,7 @@ import {
 } from '#lib/browser/evening.ts';
 import { onReturn } from '#lib/browser/offline/on-return.ts';
 import { outbox } from '#lib/browser/outbox/outbox.ts';
+import { listen } from '#lib/listen.ts';
 import { minReadingMs } from '#lib/plan/reading-place.ts';
 import {
   currentStep,
@@ -134,8 +135,7 @@ export function EveningBar() {
       const stepEnd = stepEnds().find(isInSight);
       (stepEnd ?? document.querySelector<HTMLElement>('[data-next-step]'))?.click();
     }
-    window.addEventListener('keydown', press);
-    return () => window.removeEventListener('keydown', press);
+    return listen(window, 'keydown', press);
   }, [isShown]);
 
   // While the next page loads, the link back to the step would be wrong.

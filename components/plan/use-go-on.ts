@@ -6,6 +6,7 @@ import { useEffect, useState, useTransition } from 'react';
 import { worksOffline } from '#lib/browser/offline/register.ts';
 import { browserUser } from '#lib/browser/storage/browser-user.ts';
 import { forgetSteps } from '#lib/browser/storage/review-storage.ts';
+import { listen } from '#lib/listen.ts';
 
 export const offlineWords = 'No connection. Your place is saved.';
 
@@ -23,11 +24,7 @@ export function useGoOn() {
   const [busy, setBusy] = useState(false);
   const [isOpening, open] = useTransition();
   const [isOffline, setOffline] = useState(false);
-  useEffect(() => {
-    const online = () => setOffline(false);
-    window.addEventListener('online', online);
-    return () => window.removeEventListener('online', online);
-  }, []);
+  useEffect(() => listen(window, 'online', () => setOffline(false)), []);
 
   /** `next` returns an address, or null for the home page. */
   async function goOn(next: () => Promise<string | null>): Promise<void> {

@@ -2,6 +2,7 @@
 // The one listener for the keys of a question or a card.
 import { useEffect, useEffectEvent } from 'react';
 import { isShortcut, keyOf } from '#components/ui/shortcut.ts';
+import { listen } from '#lib/listen.ts';
 
 export type KeyAction = ((event: KeyboardEvent) => void) | undefined;
 
@@ -23,10 +24,7 @@ export function useKeys(actionFor: (key: string) => KeyAction): void {
     if (counts || (event.repeat && key === ' ')) event.preventDefault();
     if (counts) action(event);
   });
-  useEffect(() => {
-    window.addEventListener('keydown', press);
-    return () => window.removeEventListener('keydown', press);
-  }, []);
+  useEffect(() => listen(window, 'keydown', press), []);
 }
 
 /** A whole lesson shows many questions. There, the keys go to the one that has the focus. */

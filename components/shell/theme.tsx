@@ -4,18 +4,14 @@ import { useSyncExternalStore } from 'react';
 import { themeKey } from '#lib/browser/storage/head-scripts.ts';
 import { writeText } from '#lib/browser/storage/local-store.ts';
 import { makeSignal } from '#lib/browser/storage/signal.ts';
+import { listen, stopAll } from '#lib/listen.ts';
 
 const changed = makeSignal();
 const opposites = { light: 'dark', dark: 'light' } as const;
 
 function subscribe(listener: () => void): () => void {
   const system = window.matchMedia('(prefers-color-scheme: dark)');
-  const unsubscribe = changed.subscribe(listener);
-  system.addEventListener('change', listener);
-  return () => {
-    unsubscribe();
-    system.removeEventListener('change', listener);
-  };
+  return stopAll(changed.subscribe(listener), listen(system, 'change', listener));
 }
 
 function current(): 'light' | 'dark' {

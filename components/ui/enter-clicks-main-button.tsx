@@ -1,6 +1,7 @@
 'use client';
 // Enter clicks the main button of the page, unless another control has the focus.
 import { useEffect } from 'react';
+import { listen } from '#lib/listen.ts';
 import { dropSecondKey } from './press-once.ts';
 import { keyOf } from './shortcut.ts';
 
@@ -21,8 +22,7 @@ export function EnterClicksMainButton() {
       if (button.closest('[data-question]')) dropSecondKey(event);
       button.click();
     }
-    window.addEventListener('keydown', press);
-    return () => window.removeEventListener('keydown', press);
+    return listen(window, 'keydown', press);
   }, []);
   return null;
 }

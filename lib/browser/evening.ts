@@ -2,6 +2,7 @@
 // The evening that is under way in this browser. It is stored, so that every page and tab shows the bar at once. Each
 // finished step goes into the outbox. The server's state replaces this one, since another device may be further.
 import { useSyncExternalStore } from 'react';
+import { listen, stopAll } from '#lib/listen.ts';
 import { makeMemo } from '#lib/memo.ts';
 import {
   currentStep,
@@ -49,12 +50,7 @@ function set(evening: ShownEvening | null): void {
 }
 
 function subscribe(listener: () => void): () => void {
-  const unsubscribe = changed.subscribe(listener);
-  window.addEventListener('storage', listener);
-  return () => {
-    unsubscribe();
-    window.removeEventListener('storage', listener);
-  };
+  return stopAll(changed.subscribe(listener), listen(window, 'storage', listener));
 }
 
 /** Null if no evening is under way here, and until the page is hydrated. */

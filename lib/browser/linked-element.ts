@@ -1,4 +1,5 @@
 // The element that the anchor of the address names.
+import { listen, stopAll } from '#lib/listen.ts';
 
 export const linkedElement = (): HTMLElement | null => document.getElementById(window.location.hash.slice(1));
 
@@ -8,10 +9,6 @@ export function onAnchorChange(listener: () => void): () => void {
   const { navigation } = window as { navigation?: EventTarget };
   // The router changes the address while React commits, when no state may be set.
   const afterCommit = (): void => queueMicrotask(listener);
-  window.addEventListener('hashchange', listener);
-  navigation?.addEventListener('currententrychange', afterCommit);
-  return () => {
-    window.removeEventListener('hashchange', listener);
-    navigation?.removeEventListener('currententrychange', afterCommit);
-  };
+  const stopNavigation = navigation && listen(navigation, 'currententrychange', afterCommit);
+  return stopAll(listen(window, 'hashchange', listener), stopNavigation);
 }

@@ -1,6 +1,7 @@
 'use client';
 // Lets the browser read the interviewer's words aloud, if the learner has switched that on.
 import { useSyncExternalStore } from 'react';
+import { listen, stopAll } from '#lib/listen.ts';
 import { readText, writeText } from './storage/local-store.ts';
 import { makeSignal } from './storage/signal.ts';
 
@@ -45,13 +46,7 @@ export function readAloud(text: string, onTrouble: (trouble: VoiceTrouble | null
   }
   speechSynthesis.speak(utterance);
   // The learner has begun or sent their answer.
-  addEventListener('submit', stop);
-  addEventListener('pagehide', stop);
-  return () => {
-    removeEventListener('submit', stop);
-    removeEventListener('pagehide', stop);
-    stop();
-  };
+  return stopAll(listen(window, 'submit', stop), listen(window, 'pagehide', stop), stop);
 }
 
 /** The microphone must not hear the interviewer. */

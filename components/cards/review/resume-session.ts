@@ -19,6 +19,7 @@ import {
   shownCard,
 } from '#lib/cards/review/session-state.ts';
 import { type SessionStep, step } from '#lib/cards/review/session-step.ts';
+import { listen } from '#lib/listen.ts';
 
 /** After Back, the router shows a page with its first cards. So the tab remembers what happened since. */
 type Visits = {
@@ -121,8 +122,7 @@ export function resumeSession(
 
   function subscribe(listener: () => void): () => void {
     notify = listener;
-    window.addEventListener('storage', followOtherTab);
-    return () => window.removeEventListener('storage', followOtherTab);
+    return listen(window, 'storage', followOtherTab);
   }
 
   return { state: () => state, dispatch, subscribe };

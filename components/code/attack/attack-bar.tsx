@@ -5,6 +5,7 @@ import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
 import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
 import { keyOf } from '#components/ui/shortcut.ts';
+import { listen } from '#lib/listen.ts';
 import { violationsOf } from './findings.ts';
 import type { AttackState } from './use-code-attack.ts';
 
@@ -44,8 +45,7 @@ export function AttackBar({ state, onStart, onStop, notice, children }: Props): 
       event.preventDefault();
       onStart();
     }
-    window.addEventListener('keydown', press);
-    return () => window.removeEventListener('keydown', press);
+    return listen(window, 'keydown', press);
   }, [isRunning, onStart]);
   return (
     <div data-early-press="" className="contents">

@@ -1,5 +1,6 @@
 // The screen that an exercise is on. The address names it, so that Back and a reload find it again.
 import { useEffect, useEffectEvent, useState } from 'react';
+import { listen } from '#lib/listen.ts';
 import { type AnyExercise, exerciseKindOf } from '#lib/practice/code/kinds.ts';
 
 export type ExerciseStage =
@@ -46,8 +47,7 @@ export function useStage(exercise: AnyExercise): readonly [ExerciseStage, (next:
     const path = location.pathname;
     const moved = (): unknown => location.pathname === path && follow();
     if (location.hash) follow();
-    window.addEventListener('popstate', moved);
-    return () => window.removeEventListener('popstate', moved);
+    return listen(window, 'popstate', moved);
   }, []);
 
   function go(next: ExerciseStage): void {

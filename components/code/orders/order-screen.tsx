@@ -7,6 +7,7 @@ import { isShortcut, keyOf } from '#components/ui/shortcut.ts';
 import type { Cursor } from '#lib/code/question.ts';
 import { type SqlExercise, sqlSessions } from '#lib/code/sql/exercise.ts';
 import type { SqlRun } from '#lib/code/sql/orders.ts';
+import { listen } from '#lib/listen.ts';
 import type { Lines } from '../listing/tokens.ts';
 import { RunningCode } from '../run/running-code.tsx';
 import { lastEventOf, OrderBoard } from './order-board.tsx';
@@ -49,8 +50,7 @@ function useOrderKeys({ send, undo, guided }: LiveOrder): void {
       if (session) send(session);
       else undo();
     }
-    window.addEventListener('keydown', press);
-    return () => window.removeEventListener('keydown', press);
+    return listen(window, 'keydown', press);
   });
 }
 

@@ -7,6 +7,7 @@ import { Heading } from '#components/ui/screen.tsx';
 import { isShortcut, keyOf } from '#components/ui/shortcut.ts';
 import type { ViolatedFinding } from '#lib/code/question.ts';
 import { guaranteeWords } from '#lib/code/verdict/guarantee-words.ts';
+import { listen } from '#lib/listen.ts';
 import type { Lines } from '../listing/tokens.ts';
 import { RunningCode } from './running-code.tsx';
 
@@ -28,8 +29,7 @@ function useStep(last: number): readonly [number, (by: number) => void] {
       event.preventDefault();
       move(by);
     }
-    window.addEventListener('keydown', press);
-    return () => window.removeEventListener('keydown', press);
+    return listen(window, 'keydown', press);
   });
   return [at, move];
 }

@@ -1,6 +1,7 @@
 // Plays a timeline in ticks. Out of sight, in a hidden tab and with reduced motion, it sets no timer.
 import { type RefObject, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useMedia } from '#components/ui/use-media.ts';
+import { listen, stopAll } from '#lib/listen.ts';
 import type { Ms } from '#lib/lock/index.ts';
 import { nextTick, type Pace, type Tick } from '#lib/story/clock/pace.ts';
 import { shownTime, type Timeline } from '#lib/story/clock/timeline.ts';
@@ -54,11 +55,7 @@ function useSight(element: RefObject<Element | null>): Sight {
       { threshold: [0, mostOfIt] },
     );
     if (element.current) observer.observe(element.current);
-    document.addEventListener('visibilitychange', update);
-    return () => {
-      observer.disconnect();
-      document.removeEventListener('visibilitychange', update);
-    };
+    return stopAll(listen(document, 'visibilitychange', update), () => observer.disconnect());
   }, [element]);
   return sight;
 }

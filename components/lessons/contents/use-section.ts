@@ -1,5 +1,6 @@
 // Which section of a lesson the reader is in.
 import { useEffect, useState } from 'react';
+import { listen, stopAll } from '#lib/listen.ts';
 
 /** A section begins once its heading has passed this far below the top. A link to it lands above that. */
 const readingLinePx = 150;
@@ -15,11 +16,7 @@ export function useSection(sections: readonly { readonly anchor: string }[]): nu
     // A fold that opens moves the headings without any scrolling.
     const observer = new ResizeObserver(measure);
     observer.observe(document.body);
-    window.addEventListener('scroll', measure);
-    return () => {
-      observer.disconnect();
-      window.removeEventListener('scroll', measure);
-    };
+    return stopAll(listen(window, 'scroll', measure), () => observer.disconnect());
   }, [sections]);
   return current;
 }

@@ -1,5 +1,6 @@
 // Whether a screen's text goes on behind the thumb's bar, and how to bring the rest into view.
 import { useSyncExternalStore } from 'react';
+import { listen, stopAll } from '#lib/listen.ts';
 
 /** A line's box ends a little below its letters. */
 const slackPx = 8;
@@ -49,13 +50,7 @@ function subscribe(changed: () => void): () => void {
   // An answer adds its explanation, and a prediction its picture.
   const sizes = new ResizeObserver(resized);
   sizes.observe(lessonText() ?? document.body);
-  window.addEventListener('scroll', changed, { passive: true });
-  window.addEventListener('resize', resized);
-  return () => {
-    sizes.disconnect();
-    window.removeEventListener('scroll', changed);
-    window.removeEventListener('resize', resized);
-  };
+  return stopAll(listen(window, 'scroll', changed), listen(window, 'resize', resized), () => sizes.disconnect());
 }
 
 export const useIsEndUnseen = (): boolean => useSyncExternalStore(subscribe, isEndUnseen, () => false);

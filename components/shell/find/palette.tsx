@@ -8,15 +8,11 @@ import { worksOffline } from '#lib/browser/offline/register.ts';
 import { type FindEntry, labelOf } from '#lib/find/entry.ts';
 import type { Finder } from '#lib/find/finder.ts';
 import { statusText } from '#lib/find/search-status.ts';
+import { listen, stopAll } from '#lib/listen.ts';
 import { loadFinder } from './load-finder.ts';
 
 function subscribe(changed: () => void): () => void {
-  window.addEventListener('online', changed);
-  window.addEventListener('offline', changed);
-  return () => {
-    window.removeEventListener('online', changed);
-    window.removeEventListener('offline', changed);
-  };
+  return stopAll(listen(window, 'online', changed), listen(window, 'offline', changed));
 }
 
 /** Whether the browser reports that it is offline, and has no service worker to open other pages. */
@@ -59,8 +55,7 @@ export function Palette({ close }: { close: () => void }) {
   }, []);
   useEffect(() => {
     load();
-    window.addEventListener('online', load);
-    return () => window.removeEventListener('online', load);
+    return listen(window, 'online', load);
   }, [load]);
   useEffect(() => {
     if (at >= 0) document.getElementById(`${name}${at}`)?.scrollIntoView({ block: 'nearest' });

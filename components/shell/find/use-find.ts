@@ -2,6 +2,7 @@
 // too. The search engine and its index are loaded when the palette first opens, or after some seconds on the page.
 import { useEffect, useState } from 'react';
 import { keyOf } from '#components/ui/shortcut.ts';
+import { listen, stopAll } from '#lib/listen.ts';
 import { loadFinder } from './load-finder.ts';
 
 const preloadMs = 5_000;
@@ -19,7 +20,6 @@ export function useFind(): readonly [isOpen: boolean, setOpen: (isOpen: boolean)
       event.preventDefault();
       setOpen(true);
     };
-    window.addEventListener('keydown', press);
     const savesData = (navigator as { connection?: { saveData?: boolean } }).connection?.saveData === true;
     // Building the index would make a playing demo stutter.
     const preloadIfStill = (): void => {
@@ -28,10 +28,7 @@ export function useFind(): readonly [isOpen: boolean, setOpen: (isOpen: boolean)
       preload();
     };
     const timer = savesData ? undefined : setInterval(preloadIfStill, preloadMs);
-    return () => {
-      window.removeEventListener('keydown', press);
-      clearInterval(timer);
-    };
+    return stopAll(listen(window, 'keydown', press), () => clearInterval(timer));
   }, []);
   return [open, setOpen];
 }

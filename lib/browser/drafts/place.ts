@@ -1,5 +1,6 @@
 // The reader's place in each lesson, which all their devices share. A move replaces only the places that its page has
 // reached. Of those that remain the furthest counts, so a press on a stale screen moves no other device back.
+import { listen, stopAll } from '#lib/listen.ts';
 import { furthestScreen, parsePlace, type ReadingPlace, readingPlaceOf } from '#lib/plan/reading-place.ts';
 import { type DraftRow, placePrefix, valueIn } from '#lib/sync/draft.ts';
 import { placesIn } from '#lib/sync/places.ts';
@@ -88,7 +89,6 @@ export function openPlace(slug: string, passages: readonly string[]): OpenPlace 
     function noteInput({ target }: Event): void {
       typed = { field: target, at: Date.now() };
     }
-    document.addEventListener('input', noteInput);
     const stop = watchDrafts(name, () => {
       const screen = keptScreen(slug, passages) ?? reached;
       const isTyping = typed && typed.field === document.activeElement && Date.now() - typed.at < typingMs;
@@ -97,10 +97,7 @@ export function openPlace(slug: string, passages: readonly string[]): OpenPlace 
       followedAt = Date.now();
       follow(screen);
     });
-    return () => {
-      stop();
-      document.removeEventListener('input', noteInput);
-    };
+    return stopAll(stop, listen(document, 'input', noteInput));
   }
 
   const hasJustFollowed = (): boolean => Math.abs(Date.now() - followedAt) < gestureMs;

@@ -1,5 +1,6 @@
 // Keeps this browser's drafts and the server's the same. A change is stored at once, and goes through the outbox when
 // typing pauses. A visitor has no other device, so their drafts stay here until they are a user.
+import { listen, stopAll } from '#lib/listen.ts';
 import {
   type DraftRow,
   type DraftsReply,
@@ -111,12 +112,8 @@ export function watchDrafts(prefix: string, listener: () => void): () => void {
   const catchUp = (): void => void fetchDrafts(prefix);
   const onStorage = ({ key }: StorageEvent): unknown => (key === userKey || key?.startsWith(draftsKey)) && listener();
   const stops = [changed.subscribe(listener), userChanged.subscribe(catchUp), onReturn(catchUp)];
-  window.addEventListener('storage', onStorage);
   catchUp();
-  return () => {
-    for (const stop of stops) stop();
-    window.removeEventListener('storage', onStorage);
-  };
+  return stopAll(...stops, listen(window, 'storage', onStorage));
 }
 
 /** To call when a visitor or a guest has become another user. */

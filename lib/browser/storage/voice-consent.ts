@@ -2,6 +2,7 @@
 // Whether the learner lets this browser send their voice to its speech service. It ends when the browser changes
 // hands.
 import { useSyncExternalStore } from 'react';
+import { listen, stopAll } from '#lib/listen.ts';
 import { userChanged } from './browser-user.ts';
 import { readText, writeText } from './local-store.ts';
 import { makeSignal } from './signal.ts';
@@ -18,14 +19,8 @@ function current(): VoiceConsent {
 }
 
 function subscribe(listener: () => void): () => void {
-  // A change of user can end it without a reload.
-  const stops = [changed.subscribe(listener), userChanged.subscribe(listener)];
-  // Another tab can take it back.
-  addEventListener('storage', listener);
-  return () => {
-    for (const stop of stops) stop();
-    removeEventListener('storage', listener);
-  };
+  // A change of user can end it without a reload, and another tab can take it back.
+  return stopAll(changed.subscribe(listener), userChanged.subscribe(listener), listen(window, 'storage', listener));
 }
 
 export const useVoiceConsent = (): VoiceConsent => useSyncExternalStore(subscribe, current, () => null);
