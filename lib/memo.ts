@@ -3,7 +3,7 @@
 export type Memo<T> = (key: string, compute: () => T) => T;
 
 /** Forgets the oldest result beyond `maxResults`, and a promise that fails. */
-export function makeMemo<T>(maxResults: number): Memo<T> {
+export function makeMemo<T>(maxResults = Number.POSITIVE_INFINITY): Memo<T> {
   const results = new Map<string, T>();
   return (key, compute) => {
     if (results.has(key)) return results.get(key) as T;

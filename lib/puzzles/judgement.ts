@@ -1,19 +1,18 @@
 // Computes the answers for a puzzle with the engine. Par is the length of the shortest schedule that the search finds.
 // A break counts if it replays, and a claim that a puzzle holds is checked by a complete search.
 import { check, compile, replay, type Verdict } from '#lib/lock/index.ts';
+import { makeMemo } from '#lib/memo.ts';
 import { shortestWin } from './choices.ts';
 import type { BreakPuzzle } from './puzzle.ts';
 
 /** Much longer than any run that a learner plays by hand. */
 export const maxSteps = 1000;
 
-const verdicts = new Map<string, Verdict>();
+const verdicts = makeMemo<Verdict>();
 
 /** Searched once for each puzzle and process. */
 export function verdictOn({ id, scenario, breaks }: BreakPuzzle): Verdict {
-  const known = verdicts.get(id) ?? check(scenario, breaks);
-  verdicts.set(id, known);
-  return known;
+  return verdicts(id, () => check(scenario, breaks));
 }
 
 /** The number of moves in the shortest known break, or null if the puzzle's faults allow none. */

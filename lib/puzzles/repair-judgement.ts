@@ -16,6 +16,7 @@ import {
   start,
   type Verdict,
 } from '#lib/lock/index.ts';
+import { makeMemo, perObject } from '#lib/memo.ts';
 import { allPicks, choicesWith, type Picks, type RepairPuzzle, repaired } from './repair.ts';
 
 /** In a repair puzzle, one millisecond of the engine stands for a second. See `msPerSecondOf`. */
@@ -41,14 +42,11 @@ export const finishes: PropertyId = 'somebody-finishes';
 const maxRun = 2000;
 
 export function judge(puzzle: RepairPuzzle, picks: Picks): Judged {
-  const name = `${puzzle.id} ${picks}`;
-  const known = judged.get(name) ?? judgeWith(check, puzzle, picks);
-  judged.set(name, known);
-  return known;
+  return judged(`${puzzle.id} ${picks}`, () => judgeWith(check, puzzle, picks));
 }
 
 /** Searched once for each puzzle, setting and process. */
-const judged = new Map<string, Judged>();
+const judged = makeMemo<Judged>();
 
 /** `search` runs a complete search: in one call, or with reports of its progress. */
 export function judgeWith(search: typeof check, puzzle: RepairPuzzle, picks: Picks): Judged {
@@ -105,20 +103,14 @@ function afterDeath(system: System): number | null {
 
 type Repair = { readonly picks: Picks; readonly cost: Cost };
 
-const bests = new Map<string, Repair | null>();
-
 /**
  * The cheapest repair. It tries the settings from the cheapest on until one holds, once for each puzzle and process.
  */
-export function bestRepair(puzzle: RepairPuzzle): Repair | null {
-  const known = bests.get(puzzle.id);
-  if (known !== undefined) return known;
+export const bestRepair = perObject((puzzle: RepairPuzzle): Repair | null => {
   const priced = allPicks(puzzle).flatMap((picks) => {
     const cost = costOf(puzzle, picks);
     return cost ? [{ picks, cost }] : [];
   });
   priced.sort((a, b) => a.cost.total - b.cost.total);
-  const best = priced.find(({ picks }) => judge(puzzle, picks).kind === 'holds') ?? null;
-  bests.set(puzzle.id, best);
-  return best;
-}
+  return priced.find(({ picks }) => judge(puzzle, picks).kind === 'holds') ?? null;
+});

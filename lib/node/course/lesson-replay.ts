@@ -2,17 +2,15 @@ import { asToldIn } from '#content/scenarios/catalogue/scenes.ts';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { type Replay, replayOf } from '#lib/demo/replay.ts';
 import { storyOf } from '#lib/demo/story.ts';
+import { makeMemo } from '#lib/memo.ts';
 
 /** React sends an object once, however often a page uses it. */
-const replays = new Map<string, Replay>();
+const replays = makeMemo<Replay>();
 
 /** A demo's run in the scene of a lesson. An unknown demo stops the build. */
 export function replayIn(lesson: string, id: string): Replay {
   const demo = scenarioById(id);
   if (!demo) throw new Error(`${lesson} names the scenario “${id}”, and there is none`);
   const scenario = asToldIn(lesson, demo);
-  const key = `${lesson} ${id}`;
-  const replay = replays.get(key) ?? replayOf(scenario, storyOf(scenario).picture);
-  replays.set(key, replay);
-  return replay;
+  return replays(`${lesson} ${id}`, () => replayOf(scenario, storyOf(scenario).picture));
 }

@@ -10,6 +10,7 @@ import { playingSeconds } from '#content/playing-times.ts';
 import { retiredPredictions } from '#content/retired-predictions.ts';
 import { scenarioById } from '#content/scenarios/index.ts';
 import type { Card } from '#lib/cards/card.ts';
+import { perObject } from '#lib/memo.ts';
 import { perProcess } from '#lib/node/per-process.ts';
 import { intro } from '#lib/plan/types.ts';
 import type { Quiz } from '#lib/quiz/quiz.ts';
@@ -268,12 +269,8 @@ export function allLessons(): readonly Lesson[] {
 
 /** Computed once for each reading of the lessons. */
 export function perCourse<T>(compute: () => T): () => T {
-  let last: { readonly lessons: readonly Lesson[]; readonly value: T } | undefined;
-  return () => {
-    const lessons = allLessons();
-    if (last?.lessons !== lessons) last = { lessons, value: compute() };
-    return last.value;
-  };
+  const valueFor = perObject(compute);
+  return () => valueFor(allLessons());
 }
 
 /** The lesson that asks this question before this demo. For a retired question, the demo's own lesson. */

@@ -1,5 +1,6 @@
 // Finds the words that state a mistake: the `signs` of its idea in content/ideas.yaml. Without them, nobody is told
 // “Wrong” for what the model hears.
+import { makeMemo } from '#lib/memo.ts';
 import type { Claim } from '../claim.ts';
 import { anyOf, find, type Span, sentencesOf, spanOf, textOf } from '../language/clauses.ts';
 import { isDescribed, isInDoubt } from '../language/proposal.ts';
@@ -13,12 +14,9 @@ const negator = anyOf('not|never|no|nothing|nobody|none|without|versus|skip|omit
 
 const nextStep = anyOf('then|if|after|afterwards|next|when|once|so|that|and|update|insert|set|del|expire|commit');
 
-const compiled = new Map<string, RegExp>();
+const compiled = makeMemo<RegExp>();
 
-function patternOf(source: string): RegExp {
-  if (!compiled.has(source)) compiled.set(source, anyOf(source));
-  return compiled.get(source)!;
-}
+const patternOf = (source: string): RegExp => compiled(source, () => anyOf(source));
 
 /** “The key is the job id, and the attempt is logged”. After an earlier comma, the “and” may end a list. */
 export function changesSubject(words: readonly Word[], at: number): boolean {

@@ -1,4 +1,5 @@
 // Reads by rule how an answer meets each requirement: from its conditions, its numbers and the words of each way.
+import { makeMemo } from '#lib/memo.ts';
 import { amountIn, type Claim, type Evidence, secondsOf, timesIn } from '../claim.ts';
 import { anyOf, find, type Span, sentencesOf, spanOf, textOf } from '../language/clauses.ts';
 import { isInDoubt, isProposed, isWarning } from '../language/proposal.ts';
@@ -16,14 +17,11 @@ type FoundWay = HeardWay & { readonly isEnough: boolean };
 /** A flaw is only a `doubt` if a right way follows it, or if the speaker may be warning of it. */
 export type WayReading = { readonly way?: FoundWay | undefined; readonly doubt?: readonly Evidence[] };
 
-const compiled = new Map<string, RegExp>();
+const compiled = makeMemo<RegExp>();
 
 /** `~` stands for up to 6 words, and `~~` for up to 16. */
-function patternOf(source: string): RegExp {
-  if (!compiled.has(source))
-    compiled.set(source, anyOf(source.replaceAll('~~ ', '(?:\\S+ ){0,16}?').replaceAll('~ ', '(?:\\S+ ){0,6}?')));
-  return compiled.get(source)!;
-}
+const patternOf = (source: string): RegExp =>
+  compiled(source, () => anyOf(source.replaceAll('~~ ', '(?:\\S+ ){0,16}?').replaceAll('~ ', '(?:\\S+ ){0,6}?')));
 
 export const hasAny = ({ words }: Parsed, patterns: readonly string[]): boolean =>
   patterns.some((source) => patternOf(source).test(textOf(words, { from: 0, to: words.length })));

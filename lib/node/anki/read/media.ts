@@ -1,6 +1,7 @@
 // Unpacks the pictures and sounds that cards refer to.
 import { unescape as percentDecoded } from 'node:querystring';
 import { type Losses, leaveOut, maxMegabytes, megabyte } from '#lib/cards/import.ts';
+import { makeMemo } from '#lib/memo.ts';
 import { mediaSaver, mediaTooLarge } from '#lib/node/reading/media.ts';
 import { damaged, Refusal, Skip } from '#lib/node/reading/refusal.ts';
 import type { FindMedia } from './file-note.ts';
@@ -31,7 +32,7 @@ function bytesReader(zip: Zip | null): (name: string) => Buffer {
 
 export function mediaFinder(zip: Zip | null, folder: string, losses: Losses): FindMedia {
   const bytesOf = bytesReader(zip);
-  const found = new Map<string, string | null>();
+  const found = makeMemo<string | null>();
   const save = mediaSaver(folder);
   const take: FindMedia = (name, need) => {
     try {
@@ -42,8 +43,5 @@ export function mediaFinder(zip: Zip | null, folder: string, losses: Losses): Fi
       return null;
     }
   };
-  return (name, need) => {
-    if (!found.has(name)) found.set(name, take(name, need));
-    return found.get(name) ?? null;
-  };
+  return (name, need) => found(name, () => take(name, need));
 }

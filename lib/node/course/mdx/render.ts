@@ -3,6 +3,7 @@ import type { CompileOptions } from '@mdx-js/mdx';
 import type { ComponentType } from 'react';
 import * as runtime from 'react/jsx-runtime';
 import rehypeSlug from 'rehype-slug';
+import { makeMemo } from '#lib/memo.ts';
 import { largeLibraries } from '#lib/node/large-libraries.ts';
 import { highlight } from './highlight.ts';
 import { keepUnits } from './keep-units.ts';
@@ -34,11 +35,9 @@ export function render(body: string, ...wraps: readonly ((root: MdxNode) => void
   return componentOf(body, [storedTree, ...wraps.map((wrap) => () => wrap)]);
 }
 
-const rendered = new Map<string, Promise<MdxBody>>();
+const rendered = makeMemo<Promise<MdxBody>>();
 
 /** For a page that is rendered on request. It stores no tree, since a running site must not write into its folder. */
 export function renderOnce(body: string): Promise<MdxBody> {
-  const known = rendered.get(body) ?? componentOf(body, []);
-  rendered.set(body, known);
-  return known;
+  return rendered(body, () => componentOf(body, []));
 }
