@@ -5,6 +5,7 @@ import type { Card } from '#lib/cards/card.ts';
 import { type CardEvent, type HistoryStep, historyOf, withLapsesAsAgain } from '#lib/cards/schedule/fold.ts';
 import type { Memory, Weights } from '#lib/cards/schedule/schedule.ts';
 import type { LocalDay } from '#lib/day.ts';
+import { type Group, groupBy } from '#lib/lists.ts';
 import { givingWay } from '#lib/node/give-way.ts';
 import { dayMs } from '#lib/time.ts';
 import { fieldsOf, isCloze, tagsOf } from './fields.ts';
@@ -26,7 +27,7 @@ export type ExportedCard = {
 /** They come a few at a time, because all logs together may be very large. */
 export type LogStream = AsyncIterable<readonly [cardId: string, log: readonly CardEvent[]]>;
 
-type Siblings = readonly [ExportedCard, ...ExportedCard[]];
+type Siblings = Group<ExportedCard>;
 type TakeId = (wanted: number) => number;
 
 const sha1 = (text: string): Buffer => createHash('sha1').update(text).digest();
@@ -44,15 +45,6 @@ function uniqueIds(): TakeId {
     searchFrom.set(wanted, id + 1).set(id, id + 1);
     return id;
   };
-}
-
-function byNote(deck: readonly ExportedCard[]): Iterable<Siblings> {
-  const notes = new Map<string, Siblings>();
-  for (const card of deck) {
-    const earlier = notes.get(card.guid);
-    notes.set(card.guid, earlier ? [...earlier, card] : [card]);
-  }
-  return notes.values();
 }
 
 function noteColumns(siblings: Siblings): CollectionRow<'notes'> {
@@ -96,7 +88,7 @@ export async function writeCollection(
   const noteId = uniqueIds();
   const cardId = uniqueIds();
   const reviewId = uniqueIds();
-  for await (const [at, siblings] of givingWay([...byNote(deck)].entries())) {
+  for await (const [at, siblings] of givingWay([...groupBy(deck, ({ guid }) => guid).values()].entries())) {
     const nid = noteId(idFor(siblings[0].guid));
     file.add({ notes: [{ id: nid, ...noteColumns(siblings) }] });
     for (const one of siblings) {
