@@ -2,15 +2,12 @@
 // The run of a puzzle: its reducer, the player, and the place that the address names. The page is static, so the
 // address is read in the browser.
 import { useEffectEvent, useLayoutEffect, useMemo, useReducer, useState } from 'react';
-import { type DemoAction, type DemoState, firstState, usePlayer } from '#components/demo/player/use-demo.ts';
-import { compile, type System, type Trace } from '#lib/lock/index.ts';
+import { type DemoHook, firstState, usePlayer } from '#components/demo/player/use-demo.ts';
+import { compile, type Trace } from '#lib/lock/index.ts';
 import type { BreakPuzzle } from '#lib/puzzles/puzzle.ts';
 import { placeFromUrl, puzzleReducer } from './puzzle-run.ts';
 
-export type PuzzleRun = {
-  readonly system: System;
-  readonly state: DemoState;
-  readonly send: (action: DemoAction) => void;
+export type PuzzleRun = DemoHook & {
   /** The run on screen came with the address, unchanged. */
   readonly fromLink: boolean;
   /** Why the address could not be read. */

@@ -7,7 +7,7 @@ import { isAboutMessages } from '#lib/demo/story.ts';
 import { captionAt, captionsOf, outcomeCursor } from '#lib/demo/text/caption.ts';
 import { type ToldRow, toldRowsOf } from '#lib/demo/text/told-rows.ts';
 import { isFirstRun, worldAt } from '#lib/demo/trace-of.ts';
-import { moves, type System, sentence, tokenNote } from '#lib/lock/index.ts';
+import { moves, sentence, tokenNote } from '#lib/lock/index.ts';
 import { AsText } from './as-text.tsx';
 import { Controls } from './controls.tsx';
 import { playerKeys } from './keyboard.ts';
@@ -15,15 +15,12 @@ import { MoreButton, MorePart, moreId } from './more.tsx';
 import { Moves } from './moves.tsx';
 import { ProgramPane } from './program-pane.tsx';
 import { RunPicture } from './run-picture.tsx';
-import { type DemoAction, type DemoState, isOver } from './use-demo.ts';
+import { type DemoAction, type DemoHook, isOver } from './use-demo.ts';
 import { type SearchedSystem, VerdictPane } from './verdict.tsx';
 
 export type { SearchedSystem } from './verdict.tsx';
 
-type DemoViewProps = {
-  readonly system: System;
-  readonly state: DemoState;
-  readonly send: (action: DemoAction) => void;
+type DemoViewProps = DemoHook & {
   /** The system to search in its place. */
   readonly searched: SearchedSystem | null;
   readonly knobs: ReactNode;

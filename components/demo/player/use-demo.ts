@@ -139,7 +139,7 @@ export function playbackPace(steps: number): { readonly everyMs: Ms; readonly by
 /** How long a playing run rests on a new sentence. */
 const readingMs: Ms = 1300;
 
-type DemoHook = {
+export type DemoHook = {
   readonly system: System;
   readonly state: DemoState;
   readonly send: (action: DemoAction) => void;

@@ -11,14 +11,9 @@ import { isWaitingMistake } from '../schedule/mistake.ts';
 import type { Priorities } from '../schedule/priority.ts';
 import { isDue } from '../schedule/queue.ts';
 import type { Review } from '../schedule/review.ts';
-import type { Memory } from '../schedule/schedule.ts';
+import type { StudyCard } from './session-state.ts';
 
-export type DueCard = {
-  readonly card: Card;
-  readonly memory: Memory | null;
-  readonly version: number;
-  readonly missedAt?: number | undefined;
-};
+export type DueCard = Pick<StudyCard, 'card' | 'memory' | 'version' | 'missedAt'>;
 /** `inDeck` counts the cards that are set aside too. */
 export type Deck = Review<DueCard> & { readonly inDeck: number };
 

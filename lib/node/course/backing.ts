@@ -4,15 +4,10 @@ import { scenarioById } from '#content/scenarios/index.ts';
 import { sourceByKey, sourceName } from '#content/sources.ts';
 import type { Backing, BackingLink } from '#lib/cards/backing.ts';
 import type { Card } from '#lib/cards/card.ts';
+import type { Lesson } from './lessons.ts';
 import { pictureOf } from './pictures.ts';
 
-type LessonOfCards = {
-  readonly slug: string;
-  readonly title: string;
-  readonly headings: readonly { readonly anchor: string; readonly text: string }[];
-  readonly cards: readonly Card[];
-  readonly runs: readonly { readonly demo: string; readonly heading: string | null }[];
-};
+type LessonOfCards = Pick<Lesson, 'slug' | 'title' | 'headings' | 'cards' | 'runs'>;
 
 const maxConfused = 3;
 const commonHeadings = ['One fact changes', 'Check yourself'];
