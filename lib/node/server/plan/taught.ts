@@ -3,6 +3,7 @@ import 'server-only';
 import { mainLessons, placement } from '#content/path.ts';
 import type { Depth } from '#lib/cards/card.ts';
 import { isBeyond } from '#lib/cards/depth.ts';
+import { effectiveEvents } from '#lib/cards/schedule/fold.ts';
 import { creditFor, formerAnchors, passageNow } from '#lib/node/course/former-reading.ts';
 import { type Lesson, lessonBySlug, passageOf } from '#lib/node/course/lessons.ts';
 import { isDealt } from '#lib/node/course/mdx/minutes.ts';
@@ -82,11 +83,10 @@ async function loadPlacement(owner: Owner): Promise<Placement | null> {
     owner,
     passed.flatMap(({ cards }) => cards),
   );
-  const isFailed = (card: string, since: number): boolean => {
-    const log = logs.get(card) ?? [];
-    const isUndone = (id: string): boolean => log.some((event) => event.kind === 'undo' && event.undoes === id);
-    return log.some((event) => event.kind === 'grade' && event.grade === 1 && event.at > since && !isUndone(event.id));
-  };
+  const isFailed = (card: string, since: number): boolean =>
+    effectiveEvents(logs.get(card) ?? []).some(
+      (event) => event.kind === 'grade' && event.grade === 1 && event.at > since,
+    );
   const known = passed.filter(({ cards, at }) => !cards.some((card) => isFailed(card, at)));
   const ideasOf = (tests: typeof passed): ReadonlySet<string> => new Set(tests.flatMap(({ ideas }) => ideas));
   return answers.some(mayBeFromPlacement) ? { passed: ideasOf(passed), known: ideasOf(known) } : null;
