@@ -4,6 +4,12 @@ import { mkdirSync } from 'node:fs';
 import { test } from '@playwright/test';
 import Sqlite from 'better-sqlite3';
 
+/** The routes below /api that take a POST. */
+export const postRoutes = [
+  ...['reviews', 'guest', 'phone', 'sign-out', 'notes', 'misses', 'model', 'media', 'import'],
+  ...['signout', 'callback/credentials', '_log'].map((name) => `auth/${name}`),
+];
+
 export function newFolder(name: string): string {
   const folder = test.info().outputPath(name);
   mkdirSync(folder, { recursive: true });

@@ -6,21 +6,9 @@ import fc from 'fast-check';
 import { startSite } from '../support/site/own-site.ts';
 import { callAction, serverActions } from '../support/site/server-actions.ts';
 import { sessionCookie, storeLearner } from '../support/site/stored-learner.ts';
-import { newFolder, rowsIn } from './client.ts';
+import { newFolder, postRoutes, rowsIn } from './client.ts';
 
 const secret = 'zebra crossing';
-const routes = [
-  'reviews',
-  'guest',
-  'phone',
-  'sign-out',
-  'notes',
-  'misses',
-  'import',
-  'auth/signout',
-  'auth/callback/credentials',
-  'auth/_log',
-];
 
 const key = fc.constantFrom(
   'id',
@@ -68,7 +56,7 @@ test('random bodies get no 500 and no foreign data, and write nothing', async ()
         (one, headers) => callAction(site.address, action, one, headers),
       ]),
       // An import starts a process for each file, and lib/node/anki has its own fuzzing.
-      ...routes.map((route): [string, Send] => [
+      ...postRoutes.map((route): [string, Send] => [
         route,
         (one, headers) =>
           fetch(`${site.address}/api/${route}${route === 'import' ? '?unknown' : ''}`, {

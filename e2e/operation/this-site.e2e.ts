@@ -12,7 +12,7 @@ import { insecureHost as host } from '../support/settings.ts';
 import { type OwnSite, type Running, startSite } from '../support/site/own-site.ts';
 import { makeCertificate, plainNginx, proxyExample, startNginx } from '../support/site/proxies.ts';
 import { callAction, serverActions } from '../support/site/server-actions.ts';
-import { grade, newFolder, rowsIn } from './client.ts';
+import { grade, newFolder, postRoutes, rowsIn } from './client.ts';
 
 const setUps = [
   { name: 'an nginx that hides the host', host, more: '', needsScripts: true },
@@ -171,20 +171,8 @@ for (const setUp of setUps) {
 test('every route and action refuses another site, and a program without an origin still saves', async () => {
   const proxy = `http://127.0.0.1:${setUps[0].port}`;
   const headers = { origin: 'http://other.test' };
-  const routes = [
-    'reviews',
-    'guest',
-    'phone',
-    'sign-out',
-    'notes',
-    'misses',
-    'model',
-    'media',
-    'import',
-    'auth/signout',
-  ];
   const replies = await Promise.all([
-    ...routes.map((route) => fetch(`${proxy}/api/${route}`, { method: 'POST', body: '{}', headers })),
+    ...postRoutes.map((route) => fetch(`${proxy}/api/${route}`, { method: 'POST', body: '{}', headers })),
     ...serverActions().map((action) => callAction(proxy, action, '[]', headers)),
   ]);
   expect(replies.filter(({ status }) => status !== 403).map(({ url }) => url)).toEqual([]);
