@@ -47,7 +47,14 @@ export function AccountForm({ action, fields, button, children, question }: Prop
     if (Object.keys(errors).length > 0) form.current?.querySelector<HTMLElement>(wrong)?.focus();
   }, [errors]);
   return (
-    <form ref={form} action={submit} onSubmit={(event) => busy && event.preventDefault()} className="space-y-4">
+    <form
+      ref={form}
+      action={submit}
+      onSubmit={(event) => busy && event.preventDefault()}
+      // React resets a form after its action, also after one that has only asked the question.
+      onReset={(event) => question && event.preventDefault()}
+      className="space-y-4"
+    >
       {children}
       {fields.map((field) => (
         <Field

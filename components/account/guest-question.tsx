@@ -25,20 +25,12 @@ export function useAsksAboutGuest(hasGuest: boolean): readonly [boolean, (asks: 
   return [asks, setAsks];
 }
 
-export function GuestQuestion({ chosen }: { readonly chosen?: GuestChoice | null }): ReactNode {
+export function GuestQuestion(): ReactNode {
   return (
     <fieldset>
       <legend className="font-[560]">Is the progress in this browser yours?</legend>
       {guestChoices.map((choice) => (
-        <RadioRow
-          key={choice}
-          name="guest"
-          value={choice}
-          defaultChecked={choice === chosen}
-          required
-          autoComplete="off"
-          {...answers[choice]}
-        />
+        <RadioRow key={choice} name="guest" value={choice} required autoComplete="off" {...answers[choice]} />
       ))}
     </fieldset>
   );

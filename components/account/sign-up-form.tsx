@@ -1,9 +1,8 @@
 'use client';
 // Creates an account. If this browser has a guest's progress, the learner first says whose it is.
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useHydrated } from '#components/ui/use-hydrated.ts';
 import { prepareForAccount } from '#lib/browser/account/sign-in.ts';
-import type { GuestChoice } from '#lib/sync/me.ts';
 import { AccountForm, type Submit } from './account-form.tsx';
 import { emailField, newPasswordField } from './form-fields.ts';
 import { choiceIn, GuestQuestion, unanswered, useAsksAboutGuest } from './guest-question.tsx';
@@ -12,12 +11,8 @@ type Props = { readonly create: Submit; readonly hasGuest: boolean };
 
 export function SignUpForm({ create, hasGuest }: Props): ReactNode {
   const [asks, setAsks] = useAsksAboutGuest(hasGuest);
-  // React resets a form after its action, also after one that has failed.
-  const [chosen, setChosen] = useState<GuestChoice | null>(null);
   const submit: Submit = async (before, form) => {
-    const choice = choiceIn(form);
-    setChosen(choice);
-    if (await prepareForAccount(choice)) return create(before, form);
+    if (await prepareForAccount(choiceIn(form))) return create(before, form);
     setAsks(true);
     return { email: String(form.get('email')), errors: { guest: unanswered } };
   };
@@ -27,7 +22,7 @@ export function SignUpForm({ create, hasGuest }: Props): ReactNode {
       action={useHydrated() ? submit : create}
       fields={[emailField, { ...newPasswordField, label: 'Password' }]}
       button="Create the account"
-      question={asks && <GuestQuestion chosen={chosen} />}
+      question={asks && <GuestQuestion />}
     />
   );
 }

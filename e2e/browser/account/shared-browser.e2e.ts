@@ -239,6 +239,19 @@ test('a sign-up that is pressed before the scripts arrive asks about a visitorâ€
   await expect(answer(page)).toHaveValue('the visitorâ€™s draft');
 });
 
+test('a sign-up that learns of a guest only at the press asks, and keeps what was typed', async ({ page }) => {
+  await page.goto('/sign-up');
+  await hydrated(button(page, 'Create the account'));
+  await fillSignUp(page, freshEmail());
+  await markRead(page, ['leases']);
+  await button(page, 'Create the account').click();
+  await expect(page.getByText('First say whether')).toBeVisible();
+  await expect(page.getByLabel('Password')).toHaveValue(password);
+  await guestAnswer(page, 'Yes').check();
+  await button(page, 'Create the account').click();
+  await expect(page.getByText('Your account is ready.')).toBeVisible();
+});
+
 test('a guest who is declined without scripts is back after the sign-out', async ({ page, browser }) => {
   const plain = await browser.newPage({ javaScriptEnabled: false });
   await markRead(plain, ['leases']);
