@@ -48,8 +48,7 @@ export function Round(props: Props): ReactNode {
     if (isPlacement && isDontKnow(answer.given)) void save({ kind: 'answer', input });
     else if (!quiz.sum) saveAnswer({ ...input, sureness: answer.sureness }, answer.correct, history?.seed);
     else if (!answer.correct) void save({ kind: 'miss', input: { kind: 'drill', id: quiz.id, seed: quiz.sum.seed } });
-    const drills = [...answers, answer].filter((_, at) => questions[at]?.quiz.sum);
-    if (!isPlacement && !isOnly) keepRound(id, toAddress(props.round), drills);
+    if (!isPlacement && !isOnly) keepRound(id, toAddress(props.round), quiz.sum ? [answer] : []);
     touched.current = true;
     change({ id, given: [...given, answer], ...(!isPlacement && { explained: answer }) });
   }

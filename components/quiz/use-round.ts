@@ -6,16 +6,9 @@ import { nextTime, rowsNamed, saveDraftRows } from '#lib/browser/drafts/store.ts
 import { askAgain } from '#lib/browser/me.ts';
 import { onReturn } from '#lib/browser/offline/on-return.ts';
 import { outbox } from '#lib/browser/outbox/outbox.ts';
-import {
-  answersTo,
-  drillsIn,
-  type GivenAnswer,
-  isRight,
-  type RoundAnswer,
-  type RoundQuestion,
-  roundDraftName,
-} from '#lib/quiz/round-state.ts';
-import { valueIn } from '#lib/sync/draft.ts';
+import { newId } from '#lib/browser/storage/id.ts';
+import { answersTo, type GivenAnswer, isRight, type RoundAnswer, type RoundQuestion } from '#lib/quiz/round-state.ts';
+import { drillsIn, roundDraftName } from '#lib/sync/round-draft.ts';
 
 type Visit = { readonly id: string; readonly given: readonly RoundAnswer[]; readonly explained?: GivenAnswer };
 type OpenRound = Visit & { readonly answers: readonly RoundAnswer[]; readonly change: (to: Visit) => void };
@@ -23,15 +16,16 @@ type OpenRound = Visit & { readonly answers: readonly RoundAnswer[]; readonly ch
 /** After “Read that section” and Back, the router shows the page with the saved answers that it had at first. */
 let lastVisit: Visit | undefined;
 
-/** Enough for a round on each chapter. */
-const maxKeptRounds = 20;
+/** Enough for a round on each chapter, and several of drills. */
+const maxDrafts = 100;
 
-/** Lets “Quiz” find the round again. The server stores no answer to a drill, so those are kept here. */
+/** Lets “Quiz” find the round again. The server stores no answer to a drill, so each gets a draft of its own. */
 export function keepRound(id: string, address: string, drills: readonly RoundAnswer[]): void {
-  const others = rowsNamed(roundDraftName).filter(({ writer, value }) => value && writer !== id);
-  const dropped = others.slice(maxKeptRounds - 1).map((row) => ({ ...row, value: null }));
+  const writer = drills.length > 0 ? `${id}_${newId()}` : id;
+  const others = rowsNamed(roundDraftName).filter((row) => row.value && row.writer !== writer);
+  const dropped = others.slice(maxDrafts - 1).map((row) => ({ ...row, value: null }));
   const value = JSON.stringify({ address, drills });
-  saveDraftRows(roundDraftName, [{ writer: id, at: nextTime(roundDraftName), value }, ...dropped], true);
+  saveDraftRows(roundDraftName, [{ writer, at: nextTime(roundDraftName), value }, ...dropped], true);
   void outbox.flush();
 }
 
@@ -42,7 +36,7 @@ function waitingAnswers(questions: readonly RoundQuestion[], id: string): readon
     const question = questions.find(({ quiz }) => quiz.id === quizId);
     return question ? { quizId, sureness, correct: isRight(question, given) } : [];
   });
-  return [...unsent, ...drillsIn(valueIn(rowsNamed(roundDraftName).find(({ writer }) => writer === id)))];
+  return [...unsent, ...drillsIn(rowsNamed(roundDraftName), id)];
 }
 
 export function useRound(questions: readonly RoundQuestion[], saved: readonly RoundAnswer[], id: string): OpenRound {

@@ -31,12 +31,6 @@ export type GivenAnswer = RoundAnswer & Readonly<{ given: QuizResponse; sureness
 
 type Answers = readonly RoundAnswer[];
 
-/** Each of the latest rounds has a draft of this name. It holds its `address`, and the answers to its `drills`. */
-export const roundDraftName = 'quiz-round';
-
-export const drillsIn = (draft: unknown): Answers =>
-  [Object(draft).drills].flat().filter((one) => typeof one?.quizId === 'string' && typeof one.correct === 'boolean');
-
 /** The verdict of the page. The server computes the same one (judge.ts). */
 export function isRight({ quiz, history }: Pick<RoundQuestion, 'quiz' | 'history'>, given: QuizResponse): boolean {
   if (quiz.kind !== 'trace') return isCorrect(quiz, given);

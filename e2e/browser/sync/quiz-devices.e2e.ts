@@ -121,10 +121,15 @@ test('a round of drills goes on after a reload without a network, and at another
   await pass(page, 2);
   const other = await otherDevice(page, browser);
   await other.goto('/quiz');
-  await pass(other, 3);
+  await pass(other, 3, 4);
   await allSent(other);
+  // The first device answers before it has caught up, and must not take back the other's answers.
+  await page.route('/api/me', (route) => route.abort());
+  await pass(page, 3);
+  await allSent(page);
+  await page.unrouteAll();
   await page.reload();
-  await expectPlace(page, 4);
+  await expectPlace(page, 5);
 });
 
 test('a retry asks its questions each time, and leaves the result of its round as it was', async ({ page }) => {

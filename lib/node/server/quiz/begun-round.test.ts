@@ -6,7 +6,7 @@ import { questionsNamed } from '#lib/node/course/quiz/round.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
 import { type RoundAddress, toAddress, usualRound } from '#lib/quiz/address.ts';
-import { roundDraftName } from '#lib/quiz/round-state.ts';
+import { roundDraftName } from '#lib/sync/round-draft.ts';
 import { mergeGuest } from '../account/merge-guest.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { fileOf, importHere } from '../merge/merge.fixture.ts';

@@ -4,8 +4,9 @@ import { roundOf } from '#lib/node/course/quiz/round.ts';
 import { listDrafts } from '#lib/node/store/drafts.ts';
 import { listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
 import { fromAddress, type RoundAddress, toAddress } from '#lib/quiz/address.ts';
-import { answersTo, drillsIn, type RoundAnswer, type RoundQuestion, roundDraftName } from '#lib/quiz/round-state.ts';
+import { answersTo, type RoundAnswer, type RoundQuestion } from '#lib/quiz/round-state.ts';
 import { valueIn } from '#lib/sync/draft.ts';
+import { drillsIn, roundDraftName } from '#lib/sync/round-draft.ts';
 
 /** Oldest first. The placement test has no `roundId`, since an answer counts there wherever it was given. */
 export async function savedAnswers(
@@ -17,8 +18,8 @@ export async function savedAnswers(
   const ids = questions.map(({ quiz }) => quiz.id);
   const saved = await listQuizAnswers(userId, ids);
   if (!roundId) return saved;
-  const draft = (await listDrafts(userId, roundDraftName)).find(({ writer }) => writer === roundId);
-  return [...saved.filter(({ round }) => round === roundId), ...drillsIn(valueIn(draft))];
+  const drills = drillsIn(await listDrafts(userId, roundDraftName), roundId);
+  return [...saved.filter(({ round }) => round === roundId), ...drills];
 }
 
 /** The unfinished round that this address means. Without a seed that is the latest, on its lessons if it names some. */
