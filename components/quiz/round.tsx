@@ -109,7 +109,7 @@ export function Round(props: Props): ReactNode {
       ) : (
         end
       )}
-      {!isPlacement && (given.length === 0 || !question) && props.settings}
+      {!isPlacement && (!question || !(touched.current || explained)) && props.settings}
     </>
   );
 }

@@ -117,6 +117,7 @@ test('a round of drills goes on after a reload without a network, and at another
   await pass(page, 1);
   await page.reload();
   await expectPlace(page, 2);
+  await expect(page.getByText('Quiz settings')).toBeVisible();
   await page.unrouteAll();
   await pass(page, 2);
   const other = await otherDevice(page, browser);
