@@ -27,9 +27,7 @@ const Tomorrow = (): ReactNode => (
 function Introduction(): ReactNode {
   return (
     <header>
-      <h1 className="font-serif text-[1.625rem]/[1.1] font-[640] tracking-[-0.015em] sm:text-[2.5rem]">
-        Learn distributed locks before your interview
-      </h1>
+      <h1 className="page-title">Learn distributed locks before your interview</h1>
       <p className="mt-1 text-muted max-sm:text-[0.9375rem]/snug sm:mt-4 sm:text-lg">
         {`Lessons, cards and quizzes, ${defaultMinutes} minutes a day.`}
       </p>

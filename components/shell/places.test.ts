@@ -3,15 +3,15 @@ import { placeOf } from './places.ts';
 
 test.each([
   ['/', '/'],
-  ['/progress', '/'],
+  ['/progress', '/progress'],
   ['/plan/evenings', '/'],
   ['/quiz/placement', '/'],
   ['/lessons/fencing', '/lessons'],
   ['/demos/matrix/nobody-stuck', '/demos'],
   ['/quiz/history', '/quiz'],
   ['/wizard', '/wizard'],
-  ['/demos/break/paused-holder', '/practice'],
-  ['/demos/fix/fix-failover', '/practice'],
+  ['/demos/break/paused-holder', '/demos'],
+  ['/practice/code/wallet-payment', '/demos'],
   ['/practice/booking', '/practice'],
   ['/decisions', null],
   ['/lessonsandmore', null],

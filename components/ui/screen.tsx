@@ -25,14 +25,10 @@ export function Heading({ isLong = false, isOpening = false, children }: Heading
   useEffect(() => {
     if (!isOpening) takeFocus(heading.current);
   }, [isOpening]);
-  const size = isLong ? 'text-[1.375rem]/[1.3] sm:text-[1.75rem]' : 'text-[1.75rem]/[1.15] sm:text-[2.375rem]';
+  // A long heading is a question, and looks like any other.
+  const look = isLong ? 'question-title' : 'page-title';
   return (
-    <h1
-      ref={heading}
-      id={headingId}
-      tabIndex={-1}
-      className={`max-w-[46rem] font-serif font-[620] text-balance outline-none ${size}`}
-    >
+    <h1 ref={heading} id={headingId} tabIndex={-1} className={`max-w-[46rem] outline-none ${look}`}>
       {children}
     </h1>
   );

@@ -64,7 +64,7 @@ export default async function LessonPage({ params }: Props) {
     <article
       data-lesson={sections[0]?.anchor === summary ? 'summed-up' : ''}
       data-early-press=""
-      className="page relative min-[70rem]:max-w-[72rem] min-[70rem]:px-72"
+      className="page relative min-[70rem]:max-w-[72rem] min-[70rem]:pr-92 min-[70rem]:pl-52"
     >
       <Contents sections={sections} />
       <PageHeader
