@@ -7,7 +7,8 @@ export type PhoneReach =
   | { readonly kind: 'only-this-machine' | 'no-network' };
 
 export const reachAdvice = {
-  'only-this-machine': 'The site listens only on this machine. Start it again without LISTEN_ADDRESS.',
+  'only-this-machine':
+    'The site listens only on this machine. Start it again without LISTEN_ADDRESS or the flag -H, whichever you used.',
   'no-network': 'This machine is not on a network. Connect it to your phone’s Wi-Fi.',
   container: 'This is a container’s address. If it does not open, set NEXTAUTH_URL to your computer’s address.',
 } as const;
