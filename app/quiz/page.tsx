@@ -29,11 +29,12 @@ export default async function QuizPage({ searchParams }: Props): Promise<ReactNo
   const isNamed = round.seed !== null && Boolean(round.of ?? round.only ?? round.ask);
   if (round.seed === null || !isNamed || !round.id) {
     const now = Date.now();
-    const named = isNamed ? round : await newRound(who?.id, round, now, await learnerDay(now));
-    // “Another round” and the form send settings, and so always get a new round.
+    const today = await learnerDay(now);
+    const named = isNamed ? round : await newRound(who?.id, round, now, today);
+    // “Another round”, the choice of a chapter and the form send settings, and so always get a new round.
     const mayGoOn = round.seed !== null || Object.keys(query).every((key) => key === 'of');
-    const begun = who && mayGoOn ? await findBegun(who.id, round.seed === null ? round : named) : undefined;
-    redirect(toAddress(begun ?? { ...named, id: newRoundId(now) }));
+    const begun = who && mayGoOn ? await findBegun(who.id, round.seed === null ? round : named, today) : null;
+    redirect(begun?.href ?? toAddress({ ...named, id: newRoundId(now) }));
   }
   const questions = await roundOf({ ...round, seed: round.seed });
   if (questions.length === 0)

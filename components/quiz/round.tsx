@@ -7,7 +7,7 @@ import { type Piece, RoundHead } from '#components/question/round-head.tsx';
 import { showProgress } from '#lib/browser/evening.ts';
 import { save } from '#lib/browser/save.ts';
 import { newId } from '#lib/browser/storage/id.ts';
-import { type RoundAddress, toAddress } from '#lib/quiz/address.ts';
+import { anotherAddress, type RoundAddress, toAddress } from '#lib/quiz/address.ts';
 import { isDontKnow } from '#lib/quiz/quiz.ts';
 import type { GivenAnswer, RoundAnswer, RoundQuestion } from '#lib/quiz/round-state.ts';
 import { AskedQuestion } from './asked-question.tsx';
@@ -40,6 +40,7 @@ export function Round(props: Props): ReactNode {
   const touched = useRef(false);
   const place = explained ? questions.findIndex(({ quiz }) => quiz.id === explained.quizId) : answers.length;
   const question = questions[place];
+  const isOpening = !touched.current && !explained;
 
   function check(answer: GivenAnswer): void {
     const { quiz, history } = question!;
@@ -109,7 +110,12 @@ export function Round(props: Props): ReactNode {
       ) : (
         end
       )}
-      {!isPlacement && (!question || !(touched.current || explained)) && props.settings}
+      {!isPlacement && question && isOpening && answers.length > 0 && (
+        <p className="question-links gap-x-2!" data-silent-tonight="">
+          You left this round here. <a href={anotherAddress(props.round)}>Start a new round</a>
+        </p>
+      )}
+      {!isPlacement && (!question || isOpening) && props.settings}
     </>
   );
 }

@@ -2,6 +2,7 @@
 // Which round an address goes on with, and which answers belong to it. Runs on a real database.
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { dayAt } from '#lib/day.ts';
 import { questionsNamed } from '#lib/node/course/quiz/round.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
@@ -11,7 +12,7 @@ import { mergeGuest } from '../account/merge-guest.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { fileOf, importHere } from '../merge/merge.fixture.ts';
 import { storeDrafts } from '../sync/drafts.ts';
-import { findBegun, savedAnswers } from './begun-round.ts';
+import { findBegun, savedAnswers, unfinishedQuiz } from './begun-round.ts';
 import { storeAnswer } from './save-answer.ts';
 
 let site: Site;
@@ -30,7 +31,7 @@ function answer(user: string, quizId: string, isRight: boolean, round?: string):
   return storeAnswer(user, { id: randomUUID(), quizId, given: [option], sureness: 0, round }, at);
 }
 
-async function userWith(value: unknown = { address: toAddress({ ...link, id }), drills: [] }): Promise<string> {
+async function userWith(value: unknown = { address: href, drills: [] }): Promise<string> {
   const user = await site.newUser();
   await transact(user, (tx) =>
     storeDrafts(tx, [{ name: roundDraftName, writer: id, at, value: JSON.stringify(value) }]),
@@ -38,17 +39,34 @@ async function userWith(value: unknown = { address: toAddress({ ...link, id }), 
   return user;
 }
 
-const begunAt = async (user: string, asked: RoundAddress) => (await findBegun(user, asked))?.id;
+const today = dayAt(at, 'UTC');
+const href = toAddress({ ...link, id });
+const begunAt = async (user: string, asked: RoundAddress, day = today) => (await findBegun(user, asked, day))?.href;
 const answersOf = (user: string) => savedAnswers(user, questionsNamed(ask), id);
 
 test('Quiz, its chapter’s quiz and its link go on with a round until it is finished', async () => {
   const user = await userWith();
   const ways = [link, usualRound, { ...usualRound, of: ['redis'] }];
   await answer(user, ask[0], true, id);
-  for (const asked of ways) expect(await begunAt(user, asked)).toBe(id);
+  for (const asked of ways) expect(await begunAt(user, asked)).toBe(href);
   expect(await begunAt(user, { ...usualRound, of: ['fencing'] })).toBeUndefined();
   await answer(user, ask[1], true, id);
   for (const asked of ways) expect(await begunAt(user, asked)).toBeUndefined();
+});
+
+test('Quiz offers a round only on the day of its last answer, and its chapter and its link also later', async () => {
+  const user = await userWith();
+  await answer(user, ask[0], true, id);
+  expect(await unfinishedQuiz(user, today)).toEqual({
+    href,
+    title: 'Redis locks and leases',
+    answered: 1,
+    total: 2,
+    at,
+  });
+  const tomorrow = dayAt(today.end, 'UTC');
+  expect(await unfinishedQuiz(user, tomorrow)).toBeNull();
+  for (const asked of [link, { ...usualRound, of: ['redis'] }]) expect(await begunAt(user, asked, tomorrow)).toBe(href);
 });
 
 test('a round has no answer from a lesson, from another round, or from the friend who shared its link', async () => {
@@ -67,7 +85,7 @@ test('a round goes on after a sign-in, and on another site', async () => {
   await importHere(moved, await fileOf(guest));
   await mergeGuest(guest, account);
   for (const user of [account, moved]) {
-    expect([await begunAt(user, usualRound), await answersOf(user)]).toMatchObject([id, [{ quizId: ask[0] }]]);
+    expect([await begunAt(user, usualRound), await answersOf(user)]).toMatchObject([href, [{ quizId: ask[0] }]]);
   }
 });
 
