@@ -1,6 +1,7 @@
 // What “Quiz me” shows at the address of a round or of one history, and at an address that it cannot follow.
 import type { ReactNode } from 'react';
 import { RoundHead } from '#components/question/round-head.tsx';
+import { ChapterChoice } from '#components/quiz/chapter-choice.tsx';
 import { QuizSettings } from '#components/quiz/quiz-settings.tsx';
 import { Round } from '#components/quiz/round.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
@@ -36,10 +37,6 @@ export async function RoundScreen({ questions, round }: RoundProps): Promise<Rea
   const settings = (
     <QuizSettings
       round={round}
-      lessons={[...new Set([...pathLessons(), ...(lesson ? [lesson] : [])])].map(({ slug, title }) => ({
-        slug,
-        title,
-      }))}
       drills={drills.map(({ id, title }) => ({ id, title, href: drillAddress(id) }))}
       histories={questionsOf('all', 'histories').map(({ id, quiz }) => ({
         id,
@@ -52,13 +49,13 @@ export async function RoundScreen({ questions, round }: RoundProps): Promise<Rea
     <article className="page page-round">
       <noscript>
         <p className="my-6">
-          The quiz needs JavaScript to check your answers. You can read the questions at the end of each lesson.
+          The quiz needs JavaScript to check your answers. You can read the questions at the end of each chapter.
         </p>
       </noscript>
       <Round
         questions={questions}
         saved={await savedAnswers((await viewer())?.id, questions, round.id)}
-        about={subjectOf(questions, round)}
+        choice={<ChapterChoice about={subjectOf(questions, round)} round={round} chapters={pathLessons()} />}
         round={round}
         settings={settings}
         nextLesson={next && { slug: next.slug, title: next.title }}

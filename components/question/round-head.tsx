@@ -25,6 +25,8 @@ type Props = {
   readonly name: string;
   /** “The essentials”. */
   readonly about?: string | undefined;
+  /** A control that takes the place of `about`. */
+  readonly choice?: ReactNode;
   /** “5 of 10”. */
   readonly place?: ReactNode;
   readonly pieces?: readonly Piece[];
@@ -34,18 +36,19 @@ type Props = {
   readonly isOver?: boolean;
 };
 
-export function RoundHead({ name, about, place, pieces = [], leave = '/', isOver = false }: Props): ReactNode {
+export function RoundHead({ name, about, choice, place, pieces = [], leave = '/', isOver = false }: Props): ReactNode {
   const isRound = pieces.length > 0;
   const isBegun = !isOver && pieces.some((piece) => piece !== 'open' && piece !== 'now');
+  const clamp = pieces.length === 1 ? 'line-clamp-1' : 'line-clamp-2';
   return (
     <header
       data-round={isRound ? (isBegun ? 'begun' : '') : undefined}
       className={`font-sans ${pieces.length > 1 ? 'mb-3.5 in-data-tonight:mb-0 sm:mb-6' : ''}`}
     >
       <div className="flex min-h-11 items-center gap-x-3 text-sm/tight text-muted">
-        <div className={`mr-auto min-w-0 ${pieces.length === 1 ? 'line-clamp-1' : 'line-clamp-2'}`}>
+        <div className={`mr-auto min-w-0 ${choice ? 'flex items-center gap-x-2.5' : clamp}`}>
           <h1 className="inline font-[600] text-ink outline-none">{name}</h1>
-          {about && <span>{` · ${about}`}</span>}
+          {choice ?? (about && <span>{` · ${about}`}</span>)}
         </div>
         <div data-place="" className="shrink-0 tabular-nums">
           {place}

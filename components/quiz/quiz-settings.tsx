@@ -1,5 +1,5 @@
 'use client';
-// The folded settings of a quiz: what it asks, from where, how many questions, the level and the clock. A plain form
+// The folded settings of a quiz: what it asks, how many questions, the level and the clock. A plain form
 // that leads to a new round. Below it, one drill or history can be picked.
 import { type ReactNode, useEffect } from 'react';
 import { Button } from '#components/ui/button.tsx';
@@ -13,7 +13,6 @@ type Entry = { readonly id: string; readonly title: string; readonly href: strin
 type Props = {
   /** The round on the screen. The form starts with its settings. */
   readonly round: RoundAddress;
-  readonly lessons: readonly { readonly slug: string; readonly title: string }[];
   readonly drills: readonly Entry[];
   readonly histories: readonly Entry[];
 };
@@ -21,8 +20,8 @@ type Props = {
 const kindWords: Readonly<Record<RoundKind, readonly [name: string, about: string]>> = {
   all: ['Everything', 'all three, mixed'],
   questions: ['Questions', 'earlier days’ mistakes first'],
-  drills: ['Numeric drills', 'new numbers each time'],
-  histories: ['Histories', 'judge the log of a run'],
+  drills: ['Do the maths', 'new numbers each time'],
+  histories: ['Check a log', 'find where a lock fails'],
 };
 
 const row = 'flex flex-wrap items-center gap-x-5 border-b border-line';
@@ -30,13 +29,14 @@ const option = 'flex min-h-11 items-center gap-2';
 const rowName = 'float-left flex min-h-11 w-20 shrink-0 items-center text-muted';
 const box = 'size-4 shrink-0 accent-accent';
 
-export function QuizSettings({ round, lessons, drills, histories }: Props): ReactNode {
+export function QuizSettings({ round, drills, histories }: Props): ReactNode {
   // Saved links name a drill in their anchor, such as `/drills#hot-row`, which the server never sees.
   useEffect(() => {
     const linked = drills.find(({ id }) => location.hash === `#${id}`);
     if (linked) location.replace(linked.href);
   }, [drills]);
   const { kind = 'questions' } = round;
+  // A new round stays on the chapter that was chosen above the question.
   const of = round.of === 'all' ? round.of : round.of?.length === 1 ? round.of[0] : ownLessons;
   const size = counts.find((count) => count >= round.count);
   return (
@@ -51,25 +51,7 @@ export function QuizSettings({ round, lessons, drills, histories }: Props): Reac
             </label>
           ))}
         </fieldset>
-        <div className="border-b border-line py-2">
-          <label className="flex items-center gap-x-5">
-            <span className={rowName}>Chapters</span>
-            <select name="of" defaultValue={of} className="field min-w-0">
-              <option value={ownLessons}>Follow my progress</option>
-              <option value="all">The whole course</option>
-              {lessons.map(({ slug, title }) => (
-                <option key={slug} value={slug}>
-                  {title}
-                </option>
-              ))}
-            </select>
-          </label>
-          <p className="mt-1 text-sm text-muted">
-            Unless you choose, questions cover what you have read or drilled, and then the next chapters. Until you have
-            read one, they start with the essentials. If your chapters have no drill or history, you get them from the
-            whole course. A round of 10 on one chapter asks at most half of its questions.
-          </p>
-        </div>
+        <input type="hidden" name="of" value={of} />
         <fieldset className={row}>
           <legend className={rowName}>How many</legend>
           {counts.map((count) => (
@@ -102,8 +84,8 @@ export function QuizSettings({ round, lessons, drills, histories }: Props): Reac
       </form>
       <p className="mt-4 text-sm text-muted">Share this page’s link to give a friend the same questions.</p>
       <div className="text-[0.9375rem]">
-        <Links heading="Pick one drill" entries={drills} />
-        <Links heading="Pick one history" entries={histories} />
+        <Links heading="Pick one calculation" entries={drills} />
+        <Links heading="Pick one log" entries={histories} />
       </div>
     </Fold>
   );

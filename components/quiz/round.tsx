@@ -17,6 +17,8 @@ import { keepRound, useRound } from './use-round.ts';
 
 type Mixed = {
   readonly round: RoundAddress & { readonly id: string };
+  /** Names what the round covers, and offers the chapters. */
+  readonly choice: ReactNode;
   /** Shown under the first question of a visit, and under the result. */
   readonly settings: ReactNode;
   /** For a round on one lesson: the lesson after it. */
@@ -26,8 +28,7 @@ type Mixed = {
 type Props = {
   readonly questions: readonly RoundQuestion[];
   readonly saved: readonly RoundAnswer[];
-  readonly about: string;
-} & (Mixed | { readonly placementEnd: ReactNode });
+} & (Mixed | { readonly about: string; readonly placementEnd: ReactNode });
 
 export function Round(props: Props): ReactNode {
   const { questions } = props;
@@ -65,8 +66,7 @@ export function Round(props: Props): ReactNode {
   const pieces = questions.map((_, at) => pieceOf(answers[at], at === place, isPlacement));
   const head = (
     <RoundHead
-      name={isPlacement ? 'Placement' : 'Quiz'}
-      about={props.about}
+      {...(isPlacement ? { name: 'Placement', about: props.about } : { name: 'Quiz', choice: props.choice })}
       place={
         question && (
           <>

@@ -6,11 +6,15 @@ import { questionById } from '#lib/node/course/quiz/bank.ts';
 import { quizAddress } from '#lib/quiz/address.ts';
 import { answerQuiz, digitsOf, optionIn, pickHint } from '../../support/answers/question.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
+import { allSent } from '../../support/outbox.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { beginEveningWith } from '../../support/site/shown-evening.ts';
 import { test } from '../../support/test.ts';
 
 const link = (page: Page, name: string): Locator => page.getByRole('main').getByRole('link', { name }).first();
+
+const chapterChoice = (page: Page, about: string): Locator =>
+  page.getByRole('button', { name: `${about}: choose a chapter` });
 
 async function answer(page: Page, id: string, isRight: boolean): Promise<void> {
   const question = page.locator(`#${id}`);
@@ -21,6 +25,15 @@ async function answer(page: Page, id: string, isRight: boolean): Promise<void> {
     isRight ? 'Right' : 'Wrong',
   );
   await page.keyboard.press('Enter');
+}
+
+/** “I don’t know” answers a question of any kind. */
+async function pass(page: Page, place: string): Promise<void> {
+  await expect(page.getByText(`Question ${place}`)).toBeVisible();
+  const dontKnow = page.getByRole('button', { name: /^I don’t know/ });
+  await hydrated(dontKnow);
+  await dontKnow.click();
+  await page.getByRole('button', { name: /^(Continue|See the result)/ }).click();
 }
 
 test('“Quiz me” shows a first question at once, and a fresh round the second time', async ({ page }) => {
@@ -42,6 +55,54 @@ test('“Quiz me” shows a first question at once, and a fresh round the second
   }
   for (const slug of mainLessons)
     expect(await (await page.request.get(`/lessons/${slug}`)).text()).toContain(`href="${quizAddress(slug)}"`);
+});
+
+for (const viewport of [
+  { width: 390, height: 664 },
+  { width: 1280, height: 800 },
+]) {
+  test(`a chapter is chosen above the question and above the result, at ${viewport.width} px`, async ({ page }) => {
+    await page.setViewportSize(viewport);
+    await page.goto('/quiz');
+    await expect(page.locator('[data-option]').last()).toBeInViewport({ ratio: 1 });
+    await expect(chapterChoice(page, 'The essentials')).toBeInViewport({ ratio: 1 });
+    await chapterChoice(page, 'The essentials').click();
+    const list = page.getByRole('navigation', { name: 'Start a new round on' });
+    await expect(list.getByRole('link')).toHaveCount(mainLessons.length + 2);
+    await expect(list.getByRole('link').last()).toBeInViewport({ ratio: 1 });
+    expect(await objectionsInBothThemes(page)).toEqual([]);
+    const chapter = 'Redis locks and leases';
+    await list.getByRole('link', { name: chapter }).click();
+    await expect(chapterChoice(page, chapter)).toBeVisible();
+    for (const id of new URL(page.url()).searchParams.get('ask')!.split('.'))
+      expect(questionById(id).lesson).toBe('redis');
+
+    await page.getByText('Quiz settings').click();
+    await page.getByRole('radio', { name: '5', exact: true }).check();
+    await page.getByRole('button', { name: 'Start a new round' }).click();
+    for (const number of [1, 2, 3, 4, 5]) await pass(page, `${number} of 5`);
+    await expect(page.getByRole('heading', { name: '0 of 5 right' })).toBeFocused();
+    await expect(chapterChoice(page, chapter)).toBeInViewport({ ratio: 1 });
+    await chapterChoice(page, chapter).press('Enter');
+    await page.keyboard.press('Tab');
+    await expect(list.getByRole('link', { name: /^My progress/ })).toBeFocused();
+    await page.keyboard.press('Enter');
+    await expect(page.getByText('Question 1 of 5')).toBeVisible();
+    await expect(chapterChoice(page, 'The essentials')).toBeVisible();
+  });
+}
+
+test('after “Leave” at question 4, Quiz goes on there, and offers a new round', async ({ page }) => {
+  await page.goto('/quiz');
+  for (const number of [1, 2, 3]) await pass(page, `${number} of 10`);
+  await allSent(page);
+  await link(page, 'Leave').click();
+  await page.waitForURL('/');
+  await page.getByRole('link', { name: 'Quiz', exact: true }).click();
+  await expect(page.getByText('Question 4 of 10')).toBeVisible();
+  await link(page, 'Start a new round').click();
+  await expect(page.getByText('Question 1 of 10')).toBeVisible();
+  await expect(link(page, 'Start a new round')).toBeHidden();
 });
 
 test('digits and Enter answer every kind of question, and the result leads to the section and the retry', async ({
@@ -98,7 +159,7 @@ test('a newcomer’s miss is explained without the network, and a double press a
 }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await page.goto('/quiz');
-  await expect(page.getByText('Quiz · The essentials')).toBeVisible();
+  await expect(chapterChoice(page, 'The essentials')).toBeVisible();
   await hydrated(optionIn(page, 0));
   expect(await (await page.request.get('/api/me')).json()).toMatchObject({ who: null });
   await context.setOffline(true);

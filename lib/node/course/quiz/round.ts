@@ -111,5 +111,5 @@ export function subjectOf(questions: readonly RoundQuestion[], { of }: RoundAddr
   if (!of && questions.every(({ quiz }) => essentialQuestions.includes(quiz.id))) return 'The essentials';
   const titles = [...new Set(questions.map(({ lesson }) => lesson.title))];
   if (titles.length === 1) return titles[0]!;
-  return of === 'all' ? 'The whole course' : `From ${titles.length} lessons`;
+  return of === 'all' ? 'The whole course' : 'Mixed chapters';
 }
