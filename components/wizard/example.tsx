@@ -1,4 +1,4 @@
-// The recommended design at work: its live demo, or the picture of its scripted run.
+// The demo under a recommendation: a live one, or the picture of a scripted one.
 import type { ReactNode } from 'react';
 import { DemoStoryFigure } from '#components/demo/demo-story.tsx';
 import { LazyLiveFigure } from '#components/demo/live/lazy-figure.ts';
@@ -10,11 +10,13 @@ import { figureOf } from '#lib/demo/live/figure.ts';
 import { storyOf } from '#lib/demo/story.ts';
 import type { WizardDemo } from '#lib/wizard/tree.ts';
 
-export function Example({ id, on, story }: WizardDemo): ReactNode {
+const headings = { step: 'Its key step', problem: 'The problem', 'trade-off': 'The trade-off' } as const;
+
+export function Example({ id, on, story, shows }: WizardDemo): ReactNode {
   return (
     <section aria-labelledby="example" className="mt-6 border-t border-line pt-4 lg:mt-10">
       <h2 id="example" className="text-sm text-muted">
-        This design in an example
+        {shows ? headings[shows] : 'This design'} in an example
       </h2>
       <p className="mt-1 mb-4 font-serif text-base/[1.45] lg:text-lg/[1.6]">{story}</p>
       {on ? (
@@ -32,7 +34,7 @@ function ScriptedRun({ id }: { readonly id: string }): ReactNode {
     <>
       <DemoStoryFigure story={storyOf(scenario)} happened={scenario.point} />
       <HoverPrefetchLink href={`/demos/${id}`} className={moreClass}>
-        Step through this run
+        Step through this demo
       </HoverPrefetchLink>
     </>
   );

@@ -30,7 +30,7 @@ type Props = {
 export function WizardOutcome({ tree, answers, outcome, lessonTitle }: Props): ReactNode {
   const { candidate, alternative, path, objection, reasons, demo } = outcome;
   const links = [
-    [`/lessons/${candidate.lesson}`, `Lesson: ${lessonTitle}`],
+    [`/lessons/${candidate.lesson}`, `Read: ${lessonTitle}`],
     ...(outcome.practice ? [] : [['/practice', 'Practise another question'] as const]),
     [livePathOf('five-locks'), 'Compare five locks under one fault'],
     [wizardHref(tree, {}), 'Start again'],
@@ -145,7 +145,7 @@ function Onward({ outcome }: { outcome: Recommendation }): ReactNode {
           data-silent-tonight=""
           className={`${buttonClass()} min-h-13 max-sm:px-3`}
         >
-          Read the lesson
+          Read about this
         </Link>
       )}
     </Actions>

@@ -1,4 +1,4 @@
-// The demo under a recommendation runs the recommended design.
+// Every recommendation leads on, and its demo runs the recommended design or says which part of it.
 // @module-tag slow
 import { describe, expect, test } from 'vitest';
 import { liveDemoOf } from '#content/live/index.ts';
@@ -23,7 +23,16 @@ const designs = {
   scale: [/split the stock into shares/, 'none', 'none', /oneOfTenRows/],
 };
 
-describe.each(demos.filter(({ on }) => on))('$candidates with the demo $id', (rule) => {
+test('every end has a demo or a practice question', () => {
+  expect(outcomes.filter(({ demo, practice }) => !demo && !practice).map(({ candidate }) => candidate.say)).toEqual([]);
+});
+
+test('the first path shows a Redis key that outlasts its cron job', () => {
+  expect(outcomes[0].candidate.say).toMatch(/Redis.*let the key expire instead of deleting it/);
+  expect(outcomes[0].demo?.id).toBe('cron-minimum-hold');
+});
+
+describe.each(demos.filter(({ on, shows }) => on && !shows))('$candidates with the demo $id', (rule) => {
   const demo = liveDemoOf(rule.id);
   const { on } = rule;
 
@@ -72,7 +81,7 @@ const scripted = {
   'queue-one-consumer': [/one queue partition, whose consumer/, 'queue', 'none'],
 };
 
-test.each(demos.filter(({ id, on }) => id && !on))(
+test.each(demos.filter(({ on, shows }) => !on && !shows))(
   'the run $id has the design of $candidates, and ends well',
   (rule) => {
     const [says, backend, resource] = scripted[rule.id];
@@ -83,6 +92,42 @@ test.each(demos.filter(({ id, on }) => id && !on))(
     expect(storyOf(scenarioById(rule.id)).isBroken).toBe(false);
   },
 );
+
+/** By demo and what it shows: what every advice that leads there must say. */
+const related = {
+  'cron-minimum-hold step': /Redis.*SET.*(let (the|that) key expire|done for a day)/,
+  'redis step': /waste.*renew.*accept/,
+  'seat-14a-unique step': /unique (key|constraint)|only if it’s absent|exclusion constraint/,
+  'seat-14a-conditional step': /conditional (update|write)|only if it’s still available|stores a reservation/,
+  'double-click step': /checksum under a unique key|drop.* repeat/,
+  'wallet-locked step': /advisory lock|take turns|lock the batch’s row|home region.*transaction/,
+  'spanner-aborts step': /abort protects the data/,
+  'database-transaction step': /one atomic rename/,
+  'queue-one-consumer step': /queue/,
+  'cron-unique-row step': /under a unique id/,
+  'pause-fence-seal step': /attempt number|epoch|fencing token|claims and results/,
+  'pause-fence-writes step': /version is higher|lower version|commit is newer/,
+  'file-if-match step': /check the version/,
+  'rate-limit-race problem': /one statement|atomic|one token bucket|database sequence/,
+  'wallet-race problem': /local lock|mutex/,
+  'two-leaders problem': /two leaders can still overlap|can’t refuse an old leader/,
+  'semaphore-one-too-many problem': /returns it only once it’s healthy/,
+  'mutex-thread problem': /finally block/,
+  'pause-no-fence problem': /expired lease stops no process/,
+  'slow-upload problem': /without expiry|a person checks/,
+  'charge-under-a-lock problem': /claim|pending/,
+  'cron-two-clocks problem': /schedule out of the pods/,
+  'semaphore-one-too-many trade-off': /permit comes back after its holder crashes/,
+  'crash-holder trade-off': /use no lock/,
+};
+
+test.each(demos.filter(({ shows }) => shows))('$id shows the $shows of $candidates', (rule) => {
+  const advised = outcomes.filter(({ demo }) => demo === rule);
+  expect(advised).not.toHaveLength(0);
+  for (const { candidate } of advised) expect(candidate.say).toMatch(related[`${rule.id} ${rule.shows}`]);
+  if (rule.on) expect(rule.on).toEqual(expect.arrayContaining(liveDemoOf(rule.id).safeWith));
+  else if (rule.shows !== 'trade-off') expect(storyOf(scenarioById(rule.id)).isBroken).toBe(rule.shows === 'problem');
+});
 
 test('the nightly job shows its unique row, without a lock', () => {
   expect(outcomeOf('need=best-effort&work=cron&twice=again').demo?.id).toBe('cron-unique-row');

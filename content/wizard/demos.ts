@@ -1,6 +1,7 @@
-// The demo of each recommendation that has one: a live demo, or else a scripted run. One that only comes close would
-// show another design. For example, the live nightly job keeps its Redis lock beside the unique row.
+// The demo of each recommendation: a live demo, or else a scripted one. One that does not run the whole design says
+// what it `shows`. A different design never fits: the live nightly job keeps its Redis lock beside the unique row.
 import type { DemoRule } from '#lib/wizard/tree.ts';
+import { relatedDemos } from './related-demos.ts';
 
 const rowLocks: DemoRule = {
   candidates: ['select-for-update'],
@@ -8,6 +9,9 @@ const rowLocks: DemoRule = {
   on: ['lock', 'order'],
   story: 'Ann and Ben pay each other. Transactions A and B lock both accounts in id order.',
 };
+
+const redisLock = { candidates: ['redis'], id: 'redis', on: ['expiry', 'renew', 'owner'] } as const;
+const keptKey = { candidates: ['redis'], id: 'cron-minimum-hold', shows: 'step' } as const;
 
 export const demos: readonly DemoRule[] = [
   {
@@ -26,13 +30,27 @@ export const demos: readonly DemoRule[] = [
     on: ['key'],
     story: 'Worker A charges Ann €60, and sends the same key with every attempt.',
   },
-  // These keep their key, whereas the demo's lock is released after the work.
-  { candidates: ['redis'], when: { guarded: ['job', 'role'] }, id: null },
-  { candidates: ['redis'], when: { work: ['message'] }, id: null },
+  // These keep their key, whereas the live demo's lock is released after the work.
   {
-    candidates: ['redis'],
-    id: 'redis',
-    on: ['expiry', 'renew', 'owner'],
+    ...keptKey,
+    when: { guarded: ['job'] },
+    story:
+      'Hosts A and B both start the 02:00 job. A takes the Redis key, and does not delete it when the job is done.',
+  },
+  {
+    ...keptKey,
+    when: { work: ['message'] },
+    story:
+      'Workers A and B get the same work, which here is a nightly job. A takes the Redis key, and does not delete it when it is done.',
+  },
+  {
+    ...redisLock,
+    when: { guarded: ['role'] },
+    shows: 'step',
+    story: 'Workers A and B share a renewed Redis lock, here to render a report. A leader just keeps renewing it.',
+  },
+  {
+    ...redisLock,
     story: 'Workers A and B share a Redis lock to render a report. A second render only wastes €2.',
   },
   {
@@ -60,7 +78,13 @@ export const demos: readonly DemoRule[] = [
     story: 'Hosts A and B both start the 02:00 job. They take no lock, and each tries to insert the row for that run.',
   },
   // A waiting job gives its key up again, and the cure for a gap lock removes the read that this run has.
-  { candidates: ['unique-constraint'], when: { harm: ['twin', 'deadlock'] }, id: null },
+  {
+    candidates: ['unique-constraint'],
+    when: { harm: ['twin', 'deadlock'] },
+    id: 'seat-14a-unique',
+    shows: 'step',
+    story: 'Servers A and B insert a row with the same unique key, which here is a seat. Neither takes a lock.',
+  },
   {
     candidates: ['unique-constraint'],
     id: 'seat-14a-unique',
@@ -88,7 +112,14 @@ export const demos: readonly DemoRule[] = [
     id: 'zookeeper-fenced',
     story: 'Workers A and B share a ZooKeeper lock, and send its fencing token with every read and write.',
   },
-  { candidates: ['kubernetes-lease'], when: { writes: ['objects'] }, id: null },
+  {
+    candidates: ['kubernetes-lease'],
+    when: { writes: ['objects'] },
+    id: 'two-leaders',
+    shows: 'problem',
+    story:
+      'Pods A and B elect a leader with a Kubernetes Lease. Nothing checks their writes here, which is why yours carry a resourceVersion.',
+  },
   {
     candidates: ['kubernetes-lease'],
     id: 'leader-epoch',
@@ -105,4 +136,5 @@ export const demos: readonly DemoRule[] = [
     id: 'queue-one-consumer',
     story: 'A and B each send a change for the same counter to a queue. One consumer applies them in order.',
   },
+  ...relatedDemos,
 ];

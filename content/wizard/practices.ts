@@ -1,5 +1,5 @@
 // Which whole answer each outcome opens in the template. The first rule that fits applies. An outcome is linked only if
-// the answer is its advice, since a merely similar design can be called wrong there. The others offer their lesson.
+// the answer is its advice, since a merely similar design can be called wrong there. The others have a demo.
 import type { Practice, PracticeRule } from '#lib/wizard/tree.ts';
 
 const same = (question: string, answer: string): Practice => ({ question, answer });

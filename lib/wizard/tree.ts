@@ -110,9 +110,15 @@ export type PracticeRule = OutcomeRule & (Practice | { readonly question: null }
  * A live demo, with the switches that make it the recommended design, or without `on` a scripted run of that design.
  * `story` says who A and B are.
  */
-export type WizardDemo = { readonly id: string; readonly on?: readonly string[]; readonly story: string };
+export type WizardDemo = {
+  readonly id: string;
+  readonly on?: readonly string[];
+  readonly story: string;
+  /** Where no demo has the whole design: its key step, the problem that it solves, or the trade-off that it makes. */
+  readonly shows?: 'step' | 'problem' | 'trade-off';
+};
 
-export type DemoRule = OutcomeRule & (WizardDemo | { readonly id: null });
+export type DemoRule = OutcomeRule & WizardDemo;
 
 /** The interviewer's likely next question, with its answer. The outcome shows it without a fold. */
 export type Objection = OutcomeRule & { readonly question: string; readonly answer: string };

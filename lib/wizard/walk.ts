@@ -51,7 +51,7 @@ export type Recommendation = {
   /** Why the answers support the recommendation. */
   readonly reasons: readonly string[];
   readonly objection: Objection | null;
-  /** Null if no demo has this design. */
+  /** Null if the advice has only a practice question. */
   readonly demo: WizardDemo | null;
   readonly alternative: { readonly candidate: Candidate; readonly when: string };
   readonly rejections: readonly Rejection[];
@@ -182,7 +182,7 @@ function conclude(tree: Tree, path: readonly WizardAnswer[]): Recommendation {
     candidate,
     reasons: path.flatMap((given) => verdictOn(candidate, given)?.why ?? given.choice.means ?? []),
     objection: tree.objections?.find((rule) => fits(rule, candidate, choices)) ?? null,
-    demo: demo?.id ? demo : null,
+    demo: demo ?? null,
     alternative: { candidate: second, when: alternative.when },
     rejections,
     askedAbout: tree.askedAbout.flatMap((id) => rejections.filter((one) => one.candidate.id === id)).slice(0, 3),

@@ -95,7 +95,7 @@ test('"Something else" asks what is protected, challenges a cheap duplicate paym
 
 test('advice that fits no practice question links only to their list', async ({ page }) => {
   await page.goto('/wizard?guarded=file&harm=nothing');
-  await expect(page.getByRole('link', { name: 'Read the lesson' })).toBeVisible();
+  await expect(page.getByRole('link', { name: 'Read about this' })).toBeVisible();
   await expect(page.getByRole('region', { name: 'Live demo' })).toHaveCount(0);
   await expect(page.locator('main a[href^="/practice"]')).toHaveAttribute('href', '/practice');
 });
@@ -139,8 +139,13 @@ test('the recommended design holds in its live demo, which leaves the address al
   await expect(page.getByRole('main')).toContainText('I’d use a lease in etcd');
 });
 
-test('advice that no answer matches leads to Practice, and claims no match', async ({ page }) => {
+test('the first path ends on its demo, and claims no matching answer in Practice', async ({ page }) => {
   await page.goto('/wizard?need=best-effort&work=cron&twice=same');
+  const example = page.getByRole('region', { name: 'Its key step in an example' });
+  await expect(example.getByRole('img')).toBeVisible();
+  await example.getByRole('link', { name: 'Step through this demo' }).click();
+  await expect(page).toHaveURL('/demos/cron-minimum-hold');
+  await page.goBack();
   const link = page.getByRole('link', { name: /^Practise/ });
   await expect(link).toHaveText(['Practise another question']);
   await link.click();
