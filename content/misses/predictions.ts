@@ -3,44 +3,48 @@
 /** By the id of the demo. An entry stays when its prediction is retired, since learners keep its card. */
 export const situations: Readonly<Record<string, string>> = {
   'broken-by-hand':
-    'A has read the number, and is slow. An operator deletes its lock, and B gets in. The store checks nothing.',
-  'chubby-grace': 'A holds a Chubby lock and B wants it. A new master takes over within the grace period.',
+    'Client A has read the number, and is slow. An operator deletes its lock, and client B gets in. The store checks nothing.',
+  'chubby-grace':
+    'Client A holds a Chubby lock and client B wants it. A new master takes over within the grace period.',
   'consul-lock-delay':
-    'A pauses as it sends its write, long past its Consul session and the lock-delay. B is waiting. The store checks nothing.',
-  'crash-holder': 'A holds a Redis lock with a TTL. B keeps asking for it.',
+    'Client A pauses as it sends its write, long past its Consul session and the lock-delay. Client B is waiting. The store checks nothing.',
+  'crash-holder': 'Client A holds a Redis lock with a TTL. Client B keeps asking for it.',
   'cron-two-clocks':
-    'At 02:00, A takes the lock, runs a job for one second and releases it. B has the same job, and its clock is 40 s behind.',
+    'At 02:00, host A takes the lock, runs a job for one second and releases it. Host B has the same job, and its clock is 40 s behind.',
   'database-transaction':
-    'A locks a row, and pauses until long after the database has aborted its transaction. B is waiting.',
+    'Client A locks a row, and pauses until long after the database has aborted its transaction. Client B is waiting.',
   'double-click':
     'A guest double-clicks “Book”. Both requests carry the same key, and try to insert it under a unique constraint.',
-  'dynamodb-own-clock': 'A and B use DynamoDB’s lock client. While B waits, DynamoDB’s clock jumps forward.',
+  'dynamodb-own-clock': 'Clients A and B use DynamoDB’s lock client. While B waits, DynamoDB’s clock jumps forward.',
   'etcd-expired-waiter':
-    'B and C wait for an etcd lock. B pauses until its lease expires. It wakes up, renews and gets “TTL 0” before it can write.',
+    'Clients B and C wait for an etcd lock. B pauses until its lease expires. It wakes up, renews and gets “TTL 0” before it can write.',
   'evicted-lock':
-    'A has read the number when Redis evicts its lock. B is waiting. Before it writes, A checks its lease by its own clock.',
-  'fast-server-clock': 'The lock server’s clock runs 50% fast. A needs nearly all of its lease, and B is waiting.',
+    'Client A has read the number when Redis evicts its lock. Client B is waiting. Before it writes, A checks its lease by its own clock.',
+  'fast-server-clock':
+    'The lock server’s clock runs 50% fast. Client A needs nearly all of its lease, and client B is waiting.',
   'hazelcast-fence':
-    'A pauses as it sends its write, until long after its Hazelcast session has expired. B is waiting. The store checks fences.',
+    'Client A pauses as it sends its write, until long after its Hazelcast session has expired. Client B is waiting. The store checks fences.',
   'mutex-thread': 'Threads A and B share a plain mutex, as in a C program. The process keeps running.',
-  'no-expiry': 'A has taken a Redis lock with a bare `SETNX`. B keeps asking for it.',
+  'no-expiry': 'Client A has taken a Redis lock with a bare `SETNX`. Client B keeps asking for it.',
   'queue-one-consumer':
-    'A and B each send “add 1” to a queue. Its one consumer applies the first and fails, and another takes over.',
+    'Clients A and B each send “add 1” to a queue. Its one consumer applies the first and fails, and another takes over.',
   'rate-limit-race': 'Two servers each count a request at the same moment, with `GET` and `SET`.',
-  'refused-by-own-grant': 'Redis grants A a lock with a TTL, but the reply is lost. A and B retry until they get it.',
+  'refused-by-own-grant':
+    'Clients A and B retry until they get a lock. Redis grants it to A, with a TTL, but the reply is lost.',
   'seat-14a-locked': 'Each request asks Redis for a lock before it reads the seat. Nothing crashes or pauses.',
   'seat-14a-unique':
-    'Tickets have a unique key on flight and seat, and there is no lock. A and B both see a free seat, and then A pauses.',
+    'Tickets have a unique key on flight and seat, and there is no lock. Clients A and B both see a free seat, and then A pauses.',
   'slow-packet':
-    'A has read the number, but its write is delayed until long after its lease. B is waiting. The store checks nothing.',
+    'Client A has read the number, but its write is delayed until long after its lease. Client B is waiting. The store checks nothing.',
   'slow-worker':
-    'A needs longer for a message than SQS’s visibility timeout, and never extends it. B keeps asking for messages.',
-  'spanner-aborts': 'A locks a row and pauses until Spanner aborts its transaction. B is waiting. Neither retries.',
+    'Client A needs longer for a message than SQS’s visibility timeout, and never extends it. Client B keeps asking for messages.',
+  'spanner-aborts':
+    'Client A locks a row and pauses until Spanner aborts its transaction. Client B is waiting. Neither retries.',
   'token-again':
-    'Fencing tokens come from a Redis counter. The primary grants A the lock, and fails before it replicates. A replica takes over, and B asks it while A works.',
+    'Fencing tokens come from a Redis counter. The primary grants client A the lock, and fails before it replicates. A replica takes over, and client B asks it while A works.',
   'wallet-locked': 'Ann has €100. Payments A and B each take €80, and read her balance with `FOR UPDATE`.',
   'zookeeper-cut-off':
-    'A loses contact with ZooKeeper for longer than its session timeout, and keeps working. B is waiting.',
+    'Client A loses contact with ZooKeeper for longer than its session timeout, and keeps working. Client B is waiting.',
 };
 
 /** The reason for the right answer, where the demo's own point would not explain it. */
