@@ -39,7 +39,7 @@ export default async function QuizPage({ searchParams }: Props): Promise<ReactNo
   const questions = await roundOf({ ...round, seed: round.seed });
   if (questions.length === 0)
     return (
-      <BadLinkScreen why="These lessons have no questions at this level, or the questions in the link do not exist." />
+      <BadLinkScreen why="These chapters have no questions at this level, or the questions in the link do not exist." />
     );
   return <RoundScreen key={toAddress(round)} questions={questions} round={{ ...round, id: round.id }} />;
 }

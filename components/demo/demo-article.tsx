@@ -14,7 +14,7 @@ export function DemoArticle({ scenario, query, lessonTitle }: Props): ReactNode 
     <article className="page page-wide pt-3! sm:pt-7!">
       <header className="mb-2 sm:mb-5">
         <p className="mb-1 text-sm">
-          <HoverPrefetchLink href="/demos/scripted">Scripted runs</HoverPrefetchLink>
+          <HoverPrefetchLink href="/demos/scripted">Scripted demos</HoverPrefetchLink>
         </p>
         <Heading isLong isOpening>
           {scenario.title}

@@ -27,7 +27,7 @@ export function DemoFilter({ action, choices }: { action: string; choices: reado
     <form
       ref={form}
       action={action}
-      aria-label="Find a run"
+      aria-label="Find a demo"
       aria-busy={waiting}
       className="grid grid-cols-2 items-end gap-x-4 gap-y-3 md:grid-cols-4"
     >

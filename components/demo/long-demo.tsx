@@ -6,7 +6,7 @@ export const LongDemo = dynamic(() => import('./asked-demo.tsx').then(({ AskedDe
   ssr: false,
   loading: () => (
     <p role="status" className="min-h-svh">
-      Computing a long run… <noscript>It needs JavaScript.</noscript>
+      Computing a long demo… <noscript>It needs JavaScript.</noscript>
     </p>
   ),
 });

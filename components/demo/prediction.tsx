@@ -99,7 +99,7 @@ function Prediction({ posed, given, isAlone, isPrompting, predict }: AskedProps)
       id,
       text,
       state,
-      why: id === posed.right ? posed.told : id === given && 'The run below shows why.',
+      why: id === posed.right ? posed.told : id === given && 'The demo below shows why.',
       verdict: state === 'wrong' ? 'That is not what happens.' : undefined,
     };
   });

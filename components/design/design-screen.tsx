@@ -29,9 +29,9 @@ type Props<State> = {
 };
 
 const statusWords: Partial<Record<AttackControl<unknown>['status'], string>> = {
-  searching: 'Attacking…',
-  stopped: 'Attack stopped.',
-  failed: 'The attack could not run. Check your connection, or reload the page.',
+  searching: 'Testing…',
+  stopped: 'Test stopped.',
+  failed: 'The test could not run. Check your connection, or reload the page.',
 };
 
 export function DesignScreen<State>(props: Props<State>): ReactNode {
@@ -82,7 +82,7 @@ export function DesignScreen<State>(props: Props<State>): ReactNode {
           {result?.verdict === 'holds' ? (
             onward
           ) : (
-            <MainButton onClick={press}>{status === 'searching' ? 'Stop' : 'Attack this design'}</MainButton>
+            <MainButton onClick={press}>{status === 'searching' ? 'Stop' : 'Test this design'}</MainButton>
           )}
         </Actions>
         {children}
@@ -99,7 +99,7 @@ function Result({ report }: { report: AttackReport }): ReactNode {
     title.current?.parentElement?.scrollIntoView({ block: 'nearest' });
   }, []);
   return (
-    <section aria-label="Result of the attack" className="mb-4 scroll-mt-4 border-b border-line pb-4">
+    <section aria-label="Result of the test" className="mb-4 scroll-mt-4 border-b border-line pb-4">
       <h2 ref={title} tabIndex={-1} className="font-serif text-xl/snug font-[620] outline-none!">
         {report.title}
       </h2>

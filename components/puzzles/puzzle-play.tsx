@@ -96,7 +96,7 @@ export function PuzzlePlay({ puzzle, par, place, lesson, takeaway }: Props): Rea
         <>
           <strong className="font-semibold">{fromLink ? 'Broken.' : 'Solved: you broke it.'}</strong>{' '}
           <span className="text-broken">{toldTrace(system, soFar).violations[0]?.words}</span>
-          {fromLink && ' This run came from a link, so it does not count as your win.'}
+          {fromLink && ' These moves came from a link, so they do not count as your win.'}
         </>
       );
     }
@@ -109,7 +109,7 @@ export function PuzzlePlay({ puzzle, par, place, lesson, takeaway }: Props): Rea
       );
     }
     if (claim.words) return claim.words;
-    if (showsCalm) return 'This run goes well. Now start your own.';
+    if (showsCalm) return 'This demo goes well. Now start your own.';
     const outcome = outcomeOf(system, soFar, Math.min(undo.at(-1)?.cursor ?? 0, cursor - 1));
     if (choices.length > 0) return cursor === 0 ? 'You choose what happens first.' : outcome;
     return (
@@ -188,7 +188,7 @@ export function PuzzlePlay({ puzzle, par, place, lesson, takeaway }: Props): Rea
             cursor={showsCalm ? calm.steps.length : cursor}
             over={choices.length === 0}
             withMessages={isMoreOpen || isAboutMessages(puzzle.scenario)}
-            label={`${puzzle.title}: a picture of the run. “As text”, under “More”, lists the same events.`}
+            label={`${puzzle.title}: a picture of the demo. “As text”, under “More”, lists the same events.`}
           />
         </div>
         <div className={`flex flex-col bg-paper pt-1 pb-2.5 max-sm:grow ${isMoreOpen ? '' : stickyChoices}`}>

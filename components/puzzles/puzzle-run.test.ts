@@ -52,13 +52,13 @@ test('for any actions, a run of a puzzle never continues past its break', () => 
   );
 });
 
-test('at the break a step changes nothing, and Run plays the same run from its start', () => {
+test('at the break a step changes nothing, and Play shows the same run from its start', () => {
   expect(isBroken(won, paused.breaks)).toBe(true);
   expect(play(won, { do: 'step' })).toBe(won);
   expect(play(won, { do: 'run' })).toEqual({ ...won, cursor: 0, running: true });
 });
 
-test('a pause after the read, and then Run, breaks the puzzle of the paused holder', () => {
+test('a pause after the read, and then Play, breaks the puzzle of the paused holder', () => {
   let state = fresh;
   const press = (action: PuzzleAction) => {
     state = play(state, action);

@@ -28,7 +28,7 @@ type Props = {
   readonly children: ReactNode;
 };
 
-const notYours = 'These settings came from a link, so this is not your win yet. Change a setting and attack again.';
+const notYours = 'These settings came from a link, so this is not your win yet. Change a setting and test it again.';
 
 export function RepairPlay({ puzzle, place, best, children }: Props): ReactNode {
   const { picks, fromLink, script, trouble, choose } = useRepair(puzzle);
@@ -59,7 +59,7 @@ export function RepairPlay({ puzzle, place, best, children }: Props): ReactNode 
         <div className="flex flex-wrap items-center gap-x-6">
           {!shown.obstacle && (
             <a href={runHref} className={moreClass}>
-              {script ? 'Step through the run of this link' : 'Step through a run of this design'}
+              {script ? 'Step through the demo of this link' : 'Step through a demo of this design'}
             </a>
           )}
           {children}

@@ -17,7 +17,7 @@ export function reportOfRepair(puzzle: RepairPuzzle, picks: Picks, judged: Judge
 
 function verdictOn(puzzle: RepairPuzzle, picks: Picks, judged: Judged, best: number): Omit<AttackReport, 'ran'> {
   if (judged.kind === 'refused') {
-    return { verdict: 'unknown', title: 'Not attacked', run: null, conclusion: judged.why, notes: [] };
+    return { verdict: 'unknown', title: 'Not tested', run: null, conclusion: judged.why, notes: [] };
   }
   const made = repaired(puzzle, picks, finishes);
   if (made.kind === 'refused') return verdictOn(puzzle, picks, made, best);
@@ -40,7 +40,7 @@ function verdictOn(puzzle: RepairPuzzle, picks: Picks, judged: Judged, best: num
   }
   const { promise: property, verdict } = judged;
   const asked = repaired(puzzle, picks, property);
-  const conclusion = 'Change the design, and attack it again.';
+  const conclusion = 'Change the design, and test it again.';
   if (verdict.kind !== 'violated' || property === finishes || asked.kind === 'refused') {
     return {
       verdict: verdict.kind === 'violated' ? 'broken' : 'unknown',

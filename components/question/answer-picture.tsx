@@ -28,7 +28,7 @@ export function AnswerPicture({ picture, isShown, isLazy = false }: Props): Reac
         {says}{' '}
         {href && (
           <Anchor href={href} className="py-3.5 whitespace-nowrap text-accent underline underline-offset-4">
-            Open this run
+            Open this demo
           </Anchor>
         )}
       </figcaption>

@@ -35,7 +35,7 @@ type Props = {
 /** A drill or a history that is played alone leads to the same question with fresh numbers, and needs no result. */
 function renewalOf({ quiz, history }: RoundQuestion): { readonly words: string; readonly href: string } | null {
   if (quiz.sum) return { words: 'New numbers', href: drillAddress(quiz.id, quiz.sum.nextSeed) };
-  return history && { words: 'Another history', href: historyAddress(quiz.id) };
+  return history && { words: 'Another log', href: historyAddress(quiz.id) };
 }
 
 function remarkOn({ correct, sureness }: GivenAnswer): string {
@@ -88,7 +88,7 @@ export function AskedQuestion(props: Props): ReactNode {
     <>
       <Anchor href={paragraph.href}>Read that section</Anchor>
       {quiz.kind === 'predict' && quiz.demo && (answer.correct || !picture) && (
-        <Anchor href={`/demos/${quiz.demo}`}>Run it and see</Anchor>
+        <Anchor href={`/demos/${quiz.demo}`}>See the demo</Anchor>
       )}
     </>
   ) : (

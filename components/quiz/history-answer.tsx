@@ -48,7 +48,7 @@ export function HistoryAnswer({ history, given, answered, choose, isOnePress, is
         The claim: <span className="text-ink">{history.claim}</span>
       </p>
       {!isOnLines && (
-        <ol aria-label="The history" className="options border-t border-line pt-3!">
+        <ol aria-label="The log" className="options border-t border-line pt-3!">
           {rows(0, lines.length)}
         </ol>
       )}
@@ -59,9 +59,7 @@ export function HistoryAnswer({ history, given, answered, choose, isOnePress, is
         isAlone={isAlone}
       >
         {answered && (
-          <Anchor href={history.href}>
-            {brokenAt === null ? 'Open this run in its demo' : 'Open this run at this step'}
-          </Anchor>
+          <Anchor href={history.href}>{brokenAt === null ? 'Open this demo' : 'Open this demo at this step'}</Anchor>
         )}
         {links}
       </Options>

@@ -10,7 +10,7 @@ import { TraceInLesson } from './trace-in-lesson.tsx';
 const quiz: Quiz = {
   id: 'fencing-history',
   kind: 'trace',
-  question: 'Is this history safe?',
+  question: 'Is this order of events safe?',
   card: 'fencing-who-checks',
   demo: 'pause-no-fence',
   ask: 'safe',

@@ -47,7 +47,7 @@ export function MissButton({ miss, label }: Props): ReactNode {
   if (state === 'full')
     return (
       <Anchor href="/review/deck?of=own" className="text-sm">
-        Your deck is full. Delete some cards
+        You have too many cards. Delete some
       </Anchor>
     );
   // The button stays, so it keeps the focus and a double tap hits nothing else.

@@ -36,7 +36,7 @@ const names: Readonly<Record<Operation['kind'], string>> = {
 };
 
 const reasons: Readonly<Record<string, string>> = {
-  full: 'your deck is full',
+  full: 'you have too many cards',
   'drafts-full': 'you have too many drafts',
   'too-long': 'it is too long',
   'too-little': 'it says too little',

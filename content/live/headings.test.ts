@@ -15,8 +15,8 @@ function headingAfter(demoId, on, presses, id) {
 }
 
 test.each([
-  ['token-twice', 'etcd,token', 'kill@3', 'token', 'No harm without it, in this run.'],
-  ['long-ttl', 'long', 'crash@5', 'long', 'No harm without it, in this run.'],
+  ['token-twice', 'etcd,token', 'kill@3', 'token', 'No harm without it this time.'],
+  ['long-ttl', 'long', 'crash@5', 'long', 'No harm without it this time.'],
   ['long-ttl', '', 'crash@5', 'long', 'Broken with “Long TTL”.'],
   ['long-ttl', 'long', 'slow@5', 'heartbeat', 'That prevents it too.'],
   ['long-ttl', 'heartbeat', 'slow@5', 'long', 'That prevents it too.'],

@@ -25,7 +25,7 @@ const maxChars = 6000;
 const tooLong = 'The link is too long.';
 const unreadable = 'The moves in the link cannot be read.';
 const otherRun = 'The link is from a different version of the demo, so its moves no longer give the same run.';
-const noMoment = 'The link points to a step that this run does not have.';
+const noMoment = 'The link points to a step that this demo does not have.';
 
 /** `?at=…`, with the moves unless it is the run that the demo opens with. */
 export function toQuery(system: System, trace: Trace, cursor: number): string {

@@ -25,18 +25,18 @@ test('the opening run of an experiment is called quiet, and possible faults are 
 });
 
 test('the summary says so if no fault is allowed', () => {
-  expect(said(systemOf({}))).toMatch(/^This run allows no faults\./);
+  expect(said(systemOf({}))).toMatch(/^This demo allows no faults\./);
 });
 
 test('a run that breaks without a fault is not called quiet', () => {
-  expect(said(systemOf({ lock: 'none' }))).toBe('This run needs no fault: the order of events alone breaks it.');
+  expect(said(systemOf({ lock: 'none' }))).toBe('This demo needs no fault: the order of events alone breaks it.');
 });
 
 test('faults that have happened are named in their order', () => {
   const system = systemOf({ faults: [{ kind: 'pause', atMost: 2 }] });
   const trace = replayScript(system, ['A: acquire', 'pause A for 60 ms', 'pause B for 60 ms']);
   if (!trace) throw new Error('these moves are on offer');
-  expect(troubleWords(system, trace)).toBe('What goes wrong in this run: pause A for 60 s, then pause B for 60 s.');
+  expect(troubleWords(system, trace)).toBe('What goes wrong in this demo: pause A for 60 s, then pause B for 60 s.');
   const scenario = scenarioById('pause-no-fence') as Scenario;
-  expect(said(compile(scenario))).toMatch(/^What goes wrong in this run: pause A for \d+ s\.$/);
+  expect(said(compile(scenario))).toMatch(/^What goes wrong in this demo: pause A for \d+ s\.$/);
 });

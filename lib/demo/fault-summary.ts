@@ -12,8 +12,8 @@ export function troubleWords(system: System, trace: Trace): string {
   const struck = steps.flatMap(({ move }, at) =>
     move.kind === 'fault' ? faultMoveWords(system, worldBefore(start, steps, at), move.fault) : [],
   );
-  if (struck.length > 0) return `What goes wrong in this run: ${struck.join(', then ')}.`;
-  if (trace.violations.length > 0) return 'This run needs no fault: the order of events alone breaks it.';
+  if (struck.length > 0) return `What goes wrong in this demo: ${struck.join(', then ')}.`;
+  if (trace.violations.length > 0) return 'This demo needs no fault: the order of events alone breaks it.';
   const possible = faultKinds.flatMap((kind) =>
     mayStrike(
       faults.filter((rule) => rule.kind === kind),
@@ -22,7 +22,7 @@ export function troubleWords(system: System, trace: Trace): string {
   );
   return possible.length > 0
     ? `No fault has happened yet. Allowed: ${possible.join(', ')}. Choose a fault from the moves, or run the search.`
-    : 'This run allows no faults. Use the knobs to add one, or try the moves in a different order.';
+    : 'This demo allows no faults. Use the knobs to add one, or try the moves in a different order.';
 }
 
 function mayStrike(rules: readonly FaultRule[], { time }: Wording): readonly string[] {

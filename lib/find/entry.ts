@@ -35,6 +35,8 @@ export type FindEntry = {
 
 export const pageOf = ({ href }: FindEntry): string => href.split('#')[0]!;
 
+const labels: { readonly [kind in FindKind]?: string } = { history: 'check a log', drill: 'calculate' };
+
 /** What the list of results calls it. */
 export const labelOf = ({ kind, tier }: FindEntry): string =>
-  kind === 'lesson' ? (tier ? 'chapter' : 'reference') : kind;
+  kind === 'lesson' ? (tier ? 'chapter' : 'reference') : (labels[kind] ?? kind);

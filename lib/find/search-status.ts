@@ -21,7 +21,7 @@ export function statusText({ query, found, failed, offline, refused }: SearchSta
       : 'Search could not be loaded. Check your connection, then try again.';
   }
   if (offline && refused !== null) return `“${refused}” needs a connection. It opens ${back}.`;
-  if (typed === '') return 'Lessons, headings, demos, cards, questions, histories, drills and sources.';
+  if (typed === '') return 'Chapters, reference pages, demos, cards, questions, calculations and sources.';
   if (!found) return 'Loading search.';
   const { entries, total } = found;
   if (total === 0) return `No results for “${typed}”. Try other words.`;

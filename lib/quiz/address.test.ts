@@ -57,9 +57,9 @@ describe('a bad value gives a message', () => {
     [{ n: '99999999999999999999' }, /number of questions/],
     [{ n: 'ten' }, /number of questions/],
     [{ n: '5', depth: 'constructor' }, /depth/],
-    [{ n: '5', of: '../../etc' }, /lessons/],
+    [{ n: '5', of: '../../etc' }, /chapters/],
     [{ ask: '' }, /questions/],
-    [{ n: '5', of: '' }, /lessons/],
+    [{ n: '5', of: '' }, /chapters/],
     [{ n: '5', only: ['a', 'b'] }, /questions/],
     [{ n: '5', only: Array.from({ length: 101 }, (_, at) => `q${at}`).join('.') }, /questions/],
   ])('%j', (query, why) => {

@@ -77,7 +77,7 @@ export function fromAddress(query: Query, level: Depth = defaultDepth): FromAddr
   const questions = only === undefined ? null : namesIn(only);
   const ask = query.ask === undefined ? null : namesIn(query.ask)?.slice(0, maxCount);
   if (lessons === undefined || questions === undefined || ask === undefined)
-    return bad('The lessons or questions in the link cannot be read.');
+    return bad('The chapters or questions in the link cannot be read.');
   const kind = kindIn(query);
   if (query.kind !== undefined && !kind) return bad(`The kind in the link must be one of ${roundKinds.join(', ')}.`);
   const round = { seed: number, count, depth: known, of: lessons, only: questions, kind, clock: clock === 'on' };

@@ -8,8 +8,8 @@ export const quizKinds: Readonly<Record<QuizKind, string>> = {
   order: 'Put in order',
   number: 'Type a number',
   predict: 'Predict the outcome',
-  trace: 'Judge a history',
-  drill: 'Numeric drill',
+  trace: 'Check a log',
+  drill: 'Do the maths',
 };
 
 /** With the level of interview that it is for, unless it is for all. */

@@ -34,7 +34,7 @@ export type TraceQuestion = TraceSpec & {
 };
 
 export const traceAsks: Readonly<Record<TraceAsk, string>> = {
-  safe: 'Is this history safe?',
+  safe: 'Is this order of events safe?',
   step: 'Which step breaks the claim?',
   refused: 'Which write should have been refused?',
 };

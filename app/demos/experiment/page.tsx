@@ -28,7 +28,7 @@ export default async function ExperimentPage({ searchParams }: Props) {
         <PageHeader
           eyebrow={
             <>
-              <HoverPrefetchLink href="/demos/scripted">Scripted runs</HoverPrefetchLink>
+              <HoverPrefetchLink href="/demos/scripted">Scripted demos</HoverPrefetchLink>
               <span aria-hidden="true"> / </span>
               {/* A page load makes the row the `:target`, which unfolds the matrix on a phone. */}
               <a href={cell.address}>Back to this row of the matrix</a>
@@ -49,7 +49,7 @@ export default async function ExperimentPage({ searchParams }: Props) {
       ) : (
         <header className="mb-2 sm:mb-5">
           <p className="mb-1 text-sm">
-            <HoverPrefetchLink href="/demos/scripted">Scripted runs</HoverPrefetchLink>
+            <HoverPrefetchLink href="/demos/scripted">Scripted demos</HoverPrefetchLink>
           </p>
           <Heading isLong isOpening>
             Your own experiment

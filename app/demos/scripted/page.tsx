@@ -26,7 +26,7 @@ import {
 import { allLessons } from '#lib/node/course/lessons.ts';
 
 export const metadata: Metadata = {
-  title: 'Scripted runs',
+  title: 'Scripted demos',
   description: 'Step through a simulation of each lock and try to break it.',
 };
 
@@ -54,7 +54,7 @@ export default async function ScriptedRunsPage({ searchParams }: { searchParams:
     .filter(({ demos }) => demos.length > 0);
   return (
     <article className="page page-wide">
-      <PageHeader eyebrow={<HoverPrefetchLink href="/demos">Demos</HoverPrefetchLink>} title="Scripted runs">
+      <PageHeader eyebrow={<HoverPrefetchLink href="/demos">Demos</HoverPrefetchLink>} title="Scripted demos">
         <p>Step through a simulated lock, and try to break it.</p>
       </PageHeader>
       <div className="grid items-start gap-x-16 gap-y-10 lg:grid-cols-[minmax(0,2fr)_minmax(0,3fr)]">
@@ -64,28 +64,28 @@ export default async function ScriptedRunsPage({ searchParams }: { searchParams:
         </div>
         <section aria-labelledby="all" id="list" className="scroll-mt-4">
           <h2 id="all" className="mb-3 font-serif text-2xl font-[620]">
-            All runs
+            All demos
           </h2>
           <DemoFilter action="/demos/scripted" choices={facetNames.map((facet) => choiceOf(facet, chosen))} />
           <p role="status" className="my-3 min-h-6 text-sm text-muted">
             {some ? (
               <>
                 {found.length === 0
-                  ? 'No run matches these filters.'
-                  : `${count(found.length, 'run')} of ${scenarios.length}.`}{' '}
+                  ? 'No demo matches these filters.'
+                  : `${count(found.length, 'demo')} of ${scenarios.length}.`}{' '}
                 <Link href="/demos/scripted" scroll={false}>
                   Show all
                 </Link>
               </>
             ) : (
-              `${count(scenarios.length, 'run')}, in the order of the lessons.`
+              `${count(scenarios.length, 'demo')}, in the order of the course.`
             )}
           </p>
           {groups.map(({ slug, title, demos }) => (
             <Fold
               key={slug}
               heading={<h3>{title}</h3>}
-              note={count(demos.length, 'run')}
+              note={count(demos.length, 'demo')}
               open={found.length <= maxUnfolded}
             >
               <ul>

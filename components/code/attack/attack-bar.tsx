@@ -12,13 +12,13 @@ import type { AttackState } from './use-code-attack.ts';
 const failureWords = {
   stopped: 'Stopped. There is no verdict.',
   'not-loaded': 'The interpreter did not load. Check your connection.',
-  failed: 'The attack could not run. There is no verdict.',
+  failed: 'The test could not run. There is no verdict.',
 } as const;
 
 function statusOf(state: AttackState | null): string {
   if (!state) return '';
   if (state.kind === 'running' && state.isSilent) return 'This is taking long. You can wait or stop.';
-  if (state.kind === 'running') return state.progress ? 'Attacking…' : 'Starting…';
+  if (state.kind === 'running') return state.progress ? 'Testing…' : 'Starting…';
   if (state.kind === 'rejected') return state.line === null ? state.words : `Line ${state.line}: ${state.words}`;
   if (state.kind !== 'checked') return failureWords[state.kind];
   const isOpen = violationsOf(state).length === 0 && state.findings.some(({ kind }) => kind === 'unknown');
@@ -69,7 +69,7 @@ export function AttackBar({ state, onStart, onStop, notice, children }: Props): 
           // The second half of a double click must not stop what the first has started.
           onClick={({ detail }) => (isRunning ? detail > 1 || onStop() : onStart())}
         >
-          {isRunning ? 'Stop' : hasFailed ? 'Try again' : 'Attack'} {!isRunning && <Kbd>ctrl enter</Kbd>}
+          {isRunning ? 'Stop' : hasFailed ? 'Try again' : 'Test it'} {!isRunning && <Kbd>ctrl enter</Kbd>}
         </Button>
         {children}
       </Actions>

@@ -78,7 +78,7 @@ export function MendScreen({ exercise, source, attack, isOpening, onAttack, onRu
       >
         {state?.kind === 'checked' && violationsOf(state).length > 0 && (
           <Button variant="plain" onClick={onRun}>
-            See the run
+            See the demo
           </Button>
         )}
       </Workbench>

@@ -118,7 +118,7 @@ function Feedback({ exercise: { id, source, lines, lesson }, review, line, optio
       <p className="text-sm text-muted">
         {!isRight && <ComesBack ids={[id]} />}{' '}
         <Anchor href={`/lessons/${lesson}`} data-leads-away="" className="inline-flex min-h-11 items-center">
-          Read the lesson
+          Read about this
         </Anchor>
       </p>
     </div>

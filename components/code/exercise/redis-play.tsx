@@ -18,7 +18,7 @@ import { MendScreen } from './mend-screen.tsx';
 import { ResultScreen } from './result-screen.tsx';
 import { type PlayProps, useExercise } from './use-exercise.ts';
 
-const labels = { skip: 'Go to the editor', next: 'See the attack' };
+const labels = { skip: 'Go to the editor', next: 'See the test' };
 
 export function RedisPlay(props: PlayProps<Exercise>): ReactNode {
   const { exercise } = props;
@@ -95,7 +95,7 @@ export function RedisPlay(props: PlayProps<Exercise>): ReactNode {
     if (violation) return <RunScreen violation={violation} lines={lines} leave={{ label: 'Mend it', onClick: mend }} />;
     return (
       <>
-        <Heading isLong>The attack</Heading>
+        <Heading isLong>The test</Heading>
         <AttackBar state={state} onStart={start} onStop={attack.stop}>
           <Button variant="plain" onClick={mend}>
             Edit the code

@@ -43,7 +43,7 @@ export function FindingsScreen({ outcome, isSearching, onRun, onEntry }: Props):
             <p key={guarantee} className="mt-1.5 flex items-center justify-between gap-x-4 text-sm">
               {goalLines(own, 'broken')}
               <Button variant="plain" size="small" className="shrink-0 px-0!" onClick={() => own[0] && onRun(own[0])}>
-                See a run<span className="sr-only">: {guaranteeWords[guarantee].broken}</span>
+                See the steps<span className="sr-only">: {guaranteeWords[guarantee].broken}</span>
               </Button>
             </p>
           ))}
@@ -61,7 +61,7 @@ export function FindingsScreen({ outcome, isSearching, onRun, onEntry }: Props):
 function LessonLink({ lesson, about }: { lesson: string; about: string }): ReactNode {
   return (
     <Anchor href={`/lessons/${lesson}`} className="whitespace-nowrap text-accent underline underline-offset-4">
-      Read the lesson<span className="sr-only">: {about}</span>
+      Read about this<span className="sr-only">: {about}</span>
     </Anchor>
   );
 }
@@ -74,7 +74,7 @@ function Bug({ bug, isAlone, onRun }: { bug: WordedBug; isAlone: boolean; onRun:
     <section aria-label={asSentence(title)} className="mt-4">
       {!isAlone && <h2 className="mb-2 border-b border-ink pb-1 font-semibold text-broken">{asSentence(title)}</h2>}
       {first && (
-        <ol aria-label="The run" className="grid grid-cols-[auto_1fr] gap-x-3 gap-y-0.5 text-[0.9375rem]">
+        <ol aria-label="The steps" className="grid grid-cols-[auto_1fr] gap-x-3 gap-y-0.5 text-[0.9375rem]">
           {steps.map(({ place, words }, at) => (
             <li key={at} className="col-span-2 grid grid-cols-subgrid items-baseline last:font-medium last:text-broken">
               <span className="text-sm text-muted tabular-nums">{place}</span>
@@ -102,7 +102,7 @@ function Bug({ bug, isAlone, onRun }: { bug: WordedBug; isAlone: boolean; onRun:
             {verdictTitles.effects}: {effects.join(' ')}
           </p>
           <Button className="mt-3" onClick={() => onRun(first)}>
-            Step through the run<span className="sr-only">: {happens}</span>
+            Step through the demo<span className="sr-only">: {happens}</span>
           </Button>
         </>
       )}

@@ -8,8 +8,8 @@ type Copied = 'nothing' | 'link' | 'text' | 'link failed' | 'text failed';
 
 const said: { readonly [what in Copied]: string } = {
   nothing: '',
-  link: 'Copied a link to this moment of the run.',
-  text: 'Copied the run as text.',
+  link: 'Copied a link to this moment of the demo.',
+  text: 'Copied the demo as text.',
   'link failed': 'Your browser blocked copying. The link is in the address bar.',
   'text failed': 'Your browser blocked copying. You can copy the table under “As text” instead.',
 };

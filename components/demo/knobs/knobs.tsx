@@ -134,7 +134,7 @@ export function KnobsPane({ setting, knobs, notes, set, replace }: KnobsHook) {
       {setting.kind === 'experiment' && <FaultLengths setting={setting} replace={replace} />}
       <div className="mt-4 flex min-h-11 flex-wrap items-center gap-x-4 gap-y-2">
         <Button size="small" aria-disabled={!touched} onClick={() => touched && set(base)}>
-          {setting.kind === 'experiment' ? 'Restore the defaults' : 'Restore the lesson’s settings'}
+          {setting.kind === 'experiment' ? 'Restore the defaults' : 'Restore the demo’s settings'}
         </Button>
         <p role="status" className="min-w-0 flex-1 basis-60 text-sm">
           {notes.join(' ')}

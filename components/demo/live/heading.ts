@@ -7,14 +7,14 @@ const notices: Record<LiveNotice, string> = {
   loading: 'Loading…',
   searching: 'Searching for a harmful moment…',
   failed: 'It did not load. Reload the page.',
-  'bad link': 'The run in this link cannot be read.',
+  'bad link': 'The demo in this link cannot be read.',
 };
 
 const whilePlaying: Partial<Record<LiveCause, string>> = {
   switch: 'The same fault, another design',
   try: 'Your choice meets a fault',
-  link: 'The run from your link',
-  violated: 'The search found this run',
+  link: 'The demo from your link',
+  violated: 'The search found this failure',
 };
 
 export function headingOf({ goal, rows, buttons }: LiveControls, { run, cause, notice, verdict, clock }: Live): string {

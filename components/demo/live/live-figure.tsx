@@ -18,7 +18,7 @@ import { useRunInAddress } from './use-run-in-address.ts';
 
 export type LiveFigureProps = { readonly controls: LiveControls; readonly opening: LiveRun };
 
-const howToAim = 'To choose the moment, move the cursor before you press.';
+const howToAim = 'To choose the moment, move the time slider before you press.';
 
 /** Each new `tried` plays from its start. */
 export function LiveFigure({

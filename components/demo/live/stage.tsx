@@ -92,7 +92,7 @@ export function Stage({ timeline, clock, size, isAnnounced, reset, children }: P
       >
         {withUnits(text)}
       </p>
-      <ol aria-label="The run so far" className="sr-only">
+      <ol aria-label="The demo so far" className="sr-only">
         {said.map((one, index) => (
           <li key={index}>{`${one.at / 1000} s: ${one.text}`}</li>
         ))}

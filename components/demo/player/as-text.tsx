@@ -21,7 +21,7 @@ export function AsText({
 }) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scroll container must be reachable by keyboard
-    <section className="max-h-96 overflow-auto" tabIndex={0} aria-label={`${title}: the run as a table`}>
+    <section className="max-h-96 overflow-auto" tabIndex={0} aria-label={`${title}: the demo as a table`}>
       {note && <p className="mb-1 text-sm text-muted">{note}</p>}
       <table className="w-full text-left text-sm">
         <thead className="sticky top-0 bg-paper">

@@ -28,7 +28,7 @@ export function Controls({
   send: (action: DemoAction) => void;
   /** The current moment in words, for the slider. */
   describe: string;
-  /** The reader has seen the run, so Run is no longer the primary button. */
+  /** The reader has seen the run, so Play is no longer the primary button. */
   done?: boolean;
   /** Step has nothing to do. By default, the run decides. */
   over?: boolean | undefined;
@@ -53,7 +53,7 @@ export function Controls({
         }}
       >
         <Button type="submit" variant={done ? 'quiet' : 'primary'} className="min-w-22">
-          {running ? 'Pause' : replays ? 'Replay' : 'Run'}
+          {running ? 'Pause' : replays ? 'Replay' : 'Play'}
         </Button>
       </form>
       <Button aria-disabled={cursor === 0} onClick={() => send({ do: 'back' })}>

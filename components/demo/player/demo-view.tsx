@@ -78,7 +78,7 @@ export function DemoView(props: DemoViewProps): ReactNode {
     const stops = [...captions.map((one) => one.cursor), trace.steps.length];
     const next = action.do === 'step' ? stops.find((stop) => stop > cursor) : undefined;
     const to = action.do === 'back' ? stops.findLast((stop) => stop < cursor) : next;
-    // After the outcome, Run would play only the last releases.
+    // After the outcome, Play would play only the last releases.
     if (action.do === 'run' && isAtOutcome) send({ do: 'seek', to: 0 });
     send(to === undefined ? action : { do: 'seek', to });
   }
@@ -105,7 +105,7 @@ export function DemoView(props: DemoViewProps): ReactNode {
             trace={trace}
             cursor={cursor}
             over={cursor === trace.steps.length && isOver(trace)}
-            label={`${scenario.title}: the run as a picture. “As text”, under “More”, lists the same events.`}
+            label={`${scenario.title}: the demo as a picture. “As text”, under “More”, lists the same events.`}
             withMessages={isMoreOpen || isAboutMessages(scenario)}
           />
         </div>

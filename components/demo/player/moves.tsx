@@ -36,7 +36,7 @@ export const Moves = memo(function Moves({
   return (
     <fieldset ref={group} tabIndex={-1} className="min-w-0 outline-none">
       <legend className="mb-1.5 text-sm text-muted">Moves you can make here</legend>
-      {moves.length === 0 && <p className="text-[0.9375rem]">The run is over. Step back to try a different move.</p>}
+      {moves.length === 0 && <p className="text-[0.9375rem]">The demo is over. Step back to try a different move.</p>}
       <ul className="max-h-72 list-none overflow-y-auto pl-0">
         {[...takes, ...faults].map((move) => (
           <li

@@ -64,7 +64,7 @@ describe('taking another move', () => {
     expect(taken.trace.steps[4]?.move.label).toBe(choice.label);
   });
 
-  test('continues naturally with Step or Run', () => {
+  test('continues naturally with Step or Play', () => {
     expect(isOver(taken.trace)).toBe(false);
     const on = pressed(taken, { do: 'step' });
     expect(on.cursor).toBe(6);

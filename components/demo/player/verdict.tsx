@@ -175,7 +175,7 @@ function Answer({
         script.length > 0 &&
         (model ? (
           <a href={placeOf(model, script)} className="inline-block py-1">
-            See it in the smaller run
+            See it in the smaller demo
           </a>
         ) : (
           <Button variant="plain" size="small" className="-ml-3" onClick={() => show(script)}>

@@ -29,7 +29,7 @@ export function ReplayBelow({ children }: { readonly children: ReactNode }): Rea
           key={opened.buttonId}
           ref={bringIntoView}
           tabIndex={-1}
-          aria-label={`The run: ${opened.replay.title}`}
+          aria-label={`The demo: ${opened.replay.title}`}
           onKeyDown={({ key }) => key === 'Escape' && close()}
           className="relative scroll-my-2 border-y border-line font-sans outline-none! print:hidden"
         >

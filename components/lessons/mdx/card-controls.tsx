@@ -19,7 +19,7 @@ export function Keep({ id, lesson, question }: Pick<Card, 'id' | 'lesson' | 'que
   return (
     <p className="pl-4 text-right text-sm leading-6 text-muted" role="status">
       {inDeck ? (
-        'In your deck'
+        'In your cards'
       ) : (
         <button
           type="button"

@@ -23,8 +23,8 @@ function Mark({ replay }: { readonly replay: Replay }): ReactNode {
       {'\u2060'}
       <ReplayButton
         replay={replay}
-        aria-label={`Play the run: ${replay.title}`}
-        title="Play the run"
+        aria-label={`Play the demo: ${replay.title}`}
+        title="Play the demo"
         className="group/mark relative -my-3.5 mr-0.5 -ml-5.5 inline-flex size-11 items-center justify-end align-middle text-accent outline-none!"
       >
         <svg

@@ -46,7 +46,7 @@ function SeeItRun({ lesson, demo }: { lesson: string; demo: string }): ReactNode
   return (
     <ReplayBelow>
       <ReplayButton replay={replayIn(lesson, demo)} className={`${moreClass} noscript:hidden`}>
-        See it run
+        Show the demo
       </ReplayButton>
     </ReplayBelow>
   );

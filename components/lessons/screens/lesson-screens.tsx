@@ -127,7 +127,7 @@ export function LessonScreens({ slug, screens: planned, earlier, showWhole }: Pr
       data-shows-source={source ? '' : undefined}
       className="print:hidden"
     >
-      <nav aria-label="This lesson">
+      <nav aria-label="This page">
         {skip && (
           <Button
             variant="plain"

@@ -49,7 +49,7 @@ test('by keyboard: pick the line, see the run, type the repair, pass', async ({ 
   await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.insertText(`// Mine\n${repair(true).source}`);
   await page.keyboard.press('Tab');
-  await expect(button(page, 'Attack')).toBeFocused();
+  await expect(button(page, 'Test it')).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(heading(page)).toHaveText(/^Passed/);
   await expect(page.locator('[data-bounds]')).toContainText('clients');
@@ -81,7 +81,7 @@ test.describe('on a phone', () => {
     await expect(page.locator(':is([data-feedback], [aria-current]) [data-mark=tick]')).toHaveCount(0);
     await expect(page.locator(`[data-quoted="${wrongLine}"]`)).toBeInViewport();
     await look(page);
-    await button(page, 'See the attack').tap();
+    await button(page, 'See the test').tap();
 
     const next = button(page, 'Next');
     const place = await next.boundingBox();
@@ -106,12 +106,12 @@ test.describe('on a phone', () => {
     await expect(editor(page)).toHaveCSS('font-size', '16px');
     await expect(editor(page)).toHaveAttribute('autocorrect', 'off');
     await look(page);
-    await button(page, 'Attack').tap();
+    await button(page, 'Test it').tap();
     await button(page, 'Mend it').tap();
-    await expect(button(page, 'See the run')).toBeVisible();
+    await expect(button(page, 'See the demo')).toBeVisible();
     await option(page, repair(true).label).tap();
-    await expect(button(page, 'See the run')).toBeHidden();
-    await button(page, 'Attack').tap();
+    await expect(button(page, 'See the demo')).toBeHidden();
+    await button(page, 'Test it').tap();
     await expect(heading(page)).toHaveText(/^Passed/);
     await look(page);
   });
@@ -123,11 +123,11 @@ test('a program that is right passes only by a right review', async ({ page }) =
     await answerQuestion(page, prediction(isRight, sound));
     await expect(page.locator('[data-feedback]')).toContainText(words);
     await expect(page.locator('[data-feedback] [data-mark=tick]')).toHaveCount(Number(isRight));
-    await button(page, 'See the attack').click();
+    await button(page, 'See the test').click();
     await expect(heading(page)).toHaveText('Nothing broke');
   }
   await page.goto(`/practice/code/${sound.id}#mend`);
-  await button(page, 'Attack').click();
+  await button(page, 'Test it').click();
   await expect(heading(page)).toHaveText('Nothing broke');
   await button(page, 'Review it again').click();
   await review(false, /^Wrong/);
@@ -145,10 +145,10 @@ test('Back and a reload return to the screen that was left', async ({ page }) =>
   await line(page, wrongLine).check();
   await button(page, /^(Pick a statement|This one)/).click();
   await answerQuestion(page, prediction(true));
-  await page.getByRole('link', { name: 'Read the lesson' }).click();
+  await page.getByRole('link', { name: 'Read about this' }).click();
   await page.waitForURL(/lessons/);
   await page.goBack();
-  await button(page, 'See the attack').click();
+  await button(page, 'See the test').click();
   await page.reload();
   await expect(page.locator('[data-frame]')).toBeVisible();
   await page.goBack();
@@ -173,7 +173,7 @@ test('on a slow network, a line can be picked before any script, and code typed 
   releaseScripts();
   await expect(page.getByText(`You picked line ${wrongLine}.`)).toBeVisible();
   await answerQuestion(page, prediction(true));
-  await button(page, 'See the attack').click();
+  await button(page, 'See the test').click();
   await button(page, 'Edit the code').click();
 
   await page.locator('textarea').fill(`${repair(true).source}// Before`);

@@ -23,7 +23,7 @@ test('a syntax error, an endless loop and an unsupported command each get one li
   ] as const) {
     await write(page, program(code));
     await expect(status(page)).toBeEmpty();
-    await button(page, 'Attack').click();
+    await button(page, 'Test it').click();
     await expect(status(page)).toHaveText(words);
     await expect(page.locator('[data-mark=fault]')).toHaveText(code);
   }
@@ -44,18 +44,18 @@ export class Mutex {
 test('a file is checked as it is: the bug comes first, with its run, its repair and its lesson', async ({ page }) => {
   await page.goto(own);
   await write(page, mutex);
-  await button(page, 'Attack').click();
+  await button(page, 'Test it').click();
   await expect(heading(page)).toHaveText('1 bug, line 9: A deletes B’s lock', { timeout: 40_000 });
   await expect(page.getByRole('progressbar')).toBeHidden({ timeout: 40_000 });
-  await expect(page.getByRole('list', { name: 'The run' })).toContainText('A runs DEL');
-  await expect(page.getByRole('link', { name: /^Read the lesson/ }).first()).toHaveAttribute(
+  await expect(page.getByRole('list', { name: 'The steps' })).toContainText('A runs DEL');
+  await expect(page.getByRole('link', { name: /^Read about this/ }).first()).toHaveAttribute(
     'href',
     '/lessons/redis#release-and-extend',
   );
   await expect(page.getByRole('region', { name: 'What no lease can prevent' })).toContainText('This is no bug');
   await expect(page.getByRole('region', { name: 'How the code was run' })).toContainText('Mutex.acquire');
   expect(await objectionsInBothThemes(page)).toEqual([]);
-  await button(page, 'Step through the run').click();
+  await button(page, 'Step through the demo').click();
   await expect(page.locator('[data-story]')).toBeVisible();
   await button(page, 'Findings').click();
   await button(page, 'Edit the code').click();
@@ -69,7 +69,7 @@ test('verdicts show during the search, and a stopped one has no verdict', async 
   // A lock that renews itself takes a while to search.
   const slow = exercises.find(({ id }) => id === 'from-scratch')!.repairs.find(({ isRight }) => isRight)!.source;
   await write(page, slow);
-  await button(page, 'Attack').click();
+  await button(page, 'Test it').click();
   await expect(page.getByRole('region', { name: 'What held' })).toContainText('One client works at a time');
   await expect(heading(page)).toHaveText('Searching…');
   const ended = page.workers()[0]!.waitForEvent('close');
@@ -90,7 +90,7 @@ export async function withLock(name, work) {
   try { return await work(); } finally { await redis.eval(release, 1, key, token); }
 }`;
   await write(page, source);
-  await button(page, 'Attack').click();
+  await button(page, 'Test it').click();
   const headline = 'No bug found (if LOCK_PREFIX is the same in all processes)';
   await expect(heading(page)).toHaveText(headline, { timeout: 40_000 });
 });
@@ -98,7 +98,7 @@ export async function withLock(name, work) {
 test('another entry point can be chosen', async ({ page }) => {
   await page.goto(own);
   await write(page, `${mutex}\n${mutex.replace(/^import.*/, '').replace('Mutex', 'OtherMutex')}`);
-  await button(page, 'Attack').click();
+  await button(page, 'Test it').click();
   await expect(heading(page)).toHaveText(/^1 bug, line 9: /, { timeout: 20_000 });
   await page.getByLabel('Entry point').selectOption({ index: 1 });
   await expect(heading(page)).toHaveText(/^1 bug, line 20: /, { timeout: 20_000 });
@@ -107,7 +107,7 @@ test('another entry point can be chosen', async ({ page }) => {
 test('code without an entry point gets a wrapper, which a button adds to the draft', async ({ page }) => {
   await page.goto(own);
   await write(page, 'export const answer = 42;');
-  await button(page, 'Attack').click();
+  await button(page, 'Test it').click();
   await expect(heading(page)).toHaveText(/^No verdict: /);
   expect(await objectionsInBothThemes(page)).toEqual([]);
   await button(page, 'Add the wrapper').click();
@@ -119,7 +119,7 @@ for (const file of ['worker.js', 'quickjs.wasm']) {
     await page.route(`**/code-tools/${file}`, (route) => route.abort());
     await page.goto(own);
     await write(page, program('const = 1;'));
-    await button(page, 'Attack').click();
+    await button(page, 'Test it').click();
     await expect(status(page)).toHaveText(/did not load/);
     await page.unrouteAll();
     await button(page, 'Try again').click();

@@ -128,7 +128,7 @@ test.describe('on a phone', () => {
     await button(page, 'More').tap();
     await expect(button(page, 'Step')).toBeInViewport();
     await movesGroup(page).getByRole('button').last().scrollIntoViewIfNeeded();
-    await expect(page.getByRole('img', { name: /a picture of the run/ })).toBeInViewport({ ratio: 0.9 });
+    await expect(page.getByRole('img', { name: /a picture of the demo/ })).toBeInViewport({ ratio: 0.9 });
   });
 });
 
@@ -150,7 +150,7 @@ test('a wrong claim reveals that a break exists, and not which', async ({ page }
   await expect(report(page)).toHaveText('It does not hold: you can break it with the faults allowed. Keep looking.');
   await expect(nextPuzzle(page)).toHaveCount(0);
   await choose(page, 'Start over');
-  await expect(report(page)).toHaveText('This run goes well. Now start your own.');
+  await expect(report(page)).toHaveText('This demo goes well. Now start your own.');
   await expect(choices(page)).toBeFocused();
 });
 
@@ -194,7 +194,7 @@ test('a reload keeps the run; a link opens it elsewhere, and counts only after i
   const sent: string[] = [];
   other.on('request', (request) => request.method() === 'POST' && sent.push(request.url()));
   await other.goto(address);
-  await expect(report(other)).toContainText('This run came from a link, so it does not count as your win.');
+  await expect(report(other)).toContainText('These moves came from a link, so they do not count as your win.');
   await button(other, 'More').click();
   await expect(moment(other)).toHaveValue('29');
   expect(await tableOf(other)).toEqual(table);
@@ -232,7 +232,7 @@ test('a broken puzzle is over: hints and moves are gone, and the run does not co
   await page.keyboard.press('End');
   await expect(moment(page)).toHaveValue('29');
   await expect(moment(page)).toHaveAttribute('max', '29');
-  await button(page, 'Run').press('Enter');
+  await button(page, 'Play').press('Enter');
   await expect(page.getByText('Broken in 29 moves.')).toBeVisible();
   await choose(page, 'Start over');
   await expect(moment(page)).toHaveValue('0');

@@ -87,7 +87,7 @@ test('47 requests sell 47 tickets without a lock and one with it', async ({ page
   ] as const) {
     await page.goto(`/demos/${id}?at=0`);
     await expect(page.getByText('One seat, no ticket')).toBeVisible();
-    await page.getByRole('button', { name: 'Run', exact: true }).click();
+    await page.getByRole('button', { name: 'Play', exact: true }).click();
     await expect(page.getByText(sold).first()).toBeVisible();
   }
 });
@@ -221,7 +221,7 @@ test('the copied link and the copied text both open the same run', async ({ page
   const link = await page.evaluate(() => navigator.clipboard.readText());
   expect(link).toContain('/demos/pause-no-fence?ttl=20');
   await page.getByRole('button', { name: 'Copy as text' }).press('Enter');
-  await expect(page.getByText('Copied the run as text.')).toBeVisible();
+  await expect(page.getByText('Copied the demo as text.')).toBeVisible();
   const lines = (await page.evaluate(() => navigator.clipboard.readText())).split('\n');
   expect(lines[0]).toBe('A paused holder, no fencing');
   expect(lines.some((line) => /^ *\d+ s {2}A is paused until \d+ s and does not notice/.test(line))).toBe(true);
@@ -246,7 +246,7 @@ test('a whole demo by keyboard: to the break, back, another move, undone, run', 
   await page.getByRole('button', { name: 'Undo' }).press('Enter');
   await expect(moment(page)).toHaveAttribute('max', length);
   await page.getByRole('button', { name: 'Redo' }).press('Enter');
-  await page.getByRole('button', { name: 'Run', exact: true }).press('Enter');
+  await page.getByRole('button', { name: 'Play', exact: true }).press('Enter');
   await expect(page.getByText('The run is over.', { exact: false })).toBeVisible();
 });
 

@@ -39,8 +39,8 @@ for (const puzzle of repairPuzzles.filter(({ id }) => repaired.includes(id))) {
         page.getByRole('group', { name, exact: true }).getByRole('radio', { name: label, exact: true }),
       ).toBeChecked();
     }
-    await hydrated(page.getByRole('button', { name: 'Attack this design' }));
-    await page.getByRole('button', { name: 'Attack this design' }).press('Enter');
+    await hydrated(page.getByRole('button', { name: 'Test this design' }));
+    await page.getByRole('button', { name: 'Test this design' }).press('Enter');
     await expect(page.getByRole('heading', { name: 'Solved' })).toBeFocused({ timeout: 40_000 });
     await expect(page.getByText('That is the cheapest repair.')).toBeVisible();
     await expect(page.getByRole('link', { name: /^(Next puzzle|All puzzles)/ })).toBeVisible();
@@ -50,17 +50,17 @@ for (const puzzle of repairPuzzles.filter(({ id }) => repaired.includes(id))) {
 test('a failed repair shows how it breaks', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('/demos/fix/fix-paused-holder');
-  await hydrated(page.getByRole('button', { name: 'Attack this design' }));
-  await page.getByRole('button', { name: 'Attack this design' }).click();
+  await hydrated(page.getByRole('button', { name: 'Test this design' }));
+  await page.getByRole('button', { name: 'Test this design' }).click();
   await expect(page.getByRole('figure')).toContainText(/€50 is lost.*frozen 1.min.*A overwrote B/s);
-  await page.goto((await page.getByRole('link', { name: /^Full run/ }).getAttribute('href')) ?? '');
+  await page.goto((await page.getByRole('link', { name: /^Full demo/ }).getAttribute('href')) ?? '');
   await expect(caption(page)).toHaveText(/It breaks.*overwrote/);
 });
 
 test('on a laptop, the run that breaks a repair fills the width, and comes into view', async ({ page }) => {
   await page.goto('/demos/fix/fix-dead-holder');
-  await hydrated(page.getByRole('button', { name: 'Attack this design' }));
-  await page.getByRole('button', { name: 'Attack this design' }).click();
+  await hydrated(page.getByRole('button', { name: 'Test this design' }));
+  await page.getByRole('button', { name: 'Test this design' }).click();
   const picture = page.locator('[data-story]');
   await expect(picture).toBeInViewport({ ratio: 0.99 });
   expect((await picture.boundingBox())?.width).toBeGreaterThan(1000);
@@ -75,7 +75,7 @@ test('a link to a broken run opens, and leads to that run', async ({ page }) => 
   const system = compile({ ...made.scenario, expect: { 'no-lost-update': 'holds' } });
   const trace = replay(system, verdict.script);
   await page.goto(`/demos/fix/${puzzle.id}${toQuery(system, trace, trace.steps.length)}`);
-  await page.getByRole('link', { name: 'Step through the run of this link' }).click();
+  await page.getByRole('link', { name: 'Step through the demo of this link' }).click();
   await expect(caption(page)).toHaveText(/It breaks.*overwrote/);
 });
 
@@ -105,7 +105,7 @@ test('turned knobs have an address; a repair from a link counts once its reader 
   other.on('request', (request) => request.method() === 'POST' && sent.push(request.url()));
   await other.goto(address);
   for (const at of labels.keys()) await expect(radio(other, at)).toBeChecked();
-  const search = other.getByRole('button', { name: 'Attack this design' });
+  const search = other.getByRole('button', { name: 'Test this design' });
   await search.press('Enter');
   await expect(other.getByText('These settings came from a link')).toBeVisible({ timeout: 30_000 });
   expect(sent).toEqual([]);

@@ -1,4 +1,4 @@
-// The gallery, a live demo's own page and the links that lead there, and the list of scripted runs.
+// The gallery, a live demo's own page and the links that lead there, and the list of scripted demos.
 import { expect as base } from '@playwright/test';
 import { livePages } from '#content/live/pages.ts';
 import { scenarios } from '#content/scenarios/index.ts';
@@ -25,7 +25,7 @@ test('Lessons leads to the gallery, the gallery to a demo, and the demo to its c
   await page.goto('/lessons');
   await page.getByRole('link', { name: 'Demos', exact: true }).click();
   const main = page.getByRole('main');
-  await expect(main.getByRole('link')).toHaveText([...livePages.map(({ title }) => title), /^Scripted runs/]);
+  await expect(main.getByRole('link')).toHaveText([...livePages.map(({ title }) => title), /^Scripted demos/]);
   await expect(main.locator('[data-story]:visible')).toHaveCount(livePages.length);
   await main.getByRole('link').first().press('Enter');
   await expect(titleOn(page)).toHaveText('Five locks, one fault');
@@ -67,7 +67,7 @@ test('“Share” in a chapter copies a link that plays the reader’s run on th
   await page.goto(link);
   await expect(titleOn(page)).toHaveText('The lost reply');
   await expect(toggle('Lock')).toBeChecked();
-  await expect(page.getByRole('list', { name: 'The run so far' })).toContainText('The reply is lost');
+  await expect(page.getByRole('list', { name: 'The demo so far' })).toContainText('The reply is lost');
   await time.press('End');
   await expect(sentence).toContainText('Ann pays €120');
 });
@@ -134,7 +134,7 @@ withNetwork('offline, a visited demo and a released link play their runs', async
   await expect(sentence).toContainText('The freeze made A outlast its lock');
 });
 
-test.describe('the list of scripted runs', () => {
+test.describe('the list of scripted demos', () => {
   test('opens from its released anchor, says where to begin, and unfolds the runs of a lesson', async ({ page }) => {
     await page.goto('/demos#list', { waitUntil: 'commit' });
     await expect(page).toHaveURL('/demos/scripted#list');
@@ -142,7 +142,7 @@ test.describe('the list of scripted runs', () => {
     const others = page.getByRole('navigation', { name: 'More to try' }).getByRole('link');
     await expect(others.first()).toHaveAttribute('href', '/demos/matrix');
     await expect(others.last()).toHaveAttribute('href', '/demos/experiment');
-    const list = page.getByRole('region', { name: 'All runs' });
+    const list = page.getByRole('region', { name: 'All demos' });
     await list.locator('summary').first().click();
     await list.getByRole('link').first().click();
     await expect(page.locator('[data-picture]')).toBeVisible();
@@ -156,7 +156,7 @@ test.describe('the list of scripted runs', () => {
 
   test('is filtered by keyboard at once, and the filter is in the address', async ({ page }) => {
     await page.goto('/demos/scripted');
-    const list = page.getByRole('region', { name: 'All runs' });
+    const list = page.getByRole('region', { name: 'All demos' });
     await hydrated(list);
     await page.getByRole('combobox', { name: 'Lock' }).selectOption('etcd');
     await expect(page).toHaveURL('/demos/scripted?lock=etcd');
@@ -176,7 +176,7 @@ test.describe('the list of scripted runs', () => {
     await page.goto('/demos?lock=etcd#list');
     await expect(page).toHaveURL('/demos/scripted?lock=etcd#list');
     await page.goto('/demos?lock=constructor&use=<script>&breaks=a&breaks=b');
-    const list = page.getByRole('region', { name: 'All runs' });
+    const list = page.getByRole('region', { name: 'All demos' });
     await expect(list.getByRole('listitem', { includeHidden: true })).toHaveCount(scenarios.length);
     await page.getByRole('combobox', { name: 'Use case' }).selectOption('cron');
     await page.getByRole('button', { name: 'Show' }).click();

@@ -15,7 +15,7 @@ test('a knob turned by keyboard runs the demo again at once, and changes the add
   await expect(page.getByText('This run: not broken.').first()).toBeVisible();
   await expect(page.getByText('const lease = await lock.acquire({ ttl: 100_000 });').first()).toBeVisible();
   await expect(page).toHaveURL(/ttl=100/);
-  await page.getByRole('button', { name: 'Restore the lesson’s settings' }).press('Enter');
+  await page.getByRole('button', { name: 'Restore the demo’s settings' }).press('Enter');
   await expect(page.getByText(/This run: broken/).first()).toBeVisible();
   await expect(page).not.toHaveURL(/ttl=/);
 });
@@ -97,7 +97,7 @@ test('an experiment whose quiet run breaks nothing opens on that run, with its s
   await expect(page.getByText(/^No fault has happened yet\./)).toBeVisible();
   await expect(page.locator('[data-ending]')).toHaveCount(0);
   await page.getByRole('button', { name: /^Pause A for 60 s/ }).press('Enter');
-  await expect(page.getByText('What goes wrong in this run: pause A for 60 s.')).toBeVisible();
+  await expect(page.getByText('What goes wrong in this demo: pause A for 60 s.')).toBeVisible();
 });
 
 test('the length of a pause can be chosen, changes the address, and decides what breaks', async ({ page }) => {
@@ -126,9 +126,9 @@ test('undo works for knobs and moves alike, and takes back the whole movement of
   const undo = page.getByRole('button', { name: 'Undo' });
   await undo.press('Enter');
   await expect(lease).toHaveAttribute('aria-valuetext', '30 s');
-  await expect(page.getByText('What goes wrong in this run: pause A for 60 s.')).toBeVisible();
+  await expect(page.getByText('What goes wrong in this demo: pause A for 60 s.')).toBeVisible();
   await undo.press('Enter');
-  await expect(page.getByText(/^(No fault has happened yet|This run allows no faults)/)).toBeVisible();
+  await expect(page.getByText(/^(No fault has happened yet|This demo allows no faults)/)).toBeVisible();
   const redo = page.getByRole('button', { name: 'Redo' });
   await redo.press('Enter');
   await redo.press('Enter');

@@ -19,7 +19,7 @@ test('a broken cell opens the run that breaks it', async ({ page }) => {
   await expect(
     page.getByText(/Broken\. One fault is enough\. The shortest failing run has \d+ moves and is shown below/),
   ).toBeVisible();
-  await expect(page.getByText(/^What goes wrong in this run: pause [AB] for 60 s\.$/)).toBeVisible();
+  await expect(page.getByText(/^What goes wrong in this demo: pause [AB] for 60 s\.$/)).toBeVisible();
   await page.setViewportSize({ width: 390, height: 844 });
   expect(await objectionsInBothThemes(page)).toEqual([]);
   await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
@@ -83,8 +83,8 @@ test('Back returns to the matrix after a jump to its guide', async ({ page }) =>
   const jump = page.getByRole('link', { name: 'How to read the table' });
   await hydrated(jump);
   await jump.click();
-  await page.getByRole('link', { name: 'Scripted runs' }).click();
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Scripted runs');
+  await page.getByRole('link', { name: 'Scripted demos' }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Scripted demos');
   await page.goBack();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Every lock against every fault');
 });

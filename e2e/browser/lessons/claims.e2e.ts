@@ -6,8 +6,8 @@ import { test } from '../../support/test.ts';
 test('a claim plays below its paragraph, by keyboard and without a network', async ({ page, context }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('/lessons/use-cases');
-  const mark = page.getByRole('button', { name: 'Play the run: Seat 14A, two requests' });
-  const run = page.getByRole('region', { name: /^The run: Seat 14A/ });
+  const mark = page.getByRole('button', { name: 'Play the demo: Seat 14A, two requests' });
+  const run = page.getByRole('region', { name: /^The demo: Seat 14A/ });
   await hydrated(mark);
   await context.setOffline(true);
   await mark.press('Enter');

@@ -66,7 +66,7 @@ test('a card fills in its diagram with the answer, on its page and in the review
   await page.getByText('Complete the diagram').click();
   await expect(picture).toHaveAccessibleName(filled);
   await page.getByRole('button', { name: /^Keep/ }).click();
-  await expect(page.getByText('In your deck', { exact: true })).toBeVisible();
+  await expect(page.getByText('In your cards', { exact: true })).toBeVisible();
 
   await page.goto('/review');
   await expect(picture).toHaveAccessibleName(blank);

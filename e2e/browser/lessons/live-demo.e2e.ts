@@ -163,7 +163,7 @@ test('on a phone, no other answer stands above the verdict on a try', async ({ p
 
 test('a link that cannot be read says so, and the search finds no harm in a safe design', async ({ page }) => {
   const { heading, button, toggle } = await openDemo(page, 'fencing?do=%3Cb%3E');
-  await expect(heading).toHaveText('The run in this link cannot be read.');
+  await expect(heading).toHaveText('The demo in this link cannot be read.');
   await toggle('Fencing token').click();
   await expect(toggle('Fencing token')).toBeChecked();
   await button('Break it for me').click();

@@ -194,7 +194,7 @@ test('a verdict does not wait for its picture, and a lost picture leaves no gap'
   await answerQuiz(page, id, false);
   await expect(page.getByText('Wrong.', { exact: true })).toBeVisible();
   const picture = page.locator('[data-picture]');
-  await expect(link(page, 'Open this run')).toBeVisible();
+  await expect(link(page, 'Open this demo')).toBeVisible();
   await expect(picture.getByRole('img')).toBeHidden();
   await expect.poll(() => held.length).toBe(1);
   await held[0].abort();

@@ -28,7 +28,7 @@ async function answerByKeyboard(page: Page) {
   const place = await main.getByText(/^Question \d+ of \d+$/).textContent();
   const kind = await main
     .locator('[data-question]')
-    .getByText(/^(Choose one|Choose all|Put in order|Type a number|Predict|Judge a history|Numeric drill)/)
+    .getByText(/^(Choose one|Choose all|Put in order|Type a number|Predict|Check a log|Do the maths)/)
     .textContent();
   const reach = async (what: () => Promise<boolean>) => {
     for (let presses = 0; presses < 40; presses += 1) {
@@ -39,7 +39,7 @@ async function answerByKeyboard(page: Page) {
   };
   const focused = (property: string) => () =>
     page.evaluate((css) => document.activeElement?.matches(css) === true, property);
-  if (kind === 'Type a number' || kind === 'Numeric drill') {
+  if (kind === 'Type a number' || kind === 'Do the maths') {
     await reach(focused('input[inputmode]'));
     for (const _ of await main.getByRole('textbox').all()) {
       await page.keyboard.type('12');
@@ -219,13 +219,13 @@ test('a history is judged as the engine judges it, and its link opens the run at
   await page.goto(`/quiz/history?q=${asked.id}&seed=${seed}`);
   await hydrated(page);
   await answerQuestion(page, known.right);
-  await expect(page.getByRole('link', { name: 'Another history' })).toBeFocused();
+  await expect(page.getByRole('link', { name: 'Another log' })).toBeFocused();
   await expectVerdict(page.getByText('Right.', { exact: true }), 'right');
 
   await expect(page.getByText(`Broken: ${known.told}`)).toBeVisible();
   await page.waitForLoadState('networkidle');
   await expect(page.getByText('Not saved')).toBeHidden();
-  await page.getByRole('link', { name: 'Open this run at this step' }).click();
+  await page.getByRole('link', { name: 'Open this demo at this step' }).click();
   await expect(page).toHaveURL(new RegExp(`/demos/${asked.demo}`));
   await expect(page).toHaveURL(known.href);
   await expect(page.getByRole('slider', { name: 'Moment' })).toHaveValue(new URL(page.url()).searchParams.get('at')!);
@@ -249,14 +249,14 @@ test('after a wrong answer to a history, its card can be reviewed', async ({ pag
   await expect(shownCard(page)).toContainText(questionById(asked.id).quiz.question);
 });
 
-test('“Another history” shows a different one, and its address repeats it', async ({ page }) => {
+test('“Another log” shows a different one, and its address repeats it', async ({ page }) => {
   await page.goto(`/quiz/history?q=history-pause-no-fence-safe&seed=1`);
   await hydrated(page);
-  const shown = () => page.getByRole('list', { name: 'The history' }).textContent();
+  const shown = () => page.getByRole('list', { name: 'The log' }).textContent();
   const before = await shown();
   // Two seeds in a row may give the same history.
   await expect(async () => {
-    await page.getByRole('link', { name: 'Another history' }).click();
+    await page.getByRole('link', { name: 'Another log' }).click();
     await hydrated(page);
     expect(await shown()).not.toBe(before);
   }).toPass();
@@ -274,7 +274,7 @@ test('a lesson asks about a history, makes another on request, and judges the ne
   const section = page.locator(`section#${own.id}`);
   const link = section.getByRole('link', { name: 'Link to this one' });
   const before = await link.getAttribute('href');
-  await section.getByRole('button', { name: 'Another history' }).click();
+  await section.getByRole('button', { name: 'Another log' }).click();
   await expect(link).not.toHaveAttribute('href', before ?? '');
   await expect(section.getByRole('heading')).toBeFocused();
   const seed = Number(/seed=(\d+)/.exec((await link.getAttribute('href')) ?? '')?.[1]);
@@ -289,9 +289,9 @@ test('a quiz link with a bad value shows a message and a way on', async ({ page 
     ['/quiz?seed=1&n=%3Cscript%3E', 'The number of questions in the link must be'],
     ['/quiz?seed=1&n=5&depth=principal', 'The depth in the link'],
     ['/quiz?seed=1&n=5&kind=poems', 'The kind in the link'],
-    ['/quiz?seed=1&n=5&of=no-such-lesson', 'These lessons have no questions'],
-    ['/quiz?of=no-such-lesson', 'These lessons have no questions'],
-    ['/quiz?seed=1&only=no-such-question', 'These lessons have no questions'],
+    ['/quiz?seed=1&n=5&of=no-such-lesson', 'These chapters have no questions'],
+    ['/quiz?of=no-such-lesson', 'These chapters have no questions'],
+    ['/quiz?seed=1&only=no-such-question', 'These chapters have no questions'],
     ['/quiz/history?q=no-such-question', 'The question in the link does not exist'],
     [`/quiz/history?q=${asked.id}&seed=-5`, 'The seed in the link must be'],
   ] as const) {

@@ -77,7 +77,7 @@ async function expectWholeWithScript(page: Page, address: string): Promise<void>
 
 async function expectWhole(page: Page, address: string, selector: string, count: number): Promise<void> {
   const html = await (await page.request.get(address)).text();
-  if (html.includes('Computing a long run')) return expectWholeWithScript(page, address);
+  if (html.includes('Computing a long demo')) return expectWholeWithScript(page, address);
   const isWide = await page.evaluate((html) => {
     document
       .querySelector('main')

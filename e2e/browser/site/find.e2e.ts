@@ -15,7 +15,7 @@ async function openByKey(page: Page) {
   await expect(page.getByRole('combobox', { name: 'Find in the course' })).toBeFocused();
 }
 
-test('Ctrl K finds a lesson, a heading, a card, a demo, a question, a history, a drill and a source', async ({
+test('Ctrl K finds a lesson, a heading, a card, a demo, a question, a log, a calculation and a source', async ({
   page,
 }) => {
   await page.goto('/wizard');
@@ -30,8 +30,8 @@ test('Ctrl K finds a lesson, a heading, a card, a demo, a question, a history, a
     ['what is a fencing token', 'card'],
     ['bathroom key', 'demo'],
     ['which component must reject the write', 'question'],
-    ['judge a history', 'history'],
-    ['throughput of a hot row', 'drill'],
+    ['judge a history', 'check a log'],
+    ['throughput of a hot row', 'calculate'],
     ['kleppmann', 'source'],
   ] as const) {
     await field.fill(query);

@@ -41,7 +41,7 @@ function flipHeading(demo: LiveDemo, { setting, outcome }: LiveRun, { id, before
     if (before.outcome === 'unharmed') return `Broken ${isOn ? 'with' : 'without'} “${name}”.`;
     return isOn ? `Still broken.${purpose}` : undefined;
   }
-  if (!isOn) return 'No harm without it, in this run.';
+  if (!isOn) return 'No harm without it this time.';
   if (before.outcome === 'harmed')
     return { ...usualWords, ...demo.verdicts }[isSafe(demo, setting.on) ? 'cured' : 'helped'];
   // It has taken the place of another switch.

@@ -14,7 +14,7 @@ export type RunCaption = {
 
 const opening: RunCaption = {
   cursor: 0,
-  words: 'This is the start. Press Run, or Step to go at your own pace.',
+  words: 'This is the start. Press Play, or Step to go at your own pace.',
 };
 
 /** `point` is what the lesson says about this run, and null for any other run. `isOver`: no step can follow. */
