@@ -8,7 +8,7 @@ import { sharedRefresh, singleFlight, versionedEntry } from './wizard/caches.ts'
 import { conditionalPut, conditionalUpdate, versionColumn } from './wizard/conditional-writes.ts';
 import { atomicCounter, escrow, shardedCounter } from './wizard/counters.ts';
 import { counterRow, semaphore, sequence } from './wizard/counting.ts';
-import { demos } from './wizard/demos.ts';
+import { demos } from './wizard/demos/index.ts';
 import { doNothing, idempotencyKey, uniqueConstraint, uniqueRun } from './wizard/duplicates.ts';
 import { newerWins, outbox, saga } from './wizard/events.ts';
 import { etcd, k8sLease, leaseRow, storeLease, zookeeper } from './wizard/fenced-leases.ts';

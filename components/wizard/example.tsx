@@ -10,7 +10,7 @@ import { figureOf } from '#lib/demo/live/figure.ts';
 import { storyOf } from '#lib/demo/story.ts';
 import type { WizardDemo } from '#lib/wizard/tree.ts';
 
-const headings = { step: 'Its key step', problem: 'The problem', 'trade-off': 'The trade-off' } as const;
+const headings = { step: 'The key step', problem: 'The problem', 'trade-off': 'The trade-off' } as const;
 
 export function Example({ id, on, story, shows }: WizardDemo): ReactNode {
   return (

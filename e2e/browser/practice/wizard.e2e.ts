@@ -141,7 +141,7 @@ test('the recommended design holds in its live demo, which leaves the address al
 
 test('the first path ends on its demo, and claims no matching answer in Practice', async ({ page }) => {
   await page.goto('/wizard?need=best-effort&work=cron&twice=same');
-  const example = page.getByRole('region', { name: 'Its key step in an example' });
+  const example = page.getByRole('region', { name: 'The key step in an example' });
   await expect(example.getByRole('img')).toBeVisible();
   await example.getByRole('link', { name: 'Step through this demo' }).click();
   await expect(page).toHaveURL('/demos/cron-minimum-hold');

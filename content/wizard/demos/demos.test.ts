@@ -6,9 +6,9 @@ import { scenarioById } from '#content/scenarios/index.ts';
 import { play } from '#lib/demo/live/play.ts';
 import { readSetting } from '#lib/demo/live/setting.ts';
 import { storyOf } from '#lib/demo/story.ts';
-import { demos } from './demos.ts';
-import { designsOf } from './designs.fixture.ts';
-import { ends, outcomeOf } from './ends.fixture.ts';
+import { designsOf } from '../designs.fixture.ts';
+import { ends, outcomeOf } from '../ends.fixture.ts';
+import { demos } from './index.ts';
 
 const outcomes = ends().map(({ outcome }) => outcome);
 

@@ -1,7 +1,7 @@
 // The demo of each recommendation: a live demo, or else a scripted one. One that does not run the whole design says
 // what it `shows`. A different design never fits: the live nightly job keeps its Redis lock beside the unique row.
 import type { DemoRule } from '#lib/wizard/tree.ts';
-import { relatedDemos } from './related-demos.ts';
+import { relatedDemos } from './related.ts';
 
 const rowLocks: DemoRule = {
   candidates: ['select-for-update'],
