@@ -44,7 +44,7 @@ export function ChapterChoice({ about, round, chapters }: Props): ReactNode {
         id={listId}
         popover="auto"
         aria-labelledby={titleId}
-        className="mx-auto mt-12 max-h-[calc(100dvh-4rem)] w-[min(36rem,100%-1rem)] rounded-lg border border-read bg-sheet p-2 text-[0.9375rem]/tight text-ink backdrop:bg-paper/70 sm:mt-28 sm:max-h-[calc(100dvh-8rem)]"
+        className="mx-auto mt-12 max-h-[calc(100dvh-4rem)] w-[min(47rem,100%-1rem)] rounded-lg border border-read bg-sheet p-2 text-[0.9375rem]/tight text-ink backdrop:bg-paper/70 sm:mt-28 sm:max-h-[calc(100dvh-8rem)]"
       >
         <p id={titleId} className="p-2 font-[600]">
           Start a new round on
@@ -54,6 +54,14 @@ export function ChapterChoice({ about, round, chapters }: Props): ReactNode {
           {row('all', 'The whole course', 'All chapters and reference pages')}
         </ul>
         <ol className="grid grid-cols-2 pt-1">{chapters.map(({ slug, title }) => row([slug], title))}</ol>
+        {/* A press beside the list would otherwise also answer the question behind it. */}
+        <button
+          type="button"
+          popoverTarget={listId}
+          tabIndex={-1}
+          aria-label="Close"
+          className="fixed inset-0 -z-1 cursor-default"
+        />
       </nav>
     </>
   );

@@ -81,7 +81,7 @@ for (const viewport of [
     await page.getByRole('radio', { name: '5', exact: true }).check();
     await page.getByRole('button', { name: 'Start a new round' }).click();
     for (const number of [1, 2, 3, 4, 5]) await pass(page, `${number} of 5`);
-    await expect(page.getByRole('heading', { name: '0 of 5 right' })).toBeFocused();
+    await expect(page.getByRole('heading', { name: '0 of 5 right', exact: true })).toBeFocused();
     await expect(chapterChoice(page, chapter)).toBeInViewport({ ratio: 1 });
     await chapterChoice(page, chapter).press('Enter');
     await page.keyboard.press('Tab');
@@ -91,6 +91,17 @@ for (const viewport of [
     await expect(chapterChoice(page, 'The essentials')).toBeVisible();
   });
 }
+
+test('a press beside the list of chapters closes it, and answers nothing', async ({ page }) => {
+  await page.goto('/quiz?seed=1&ask=common-mistakes-quiz-nested-helpers');
+  const dontKnow = page.getByRole('button', { name: /^I don’t know/ });
+  await hydrated(dontKnow);
+  const { x, y } = (await dontKnow.boundingBox())!;
+  await chapterChoice(page, 'Common mistakes').click();
+  await page.mouse.click(x + 10, y + 10);
+  await expect(page.getByRole('navigation', { name: 'Start a new round on' })).toBeHidden();
+  await expect(page.locator('[data-question=open]')).toBeVisible();
+});
 
 test('after “Leave” at question 4, Quiz goes on there, and offers a new round', async ({ page }) => {
   await page.goto('/quiz');
