@@ -202,7 +202,7 @@ test('a reload keeps the run; a link opens it elsewhere, and counts only after i
   // Stepping back and forth is not a move.
   await button(other, 'Back').press('Enter');
   await button(other, 'Step').press('Enter');
-  await expect(report(other)).toContainText('This run came from a link');
+  await expect(report(other)).toContainText('These moves came from a link');
   expect(sent).toEqual([]);
   await button(other, 'Back').press('Enter');
   await expect(moment(other)).toHaveValue('28');

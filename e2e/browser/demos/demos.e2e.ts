@@ -247,7 +247,7 @@ test('a whole demo by keyboard: to the break, back, another move, undone, run', 
   await expect(moment(page)).toHaveAttribute('max', length);
   await page.getByRole('button', { name: 'Redo' }).press('Enter');
   await page.getByRole('button', { name: 'Play', exact: true }).press('Enter');
-  await expect(page.getByText('The run is over.', { exact: false })).toBeVisible();
+  await expect(page.getByText('The demo is over.', { exact: false })).toBeVisible();
 });
 
 test('a search whose worker does not load says so, and runs at the next press', async ({ page }) => {

@@ -25,7 +25,7 @@ test('Lessons leads to the gallery, the gallery to a demo, and the demo to its c
   await page.goto('/lessons');
   await page.getByRole('link', { name: 'Demos', exact: true }).click();
   const main = page.getByRole('main');
-  await expect(main.getByRole('link')).toHaveText([...livePages.map(({ title }) => title), /^Scripted demos/]);
+  await expect(main.getByRole('link')).toHaveText([...livePages.map(({ title }) => title), /^Scripted runs/]);
   await expect(main.locator('[data-story]:visible')).toHaveCount(livePages.length);
   await main.getByRole('link').first().press('Enter');
   await expect(titleOn(page)).toHaveText('Five locks, one fault');
@@ -161,7 +161,7 @@ test.describe('the list of scripted demos', () => {
     await page.getByRole('combobox', { name: 'Lock' }).selectOption('etcd');
     await expect(page).toHaveURL('/demos/scripted?lock=etcd');
     const etcd = scenarios.filter(({ backend }) => backend === 'etcd');
-    await expect(list.getByRole('status')).toContainText(`${etcd.length} run`);
+    await expect(list.getByRole('status')).toContainText(`${etcd.length} demo`);
     await expect(list.getByRole('listitem')).toHaveCount(etcd.length);
     await page.getByRole('combobox', { name: 'What breaks' }).selectOption('nothing');
     await expect(page).toHaveURL('/demos/scripted?lock=etcd&breaks=nothing');

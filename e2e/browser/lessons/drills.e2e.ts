@@ -57,7 +57,7 @@ test('the old address offers a round of drills, also to a newcomer, and its anch
 }) => {
   await page.goto('/drills');
   await expect(page.getByText('Question 1 of 10')).toBeVisible();
-  await expect(page.getByText('Do the maths', { exact: true })).toBeVisible();
+  await expect(page.locator('[data-question]').getByText('Do the maths', { exact: true })).toBeVisible();
   await page.goto('/drills#hot-row');
   await expect(page.locator('#hot-row').getByLabel('At most')).toBeVisible();
 });

@@ -64,7 +64,7 @@ async function answerByKeyboard(page: Page) {
   const line = verdict.locator('xpath=ancestor-or-self::*[not(self::font)][1]');
   await expect(line.locator(`[data-mark=${isRight ? 'tick' : 'cross'}]`)).toBeVisible();
   const ofOptions = await main.locator('.option b', { hasText: /^(Right|Wrong)/ }).all();
-  expect(ofOptions.length > 0).toBe(!/^(Type|Numeric)/.test(kind));
+  expect(ofOptions.length > 0).toBe(!/^(Type|Do the maths)/.test(kind));
   for (const one of ofOptions)
     await expectVerdict(one, (await one.textContent())?.startsWith('Right') ? 'right' : 'wrong');
   await page.keyboard.press('Enter');
