@@ -9,6 +9,7 @@ import { LinkRow, ListHead } from '#components/ui/list/rows.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { counted } from '#lib/in-words.ts';
 import { isSignUpOpen } from '#lib/node/server/account/account.ts';
+import { dueCount } from '#lib/node/server/plan/due-cards.ts';
 import { type AccountTotals, loadCounts } from '#lib/node/server/progress/progress.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
@@ -42,8 +43,9 @@ function WaysIn(): ReactNode {
 }
 
 function workInWords({ read, answered, attempts }: AccountTotals): string {
-  const counts = Object.entries({ lesson: read, 'quiz question': answered, answer: attempts });
-  return counts.flatMap(([thing, count]) => (count > 0 ? counted(count, thing) : [])).join(', ');
+  const counts = Object.entries({ page: read, 'quiz question': answered, answer: attempts });
+  const parts = counts.filter(([, count]) => count > 0);
+  return parts.map(([thing, count]) => counted(count, thing) + (thing === 'page' ? ' read' : '')).join(', ');
 }
 
 function Part({ title, children }: { readonly title: string; readonly children: ReactNode }): ReactNode {
@@ -58,9 +60,10 @@ function Part({ title, children }: { readonly title: string; readonly children: 
 export default async function AccountPage({ searchParams }: { searchParams: Promise<Query> }) {
   const who = await viewer();
   if (!who) redirect('/sign-in');
-  const now = Date.now();
-  const [totals, settings] = await Promise.all([
-    learnerDay(now).then((day) => loadCounts(who.id, day)),
+  const today = await learnerDay(Date.now());
+  const [totals, due, settings] = await Promise.all([
+    loadCounts(who.id, today),
+    dueCount(who.id, today),
     findSettings(who.id),
   ]);
   const news = newsIn(await searchParams);
@@ -68,7 +71,7 @@ export default async function AccountPage({ searchParams }: { searchParams: Prom
     <article className="page">
       <PageHeader title="Account">
         {who.guest ? (
-          <p>You study as a guest. An account keeps your progress if this browser loses it.</p>
+          <p>You are here as a guest. An account keeps your progress if this browser loses it.</p>
         ) : (
           news && <p role="status">{news}</p>
         )}
@@ -88,11 +91,11 @@ export default async function AccountPage({ searchParams }: { searchParams: Prom
           )}
         </Part>
       )}
-      <Part title="Your study">
+      <Part title="Your preparation">
         <LinkRow href="/plan" note={settings ? settingsInWords(settings) : 'For your interview'}>
           {settings ? 'Change your plan' : 'Set a date'}
         </LinkRow>
-        <LinkRow href="/review" note={`${totals.inDeck} in your deck, ${totals.due} due`}>
+        <LinkRow href="/review" note={due > 0 ? `${due} due` : 'Nothing is due'}>
           Cards
         </LinkRow>
         <LinkRow href="/progress" note={workInWords(totals)}>

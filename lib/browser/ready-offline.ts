@@ -9,7 +9,7 @@ type Part = { readonly name: string; readonly href: string; readonly needs?: rea
 /** The parts of the site that “Ready offline” can name. */
 const parts: readonly Part[] = [
   { name: 'Chapters and their demos', href: '/lessons', needs: mainLessons.map((slug) => `/lessons/${slug}`) },
-  { name: 'Card reviews', href: '/review' },
+  { name: 'Cards', href: '/review' },
   { name: 'Cheat sheet', href: '/cheat-sheet' },
 ];
 

@@ -4,7 +4,6 @@ import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { DeckTools } from '#components/cards/deck/deck-links.tsx';
 import { Calendar } from '#components/cards/stats/calendar.tsx';
-import { Forecast } from '#components/cards/stats/forecast.tsx';
 import { Hardest } from '#components/cards/stats/hardest.tsx';
 import { Parameters } from '#components/cards/stats/parameters.tsx';
 import { Retention } from '#components/cards/stats/retention.tsx';
@@ -19,29 +18,25 @@ import { changeParameters } from './actions.ts';
 const title = 'Card statistics';
 export const metadata: Metadata = {
   title,
-  description: 'Your coming reviews, what you remember, and your study days.',
+  description: 'How many cards you remember, and on which days you reviewed them.',
 };
 export const dynamic = 'force-dynamic';
-
-const reviewLink = (
-  <Link href="/review" className={`${buttonClass('primary')} max-md:min-h-13 max-md:w-full`}>
-    Study your cards
-  </Link>
-);
 
 export default async function StatisticsPage(): Promise<ReactNode> {
   const who = await viewer();
   const today = await learnerDay(Date.now());
   const statistics = who && (await loadStatistics(who.id, today));
   if (!statistics) return <NothingYet />;
-  const { forecast, days, reviews, hardest, fit } = statistics;
+  const { days, reviews, hardest, fit } = statistics;
   return (
     <article className="page page-left">
       <NewDay today={today} />
       <DeckTools current="/review/stats" />
-      <PageHeader title={title} />
-      <Forecast {...forecast} today={today.date} />
-      {forecast.counts[0] !== 0 && reviewLink}
+      <PageHeader title={title}>
+        <p>
+          How your rounds have gone so far. For the coming days, see <Link href="/progress">Progress</Link>.
+        </p>
+      </PageHeader>
       <Retention days={days} />
       {reviews > 0 && <Calendar days={days} reviews={reviews} today={today.date} />}
       <Hardest cards={hardest} />
@@ -55,9 +50,11 @@ function NothingYet(): ReactNode {
     <article className="page page-left">
       <DeckTools current="/review/stats" />
       <PageHeader title={title}>
-        <p>Study your first cards. This page then shows when they return and how many you remember.</p>
+        <p>Review your first cards. This page then shows how many you remember.</p>
       </PageHeader>
-      {reviewLink}
+      <Link href="/review" className={`${buttonClass('primary')} max-sm:w-full`}>
+        Review cards
+      </Link>
     </article>
   );
 }

@@ -8,32 +8,23 @@ import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.t
 import { Actions, MainLink, mainButtonClass } from '#components/ui/screen.tsx';
 import { useEvening } from '#lib/browser/evening.ts';
 import { cardsOf } from '#lib/cards/card.ts';
+import { onDay } from '#lib/cards/on-day.ts';
 import type { ChosenStudy } from '#lib/cards/review/pick-study.ts';
 import type { SessionProps } from '#lib/cards/review/session-props.ts';
 import { type DoneCard, doneCounts, nextDateOf, type SessionState } from '#lib/cards/review/session-state.ts';
-import { forecastAfter } from '#lib/cards/review/week.ts';
-import { dayName } from '#lib/day.ts';
-import { isImminent } from '#lib/plan/dates.ts';
 import { KeepStorage } from './keep-storage.tsx';
 import { MoreLink } from './more-link.tsx';
-import { WeekChart } from './week-chart.tsx';
-
-/** `today`, `tomorrow`, `on Thursday`, `on 15 October`. */
-function onDay(date: string, today: string): string {
-  const name = dayName(date, today);
-  return /^to/.test(name) ? name : `on ${name}`;
-}
 
 function whatIsNext(othersWait: boolean, sharedOver: number, nextDay: string | null): string {
   if (othersWait) return 'Other cards are waiting.';
   if (sharedOver > 0) return 'The rest is spread over the next evenings.';
-  return nextDay ? `Your next review is ${nextDay}.` : 'You can take cards before you read their chapter.';
+  return nextDay ? `Your cards come back ${nextDay}.` : 'You can review cards before you read their chapter.';
 }
 
 function onwardFrom(chosen: ChosenStudy | null): { readonly href: string; readonly words: string } {
   if (chosen?.othersDue) return { href: '/review', words: 'Today’s cards' };
-  if (chosen?.lesson) return { href: `/lessons/${chosen.lesson}`, words: 'Read this lesson' };
-  return { href: '/lessons', words: 'Read a lesson' };
+  if (chosen?.lesson) return { href: `/lessons/${chosen.lesson}`, words: 'Read about this' };
+  return { href: '/lessons', words: 'Read a chapter' };
 }
 
 const mainClass = `${buttonClass('primary')} ${mainButtonClass}`;
@@ -76,8 +67,6 @@ export function EndScreen({ page, state, firsts }: Props): ReactNode {
         {aside > 0 && `You set ${cardsOf(aside)} aside. `}
         <span data-silent-tonight="">{whatIsNext(othersWait, sharedOver, next && onDay(next, today))}</span>
       </p>
-      {/* The last morning asks a few cards, whatever is due then. */}
-      {!isImminent(page.interview ?? null, today) && <WeekChart {...forecastAfter(state, page.week)} today={today} />}
       <StepEnd kind="cards" isMain />
       {isInEvening ? (
         more && <MoreLink ids={more} className={quietClass} />

@@ -17,7 +17,7 @@ export function KeepStorage(): ReactNode {
   return (
     <p className="mt-6 text-sm text-muted">
       After a week without a visit, Safari can delete your {worksOffline() && 'offline cards and '}unsent grades. To
-      prevent that, choose Share, then “Add to {place}”, and study there.
+      prevent that, choose Share, then “Add to {place}”, and continue there.
     </p>
   );
 }

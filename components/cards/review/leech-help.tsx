@@ -13,7 +13,7 @@ export function LeechHelp({ shown, page }: { shown: SessionCard; page: SessionPr
   const paragraph = page.paragraphs?.[shown.id];
   const ways = [
     [lesson, 'Read the section'],
-    [demo ?? page.backings[shown.id]?.run?.href, 'Watch it run'],
+    [demo ?? page.backings[shown.id]?.run?.href, 'Watch the demo'],
     [`/review/cards/new?simpler=${shown.id}`, 'Make a simpler card'],
   ].filter(([href]) => href);
   return (

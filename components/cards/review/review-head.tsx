@@ -28,9 +28,10 @@ function piecesOf({ page, state, firsts }: Props): readonly Piece[] {
   return [...Array<Piece>(cardsDealt(state).size - met.length - unmet.length).fill('done'), ...met, ...unmet];
 }
 
-function aboutOf({ hasEssentials, cards, chosen, lessonTitles }: SessionProps): string {
-  if (!hasEssentials) return lessonTitles[chosen?.lesson ?? ''] ?? 'Review';
-  return cards.every(({ card }) => isEssentialId(card.id)) ? 'The essentials' : 'Mistakes, then the essentials';
+function aboutOf({ hasEssentials, cards, chosen, lessonTitles }: SessionProps): string | undefined {
+  if (!hasEssentials) return lessonTitles[chosen?.lesson ?? ''];
+  const hasMistakesFirst = cards.some(({ card, front }) => front && !isEssentialId(card.id));
+  return hasMistakesFirst ? 'Mistakes, then the essentials' : 'The essentials';
 }
 
 function Choice({ chosen, cards: { length } }: SessionProps): ReactNode {
@@ -40,9 +41,9 @@ function Choice({ chosen, cards: { length } }: SessionProps): ReactNode {
   if (lesson && total === length && ahead === 0) return null;
   return (
     <p className="mb-3 text-sm text-muted">
-      You chose {words}: {total > length ? `the first ${cardsOf(length)}` : cardsOf(length)}
+      You chose {words}: {total > length ? `the first ${length} of ${cardsOf(total)}` : cardsOf(length)}
       {ahead === 0 ? '.' : ahead === length ? ', ahead of time.' : `, ${ahead} of them ahead of time.`}{' '}
-      {!lesson && <Link href={back}>Back to your deck</Link>}
+      {!lesson && <Link href={back}>Back to the list</Link>}
     </p>
   );
 }
@@ -66,7 +67,7 @@ export function ReviewHead(props: Props): ReactNode {
       <Choice {...page} />
       {page.trouble && (
         <p role="alert" className="mb-3">
-          {page.trouble} Here is what is due. <Link href="/review/deck">Choose from your deck</Link>
+          {page.trouble} Here is what is due. <Link href="/review/deck">See all cards</Link>
         </p>
       )}
     </>

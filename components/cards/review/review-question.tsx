@@ -4,8 +4,10 @@ import { type ReactNode, useEffect, useLayoutEffect, useRef } from 'react';
 import { QuizQuestion } from '#components/quiz/quiz-question.tsx';
 import { useResponse } from '#components/quiz/use-response.ts';
 import { Anchor } from '#components/ui/anchor.tsx';
+import { Button } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
+import { Kbd } from '#components/ui/kbd.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
 import { Actions, MainButton } from '#components/ui/screen.tsx';
 import { cardsLeft, type SessionCard } from '#lib/cards/review/session-state.ts';
@@ -16,7 +18,7 @@ type Props = { readonly shown: SessionCard; readonly question: MissedQuestion; r
 
 /** Mount it again for each question, so that the focus moves. */
 export function ReviewQuestion({ shown, question, review }: Props): ReactNode {
-  const { state, judged, answer, next } = review;
+  const { state, judged, answer, next, setAside } = review;
   const { situation, history, picture, lesson, paragraph } = question;
 
   const quiz = { ...question.quiz, turn: shown.memory.reps + 1 };
@@ -42,7 +44,19 @@ export function ReviewQuestion({ shown, question, review }: Props): ReactNode {
     <section aria-label="Card" className="touch-manipulation">
       <div className="card-stack" data-under={cardsLeft(state, review.now).length - 1}>
         <section className="raised-sheet">
-          <p className="mb-1 text-sm text-muted">{`${lesson.title} · You missed ${missed} before.`}</p>
+          <div className="mb-1 flex items-start justify-between gap-3 text-sm text-muted">
+            <p>{`${lesson.title} · You missed ${missed} before.`}</p>
+            {setAside && !judged && (
+              <button
+                type="button"
+                className="-my-3 shrink-0 py-3 text-accent hover:underline"
+                onClick={setAside}
+                {...pressOnce}
+              >
+                Set aside <Kbd>s</Kbd>
+              </button>
+            )}
+          </div>
           {situation && (
             <p ref={start} tabIndex={-1} className="mb-2 font-serif text-[1.0625rem]/snug outline-none">
               <InlineCode text={situation} />
@@ -62,7 +76,18 @@ export function ReviewQuestion({ shown, question, review }: Props): ReactNode {
         <div ref={bar} className="contents" {...pressOnce}>
           <Actions>
             <MainButton onClick={judged ? next : check}>{judged ? 'Continue' : 'Check'}</MainButton>
-            {judged && <p className="flex-1 basis-36 text-sm/tight text-muted">{judged.outlook}</p>}
+            {judged && setAside && (
+              <Button className="min-h-13" onClick={setAside}>
+                Set aside <Kbd>s</Kbd>
+              </Button>
+            )}
+            {judged && (
+              <p
+                className={`text-sm/tight text-muted ${setAside ? 'max-sm:order-first max-sm:basis-full' : 'flex-1 basis-36'}`}
+              >
+                {judged.outlook}
+              </p>
+            )}
           </Actions>
         </div>
       )}

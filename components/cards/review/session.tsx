@@ -44,7 +44,7 @@ const cardsAhead = 3;
 
 /** The row leaves room at its right end for the page's “Other cards”. `children` belong to the answer. */
 function Links({ review, children }: { review: ReviewSession; children: ReactNode }): ReactNode {
-  const { last, undo, setAside } = review;
+  const { current, last, undo, setAside } = review;
   const { words } = twoGrades[last?.grade === 1 ? 0 : 1];
   return (
     <div
@@ -60,7 +60,8 @@ function Links({ review, children }: { review: ReviewSession; children: ReactNod
         </button>
       )}
       {children}
-      {setAside && (
+      {/* A question has this button where a long one cannot push it off the screen. */}
+      {setAside && current && !isQuestionCard(current.card) && (
         <button type="button" className="ml-auto" onClick={setAside}>
           Set aside <Kbd>s</Kbd>
         </button>

@@ -86,7 +86,7 @@ export function useSession(page: SessionProps): ReviewSession {
       store.dispatch(
         'version' in answer ? { ...answer, id, cardId, now: serverTime(page.now) } : { kind: 'refused', cardId },
       ),
-    // The server does not count chosen cards, unseen essentials, or more cards than today's share.
+    // The bar counts neither chosen cards nor more than today's share. An essential may be a visitor's first grade.
     () => (page.chosen || page.hasEssentials || location.search ? 0 : cardsLeft(store.state(), page.now).length),
   );
   useEffect(() => onReturn(() => catchUp(store, page.now)), [store, page.now]);
@@ -109,6 +109,14 @@ export function useSession(page: SessionProps): ReviewSession {
     if (asks.isInQuiz && !isRetry(state, stamp.at)) logAnswer({ id: newId(), quizId: asks.quiz.id, given });
   }
 
+  // Under a verdict, the question is one grade ahead of the screen. A right answer needs no way out.
+  const toSetAside = held ? !held.judged.correct && latest.cards.find(({ id }) => id === current?.id) : current;
+
+  function setAside(card: SessionCard): void {
+    setHeld(null);
+    send({ ...stampFor(card, page.now), kind: 'aside' });
+  }
+
   return {
     state,
     now: page.now,
@@ -122,10 +130,7 @@ export function useSession(page: SessionProps): ReviewSession {
     grade(grade) {
       if (current && state.revealed) send({ ...stampFor(current, page.now), kind: 'grade', grade });
     },
-    setAside:
-      current && !held && maySetAside(current)
-        ? () => send({ ...stampFor(current, page.now), kind: 'aside' })
-        : undefined,
+    setAside: toSetAside && maySetAside(toSetAside) ? () => setAside(toSetAside) : undefined,
     undo() {
       if (!last) return;
       const stamp = stampFor({ ...last.before, version: versionAfter(state, last) }, page.now);

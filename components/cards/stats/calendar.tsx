@@ -11,8 +11,9 @@ import { Folded, Table } from './table.tsx';
 type Cell = { readonly date: string; readonly reviews: number };
 
 const maxWeeks = 53;
-/** A shorter history makes no pattern, so it gets only the table. */
+/** A shorter history makes no pattern, so it gets a row of its last days. */
 const minWeeksForGrid = 6;
+const recentDays = 7;
 const weeksOnPhone = 20;
 const shades = ['bg-line/50', 'bg-ink/45', 'bg-ink/70', 'bg-ink'];
 const months = new Intl.DateTimeFormat('en', { month: 'short', timeZone: 'UTC' });
@@ -37,7 +38,7 @@ function Week({ cells, maxReviews, isOld }: { cells: readonly Cell[]; maxReviews
       {cells.map(({ date, reviews }) => (
         <div
           key={date}
-          title={reviews > 0 ? `${shortDate(date)}: ${counted(reviews, 'review')}` : undefined}
+          title={reviews > 0 ? `${shortDate(date)}: ${counted(reviews, 'grade')}` : undefined}
           className={`aspect-square ${shades[Math.ceil((reviews / maxReviews) * (shades.length - 1))]}`}
         />
       ))}
@@ -45,9 +46,34 @@ function Week({ cells, maxReviews, isOld }: { cells: readonly Cell[]; maxReviews
   );
 }
 
+const weekdays = new Intl.DateTimeFormat('en', { weekday: 'short', timeZone: 'UTC' });
+
+function RecentDays({ days, today }: { days: StudyDays; today: string }): ReactNode {
+  const agos = Array.from({ length: recentDays }, (_, at) => recentDays - 1 - at);
+  return (
+    <ol aria-label={`Grades in the last ${recentDays} days`} className="grid max-w-md grid-cols-7 gap-1.5 text-center">
+      {agos.map((ago) => {
+        const count = days.get(ago)?.reviews ?? 0;
+        return (
+          <li key={ago}>
+            <span className="text-xs text-muted">
+              {ago === 0 ? 'Today' : weekdays.format(Date.parse(addDays(today, -ago)))}
+            </span>{' '}
+            <span
+              className={`mt-1 grid aspect-square place-items-center rounded-md font-serif text-lg tabular-nums ${count > 0 ? 'bg-ink font-[600] text-paper' : 'border border-line text-muted'}`}
+            >
+              {count}
+            </span>
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
+
 function findingOf(days: StudyDays, reviews: number): string {
   const streak = streakOf(days);
-  return `${counted(reviews, 'review')} on ${counted(days.size, 'day')}${streak > 1 ? `, the last ${streak} in a row` : ''}.`;
+  return `You gave ${counted(reviews, 'grade')} on ${counted(days.size, 'day')}${streak > 1 ? `, the last ${streak} in a row` : ''}.`;
 }
 
 export function Calendar({ days, reviews, today }: { days: StudyDays; reviews: number; today: string }): ReactNode {
@@ -56,11 +82,13 @@ export function Calendar({ days, reviews, today }: { days: StudyDays; reviews: n
   const maxReviews = Math.max(1, ...studied.map((cell) => cell.reviews));
   const rows = studied.map((cell) => [shortDate(cell.date, today), numberText(cell.reviews)]).reverse();
   return (
-    <Section id="calendar" title="Study days" finding={findingOf(days, reviews)}>
-      {weeks.length >= minWeeksForGrid && (
+    <Section id="calendar" title="Your days" finding={findingOf(days, reviews)}>
+      {weeks.length < minWeeksForGrid ? (
+        <RecentDays days={days} today={today} />
+      ) : (
         <div
           role="img"
-          aria-label={`${counted(studied.length, 'study day')} in the last year`}
+          aria-label={`${counted(studied.length, 'day')} with cards in the last year`}
           className="text-xs text-muted forced-color-adjust-none"
         >
           <div className="flex gap-0.5">
@@ -78,13 +106,13 @@ export function Calendar({ days, reviews, today }: { days: StudyDays; reviews: n
             {shades.map((shade) => (
               <span key={shade} className={`size-2.5 ${shade}`} />
             ))}
-            {counted(maxReviews, 'review')}
+            {counted(maxReviews, 'grade')}
           </div>
         </div>
       )}
       {rows.length > 0 && (
-        <Folded summary="Study days as a table">
-          <Table caption="Reviews by day" head={['Day', 'Reviews']} rows={rows} />
+        <Folded summary="All days as a table">
+          <Table caption="Grades by day" head={['Day', 'Grades']} rows={rows} />
         </Folded>
       )}
     </Section>

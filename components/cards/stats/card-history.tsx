@@ -5,17 +5,24 @@ import { percent, shortDate } from '#components/ui/figures.ts';
 import { ListHead } from '#components/ui/list/rows.tsx';
 import type { HistoryStep } from '#lib/cards/schedule/fold.ts';
 import { missedAtOf } from '#lib/cards/schedule/mistake.ts';
-import { grades, type Memory, retrievability } from '#lib/cards/schedule/schedule.ts';
+import { type GradeNumber, type Memory, retrievability } from '#lib/cards/schedule/schedule.ts';
 import { intervalsOf } from '#lib/cards/stats/intervals.ts';
 import { dateAt, type LocalDay } from '#lib/day.ts';
 import { counted, numberText } from '#lib/in-words.ts';
 import { Folded, Table } from './table.tsx';
 
 const unfolded = 12;
-const head = ['Day', 'Grade', 'Interval'];
+const head = ['Day', 'What happened', 'Next due'];
+/** Hard and Easy come from an import or an earlier release. */
+const gradeNames: Readonly<Record<GradeNumber, string>> = {
+  1: 'Missed it',
+  2: 'Knew it (hard)',
+  3: 'Knew it',
+  4: 'Knew it (easy)',
+};
 const eventNames = {
   bring: 'Added to your cards',
-  miss: 'Missed',
+  miss: 'Missed outside Cards',
   aside: 'Set aside',
   pause: 'Paused',
   resume: 'Resumed',
@@ -26,16 +33,18 @@ const eventNames = {
 
 function rowOf({ event }: HistoryStep, interval: string, today: LocalDay): readonly string[] {
   const day = shortDate(dateAt(event.at, today.zone), today.date);
-  return [day, event.kind === 'grade' ? grades[event.grade - 1]! : eventNames[event.kind], interval];
+  return [day, event.kind === 'grade' ? gradeNames[event.grade] : eventNames[event.kind], interval];
 }
+
+const timesOf = (count: number): string => ['once', 'twice'][count - 1] ?? counted(count, 'time');
 
 function summaryOf(memory: Memory | undefined, isMissed: boolean, now: number): string {
   if (!memory?.lastReview) return 'You have not reviewed this card yet.';
-  const lapses = memory.lapses > 0 ? `, ${counted(memory.lapses, 'lapse')}` : '';
-  const counts = `${counted(memory.reps, 'review')}${lapses}.`;
+  const lapses = memory.lapses > 0 ? `, and forgot it ${timesOf(memory.lapses)}` : '';
+  const counts = `You reviewed this card ${timesOf(memory.reps)}${lapses}.`;
   // Just after a miss, the scheduler's chance is 100%.
   if (isMissed || memory.lapsedAt) return counts;
-  return `${counts} Your chance to recall it now: ${percent(retrievability(memory, now))}.`;
+  return `${counts} Your chance to recall it now is ${percent(retrievability(memory, now))}.`;
 }
 
 export function CardHistory({
@@ -61,7 +70,7 @@ export function CardHistory({
       <ListHead id="history">History</ListHead>
       <p className="my-3">
         {summaryOf(memory, isMissed, now)}
-        {isMissed && ' You missed it, so it comes back each day until you know it on a later day.'}
+        {isMissed && ' It is an open mistake, and comes back until you know it.'}
       </p>
       {rows.length > 0 && <Table caption="History, newest first" head={head} rows={rows.slice(0, unfolded)} />}
       {rows.length > unfolded && (

@@ -15,10 +15,10 @@ const messages: Record<Kind, string> = {
   applied: 'Applied. The cards you reviewed here are rescheduled.',
   standard: 'Your cards are back on the standard schedule.',
   'no-better': 'Nothing changed: the fit did not predict clearly better. Try again in a few weeks.',
-  'too-few': 'Nothing changed: you need more reviews first.',
-  'too-few-spaced': 'Nothing changed: testing a fit needs more reviews. Study for a few more days.',
-  unavailable: 'This server cannot fit parameters: @open-spaced-repetition/binding has no binary here.',
-  failed: 'Nothing changed: no parameters could be fitted. Try again after more reviews.',
+  'too-few': 'Nothing changed: you need to review more cards first.',
+  'too-few-spaced': 'Nothing changed: your history is too short. Review cards for a few more days.',
+  unavailable: 'This server cannot fit a schedule: @open-spaced-repetition/binding has no binary here.',
+  failed: 'Nothing changed: no better schedule was found. Try again after more rounds.',
   busy: 'A fit is still running. Try again in a minute.',
   'signed-out': 'You are signed out. Sign in and try again.',
   'bad-input': 'Reload the page and try again.',
@@ -50,7 +50,7 @@ export function FitButtons({ isPersonal, change }: { isPersonal: boolean; change
     <>
       <div className="mt-4 flex flex-wrap gap-3">
         <Button ref={fitButton} aria-disabled={isPending} onClick={() => press('personal')}>
-          {isPersonal ? 'Fit again' : 'Fit to my reviews'}
+          {isPersonal ? 'Fit again' : 'Fit to my memory'}
         </Button>
         {isPersonal && (
           <Button aria-disabled={isPending} onClick={() => press('standard')}>

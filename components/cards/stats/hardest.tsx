@@ -15,7 +15,7 @@ export function Hardest({ cards }: { cards: readonly { card: Card; lapses: numbe
       key={card.id}
       href={`${cardAddress(card.id)}#history`}
       prefetch={false}
-      className="line-clamp-3 wrap-anywhere normal-nums"
+      className="line-clamp-3 font-serif text-[1.0625rem]/snug wrap-anywhere text-ink normal-nums no-underline hover:underline"
     >
       <InlineCode text={plainQuestion(card)} />
     </Link>,
@@ -23,7 +23,7 @@ export function Hardest({ cards }: { cards: readonly { card: Card; lapses: numbe
   ]);
   return (
     <Section id="hardest" title="Hardest cards">
-      <Table caption="Cards you forgot most often" head={['Card', 'Forgotten']} rows={rows} />
+      <Table caption="Cards you forgot most often" head={['Card', 'Times forgotten']} rows={rows} />
     </Section>
   );
 }

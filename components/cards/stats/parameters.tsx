@@ -12,9 +12,9 @@ function explanationOf(fit: Fit | null): string {
     const gain = 1 - fit.lossAfter / fit.lossBefore;
     const error = `${gain < 0.01 ? 'slightly' : percent(gain)} less error`;
     const interval = `${counted(sampleInterval(fit.weights), 'day')} (standard: ${sampleInterval(null)})`;
-    return `They predicted your latest reviews with ${error}. A new card that you know three times returns in about ${interval}.`;
+    return `It predicted your latest grades with ${error}. A new card that you know three times returns in about ${interval}.`;
   }
-  return 'Fit them to your memory. They change only if the fit predicts your latest reviews better. You can go back.';
+  return 'A schedule that is fitted to your grades brings cards back sooner or later, as your memory needs. You can go back.';
 }
 
 export function Parameters({
@@ -31,15 +31,15 @@ export function Parameters({
   if (!fit && reviews < minReviews) {
     return (
       <p id="parameters" className="mt-10 text-sm text-muted">
-        Your cards follow the standard schedule. After {minReviews} reviews you can fit it to your memory.
+        Your cards follow the standard schedule. After {minReviews} grades you can fit it to your memory.
       </p>
     );
   }
   const finding = fit
-    ? `Your intervals use personal parameters, fitted on ${shortDate(dateAt(fit.at, today.zone), today.date)}.`
-    : 'Your intervals use the standard parameters.';
+    ? `Your cards follow a personal schedule, fitted on ${shortDate(dateAt(fit.at, today.zone), today.date)}.`
+    : 'Your cards follow the standard schedule.';
   return (
-    <Section id="parameters" title="Personal parameters" finding={finding}>
+    <Section id="parameters" title="Your schedule" finding={finding}>
       <p>{explanationOf(fit)}</p>
       <FitButtons isPersonal={fit !== null} change={change} />
     </Section>

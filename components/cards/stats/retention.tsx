@@ -7,7 +7,7 @@ import { matureDays, type PassCount, type StudyDays } from '#lib/cards/stats/day
 import { minForShare, retentionByPeriod, retentionOver, verdictOn } from '#lib/cards/stats/retention.ts';
 import { counted, numberText } from '#lib/in-words.ts';
 import { Section } from './section.tsx';
-import { Table } from './table.tsx';
+import { Folded, Table } from './table.tsx';
 
 const goal = percent(retentionGoal);
 const comparisons = {
@@ -38,24 +38,43 @@ function share({ passed, of }: PassCount): ReactNode {
   );
 }
 
+/** The line marks the goal. */
+function Meter({ passed, of }: PassCount): ReactNode {
+  return (
+    <span aria-hidden="true" className="relative h-2.5 rounded-xs bg-line/60 forced-color-adjust-none">
+      <span className="block h-full rounded-xs bg-read" style={{ width: `${(100 * passed) / of}%` }} />
+      <span className="absolute -inset-y-1 w-0.5 bg-ink" style={{ left: goal }} />
+    </span>
+  );
+}
+
 export function Retention({ days }: { days: StudyDays }): ReactNode {
   const periods = retentionByPeriod(days).filter(([, { all }]) => all.of > 0);
   const hasLongGaps = periods.some(([, { mature }]) => mature.of > 0);
-  const head = hasLongGaps ? [`Under ${matureDays} days`, 'Longer', 'All'] : ['Recalled'];
-  const rows = periods.map(([name, { young, mature, all }]) => [
-    name,
-    ...(hasLongGaps ? [young, mature, all] : [all]).map(share),
-  ]);
   return (
     <Section id="retention" title="What you remember" finding={findingOf(days)}>
-      {rows.length > 0 && (
-        <>
-          <Table caption="Cards recalled" head={['Period', ...head]} rows={rows} />
+      {periods.length > 0 && (
+        <div className="raised-sheet py-4">
+          <ul className="grid grid-cols-[auto_minmax(0,1fr)_auto] items-center gap-x-4 gap-y-3 tabular-nums">
+            {periods.map(([name, { all }]) => (
+              <li key={name} className="col-span-3 grid grid-cols-subgrid items-center">
+                <span>{name}</span> <Meter {...all} /> <span className="text-right">{share(all)}</span>
+              </li>
+            ))}
+          </ul>
           <p className="mt-3 text-sm text-muted">
-            Only your first try of the day counts.
-            {hasLongGaps && ' The columns say how long you had not seen it.'}
+            Cards that you knew at the first try. The line is the goal of {goal}.
           </p>
-        </>
+        </div>
+      )}
+      {hasLongGaps && (
+        <Folded summary="By how long you had not seen a card">
+          <Table
+            caption="Cards recalled"
+            head={['Period', `Under ${matureDays} days`, 'Longer']}
+            rows={periods.map(([name, { young, mature }]) => [name, share(young), share(mature)])}
+          />
+        </Folded>
       )}
     </Section>
   );

@@ -28,5 +28,5 @@ test.each([60, 364, 2_000])('a history of %d days gets both, and the calendar ha
     ]),
   );
   expect(html).toContain('Longer');
-  expect(html).toContain(`aria-label="${ago < 365 ? '2 study days' : '1 study day'} in the last year"`);
+  expect(html).toContain(`aria-label="${ago < 365 ? '2 days' : '1 day'} with cards in the last year"`);
 });

@@ -29,9 +29,15 @@ export function withEssentials(
   { deck, learner, hasRead, today }: Standing,
 ): Study {
   const { planned } = learner;
-  // A plan takes over as soon as it has cards to ask, or has taught some.
+  // A plan takes over as soon as it has cards to ask, or has taught some. Until its evening begins, what a quiz has
+  // added today counts as neither.
+  const ofToday = new Set(deck.flatMap(({ card, missedAt = 0 }) => (missedAt >= today.start ? card.id : [])));
+  const counts = (id: string): boolean => planned?.isBegun === true || !ofToday.has(id);
   const isPlanned =
-    planned && (planned.isStopped || planned.cards.length > 0 || deck.some(({ card }) => !isEssentialId(card.id)));
+    planned &&
+    (planned.isStopped ||
+      planned.cards.some(counts) ||
+      deck.some(({ card }) => !isEssentialId(card.id) && counts(card.id)));
   // A link that chooses nothing leads to the usual round.
   const isChosen = due.key !== 'due' && due.trouble === null && (deck.length > 0 || due.cards.length > 0);
   if (hasRead || isPlanned || isChosen) return due;

@@ -11,8 +11,9 @@ export function stepToUndo({ undoable }: SessionState): DoneCard | undefined {
   return last && isQuestionId(last.cardId) && last.grade !== null ? undefined : last;
 }
 
-/** A card that is set aside no longer counts as an open mistake. */
-export const maySetAside = ({ id, missedAt }: SessionCard): boolean => !isQuestionId(id) || missedAt === undefined;
+/** A card that is set aside no longer counts as an open mistake, so a missed question gets one more try first. */
+export const maySetAside = ({ id, missedAt, memory }: SessionCard): boolean =>
+  !isQuestionId(id) || missedAt === undefined || memory.reps > 0;
 
 /** The question on the screen was missed today, so a right answer proves nothing. */
 export function isRetry(state: SessionState, now: number): boolean {

@@ -11,6 +11,7 @@ import {
   type Learner,
   type Review,
   reviewOf,
+  withoutFreshQuestions,
   withoutGivenAway,
 } from '../schedule/review.ts';
 import { isGradedToday, shareOf } from '../schedule/share.ts';
@@ -49,7 +50,8 @@ export function moreOf(
     ({ memory }) => -memory!.due,
   );
   const taken = new Set(idsOf(dealt));
-  const open = [...shareOf(deck, learner, learner.minutes, today).waiting, ...unseen, ...ahead].filter(
+  const { waiting } = shareOf(withoutFreshQuestions(deck, learner, today), learner, learner.minutes, today);
+  const open = [...waiting, ...unseen, ...ahead].filter(
     (entry) => !taken.has(entry.card.id) && canBeTaken(entry, today),
   );
   const seen = [...dealt, ...deck.filter((entry) => isGradedToday(entry, today))];

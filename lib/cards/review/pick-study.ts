@@ -7,7 +7,7 @@ import { type CardChoice, chosenCards, type DeckCard, matching } from '../deck/c
 import { type ChoiceInAddress, listAddress, studyAddress } from '../deck/choice-address.ts';
 import { choiceWords } from '../deck/choice-words.ts';
 import { isBeyond } from '../depth.ts';
-import { isWaitingMistake } from '../schedule/mistake.ts';
+import { isWaitingMistake, placeAsMistake } from '../schedule/mistake.ts';
 import type { Priorities } from '../schedule/priority.ts';
 import { isDue } from '../schedule/queue.ts';
 import type { Review } from '../schedule/review.ts';
@@ -80,7 +80,7 @@ export function selectedStudy(
   const key = studyAddress(choice);
   if (picked.length === 0) {
     const isMistakes = key === studyAddress({ state: 'missed' });
-    const trouble = isMistakes ? 'You have no open mistakes.' : 'No cards in your deck match this link.';
+    const trouble = isMistakes ? 'You have no open mistakes.' : 'None of your cards match this link.';
     return { ...due, key, chosen: null, trouble };
   }
   const ids = new Set(picked.map(({ card }) => card.id));
@@ -94,7 +94,7 @@ export function selectedStudy(
       version,
       ...(ahead ? { ahead } : {}),
       ...(missedAt === undefined ? {} : { missedAt }),
-      ...(isWaitingMistake({ memory, missedAt }, today) ? { front: true } : {}),
+      ...placeAsMistake({ memory, missedAt }, today),
     })),
     nextDue: later.length > 0 ? Math.max(Math.min(...later), today.end) : null,
     sharedOver: 0,

@@ -7,7 +7,6 @@ import type { Planned } from '../schedule/review.ts';
 import type { Weights } from '../schedule/schedule.ts';
 import type { ChosenStudy, Study } from './pick-study.ts';
 import type { StudyCard } from './session-state.ts';
-import type { Week } from './week.ts';
 
 export type SessionProps = Pick<Study, 'trouble' | 'hasEssentials'> & {
   /** The `key` of its study. */
@@ -33,12 +32,11 @@ export type SessionProps = Pick<Study, 'trouble' | 'hasEssentials'> & {
   readonly planned?: Planned | undefined;
   /** The date of the plan's interview. */
   readonly interview?: string | undefined;
-  readonly week: Week;
   readonly nextDue: number | null;
   /** When the server rendered this page. */
   readonly now: number;
   readonly today: LocalDay;
 };
 
-/** Released pages read `kind`. */
-export type ReviewData = { readonly kind: 'cards' } & SessionProps & Pick<Study, 'key'>;
+/** Released pages read `kind` and `week`. */
+export type ReviewData = { readonly kind: 'cards'; readonly week: unknown } & SessionProps & Pick<Study, 'key'>;

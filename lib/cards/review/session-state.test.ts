@@ -37,6 +37,14 @@ describe('a session', () => {
     expect(step(open, known('a'))).toMatchObject({ shown: 'c', revealed: false, notice });
   });
 
+  test('sets a card aside after its turn, and a plan does not ask it again when that is undone', () => {
+    const planned = { date: today.date, cards: ['a', 'b'], since: start };
+    const missed = grade(startSession(fresh('a', 'b'), start, today, {}, null, planned), 1);
+    const aside = step(missed, { kind: 'aside', id: 'x', cardId: 'a', now: start });
+    expect([aside.shown, cardIn(aside, 'a').aside, cardIn(aside, 'b').aside]).toEqual(['b', true, undefined]);
+    expect([undo(aside).shown, cardIn(undo(aside), 'a').aside]).toEqual(['b', undefined]);
+  });
+
   test('of no cards shows nothing, and no step changes that', () => {
     const empty = begin();
     expect(empty.shown).toBeNull();

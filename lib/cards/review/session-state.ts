@@ -15,8 +15,9 @@ export type StudyCard = {
   readonly memory: Memory | null;
   readonly version: number;
   readonly missedAt?: number | undefined;
-  readonly front?: boolean;
-  readonly ahead?: boolean;
+  readonly front?: boolean | undefined;
+  readonly last?: boolean | undefined;
+  readonly ahead?: boolean | undefined;
   readonly aside?: boolean | undefined;
 };
 
@@ -65,11 +66,12 @@ export function startSession(
   weights: Weights = null,
   planned: Planned | null = null,
 ): SessionState {
-  const list = cards.map(({ card, memory, version, front, ahead, aside, missedAt }) => ({
+  const list = cards.map(({ card, memory, version, front, last, ahead, aside, missedAt }) => ({
     id: card.id,
     card,
     version,
     ...(front ? { front } : {}),
+    ...(last ? { last } : {}),
     ...(ahead ? { ahead } : {}),
     ...(missedAt === undefined ? {} : { missedAt }),
     ...(aside ? { aside } : {}),

@@ -24,7 +24,9 @@ type FetchedCard = ServerCard & { readonly kind: 'fetched'; readonly missedAt?: 
 export type SessionStep =
   | { readonly kind: 'reveal'; readonly typed: number | null }
   | (Stamp & { readonly kind: 'grade'; readonly grade: GradeNumber })
-  | (Stamp & { readonly kind: 'aside' | 'undo' })
+  /** Without `cardId`, the card on the screen. A question can also be set aside after its turn. */
+  | (Stamp & { readonly kind: 'aside'; readonly cardId?: string })
+  | (Stamp & { readonly kind: 'undo' })
   /** The answer to an operation. `stale`: the server refused it because the card had changed. */
   | (Stamp & ServerCard & { readonly kind: 'stale' | 'saved' })
   | FetchedCard
@@ -57,6 +59,7 @@ function finish(state: SessionState, grade: GradeNumber | null, { id, now }: Sta
           memory: graded(before.id, before.memory, grade, now, state.weights),
           missedAt: missedAfter(before.id, before.missedAt, { kind: 'grade', grade, at: now }, state.today),
           front: undefined,
+          last: undefined,
           ahead: undefined,
         };
   const next = withSent(state, { ...before, ...change, version: before.version + 1 }, id);
@@ -69,13 +72,16 @@ export function versionAfter(state: SessionState, { before }: DoneCard): number 
   return Math.max(cardIn(state, before.id)?.version ?? 0, before.version + 1);
 }
 
-function undo(state: SessionState, id: string): SessionState {
+function undo(state: SessionState, { id, now }: Stamp): SessionState {
   const last = state.undoable.at(-1);
   if (!last) return state;
   // The text may have been edited since.
   const { card } = cardIn(state, last.cardId) ?? last.before;
   const next = withSent(state, { ...last.before, card, version: versionAfter(state, last) + 1 }, id);
-  return { ...keepSteps(next, (done) => done.id !== last.id), shown: card.id, revealed: last.revealed, typed: null };
+  const undone = keepSteps(next, (done) => done.id !== last.id);
+  // A plan asks each card once.
+  const hadItsTurn = undone.planned && undone.done.some(({ cardId }) => cardId === card.id);
+  return hadItsTurn ? showNext(undone, now) : { ...undone, shown: card.id, revealed: last.revealed, typed: null };
 }
 
 const maxQuote = 200;
@@ -91,7 +97,7 @@ function noticeOn({ faces, shown, done }: SessionState, now: SessionCard, words:
 const elsewhere = ({ aside }: ServerCard): string =>
   `was ${aside ? 'set aside' : 'reviewed'} in another tab or on another device`;
 
-const caughtUpNotice = 'This review has caught up with your other tab or device.';
+const caughtUpNotice = 'This round has caught up with your other tab or device.';
 
 /** Takes the server's state of a card that has changed elsewhere. */
 function replaced(state: SessionState, old: SessionCard, { version, memory, aside, now }: ServerCard): SessionState {
@@ -101,6 +107,7 @@ function replaced(state: SessionState, old: SessionCard, { version, memory, asid
     memory: memory ?? newMemory(now),
     aside,
     front: undefined,
+    last: undefined,
     ahead: undefined,
   });
   return state.shown === null || state.shown === old.id ? showNext(next, now) : next;
@@ -140,9 +147,9 @@ export function step(state: SessionState, action: SessionStep): SessionState {
     case 'grade':
       return state.revealed ? finish(state, action.grade, action) : state;
     case 'aside':
-      return finish(state, null, action);
+      return finish({ ...state, shown: action.cardId ?? state.shown }, null, action);
     case 'undo':
-      return undo(state, action.id);
+      return undo(state, action);
   }
   const old = cardIn(state, action.cardId);
   if (!old) return state;

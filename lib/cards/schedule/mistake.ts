@@ -59,11 +59,22 @@ export function withMistake<E extends Missable>(entry: E, missedAt: number | und
   return { ...entry, missedAt, memory: entry.memory && dueAsMistake(entry.memory, missedAt, today) };
 }
 
-/** An open mistake that was not asked yet today, or was missed again since. It comes before all other cards. */
+/** An open mistake that was not asked yet today, or was missed again since. */
 export function isWaitingMistake({ memory, aside, missedAt }: Missable, today: Day): boolean {
   if (missedAt === undefined || aside) return false;
   // A miss makes the card due at once, and any grade moves that date on. This also orders two in one millisecond.
   return missedAt < today.start || !memory || memory.due <= missedAt;
+}
+
+/** A mistake that waits and was made today. The learner has just read its answer, so asking it now proves little. */
+export function isFreshMistake(entry: Missable, today: Day): boolean {
+  return isWaitingMistake(entry, today) && (entry.missedAt ?? 0) >= today.start;
+}
+
+/** The marks by which a round orders a mistake: one of an earlier day comes first, and one of today comes last. */
+export function placeAsMistake(entry: Missable, today: Day): Pick<QueuedCard, 'front' | 'last'> {
+  if (!isWaitingMistake(entry, today)) return {};
+  return isFreshMistake(entry, today) ? { last: true } : { front: true };
 }
 
 /**

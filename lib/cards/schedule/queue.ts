@@ -13,6 +13,8 @@ export type QueuedCard = {
   readonly version: number;
   /** A mistake that waits: it comes before the other cards of its kind, until it is graded. */
   readonly front?: boolean | undefined;
+  /** A mistake of today: it comes after the other cards, until it is graded. */
+  readonly last?: boolean | undefined;
   /** Set aside by the learner: never asked. */
   readonly aside?: boolean | undefined;
   /** Chosen for study before it is due: asked once, after all due cards. */
@@ -46,10 +48,16 @@ export function dueDate(memory: Memory, today: LocalDay): string {
   return isDue(memory, today) ? today.date : dateAt(Math.max(memory.due, today.end), today.zone);
 }
 
+function questionsFirst<C extends QueuedCard>(cards: readonly C[], isFirst: (card: C) => boolean): readonly C[] {
+  const questions = cards.filter(isFirst).sort((one, two) => blankNumberOf(one) - blankNumberOf(two));
+  return [...questions, ...cards.filter((card) => !isFirst(card))];
+}
+
 function byUrgency<C extends QueuedCard>(cards: readonly C[], now: number, today: Day): readonly C[] {
   const asked = cards.filter((card) => !card.aside);
   const due = asked.filter((card) => isDue(card.memory, today));
-  const others = due.filter((card) => !card.front);
+  const others = due.filter((card) => !card.front && !card.last);
+  const last = due.filter((card) => card.last);
   const learning = others.filter((card) => isLearning(card.memory)).sort((one, two) => one.memory.due - two.memory.due);
   const ripe = learning.filter((card) => card.memory.due <= now);
   const overnight = ripe.filter((card) => isFromEarlierDay(card.memory, today));
@@ -61,14 +69,15 @@ function byUrgency<C extends QueuedCard>(cards: readonly C[], now: number, today
     ...others.filter((card) => isReview(card.memory)),
     ...others.filter((card) => card.memory.state === State.New),
     ...asked.filter((card) => card.ahead && !isDue(card.memory, today)),
+    ...questionsFirst(last, ({ id }) => isQuestionId(id)),
     ...learning.filter((card) => card.memory.due > now),
   ];
 }
 
 /**
  * The cards still to be asked in this session, in order. Any recall card may give away the answer to a question, so
- * the questions come first. A question that repeats has shown its own answer, and keeps its place. The cards that
- * a plan has chosen follow the mistakes in its order.
+ * the questions come first. A question that repeats or was missed today has shown its own answer, and keeps its place.
+ * The cards that a plan has chosen stand between the earlier mistakes and today's, in the plan's order.
  */
 export function remaining<C extends QueuedCard>(
   cards: readonly C[],
@@ -76,11 +85,11 @@ export function remaining<C extends QueuedCard>(
   today: Day,
   planned: readonly string[] = [],
 ): readonly C[] {
-  const isFirst = ({ id, front, memory }: C): boolean =>
-    isQuestionId(id) && (front === true || (memory.lastReview ?? 0) < today.start);
+  const isFirst = ({ id, front, last, memory }: C): boolean =>
+    isQuestionId(id) && !last && (front === true || (memory.lastReview ?? 0) < today.start);
   const places = new Map(planned.map((id, at) => [id, at]));
-  const placeOf = ({ id, front }: C): number => (front ? -1 : (places.get(id) ?? planned.length));
+  const placeOf = ({ id, front, last }: C): number =>
+    front ? -1 : last ? planned.length : (places.get(id) ?? planned.length);
   const ordered = byUrgency(cards, now, today).toSorted((one, two) => placeOf(one) - placeOf(two));
-  const questions = ordered.filter(isFirst).sort((one, two) => blankNumberOf(one) - blankNumberOf(two));
-  return [...questions, ...ordered.filter((card) => !isFirst(card))];
+  return questionsFirst(ordered, isFirst);
 }

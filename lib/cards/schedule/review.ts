@@ -4,9 +4,9 @@ import { State } from 'ts-fsrs';
 import type { Day } from '#lib/day.ts';
 import { isOwnId, isQuestionId } from '../card.ts';
 import { secondsPerCard } from './effort.ts';
-import { isWaitingMistake } from './mistake.ts';
+import { isFreshMistake, isWaitingMistake, placeAsMistake } from './mistake.ts';
 import type { DeckEntry, Priorities } from './priority.ts';
-import { isDue, isNew } from './queue.ts';
+import { isDue, isNew, type QueuedCard } from './queue.ts';
 import { isBroughtToday, isGradedToday, shareOf } from './share.ts';
 import { noteOf, onePerNote } from './siblings.ts';
 
@@ -15,6 +15,8 @@ export type Planned = {
   readonly date: string;
   readonly cards: readonly string[];
   readonly since: number;
+  /** The learner has started tonight's evening. */
+  readonly isBegun?: boolean;
   /** The date of the interview that the plan leads to. */
   readonly interview?: string;
   /** The plan has ended, and asks nothing. */
@@ -26,8 +28,8 @@ export type Planned = {
 export type Learner = Priorities & { readonly minutes: number; readonly planned: Planned | null };
 
 export type Review<E> = {
-  /** For `front` and `ahead`, see the queue. */
-  readonly cards: readonly (E & { readonly front?: boolean; readonly ahead?: boolean })[];
+  /** For `front`, `last` and `ahead`, see the queue. */
+  readonly cards: readonly (E & Pick<QueuedCard, 'front' | 'last' | 'ahead'>)[];
   /** When the next card after these comes, always on a later day; null when there is none. */
   readonly nextDue: number | null;
   /** The fewest evenings that the due cards left for later need; 0 without a backlog. */
@@ -59,13 +61,31 @@ export function isUnsettled(entry: DeckEntry, today: Day): boolean {
   return !isKnownToday(entry, today) || isWaitingMistake(entry, today) || broughtAt > (memory?.lastReview ?? 0);
 }
 
-/** With the marks by which a session orders it. */
-export function asDealt<E extends DeckEntry>(entry: E, today: Day): Review<E>['cards'][number] {
+/** With the marks by which a session orders it. A step of a running evening begins with all of its mistakes. */
+export function asDealt<E extends DeckEntry>(
+  entry: E,
+  today: Day,
+  plan: Planned | null = null,
+): Review<E>['cards'][number] {
+  const opensStep = plan?.isBegun && plan.cards.includes(entry.card.id) && isWaitingMistake(entry, today);
   return {
     ...entry,
-    ...(isWaitingMistake(entry, today) ? { front: true } : {}),
+    ...(opensStep ? { front: true } : placeAsMistake(entry, today)),
     ...(entry.memory && (!isDue(entry.memory, today) || isKnownToday(entry, today)) ? { ahead: true } : {}),
   };
+}
+
+/**
+ * Leaves out the questions that were missed today outside Cards. Only a later day can close them, so they come first
+ * tomorrow. On the day of the interview nothing can wait.
+ */
+export function withoutFreshQuestions<E extends DeckEntry>(
+  deck: readonly E[],
+  { planned }: Learner,
+  today: Day,
+): readonly E[] {
+  if (planned?.interview === today.date) return deck;
+  return deck.filter((entry) => !isQuestionId(entry.card.id) || !isFreshMistake(entry, today));
 }
 
 /**
@@ -113,7 +133,7 @@ function nextDueOf(deck: readonly DeckEntry[], asked: ReadonlySet<DeckEntry>, to
   return Number.isFinite(soonest) ? Math.max(soonest, today.end) : null;
 }
 
-export function isTakenUp({ memory, missedAt, broughtAt = 0 }: Omit<DeckEntry, 'card'>, since: number): boolean {
+function isTakenUp({ memory, missedAt, broughtAt = 0 }: DeckEntry, since: number): boolean {
   // A card that was never graded is due from when it was kept.
   return missedAt !== undefined || Math.max(broughtAt, memory?.lastReview ?? memory?.due ?? 0) >= since;
 }
@@ -125,7 +145,11 @@ export function reviewOf<E extends DeckEntry>(deck: readonly E[], learner: Learn
     const takenUp = deck.filter((entry) => isTakenUp(entry, stoppedAt));
     return reviewOf(takenUp, { ...learner, planned: null }, today);
   }
-  const { share, waiting: unplanned, hasPostponed } = shareOf(deck, learner, minutes, today);
+  const {
+    share,
+    waiting: unplanned,
+    hasPostponed,
+  } = shareOf(withoutFreshQuestions(deck, learner, today), learner, minutes, today);
   const isGraded = (entry: E): boolean => isGradedToday(entry, today);
   const plan = planned?.date === today.date ? planned : null;
   const isOpen = (entry: E): boolean => isUnsettled(entry, today);
@@ -141,7 +165,7 @@ export function reviewOf<E extends DeckEntry>(deck: readonly E[], learner: Learn
     .filter((entry) => !isNew(entry))
     .reduce((sum, { card }) => sum + secondsPerCard + (card.extraSeconds ?? 0), 0);
   return {
-    cards: [...asked].map((entry) => asDealt(entry, today)),
+    cards: [...asked].map((entry) => asDealt(entry, today, plan)),
     nextDue:
       later.length > 0 || hasPostponed || waiting.length < unplanned.length ? today.end : nextDueOf(deck, asked, today),
     sharedOver: Math.ceil(secondsLater / (minutes * 60)),

@@ -1,6 +1,5 @@
 // The table CardState: the fold of each card's log. Raw SQL, since each page reads hundreds of rows, and saves would
 // wait while Prisma maps them.
-import { State } from 'ts-fsrs';
 import { ownPrefix } from '#lib/cards/card.ts';
 import type { QueuePlace } from '#lib/cards/schedule/fold.ts';
 import { type Memory, untouchedMemory } from '#lib/cards/schedule/schedule.ts';
@@ -69,15 +68,6 @@ const selectNearDue = [
 export async function listOwnNearDue(owner: Owner, end: number, count: number): Promise<readonly string[]> {
   const { query, userId } = await connect(owner);
   return (await query<[string]>(selectNearDue, { userId, end: storedTime(end), count })).flat();
-}
-
-const gradedAndDue = `state > ${State.New} AND due < :end`;
-const selectOwnSoonest = `${select} AND cardId IN (${byDue(`${gradedAndDue} ORDER BY due, cardId`)})`;
-
-/** The first `count` own cards that were graded and fall due before `end`. */
-export async function findOwnSoonest(owner: Owner, end: number, count: number): Promise<CardStates> {
-  const { query, userId } = await connect(owner);
-  return new Map((await query<StateRow>(selectOwnSoonest, { userId, end: storedTime(end), count })).map(stateOfRow));
 }
 
 /** A state's version is the length of its log. */

@@ -21,11 +21,11 @@ import { loadOverview } from '../progress/overview.ts';
 import { closeMistake } from '../quiz/close-mistake.ts';
 import { viewerOrGuest } from '../session/viewer.ts';
 import { ownCardId } from './cards.ts';
+import { loadForecast } from './coming-days.ts';
 import { loadMissedStatements } from './missed-statements.ts';
 import { loadOpenMistakes } from './mistakes.ts';
 import { appendEvent, bringCards, bringMissedCards } from './reviews.ts';
 import { saveMiss } from './save-miss.ts';
-import { loadStatistics } from './stats/stats.ts';
 import { bringText, storeText } from './texts.ts';
 
 let site: Site;
@@ -69,7 +69,7 @@ test('the next date and the forecast say tomorrow for a mistake that was easy to
   await miss(0);
   await press(4, 0);
   expect(await loadDeck(user, dayOf(0))).toMatchObject({ cards: [], nextDue: dayOf(1).start });
-  expect((await loadStatistics(user, dayOf(0)))?.forecast.counts.slice(0, 2)).toEqual([0, 1]);
+  expect((await loadForecast(user, dayOf(0))).counts.slice(1, 3)).toEqual([1, 0]);
 });
 
 test('a miss counts at its own time, when it arrives late and when it follows another', async () => {
@@ -151,7 +151,7 @@ test('after a plan has stopped, only the cards that were graded since fall due',
 
 test('home says that a mistake comes first only until it was asked', async () => {
   const reasons = async () => (await loadOverview(user, [], timeOn(0), dayOf(0))).steps.map(({ why }) => why);
-  await miss(0);
+  await miss(-1);
   expect(await reasons()).toContain('Your mistake comes first.');
   await press(1, 0);
   expect(await reasons()).not.toContain('Your mistake comes first.');

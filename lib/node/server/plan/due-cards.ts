@@ -2,15 +2,19 @@
 // share of the deck. Every page that shows or counts them asks here.
 import 'server-only';
 import { type Card, isOwnId } from '#lib/cards/card.ts';
+import { withEssentials } from '#lib/cards/review/essentials.ts';
 import { reviewOfMore } from '#lib/cards/review/more.ts';
-import type { Deck } from '#lib/cards/review/pick-study.ts';
+import { type NextCards, nextCardsOf } from '#lib/cards/review/next-cards.ts';
+import { type Deck, dueStudy, type Study } from '#lib/cards/review/pick-study.ts';
 import { type Learner, type Review, reviewOf } from '#lib/cards/schedule/review.ts';
 import type { LocalDay } from '#lib/day.ts';
+import { recallTable } from '#lib/node/course/cards.ts';
 import { findOwnCards } from '#lib/node/store/own-cards.ts';
 import { findStoppedAt } from '#lib/node/store/plans.ts';
+import { listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
 import { isOpen } from '#lib/plan/evening-now.ts';
 import { cardsIn } from '#lib/plan/types.ts';
-import { readSettings } from '../request/reads.ts';
+import { readLessons, readSettings } from '../request/reads.ts';
 import { sharedRead } from '../request/shared-read.ts';
 import { type CandidateCard, type Candidates, loadCandidates } from './candidates.ts';
 import { dayPlan, stepsLeft } from './day-plan.ts';
@@ -33,6 +37,7 @@ async function findToday(userId: string, today: LocalDay): Promise<Today> {
     date: today.date,
     cards: (begun ?? cardsIn(unbegun ? [unbegun] : [])).filter(isAsked),
     since: (step?.kind === 'cards' ? step.since : undefined) ?? running?.startedAt ?? today.start,
+    ...(running && { isBegun: true }),
     ...(settings?.interview && !settings.isStopped && { interview: settings.interview }),
     ...(settings?.isStopped && { isStopped: true, stoppedAt: await findStoppedAt(userId) }),
   };
@@ -46,10 +51,12 @@ export const loadToday = sharedRead(findToday);
 async function withTexts(userId: string, review: Review<CandidateCard>, inDeck: number): Promise<Deck> {
   const ownIds = review.cards.map(({ card }) => card.id).filter(isOwnId);
   const own = new Map((await findOwnCards(userId, ownIds)).map((card) => [card.id, card]));
-  const cards = review.cards.flatMap(({ card: facts, memory, version, front, ahead, missedAt }) => {
+  const cards = review.cards.flatMap(({ card: facts, memory, version, front, last, ahead, missedAt }) => {
     // Only own cards were read without their texts.
     const card = isOwnId(facts.id) ? own.get(facts.id) : (facts as Card);
-    return card ? [{ card, memory, version, missedAt, ...(front && { front }), ...(ahead && { ahead }) }] : [];
+    return card
+      ? [{ card, memory, version, missedAt, ...(front && { front }), ...(last && { last }), ...(ahead && { ahead }) }]
+      : [];
   });
   return { ...review, cards, inDeck };
 }
@@ -68,7 +75,29 @@ export async function loadMore(userId: string, today: LocalDay, ids: readonly st
   return withTexts(userId, reviewOfMore(entries, learner, today, ids), inDeck);
 }
 
-/** The number of waiting cards, for the navigation. */
+/** These cards, with the essentials if the learner is a newcomer. */
+export async function withEssentialsOf(userId: string, study: Study, today: LocalDay): Promise<Study> {
+  const { entries, learner } = await loadToday(userId, today);
+  const hasRead = (await readLessons(userId)).size > 0;
+  return withEssentials(study, recallTable(), { deck: entries, learner, hasRead, today });
+}
+
+/** The round at `/review`. */
+export async function loadRound(userId: string, today: LocalDay): Promise<Study> {
+  return withEssentialsOf(userId, dueStudy(await loadDeck(userId, today), { kind: 'nothing' }, []), today);
+}
+
+/** Until then, the essentials are an offer, and do not count as due. */
+export async function hasBegunCards(userId: string, today: LocalDay): Promise<boolean> {
+  return (await loadToday(userId, today)).inDeck > 0 || (await listQuizAnswers(userId)).length > 0;
+}
+
+/** `now` only decides whether a card that was just missed comes first. */
+export async function loadNextCards(userId: string, today: LocalDay, now: number = Date.now()): Promise<NextCards> {
+  return nextCardsOf(await loadRound(userId, today), await hasBegunCards(userId, today), now, today);
+}
+
+/** The number of cards that `/review` will still ask now. Every screen that counts them shows this. */
 export async function dueCount(userId: string, today: LocalDay): Promise<number> {
-  return (await loadDeck(userId, today)).cards.length;
+  return (await loadNextCards(userId, today)).left;
 }

@@ -130,7 +130,7 @@ function planCourseCard(id: string, note: FileNote, context: Context): void {
   else
     leaveOut(
       context.run.report.skipped,
-      card && !isRetiredCard(id) ? 'Comes with its lesson' : 'No longer in the course',
+      card && !isRetiredCard(id) ? 'Comes with its page in Lessons' : 'No longer in the course',
       nameOf(note),
     );
 }

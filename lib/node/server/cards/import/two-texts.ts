@@ -69,7 +69,7 @@ function obstacleTo(file: OwnCardRow, here: Rows, { isFileNewer, exported, logs,
   if (dropped.some(({ id }) => notes[aboutCard(id)])) return 'Text that would delete a card with your note';
   const events = dropped.flatMap(({ id }) => logs.get(id) ?? []);
   const isStudied = events.some(({ kind, at }) => kind === 'grade' && at > +file.changedAt);
-  return isStudied ? 'Text without a gap that you study here' : null;
+  return isStudied ? 'Text without a gap that you review here' : null;
 }
 
 /** Empty if that card was made before. */

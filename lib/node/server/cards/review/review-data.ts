@@ -1,19 +1,16 @@
 // Everything that the review shows to the viewer of this request.
 import 'server-only';
-import { withEssentials } from '#lib/cards/review/essentials.ts';
 import { moreIn, moreOf, moreUpTo } from '#lib/cards/review/more.ts';
 import { drilledIds, dueStudy, type Study, selectedStudy } from '#lib/cards/review/pick-study.ts';
 import type { ReviewData } from '#lib/cards/review/session-props.ts';
 import type { LocalDay } from '#lib/day.ts';
-import { allCards, recallTable } from '#lib/node/course/cards.ts';
+import { allCards } from '#lib/node/course/cards.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import type { Query } from '#lib/query.ts';
 import { visitorId } from '#lib/sync/operation.ts';
-import { loadDeck, loadMore, loadToday } from '../../plan/due-cards.ts';
-import { readLessons } from '../../request/reads.ts';
+import { loadDeck, loadMore, loadToday, withEssentialsOf } from '../../plan/due-cards.ts';
 import { viewer } from '../../session/viewer.ts';
 import { learnerDay } from '../../session/zone.ts';
-import { loadWeek } from '../coming-days.ts';
 import { loadSelection } from '../list/selection.ts';
 import { fromAddress } from './address.ts';
 import { loadExtras } from './card-extras.ts';
@@ -25,12 +22,11 @@ export async function loadStudy(userId: string, query: Query, today: LocalDay): 
   const { entries, learner } = await loadToday(userId, today);
   const ids = [...more, ...moreUpTo(query.more, entries, learner, today)];
   const due = await (ids.length > 0 ? loadMore(userId, today, ids) : loadDeck(userId, today));
-  const standing = { deck: entries, learner, hasRead: (await readLessons(userId)).size > 0, today };
-  if (asked.kind !== 'choice') return withEssentials(dueStudy(due, asked, more), recallTable(), standing);
+  if (asked.kind !== 'choice') return withEssentialsOf(userId, dueStudy(due, asked, more), today);
   const { choice } = asked;
   const selection = await loadSelection(userId, choice, today, drilledIds(asked, allCards(), learner));
   const study = selectedStudy(due, selection, choice, today, lessonBySlug(choice.lesson ?? '')?.title);
-  return withEssentials(study, recallTable(), standing);
+  return withEssentialsOf(userId, study, today);
 }
 
 /** The ids of the cards that the end of this review offers. */
@@ -39,13 +35,15 @@ export async function loadOffer(userId: string, { cards }: Study, today: LocalDa
   return moreOf(entries, allCards(), learner, today, cards);
 }
 
+/** With no time on any day, a released page draws no chart. */
+const emptyWeek = { dues: [], minutes: [0, 0, 0, 0, 0, 0, 0] };
+
 /** A visitor gets cards too, and becomes a guest with the first grade. */
 export async function reviewData(query: Query): Promise<ReviewData> {
   const viewerId = (await viewer())?.id ?? visitorId;
   const now = Date.now();
   const today = await learnerDay(now);
   const study = await loadStudy(viewerId, query, today);
-  const week = await loadWeek(viewerId, study.cards, today);
   const interview = (await loadToday(viewerId, today)).learner.planned?.interview;
   const more = await loadOffer(viewerId, study, today);
   return {
@@ -55,7 +53,7 @@ export async function reviewData(query: Query): Promise<ReviewData> {
     today,
     ...study,
     more,
-    week,
+    week: emptyWeek,
     interview,
     ...(await loadExtras(viewerId, study.cards)),
   };

@@ -4,21 +4,15 @@ import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { returnsOf } from '#lib/cards/review/returns.ts';
 import { cardsLeft, placeWords, type SessionState, startSession } from '#lib/cards/review/session-state.ts';
-import { step } from '#lib/cards/review/session-step.ts';
-import { forecastAfter, weekOf } from '#lib/cards/review/week.ts';
 import type { GradeNumber } from '#lib/cards/schedule/schedule.ts';
 import { dayAt, type LocalDay } from '#lib/day.ts';
 import { cardById, recallTable } from '#lib/node/course/cards.ts';
 import type { Query } from '#lib/query.ts';
 import { openSite, type Site } from '../../fresh-site.fixture.ts';
 import { storeLessonRead } from '../../lessons/reading.ts';
-import { loadDeck, loadToday } from '../../plan/due-cards.ts';
+import { loadDeck } from '../../plan/due-cards.ts';
 import { storeEnding, storeSettings } from '../../plan/plan.ts';
-import { loadWeek } from '../coming-days.ts';
-import { wholeDeck } from '../deck.ts';
-import { importMemories, importOwnCards } from '../imported.fixture.ts';
 import { appendEvent } from '../reviews.ts';
-import { loadStatistics } from '../stats/stats.ts';
 import { loadReturns } from './lesson-returns.ts';
 import { loadStudy } from './review-data.ts';
 
@@ -132,10 +126,10 @@ test('a grade names no exact day where the interview can change it, and none for
   expect(await knewOn(1)).toBeUndefined();
 });
 
-test('the essentials follow a mistake, go on after three grades, and give way to a chapter', async () => {
+test('the essentials come before today’s mistake and after an earlier one, go on after three grades, and give way to a chapter', async () => {
   const user = await site.newUser();
   await put(user, card.id, 'miss', timeOn(0) - 1);
-  expect(idsLeft(await roundOn(user, 0))).toEqual([card.id, ...essentials]);
+  expect(idsLeft(await roundOn(user, 0))).toEqual([...essentials, card.id]);
   for (const id of [card.id, ...essentials.slice(0, 3)]) await put(user, id, 3, timeOn(0));
   const again = await roundOn(user, 0);
   expect([placeWords(again, timeOn(0)), ...idsLeft(again)]).toEqual(['Card 4 of 8', ...essentials.slice(3)]);
@@ -174,32 +168,4 @@ test.each([
     await put(user, id, 1, timeOn(0));
     expect(idsLeft(await roundOn(user, day))).toEqual(expect.arrayContaining(essentials.slice(0, at + 1)));
   }
-});
-
-test('the chart after a round equals the statistics, also offline and with hundreds of cards outside it', async () => {
-  const userId = await site.newUser();
-  const today = dayOf(0);
-  await storeLessonRead(userId, 'sagas', timeOn(0));
-  await put(userId, card.id, 4, timeOn(-2));
-  const { memory } = (await roundOn(userId, 0, { state: 'later' })).cards[0]!;
-  const ids = await importOwnCards(
-    userId,
-    Array.from({ length: 200 }, (_, at) => ({ guid: `${at}` })),
-    timeOn(-2),
-  );
-  await importMemories(
-    userId,
-    ids.map((id, at) => [id, { ...memory, due: timeOn(at < 100 ? 2 : 7) }]),
-  );
-  let state = await roundOn(userId, 0);
-  const { learner } = await loadToday(userId, today);
-  const copy = new Map((await wholeDeck(userId, today, learner)).map((entry) => [entry.card.id, entry]));
-  const weeks = [await loadWeek(userId, state.cards, today), weekOf(copy, state.cards, learner, today)];
-  while (state.shown) {
-    await put(userId, state.shown, 3, timeOn(0));
-    state = step({ ...state, revealed: true }, { kind: 'grade', grade: 3, id: state.shown, now: timeOn(0) });
-  }
-  const counts = (await loadStatistics(userId, today))?.forecast.counts.slice(1, 8);
-  expect(counts?.slice(0, 3)).toEqual([(await loadDeck(userId, dayOf(1))).cards.length, 75, 25]);
-  for (const week of weeks) expect(forecastAfter(state, week)).toEqual({ counts, isSharedOut: true });
 });

@@ -79,7 +79,7 @@ test('a review of the deck’s list has no card that is not in the deck or is se
   expect(await loadStudy(user, { lesson: elsewhere.lesson, of: 'all' }, today)).toMatchObject({
     cards: [],
     chosen: null,
-    trouble: 'No cards in your deck match this link.',
+    trouble: 'None of your cards match this link.',
   });
   expect(await loadStudy(user, { state: 'aside' }, today)).toMatchObject({ cards: [], chosen: null });
 });
@@ -162,7 +162,7 @@ test('a learner who only drills gets the next unseen cards each day, in the orde
 });
 
 test.each(['no plan', 'a plan', 'a begun evening'])(
-  'with %s, all counts agree, and a card missed after its grade comes first',
+  'with %s, all counts agree, and a card missed after its grade is asked again',
   { tags: 'slow' },
   async (name) => {
     const user = await site.newUser();

@@ -13,6 +13,7 @@ import { openSite, type Site } from '../../fresh-site.fixture.ts';
 import { dueCount } from '../../plan/due-cards.ts';
 import { storeSettings } from '../../plan/plan.ts';
 import { storeEvents } from '../card-log.ts';
+import { loadForecast } from '../coming-days.ts';
 import { importMemories } from '../imported.fixture.ts';
 import { appendEvent } from '../reviews.ts';
 import { allSeries, cardHistory } from './history.ts';
@@ -60,7 +61,7 @@ test('the forecast of a backlog is what the review then asks, evening by evening
   const userId = await site.newUser();
   for (const id of cardIds.slice(0, 160)) await importCard(userId, id, now - 5 * dayMs);
   await importCard(userId, cardIds[160]!, today.end + 3 * dayMs);
-  const { forecast } = (await loadStatistics(userId, today))!;
+  const forecast = await loadForecast(userId, today);
   const asked = [await dueCount(userId, today), await dueCount(userId, dayAt(now + dayMs, today.zone))];
   expect(forecast.counts.slice(0, 6)).toEqual([...asked, 10, 0, 1, 0]);
   expect(forecast.isSharedOut).toBe(true);
@@ -70,7 +71,7 @@ test('the forecast of a backlog is what the review then asks, evening by evening
     { interview: '2027-02-10', minutes: 25, level: 'senior', zone: today.zone, kept: [] },
     now,
   );
-  const planned = (await loadStatistics(userId, today))!.forecast.counts[1];
+  const planned = (await loadForecast(userId, today)).counts[1];
   expect(planned).toBeGreaterThan(0);
   expect(planned).toBeLessThan(asked[1]!);
 });
@@ -81,7 +82,8 @@ test('cards that are set aside or gone from the course are neither forecast nor 
   for (const [lapses, id] of [...cardIds.slice(0, 4), 'retired'].entries())
     await importCard(userId, id, now + dayMs, lapses);
   await appendEvent(userId, { id: randomUUID(), cardId: cardIds[3]!, seenVersion: 'any', kind: 'aside' }, now);
-  const { forecast, hardest } = (await loadStatistics(userId, today))!;
+  const forecast = await loadForecast(userId, today);
+  const { hardest } = (await loadStatistics(userId, today))!;
   expect([forecast.counts[1], forecast.isSharedOut]).toEqual([3, false]);
   expect(hardest.map(({ card }) => card.id)).toEqual([cardIds[2], cardIds[1]]);
 });

@@ -3,18 +3,15 @@ import 'server-only';
 import type { Card } from '#lib/cards/card.ts';
 import { type StudyDays, studyDays } from '#lib/cards/stats/days.ts';
 import type { Fit } from '#lib/cards/stats/fit.ts';
-import type { DueForecast } from '#lib/cards/stats/forecast.ts';
 import { reviewCount } from '#lib/cards/stats/series.ts';
 import type { LocalDay } from '#lib/day.ts';
 import { giveWay } from '#lib/node/give-way.ts';
 import { findFit } from '#lib/node/store/fits.ts';
 import { findCard } from '../cards.ts';
-import { loadForecast } from '../coming-days.ts';
 import { type Seen, seenCards } from '../seen-cards.ts';
 import { allSeries } from './history.ts';
 
 type Statistics = {
-  readonly forecast: DueForecast;
   readonly days: StudyDays;
   readonly reviews: number;
   readonly hardest: readonly { readonly card: Card; readonly lapses: number }[];
@@ -41,7 +38,6 @@ export async function loadStatistics(userId: string, today: LocalDay): Promise<S
   const days = studyDays(all, today);
   await giveWay();
   return {
-    forecast: await loadForecast(userId, today),
     days,
     reviews: reviewCount(all),
     hardest: await loadHardest(userId, seen),

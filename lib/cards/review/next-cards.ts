@@ -1,0 +1,33 @@
+// What Cards asks next. The server and the offline pages count with this, so every screen shows the same number.
+import type { LocalDay } from '#lib/day.ts';
+import type { Card } from '../card.ts';
+import { isGradedToday } from '../schedule/share.ts';
+import type { Study } from './pick-study.ts';
+import { cardsDealt, cardsLeft, startSession } from './session-state.ts';
+
+export type NextCards = {
+  /** The cards that Cards will still ask now. 0 for a learner who has done nothing, although the essentials wait. */
+  readonly left: number;
+  readonly first: Card | null;
+  /** How many open mistakes lead the round. */
+  readonly mistakesFirst: number;
+  /** In the round of the essentials: the first grade of each card that was answered, and the size of the round. */
+  readonly essentials: { readonly grades: readonly ('knew' | 'missed')[]; readonly total: number } | null;
+};
+
+/** `hasBegun`: the learner has a card, or has answered a quiz. */
+export function nextCardsOf(round: Study, hasBegun: boolean, now: number, today: LocalDay): NextCards {
+  const state = startSession(round.cards, now, today, {}, null, round.planned);
+  const left = cardsLeft(state, now);
+  const firstOther = left.findIndex(({ front }) => !front);
+  // A mistake stays open all day, so it tells that the card was missed, even if its repeat was known.
+  const grades = state.cards
+    .filter((card) => isGradedToday(card, today) && !card.front && !card.last)
+    .map(({ missedAt }) => (missedAt === undefined ? 'knew' : 'missed'));
+  return {
+    left: hasBegun ? left.length : 0,
+    first: left[0]?.card ?? null,
+    mistakesFirst: firstOther < 0 ? left.length : firstOther,
+    essentials: round.hasEssentials ? { grades, total: cardsDealt(state).size } : null,
+  };
+}
