@@ -79,7 +79,7 @@ function NextThing({ lessons, opens }: { lessons: Lessons; opens: (href: string)
 function headerOf(path: string): readonly [title: string, text: string] {
   // This address also opens online, and without a service worker.
   if (path === '/offline') return ['Offline use', 'Over HTTPS or on localhost, your browser stores parts of the site.'];
-  if (path === '/') return ['You are offline', 'Keep studying. Your progress is sent when you are back online.'];
+  if (path === '/') return ['You are offline', 'You can keep going. Your progress is sent when you are back online.'];
   return ['This page needs the network', 'It opens when you are back online.'];
 }
 

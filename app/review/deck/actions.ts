@@ -52,7 +52,7 @@ async function postPause(viewerId: string, kind: 'pause' | 'resume', cards: stri
   if (result.count === 0) return { kind: 'saved', message: `No cards were left to ${kind}.` };
   const message =
     kind === 'pause'
-      ? `Paused ${cardsOf(result.count)}. Your reviews and your plan leave out paused cards.`
+      ? `Paused ${cardsOf(result.count)}. You will not be asked a paused card until you resume it.`
       : `Resumed ${cardsOf(result.count)}.`;
   return { kind: 'saved', message };
 }
@@ -75,7 +75,7 @@ export async function postAside(_: AsideResult | null, form: FormData): Promise<
 
 function messageOf(outcome: string, kind: string, question: string): string {
   if (outcome === 'saved' && kind === 'aside')
-    return `Set aside: “${question}” It stays out of your reviews until you restore it.`;
+    return `Set aside: “${question}” You will not be asked it until you restore it.`;
   if (outcome === 'saved') return `Restored: “${question}” You will see it again when it is due.`;
   if (outcome === 'stale') return `Not saved: “${question}” was changed elsewhere. The list is now up to date.`;
   if (outcome === 'wrong-user') return 'Not saved: a different account is now signed in. Reload the page.';

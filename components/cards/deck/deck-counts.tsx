@@ -11,13 +11,12 @@ const countIn = ({ state }: FilterCounts<'state'>, ...states: readonly StateFilt
   states.reduce((sum, one) => sum + (state.get(one) ?? 0), 0);
 
 /**
- * `34 cards: 20 new, 3 learning, 10 learned, 1 set aside.` Due cards are not counted: the review shares a backlog out.
+ * `34 cards: 20 new, 13 reviewed, 1 set aside.` Due cards are not counted: the review shares a backlog out.
  */
 export function DeckCounts({ all }: Pick<Tally, 'all'>): ReactNode {
   const named = {
     new: countIn(all, 'new'),
-    learning: countIn(all, 'learning'),
-    learned: countIn(all, 'due', 'later'),
+    reviewed: countIn(all, 'learning', 'due', 'later'),
     'set aside': countIn(all, 'aside'),
   };
   const parts = Object.entries(named).flatMap(([name, count]) => (count === 0 ? [] : `${count} ${name}`));
@@ -30,17 +29,17 @@ export function DeckCounts({ all }: Pick<Tally, 'all'>): ReactNode {
   );
 }
 
-/** `isMain`: studying these cards is the next thing to do on the page. */
-type FoundProps = { readonly tally: Tally; readonly choice: CardChoice; readonly isMain: boolean };
+type FoundProps = { readonly tally: Tally; readonly choice: CardChoice };
 
 /** Stands in the form of the list. */
-export function FoundHead({ tally: { all, found }, choice, isMain }: FoundProps): ReactNode {
+export function FoundHead({ tally: { all, found }, choice }: FoundProps): ReactNode {
   const address = listAddress(choice);
   const isWhole = address === listAddress({});
   const total = totalOf(found);
   const own = found.of.get('own') ?? 0;
   const paused = countIn(found, 'paused');
   const study = Math.min(maxChosen, total - countIn(found, 'aside', 'paused'));
+  const matches = total === 0 ? 'No cards match these filters.' : `${total} of ${cardsOf(totalOf(all))}.`;
   const allOfThem = study === 1 ? 'this card' : `these ${study} cards`;
   const buttons = [
     { kind: 'pause', count: own - paused, label: own === total ? 'Pause' : 'Pause your own' },
@@ -48,9 +47,7 @@ export function FoundHead({ tally: { all, found }, choice, isMain }: FoundProps)
   ].filter(({ count }) => count > 0 && !isWhole);
   return (
     <div className="flex flex-wrap items-center gap-3">
-      <p className="mr-auto text-muted">
-        {total === 0 ? 'No cards match these filters.' : `${isWhole ? '' : `${total} of `}${cardsOf(totalOf(all))}.`}
-      </p>
+      <p className="mr-auto text-muted">{isWhole ? 'Nothing is due today.' : matches}</p>
       {buttons.map(({ kind, count, label }, at) => (
         // With this key, “Pause” keeps the focus when it turns into “Resume”.
         <button key={at} type="submit" name="card" value={`${kind} ${address}`} className={buttonClass('quiet')}>
@@ -58,12 +55,12 @@ export function FoundHead({ tally: { all, found }, choice, isMain }: FoundProps)
         </button>
       ))}
       {study > 0 && (
-        <Link href={listedStudyAddress(choice)} prefetch={false} className={buttonClass(isMain ? 'primary' : 'quiet')}>
-          Study {study === total ? allOfThem : `${study} of these cards`}
+        <Link href={listedStudyAddress(choice)} prefetch={false} className={buttonClass('primary')}>
+          Review {study === total ? allOfThem : `${study} of these cards`}
         </Link>
       )}
       {study === 0 && total > 0 && paused === 0 && (
-        <p className="text-sm text-muted">These cards are set aside. Restore them to study them.</p>
+        <p className="text-sm text-muted">These cards are set aside. Restore them to review them.</p>
       )}
     </div>
   );

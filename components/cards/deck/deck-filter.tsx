@@ -8,11 +8,11 @@ type Props = {
   readonly words: string;
   readonly maxLetters: number;
   readonly filters: readonly Filter[];
-  /** The address of the list without a filter; null if there is no filter. */
-  readonly whole: string | null;
+  /** Whether the filters that are in use need to be shown here. */
+  readonly isOpen: boolean;
 };
 
-export function DeckFilter({ words, maxLetters, filters, whole }: Props): ReactNode {
+export function DeckFilter({ words, maxLetters, filters, isOpen }: Props): ReactNode {
   const inUse = filters.filter(({ now }) => now !== '').length;
   return (
     // Opens the page at the results.
@@ -22,14 +22,19 @@ export function DeckFilter({ words, maxLetters, filters, whole }: Props): ReactN
           type="search"
           name="q"
           aria-label="Words"
-          placeholder="Words on a card"
+          placeholder="Search your cards"
           defaultValue={words}
           maxLength={maxLetters}
           className="field min-w-0 placeholder:text-muted"
         />
-        <Button type="submit">Show</Button>
+        <Button type="submit">Search</Button>
       </p>
-      <Fold heading="Filters" note={inUse > 0 && `${inUse} in use`} open={inUse > 0} className="fold mt-0! border-0!">
+      <Fold
+        heading="More filters"
+        note={inUse > 0 && `${inUse} in use`}
+        open={isOpen && inUse > 0}
+        className="fold mt-0! border-0!"
+      >
         <div className="grid grid-cols-2 gap-x-4 gap-y-3 pb-4 md:grid-cols-3">
           {filters.map(({ name, title, any, now, options }) => (
             <div key={name} className="min-w-0">
@@ -49,12 +54,6 @@ export function DeckFilter({ words, maxLetters, filters, whole }: Props): ReactN
           <Button type="submit">Apply filters</Button>
         </div>
       </Fold>
-      {/* Loads the page again, which empties the fields. */}
-      {whole !== null && (
-        <a href={whole} className="inline-flex min-h-11 items-center">
-          Show the whole deck
-        </a>
-      )}
     </form>
   );
 }

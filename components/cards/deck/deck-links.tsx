@@ -41,7 +41,11 @@ export function DeckTools({ current }: { readonly current?: (typeof deckTools)[n
       <Anchor href="/review" className={`${tool} not-in-data-tonight:hidden`}>
         Cards
       </Anchor>
-      <nav aria-label="Deck" data-leads-away="" className="flex flex-wrap gap-x-2 max-sm:justify-between sm:gap-x-6">
+      <nav
+        aria-label="Your cards"
+        data-leads-away=""
+        className="flex flex-wrap gap-x-2 max-sm:justify-between sm:gap-x-6"
+      >
         {deckTools.map(([href, name]) => (
           <Anchor
             key={href}

@@ -1,10 +1,7 @@
-// The cards of a deck by lesson, each with its kind, its depth, its state, and a button that sets it aside or takes it
-// back.
-import { buttonClass } from '#components/ui/button.tsx';
+// The cards of a deck by lesson, each with where it stands, and a button that sets it aside or takes it back.
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { cardAddress } from '#lib/cards/card-address.ts';
 import { type DeckCard, standingWords } from '#lib/cards/deck/choice.ts';
-import { kindName } from '#lib/cards/deck/choice-words.ts';
 import { groupOf, shortQuestion } from '#lib/cards/deck/listing.ts';
 import type { LessonName } from '#lib/cards/deck/options.ts';
 import type { LocalDay } from '#lib/day.ts';
@@ -22,15 +19,15 @@ export function DeckList({
     .map((lesson) => ({ ...lesson, cards: cards.filter((item) => groupOf(item) === lesson.slug) }))
     .filter((group) => group.cards.length > 0);
   return groups.map(({ slug, title, cards: own }) => (
-    <section key={slug} aria-labelledby={`of-${slug}`} className="mt-6">
-      <h3 id={`of-${slug}`} className="border-b border-line pb-1.5 text-sm font-[600]">
+    <section key={slug} aria-labelledby={`of-${slug}`} className="mt-4 mb-8 last-of-type:mb-0">
+      <h2 id={`of-${slug}`} className="border-b border-ink pb-1.5 font-serif text-xl font-[620]">
         <a
           href={slug ? `/lessons/${slug}` : '/review/deck?of=own#found'}
-          className="text-muted no-underline hover:text-ink hover:underline pointer-coarse:inline-flex pointer-coarse:min-h-11 pointer-coarse:items-end"
+          className="text-ink no-underline hover:underline pointer-coarse:inline-flex pointer-coarse:min-h-11 pointer-coarse:items-end"
         >
           {title}
         </a>
-      </h3>
+      </h2>
       <ul>
         {own.map((deckCard) => (
           <Row key={deckCard.card.id} deckCard={deckCard} today={today} />
@@ -51,17 +48,16 @@ function Row({ deckCard, today }: { deckCard: DeckCard; today: LocalDay }) {
         <a
           href={cardAddress(card.id)}
           dir="auto"
-          className={`scroll-mb-28 font-serif text-[1.0625rem]/snug font-[580] no-underline hover:underline pointer-coarse:flex pointer-coarse:min-h-11 pointer-coarse:items-center ${aside ? 'text-muted' : 'text-ink'}`}
+          className={`scroll-mb-28 font-serif text-[1.0625rem]/snug no-underline hover:underline pointer-coarse:flex pointer-coarse:min-h-11 pointer-coarse:items-center ${aside ? 'text-muted' : 'text-ink'}`}
         >
           <span className="min-w-0">
             <InlineCode text={question} />
           </span>
         </a>
         <span className="mt-0.5 block text-sm text-muted">
-          <span className="text-ink tabular-nums">{standingWords(deckCard, today)}</span>
-          {' · '}
-          {[kindName(card.kind), ...(card.own ? card.tags.slice(0, 3) : [card.depth])].join(', ')}
-          {card.practice && ', missed in an answer'}
+          {[standingWords(deckCard, today), ...(card.own ? card.tags.slice(0, 3).map((tag) => `#${tag}`) : [])].join(
+            ' · ',
+          )}
         </span>
       </div>
       <button
@@ -71,7 +67,7 @@ function Row({ deckCard, today }: { deckCard: DeckCard; today: LocalDay }) {
         value={paused ? `resume ${card.id}` : `${aside ? 'back' : 'aside'} ${version} ${card.id}`}
         aria-label={`${label}: ${question.replaceAll('`', '')}`}
         // The status line covers the bottom of the window, hence the margin.
-        className={`${buttonClass('quiet', 'small')} w-22 scroll-mb-28 px-0!`}
+        className="min-h-11 w-18 scroll-mb-28 text-right text-sm text-accent hover:underline"
       >
         {label}
       </button>

@@ -1,5 +1,5 @@
 export const deckTools = [
-  ['/review/deck', 'Your deck'],
+  ['/review/deck', 'All cards'],
   ['/review/cards/new', 'New card'],
   ['/review/import', 'Import'],
   ['/review/export', 'Export'],

@@ -23,7 +23,7 @@ export function DeleteButton({ count, remove, children }: Props): ReactNode {
     // A full load, so that the router forgets the pages that showed these cards.
     if (result?.kind === 'saved') return window.location.replace(`/review/deck?deleted=${count}`);
     setBusy(false);
-    setTrouble(result ? 'Not deleted: your deck has changed. Reload the page.' : noAnswer());
+    setTrouble(result ? 'Not deleted: your cards have changed. Reload the page.' : noAnswer());
   }
 
   return (

@@ -64,7 +64,7 @@ function statusOf(state: ImportState): string {
     if (!hasNews(report)) return nothing;
     return (write ? 'Your progress is imported.' : 'Ready to add to what you have here.') + warning;
   }
-  const counts = Object.entries({ card: changedIn(state), review: report.reviews, 'media file': report.media });
+  const counts = Object.entries({ card: changedIn(state), grade: report.reviews, 'media file': report.media });
   const parts = counts.flatMap(([thing, count]) => (count > 0 ? counted(count, thing) : []));
   if (changedIn(state) > 0) return `${write ? 'Imported' : 'Ready:'} ${parts.join(', ')}.${warning}`;
   if (report.unchanged > 0) return nothing;
@@ -88,7 +88,7 @@ function NextStep({ state, send }: Props): ReactNode {
     return (
       <p className="flex gap-2">
         <Link ref={focus} href={studyAddress(imported)} prefetch={false} className={buttonClass('primary')}>
-          Study now
+          Review them now
         </Link>
         <Link href={listAddress(imported)} prefetch={false} className={buttonClass('plain')}>
           See cards
@@ -112,7 +112,8 @@ function Summary({ state, send, report }: Props & { report: ImportReport }): Rea
       <NextStep state={state} send={send} />
       {report.tag && (
         <p className="w-full text-sm wrap-anywhere text-muted">
-          The tag <span className="text-ink">{report.tag}</span> lets you pause or delete these cards in the deck.
+          The tag <span className="text-ink">{report.tag}</span> lets you pause or delete these cards together, under
+          “All cards”.
         </p>
       )}
     </div>

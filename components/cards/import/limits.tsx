@@ -7,10 +7,10 @@ import { maxOwnCards, maxSide } from '#lib/cards/own-card.ts';
 import { counted } from '#lib/in-words.ts';
 
 const limits = {
-  'Anki file': `${maxMegabytes.file} MB, ${counted(maxReviews, 'review')}`,
+  'Anki file': `${maxMegabytes.file} MB, ${counted(maxReviews, 'grade')}`,
   'Its cards, unpacked': `${maxMegabytes.collection} MB`,
   'CSV or TSV file': `${maxMegabytes.text} MB`,
-  'Fencepost’s data file': `${maxMegabytes.data} MB, ${counted(maxReviews, 'review')}`,
+  'Fencepost’s data file': `${maxMegabytes.data} MB, ${counted(maxReviews, 'grade')}`,
   'Your own cards': maxOwnCards.toLocaleString('en'),
   'One side of a card': counted(maxSide, 'character'),
   'Pictures and sounds': `${maxMegabytes.mediaFile} MB each, ${maxMegabytes.allMedia} MB in all`,

@@ -3,7 +3,6 @@
 import type { ReactNode, SyntheticEvent } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
-import { Fold } from '#components/ui/fold.tsx';
 import { LinkRow, ListHead } from '#components/ui/list/rows.tsx';
 import { mainLessons } from '#content/path.ts';
 import { studyAddress } from '#lib/cards/deck/choice-address.ts';
@@ -11,7 +10,7 @@ import { deckTools } from '../deck/deck-tools.ts';
 
 type Props = { readonly titles: Readonly<Record<string, string>> };
 
-export function Chapters({ titles }: Props): ReactNode {
+function Chapters({ titles }: Props): ReactNode {
   return (
     <ol aria-label="Chapters" className="columns-[17rem] gap-x-8">
       {mainLessons.map((lesson, at) => (
@@ -23,14 +22,6 @@ export function Chapters({ titles }: Props): ReactNode {
         </li>
       ))}
     </ol>
-  );
-}
-
-export function ChapterChooser(props: Props): ReactNode {
-  return (
-    <Fold data-leads-away="" heading="Drill one chapter" className="fold mt-0! border-0!">
-      <Chapters {...props} />
-    </Fold>
   );
 }
 
@@ -46,14 +37,14 @@ export function OtherCards(props: Props): ReactNode {
       <summary className="relative ml-auto block w-fit cursor-pointer py-3 text-sm text-accent hover:underline [&::-webkit-details-marker]:hidden">
         Other cards
       </summary>
-      <nav aria-label="Deck" className="my-6 flex flex-wrap gap-2">
+      <nav aria-label="Your cards" className="my-6 flex flex-wrap gap-2">
         {deckTools.map(([href, name]) => (
           <Anchor key={href} href={href} className={buttonClass('quiet', 'small')}>
             {name}
           </Anchor>
         ))}
       </nav>
-      <ListHead>Drill one chapter</ListHead>
+      <ListHead>Review one chapter</ListHead>
       <Chapters {...props} />
     </details>
   );

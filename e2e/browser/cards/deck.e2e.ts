@@ -1,4 +1,4 @@
-// The learner controls their deck: sets cards aside and takes them back, searches the list, and studies a selection.
+// The learner controls their deck: sets cards aside and takes them back, searches the list, and reviews a selection.
 import { expect, type Page } from '@playwright/test';
 import { mainLessons } from '#content/path.ts';
 import { comesWithReading } from '#lib/cards/card.ts';
@@ -23,6 +23,9 @@ const readLesson = (page: Page) => markRead(page, [lesson.slug]);
 const question = (page: Page) => page.getByRole('heading', { level: 2 });
 const row = (page: Page, asked: string) => page.getByRole('listitem').filter({ hasText: asked });
 const found = (page: Page) => page.getByRole('region', { name: 'Found' });
+const quickFilter = (page: Page, name: string) =>
+  page.getByRole('navigation', { name: 'Quick filters' }).getByRole('link', { name, exact: true });
+const roundLinks = (page: Page) => page.getByRole('main').locator('a[href="/review"]:visible, a[href^="/review?"]');
 const said = (page: Page) => page.getByRole('form', { name: 'Cards' }).getByRole('status');
 
 /**
@@ -88,10 +91,10 @@ test('the button sets a card aside too, and the end of a review counts those car
   await allSent(page);
   await page.setViewportSize({ width: 390, height: 480 });
   await page.getByText('Other cards', { exact: true }).click();
-  await expect(page.getByRole('heading', { name: 'Drill one chapter' })).toBeInViewport();
-  await page.getByRole('navigation', { name: 'Deck' }).getByRole('link', { name: 'Your deck' }).click();
+  await expect(page.getByRole('heading', { name: 'Review one chapter' })).toBeInViewport();
+  await page.getByRole('navigation', { name: 'Your cards' }).getByRole('link', { name: 'All cards' }).click();
   await expect(page.getByText(`${cards} cards: ${cards} set aside.`)).toBeVisible();
-  await expect(page.getByRole('link', { name: /^Study these/ })).toHaveCount(0);
+  await expect(page.getByRole('link', { name: /^Review th/ })).toHaveCount(0);
 });
 
 test('the list shows the state of each card, has a filter form, and sets cards aside and takes them back by keyboard', async ({
@@ -102,16 +105,16 @@ test('the list shows the state of each card, has a filter form, and sets cards a
   await gradeCard(page, 'knew');
   await allSent(page);
   await page.getByText('Other cards', { exact: true }).click();
-  await page.getByRole('navigation', { name: 'Deck' }).getByRole('link', { name: 'Your deck' }).click();
-  await expect(page.getByRole('heading', { level: 1, name: 'Your deck' })).toBeVisible();
-  await expect(row(page, first)).toContainText('learning');
-  await expect(row(page, second)).toContainText('new');
+  await page.getByRole('navigation', { name: 'Your cards' }).getByRole('link', { name: 'All cards' }).click();
+  await expect(page.getByRole('heading', { level: 1, name: 'All cards' })).toBeVisible();
+  await expect(row(page, first)).toContainText('Due tomorrow');
+  await expect(row(page, second)).toContainText('New');
   await pressByKey(page, `Set aside: ${second}`);
   await expect(said(page)).toContainText(`Set aside: “${second}”`);
-  await expect(row(page, second)).toContainText('set aside');
+  await expect(row(page, second)).toContainText(/Set aside.*Restore/);
   await expect(page.getByRole('button', { name: `Restore: ${second}` })).toBeFocused();
   await expect(page.getByRole('link', { name: new RegExp(`^Cards ?, ${cards - 2} due$`) })).toBeVisible();
-  await page.getByText('Filters', { exact: true }).click();
+  await page.getByText('More filters', { exact: true }).click();
   await page.getByLabel('Status').selectOption({ label: 'Set aside (1)' });
   await page.getByRole('button', { name: 'Apply filters' }).press('Enter');
   await expect(page).toHaveURL(/state=aside.*#found$/);
@@ -120,8 +123,8 @@ test('the list shows the state of each card, has a filter form, and sets cards a
   await expect(found(page).getByText('No cards match these filters.')).toBeVisible();
   await expect(said(page)).toContainText(`Restored: “${second}”`);
   await expect(said(page)).toBeFocused();
-  await page.getByRole('link', { name: 'Show the whole deck' }).click();
-  await expect(row(page, second)).toContainText('new');
+  await quickFilter(page, 'All').click();
+  await expect(row(page, second)).toContainText('New');
   await page.getByLabel('Words').fill('no such words anywhere');
   await page.keyboard.press('Enter');
   await expect(found(page).getByText('No cards match these filters.')).toBeVisible();
@@ -144,11 +147,11 @@ test('without the network, a press in the list gives a message and loses nothing
     const message = (await said(page).boundingBox())!;
     expect(pressed.y + pressed.height, 'the message covers the button').toBeLessThanOrEqual(message.y);
   }).toPass({ timeout: 10_000 });
-  await expect(row(page, first)).toContainText('new');
+  await expect(row(page, first)).toContainText('New');
   await context.setOffline(false);
   await pressByKey(page, `Set aside: ${first}`);
   await pressByKey(page, `Set aside: ${second}`);
-  for (const asked of [first, second]) await expect(row(page, asked)).toContainText('set aside');
+  for (const asked of [first, second]) await expect(row(page, asked)).toContainText(/Set aside.*Restore/);
 });
 
 test('a card in the list leads to its place in the lesson, where a card that was set aside can be kept again', async ({
@@ -168,9 +171,9 @@ test('a card in the list leads to its place in the lesson, where a card that was
   await pressByKey(page, `Set aside: ${asked}`);
   await expect(said(page)).toContainText('Set aside');
   await page.getByRole('link', { name: asked, exact: true }).click();
-  await page.getByRole('link', { name: `Lesson: ${lesson.title}` }).click();
+  await page.getByRole('link', { name: `Read about this in “${lesson.title}”` }).click();
   await keep();
-  await expect(row(page, asked)).toContainText('new');
+  await expect(row(page, asked)).toContainText('New');
 });
 
 test('an outdated deck page does not overwrite later changes', async ({ context }) => {
@@ -184,10 +187,10 @@ test('an outdated deck page does not overwrite later changes', async ({ context 
   await expect(said(one)).toContainText('Restored');
   await pressByKey(two, `Set aside: ${first}`);
   await expect(said(two)).toContainText('was changed elsewhere');
-  await expect(row(two, first)).toContainText('new');
+  await expect(row(two, first)).toContainText('New');
 });
 
-test('cards that are not due can be studied ahead, with a line that says what was chosen and a way back', async ({
+test('cards that are not due can be reviewed ahead, with a line that says what was chosen and a way back', async ({
   page,
 }) => {
   await readLesson(page);
@@ -196,38 +199,42 @@ test('cards that are not due can be studied ahead, with a line that says what wa
   await expect(page.getByRole('heading', { name: 'Done for now.' })).toBeVisible();
   await allSent(page);
   await page.goto('/review/deck?state=learning');
-  await page.getByRole('link', { name: `Study these ${cards} cards` }).click();
+  await page.getByRole('link', { name: `Review these ${cards} cards` }).click();
   await expect(page).toHaveURL('/review?state=learning');
   await expect(page.getByText(`You chose cards that you are learning: ${cards} cards, ahead of time.`)).toBeVisible();
   for (let card = 0; card < cards; card += 1) await gradeCard(page, 'knew');
   await expect(page.getByRole('heading', { name: 'Done for now.' })).toBeFocused();
   await expect(page.getByText(`You knew ${cards} of ${cards}`)).toBeVisible();
   await allSent(page);
-  await page.getByRole('link', { name: 'Back to your deck' }).click();
+  await page.getByRole('link', { name: 'Back to the list' }).click();
   await expect(page).toHaveURL('/review/deck?state=learning');
   await page.goto('/review');
   await expect(page.getByRole('heading', { name: 'Nothing is due.' })).toBeVisible();
 });
 
-test('forgotten cards are a ready choice, and so are those of each lesson', async ({ page }) => {
+test('one button starts a round: today’s cards, or those of the filter', async ({ page }) => {
   await readLesson(page);
   await page.goto('/review/deck');
-  await expect(page.getByRole('link', { name: /What you forgot/ })).toHaveCount(0);
-  await page.goto('/review');
+  await expect(quickFilter(page, `New ${cards}`)).toBeVisible();
+  await expect(page.getByRole('link', { name: /^Open mistakes/ })).toHaveCount(0);
+  await expect(roundLinks(page)).toHaveText([`Review ${cards} cards for today`]);
+  await roundLinks(page).click();
   await gradeCard(page, 'missed');
   await gradeCard(page, 'knew');
   await allSent(page);
   await page.goto('/review/deck');
-  await page.getByText('Drill one chapter').click();
-  await expect(page.getByRole('link', { name: `1 ${lesson.title}` })).toBeVisible();
-  await page.getByRole('link', { name: /What you forgot in the last 7 days 1 card/ }).click();
+  await expect(roundLinks(page)).toHaveText([`Review ${cards - 1} cards for today`]);
+  await quickFilter(page, 'Open mistakes 1').click();
+  await expect(roundLinks(page)).toHaveText(['Review this card']);
+  await page.goto('/review/deck?state=forgotten');
+  await roundLinks(page).click();
   await expect(page.getByText(/You chose what you forgot in the last 7 days: 1 card/)).toBeVisible();
   await expect(question(page)).toHaveText(first);
 });
 
 test('a malformed address gives a message and the ordinary page', async ({ page }) => {
   await page.goto('/review/deck?state=asleep');
-  await expect(page.getByText('Your deck is empty.')).toBeVisible();
+  await expect(page.getByText('You have no cards yet.')).toBeVisible();
   await readLesson(page);
   const alert = page.getByRole('main').getByRole('alert');
   for (const query of ['lesson=nowhere', 'kind=poem', 'state=due&state=new', `q=${'x'.repeat(200)}`, 'of=%00']) {
@@ -236,7 +243,7 @@ test('a malformed address gives a message and the ordinary page', async ({ page 
   await page.goto('/review?kind=poem');
   await expect(alert).toHaveText(/ link .*\. Here is /);
   await page.goto('/review?lesson=fencing&of=all');
-  await expect(alert).toContainText('No cards in your deck match this link.');
+  await expect(alert).toContainText('None of your cards match this link.');
   await expect(question(page)).toHaveText(first);
 });
 
@@ -249,16 +256,16 @@ test('the list works without script: filters, setting aside and taking back', as
   const bare = await context.newPage();
   await bare.goto('/review/deck');
   await bare.getByLabel('Words').fill(first.split(' ').slice(0, 4).join(' '));
-  await bare.getByText('Filters', { exact: true }).click();
-  await bare.getByLabel('Lesson', { exact: true }).selectOption(lesson.slug);
-  await bare.getByRole('button', { name: 'Show' }).click();
+  await bare.getByText('More filters', { exact: true }).click();
+  await bare.getByLabel('Topic', { exact: true }).selectOption(lesson.slug);
+  await bare.getByRole('button', { name: 'Search' }).click();
   await expect(found(bare).getByText(/^\d+ of \d+ cards\.$/)).toBeVisible();
   await bare.getByRole('button', { name: `Set aside: ${first}` }).click();
   await expect(said(bare)).toContainText(`Set aside: “${first}”`);
-  await expect(row(bare, first)).toContainText('set aside');
+  await expect(row(bare, first)).toContainText(/Set aside.*Restore/);
   await bare.getByRole('button', { name: `Restore: ${first}` }).click();
   await expect(said(bare)).toContainText(`Restored: “${first}”`);
-  await expect(row(bare, first)).toContainText('new');
+  await expect(row(bare, first)).toContainText('New');
   await context.close();
 });
 
@@ -294,7 +301,7 @@ test('axe finds nothing on the deck’s pages in either theme, and all of them f
   await page.goto('/review/deck');
   await pressByKey(page, `Set aside: ${second}`);
   await expect(said(page)).toContainText('Set aside');
-  await page.getByText('Drill one chapter').click();
+  await page.getByText('More filters').click();
   await look('the deck');
   await page.goto('/review/deck?q=zebra');
   await look('nothing found');

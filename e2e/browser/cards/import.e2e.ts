@@ -28,12 +28,12 @@ test('a package is previewed, imported once and studied, and only its owner gets
   await page.getByText('Limits', { exact: true }).click();
   await expect(page.getByText('300 MB', { exact: true })).toBeVisible();
   await choose(page, file);
-  await expectStatus(page, 'Ready: 1 card, 2 reviews, 1 media file.');
+  await expectStatus(page, 'Ready: 1 card, 2 grades, 1 media file.');
   await expect(page.getByRole('region', { name: 'First cards' }).locator('code')).toHaveText('NX');
   await expect(page.getByRole('region', { name: 'Skipped cards' })).toContainText('No answer: 1 Alone');
   expect(await (await page.request.get('/api/me')).json()).toMatchObject({ who: null });
   await page.getByRole('button', { name: 'Import 1 card' }).dblclick();
-  await expect(page.getByRole('link', { name: 'Study now' })).toBeFocused();
+  await expect(page.getByRole('link', { name: 'Review them now' })).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(cardButton(page, 'show')).toBeVisible();
   const picture = page.getByRole('img', { name: 'Plot' });
@@ -105,7 +105,7 @@ test('files that would take minutes or gigabytes are stopped even if padded, oth
   expect((await request.storageState()).cookies).toEqual([]);
 });
 
-test('“Study now” deals all imported cards, also in an evening that has begun', async ({ page }) => {
+test('“Review them now” deals all imported cards, also in an evening that has begun', async ({ page }) => {
   await page.goto('/plan');
   for (const name of [/^Plan my evenings/, /^Start/]) {
     await hydrated(page.getByRole('button', { name }));
@@ -118,6 +118,6 @@ test('“Study now” deals all imported cards, also in an evening that has begu
   await hydrated(page.getByLabel('Choose a file'));
   await choose(page, Buffer.from(Array.from({ length: 15 }, (_, at) => `Why ${at}?\tBecause ${at}.`).join('\n')));
   await page.getByRole('button', { name: 'Import 15 cards' }).click();
-  await page.getByRole('link', { name: 'Study now' }).click();
+  await page.getByRole('link', { name: 'Review them now' }).click();
   await expect(page.getByText('Card 1 of 15')).toBeVisible();
 });

@@ -8,7 +8,7 @@ import { cardById } from '#lib/node/course/cards.ts';
 import { questionById as practiceById } from '#lib/node/course/practice/questions.ts';
 import { allQuestions, questionById } from '#lib/node/course/quiz/bank.ts';
 import { blanksIn } from '#lib/practice/template/whole-answer.ts';
-import { cardGrades, cardName, gradeCard, shownCard } from '../../support/answers/card.ts';
+import { cardGrades, cardName, expectLeft, gradeCard, gradeCards, shownCard } from '../../support/answers/card.ts';
 import { answerMissed, continueButton, missedQuestion } from '../../support/answers/missed-question.ts';
 import { offeredPicks, pickGroup, pickOption } from '../../support/answers/pick.ts';
 import { answerQuestion, answerQuiz, checkButton } from '../../support/answers/question.ts';
@@ -88,7 +88,8 @@ const askedIn = (quizId: string): string => shownText(questionById(quizId).quiz.
 async function meetAndClose(page: Page, habit: Habit, question: string): Promise<void> {
   for (const day of [2, 3]) {
     await meetFirst(page, habit, question, day);
-    await expect(page.getByRole('button', { name: /^(Show answer|I knew it|Set aside)/ })).toBeHidden();
+    await expect(page.getByRole('button', { name: /^(Show answer|I knew it)/ })).toBeHidden();
+    await expect(page.getByRole('button', { name: /^Set aside/ })).toBeVisible({ visible: day === 3 });
     await answerMissed(page, day === 3);
     await expect(page.getByText('That closes this mistake.')).toBeVisible({ visible: day === 3 });
   }
@@ -126,8 +127,8 @@ test('a wrong answer in a chapter returns each day, until it is right on a later
   await expect(page.getByText(promise)).toBeVisible();
   await allSent(page);
   await page.goto(`/review/cards/missed-quiz-${id}`);
-  await expect(page.getByRole('main')).toContainText('it comes back each day until you know it on a later day');
-  await page.goto('/review');
+  await expect(page.getByRole('main')).toContainText('It is an open mistake, and comes back until you know it.');
+  await page.goto('/review?state=missed');
   await expect(missedQuestion(page)).toContainText(question);
   expect(await optionsNow()).not.toEqual(options);
   expect((await optionsNow()).toSorted()).toEqual(options.toSorted());
@@ -173,6 +174,53 @@ test('the mistakes of a round open the next evening, each as its question', asyn
   await press(page, /^Start/);
   expect((await know(page, 3)).toSorted()).toEqual(ids.map(askedIn).toSorted());
   await expect(shownCard(page)).not.toContainText(missedBefore);
+});
+
+test('after a quiz, Cards opens on the essentials, and tomorrow on its questions, which can be set aside', async ({
+  browser,
+}) => {
+  await site.moveTo(timeOn(1));
+  learner = await learnerAt(browser, site, timeOn(1), { timezoneId: zone, reducedMotion: 'reduce' });
+  const page = learner;
+  const setAside = page.getByRole('button', { name: /^Set aside/ });
+  const expectDue = async (count: number): Promise<void> => {
+    await expect(page.getByRole('link', { name: new RegExp(`^Cards ?, ${count} due$`) })).toBeVisible();
+    await expectLeft(page, count);
+  };
+  const ids = ['sql-case-tips', 'sql-case-houses'];
+  await page.goto(`/quiz?n=2&only=${ids.join('.')}`);
+  for (const _ of ids) {
+    await press(page.locator('[data-question]'), 'I don’t know');
+    await press(page, /^(Continue|See the result)/);
+  }
+  await allSent(page);
+  await page.goto('/review');
+  await expect(page.getByText('Cards · The essentials')).toBeVisible();
+  await expectDue(8);
+  await gradeCard(page, 'knew');
+  await expectDue(7);
+  await page.goto('/account');
+  await expect(page.getByRole('main').getByRole('link', { name: 'Cards 7 due' })).toBeVisible();
+  await page.goto('/review/deck');
+  await expect(page.getByRole('link', { name: 'Open mistakes 2' })).toBeVisible();
+  await page.getByRole('link', { name: 'Review 7 cards for today' }).click();
+  await gradeCards(page, 7, 'knew');
+  await expect(page.getByText('You knew 8 of 8')).toBeVisible();
+
+  await returnOn(page, 2, '/review');
+  await expectDue(10);
+  await answerMissed(page, false);
+  await expect(setAside).toBeInViewport();
+  await setAside.click();
+  await expectDue(9);
+  await gradeCard(page, 'missed');
+  await gradeCards(page, 8, 'knew');
+  await expect(setAside).toBeInViewport();
+  await page.keyboard.press('s');
+  await expect(page.getByText('You set 2 cards aside.')).toBeVisible();
+  await allSent(page);
+  await page.goto('/review?state=missed');
+  await expect(page.getByText('You have no open mistakes.')).toBeVisible();
 });
 
 test('a review judges every kind of question', async ({ browser }) => {

@@ -72,7 +72,7 @@ test('a visitor writes a card with gaps, keeps it through a failed save, reviews
   await press(page, 'Delete this card');
   expect(await objectionsInBothThemes(page, { within: 'main' })).toEqual([]);
   await press(page, 'Yes, delete 1 card');
-  await expect(page.getByRole('main')).toContainText(/New card.*Deleted 1 card.*Your deck is empty/);
+  await expect(page.getByRole('main')).toContainText(/New card.*Deleted 1 card.*You have no cards yet/);
 });
 
 test('a visitor’s note and miss, made offline, are sent by the next page', async ({ page, context }) => {

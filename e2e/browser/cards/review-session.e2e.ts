@@ -102,7 +102,7 @@ test('from its sixth lapse a card offers its paragraph, a run and a simpler card
   await expect(help.getByRole('blockquote')).toContainText('delete the key only if it still holds your value');
   const section = help.getByRole('link', { name: 'Read the section' });
   await expect(section).toHaveAttribute('href', '/lessons/redis#release-and-extend');
-  await expect(help.getByRole('link', { name: 'Watch it run' })).toHaveAttribute('href', /^\/demos\//);
+  await expect(help.getByRole('link', { name: 'Watch the demo' })).toHaveAttribute('href', /^\/demos\//);
   expect(await objectionsInBothThemes(page)).toEqual([]);
   await context.setOffline(false);
   await help.getByRole('link', { name: 'Make a simpler card' }).click();

@@ -27,43 +27,43 @@ test('a learner reads their statistics on a phone, fits parameters, reviews with
   page,
 }) => {
   const part = (name: string) => page.getByRole('region', { name });
-  const parameters = part('Personal parameters');
+  const parameters = part('Your schedule');
   async function press(name: string): Promise<void> {
     await hydrated(page.getByRole('button', { name }));
     await page.getByRole('button', { name }).press('Enter');
   }
 
   await markRead(page, ['seat-14a']);
-  await page.goto('/progress');
-  await page.getByRole('main').getByRole('link', { name: 'Card statistics' }).click();
-  await expect(page.getByText('Study your first cards.')).toBeVisible();
+  await page.goto('/review/deck');
+  await page.getByRole('link', { name: 'Statistics' }).click();
+  await expect(page.getByText('Review your first cards.')).toBeVisible();
   const viewerId = await viewerOf(page);
   await studyUntilTenDaysAgo(viewerId);
 
   await page.reload();
-  await expect(part('Forecast')).toContainText('75 cards to review today, 75 tomorrow.');
+  await expect(page.getByRole('main').getByRole('link', { name: 'Progress' })).toHaveAttribute('href', '/progress');
   await expect(part('What you remember')).toContainText('below the goal of 90%');
-  await expect(part('Study days')).toContainText('1,000 reviews on');
-  await page.getByText('Forecast as a table').click();
-  await expect(part('Forecast').getByRole('rowheader')).toHaveCount(28);
+  await expect(part('Your days')).toContainText('1,000 grades on');
+  await page.getByText('All days as a table').click();
+  await expect(part('Your days').getByRole('rowheader').first()).toBeVisible();
   expect(await objectionsInBothThemes(page)).toEqual([]);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
 
-  await press('Fit to my reviews');
-  await expect(parameters).toContainText(/use personal parameters.*less error/);
-  await page.getByRole('link', { name: 'Study your cards' }).click();
+  await press('Fit to my memory');
+  await expect(parameters).toContainText(/follow a personal schedule.*less error/);
+  await page.goto('/review');
   await reveal(page);
   const sent = page.waitForRequest('**/api/reviews');
   await giveGrade(page, 'knew');
   const [, cardId] = /"cardId":"([^"]+)"/.exec((await sent).postData()!)!;
   await allSent(page);
   await page.goto(`/review/cards/${cardId}`);
-  await expect(part('History').getByRole('row').nth(1)).toContainText(/Good\s*\d+ (day|month)/);
+  await expect(part('History').getByRole('row').nth(1)).toContainText(/Knew it\s*\d+ (day|month)/);
 
   await page.goto('/review/stats');
   await press('Go back to standard');
-  await expect(parameters).toContainText('use the standard parameters');
-  await expect(page.getByRole('button', { name: 'Fit to my reviews' })).toBeFocused();
+  await expect(parameters).toContainText('follow the standard schedule');
+  await expect(page.getByRole('button', { name: 'Fit to my memory' })).toBeFocused();
   await part('Hardest cards').getByRole('link').first().click();
-  await expect(part('History')).toContainText(/[1-9] lapse/);
+  await expect(part('History')).toContainText(/forgot it (once|twice|\d+ times)/);
 });

@@ -32,7 +32,7 @@ test('lessons are complete without script', async ({ browser }) => {
   await expect(page.getByRole('main').locator('figure > [data-diagram]').first()).toBeVisible();
 });
 
-test('a missed question explains every option and brings its card into today’s review', async ({ page }) => {
+test('a missed question explains every option and is listed as an open mistake', async ({ page }) => {
   await page.goto('/lessons/fencing');
   const { id, options } = lessonBySlug('fencing')!.quizzes.find(({ pair }) => pair)!;
   const question = page.locator(`#${id}`);
@@ -44,10 +44,10 @@ test('a missed question explains every option and brings its card into today’s
   await allSent(page);
   await page.reload();
   await expect(question.getByText('Wrong.', { exact: true })).toBeVisible();
-  await page.goto('/review');
-  await expect(page.getByText('You missed this before.')).toBeVisible();
   await page.goto('/review/deck');
-  await page.getByRole('link', { name: 'Open mistakes 1 card' }).click();
+  await page.getByRole('link', { name: 'Open mistakes 1' }).click();
+  await page.getByRole('link', { name: 'Review this card' }).click();
+  await expect(page.getByText('You missed this before.')).toBeVisible();
   await expect(page.getByText('You chose your open mistakes: 1 card.')).toBeVisible();
 });
 
@@ -165,14 +165,13 @@ test.describe('review', () => {
       await page.keyboard.press(' 234'[card % 4]!);
     }
     await expect(page.getByText('You knew 8 of 8')).toBeVisible();
-    await expect(page.getByRole('img', { name: 'Cards due tomorrow: 8' })).toBeVisible();
     await expect(page.getByRole('heading', { name: 'Done for now.' })).toBeVisible();
-    await expect(page.getByText('Your next review is tomorrow.')).toBeVisible();
+    await expect(page.getByText('Your cards come back tomorrow.')).toBeVisible();
     await expect(page.getByText('Saved', { exact: true })).toBeVisible();
     expect((await gradesOf(await viewerOf(page))).map(({ grade }) => grade)).toEqual(Array(8).fill(3));
     await page.reload();
     await expect(page.getByRole('heading', { name: 'Nothing is due.' })).toBeVisible();
-    await expect(page.getByText('Your next review is tomorrow.')).toBeVisible();
+    await expect(page.getByText('Your cards come back tomorrow.')).toBeVisible();
   });
 
   test('a card that asks for a number rejects other text with a message, and keeps its answer hidden', async ({
@@ -203,7 +202,7 @@ test.describe('review', () => {
     await expect(page.getByText(`Card 1 of ${count}`)).toBeVisible();
     expect(await viewerOf(page)).toBeUndefined();
     await gradeCards(page, count, 'knew');
-    await expect(page.getByRole('link', { name: 'Read this lesson' })).toHaveAttribute('href', '/lessons/sagas');
+    await expect(page.getByRole('link', { name: 'Read about this' })).toHaveAttribute('href', '/lessons/sagas');
     await expect(page.getByRole('link', { name: '8 more cards' })).toBeVisible();
     await page.keyboard.press('Enter');
     await expect(page.getByText('Card 1 of 8')).toBeVisible();
@@ -212,7 +211,8 @@ test.describe('review', () => {
     await allSent(page);
     expect(await (await page.request.get('/api/me')).json()).toMatchObject({
       read: [],
-      due: 0,
+      // Cards still has the essentials for a learner who has read nothing.
+      due: recallTable().length,
       kept: { length: count + 8 },
     });
   });

@@ -65,7 +65,7 @@ test('after one visit, all that “Ready offline” names works offline, and so 
   await page.goto('/lessons/leases');
   await button(page, 'Menu').click();
   const ready = page.getByRole('list', { name: 'Ready offline' });
-  const named = ['Chapters and their demos', 'Card reviews', 'Cheat sheet'];
+  const named = ['Chapters and their demos', 'Cards', 'Cheat sheet'];
   await expect(ready.getByRole('listitem')).toHaveText(named, { timeout: 90_000 });
   await expect(ready).toHaveCSS('display', 'block');
   await deckCopied(page, userId);
@@ -84,7 +84,7 @@ test('after one visit, all that “Ready offline” names works offline, and so 
     if (place === '/') expect(await objectionsInBothThemes(page)).toEqual([]);
     await ready.getByRole('link', { name }).click();
   }
-  await leaveFor('/wizard', 'Card reviews');
+  await leaveFor('/wizard', 'Cards');
   await gradeCard(page, 'knew');
   await leaveFor('/practice', 'Cheat sheet');
   await expect(page.getByRole('img', { name: /fencing token/ })).toBeVisible();

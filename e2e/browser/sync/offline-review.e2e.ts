@@ -136,7 +136,7 @@ test('a reload offline continues the review, also weeks later, and signing out l
   expect((await browserData(page)).includes(userId)).toBe(false);
 });
 
-test('offline, a newcomer gets the essentials, a picture, a chart, and then more cards', async ({ page, network }) => {
+test('offline, a newcomer gets the essentials, a picture, and then more cards', async ({ page, network }) => {
   await page.goto('/');
   await readyOffline(page);
   await deckCopied(page, 'visitor');
@@ -153,7 +153,7 @@ test('offline, a newcomer gets the essentials, a picture, a chart, and then more
   await page.reload();
   await expect(page.getByText('Card 4 of 8')).toBeVisible();
   await gradeCards(page, 5, 'knew');
-  await expect(page.getByRole('img', { name: 'Cards due tomorrow: 8' })).toBeVisible();
+  await expect(page.getByText('Your cards come back tomorrow.')).toBeVisible();
   await page.getByRole('link', { name: '8 more cards' }).click();
   await expect(page.getByText('Card 1 of 8')).toBeVisible();
   await gradeCard(page, 'knew');

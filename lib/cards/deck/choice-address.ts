@@ -33,11 +33,11 @@ export function askedIn(query: Query, isLesson: (slug: string) => boolean): Choi
   const of = origins.find((one) => one === value('of'));
   if (words && words.length > maxLetters)
     return bad(`The search text in the link has more than ${maxLetters} characters.`);
-  if (lesson && !isLesson(lesson)) return bad('The lesson in the link does not exist.');
+  if (lesson && !isLesson(lesson)) return bad('The topic in the link does not exist.');
   if (value('kind') && !kind) return bad('The kind of card in the link does not exist.');
-  if (value('depth') && !depth) return bad(`The depth in the link must be one of ${depths.join(', ')}.`);
+  if (value('depth') && !depth) return bad(`The level in the link must be one of ${depths.join(', ')}.`);
   if (tag && tag.length > maxTag) return bad('The tag in the link does not exist.');
-  if (value('state') && !state) return bad('The card state in the link does not exist.');
+  if (value('state') && !state) return bad('The status in the link does not exist.');
   if (value('of') && !of && value('of') !== 'all') return bad('The link cannot be read.');
   const choice = { words, lesson, kind, depth, tag, state, of };
   if (lesson && given.length === 1) return { kind: 'choice', choice, isDrill: true };

@@ -9,10 +9,10 @@ export const kindName = (kind: CardKind) => cardKindWords({ kind, depth: 'mid' }
 /** As the deck's filter lists them. */
 export const stateNames: Readonly<Record<StateFilter, string>> = {
   new: 'New',
-  learning: 'Learning',
-  due: 'Due now',
+  learning: 'Still learning',
+  due: 'Learned, and due again',
   soon: 'Due in the next 3 days',
-  later: 'Not yet due',
+  later: 'Learned, and not yet due',
   missed: 'Open mistakes',
   forgotten: 'Forgotten in the last 7 days',
   aside: 'Set aside',
@@ -22,7 +22,7 @@ export const stateNames: Readonly<Record<StateFilter, string>> = {
 const stateWords: Readonly<Record<StateFilter, string>> = {
   new: 'new cards',
   learning: 'cards that you are learning',
-  due: 'what is due now',
+  due: 'what is due again',
   soon: 'what is due in the next 3 days',
   later: 'what is not yet due',
   missed: 'your open mistakes',
@@ -43,10 +43,10 @@ export function choiceWords({ words, kind, depth, tag, state, lesson, of }: Card
     tag === undefined ? '' : `tag “${tag}”`,
     words === undefined ? '' : `with the words “${words}”`,
   ].filter((limit) => limit !== '');
-  const cards = of ? ownerWords[of] : limits.length > 0 ? 'cards' : 'your whole deck';
+  const cards = of ? ownerWords[of] : limits.length > 0 ? 'cards' : 'all your cards';
   const first = state ? stateWords[state] : cards;
   const [next, ...more] = limits;
-  // “cards of this lesson”, but “what is due now, of this lesson”.
+  // “cards of this lesson”, but “what is due again, of this lesson”.
   const start = next === undefined ? first : `${first}${state || !lesson ? ', ' : ' '}${next}`;
   return [start, ...more].join(', ');
 }

@@ -86,19 +86,19 @@ const ids = (list: readonly DeckCard[]) => list.map(({ card }) => card.id);
 
 describe('the standing of a card', () => {
   test.each([
-    [{ state: State.New, dueIn: 0, met: false }, 'new'],
-    [{ state: State.New, dueIn: -dayMs }, 'new'],
-    [{ state: State.Learning, dueIn: 600_000 }, 'learning'],
-    [{ state: State.Relearning, dueIn: 600_000 }, 'learning'],
-    [{ state: State.Learning, dueIn: -dayMs }, 'learning'],
-    [{ state: State.Review, dueIn: 0 }, 'due now'],
-    [{ state: State.Review, dueIn: dayMs / 2 }, 'due now'],
-    [{ state: State.Review, dueIn: dayMs }, 'tomorrow'],
-    [{ state: State.Review, dueIn: 3 * dayMs }, 'Sunday'],
-    [{ state: State.Review, dueIn: 12 * dayMs }, '13 January'],
-    [{ state: State.Review, dueIn: -dayMs, aside: true }, 'set aside'],
-    [{ state: State.New, dueIn: 0, met: false, aside: true }, 'set aside'],
-    [{ state: State.Review, dueIn: 0, aside: true, paused: true }, 'paused'],
+    [{ state: State.New, dueIn: 0, met: false }, 'New'],
+    [{ state: State.New, dueIn: -dayMs }, 'New'],
+    [{ state: State.Learning, dueIn: 600_000 }, 'Due today'],
+    [{ state: State.Relearning, dueIn: 600_000 }, 'Due today'],
+    [{ state: State.Learning, dueIn: -dayMs }, 'Due today'],
+    [{ state: State.Review, dueIn: 0 }, 'Due today'],
+    [{ state: State.Review, dueIn: dayMs / 2 }, 'Due today'],
+    [{ state: State.Review, dueIn: dayMs }, 'Due tomorrow'],
+    [{ state: State.Review, dueIn: 3 * dayMs }, 'Due on Sunday'],
+    [{ state: State.Review, dueIn: 12 * dayMs }, 'Due on 13 January'],
+    [{ state: State.Review, dueIn: -dayMs, aside: true }, 'Set aside'],
+    [{ state: State.New, dueIn: 0, met: false, aside: true }, 'Set aside'],
+    [{ state: State.Review, dueIn: 0, aside: true, paused: true }, 'Paused'],
   ])('%o is “%s”', (look, words) => {
     expect(standingWords(deckCard(cardOf('a'), look), today)).toBe(words);
   });

@@ -1,9 +1,10 @@
 // Which cards of the deck a learner has chosen (by words, lesson, kind, depth, tag and standing) and the order in which
 // they are studied. Pure: the deck and the day are arguments, and a choice is plain data that fits into an address.
 import { State } from 'ts-fsrs';
-import { type Day, dayName, type LocalDay } from '#lib/day.ts';
+import { addDays, type Day, type LocalDay } from '#lib/day.ts';
 import { dayMs } from '#lib/time.ts';
 import { type Card, type CardKind, type Depth, isQuestionId } from '../card.ts';
+import { onDay } from '../on-day.ts';
 import { type DeckEntry, highestFirst } from '../schedule/priority.ts';
 import { dueDate, isDue } from '../schedule/queue.ts';
 import { isKnownToday } from '../schedule/review.ts';
@@ -62,13 +63,15 @@ export function standingOf({ memory, aside, paused }: Scheduled, today: Day): St
   return isDue(memory, today) ? 'due' : 'later';
 }
 
-const plainWords = { new: 'new', learning: 'learning', due: 'due now', aside: 'set aside', paused: 'paused' } as const;
+const plainWords = { new: 'New', aside: 'Set aside', paused: 'Paused' } as const;
 
-/** `new`, `learning`, `due now`, `set aside`, `paused`, or the day on which the card is due: `Thursday`. */
+/** `New`, `Open mistake`, `Set aside`, `Paused`, or the day on which the card is due: `Due on Thursday`. */
 export function standingWords(item: DeckCard, today: LocalDay): string {
   const standing = standingOf(item, today);
-  if (standing !== 'later') return plainWords[standing];
-  return item.memory ? dayName(dueDate(item.memory, today), today.date) : plainWords.new;
+  if (item.missedAt !== undefined && !item.aside) return 'Open mistake';
+  if (standing === 'new' || standing === 'aside' || standing === 'paused') return plainWords[standing];
+  const date = item.memory && !isKnownToday(item, today) ? dueDate(item.memory, today) : addDays(today.date, 1);
+  return `Due ${onDay(date, today.date)}`;
 }
 
 /** All that the filters see of a card, but for its words. */

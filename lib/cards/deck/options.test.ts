@@ -70,7 +70,7 @@ test('offers the values that the deck has, and always the selected one', () => {
 });
 
 test.each<[CardChoice, string]>([
-  [{}, 'your whole deck'],
+  [{}, 'all your cards'],
   [{ of: 'own' }, 'your own cards'],
   [{ lesson: 'fencing' }, 'cards from “Fencing tokens”'],
   [{ state: 'soon' }, 'what is due in the next 3 days'],

@@ -1,5 +1,6 @@
 // The filters of a deck: the values that its cards have, each with the number of cards that would be left.
-import { type CardKind, cardKinds, depths } from '../card.ts';
+import { type CardKind, cardKinds, type Depth, depths } from '../card.ts';
+import { depthNames } from '../depth.ts';
 import { type CardChoice, origins, states } from './choice.ts';
 import { kindName, stateNames } from './choice-words.ts';
 import type { FilterName, Tally } from './tally.ts';
@@ -27,9 +28,9 @@ function tagsOffered(counts: ReadonlyMap<string, number>, { tag }: CardChoice): 
 export function filtersOf({ all, left }: Tally, choice: CardChoice, lessons: readonly LessonName[]): readonly Filter[] {
   const titles = new Map(lessons.map(({ slug, title }) => [slug, title]));
   const filters = [
-    ['lesson', 'Lesson', 'Any lesson', [...titles.keys()], (slug: string) => titles.get(slug)],
+    ['lesson', 'Topic', 'Any topic', [...titles.keys()], (slug: string) => titles.get(slug)],
     ['kind', 'Kind', 'Any kind', cardKinds, (kind: string) => kindName(kind as CardKind)],
-    ['depth', 'Level', 'Any level', depths, (depth: string) => depth],
+    ['depth', 'Level', 'Any level', depths, (depth: string) => depthNames[depth as Depth]],
     ['tag', 'Tag', 'Any tag', tagsOffered(all.tag, choice), (tag: string) => tag],
     ['state', 'Status', 'Any status', states, (state: string) => stateNames[state as keyof typeof stateNames]],
     ['of', 'Source', 'Any source', origins, (origin: string) => (origin === 'own' ? 'Your own' : 'The course')],

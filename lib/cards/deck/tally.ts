@@ -1,5 +1,5 @@
 // The numbers on the deck's page. They are added up part by part, so no step has to hold a whole deck.
-import { type CardChoice, canBeAsked, isIn, passes, states, type Traits } from './choice.ts';
+import { type CardChoice, isIn, passes, states, type Traits } from './choice.ts';
 
 /** Cards that no filter tells apart. */
 export type CardGroup = Traits & { readonly count: number };
@@ -14,8 +14,6 @@ export type Tally = {
   readonly all: FilterCounts<FilterName>;
   /** For each filter, the cards that pass all the others. */
   readonly left: FilterCounts<FilterName>;
-  /** The cards of the deck that are neither set aside nor paused. */
-  readonly askable: FilterCounts<'state' | 'of'>;
   /** The cards that pass every filter. */
   readonly found: FilterCounts<'state' | 'of'>;
 };
@@ -26,7 +24,6 @@ const noCounts = <Name extends FilterName>(...names: readonly Name[]): FilterCou
 export const emptyTally = (): Tally => ({
   all: noCounts(...filterNames),
   left: noCounts(...filterNames),
-  askable: noCounts('state', 'of'),
   found: noCounts('state', 'of'),
 });
 
@@ -54,7 +51,6 @@ export function addToTally(
 ): void {
   const passing = (filters: CardChoice): readonly CardGroup[] => withWords.filter((group) => passes(group, filters));
   add(tally.all, part);
-  add(tally.askable, part.filter(canBeAsked));
   add(tally.found, passing(choice));
   for (const name of filterNames) add({ [name]: tally.left[name] }, passing({ ...choice, [name]: undefined }));
 }

@@ -9,9 +9,9 @@ import { NoteField } from '#components/cards/note-field.tsx';
 import { OwnText } from '#components/cards/own-text.tsx';
 import { CardHistory } from '#components/cards/stats/card-history.tsx';
 import { Picture } from '#components/diagram/picture.tsx';
-import { RoundHead } from '#components/question/round-head.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
+import { PageHeader } from '#components/ui/page-header.tsx';
 import type { Card } from '#lib/cards/card.ts';
 import { isQuestionId } from '#lib/cards/card.ts';
 import { cardAddress } from '#lib/cards/card-address.ts';
@@ -57,7 +57,7 @@ export default async function CardPage({ params, searchParams }: Props): Promise
   return (
     <article className="page page-left">
       <DeckTools />
-      <RoundHead name={card.own ? 'Your card' : 'Card'} />
+      <PageHeader title={card.own ? 'Your card' : 'Card'} />
       {card.own && other?.own && (
         <p role="status" className="mb-5 border-l-2 border-ink pl-3">
           Another edit was saved first, so this one is now a second card. Compare it with{' '}
@@ -97,7 +97,7 @@ function Links({ card }: { card: Card }): ReactNode {
       )}
       {lesson && (
         <a href={`/lessons/${lesson.slug}${card.own || card.practice || !anchor ? '' : `#${anchor}`}`} className="py-3">
-          Lesson: {lesson.title}
+          Read about this in “{lesson.title}”
         </a>
       )}
       {card.tags.map((tag) => (

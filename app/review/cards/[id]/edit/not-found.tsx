@@ -4,7 +4,7 @@ import { Anchor } from '#components/ui/anchor.tsx';
 
 export default function NoSuchCard(): ReactNode {
   return (
-    <NotFoundPage title="This card is not in your deck">
+    <NotFoundPage title="This is not one of your cards">
       If it was deleted while you were editing it, your text is in <Anchor href="/review/cards/new">New card</Anchor>.
     </NotFoundPage>
   );
