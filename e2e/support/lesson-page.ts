@@ -8,7 +8,7 @@ export async function openFolds(page: Page): Promise<void> {
 }
 
 /** In an evening: the way back, the position and the main button. */
-export const lessonBar = (page: Page): Locator => page.getByRole('navigation', { name: 'This lesson' });
+export const lessonBar = (page: Page): Locator => page.getByRole('navigation', { name: 'This page' });
 /** The main button once the last screen is done. */
 export const partEnd = (page: Page): Locator => lessonBar(page).locator('[data-step-end]');
 

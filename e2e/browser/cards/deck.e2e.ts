@@ -163,7 +163,7 @@ test('a card in the list leads to its place in the lesson, where a card that was
   async function keep(): Promise<void> {
     await expect(card).toBeInViewport();
     await card.getByRole('button', { name: /^Keep/ }).click();
-    await expect(card.getByText('In your deck')).toBeVisible();
+    await expect(card.getByText('In your cards')).toBeVisible();
     await page.goto('/review/deck');
   }
   await page.goto(`/lessons/${lesson.slug}#${extra.id}`);

@@ -110,7 +110,7 @@ test('misses that the course has no card for become own cards, and a filter paus
   await press(page, 'More');
   await makeCard();
   await page.goto('/demos/fix/fix-bare-delete');
-  await press(page, 'Attack this design');
+  await press(page, 'Test this design');
   await makeCard();
   await page.goto('/quiz?n=1&only=redlock-validity');
   await hydrated(checkButton(page));

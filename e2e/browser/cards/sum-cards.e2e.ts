@@ -32,7 +32,7 @@ async function keepFromLesson(page: Page) {
   await inLesson.locator('summary').click();
   await expect(inLesson).toContainText(card.answer);
   await inLesson.getByRole('button', { name: /^Keep/ }).click();
-  await expect(inLesson.getByText('In your deck')).toBeVisible();
+  await expect(inLesson.getByText('In your cards')).toBeVisible();
   await page.goto('/review');
 }
 

@@ -38,7 +38,7 @@ async function doStep(browser: WebKit, path: string): Promise<void> {
     await pressUntil(browser, moves.join(' | '), "//*[self::h1 or self::h2][. = 'Done for now.']");
   } else if (path.startsWith('/lessons/')) {
     // A question is skipped by a link that comes before the main button.
-    const onward = "//button[@data-skip] | (//nav[@aria-label = 'This lesson']//button)[last()]";
+    const onward = "//button[@data-skip] | (//nav[@aria-label = 'This page']//button)[last()]";
     await pressUntil(browser, onward, stepEnd);
   } else await answerAndAttack(browser);
 }
@@ -99,7 +99,7 @@ test('in WebKit, a live demo of each kind plays, takes a press, and is broken', 
       await browser.waitFor(button('Share'));
       if (!rows) {
         await browser.press(button('Break it for me'));
-        await browser.waitFor("//p[. = 'The search found this run']");
+        await browser.waitFor("//p[. = 'The search found this failure']");
       }
       await browser.type("//input[@aria-label = 'Time']", endKey);
       await browser.waitFor("//p[@data-said = 'broken']");

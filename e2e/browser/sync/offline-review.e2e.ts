@@ -32,7 +32,7 @@ async function studyLesson(page: Page): Promise<void> {
     const keep = page.getByRole('button', { name: /^Keep this card/ }).first();
     await hydrated(keep);
     await keep.click();
-    await expect(page.getByText('In your deck', { exact: true }).first()).toBeVisible();
+    await expect(page.getByText('In your cards', { exact: true }).first()).toBeVisible();
     await page.getByRole('button', { name: 'Mark as read' }).click();
     await expect(page.getByText('You have read this lesson.')).toBeVisible();
   }

@@ -23,8 +23,8 @@ export async function reviewCode(page: Page, press: InputMethod, findsBug: boole
   await press(page, button(line ? /^This one is wrong/ : /^Nothing is wrong/));
   await press(page, optionIn(page, options.find(({ isRight }) => isRight)!.text));
 
-  await press(page, button(/^(See the attack|Pick the order)/));
-  await expect(page.getByRole('heading', { level: 1 })).not.toHaveText(/^(What breaks|The attack)/, {
+  await press(page, button(/^(See the test|Pick the order)/));
+  await expect(page.getByRole('heading', { level: 1 })).not.toHaveText(/^(What breaks|The test)/, {
     timeout: 30_000,
   });
   return exercise;
