@@ -88,8 +88,8 @@ export default {
       destination: '/demos/scripted',
       permanent: true,
     })),
-    { source: '/demos/:list(break|fix)', destination: '/practice/puzzles', permanent: true },
-    { source: '/practice/code', destination: '/practice/puzzles', permanent: true },
+    { source: '/demos/:list(break|fix)', destination: '/demos/puzzles', permanent: true },
+    { source: '/practice/:list(code|puzzles)', destination: '/demos/puzzles', permanent: true },
     ...Object.entries(removedLessons).map(([slug, now]) => ({
       source: `/lessons/${slug}`,
       destination: `/lessons/${now}`,

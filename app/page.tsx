@@ -1,18 +1,11 @@
 import Link from 'next/link';
-import type { ReactNode } from 'react';
 import { Done } from '#components/home/done.tsx';
 import { GoodLuck, HowDidItGo } from '#components/home/ending.tsx';
-import { Returning } from '#components/home/returning.tsx';
 import { Tonight as TonightSteps } from '#components/home/tonight.tsx';
-import { Welcome } from '#components/home/welcome.tsx';
 import { CalendarLink } from '#components/plan/calendar-link.tsx';
 import { NewDay } from '#components/plan/new-day.tsx';
-import { Fence } from '#components/progress/fence.tsx';
 import { LastMorningSummary } from '#components/progress/last-morning.tsx';
-import { RefreshOnBack } from '#components/progress/refresh-on-back.tsx';
-import { rushRuns } from '#content/live/rush.ts';
 import type { LocalDay } from '#lib/day.ts';
-import { allCards } from '#lib/node/course/cards.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { namesOfCourse } from '#lib/node/course/plan-names.ts';
 import { changedLessons } from '#lib/node/server/lessons/reading.ts';
@@ -21,21 +14,18 @@ import { breakBefore } from '#lib/node/server/plan/history.ts';
 import { isUnderWay } from '#lib/node/server/plan/plan.ts';
 import { knownIdeas } from '#lib/node/server/plan/taught.ts';
 import { loadTonight, morningLessonsOf, wholePlan } from '#lib/node/server/plan/tonight.ts';
-import { loadMarks } from '#lib/node/server/progress/chapters.ts';
 import { loadLastMorning } from '#lib/node/server/progress/last-morning.ts';
-import { loadOverview, type Overview } from '#lib/node/server/progress/overview.ts';
+import { loadOverview } from '#lib/node/server/progress/overview.ts';
 import { readSettings } from '#lib/node/server/request/reads.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
 import type { StoredSettings } from '#lib/node/store/plans.ts';
 import { isOver } from '#lib/plan/dates.ts';
-import { hasMarks, type MarkedChapter } from '#lib/plan/progress/marks.ts';
 import { currentStep } from '#lib/plan/shown.ts';
+import { HomeWithoutPlan, loadFence, VisitorHome } from './home-without-plan.tsx';
 import { acceptOffer, endPlan, startEvening } from './plan/actions.ts';
 
 export const dynamic = 'force-dynamic';
-
-const firstCards = ['seat-14a-race', 'recall-ttl-too-short', 'recall-fencing-token'];
 
 /** Later, the plan has taught most of what the placement test asks. */
 const placementEvenings = 2;
@@ -43,8 +33,8 @@ const placementEvenings = 2;
 export default async function HomePage() {
   const who = await viewer();
   const now = Date.now();
-  const settings = who && (await readSettings(who.id));
-  if (!who) return <WithoutPlan />;
+  if (!who) return <VisitorHome />;
+  const settings = await readSettings(who.id);
   const day = await learnerDay(now);
   const changed = await changedLessons(who.id);
   if (settings && !settings.isStopped) {
@@ -62,23 +52,16 @@ export default async function HomePage() {
       </article>
     );
   }
-  const overview = await loadOverview(who.id, [], now, day);
-  const { hasBegun, steps, due } = overview;
-  if (!hasBegun && !settings) return <WithoutPlan />;
-  const { chapters, chapter } = await loadMarks(who.id, overview, day);
   return (
-    <WithoutPlan fence={fenceOf(chapters, overview)}>
-      <NewDay today={day} refreshesOnReturn />
-      <RefreshOnBack renderedAt={now} />
-      <Returning chapter={chapter} steps={steps} due={due} ended={settings} />
-      <ChangedLessons changed={changed} />
-    </WithoutPlan>
+    <HomeWithoutPlan
+      userId={who.id}
+      settings={settings}
+      now={now}
+      day={day}
+      note={<ChangedLessons changed={changed} />}
+    />
   );
 }
-
-/** An empty fence would only show how much there is to do. */
-const fenceOf = (chapters: readonly MarkedChapter[], { readWords }: Overview): ReactNode =>
-  hasMarks(chapters) && <Fence chapters={chapters} readWords={readWords} />;
 
 /** The home page of a learner with a plan. It puts the next step first. */
 async function Planned({
@@ -104,7 +87,7 @@ async function Planned({
   const shown = {
     ...tonight,
     // So close to the interview, the fence's gaps can no longer be filled.
-    fence: !morning && fenceOf((await loadMarks(userId, overview, day)).chapters, overview),
+    fence: !morning && (await loadFence(userId, overview, day)),
     settings,
     finished,
     names: namesOfCourse(),
@@ -149,19 +132,9 @@ function ChangedLessons({ changed }: { changed: Awaited<ReturnType<typeof change
         </>
       ) : (
         <>
-          <Link href="/lessons">{slugs.length} lessons</Link> have changed since you read them.
+          <Link href="/lessons">{slugs.length} pages of the lessons</Link> have changed since you read them.
         </>
       )}
     </p>
-  );
-}
-
-/** The server computes the runs, so that the page needs no engine. */
-function WithoutPlan({ fence, children }: { readonly fence?: ReactNode; readonly children?: ReactNode }): ReactNode {
-  const cards = firstCards.flatMap((id) => allCards().find((card) => card.id === id) ?? []);
-  return (
-    <Welcome cards={cards} runs={rushRuns()} fence={fence}>
-      {children}
-    </Welcome>
   );
 }

@@ -8,18 +8,16 @@ import { ReadTick } from '#components/lessons/read-tick.tsx';
 import { DepthChoice } from '#components/plan/depth.tsx';
 import { FetchedMarks } from '#components/progress/fetched-marks.tsx';
 import { Fold } from '#components/ui/fold.tsx';
-import { PageHeader } from '#components/ui/page-header.tsx';
 import { livePages } from '#content/live/pages.ts';
 import { standaloneChapters } from '#content/path.ts';
 import type { Depth } from '#lib/cards/card.ts';
+import { counted } from '#lib/in-words.ts';
 import { type Lesson, lessonBySlug } from '#lib/node/course/lessons.ts';
 import { minutesAt } from '#lib/node/course/mdx/minutes.ts';
 import { formerSlugs } from '#lib/node/course/moved.ts';
 import { parts } from '#lib/node/course/parts.ts';
 import { lessonsInDepth, pathLessons } from '#lib/node/course/path.ts';
 import { emptyMarks } from '#lib/node/server/progress/chapters.ts';
-import { quizAddress } from '#lib/quiz/address.ts';
-import { listedChapters } from './listed-chapters.tsx';
 
 export const metadata: Metadata = {
   title: 'Lessons',
@@ -27,9 +25,7 @@ export const metadata: Metadata = {
 };
 
 const beside = [
-  { href: '/demos', name: 'Demos' },
   { href: '/cheat-sheet', name: 'Cheat sheet' },
-  { href: '/progress', name: 'Progress' },
   { href: '/sources', name: 'Sources' },
 ] as const;
 
@@ -37,16 +33,22 @@ export default function LessonsPage() {
   const path = pathLessons();
   const hoursAt = (depth: Depth): string =>
     (path.reduce((sum, { passages }) => sum + minutesAt(passages, depth), 0) / 60).toFixed(1);
+  const listed = path.map(({ slug, title, passages }) => ({
+    id: slug,
+    title,
+    minutes: <AtLevel text={(depth) => `${minutesAt(passages, depth)} min`} />,
+  }));
   const inDepth = lessonsInDepth();
   return (
     <article className="page page-wide">
-      <PageHeader title="Lessons" />
-      <FetchedMarks listed={listedChapters()} empty={emptyMarks()} links={<MoreToStudy />}>
+      <FetchedMarks
+        listed={listed}
+        empty={emptyMarks()}
+        note={<AtLevel text={(depth) => `${hoursAt(depth)} hours in all`} />}
+      >
         <NamedLessons />
       </FetchedMarks>
-      <p className="mt-3 mb-10 text-sm text-muted">
-        For the whole course, read the chapters in order. They take <AtLevel text={hoursAt} /> hours.
-      </p>
+      <MoreToRead />
       <div className="flex flex-wrap items-center justify-between gap-x-10">
         <h2 className="font-serif text-xl font-[620]">Reference</h2>
         <DepthChoice />
@@ -55,7 +57,7 @@ export default function LessonsPage() {
       {parts.map(({ id, title }) => {
         const lessons = inDepth.filter(({ part }) => part === id);
         return (
-          <Fold key={id} heading={<h3 id={id}>{title}</h3>} note={lessons.length}>
+          <Fold key={id} heading={<h3 id={id}>{title}</h3>} note={counted(lessons.length, 'page')}>
             <ul className="gap-x-14 lg:columns-2">
               {lessons.map((lesson) => (
                 <Row key={lesson.slug} lesson={lesson} />
@@ -69,15 +71,9 @@ export default function LessonsPage() {
   );
 }
 
-function MoreToStudy(): ReactNode {
+function MoreToRead(): ReactNode {
   return (
-    <nav
-      aria-label="More to study"
-      className="flex flex-wrap justify-between gap-x-2 text-sm max-sm:w-full sm:gap-x-6 sm:text-[0.9375rem]"
-    >
-      <a href={quizAddress()} className="inline-flex min-h-11 items-center">
-        Quiz me
-      </a>
+    <nav aria-label="More to read" className="mt-1 mb-7 flex gap-x-6 text-[0.9375rem]">
       {beside.map(({ href, name }) => (
         <Link key={href} href={href} prefetch={false} className="inline-flex min-h-11 items-center">
           {name}
@@ -89,7 +85,7 @@ function MoreToStudy(): ReactNode {
 
 function NamedLessons(): ReactNode {
   return (
-    <nav aria-labelledby="one-subject" className="mb-4 sm:mt-6 sm:mb-7">
+    <nav aria-labelledby="one-subject" className="mb-5 sm:mb-7">
       <h2 id="one-subject" className="font-serif text-[1.0625rem] font-[620] sm:text-xl">
         Short of time? Start with any of these
       </h2>

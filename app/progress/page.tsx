@@ -1,193 +1,183 @@
-// How far the learner is with each chapter, their open mistakes and recall, and then all else that they have done.
+// What the learner can say, what they missed, and what they will recall.
 import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
+import { Forwards } from '#components/lessons/mdx/forwards.tsx';
 import { NewDay } from '#components/plan/new-day.tsx';
-import { AnswerNotes } from '#components/progress/answer-notes.tsx';
+import { AnswerList } from '#components/progress/answer-list.tsx';
 import { Calibration } from '#components/progress/calibration.tsx';
-import { ChapterList } from '#components/progress/chapter-list.tsx';
 import { LastMorningSummary } from '#components/progress/last-morning.tsx';
-import { NextButtons } from '#components/progress/next-buttons.tsx';
 import { OpenMistakes } from '#components/progress/open-mistakes.tsx';
-import { RecallChart } from '#components/progress/recall-chart.tsx';
 import { RefreshOnBack } from '#components/progress/refresh-on-back.tsx';
+import { WeekChart } from '#components/progress/week-chart.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
-import { PageHeader } from '#components/ui/page-header.tsx';
-import { mainLessons } from '#content/path.ts';
-import { allExercises } from '#content/puzzles/exercises.ts';
-import { breakPuzzles, repairPuzzles } from '#content/puzzles/index.ts';
+import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
+import { Fold } from '#components/ui/fold.tsx';
+import { ListHead } from '#components/ui/list/rows.tsx';
+import { MainLink } from '#components/ui/screen.tsx';
+import { studyAddress } from '#lib/cards/deck/choice-address.ts';
 import type { LocalDay } from '#lib/day.ts';
-import { counted } from '#lib/in-words.ts';
-import { lessonBySlug } from '#lib/node/course/lessons.ts';
+import { numberText } from '#lib/in-words.ts';
+import { loadForecast } from '#lib/node/server/cards/coming-days.ts';
 import { loadTonight, wholePlan } from '#lib/node/server/plan/tonight.ts';
-import { loadMarks } from '#lib/node/server/progress/chapters.ts';
 import { loadLastMorning } from '#lib/node/server/progress/last-morning.ts';
+import { listedMistakesOf } from '#lib/node/server/progress/listed-mistakes.ts';
 import { loadOverview, type Overview } from '#lib/node/server/progress/overview.ts';
-import { lastMockInWords } from '#lib/node/server/progress/spoken.ts';
 import { answersWithSureness } from '#lib/node/server/quiz/quiz-answers.ts';
 import { readSettings } from '#lib/node/server/request/reads.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
-import { doneInWords } from '#lib/plan/posts.ts';
-import { type PlanDeadline, quizScoreOf, recallInWords } from '#lib/plan/progress/readiness.ts';
-import { isOneSitting } from '#lib/plan/settings.ts';
+import { answerActionOf } from '#lib/plan/progress/continuations.ts';
+import { nextAnswerOf } from '#lib/plan/progress/next-steps.ts';
+import { recallInWords } from '#lib/plan/progress/recall.ts';
 import type { Evening } from '#lib/plan/types.ts';
-import { calibrationOf } from '#lib/quiz/calibration.ts';
-import { listedChapters } from '../lessons/listed-chapters.tsx';
+import { type Calibrated, calibrationOf } from '#lib/quiz/calibration.ts';
 
 export const metadata: Metadata = {
   title: 'Progress',
-  description: 'Your open mistakes, and your reading, cards, quiz and answer for each chapter.',
+  description: 'The answers that you can say, your open mistakes, and the cards that you will recall.',
 };
 export const dynamic = 'force-dynamic';
 
+const formerAnchors = { chapters: '/lessons#chapters', other: '/review/deck' };
+const sentenceClass = 'mt-3 font-serif text-base/[1.35] sm:text-[1.0625rem]/[1.35]';
+
 export default async function ProgressPage(): Promise<ReactNode> {
-  // No user has the empty id, so a visitor sees the chapters with nothing done.
+  // No user has the empty id, so a visitor sees the page with nothing done.
   const userId = (await viewer())?.id ?? '';
   const now = Date.now();
   const day = await learnerDay(now);
-  const plan = await loadEvenings(userId, now, day);
-  const [overview, mock, quizAnswers] = await Promise.all([
-    loadOverview(userId, plan?.coming ?? [], now, day),
-    lastMockInWords(userId),
+  const coming = await loadComing(userId, now, day);
+  const [overview, quizAnswers, { counts }] = await Promise.all([
+    loadOverview(userId, coming ?? [], now, day),
     answersWithSureness(userId),
+    loadForecast(userId, day),
   ]);
-  const { mistakes, hasBegun, recall, interview, readWords, readsAll } = overview;
-  // An answer that was left before its follow-ups has made no card of its flaw.
-  const hasFlaw = overview.rows.some(({ answer }) => answer?.last?.correction);
-  // On the eve, a chart of zeros would only discourage.
-  const hasForecast = overview.deadline === 'imminent' ? overview.recalled > 0 : readsAll || overview.seen > 0;
-  const calibration = calibrationOf([...overview.predictions, ...quizAnswers]);
-  const marks = await loadMarks(userId, overview, day);
   const morning = await loadLastMorning(userId, overview, day);
+  const recall = recallInWords(overview.recall, overview.interview, day.date);
   return (
     <article className="page page-wide">
       <NewDay today={day} />
       <RefreshOnBack renderedAt={now} />
-      <PageHeader title="Progress">
-        <p>
-          {readWords ? `${readWords}.` : 'What you read, drill and answer shows here.'} {plan?.done}{' '}
-          {hasBegun && mistakes.length === 0 && !hasFlaw && 'No mistake is open.'}
-        </p>
-      </PageHeader>
-      <div className="-mt-4 mb-2 flex sm:mb-6 flex-wrap items-center justify-between gap-x-8">
-        <NextButtons {...marks} />
-        <Anchor href="/cheat-sheet" className="inline-flex min-h-11 items-center text-[0.9375rem]">
-          Read your cheat sheet
-        </Anchor>
-      </div>
-      {morning && <LastMorningSummary {...morning} isReviewed={plan?.coming.length === 0} />}
-      <ChapterList listed={listedChapters()} chapters={marks.chapters} />
-      <div className="grid grid-cols-1 gap-x-14 lg:grid-cols-2">
-        {mistakes.length > 0 && (
-          <Section id="mistakes" title={mistakes.length === 1 ? '1 open mistake' : `${mistakes.length} open mistakes`}>
-            <OpenMistakes cards={mistakes} />
-          </Section>
-        )}
-        {hasForecast && (
-          <Section id="recall" title="What you will recall">
-            <p className="text-pretty text-muted">{recallInWords(overview, interview, readsAll)}</p>
-            <RecallChart days={recall} interview={interview} />
-          </Section>
-        )}
-        {overview.answers.length > 0 && <Answers {...overview} mock={mock} />}
-        <div>
-          {calibration.some(({ came }) => came.length > 0) && (
-            <Section id="calibration" title="How often you are right when you are sure">
-              <Calibration rows={calibration} />
-            </Section>
+      <EnterClicksMainButton />
+      <header className="flex items-center justify-between gap-x-4">
+        <h1 className="page-title">Progress</h1>
+        <p className="flex gap-x-5 text-[0.9375rem] *:py-2.5 *:no-underline *:hover:underline">
+          {overview.readWords && (
+            <Anchor href="/lessons" className="max-sm:hidden">
+              {overview.readWords}
+            </Anchor>
           )}
-          {hasBegun && <OtherWork {...overview} />}
-        </div>
+          <Anchor href="/cheat-sheet">Cheat sheet</Anchor>
+        </p>
+      </header>
+      <Forwards links={formerAnchors} />
+      {morning && <LastMorningSummary {...morning} isReviewed={coming?.length === 0} />}
+      <Totals {...overview} />
+      <div className="mt-5 grid grid-cols-1 gap-x-11 gap-y-7 lg:mt-7 lg:grid-cols-3">
+        <Answers {...overview} />
+        <Mistakes {...overview} day={day} calibration={calibrationOf([...overview.predictions, ...quizAnswers])} />
+        <section aria-labelledby="recall">
+          <ListHead id="recall">What you will recall</ListHead>
+          <p className={`${sentenceClass} ${recall ? '' : 'text-muted'}`}>
+            {recall || 'Once you know some cards, you see here how long they will last.'}{' '}
+            {!recall && <Anchor href="/review">Review cards</Anchor>}
+          </p>
+          <WeekChart counts={counts} today={day.date} />
+        </section>
       </div>
     </article>
   );
 }
 
-type Evenings = { readonly coming: readonly Evening[]; readonly done: string };
-
-/** Null without a plan, and after it was stopped. */
-async function loadEvenings(userId: string, now: number, day: LocalDay): Promise<Evenings | null> {
+/** The evenings of the learner's plan. Null without one, and after it was stopped. */
+async function loadComing(userId: string, now: number, day: LocalDay): Promise<readonly Evening[] | null> {
   const settings = await readSettings(userId);
   if (!settings || settings.isStopped) return null;
-  const { startedOn, interview } = settings;
-  const { finished, coming } = await wholePlan(userId, settings, await loadTonight(userId, now, day));
-  const left = coming.filter(({ date }) => date !== interview).length;
-  const isCounted =
-    interview !== null && interview >= day.date && !isOneSitting(settings) && finished.length + left > 0;
-  return { coming, done: isCounted ? `${doneInWords(finished.length, left, startedOn, interview)}.` : '' };
+  return (await wholePlan(userId, settings, await loadTonight(userId, now, day))).coming;
 }
 
-function Section({ id, title, children }: { id: string; title: string; children: ReactNode }): ReactNode {
+/** Each stands above its section. A zero would only discourage, so its place stays empty. */
+function Totals({ answers, mistakes, recall }: Overview): ReactNode {
+  const ready = answers.filter(({ state }) => state === 'ready').length;
+  const totals = [
+    [ready || answers.length, (count: number) => `${count === 1 ? 'answer' : 'answers'} ${ready ? 'ready' : 'begun'}`],
+    [mistakes.length, (count: number) => (count === 1 ? 'open mistake' : 'open mistakes')],
+    [recall.today, (count: number) => (count === 1 ? 'card in memory' : 'cards in memory')],
+  ] as const;
+  if (totals.every(([count]) => count === 0)) return null;
   return (
-    <section aria-labelledby={id} className="mt-10">
-      <h2 id={id} className="mb-2 font-serif text-xl font-[620]">
-        {title}
-      </h2>
-      {children}
+    <div className="mt-2 grid grid-cols-3 gap-x-2 lg:mt-6 lg:-mb-3.5 lg:gap-x-11">
+      {totals.map(([count, wordsFor], at) => (
+        <p key={at} className="text-[0.8125rem] text-muted max-lg:empty:hidden lg:font-serif lg:text-xl">
+          {count > 0 && (
+            <>
+              <span className="font-serif text-[2.75rem]/none font-[620] tracking-tight text-ink max-lg:block lg:mr-1.5 lg:text-[4rem]/none">
+                {numberText(count)}
+              </span>{' '}
+              {wordsFor(count)}
+            </>
+          )}
+        </p>
+      ))}
+    </div>
+  );
+}
+
+function Answers(overview: Overview): ReactNode {
+  const { answers, mistakes, deadline } = overview;
+  const next = nextAnswerOf(overview);
+  const href = next?.href ?? '/practice';
+  const action = next ? answerActionOf(next) : 'Practise another answer';
+  const hasOnlyBegun = answers.length > 0 && answers.every(({ state }) => state !== 'ready');
+  return (
+    <section aria-labelledby="ready">
+      <ListHead id="ready">{hasOnlyBegun ? 'Your answers' : 'What you can say'}</ListHead>
+      {answers.length > 0 ? (
+        <AnswerList answers={answers} isImminent={deadline === 'imminent'} />
+      ) : (
+        <p className={`${sentenceClass} text-muted`}>
+          The interview answers that you practise show here.{' '}
+          {mistakes.length > 0 && <Anchor href={href}>{action}</Anchor>}
+        </p>
+      )}
+      {mistakes.length === 0 && (
+        <p className="mt-4 flex">
+          <MainLink href={href}>{action}</MainLink>
+        </p>
+      )}
     </section>
   );
 }
 
-/** A plan with a date seldom has time to ask every question twice, so it gets no total. */
-function answersTitle({ rows, answered, ready, deadline }: Overview): string {
-  const more = answered > ready ? `, ${answered - ready} more answered` : '';
-  if (deadline === 'none')
-    return `${ready} of ${rows.filter(({ question }) => question).length} questions ready${more}`;
-  if (ready > 0) return `${counted(ready, 'question')} ready${more}`;
-  return answered > 0 ? `${counted(answered, 'question')} answered` : 'Your answers';
-}
+type MistakesProps = Overview & { readonly day: LocalDay; readonly calibration: readonly Calibrated[] };
 
-const howToGetReady =
-  'This counts the chapters’ questions, and Practice has more. A question is ready after right picks and your Yes ' +
-  'to each deciding sentence, on two days.';
-
-function Answers({ mock, ...overview }: Overview & { readonly mock: string }): ReactNode {
-  const isImminent = overview.deadline === 'imminent';
-  const lead = isImminent ? mock : `${howToGetReady} ${mock}`;
+function Mistakes({ mistakes, hasBegun, day, calibration }: MistakesProps): ReactNode {
+  const { length } = mistakes;
   return (
-    <Section id="ready" title={answersTitle(overview)}>
-      {lead && <p className="text-pretty text-muted">{lead}</p>}
-      <AnswerNotes answers={overview.answers} isImminent={isImminent} />
-    </Section>
+    <section aria-labelledby="mistakes">
+      <ListHead id="mistakes">What you missed</ListHead>
+      {length > 0 ? (
+        <>
+          <OpenMistakes mistakes={listedMistakesOf(mistakes.map(({ card }) => card))} />
+          <p className="mt-4 flex">
+            <MainLink href={studyAddress({ state: 'missed' })}>
+              {length === 1 ? 'Retry it' : `Retry these ${numberText(length)}`}
+            </MainLink>
+          </p>
+          {mistakes.some(({ missedAt }) => missedAt >= day.start) && (
+            <p className="mt-2 text-sm text-muted">A mistake stays here until you get it right on a later day.</p>
+          )}
+        </>
+      ) : (
+        <p className={`${sentenceClass} text-muted`}>
+          {hasBegun ? 'You have no open mistakes.' : 'What you get wrong shows here, until you know it.'}
+        </p>
+      )}
+      {calibration.some(({ came }) => came.length > 0) && (
+        <Fold heading={<h3 id="calibration">How often you are right when you are sure</h3>} className="fold mt-4">
+          <Calibration rows={calibration} />
+        </Fold>
+      )}
+    </section>
   );
-}
-
-function OtherWork({ read, quizzed, predictions, inDeck, puzzlesWon, exercisesPassed, deadline }: Overview): ReactNode {
-  const titles = read.flatMap((slug) => (mainLessons.includes(slug) ? [] : (lessonBySlug(slug)?.title ?? [])));
-  const foreseen = predictions.filter(({ correct }) => correct).length;
-  const quiz = quizScoreOf(quizzed.filter(({ lesson }) => !mainLessons.includes(lesson)));
-  const puzzles = [
-    solved('Break it', breakPuzzles, puzzlesWon, deadline),
-    solved('Fix it', repairPuzzles, puzzlesWon, deadline),
-    solved('Find the bug', allExercises, exercisesPassed, deadline),
-  ].flat();
-  return (
-    <Section id="other" title="Your other work">
-      <ul className="space-y-3">
-        {titles.length > 0 && <li>{`Read in the reference: ${titles.join('; ')}.`}</li>}
-        {quiz.answered > 0 && <li>{`Quiz questions on the reference: ${quiz.right} of ${quiz.answered} right.`}</li>}
-        {predictions.length > 0 && <li>{`Predictions: ${foreseen} of ${predictions.length} right.`}</li>}
-        <li>
-          {`Cards in your deck: ${inDeck}.`} <Anchor href="/review/stats">Card statistics</Anchor>
-        </li>
-        {puzzles.length > 0 && (
-          <li>
-            <Anchor href="/practice/puzzles">Puzzles</Anchor> solved. {puzzles.join(' ')}
-          </li>
-        )}
-      </ul>
-    </Section>
-  );
-}
-
-/** A plan gives puzzles only spare time, so before an interview they are no goal. */
-function solved(
-  kind: string,
-  all: readonly { readonly id: string }[],
-  won: ReadonlySet<string>,
-  deadline: PlanDeadline,
-): readonly string[] {
-  const { length } = all.filter(({ id }) => won.has(id));
-  if (deadline === 'none') return [`${kind}: ${length} of ${all.length}.`];
-  return length > 0 ? [`${kind}: ${length}.`] : [];
 }

@@ -15,7 +15,7 @@ type Props = { readonly page: LivePage };
 
 const maxLowLanes = 4;
 
-const endingOf = ({ sentences }: Timeline): string => withUnits(sentences.at(-1)!.text);
+export const endingOf = ({ sentences }: Timeline): string => withUnits(sentences.at(-1)!.text);
 
 export function LeadingEntry({ page }: Props): ReactNode {
   const timeline = pictureOf(page.id);
@@ -64,7 +64,7 @@ function Title({ page: { id, title }, className }: Props & { readonly className:
 
 type FrameProps = { readonly timeline: Timeline; readonly size: FrameSize; readonly className?: string };
 
-function LastFrame({ timeline, size, className }: FrameProps): ReactNode {
+export function LastFrame({ timeline, size, className }: FrameProps): ReactNode {
   return (
     <div className={className}>
       <StoryPicture story={lastFrameOf(timeline, size)} label={endingOf(timeline)} />

@@ -7,7 +7,11 @@ export function BesideFence({ above, fence, children }: Props): ReactNode {
   return (
     <div className={fence ? 'relative lg:min-h-60 lg:pr-[28rem]' : undefined}>
       {above}
-      {fence && <div className="max-w-[30rem] max-lg:my-6 lg:absolute lg:top-0 lg:right-0 lg:w-[24.5rem]">{fence}</div>}
+      {fence && (
+        <div className="raised-sheet max-w-[30rem] sm:p-6 max-lg:my-6 lg:absolute lg:top-0 lg:right-0 lg:w-[24.5rem]">
+          {fence}
+        </div>
+      )}
       {children}
     </div>
   );

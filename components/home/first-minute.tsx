@@ -19,11 +19,15 @@ const nextSteps = [
   'Remember it for the interview',
 ];
 
-type Props = { readonly runs: readonly LiveRun[] } & Omit<ComponentProps<typeof StarterCards>, 'again'>;
+/** `isBeside`: the page has a main button of its own. */
+type Props = { readonly runs: readonly LiveRun[]; readonly isBeside?: boolean } & Omit<
+  ComponentProps<typeof StarterCards>,
+  'again'
+>;
 
 const soldAt = ({ statuses }: LiveRun, now: number): number => latestAt(statuses, now)?.stake.tickets ?? 0;
 
-export function FirstMinute({ runs, ...keeping }: Props): ReactNode {
+export function FirstMinute({ runs, isBeside = false, ...keeping }: Props): ReactNode {
   const [at, setAt] = useState(0);
   const section = useRef<HTMLElement>(null);
   const moved = useRef(false);
@@ -38,7 +42,7 @@ export function FirstMinute({ runs, ...keeping }: Props): ReactNode {
   return (
     <section ref={section} aria-label="The first minute" className={`scroll-my-3 ${at === 0 ? 'first-run' : ''}`}>
       {at < runs.length ? (
-        <Run key={at} runs={runs} at={at} go={setAt} />
+        <Run key={at} runs={runs} isBeside={isBeside} at={at} go={setAt} />
       ) : (
         <>
           <Heading at={at}>Three cards to keep</Heading>
@@ -60,7 +64,12 @@ function Heading({ at, children }: { at: number; children: ReactNode }): ReactNo
   );
 }
 
-function Run({ runs, at, go }: Pick<Props, 'runs'> & { at: number; go(to: number): void }): ReactNode {
+function Run({
+  runs,
+  isBeside,
+  at,
+  go,
+}: Pick<Props, 'runs' | 'isBeside'> & { at: number; go(to: number): void }): ReactNode {
   const run = runs[at]!;
   const { timeline } = run;
   const clock = useClock(timeline, () => 'fast', at === 0 ? timeline.end : replayStartOf(timeline));
@@ -73,10 +82,10 @@ function Run({ runs, at, go }: Pick<Props, 'runs'> & { at: number; go(to: number
       <SeatAndTickets sold={sold} buyers={soldAt(runs[0]!, Number.POSITIVE_INFINITY)} />
       <Stage timeline={timeline} clock={clock} size={frameSizes.low} isAnnounced />
       {/* A form, because React keeps a submission made before hydration and then calls `action`. */}
-      <form action={() => go(at + 1)} className="flex gap-4">
+      <form action={() => go(at + 1)} className="flex gap-4 sm:mt-3">
         <Button
           type="submit"
-          variant={at > 0 && clock.now >= timeline.end ? 'primary' : 'quiet'}
+          variant={!isBeside && at > 0 && clock.now >= timeline.end ? 'primary' : 'quiet'}
           className="max-sm:flex-1 sm:min-h-12"
         >
           {nextSteps[at]}

@@ -1,18 +1,24 @@
 import type { ReactNode } from 'react';
+import { linkTo } from '#components/progress/next-task.tsx';
 import { HoverPrefetchLink } from '#components/ui/hover-prefetch-link.tsx';
-import type { NextStep } from '#lib/plan/progress/next-steps.ts';
+import type { NextStep } from '#lib/plan/progress/continuations.ts';
 
 export function LinkRows({ label, links }: { readonly label: string; readonly links: readonly NextStep[] }): ReactNode {
   return (
-    <ul aria-label={label} className="self-start border-t border-ink">
-      {links.map(({ href, action, why }) => (
-        <li key={href} className="border-b border-line">
-          <HoverPrefetchLink href={href} className="group block py-2.5 no-underline">
-            <span className="font-[560] group-hover:underline">{action}</span>
-            <span className="block text-[0.9375rem] text-muted">{why}</span>
-          </HoverPrefetchLink>
-        </li>
-      ))}
+    <ul aria-label={label} className="self-start border-t border-line">
+      {links.map(({ href, action, why }) => {
+        const Link = linkTo(href) === 'a' ? 'a' : HoverPrefetchLink;
+        return (
+          <li key={href}>
+            <Link href={href} data-leads="" className="list-row group sm:min-h-15.5">
+              <span>
+                <b className="font-[600] text-accent group-hover:underline sm:text-base">{action}</b>{' '}
+                <small className="text-muted sm:text-sm!">{why}</small>
+              </span>
+            </Link>
+          </li>
+        );
+      })}
     </ul>
   );
 }

@@ -1,99 +1,65 @@
-// The top of the home page for a learner who has no plan, or has stopped it: what to continue, with one main button.
+// What a learner without a plan did last, with the one button that continues it.
 import type { ReactNode } from 'react';
-import { Anchor } from '#components/ui/anchor.tsx';
+import { linkTo } from '#components/progress/next-task.tsx';
+import { type Piece, Strip } from '#components/question/round-head.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
-import { PageHeader } from '#components/ui/page-header.tsx';
-import { mockStep, type NextChapter, type NextStep } from '#lib/plan/progress/next-steps.ts';
-import type { InterviewOutcome } from '#lib/plan/types.ts';
-import { LinkRows } from './link-rows.tsx';
-import { HomeLinks } from './plan-links.tsx';
+import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
+import { InlineCode } from '#components/ui/inline-code.tsx';
+import { Kbd } from '#components/ui/kbd.tsx';
+import type { Card } from '#lib/cards/card.ts';
+import { questionAndOptions } from '#lib/cards/gaps.ts';
+import type { Continuation } from '#lib/plan/progress/continuations.ts';
 
-const replies: Readonly<Record<InterviewOutcome, string>> = {
-  well: 'Well done. ',
-  unsure: 'The waiting is the hard part. ',
-  badly: 'One interview is not the last. ',
-};
+function piecesOf({ done, total }: NonNullable<Continuation['round']>): readonly Piece[] {
+  const pieceOf = (isRight: boolean | null): Piece => (isRight === null ? 'done' : isRight ? 'right' : 'wrong');
+  return Array.from({ length: total }, (_, at) => {
+    if (at < done.length) return pieceOf(done[at] ?? null);
+    return at === done.length ? 'now' : 'open';
+  });
+}
 
-const planAgain = (outcome: InterviewOutcome | null): NextStep => ({
-  action: 'Plan another interview',
-  why: `${outcome ? replies[outcome] : ''}No cards are due, and your progress is kept.`,
-  href: '/plan',
-});
+/** More would be cut off anyway. */
+const maxQuestionLetters = 400;
 
-type Props = {
-  readonly chapter: NextChapter | null;
-  readonly steps: readonly NextStep[];
-  readonly due: number;
-  /** The plan that the learner has stopped. */
-  readonly ended: { readonly outcome: InterviewOutcome | null } | null;
-};
-
-/** `cards` is the step that reviews today's cards, if any are due. */
-function Chapter({
-  chapter,
-  cards,
-}: {
-  readonly chapter: NextChapter;
-  readonly cards: NextStep | undefined;
-}): ReactNode {
-  const { number, title, question, href, isBegun, minutesLeft } = chapter;
+function NextCard({ card }: { readonly card: Card }): ReactNode {
+  const [question = ''] = questionAndOptions(card);
   return (
-    <>
-      <PageHeader eyebrow={`Chapter ${number} · ${minutesLeft} min${isBegun ? ' left' : ''}`} title={title}>
-        <p className="font-serif leading-snug text-ink sm:text-xl">{question}</p>
-      </PageHeader>
-      <div className="-mt-4 mb-3 grid auto-cols-fr gap-x-2.5 gap-y-1 text-center sm:mb-6 sm:auto-cols-[12rem]">
-        <Anchor href={href} className={`${buttonClass('primary')} min-h-12 px-2!`}>
-          {isBegun ? 'Continue reading' : 'Start reading'}
-        </Anchor>
-        {cards && (
-          <>
-            <Anchor href={cards.href} aria-describedby="cards-reason" className={`${buttonClass()} col-start-2 px-2!`}>
-              {cards.action}
-            </Anchor>
-            <p id="cards-reason" className="col-start-2 text-xs text-muted">
-              {cards.why}
-            </p>
-          </>
-        )}
+    <div className="card-stack mt-3 sm:mt-4">
+      <div className="raised-sheet py-3 sm:px-7 sm:pt-5.5 sm:pb-8">
+        <p className="text-[0.8125rem] text-muted sm:text-sm">Your next card</p>
+        <p dir="auto" className="mt-1 line-clamp-3 font-serif text-xl/tight font-[600] wrap-anywhere sm:text-2xl/tight">
+          <InlineCode text={question.slice(0, maxQuestionLetters)} />
+        </p>
       </div>
-    </>
+    </div>
   );
 }
 
-function MainStep({ title, step }: { readonly title: string; readonly step: NextStep }): ReactNode {
+export function Lead({ eyebrow, title, text, round, card }: Continuation): ReactNode {
   return (
-    <>
-      <PageHeader title={title} />
-      <Anchor
-        href={step.href}
-        aria-describedby="main-reason"
-        className={`${buttonClass('primary')} -mt-3 flex! min-h-12 text-center sm:w-fit sm:px-6`}
-      >
-        {step.action}
-      </Anchor>
-      <p id="main-reason" className="mt-2 mb-5 text-[0.9375rem] text-muted">
-        {step.why}
-      </p>
-    </>
-  );
-}
-
-export function Returning({ chapter, steps, due, ended }: Props): ReactNode {
-  const isResting = ended !== null && due === 0;
-  const [main = mockStep, ...later] = isResting ? [planAgain(ended.outcome), ...steps] : steps;
-  const cards = due > 0 ? main : undefined;
-  const reads = chapter !== null && !ended;
-  const others = reads ? steps.filter((step) => step !== cards && step.href !== chapter.href) : later;
-  return (
-    <>
-      {reads ? (
-        <Chapter chapter={chapter} cards={cards} />
-      ) : (
-        <MainStep title={ended ? 'Your plan has ended' : 'Keep going'} step={main} />
+    <header className="min-w-0">
+      <p className="text-[0.8125rem] text-muted sm:text-sm">{eyebrow}</p>
+      <h1 className="page-title mt-0.5 sm:mt-1">{title}</h1>
+      {text && <p className="mt-1.5 font-serif text-[1.0625rem]/[1.35] sm:mt-2.5 sm:text-xl/[1.4]">{text}</p>}
+      {round && (
+        <p className="mt-2.5 sm:mt-4">
+          <Strip pieces={piecesOf(round)} />
+        </p>
       )}
-      {others.length > 0 && <LinkRows label="Also to continue" links={others} />}
-      <HomeLinks>{!isResting && <Anchor href="/plan">Plan for an interview</Anchor>}</HomeLinks>
-    </>
+      {/* The numbers of a sum change each time that it is asked. */}
+      {card && card.kind !== 'sum' && <NextCard card={card} />}
+    </header>
+  );
+}
+
+export function ContinueButton({ href, button }: Continuation): ReactNode {
+  const Link = linkTo(href);
+  return (
+    <p className="flex">
+      <EnterClicksMainButton />
+      <Link href={href} data-enter="" className={`${buttonClass('primary')} min-h-12.5 max-sm:grow sm:px-5.5`}>
+        {button} <Kbd>enter</Kbd>
+      </Link>
+    </p>
   );
 }

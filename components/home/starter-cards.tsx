@@ -65,7 +65,7 @@ export function StarterCards({ cards, again }: { cards: readonly Card[]; again: 
       <div className="mt-5 flex flex-wrap items-center gap-x-4 gap-y-3">
         {state !== 'saved' && (
           <Button variant="primary" onClick={keep} disabled={state === 'saving'}>
-            Keep them, and plan tonight
+            Keep them, and plan my evenings
           </Button>
         )}
         <p role="status" className={state === 'saved' ? '' : 'sr-only'}>

@@ -2,7 +2,6 @@
 
 import Link from 'next/link';
 import type { ReactNode } from 'react';
-import { helpHref } from '#components/practice/help-links.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { LinkRow } from '#components/ui/list/rows.tsx';
@@ -10,6 +9,7 @@ import { wizardAnswersAfter } from '#content/lesson-wizards.ts';
 import type { Chapter } from '#content/path.ts';
 import { wizard } from '#content/wizard.ts';
 import { studyAddress } from '#lib/cards/deck/choice-address.ts';
+import { helpHref } from '#lib/practice/help.ts';
 import { quizAddress } from '#lib/quiz/address.ts';
 import { wizardHref } from '#lib/wizard/address.ts';
 import { ReadMarker } from './read-marker.tsx';
@@ -31,7 +31,7 @@ const helpWords: Readonly<Record<Chapter['help'], string>> = {
 export function LessonEnd({ slug, practice, hasQuiz, hasCards, next }: Props): ReactNode {
   const answers = wizardAnswersAfter[slug];
   return (
-    <nav aria-label="After this lesson" data-silent-tonight="" className="mt-10 print:hidden">
+    <nav aria-label="What next" data-silent-tonight="" className="mt-10 print:hidden">
       {practice && (
         <div className="border-t border-ink pt-5 pb-6">
           <p className="font-serif text-xl text-pretty italic">{`“${practice.asks}”`}</p>
@@ -54,7 +54,11 @@ export function LessonEnd({ slug, practice, hasQuiz, hasCards, next }: Props): R
           </LinkRow>
         )}
         {hasCards && (
-          <LinkRow href={studyAddress({ lesson: slug })} data-marks-read="" note="They join your deck">
+          <LinkRow
+            href={studyAddress({ lesson: slug })}
+            data-marks-read=""
+            note="They come back before you forget them"
+          >
             Review its cards
           </LinkRow>
         )}

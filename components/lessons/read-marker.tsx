@@ -59,7 +59,7 @@ export function ReadMarker({ slug }: { slug: string }) {
       role="status"
     >
       {isRead ? (
-        <p>You have read this lesson.</p>
+        <p>You have read this page.</p>
       ) : (
         <span>
           <Button onClick={press} disabled={state === 'saving'} className="text-base whitespace-nowrap">

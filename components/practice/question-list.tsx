@@ -1,50 +1,63 @@
-// Every practice question with its state, and one button for the step that follows from it.
+// The practice questions in their groups. A question that was tried has a mark, with its meaning in words.
 import type { ReactNode } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
-import { buttonClass } from '#components/ui/button.tsx';
-import { answerStateWords } from '#lib/plan/progress/answer-state.ts';
-import type { Answer } from '#lib/plan/progress/readiness.ts';
-import { helpHref } from './help-links.tsx';
+import { ListHead } from '#components/ui/list/rows.tsx';
+import type { AnswerStanding } from '#lib/plan/progress/answer-state.ts';
+import { type Help, helpHref } from '#lib/practice/help.ts';
+import { Mark } from './verdict/parts.tsx';
 
 export type ListedQuestion = {
   readonly id: string;
   readonly title: string;
-  readonly asks: string;
-  readonly state: Answer['state'] | undefined;
-  /** The address of an answer that the learner has left halfway. */
-  readonly openHref: string | undefined;
+  readonly standing: AnswerStanding | undefined;
+  /** An answer that the learner has left halfway. */
+  readonly open: { readonly help: Help; readonly href: string } | undefined;
 };
 
-function nextStepOf({ id, state, openHref }: ListedQuestion): readonly [words: string, href: string] {
-  if (openHref) return ['Continue', openHref];
-  if (!state) return ['Start', helpHref(id, 'template')];
-  if (state === 'ready') return ['Try a mock', helpHref(id, 'mock')];
-  return [state === 'template' ? 'Answer' : 'Answer again', helpHref(id, 'words')];
+export type QuestionGroup = { readonly title: string; readonly questions: readonly ListedQuestion[] };
+
+export const standingColours = {
+  right: 'font-[600] text-(--right)',
+  fix: 'text-wrong',
+  half: 'text-muted',
+  none: 'text-muted',
+} as const;
+
+export const hrefWith = ({ id, open }: ListedQuestion, help: Help): string =>
+  open?.help === help ? open.href : helpHref(id, help);
+
+type RowProps = { readonly question: ListedQuestion; readonly help: Help; readonly isNext: boolean };
+
+function Row({ question, help, isNext }: RowProps): ReactNode {
+  const { title, standing } = question;
+  return (
+    <li>
+      <Anchor href={hrefWith(question, help)} data-leads={standing ? undefined : ''} className="list-row lg:min-h-17">
+        <span className="grow">
+          {title} {standing && <small className={standingColours[standing.mark]}>{standing.word}</small>}
+          {!standing && isNext && <small className="font-[600]">Next</small>}
+        </span>
+        {standing && <Mark kind={standing.mark} />}
+      </Anchor>
+    </li>
+  );
 }
 
-export function QuestionList({ questions }: { readonly questions: readonly ListedQuestion[] }): ReactNode {
+type Props = { readonly groups: readonly QuestionGroup[]; readonly help: Help; readonly nextId: string | undefined };
+
+export function QuestionList({ groups, help, nextId }: Props): ReactNode {
   return (
-    <ol>
-      {questions.map((question) => {
-        const { id, title, asks, state } = question;
-        const [words, href] = nextStepOf(question);
-        return (
-          <li key={id} className="grid grid-cols-[1fr_7.5rem] items-center gap-x-4 border-b border-line py-3">
-            <div>
-              <h3 className="font-serif text-lg/snug font-[580]">{title}</h3>
-              <p className="text-sm text-muted">{asks}</p>
-            </div>
-            <div className="grid gap-1 text-center text-sm">
-              <Anchor href={href} aria-label={`${words}: ${title}`} className={buttonClass('quiet', 'small')}>
-                {words}
-              </Anchor>
-              <p className={state === 'ready' ? 'font-medium text-held' : state ? 'font-medium' : 'text-muted'}>
-                {state ? answerStateWords[state] : 'not tried'}
-              </p>
-            </div>
-          </li>
-        );
-      })}
-    </ol>
+    <div className="grid grid-cols-1 gap-x-7 gap-y-6 sm:grid-cols-2 lg:grid-cols-4">
+      {groups.map(({ title, questions }, at) => (
+        <section key={title} aria-labelledby={`group-${at}`}>
+          <ListHead id={`group-${at}`}>{title}</ListHead>
+          <ul>
+            {questions.map((question) => (
+              <Row key={question.id} question={question} help={help} isNext={question.id === nextId} />
+            ))}
+          </ul>
+        </section>
+      ))}
+    </div>
   );
 }

@@ -1,54 +1,48 @@
-// The chapters as a fence: each is a post, made of its marks. It leads to Progress, where every mark has words.
+// The chapters as a fence. Each post leads to its chapter's next task.
 import type { ReactNode } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
-import { MarkBox } from '#components/ui/list/mark-box.tsx';
-import type { Mark, MarkedChapter } from '#lib/plan/progress/marks.ts';
+import { type CourseMarks, doneStatus, shareReadOf } from '#lib/plan/progress/marks.ts';
+import { linkTo } from './next-task.tsx';
+import { Post, postInWords } from './post.tsx';
 
-const kinds: readonly Mark['kind'][] = ['answer', 'quiz', 'cards', 'read'];
+/** `titles` are those of the chapters, in their order. */
+type Props = Pick<CourseMarks, 'chapters' | 'readWords'> & { readonly titles: readonly string[] };
 
-const fullWords = [
-  ['cards', 'Chapters with all cards known'],
-  ['quiz', 'Chapters with the quiz right'],
-  ['answer', 'Answers ready'],
-] as const;
-
-type Props = { readonly chapters: readonly MarkedChapter[]; readonly readWords: string };
-
-export function Fence({ chapters, readWords }: Props): ReactNode {
-  const full = chapters.flatMap(({ marks }) => marks).filter(({ fill }) => fill === 1);
-  const counts = fullWords.flatMap(([kind, words]) => {
-    const { length } = full.filter((mark) => mark.kind === kind);
-    return length > 0 ? `${words}: ${length}.` : [];
-  });
+export function Fence({ chapters, readWords, titles }: Props): ReactNode {
   return (
-    <Anchor href="/progress" className="raised-sheet group block text-ink no-underline hover:border-muted sm:p-6">
-      <span className="flex flex-wrap items-baseline justify-between gap-x-3">
-        <span className="font-serif text-lg font-[600]">{readWords || 'Your chapters'}</span>{' '}
-        <span className="text-sm text-accent underline underline-offset-4 group-hover:decoration-2">Details</span>
-      </span>
-      <span
-        role="img"
-        aria-label={['A fence with one post for each chapter.', ...counts].join(' ')}
-        className="mt-3 flex items-end gap-1.5 text-xs text-muted [--piece:1.125rem] sm:mt-4 sm:[--piece:1.625rem]"
-      >
-        <span className="grid pb-5 text-right leading-(--piece)">
-          {kinds.map((kind) => (
-            <span key={kind}>{kind}</span>
-          ))}
-        </span>
-        <span className="fence-rails flex grow items-end">
-          {chapters.map(({ id, marks }, at) => (
-            <span key={id} className="flex min-w-0 flex-1 flex-col items-center gap-1">
-              <span className="fence-post">
-                {marks.map(({ kind, fill }) => (
-                  <MarkBox key={kind} fill={fill} />
-                ))}
-              </span>
-              {at + 1}
-            </span>
-          ))}
-        </span>
-      </span>
-    </Anchor>
+    <section aria-labelledby="fence" className="@container">
+      <div className="flex items-center justify-between gap-x-3">
+        <h2 id="fence" className="font-serif text-lg font-[620] @min-[64rem]:text-xl">
+          {readWords || `Your ${chapters.length} chapters`}
+        </h2>
+        <Anchor href="/lessons" className="-my-2.5 shrink-0 py-3 text-sm no-underline hover:underline">
+          All lessons
+        </Anchor>
+      </div>
+      <ol className="fence">
+        {chapters.map((chapter, at) => {
+          const { id, status, href } = chapter;
+          const share = shareReadOf(chapter);
+          const Link = linkTo(href ?? '');
+          const colour = href ? 'text-accent' : status === doneStatus ? 'text-(--right)' : 'text-muted';
+          return (
+            <li key={id}>
+              <Link
+                href={href ?? `/lessons/${id}`}
+                title={[titles[at], status].filter(Boolean).join(': ')}
+                className={`hover:underline ${share > 0 ? 'text-ink' : 'text-muted'}`}
+              >
+                <Post number={at + 1} share={share} isTall />
+                <span>
+                  {titles[at]}
+                  <span className="sr-only">{`, ${postInWords(share)}.`}</span>{' '}
+                  {status && <b className={`mt-1 block font-[600] ${colour}`}>{status}</b>}
+                </span>
+              </Link>
+            </li>
+          );
+        })}
+      </ol>
+    </section>
   );
 }

@@ -6,7 +6,7 @@ import { InlineCode } from '#components/ui/inline-code.tsx';
 import type { AnswerInOwnWords } from '#lib/practice/sheet/own-text.ts';
 import type { SheetAnswer } from '#lib/practice/sheet/sheet-answer.ts';
 
-export const markLegend = 'Learn the underlined words: you missed or skipped those points.';
+export const markLegend = 'Learn the underlined words: you missed or skipped them.';
 
 function Notes({ title, notes }: { title: string; notes: readonly string[] }): ReactNode {
   if (notes.length === 0) return null;

@@ -1,5 +1,6 @@
 // What a story draws on its lanes: bars, arrows, messages in flight, faults and the sign of its ending.
 import { memo, type ReactNode, useId } from 'react';
+import type { TimedSentence } from '#lib/story/clock/timeline.ts';
 import { ink, soft } from '#lib/story/hues.ts';
 import { refusedBar } from '#lib/story/shapes.ts';
 import { type Bar, barHeight, type StoryArrow, type StoryFlight, type StoryLane } from '#lib/story/story.ts';
@@ -183,3 +184,6 @@ export function EndingShape({ x, y, verdict }: Point & { verdict: EndingKind }):
     </At>
   );
 }
+
+export const toneColour = (tone: TimedSentence['tone']): string =>
+  typeof tone === 'string' ? verdictColours[tone] : colourOf(tone);

@@ -49,7 +49,12 @@ export const SeatAndTickets = memo(function SeatAndTickets({
   buyers: number;
 }): ReactNode {
   return (
-    <svg aria-hidden="true" viewBox="0 0 388 152" className="mt-1 w-full max-w-[32rem] font-sans" {...lettering}>
+    <svg
+      aria-hidden="true"
+      viewBox="0 0 388 152"
+      className="mt-1 w-full sm:mt-2 sm:mb-3 max-w-[32rem] font-sans"
+      {...lettering}
+    >
       <path d="M26 130l-6 20m56-20l6 20M10 150h82" fill="none" stroke="var(--muted)" strokeWidth={3} />
       <g fill="var(--raised)" stroke="var(--ink)" strokeWidth={2}>
         <rect x={15} y={3} width={72} height={108} rx={18} />

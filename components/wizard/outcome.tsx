@@ -39,7 +39,7 @@ export function WizardOutcome({ tree, answers, outcome, lessonTitle }: Props): R
     <article className="page page-wide max-sm:pt-3">
       <header className="mb-2 sm:mb-6">
         <p className="text-sm text-muted">{eyebrowOf(outcome, answers)}</p>
-        <h1 className="font-serif text-2xl/tight font-[620] text-balance sm:text-[2.375rem]">
+        <h1 className="page-title">
           <InlineCode text={candidate.title} />
         </h1>
       </header>

@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
 
-/** The rows of the list in Lessons and Progress, or those with this text. */
+/** The rows of the list in Lessons, or those with this text. */
 export const chapterRows = (page: Page, hasText = ''): Locator =>
   page.getByRole('list', { name: 'Chapters' }).locator('> li', { hasText });

@@ -4,6 +4,12 @@
 export const helps = ['template', 'words', 'mock'] as const;
 export type Help = (typeof helps)[number];
 
+export const helpHref = (id: string, help: Help): string =>
+  ({ template: `/practice/${id}/build`, words: `/practice/${id}`, mock: `/practice/mock?question=${id}` })[help];
+
+/** Its answer is the classic template, with a TTL, a heartbeat and fencing tokens. */
+export const classicQuestion = 'which-lock';
+
 /** A learner's last attempt at a question, and how many they have made. */
 export type Tried = { readonly attempts: number; readonly last: Date; readonly help: Help; readonly isWeak: boolean };
 

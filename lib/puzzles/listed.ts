@@ -2,7 +2,7 @@
 
 export const puzzleKindNames = { break: 'Break it', fix: 'Fix it', bug: 'Find the bug' } as const;
 
-export const puzzleListHref = '/practice/puzzles';
+export const puzzleListHref = '/demos/puzzles';
 
 export type ListedPuzzle = {
   readonly kind: keyof typeof puzzleKindNames;

@@ -1,4 +1,4 @@
-// GET /api/chapters: the viewer's marks, for the static page of lessons. Never makes a guest.
+// GET /api/chapters: the viewer's marks, for the static pages of lessons. Never makes a guest.
 import { jsonRoute } from '#lib/node/server/http/json-route.ts';
 import { emptyMarks, loadMarks } from '#lib/node/server/progress/chapters.ts';
 import { loadOverview } from '#lib/node/server/progress/overview.ts';
@@ -10,6 +10,5 @@ export const GET = jsonRoute(async () => {
   if (!who) return emptyMarks();
   const now = Date.now();
   const day = await learnerDay(now);
-  const { chapters, next, mistakes } = await loadMarks(who.id, await loadOverview(who.id, [], now, day), day);
-  return { chapters, next, mistakes };
+  return loadMarks(who.id, await loadOverview(who.id, [], now, day), day);
 });

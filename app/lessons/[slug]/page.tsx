@@ -66,7 +66,7 @@ export default async function LessonPage({ params }: Props) {
       data-early-press=""
       className="page relative min-[70rem]:max-w-[72rem] min-[70rem]:pr-92 min-[70rem]:pl-52"
     >
-      <Contents sections={sections} />
+      <Contents sections={sections} chapter={onPath ? { slug: lesson.slug, number, title: lesson.title } : undefined} />
       <PageHeader
         eyebrow={
           // One string, so that the text after it does not move when the web fonts load.

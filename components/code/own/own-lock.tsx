@@ -121,7 +121,7 @@ export function OwnLock({ starter }: { starter: string }): ReactNode {
       <EnterClicksMainButton />
       <Screen key={shown}>
         <p className="-mt-3 mb-1 text-sm">
-          <Anchor href="/practice/puzzles" className="text-muted hover:text-ink">
+          <Anchor href="/demos/puzzles" className="text-muted hover:text-ink">
             Puzzles
           </Anchor>
         </p>

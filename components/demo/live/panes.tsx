@@ -1,9 +1,9 @@
 // Below a live demo's picture: its code with each worker's place in it, and the thing that can be harmed.
 import { memo, type ReactNode } from 'react';
+import { toneColour } from '#components/story/marks.tsx';
 import { ClientShape, soft } from '#components/story/shapes.tsx';
 import { TwoTickets } from '#components/story/tickets.tsx';
 import type { LiveStatus, Stake } from '#lib/demo/live/live-demo.ts';
-import { toneColour } from './stage.tsx';
 
 type CodeProps = { readonly code: readonly string[]; readonly lines: LiveStatus['lines'] };
 

@@ -1,11 +1,11 @@
 // A timeline as it plays: the picture, its axis as a scrubber, and one sentence. A screen reader gets them all.
 import { type ReactNode, useMemo } from 'react';
-import { colourOf, percent, verdictColours } from '#components/story/marks.tsx';
+import { percent, toneColour } from '#components/story/marks.tsx';
 import { StoryPicture } from '#components/story/story-picture.tsx';
 import { framesOf } from '#lib/story/clock/frame.ts';
 import { type FrameSize, gutter } from '#lib/story/clock/grid.ts';
 import { rowsOf } from '#lib/story/clock/rows.ts';
-import { nextSentenceAt, type TimedSentence, type Timeline } from '#lib/story/clock/timeline.ts';
+import { nextSentenceAt, type Timeline } from '#lib/story/clock/timeline.ts';
 import { withUnits } from '#lib/units.ts';
 import type { Clock } from './use-clock.ts';
 
@@ -20,9 +20,6 @@ type Props = {
   /** Buttons that belong to the picture. */
   readonly children?: ReactNode;
 };
-
-export const toneColour = (tone: TimedSentence['tone']): string =>
-  typeof tone === 'string' ? verdictColours[tone] : colourOf(tone);
 
 const back = 'M1 1h2v12H1zm12 0v12L4 7z';
 const icons = {

@@ -2,9 +2,14 @@
 // A lesson's sections, with the reader's own marked. A wide screen has them in its margin, and any other behind a line
 // at its top. The browser opens and closes that list, so it works before the scripts arrive.
 import { type ReactNode, useEffect, useRef } from 'react';
+import { ChapterMark, type ContentsChapter } from './chapter-mark.tsx';
 import { useSection } from './use-section.ts';
 
-type Props = { readonly sections: readonly { readonly anchor: string; readonly text: string }[] };
+type Props = {
+  readonly sections: readonly { readonly anchor: string; readonly text: string }[];
+  /** A page of the reference has none. */
+  readonly chapter: ContentsChapter | undefined;
+};
 
 /** `scrollIntoView` would move the page too. */
 function showCurrent(list: HTMLElement | null): void {
@@ -12,7 +17,7 @@ function showCurrent(list: HTMLElement | null): void {
   if (list && link) list.scrollTop = link.offsetTop - list.clientHeight / 2;
 }
 
-export function Contents({ sections }: Props): ReactNode {
+export function Contents({ sections, chapter }: Props): ReactNode {
   const current = useSection(sections);
   const list = useRef<HTMLOListElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: `current` moves the mark
@@ -24,6 +29,7 @@ export function Contents({ sections }: Props): ReactNode {
         <b>{sections[current]?.text}</b> <small>{`Section ${current + 1} of ${sections.length}`}</small>
       </button>
       <ol ref={list} id="lesson-contents" popover="auto" onToggle={() => showCurrent(list.current)}>
+        {chapter && <ChapterMark {...chapter} passed={current / sections.length} />}
         {sections.map(({ anchor, text }, at) => (
           <li key={anchor}>
             <a

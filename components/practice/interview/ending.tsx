@@ -87,7 +87,7 @@ export function Ending(props: Props): ReactNode {
     >
       <ReadingFolds live={live} />
       {unlearnt.length > 0 && (
-        <Fold heading="New to you" note={counted(unlearnt.length, 'point')} style={{ margin: 0 }}>
+        <Fold heading="New to you" note={counted(unlearnt.length, 'topic')} style={{ margin: 0 }}>
           <div className="space-y-3 pb-3">
             {unlearnt.map((point) => (
               <Quote key={point.id} label={<InlineCode text={point.label} />} text={point.advice}>

@@ -38,8 +38,8 @@ type Picked = { readonly point: Point; readonly isChanging?: boolean };
 
 /** These picks need no screen of their own, so the next question begins with a line on them. */
 const pickNews: Partial<Record<PickResult, string>> = {
-  right: 'That way works. The interviewer asks',
-  other: 'The site cannot judge your way. The interviewer asks',
+  right: 'That works. The interviewer asks',
+  other: 'We can’t judge that answer. The interviewer asks',
 };
 
 const tryNames = ['Your answer', 'Second try', 'Third try'];

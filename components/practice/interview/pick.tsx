@@ -43,7 +43,7 @@ export function WhichIsYours({ live, point, onPicked, onCancel }: Props): ReactN
             I had nothing
           </Button>
           <Button size="small" onClick={() => pick(noWay.other)}>
-            Another way
+            Something else
           </Button>
           {mayLackLock(interview.answer, point) && (
             <Button size="small" onClick={() => pick(noWay['no-lock'])}>
@@ -75,7 +75,7 @@ export function AfterMiss({ live: { interview }, point, onNext }: MissProps): Re
   return (
     <CurrentStep
       lead={<InlineCode text={point.ask} />}
-      title={way ? 'That way has a flaw' : 'Say this next time'}
+      title={way ? 'That answer has a flaw' : 'Say this next time'}
       onNext={onNext}
     >
       {way?.flaw ? (
@@ -86,7 +86,7 @@ export function AfterMiss({ live: { interview }, point, onNext }: MissProps): Re
         </p>
       )}
       <div className="verdict-card my-3">
-        <Say label="The point" text={way?.advice ?? point.advice} />
+        <Say label="What to say" text={way?.advice ?? point.advice} />
       </div>
       <Fold heading="A longer reply, for the usual design" style={{ margin: 0 }}>
         <Strong text={point.reply} />

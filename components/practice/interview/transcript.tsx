@@ -104,7 +104,7 @@ export function AllSaid({ rubric, interview, more = [] }: SaidProps): ReactNode 
             <Said reply={reply} />
             {isLate && (
               <p className="mt-1 text-sm text-muted">
-                This reply earns no points, because another window had already gone on.
+                This reply does not count, because another window had already gone on.
               </p>
             )}
             {strong && <Strong {...strong} />}

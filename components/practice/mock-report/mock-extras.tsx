@@ -40,7 +40,7 @@ export function MockExtras({ mock, puzzle }: { mock: Mock; puzzle: string }): Re
         <details>
           <summary className="w-fit cursor-pointer py-3 text-sm text-accent">Show a design that fits</summary>
           <p>
-            <InlineCode text={`${title}. ${why}`} /> <Anchor href={`/lessons/${change.lesson}`}>Read the lesson</Anchor>
+            <InlineCode text={`${title}. ${why}`} /> <Anchor href={`/lessons/${change.lesson}`}>Read about this</Anchor>
           </p>
         </details>
         <Anchor href={`/practice/code/${code?.exercise ?? puzzle}`} className={linkClass}>

@@ -14,7 +14,7 @@ export function CaseFacts({ brief, prompt }: Pick<AnswerTemplate, 'brief' | 'pro
         </summary>
         <p className="mt-1 mb-2 border-l-2 border-line pl-3">{prompt}</p>
       </details>
-      <p className="mb-4 text-[0.9375rem]/normal text-muted max-lg:hidden">{prompt}</p>
+      <p className="mb-4 font-serif text-[1.0625rem]/[1.4] max-lg:hidden">{prompt}</p>
     </>
   );
 }

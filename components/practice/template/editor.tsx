@@ -25,7 +25,7 @@ import {
 } from '#lib/practice/template/template.ts';
 import type { JudgedAnswer } from '#lib/practice/verdict/needs.ts';
 import type { WorkInputs } from '#lib/sync/operation.ts';
-import { OtherHelps } from '../help-links.tsx';
+import { HelpLinks } from '../help-links.tsx';
 import { AnswerField } from '../interview/answer-field.tsx';
 import { useStopwatch } from '../stopwatch.ts';
 import { BuiltAnswer, BuiltDesign, ChoicesVerdict } from './built-answer.tsx';
@@ -279,10 +279,12 @@ export function Editor({ template, given, judged, picked, serverId, post }: Prop
       <div ref={step} id="step">
         {current ? blankStep(current) : finishedStep()}
       </div>
-      <form action={`/practice/${questionId}/build`} onSubmit={startAgain} className="question-links mt-1">
-        {asked[0]!.isFilled && <button type="submit">Start again</button>}
-        <OtherHelps questionId={questionId} current="template" />
-      </form>
+      <div className="mt-3 flex flex-wrap items-center gap-x-5 gap-y-1">
+        <HelpLinks questionId={questionId} current="template" />
+        <form action={`/practice/${questionId}/build`} onSubmit={startAgain} className="question-links">
+          {asked[0]!.isFilled && <button type="submit">Start again</button>}
+        </form>
+      </div>
     </div>
   );
 }

@@ -39,10 +39,10 @@ export function FlawPicture({ questionId, run, isFixed = false, caption }: Props
             href={result?.href ?? undefined}
             target="_blank"
             rel="noreferrer"
-            aria-label="Open this run in a new tab"
+            aria-label="Open this demo in a new tab"
             className={`whitespace-nowrap text-accent underline underline-offset-4 ${result?.href ? '' : 'invisible'}`}
           >
-            Open this run
+            Open this demo
           </a>
         )}
       </figcaption>

@@ -108,7 +108,7 @@ export function Problem({
 
 export function sayLabelOf(answer: JudgedAnswer, { point, need }: VerdictTask): string {
   if (findQuote(answer.text, point.advice)) return 'Keep to what you said';
-  if (point.isChanged) return 'The point';
+  if (point.isChanged) return 'What to say';
   return need === 'add' && !point.way?.flaw ? 'Add this' : 'Say this instead';
 }
 
@@ -157,7 +157,7 @@ export function AskCard({ answer, point, need, actions }: Props): ReactNode {
   return (
     <>
       <div className="verdict-card">
-        <Say label={isDeciding ? 'What decides this answer' : 'The point'} text={point.advice}>
+        <Say label={isDeciding ? 'What decides this answer' : 'What to say'} text={point.advice}>
           {isDeciding && deciding.length > 1 && <span className="font-[600] text-accent">{place}</span>}
         </Say>
         {isChoosing && <Sentences answer={answer} point={point} actions={actions} />}

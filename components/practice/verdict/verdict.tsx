@@ -167,8 +167,11 @@ export function Verdict(props: Props): ReactNode {
           <div className="verdict-side min-w-0">
             {others.length > 0 && (
               <>
-                <p className="pb-2 text-sm text-muted max-lg:hidden">The other points</p>
-                <ul aria-label="The other points" className="border-b border-line max-lg:*:first:*:border-0">
+                <p className="pb-2 text-sm text-muted max-lg:hidden">The other parts of a full answer</p>
+                <ul
+                  aria-label="The other parts of a full answer"
+                  className="border-b border-line max-lg:*:first:*:border-0"
+                >
                   {others.map((point) => (
                     <PointRow key={point.id} questionId={questionId} answer={answer} point={point} actions={actions} />
                   ))}

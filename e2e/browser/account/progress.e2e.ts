@@ -1,4 +1,4 @@
-// Progress: how far a learner is with each chapter. Also the evenings as a calendar file.
+// Progress, and a chapter's mark wherever it shows. Also the evenings as a calendar file.
 
 import { expect, type Page } from '@playwright/test';
 import { addDays } from '#lib/day.ts';
@@ -6,6 +6,7 @@ import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { pathLessons } from '#lib/node/course/path.ts';
 import { gradeCard } from '../../support/answers/card.ts';
 import { answerQuiz } from '../../support/answers/question.ts';
+import { shownText } from '../../support/answers/shown-text.ts';
 import { objections } from '../../support/axe.ts';
 import { chapterRows } from '../../support/chapter-list.ts';
 import { allSent } from '../../support/outbox.ts';
@@ -15,7 +16,6 @@ import { test } from '../../support/test.ts';
 
 const first = lessonBySlug('seat-14a')!;
 const cards = first.cards.filter(({ core }) => core).length;
-const allCards = pathLessons().flatMap((lesson) => lesson.cards.filter(({ core }) => core)).length;
 
 async function studyFirstLesson(page: Page) {
   await markRead(page, [first.slug]);
@@ -39,58 +39,77 @@ async function planFor(page: Page, days: number): Promise<string> {
   return interview;
 }
 
-test('a newcomer sees the twelve chapters, and is led to the first', async ({ page }) => {
+test('a newcomer’s Progress has no zero, and leads to the classic template', async ({ page }) => {
   await page.goto('/');
-  await page.getByRole('link', { name: /^Progress/ }).click();
-  await expect(chapterRows(page)).toHaveCount(12);
-  await page.getByRole('link', { name: 'Start chapter 1' }).press('Enter');
-  await expect(page).toHaveURL(`/lessons/${first.slug}`);
+  await page.getByRole('link', { name: 'Progress' }).click();
+  await expect(page.getByRole('heading', { level: 2 })).toHaveText([/can say$/, /missed$/, /will recall$/]);
+  await expect(page.getByRole('main')).not.toContainText(/\d/);
+  await page.getByRole('link', { name: /^Fill in the answer template/ }).press('Enter');
+  await expect(page).toHaveURL('/practice/which-lock/build');
 });
 
-test('a chapter shows its reading, cards, quiz and answer, and only a plan brings talk of tonight', async ({
-  page,
-}) => {
+test('Progress says what the learner will recall, and names the interview only with a plan', async ({ page }) => {
   await studyFirstLesson(page);
   await page.goto('/progress');
   const main = page.getByRole('main');
-  await expect(main).toContainText('1 of 12 chapters read.');
   await expect(main).not.toContainText(/tonight|evening/i);
-  await expect(main).toContainText(`you recall ${cards} of the ${cards} cards that you have studied`);
-  await expect(main).toContainText(`They have ${allCards - cards} more.`);
-  await expect(main.getByRole('img', { name: `Today: ${cards},` })).toBeVisible();
-  await chapterRows(page, first.title).locator('summary').press('Enter');
-  const acts = chapterRows(page, first.title).getByRole('list').getByRole('link');
-  await expect(acts).toContainText(['done', `${cards} of ${cards} known`, 'not yet', 'not yet']);
-  expect(await acts.evaluateAll((links) => links.map((link) => link.getAttribute('href')))).toEqual([
-    '/lessons/seat-14a',
-    '/review?lesson=seat-14a',
-    '/quiz?of=seat-14a',
-    '/practice/booking/build',
-  ]);
-  await page.setViewportSize({ width: 320, height: 700 });
-  expect(await objections(page)).toEqual([]);
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+  await expect(main).toContainText(`${cards} cards in memory`);
+  await expect(main).toContainText(new RegExp(`About ${cards} cards from the chapters today, and \\d in four weeks`));
+  await expect(main.getByRole('img', { name: `Cards due today: 0, tomorrow: ${cards},` })).toBeVisible();
 
   await planFor(page, 10);
-  await expect(main.getByRole('link', { name: 'Quiz me' })).toHaveAttribute('href', '/quiz');
   // Ten evenings have no time for every whole chapter.
-  await main.getByRole('link', { name: '1 chapter read' }).click();
-  await expect(main).toContainText('0 of 10 evenings done.');
-  await expect(main).toContainText(/Expected on \d+ \w+, even without another review/);
+  await expect(page.getByRole('region', { name: '1 chapter read' })).toBeVisible();
+  await page.goto('/progress');
+  await expect(main).toContainText(/and \d on \d+ \w+ if you stop reviewing/);
+  await page.goto('/progress#chapters');
+  await expect(page).toHaveURL('/lessons#chapters');
   await expect(chapterRows(page, pathLessons()[1].title)).toContainText('Tonight');
 });
 
-test('Lessons gets the marks of Progress without moving, and keeps the reading if they fail', async ({ page }) => {
-  await markRead(page, [first.slug]);
-  await page.goto('/quiz?n=1&only=fencing-quiz-enforcer');
-  await answerQuiz(page, 'fencing-quiz-enforcer', false);
-  await allSent(page);
+test('Progress has each mistake as its statement, folds a long list, and retries them all', async ({ page }) => {
+  const quizzes = lessonBySlug('redis')!
+    .quizzes.filter(({ kind }) => kind === 'choice')
+    .slice(0, 6);
+  for (const { id } of quizzes) {
+    await page.goto(`/quiz?n=1&only=${id}`);
+    await answerQuiz(page, id, false);
+    await allSent(page);
+  }
   await page.goto('/progress');
-  const rows = await chapterRows(page).allTextContents();
+  await expect(page.getByRole('main')).toContainText('6 open mistakes');
+  const missed = page.getByRole('region', { name: 'What you missed' });
+  await expect(missed.getByRole('listitem')).toHaveCount(4);
+  await missed.getByText('2 more').press('Enter');
+  await expect(missed.getByRole('listitem')).toHaveText(
+    quizzes.toReversed().map(({ remember }) => shownText(remember)),
+  );
+  await page.setViewportSize({ width: 320, height: 700 });
+  expect(await objections(page)).toEqual([]);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+  await missed.getByRole('link', { name: /^Retry these 6/ }).click();
+  await expect(page.getByText('Card 1 of 6')).toBeVisible();
+});
+
+test('a chapter has the same post and next task on home, in Lessons and in its contents', async ({ page }) => {
+  await studyFirstLesson(page);
+  for (const [route, mark] of [
+    ['/', page.getByRole('region', { name: '1 of 12 chapters read' }).getByRole('listitem').first()],
+    ['/lessons', chapterRows(page, first.title)],
+    [`/lessons/${first.slug}`, page.getByRole('navigation', { name: 'Contents' }).getByRole('listitem').first()],
+  ] as const) {
+    await page.goto(route);
+    await expect(mark.locator('svg')).toHaveAttribute('data-post', '1');
+    await expect(mark.getByRole('link', { name: 'Take the quiz' })).toHaveAttribute('href', '/quiz?of=seat-14a');
+  }
+});
+
+test('Lessons gets its marks without moving, and keeps the reading if they fail', async ({ page }) => {
+  await markRead(page, [first.slug]);
   const boxes = () =>
     page
       .locator('main')
-      .locator('h2, nav, ol > li > a, summary, summary .mark-box')
+      .locator('h1, nav, ol > li, ol > li > a, [data-post]')
       .evaluateAll(async (parts) => {
         await Promise.allSettled([...document.fonts].map((font) => font.load()));
         return parts.map((part) => JSON.stringify(part.getBoundingClientRect()));
@@ -102,15 +121,13 @@ test('Lessons gets the marks of Progress without moving, and keeps the reading i
     await expect(page.getByRole('link', { name: 'Start chapter 1' })).toBeVisible();
     const before = await boxes();
     release();
-    await expect(chapterRows(page)).toHaveText(rows);
+    await expect(chapterRows(page, first.title)).toContainText('Review cards');
     await expect(page.getByRole('link', { name: 'Start chapter 2' })).toBeVisible();
-    await expect(page.getByRole('link', { name: 'Study 1 mistake' })).toHaveAttribute('href', '/review?state=missed');
     expect(await boxes()).toEqual(before);
   }
   await page.route('**/api/chapters', (route) => route.abort());
   await page.reload();
-  await expect(page.getByText('Only reading has loaded')).toBeVisible();
-  await expect(chapterRows(page, first.title)).toContainText('Read: done. Cards: not loaded.');
+  await expect(chapterRows(page, first.title)).toHaveText(/, readRead$/);
 });
 
 test('the evenings can be downloaded as a calendar file, only by their learner', async ({ page, browser }) => {

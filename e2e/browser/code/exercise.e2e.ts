@@ -25,7 +25,7 @@ async function chooseByArrows(page: Page, radio: Locator): Promise<void> {
 
 test('by keyboard: pick the line, see the run, type the repair, pass', async ({ page }) => {
   const errors = collectErrors(page);
-  await page.goto('/practice/puzzles');
+  await page.goto('/demos/puzzles');
   await byKeyboard(page, page.getByRole('link', { name: first.title }));
   await hydrated(line(page, wrongLine));
   await page.getByRole('link', { name: 'Puzzles', exact: true }).focus();

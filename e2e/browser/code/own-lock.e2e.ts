@@ -154,9 +154,9 @@ test('no other page loads the editor or the interpreter, nor does the service wo
 
   const asked: string[] = [];
   page.on('request', (one) => asked.push(one.url()));
-  await page.goto('/practice');
+  await page.goto('/demos');
   await page.getByRole('link', { name: /^Puzzles/ }).click();
-  await page.waitForURL('/practice/puzzles');
+  await page.waitForURL('/demos/puzzles');
   const link = page.getByRole('link', { name: /^Start: / });
   await hydrated(link);
   await link.hover();

@@ -36,7 +36,7 @@ const pausedHolder = ['A takes the lock', 'A reads the total', 'Freeze A', 'Let 
 
 test('a guest solves the first puzzle by keyboard, and the list and the lesson show it', async ({ page }) => {
   const errors = collectErrors(page);
-  await page.goto('/practice/puzzles');
+  await page.goto('/demos/puzzles');
   await byKeyboard(page, page.getByRole('link', { name: 'Start: The unlocked seat' }));
   await listening(page);
   for (const label of ['A reads the seat', 'B reads the seat', 'A sells the seat']) {
@@ -212,7 +212,7 @@ test('a reload keeps the run; a link opens it elsewhere, and counts only after i
     .press('Enter');
   await expect(report(other)).toContainText('Solved');
   await mine;
-  await other.goto('/practice/puzzles');
+  await other.goto('/demos/puzzles');
   await expect(other.getByText(`1 of ${allPuzzles.length} solved`)).toBeVisible();
   await other.context().close();
 });

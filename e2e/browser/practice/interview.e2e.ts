@@ -107,15 +107,15 @@ async function followChain(page: Page, press: InputMethod): Promise<void> {
     [state, settled],
   ]) {
     await expectWays(page, one);
-    await expect(button(page, 'Another way')).toBeInViewport();
+    await expect(button(page, 'Something else')).toBeInViewport();
     await pickWay(page, 'right', press);
     await expectQuestion(page, next.ask);
-    await expectSeen(page, 'That way works.');
+    await expectSeen(page, 'That works.');
     await pressInStep(page, /^I said it aloud/, press);
   }
   await expectWays(page, settled);
   await expectSeen(page, (await pickWay(page, 'flawed', press)).flaw);
-  await expectStep(page, 'That way has a flaw');
+  await expectStep(page, 'That answer has a flaw');
   await expectSeen(page, settled.advice);
   await expect(fold(page, 'A longer reply, for the usual design')).toContainText(shownText(settled.reply));
   await pressInStep(page, /^Continue/, press);

@@ -88,9 +88,8 @@ test('it opens on the general form, and each flawed pick gets its case and count
   await expect(region(page, 'Your design')).toContainText('See it hold');
   await expectUnderThumb(button(page, 'Say it from memory'));
   await allSent(page);
-  await page.goto('/practice');
-  await expect(page.getByText('template only')).toBeVisible();
-  await page.getByRole('link', { name: /^Answer: / }).click();
+  await page.goto('/practice?help=words');
+  await page.getByRole('link', { name: 'Template done' }).click();
   await expect(region(page, 'Your attempts').getByRole('listitem')).toHaveText([/^7 of 9 right on the first try/]);
 });
 
@@ -266,11 +265,10 @@ test('choices survive a reload, and a template that is finished offline is saved
   await page.close();
   await context.setOffline(false);
   const later = await context.newPage();
-  await later.goto('/practice');
+  await later.goto('/practice?help=words');
   await allSent(later);
   await later.reload();
-  await expect(later.getByText('template only')).toBeVisible();
-  await later.getByRole('link', { name: /^Answer: / }).click();
+  await later.getByRole('link', { name: 'Template done' }).click();
   await expect(region(later, 'Your attempts').getByRole('listitem')).toHaveCount(1);
 });
 

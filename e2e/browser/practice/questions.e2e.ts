@@ -4,30 +4,32 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { pairs } from '#content/mock.ts';
 import { allQuestions } from '#lib/node/course/practice/questions.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
+import { helpHref } from '#lib/practice/help.ts';
 import { factsOf } from '#lib/practice/mock/case.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { skimToEnd } from '../../support/lesson-page.ts';
+import { allSent } from '../../support/outbox.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { finishConversation, pickWay } from '../../support/site/conversation.ts';
+import { markRead } from '../../support/site/given-work.ts';
+import { passTemplate } from '../../support/site/template.ts';
 import { test } from '../../support/test.ts';
-import { expectFieldInSight, expectUnderThumb } from './thumb.fixture.ts';
+import { expectFieldInSight } from './thumb.fixture.ts';
 
 test.use({ viewport: { width: 390, height: 844 } });
 
 const smallPhone = { width: 390, height: 664 };
 const link = (within: Locator | Page, name: RegExp | string): Locator => within.getByRole('link', { name });
-const next = (page: Page): Locator => page.getByRole('region', { name: 'Your next question' });
-const row = (page: Page, name: string): Locator =>
-  page.getByRole('listitem').filter({ has: page.getByRole('heading', { name, exact: true }) });
+const control = (page: Page): Locator => page.getByRole('navigation', { name: 'How to answer' });
+const row = (page: Page, title: string): Locator => link(page.getByRole('listitem'), title);
 const heading = (page: Page): Locator => page.getByRole('heading', { level: 1 });
 
 test('the first screen names the template, and help fades with each attempt', async ({ page }) => {
   await page.goto('/practice');
-  for (const name of [/^Template/, /^Own words/, /^Mock/]) await expect(link(next(page), name)).toBeInViewport();
-  await expect(link(page, /^Puzzles/)).toBeInViewport();
+  for (const name of [/^Template/, /^Own words/, /^Mock/]) await expect(link(control(page), name)).toBeInViewport();
   expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBeLessThan(5 * 844);
   expect(await objectionsInBothThemes(page, { within: 'main' })).toEqual([]);
-  await expectUnderThumb(link(page, 'Start with the template'));
+  await expect(link(page, 'Start with the template')).toBeInViewport({ ratio: 1 });
   await link(page, 'Start with the template').click();
   await expect(page).toHaveURL('/practice/which-lock/build');
   await hydrated(page.locator('#step'));
@@ -52,27 +54,67 @@ test('the first screen names the template, and help fades with each attempt', as
   await expect(page).toHaveURL('/practice/mock');
 });
 
-test('a question has one button, which follows its state', async ({ page }) => {
-  const { id, title } = allQuestions()[0]!;
-  async function follow(state: string, words: string): Promise<void> {
-    await page.goto('/practice');
-    await expect(row(page, title)).toContainText(state);
-    await expect(row(page, title).getByRole('link')).toHaveText([words]);
-    await link(row(page, title), words).click();
+test('reading and other answers do not take the classic template away, and filling it does', async ({ page }) => {
+  await markRead(page, ['seat-14a', 'trade-offs']);
+  await page.goto('/practice/cron/build');
+  await passTemplate(page, 'cron');
+  await allSent(page);
+  await page.goto('/practice');
+  await link(page, 'Start with the template').click();
+  await expect(page).toHaveURL('/practice/which-lock/build');
+  await passTemplate(page, 'which-lock');
+  await allSent(page);
+  await page.goto('/practice');
+  await expect(link(page, 'Answer in your own words')).toHaveAttribute('href', '/practice/which-lock');
+});
+
+test('one control sets how every question opens, without the server, and Back keeps it', async ({ page, context }) => {
+  await page.goto('/practice');
+  await hydrated(link(control(page), 'Mock'));
+  await expect(page.getByRole('main').getByRole('heading', { level: 2 })).toHaveCount(1 + 4);
+  await context.setOffline(true);
+  for (const [name, help] of [
+    ['Mock', 'mock'],
+    ['Template', 'template'],
+    ['Own words', 'words'],
+  ] as const) {
+    await link(control(page), name).press('Enter');
+    await expect(control(page).locator('[aria-current]')).toHaveText(name);
+    const hrefs = await page.locator('main li a').evaluateAll((all) => all.map((one) => one.getAttribute('href')));
+    expect(hrefs.sort()).toEqual(
+      allQuestions()
+        .map(({ id }) => helpHref(id, help))
+        .sort(),
+    );
   }
-  await follow('not tried', 'Start');
-  await expect(page).toHaveURL(`/practice/${id}/build`);
-  await link(page, 'Own words').click();
+  await context.setOffline(false);
+  await row(page, 'Sell each seat once').click();
+  await expect(page).toHaveURL('/practice/booking');
+  await page.goBack();
+  await expect(link(page, 'Answer in your own words')).toBeVisible();
+});
+
+test('a question has no mark until it is tried, and goes on where it was left', async ({ page }) => {
+  const { id, title } = allQuestions()[0]!;
+  async function follow(state: string): Promise<void> {
+    await page.goto('/practice?help=words');
+    await expect(row(page, title)).toHaveText(`${title} ${state}`);
+    await row(page, title).click();
+  }
+  await follow('');
   await expect(page).toHaveURL(`/practice/${id}`);
   await hydrated(page.getByLabel('Your answer'));
   await page.getByLabel('Your answer').fill(rubricOf(id).points[0]!.reply);
   await page.getByRole('button', { name: /^Done/ }).click();
   await page.waitForURL(`/practice/${id}/*`);
   const attempt = page.url();
-  await follow('not finished', 'Continue');
+  await follow('Not finished');
   await expect(page).toHaveURL(attempt);
+  await finishConversation(page, undefined, 'findings');
+  await pickWay(page, 'flawed');
   await finishConversation(page);
-  await follow('answered once', 'Answer again');
+  await allSent(page);
+  await follow('Needs a fix');
   await expect(page).toHaveURL(`/practice/${id}`);
 });
 
@@ -103,7 +145,7 @@ for (const { id, title, asks } of [allQuestions()[0], allQuestions().at(-1)]) {
   test(`${id} opens in the template, in own words and as a mock with its own facts`, async ({ page }) => {
     const open = (help: string): Promise<void> => link(page, help).press('Enter');
     await page.goto('/practice');
-    await link(row(page, title), 'Start').click();
+    await row(page, title).click();
     await expect(page).toHaveTitle(new RegExp(title));
     await open('Own words');
     await expect(heading(page)).toHaveText(asks);

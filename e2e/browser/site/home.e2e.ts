@@ -2,12 +2,11 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { pathLessons } from '#lib/node/course/path.ts';
-import { gradeCard } from '../../support/answers/card.ts';
-import { answerQuiz } from '../../support/answers/question.ts';
-import { chapterRows } from '../../support/chapter-list.ts';
+import { gradeCard, shownCard } from '../../support/answers/card.ts';
+import { objectionsInBothThemes } from '../../support/axe.ts';
 import { allSent } from '../../support/outbox.ts';
 import { holdScripts, hydrated } from '../../support/scripts.ts';
-import { markRead } from '../../support/site/given-work.ts';
+import { fillTemplate } from '../../support/site/template.ts';
 import { test } from '../../support/test.ts';
 
 test.use({ viewport: { width: 390, height: 664 } });
@@ -16,6 +15,9 @@ const [, secondChapter] = pathLessons();
 
 const link = (page: Page, name: string | RegExp): Locator => page.getByRole('main').getByRole('link', { name });
 const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name });
+const fence = (page: Page): Locator => page.getByRole('region', { name: /chapters/ });
+const rows = (page: Page): Locator => page.getByRole('list', { name: 'Also to continue' }).getByRole('link');
+const mainButton = (page: Page): Locator => page.locator('main .bg-accent');
 const title = (page: Page): Locator => page.getByRole('heading', { level: 1 });
 
 async function expectAboveTabs(page: Page, parts: readonly Locator[]): Promise<void> {
@@ -30,7 +32,7 @@ async function readFirstChapter(page: Page): Promise<void> {
   await page.goto('/lessons/seat-14a');
   await hydrated(button(page, 'Mark as read'));
   await button(page, 'Mark as read').click();
-  await expect(page.getByText('You have read this lesson.')).toBeVisible();
+  await expect(page.getByText('You have read this page.')).toBeVisible();
   await allSent(page);
 }
 
@@ -41,48 +43,83 @@ test('a newcomer can plan, lock the seat, or get a quiz question with one press'
     link(page, 'Quiz me'),
     button(page, 'Put a lock on it'),
   ]);
-  await expect(link(page, 'chapters read')).toHaveCount(0);
+  await expect(fence(page)).toHaveCount(0);
   await link(page, 'Quiz me').click();
   await expect(title(page)).toHaveText('Quiz');
   await expect(page.locator('[data-question=open]').getByRole('heading', { level: 2 })).toBeFocused();
 });
 
-test('a returning visitor sees what to continue and the fence, also after Back', async ({ page }) => {
+test('after one card, home goes on with the essentials and keeps the 47 tickets', async ({ page }) => {
+  await page.goto('/review');
+  await gradeCard(page, 'knew');
+  await allSent(page);
+  await page.getByRole('link', { name: 'Leave' }).click();
+  await expect(title(page)).toHaveText('One down, seven to go');
+  await expect(mainButton(page)).toHaveText([/^Continue the cards/]);
+  await expect(rows(page)).toHaveText([/^Read “Seat 14A/, /^Take the quiz/, /^Fill in the answer template/]);
+  await expect(page.getByRole('link', { name: 'Cards, 7 due' })).toBeVisible();
+  await expectAboveTabs(page, [mainButton(page), page.getByText('One seat, 47 tickets')]);
+  await expect(fence(page)).toHaveCount(0);
+  expect(await objectionsInBothThemes(page)).toEqual([]);
+  const question = await page.getByText('Your next card').locator('+ p').innerText();
+  await mainButton(page).click();
+  await expect(shownCard(page)).toContainText(question);
+});
+
+test('home goes on with a quiz that was left, and then with a template', async ({ page }) => {
+  await page.goto('/quiz');
+  await hydrated(button(page, /^I don’t know/));
+  await button(page, /^I don’t know/).click();
+  await allSent(page);
+  await page.goto('/');
+  await expect(title(page)).toHaveText('One down, nine to go');
+  await mainButton(page).click();
+  await expect(page.getByText('2 of 10')).toBeVisible();
+
+  await page.goto('/practice/cron/build');
+  await fillTemplate(page, 'cron', { until: 'because' });
+  await allSent(page);
+  await page.goto('/');
+  await expect(title(page)).toHaveText('Run the nightly job once');
+  await expect(rows(page)).toContainText(['Continue the quiz']);
+  await mainButton(page).click();
+  await expect(page.getByText(/^2 of \d/)).toBeVisible();
+});
+
+test('after a chapter, home has the next one with its picture and the fence, also after Back', async ({ page }) => {
   const cards = lessonBySlug('seat-14a')!.cards.filter(({ core }) => core).length;
   await readFirstChapter(page);
   await page.getByRole('link', { name: 'Fencepost' }).click();
-  const names = [
-    `Review ${cards} cards`,
-    'Start reading',
-    '1 of 12 chapters read',
-    /^Answer “Sell each/,
-    'Quiz me',
-    'Progress',
-  ];
   await expect(title(page)).toHaveText(secondChapter.title);
-  await expectAboveTabs(
-    page,
-    names.map((name) => link(page, name)),
-  );
+  await expect(mainButton(page)).toHaveText([/^Start reading/]);
+  await expectAboveTabs(page, [page.getByRole('main').getByRole('img'), mainButton(page), rows(page).first()]);
   await expect(page.getByText('One seat, 47 tickets')).toBeHidden();
-  await expect(page.getByRole('list', { name: 'Or go your own way' }).getByRole('link')).toHaveCount(4);
-  await link(page, /^Review/).click();
+  await expect(fence(page)).toHaveAccessibleName('1 of 12 chapters read');
+  await expect(fence(page).getByRole('link', { name: /^Seat 14A/ })).toHaveAttribute('href', '/review?lesson=seat-14a');
+  await page.setViewportSize({ width: 320, height: 664 });
+  expect(await objectionsInBothThemes(page)).toEqual([]);
+  await link(page, `Review ${cards} cards`).click();
   await gradeCard(page, 'knew');
   await allSent(page);
   await page.goBack();
-  await expect(link(page, `Review ${cards - 1} cards`)).toBeVisible();
+  await expect(title(page)).toHaveText(`${cards - 1} cards to review`);
+
+  await page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: 'Demos' }).click();
+  await link(page, /^One seat, 47 tickets/).click();
+  await button(page, 'Put a lock on it').click();
+  await expect(page.getByRole('heading', { name: '2 of 5' })).toBeVisible();
 });
 
 for (const name of [/^Now answer it/, /^Next/]) {
-  test(`“${name.source.slice(1)}” counts a chapter as read, and home and Practice go on from it`, async ({ page }) => {
+  test(`“${name.source.slice(1)}” counts a chapter as read, and home goes on from it`, async ({ page }) => {
     await page.goto('/lessons/fencing');
     await hydrated(button(page, 'Mark as read'));
-    await page.getByRole('navigation', { name: 'After this lesson' }).getByRole('link', { name }).click();
+    await page.getByRole('navigation', { name: 'What next' }).getByRole('link', { name }).click();
     await expect(page).not.toHaveURL(/lessons.fencing/);
     await allSent(page);
     await page.goto('/');
     await expect(link(page, /^(Start|Continue) reading/)).toHaveAttribute('href', '/lessons/redlock-debate');
-    const href = (await link(page, /^Answer “/).getAttribute('href'))!;
+    const href = (await link(page, /^Fill in the answer template/).getAttribute('href'))!;
     await page.goto('/practice');
     await expect(link(page, /^(Start with the template|Answer in your own words)/)).toHaveAttribute('href', href);
   });
@@ -104,27 +141,6 @@ test('work that arrives does not change the page under a newcomer’s hands', as
   await expect(title(page)).toHaveText(/^Learn distributed locks/);
   await page.reload();
   await expect(title(page)).toHaveText(secondChapter.title);
-});
-
-test('a wrong quiz answer shows on home and Progress, and both lead to its question first', async ({ page }) => {
-  const { quizzes } = lessonBySlug('fencing')!;
-  const quiz = quizzes.find(({ id }) => id === 'fencing-quiz-enforcer')!;
-  const { question } = quiz;
-  await markRead(page, ['seat-14a']);
-  await page.goto(`/quiz?n=1&only=${quiz.id}`);
-  await answerQuiz(page, quiz.id, false);
-  await expect(page.getByText(/^Wrong\./).first()).toBeVisible();
-  await allSent(page);
-  await page.goto('/');
-  await expect(link(page, /^Review/)).toHaveAccessibleDescription('Your mistake comes first.');
-  await link(page, /^Review/).click();
-  await expect(page.getByRole('heading', { name: question })).toBeVisible();
-  await page.goto('/progress');
-  await expect(chapterRows(page, 'Pauses and fencing')).toContainText('0 of 1 right');
-  await expect(page.getByRole('region', { name: '1 open mistake' })).toContainText(question);
-  await link(page, 'Study my mistake').click();
-  await expect(page.getByRole('heading', { name: question })).toBeVisible();
-  await expect(page.getByText('Card 1 of 1')).toBeVisible();
 });
 
 test('a press on the theme button before hydration counts', async ({ page }) => {

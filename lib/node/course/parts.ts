@@ -4,10 +4,10 @@ export type CoursePartId = 'why' | 'how' | 'fails' | 'interview';
 type Part = { readonly id: CoursePartId; readonly title: string; readonly firstLesson: number };
 
 export const parts: readonly Part[] = [
-  { id: 'why', title: 'Why', firstLesson: 0 },
-  { id: 'how', title: 'How', firstLesson: 100 },
-  { id: 'fails', title: 'How it fails', firstLesson: 300 },
-  { id: 'interview', title: 'In the interview', firstLesson: 400 },
+  { id: 'why', title: 'Foundations', firstLesson: 0 },
+  { id: 'how', title: 'Locks in real systems', firstLesson: 100 },
+  { id: 'fails', title: 'How locks fail', firstLesson: 300 },
+  { id: 'interview', title: 'Design your own', firstLesson: 400 },
 ];
 
 export function partOf(lessonNumber: number): CoursePartId {

@@ -101,6 +101,16 @@ export async function findActivity(owner: Owner, { start, end }: Day): Promise<R
   return new Map(rows.map((row) => [row[0], row]));
 }
 
+const selectLastGrade = `SELECT cardId, ${inMs('at')} FROM ReviewLog ${indexedBy('ReviewLog_userId_at_idx')}
+  WHERE userId = :userId AND kind = 'grade' AND ${notImported} ORDER BY ReviewLog.at DESC LIMIT 1`;
+
+/** The card that the learner graded last, even if they took that back. */
+export async function findLastGrade(owner: Owner): Promise<{ readonly cardId: string; readonly at: number } | null> {
+  const { query, userId } = await connect(owner);
+  const [row] = await query<[string, number]>(selectLastGrade, { userId });
+  return row ? { cardId: row[0], at: row[1] } : null;
+}
+
 /** Earlier releases logged a miss as `bring`. Only a miss brings a point's card, or an own card made for a miss. */
 const isMiss = `(kind = 'miss' OR kind = 'bring' AND ${startsWith('cardId', 'practice-')})`;
 const madeForMisses = `SELECT id FROM OwnCard ${indexedBy('OwnCard_userId_guid_idx')}

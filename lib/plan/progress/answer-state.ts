@@ -1,10 +1,42 @@
-import type { Answer } from './readiness.ts';
+// Where a learner stands with a question, as a mark and in words. Practice and Progress say it alike, and as the
+// verdict did.
+import type { Answer, AnswerNeed } from './readiness.ts';
 
-/** Practice and Progress name a question's state alike. */
-export const answerStateWords: Readonly<Record<Answer['state'], string>> = {
-  template: 'template only',
-  unfinished: 'not finished',
-  once: 'answered once',
-  again: 'answered again',
-  ready: '✓ Ready',
+/** `next` follows `word` after a colon. */
+export type AnswerStanding = {
+  readonly mark: 'right' | 'half' | 'fix' | 'none';
+  readonly word: string;
+  readonly next?: string;
 };
+
+const answerAgain = 'answer again, from memory';
+const needsFix = { mark: 'fix', word: 'Needs a fix' } as const;
+const notReady = { mark: 'none', word: 'Not ready yet' } as const;
+const notJudged = { mark: 'none', word: 'Not judged yet' } as const;
+const nearlyReady = { mark: 'half', word: 'Nearly ready', next: 'say it once more' } as const;
+const notFinished = { mark: 'none', word: 'Not finished', next: 'go on where you stopped' } as const;
+
+const standings: Readonly<Record<AnswerNeed, AnswerStanding>> = {
+  'later-day': nearlyReady,
+  mended: nearlyReady,
+  flaw: { ...needsFix, next: answerAgain },
+  'put-right': { ...notReady, next: answerAgain },
+  'left-out': { ...notReady, next: answerAgain },
+  open: notFinished,
+  aloud: { mark: 'half', word: 'Said aloud', next: 'type or dictate it next time' },
+  unconfirmed: { ...notFinished, next: 'confirm what you said' },
+  unasked: { mark: 'half', word: 'A good start', next: 'read on, then answer again' },
+  'another-way': { ...notJudged, next: 'get a second opinion' },
+  unread: { ...notJudged, next: 'answer again, and get a second opinion' },
+  unproven: { ...notReady, next: 'answer again, and spell out the part that you disputed' },
+  former: { ...notReady, next: answerAgain },
+};
+
+export function standingOf({ state, last, isToday }: Answer): AnswerStanding {
+  if (state === 'ready') return { mark: 'right', word: 'Ready' };
+  if (state === 'template') return { mark: 'half', word: 'Template done', next: 'now say it yourself' };
+  if (!last) return notFinished;
+  if (last.gap) return { ...needsFix, next: last.gap.topic };
+  const standing = standings[last.need];
+  return standing === nearlyReady && isToday ? { ...standing, next: 'say it again tomorrow' } : standing;
+}

@@ -85,7 +85,7 @@ export function abilitiesOf(evidence: WorkShown): readonly Ability[] {
   return [
     said.length > 0 && {
       claim: `You can say how to ${named(said)}.`,
-      evidence: `You made the deciding points in ${inAnswers(said)}, and the site found no flaw.`,
+      evidence: `You said what matters most in ${inAnswers(said)}, and the site found no flaw.`,
     },
     picked.length > 0 && {
       claim: `You have picked a sound way to ${named(picked)}.`,

@@ -1,10 +1,10 @@
-// A chapter's marks for reading, cards, quiz and answer. The list of chapters and the fence both draw these.
+// How far a learner is with a chapter. Its post shows the reading, and the other marks decide its next task.
 import { counted, listInWords } from '#lib/in-words.ts';
 import type { ChapterReading } from './readiness.ts';
 
 export type Mark = {
   readonly kind: 'read' | 'cards' | 'quiz' | 'answer';
-  /** From 0 to 1. Only 1 is drawn as done. */
+  /** From 0 to 1. Only 1 is done. */
   readonly fill: number;
   readonly words: string;
   /** Where the learner can fill it. */
@@ -16,17 +16,27 @@ export type MarkedChapter = {
   readonly marks: readonly Mark[];
   /** What the chapter needs next, in a few words. Null if it only waits to be read. */
   readonly status: string | null;
+  /** Where that is done. Null if there is nothing to do today. */
+  readonly href: string | null;
 };
+
+export const doneStatus = 'Done';
+
+/** A mark that is not done must not look full, and one that is begun must not look empty. */
+export const partly = (share: number): number => 0.2 + 0.55 * share;
+
+export const shareReadOf = ({ marks }: MarkedChapter): number => marks.find(({ kind }) => kind === 'read')!.fill;
 
 /** What the page of lessons fetches. `next` is the target of its main button. */
 export type CourseMarks = {
   readonly chapters: readonly MarkedChapter[];
   readonly next: { readonly action: string; readonly href: string };
   readonly mistakes: number;
+  /** Such as `3 of 12 chapters read`. */
+  readonly readWords: string;
 };
 
-export const hasMarks = (chapters: readonly MarkedChapter[]): boolean =>
-  chapters.some(({ marks }) => marks.some(({ fill }) => fill > 0));
+export const isAnyBegun = (chapters: readonly MarkedChapter[]): boolean => chapters.some((one) => shareReadOf(one) > 0);
 
 /** `9 chapters and 3 cores read`. The total is named only if the learner's plan `readsAll`, and never beside a zero. */
 export function readInWords(readings: readonly ChapterReading[], readsAll: boolean): string {

@@ -6,7 +6,8 @@ import { addDays, dayAt } from '#lib/day.ts';
 import { dayMs } from '#lib/time.ts';
 import { interviewMorning } from '../dates.ts';
 import { fenceOf, postOf } from '../posts.ts';
-import { type Answer, type CardDone, type CoreChapter, readiness, recallInWords, type WorkDone } from './readiness.ts';
+import { type Answer, type CardDone, type CoreChapter, readiness, type WorkDone } from './readiness.ts';
+import { recallInWords, recallOf } from './recall.ts';
 
 const now = Date.parse('2026-12-18T20:00:00Z');
 const today = dayAt(now, 'UTC');
@@ -68,16 +69,18 @@ describe('readiness', () => {
     expect([0, 2].map((days) => at({ cards }, now + days * dayMs).expected)).toEqual([0, 0]);
   });
 
-  test('the forecast is about the studied cards, missed ones included, and counts the others apart', () => {
+  test('the forecast counts only the cards that are known, today and at the interview or in four weeks', () => {
+    const words = (cards, interview: string | null, days = 0) =>
+      recallInWords(
+        recallOf((when) => at({ cards }, when), now, interview ? now + days * dayMs : null),
+        interview,
+        '2027-01-05',
+      );
     const cards = new Map([...cardsDone(known), ['sql-0', forgotten()]]);
-    expect(recallInWords(at({ cards }), null)).toBe(
-      'Expected today: you recall 4 of the 5 cards that you have studied from the chapters. They have 11 more. ' +
-        'A card that you have missed counts once you know it on a later day.',
-    );
-    expect(recallInWords(at({ cards: cardsDone(forgotten) }), '2027-01-08')).toMatch(/^You have studied 4 cards[^0]*$/);
-    expect(recallInWords(at({ cards }), '2027-01-08')).toMatch(/^Expected on 8 January/);
-    expect(recallInWords(at({ cards: cardsDone(known) }), null, false)).toMatch(/studied from the chapters\.$/);
-    expect(recallInWords(at({}), '2027-01-08')).toBe('The chapters have 16 cards to learn.');
+    expect(words(cards, null)).toMatch(/^About 4 cards from the chapters today, and [1-3] in four weeks if you stop/);
+    expect(words(cards, '2027-01-08', 3)).toMatch(/, and [34] on 8 January if/);
+    expect(words(cards, '2027-01-05')).toBe('About 4 cards from the chapters today.');
+    expect(words(cardsDone(forgotten), null)).toBe('');
   });
 
   test('missing evenings never lowers a total or raises a share', () => {

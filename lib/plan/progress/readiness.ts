@@ -1,6 +1,5 @@
 // How ready a learner is for the interview, measured against all chapters' cards and questions. What the plan has
 // time for changes no total. It only decides whether a screen shows that total as a goal.
-import { cardsOf } from '#lib/cards/card.ts';
 import { type Memory, retrievability } from '#lib/cards/schedule/schedule.ts';
 import { sum } from '#lib/lists.ts';
 import type { EpochMs } from '#lib/time.ts';
@@ -23,17 +22,31 @@ export type CardDone = {
 /** The point of an answer that most needs putting right: the interviewer's question on it, and the sentence to say. */
 export type PointToFix = {
   readonly ask: string;
+  /** Such as “how a worker releases the lock”. */
+  readonly topic: string;
   readonly advice: string;
   /** Undefined for a point that was only left out. */
   readonly flaw?: string | undefined;
   readonly href?: string;
 };
 
+/**
+ * What an answer lacks for “Ready”. Most are a verdict's `Shortfall`. With `later-day` it lacks nothing but a second
+ * day. It is `mended` by a later try, and its flaw is `put-right` by closing the mistake. It is `unread` if a second
+ * opinion would come too late, and `former` if it is from before the picks.
+ */
+export type AnswerNeed =
+  | ('flaw' | 'left-out' | 'open' | 'aloud' | 'unconfirmed' | 'unasked' | 'unproven' | 'another-way')
+  | ('later-day' | 'mended' | 'put-right' | 'unread' | 'former');
+
 /** Where the learner stands with a practice question. */
 export type Answer = {
   readonly question: Named;
   /** `once` and `again` say how often it was answered in own words without being ready. */
   readonly state: 'template' | 'unfinished' | 'once' | 'again' | 'ready';
+  /** When the learner last worked on it. */
+  readonly at: EpochMs;
+  readonly hasFilledTemplate: boolean;
   /** After an attempt today, only a later day can make it ready. */
   readonly isToday: boolean;
   /** Where and when the learner left the question, if they left it in the middle. */
@@ -45,8 +58,9 @@ export type Answer = {
     /** What was sound in it: its words and choices, only its choices, or neither as a whole. */
     readonly shows: 'words' | 'choices' | null;
     readonly gap: PointToFix | null;
-    /** What the question still needs. Once it is ready, who has read the answer. */
-    readonly note: string;
+    readonly need: AnswerNeed;
+    /** The first deciding sentence that got the learner's Yes. */
+    readonly said: string | null;
     /** Of the points that the level needs, taught yet or not. */
     readonly share: number;
     /** Stays true when the learner closes the mistake, since only a new answer replaces this one. */
@@ -141,19 +155,4 @@ export function readiness(core: readonly CoreChapter[], done: WorkDone, when: Ep
     answered: rows.filter(({ answer }) => answer?.last).length,
     ready: rows.filter(({ answer }) => answer?.state === 'ready').length,
   };
-}
-
-const dayAndMonth = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'long', timeZone: 'UTC' });
-
-/** The forecast covers the cards studied so far. The others are counted only if they are still to come. */
-export function recallInWords(figures: Readiness, interview: string | null, readsAll = true): string {
-  const { cards, seen, recalled, expected } = figures;
-  if (seen === 0) return `The chapters have ${cards} cards to learn.`;
-  // Without this, a learner who has just put their misses right would read that they recall none of them.
-  const rule = 'A card that you have missed counts once you know it on a later day.';
-  if (recalled === 0) return `You have studied ${cardsOf(seen)} from the chapters. ${rule}`;
-  const when = interview ? `on ${dayAndMonth.format(Date.parse(interview))}, even without another review` : 'today';
-  const known = `you recall ${Math.round(expected * cards)} of the ${cardsOf(seen)} that you have studied from the chapters`;
-  const more = readsAll && seen < cards ? ` They have ${cards - seen} more.` : '';
-  return `Expected ${when}: ${known}.${more}${recalled < seen ? ` ${rule}` : ''}`;
 }

@@ -156,7 +156,7 @@ describe('a design that holds is attacked again without its lock', () => {
     ['cron', { lock: 'lease-row', check: 'unique' }, 'it shows when its holder has crashed'],
     ['booking', { lock: 'redis', leaseSeconds: 600, check: 'conditional' }, 'away during checkout'],
     ['file', { lock: 'redis', check: 'conditional' }, 'it saves minutes of work'],
-    ['transfer', { lock: 'sql' }, 'needs its lock: in a run without it, one debit vanished'],
+    ['transfer', { lock: 'sql' }, 'needs its lock: without it, one debit vanished'],
     ['redis-lock', { lock: 'redis', check: 'owner' }, 'makes a second render rare'],
   ])('%s with %j: %s', { tags: 'slow' }, (question, design, words) => {
     expect(attacked(question, design)).toMatchObject({ kind: 'holds', withoutLock: expect.stringContaining(words) });

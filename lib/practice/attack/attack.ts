@@ -52,8 +52,8 @@ function* tryWithoutLock(model: AttackModel): Generator<Search, string | null, V
 export function* attack(target: Target, design: Design): Generator<Search, AttackResult, Verdict> {
   const model = modelOf(target, design);
   const about = { ran: model.ran, guarantee: target.guarantee, notes: model.notes };
-  if (lacksLock(design)) return { ...about, kind: 'unknown', why: 'Not attacked: this check needs a lock.' };
-  if (isCacheRefresh(design.lock)) return { ...about, kind: 'unknown', why: 'Not attacked: the engine has no cache.' };
+  if (lacksLock(design)) return { ...about, kind: 'unknown', why: 'Not tested: this check needs a lock.' };
+  if (isCacheRefresh(design.lock)) return { ...about, kind: 'unknown', why: 'Not tested: the engine has no cache.' };
   const outcome = yield* tryThreats(model);
   if (outcome.kind === 'broken') return { ...about, ...explain(model, outcome.threat, outcome.scenario, outcome.run) };
   if (outcome.kind === 'unknown') return { ...about, ...outcome };

@@ -18,7 +18,7 @@ export function lockPurposeOf(model: AttackModel, holdsWithout: boolean): string
   // Where no pause is tried against the data, a duplicate is harmless, and the lock does not rule it out.
   if (!holdsWithout && !target.threats.includes('pause'))
     return `The lock makes a second ${target.write} rare. Without it, that happens whenever two ${target.actor}s start together.`;
-  if (!holdsWithout) return `This design needs its lock: in a run without it, ${target.harm}.`;
+  if (!holdsWithout) return `This design needs its lock: without it, ${target.harm}.`;
   if (!isLeased(design.lock)) return null;
   const use = otherUseOf(model);
   const holds = `It also holds with the ${checkNames[check]} alone`;

@@ -29,7 +29,7 @@ export function formerLinesOf(rubric: Rubric, interview: Interview, ticked: read
     ...(mock?.facts ?? []).map(({ text, claimed }) => [`Your words for the fact “${text}”`, claimed?.text]),
     [mock?.change.suppose, mock?.change.options[mock.picked ?? -1]?.title],
     ...(answer.probes ?? []).map(({ given, right, why }) => [`You said ${given}, and it is ${right}`, why]),
-    ['The attack', isBroken ? 'Your design broke.' : undefined],
+    ['The test of your design', isBroken ? 'Your design broke.' : undefined],
     ['The code review', mock?.code?.outcome && reviewWords[mock.code.outcome]],
     ['The points in your score', ticked.flatMap((at) => rubric.points[at]?.label ?? []).join('\n')],
     ...readings.flatMap((one) =>
@@ -61,7 +61,7 @@ export function formerRepliesOf(rubric: Rubric, interview: Interview): readonly 
     }),
     ...(answer.probes ?? []).map(({ question = 'A number', given }) => ({ question, reply: String(given) })),
     ...rounds.flatMap(({ source, text }) =>
-      source !== 'shown' && text ? { question: 'What stops the attack?', reply: text } : [],
+      source !== 'shown' && text ? { question: 'What stops this fault?', reply: text } : [],
     ),
   ];
 }

@@ -82,7 +82,7 @@ test.each(ids)('a flaw in %s fails the answer, leads the verdict, and becomes a 
   expect(missedIn(rubric, kept)).toMatchObject([{ id: flawed }]);
 });
 
-test('a pick settles what a reading has left, and a reading settles “Another way”', () => {
+test('a pick settles what a reading has left, and a reading settles “Something else”', () => {
   const partly = finish(rubric, read(asked, { [id]: 'unsure' }));
   const settled = paste(finish(rubric, asked, { [id]: 'other' }));
   expect([partly, settled].map(pointIn)).toMatchObject([
@@ -131,7 +131,7 @@ test('a rule’s fault gets its pick although the model says “right”, and th
 
 test('a later try asks for no picks, and is not called read', () => {
   const unread = play(read(asked), repair(...ids, 'more'));
-  expect(limitsIn(unread)).toBe('We looked for the points, but did not judge your words.');
+  expect(limitsIn(unread)).toBe('We looked for the parts of a full answer, but did not judge your words.');
   expect([unread.stage, read(unread, { [id]: 'unsure' }).stage]).toEqual(['end', 'end']);
 });
 

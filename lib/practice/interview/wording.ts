@@ -18,7 +18,8 @@ export function refusalOf(text: string): string | null {
 
 const numbers = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 const plural = (count: number, noun: string): string => (count === 1 ? noun : `${noun}s`);
-export const inWords = (count: number, noun: string): string => `${numbers[count] ?? count} ${plural(count, noun)}`;
+export const numberInWords = (count: number): string => numbers[count] ?? String(count);
+export const inWords = (count: number, noun: string): string => `${numberInWords(count)} ${plural(count, noun)}`;
 
 export const levelNames = { mid: 'Mid-level', senior: 'Senior', staff: 'Staff' } as const;
 

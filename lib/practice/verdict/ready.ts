@@ -79,11 +79,15 @@ export function standingAfter(rubric: Rubric, own: Interview, outlook: ReadyOutl
       next: `Right picks${own.needsYes ? ' and your Yes, on two days' : ', on a later day'}.`,
     };
   if (state === 'replaced') return { mark: 'none', title: 'An earlier answer', next: 'Your latest answer counts now.' };
-  if (own.hasSeenWays) return notReady('You had seen the right ways before. Give a new answer.');
+  if (own.hasSeenWays) return notReady('You had seen the right options before. Give a new answer.');
   if (isUnproven(own)) return notReady('You disagreed with a flaw, and we can’t tell who is right. Give a new answer.');
-  const what = unjudged.length > 1 ? `your own way on ${inWords(unjudged.length, 'point')}` : unjudged[0]?.topic;
+  const what = unjudged.length > 1 ? `your own answers to ${inWords(unjudged.length, 'question')}` : unjudged[0]?.topic;
   if (what) return { mark: 'none', title: 'Not judged yet', next: `We can’t judge ${what}. Get a second opinion.` };
   if (!isNearlyReady(rubric, interview) || unlearntIn(rubric, interview, answer).length > 0)
-    return { mark: 'half', title: 'A good start', next: 'It has more points. Answer it again after their lessons.' };
+    return {
+      mark: 'half',
+      title: 'A good start',
+      next: 'A full answer has more parts. Read on, then answer it again.',
+    };
   return { mark: 'half', title: 'Nearly ready', next: `Answer it again ${isOfToday ? 'tomorrow, ' : ''}from memory.` };
 }

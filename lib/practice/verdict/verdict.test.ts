@@ -91,7 +91,7 @@ test.each([
   expect(pointIn(play(missed, pick(last)), last)).toMatchObject({ result, isChanged: true });
 });
 
-test('“Another way” gets no praise, no fix and no card, and is not weak', () => {
+test('“Something else” gets no praise, no fix and no card, and is not weak', () => {
   const other = confirmed(rubric, finish(rubric, begin(...all), { [last]: 'other' }));
   expect(goodLineOf(judged(other))).toMatch(/^Good pick: /);
   expect(standingOf(other).next).toBe(`We can’t judge ${topicOf(last)}. Get a second opinion.`);

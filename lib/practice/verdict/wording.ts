@@ -31,7 +31,7 @@ export function headingOf({ point: { topic, way }, need }: VerdictTask, isAfterP
 export function summaryOf(answer: JudgedAnswer): string {
   const [task] = tasksOf(answer);
   if (task) return isQuestion(task.need) ? 'It has a question for you' : headingOf(task, false).slice(0, -1);
-  if (answer.points.some(({ wasMissed }) => wasMissed)) return 'Mended in a later try';
+  if (answer.points.some(({ wasMissed }) => wasMissed)) return 'Fixed in a later try';
   return answer.points.some(({ result }) => result === 'other') ? 'Not judged in full' : 'No pick was wrong';
 }
 
@@ -41,7 +41,7 @@ export function limitsOf({ text, earlier }: JudgedAnswer, reader?: string): stri
   if (text === '') return 'We checked only your picks.';
   return earlier === undefined
     ? 'We checked your picks, not your words.'
-    : 'We looked for the points, but did not judge your words.';
+    : 'We looked for the parts of a full answer, but did not judge your words.';
 }
 
 /** For a quotation that only reminds the learner of their words. */

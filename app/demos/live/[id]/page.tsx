@@ -38,12 +38,12 @@ export default async function LiveDemoPage({ params }: Props): Promise<ReactNode
     <article
       data-early-press=""
       data-fills-screen=""
-      className="page max-w-[38.25rem] pt-3 min-[70rem]:max-w-[64.75rem] min-[70rem]:pt-5"
+      className="page pt-3 *:max-w-xl min-[70rem]:max-w-[72rem] min-[70rem]:pt-4 min-[70rem]:*:max-w-none"
     >
       {/* Next would add the host of the build. The front adds the real one. */}
       <meta property="og:image" content="/icons/512.png" />
       <header className="mb-2 flex flex-wrap items-baseline gap-x-5 font-serif min-[70rem]:mb-3">
-        <h1 className="text-2xl/7 font-[640] tracking-[-0.015em] min-[70rem]:text-[1.875rem]/9">{title}</h1>
+        <h1 className="page-title max-sm:leading-7">{title}</h1>
         <p className="mt-1 text-base/[1.375rem] text-muted min-[70rem]:text-[1.0625rem]">{story}</p>
       </header>
       <div id="demo">

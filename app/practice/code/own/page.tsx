@@ -4,7 +4,7 @@ import { starterSource } from '#content/exercises/index.ts';
 
 export const metadata: Metadata = {
   title: 'Check your own lock',
-  description: 'Paste a Redis lock in JavaScript or TypeScript, and see the run that breaks it.',
+  description: 'Paste a Redis lock in JavaScript or TypeScript, and see what breaks it.',
 };
 
 export default function OwnLockPage() {

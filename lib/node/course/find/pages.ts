@@ -17,7 +17,7 @@ const pages: readonly (readonly [href: string, title: string, text: string, name
   ],
   ['/practice/mock', 'Mock interview', 'mock rehearse clarify ask facts level report', 'mock'],
   [
-    '/practice/puzzles',
+    '/demos/puzzles',
     'Puzzles',
     'break it fix it find the bug repair code review javascript redis sql postgresql',
     'exercises, challenges, games',
@@ -29,7 +29,7 @@ const pages: readonly (readonly [href: string, title: string, text: string, name
   [
     '/review/stats',
     'Card statistics',
-    'stats forecast retention calendar streak fsrs parameters optimize',
+    'stats retention calendar streak fsrs parameters optimize',
     'statistics, stats, streak',
   ],
   ['/review/export', 'Export', 'anki apkg json download backup data', 'download, backup, anki'],
@@ -52,6 +52,7 @@ const pages: readonly (readonly [href: string, title: string, text: string, name
     'judge a history, history, histories',
   ],
   ['/demos', 'Demos', 'live gallery', 'simulator, simulation, playground, animations, visualization, visualisation'],
+  ['/demos/47-tickets', 'One seat, 47 tickets', 'why locks first minute race seat 14a story'],
   ['/demos/scripted', 'Scripted demos', 'runs catalogue', 'scripted runs'],
   ['/demos/matrix', 'The matrix', 'lock fault fencing table'],
   ['/demos/experiment', 'Experiment', 'any lock any fault knobs'],
@@ -63,7 +64,12 @@ const pages: readonly (readonly [href: string, title: string, text: string, name
     'numeric drills, drills, calculations, math',
   ],
   ['/sources', 'Sources', 'bibliography', 'references, bibliography'],
-  ['/progress', 'Progress', 'calibration predictions ready', 'dashboard, scores, results, quiz results, my mistakes'],
+  [
+    '/progress',
+    'Progress',
+    'calibration predictions ready forecast',
+    'dashboard, scores, results, quiz results, my mistakes',
+  ],
   ['/manual', 'Manual', 'help install self-host backup restore proxy settings', 'help, docs, documentation, faq'],
   [
     '/account',

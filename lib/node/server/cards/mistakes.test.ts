@@ -13,7 +13,7 @@ import { mergeGuest } from '../account/merge-guest.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { storeLessonRead } from '../lessons/reading.ts';
 import { choices, fileOf, importHere } from '../merge/merge.fixture.ts';
-import { loadDeck } from '../plan/due-cards.ts';
+import { loadDeck, loadNextCards } from '../plan/due-cards.ts';
 import { beginEvening } from '../plan/evenings.ts';
 import { storeEnding, storeSettings } from '../plan/plan.ts';
 import { runningEvening } from '../plan/tonight.ts';
@@ -150,11 +150,11 @@ test('after a plan has stopped, only the cards that were graded since fall due',
 });
 
 test('home says that a mistake comes first only until it was asked', async () => {
-  const reasons = async () => (await loadOverview(user, [], timeOn(0), dayOf(0))).steps.map(({ why }) => why);
+  const mistakesFirst = async () => (await loadNextCards(user, dayOf(0), timeOn(0))).mistakesFirst;
   await miss(-1);
-  expect(await reasons()).toContain('Your mistake comes first.');
+  expect(await mistakesFirst()).toBe(1);
   await press(1, 0);
-  expect(await reasons()).not.toContain('Your mistake comes first.');
+  expect(await mistakesFirst()).toBe(0);
 });
 
 test('a miss’s own card is no card of its chapter, and a missed card is known once its mistake is closed', async () => {

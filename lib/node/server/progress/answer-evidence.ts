@@ -23,7 +23,7 @@ export function gapOf(question: CourseQuestion, interview: Interview, putRight: 
     .filter((one) => hasFailed(interview, one) && !putRight.includes(one.point.id))
     .sort((one, two) => weightOf(two) - weightOf(one));
   if (!finding) return null;
-  const { ask, advice, section } = finding.point;
+  const { ask, topic, advice, section } = finding.point;
   const flaw = mistakeIn(finding);
-  return { ask, advice: finding.pick?.way?.advice ?? advice, flaw, href: `/lessons/${section}` };
+  return { ask, topic, advice: finding.pick?.way?.advice ?? advice, flaw, href: `/lessons/${section}` };
 }

@@ -1,4 +1,4 @@
-// The chapters with a learner's marks, and the one to read next. Home, Lessons and Progress all ask here.
+// The chapters with a learner's marks, and the one to read next. Home, Lessons and a chapter's contents all ask here.
 import 'server-only';
 import type { Depth } from '#lib/cards/card.ts';
 import { defaultDepth } from '#lib/cards/depth.ts';
@@ -8,7 +8,7 @@ import { minutesAt } from '#lib/node/course/mdx/minutes.ts';
 import { listDrafts } from '#lib/node/store/drafts.ts';
 import { capitalised } from '#lib/plan/posts.ts';
 import type { CourseMarks } from '#lib/plan/progress/marks.ts';
-import { type NextChapter, nextChapterOf } from '#lib/plan/progress/next-steps.ts';
+import { nextChapterOf } from '#lib/plan/progress/next-steps.ts';
 import { readiness } from '#lib/plan/progress/readiness.ts';
 import type { ReadingPlace } from '#lib/plan/reading-place.ts';
 import { passageKey } from '#lib/plan/types.ts';
@@ -22,7 +22,7 @@ import type { Overview } from './overview.ts';
 import { chaptersOf } from './readiness.ts';
 
 /** The minutes of the chapter's page from the reader's place on, without what an evening has taught. */
-function minutesLeftOf(
+export function minutesLeftOf(
   { slug, passages }: Lesson,
   places: readonly ReadingPlace[],
   taught: ReadonlySet<string>,
@@ -44,6 +44,7 @@ async function loadWork(userId: string, overview: Overview, day: LocalDay, level
     const chapter = lessonBySlug(row.id)!;
     const onPage = chapter.quizzes.map(({ id }) => id);
     const date = readOn.get(row.id);
+    const missed = mistakes.filter(({ card }) => card.lesson === row.id);
     return {
       ...row,
       minQuizzed: chapter.quizzes.filter(({ core }) => core).length,
@@ -51,8 +52,10 @@ async function loadWork(userId: string, overview: Overview, day: LocalDay, level
       wrong: quizzed
         .flatMap(({ id, lesson, isRight }) => (lesson === row.id && !isRight ? id : []))
         .sort((one, two) => onPage.indexOf(one) - onPage.indexOf(two)),
-      mistakes: mistakes.filter(({ lesson }) => lesson === row.id).length,
-      due: deck.cards.filter(({ card }) => card.lesson === row.id).length,
+      mistakes: missed.length,
+      canFix: missed.some(({ missedAt }) => missedAt < day.start),
+      hasDue: deck.cards.some(({ card, missedAt }) => card.lesson === row.id && missedAt === undefined),
+      minutes: minutesAt(chapter.passages, level),
       minutesLeft: minutesLeftOf(chapter, placesIn(drafts, row.id), taught, level),
       plannedFor:
         date && (date === day.date ? (date === interview ? 'Today' : 'Tonight') : capitalised(dayName(date, day.date))),
@@ -62,34 +65,22 @@ async function loadWork(userId: string, overview: Overview, day: LocalDay, level
   });
 }
 
-function toRead(work: readonly ChapterWork[], overview: Overview): NextChapter | null {
-  const next = nextChapterOf(overview);
-  const at = work.findIndex(({ id }) => id === next?.id);
-  if (!work[at]) return null;
-  const { id, title, reading, minutesLeft } = work[at];
-  const { question } = lessonBySlug(id)!;
-  return { number: at + 1, title, question, href: `/lessons/${id}`, isBegun: reading !== 'unread', minutesLeft };
-}
-
-function nextWithoutPlan(chapter: NextChapter | null): CourseMarks['next'] {
+function nextWithoutPlan(overview: Overview): CourseMarks['next'] {
+  const chapter = nextChapterOf(overview);
   if (!chapter) return { action: 'Practise answers', href: '/practice' };
-  return { action: `${chapter.isBegun ? 'Continue' : 'Start'} chapter ${chapter.number}`, href: chapter.href };
+  const verb = chapter.reading === 'unread' ? 'Start' : 'Continue';
+  return { action: `${verb} chapter ${overview.rows.indexOf(chapter) + 1}`, href: `/lessons/${chapter.id}` };
 }
 
-export async function loadMarks(
-  userId: string,
-  overview: Overview,
-  day: LocalDay,
-): Promise<CourseMarks & { readonly chapter: NextChapter | null }> {
+export async function loadMarks(userId: string, overview: Overview, day: LocalDay): Promise<CourseMarks> {
   const settings = await readSettings(userId);
   const work = await loadWork(userId, overview, day, settings?.level ?? defaultDepth);
-  const chapter = toRead(work, overview);
   const action = overview.interview === day.date ? 'Back to today' : 'Back to tonight';
   return {
     chapters: work.map(markedChapterOf),
-    chapter,
-    next: settings && !settings.isStopped ? { action, href: '/' } : nextWithoutPlan(chapter),
+    next: settings && !settings.isStopped ? { action, href: '/' } : nextWithoutPlan(overview),
     mistakes: overview.mistakes.length,
+    readWords: overview.readWords,
   };
 }
 
@@ -104,7 +95,9 @@ export function emptyMarks(): CourseMarks {
     minQuizzed: 0,
     wrong: [],
     mistakes: 0,
-    due: 0,
+    canFix: false,
+    hasDue: false,
+    minutes: 0,
     minutesLeft: 0,
     plannedFor: undefined,
     isChanged: false,
@@ -114,5 +107,6 @@ export function emptyMarks(): CourseMarks {
     chapters: rows.map((row) => markedChapterOf({ ...row, ...idle })),
     next: { action: 'Start chapter 1', href: `/lessons/${rows[0]!.id}` },
     mistakes: 0,
+    readWords: '',
   };
 }

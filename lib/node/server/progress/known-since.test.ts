@@ -21,7 +21,6 @@ import { all, timeOn } from './history.fixture.ts';
 import { loadLastMorning } from './last-morning.ts';
 import { loadOverview } from './overview.ts';
 import { loadSheetAnswers } from './sheet-answers.ts';
-import { shortfallNotes } from './shortfall.ts';
 
 let site: Site;
 beforeAll(async () => {
@@ -87,7 +86,7 @@ test.each([
 test('a closed mistake earns the flawed answer no praise, no mark and no step towards “Ready”', async () => {
   const { state, last, mark, abilities } = await screensAfter('flawed | right');
   expect(state).toBe('once');
-  expect(last).toMatchObject({ shows: null, hasFlaw: true, correction: null, note: shortfallNotes['put-right'] });
+  expect(last).toMatchObject({ shows: null, hasFlaw: true, correction: null, need: 'put-right' });
   expect(mark).toMatchObject({ fill: 0, words: 'had a flaw' });
   expect(abilities.map(({ claim }) => claim).join()).not.toMatch(/can say|sound way/);
 });

@@ -212,7 +212,7 @@ describe('a learner who follows the plan', { tags: 'slow' }, () => {
     expect(readWords).not.toMatch(/ of |\b0/);
     expect(claims.join()).toContain('how a fencing token stops a paused holder');
     expect(looks).toHaveLength(3);
-    expect(JSON.stringify(chapters)).not.toMatch(/min left|to learn|more to answer|Answer (it|again|tomorrow)/);
+    expect(JSON.stringify(chapters)).not.toMatch(/min left|Review cards|more to answer|Answer (its|again)/);
   });
 
   test('but misses a weekend is praised only for the sound answers', async () => {
@@ -224,7 +224,7 @@ describe('a learner who follows the plan', { tags: 'slow' }, () => {
     const sources = looks.map(({ source }) => source);
     expect(sources).toContainEqual(expect.stringMatching(/^Missed on \d+ days$/));
     // The plan has brought the other flaws back as questions, and the learner has closed those mistakes.
-    const open = answers.filter(({ question }) => mistakes.some(({ practice }) => practice === question.id));
+    const open = answers.filter(({ question }) => mistakes.some(({ card }) => card.practice === question.id));
     expect(open.length).toBeLessThan(answers.filter(({ last }) => last.hasFlaw).length);
     const titles = sources.flatMap((source) => source.match(/^From your (?:answer|mock interview): (.*)/)?.[1] ?? []);
     expect(titles.toSorted()).toEqual(open.map(({ question }) => question.title).toSorted());

@@ -40,7 +40,8 @@ async function loadEvidence(
   recalled: ReadonlySet<string>,
   day: LocalDay,
 ): Promise<WorkShown> {
-  const { rows, mistakes, passagesRead, quizzed } = overview;
+  const { rows, passagesRead, quizzed } = overview;
+  const mistakes = overview.mistakes.map(({ card }) => card);
   const [scores, missedAt] = await Promise.all([readScores(userId), readMistakes(userId, day)]);
   const answers = mostAskedFirst(overview.answers);
   // A point that was missed after the answer, on its card or in the template, takes the claim back.
@@ -128,7 +129,9 @@ async function loadLooks(
   const answers = mostAskedFirst(overview.answers);
   const flawed = answers.filter(({ last }) => last?.correction);
   // The card of a flawed point would say the same again.
-  const cards = overview.mistakes.filter(({ practice }) => !flawed.some(({ question }) => question.id === practice));
+  const cards = overview.mistakes
+    .map(({ card }) => card)
+    .filter(({ practice }) => !flawed.some(({ question }) => question.id === practice));
   return looksOf({
     flaws: flawed.flatMap(answerLook),
     missedCards: await loadMissedLooks(userId, cards, day),

@@ -1,10 +1,9 @@
 // How full each mark of a chapter is, and what the chapter needs next. Wrong or unjudged work never fills a mark.
 import 'server-only';
-import { cardsOf } from '#lib/cards/card.ts';
 import { studyAddress } from '#lib/cards/deck/choice-address.ts';
 import { capitalised } from '#lib/plan/posts.ts';
-import { answerStateWords } from '#lib/plan/progress/answer-state.ts';
-import type { Mark, MarkedChapter } from '#lib/plan/progress/marks.ts';
+import { standingOf } from '#lib/plan/progress/answer-state.ts';
+import { doneStatus, type Mark, type MarkedChapter, partly } from '#lib/plan/progress/marks.ts';
 import { answerHrefOf } from '#lib/plan/progress/next-steps.ts';
 import type { ChapterRow, PlanDeadline } from '#lib/plan/progress/readiness.ts';
 import { quizAddress, retryAddress, usualRound } from '#lib/quiz/address.ts';
@@ -15,7 +14,10 @@ export type ChapterWork = ChapterRow & {
   /** The ids of the quiz questions whose newest answer is wrong. */
   readonly wrong: readonly string[];
   readonly mistakes: number;
-  readonly due: number;
+  /** Whether one of them is from an earlier day, so that a right answer would close it. */
+  readonly canFix: boolean;
+  readonly hasDue: boolean;
+  readonly minutes: number;
   readonly minutesLeft: number;
   /** The day on which a plan reads it, in words. */
   readonly plannedFor: string | undefined;
@@ -23,19 +25,21 @@ export type ChapterWork = ChapterRow & {
   readonly deadline: PlanDeadline;
 };
 
-/** A mark that is not done must not look full, and one that is begun must not look empty. */
-const partly = (share: number): number => 0.2 + 0.55 * share;
-
 const mistakesOf = (count: number): string => `${count} ${count === 1 ? 'mistake' : 'mistakes'}`;
 
-const readings = {
-  unread: { fill: 0, words: 'not yet' },
-  part: { fill: partly(0.3), words: 'partly read' },
-  summary: { fill: partly(0.3), words: 'summary read' },
-  skipped: { fill: partly(0.8), words: 'core skipped' },
-  core: { fill: partly(0.8), words: 'core read' },
-  whole: { fill: 1, words: 'done' },
+const readingWords = {
+  unread: 'not yet',
+  part: 'partly read',
+  summary: 'summary read',
+  skipped: 'core skipped',
+  core: 'core read',
+  whole: 'done',
 } as const;
+
+function readMark({ id, reading, minutes, minutesLeft }: ChapterWork): Mark {
+  const fill = reading === 'whole' ? 1 : reading === 'unread' ? 0 : partly(1 - minutesLeft / minutes);
+  return { kind: 'read', fill, words: readingWords[reading], href: `/lessons/${id}` };
+}
 
 /** A plan with a date may never deal the rest of a chapter, nor the cards and quiz questions in it. */
 const showsTotals = ({ deadline, reading }: ChapterWork): boolean => deadline === 'none' || reading === 'whole';
@@ -77,32 +81,36 @@ function answerMarks({ question, answer }: ChapterWork): readonly Mark[] {
   if (state === 'ready') return [{ kind: 'answer', fill: 1, words: 'ready', href }];
   if (last?.hasFlaw)
     return [{ kind: 'answer', fill: 0, words: last.correction ? 'a flaw to put right' : 'had a flaw', href }];
-  return [{ kind: 'answer', fill: partly(last ? 0.5 : 0), words: answerStateWords[state], href }];
+  return [{ kind: 'answer', fill: partly(last ? 0.5 : 0), words: standingOf(answer).word.toLowerCase(), href }];
 }
 
-function statusOf(work: ChapterWork, marks: readonly Mark[]): string | null {
-  const { mistakes, due, reading, cards, recalled, aside, answer, wrong, deadline } = work;
-  const lacks = (kind: Mark['kind']): boolean => marks.some((mark) => mark.kind === kind && mark.fill < 1);
-  if (work.isChanged) return 'Changed since you read it';
-  if (mistakes > 0) return mistakesOf(mistakes);
+type Task = readonly [status: string | null, href: string | null];
+
+function nextTaskOf(work: ChapterWork, marks: readonly Mark[]): Task {
+  const { id, mistakes, reading, cards, seen, aside, answer, wrong, deadline } = work;
+  const [toRead, toCards, toQuiz, toAnswer] = marks.map(({ fill, href }) => (fill < 1 ? href : null));
+  const toMistakes = studyAddress({ lesson: id, state: 'missed' });
+  const readingLeft: Task = [`${work.minutesLeft} min left`, toRead!];
+  if (work.isChanged) return ['Read what changed', `/lessons/${id}`];
+  if (work.canFix) return [`Fix ${mistakesOf(mistakes)}`, toMistakes];
   // No time is left for the tasks below, so the row says what was done.
   if (deadline === 'imminent' && reading !== 'unread')
-    return reading === 'whole' ? 'Read' : capitalised(readings[reading].words);
-  if (reading === 'part') return `${work.minutesLeft} min left`;
-  if (due > 0) return `${cardsOf(due)} due`;
-  if (reading !== 'whole' && work.plannedFor) return work.plannedFor;
-  if (reading === 'unread') return null;
-  if (reading !== 'whole')
-    return deadline === 'none' ? `${work.minutesLeft} min left` : capitalised(readings[reading].words);
-  if (recalled + aside < cards) return `${cardsOf(cards - recalled - aside)} to learn`;
-  if (lacks('quiz')) return wrong.length > 0 ? 'Retry the quiz' : 'Take the quiz';
-  if (!lacks('answer')) return aside > 0 ? `${cardsOf(aside)} set aside` : 'Done';
-  if (!answer?.last) return 'Answer it';
-  return answer.isToday ? 'Answer tomorrow' : 'Answer again';
+    return [reading === 'whole' ? 'Read' : capitalised(readingWords[reading]), null];
+  if (reading === 'part') return readingLeft;
+  if (reading !== 'whole' && work.plannedFor) return [work.plannedFor, null];
+  if (reading === 'unread') return [null, null];
+  if (reading !== 'whole') return deadline === 'none' ? readingLeft : [capitalised(readingWords[reading]), null];
+  if (work.hasDue || seen + aside < cards) return ['Review cards', studyAddress({ lesson: id })];
+  if (toQuiz) return [wrong.length > 0 ? 'Retry the quiz' : 'Take the quiz', toQuiz];
+  if (toAnswer && !answer?.last) return ['Answer its question', toAnswer];
+  if (toAnswer && !answer?.isToday) return ['Answer again', toAnswer];
+  if (mistakes > 0) return [`Fix ${mistakesOf(mistakes)} tomorrow`, null];
+  if (toAnswer) return ['Answer again tomorrow', null];
+  return toCards && work.recalled + aside < cards ? ['Review cards', toCards] : [doneStatus, null];
 }
 
 export function markedChapterOf(work: ChapterWork): MarkedChapter {
-  const read: Mark = { kind: 'read', ...readings[work.reading], href: `/lessons/${work.id}` };
-  const marks = [read, cardsMark(work), quizMark(work), ...answerMarks(work)];
-  return { id: work.id, marks, status: statusOf(work, marks) };
+  const marks = [readMark(work), cardsMark(work), quizMark(work), ...answerMarks(work)];
+  const [status, href] = nextTaskOf(work, marks);
+  return { id: work.id, marks, status, href };
 }

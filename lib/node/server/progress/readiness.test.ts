@@ -11,6 +11,7 @@ import { saveDrafts } from '#lib/node/store/drafts.ts';
 import { findSettings } from '#lib/node/store/plans.ts';
 import { addQuizAnswer } from '#lib/node/store/quiz-answers.ts';
 import { fenceOf, postOf, postsInWords } from '#lib/plan/posts.ts';
+import { continuationsOf } from '#lib/plan/progress/continuations.ts';
 import { dayMs } from '#lib/time.ts';
 import { loadStudy } from '../cards/review/review-data.ts';
 import { appendEvent, bringMissedCards } from '../cards/reviews.ts';
@@ -19,8 +20,9 @@ import { storeLessonRead } from '../lessons/reading.ts';
 import { endStepAt } from '../plan/end-step.fixture.ts';
 import { storeSettings } from '../plan/plan.ts';
 import { loadTonight, startTonight, wholePlan } from '../plan/tonight.ts';
-import { fullAnswer, storeAnswer } from '../practice/answers.fixture.ts';
+import { fullAnswer, storeAnswer, storeTemplate } from '../practice/answers.fixture.ts';
 import { learnerAfter } from './history.fixture.ts';
+import { loadOpenWork } from './open-work.ts';
 import { loadOverview } from './overview.ts';
 import { loadReadiness } from './readiness.ts';
 
@@ -41,7 +43,10 @@ const grade = (user: string, cardId: string, given: 1 | 3, time = now) =>
 
 const answer = (user: string, text: string, time: number) => storeAnswer(user, 'booking', time, text);
 
-const links = async (user: string) => (await at(user)).steps.map(({ href }) => href);
+/** What home offers, the main button first. */
+const links = async (user: string) =>
+  continuationsOf(await loadOpenWork(user, await at(user), today)).map(({ href }) => href);
+const classic = '/practice/which-lock/build';
 const draft = (user: string, name: string, time: number, value: string | null = '{}') =>
   transact(user, (tx) => saveDrafts(tx, [{ name, writer: 'tab', at: time, value }]));
 
@@ -66,18 +71,39 @@ describe('loadReadiness', () => {
     expect((await at(user)).answers[0].last.correction).toContain(point.ways.find(({ flaw }) => flaw).flaw);
 
     await answer(user, fullAnswer('booking'), now + 2);
-    const { answered, ready, steps } = await at(user);
+    const { answered, ready } = await at(user);
     expect([answered, ready]).toEqual([1, 0]);
-    expect(steps.map(({ href }) => href)).not.toContain('/practice/booking');
+    expect(await links(user)).not.toContain('/practice/booking');
     await answer(user, fullAnswer('booking'), now + dayMs);
     expect(await at(user, now + dayMs)).toMatchObject({ answered: 1, ready: 1 });
   });
 
-  test('after a chapter come its cards, the next chapter and its question', async () => {
+  test('after a chapter comes the next one, and beside it its cards, the quiz and the classic template', async () => {
     const user = await site.newUser();
-    expect(await links(user)).toEqual(['/lessons/seat-14a']);
+    expect(await links(user)).toEqual(['/lessons/seat-14a', '/quiz', classic]);
     await storeLessonRead(user, 'seat-14a', now);
-    expect(await links(user)).toEqual(['/review', '/lessons/redis', '/practice/booking/build']);
+    expect(await links(user)).toEqual(['/lessons/redis', '/review', '/quiz', classic]);
+    await storeTemplate(user, 'which-lock', now - 2);
+    await storeAnswer(user, 'which-lock', now - 1);
+    expect((await links(user)).at(-1)).toBe('/practice/booking/build');
+  });
+
+  test('a card that is graded in a lesson leaves the lead to its reading, and one in a round takes it', async () => {
+    const user = await site.newUser();
+    await storeLessonRead(user, 'redis', now - dayMs);
+    await draft(user, 'place.seat-14a', now - 2);
+    await grade(user, cards[0].id, 3, now - 1);
+    expect((await links(user))[0]).toBe('/lessons/seat-14a');
+    await grade(user, lessonBySlug('redis').cards[0].id, 3);
+    expect((await links(user))[0]).toBe('/review');
+  });
+
+  test('a page of the reference is continued too, until it is read', async () => {
+    const user = await site.newUser();
+    await draft(user, 'place.zookeeper', now - 1);
+    expect([(await at(user)).hasBegun, (await links(user))[0]]).toEqual([true, '/lessons/zookeeper']);
+    await storeLessonRead(user, 'zookeeper', now);
+    expect((await links(user))[0]).toBe('/lessons/seat-14a');
   });
 
   test('a chapter has the cards of its first drill, whatever is set aside or missed later', {
@@ -101,7 +127,7 @@ describe('loadReadiness', () => {
     await draft(user, 'place.redis', now + 2, null);
     const { rows, hasBegun } = await at(user);
     expect(rows.filter(({ reading }) => reading === 'part').map(({ id }) => id)).toEqual(['fencing', 'sql']);
-    expect([hasBegun, await links(user)]).toEqual([true, ['/lessons/fencing']]);
+    expect([hasBegun, (await links(user))[0]]).toEqual([true, '/lessons/fencing']);
   });
 
   test('the answer that was left last is continued: an attempt, typed words or a template', async () => {
@@ -165,11 +191,7 @@ describe('loadReadiness', () => {
     const later = await at(user);
     expect(later.interview).toBe('2027-01-08');
     expect(later.expected).toBeLessThan(today.expected);
-    // The chart begins and ends on the figures that the sentence above it can name.
-    expect([later.recall[0], later.recall.at(-1)]).toEqual([
-      { date: '2026-12-18', cards: cards.length },
-      { date: '2027-01-08', cards: Math.round(later.expected * later.cards) },
-    ]);
+    expect(later.recall).toEqual({ today: cards.length, later: Math.round(later.expected * later.cards) });
     await plan('2026-12-17');
     expect(await at(user)).toMatchObject({ interview: null, expected: today.expected });
   });

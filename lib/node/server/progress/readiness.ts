@@ -26,7 +26,7 @@ import {
   type Readiness,
   readiness,
 } from '#lib/plan/progress/readiness.ts';
-import { type RecallDay, recallDaysOf } from '#lib/plan/progress/recall-days.ts';
+import { type Recall, recallOf } from '#lib/plan/progress/recall.ts';
 import { type Evening, keysReadIn, passageKey, type Step, summary } from '#lib/plan/types.ts';
 import { placePrefix } from '#lib/sync/draft.ts';
 import { knownIdeas, passagesKnown, passagesRead } from '../plan/taught.ts';
@@ -40,14 +40,14 @@ export type ReadinessNow = Readiness & {
   readonly quizzed: readonly Quizzed[];
   /** For each chapter that the plan will read, the date of its next evening. */
   readonly readOn: ReadonlyMap<string, string>;
-  /** The lessons in which the learner has a place, the latest first. */
-  readonly places: readonly string[];
+  /** When the learner was last at a place in each lesson, the latest first. */
+  readonly places: ReadonlyMap<string, number>;
   /** The keys of the passages that were read or placed out of. */
   readonly taught: ReadonlySet<string>;
   readonly passagesRead: ReadonlySet<string>;
   /** The ids of the cards that were known at their last review, without open mistakes. */
   readonly knownCards: ReadonlySet<string>;
-  readonly recall: readonly RecallDay[];
+  readonly recall: Recall;
   readonly deadline: PlanDeadline;
   /** Whether every chapter can be whole in time. Only then are all chapters, and all their cards, a fair goal. */
   readonly readsAll: boolean;
@@ -95,19 +95,18 @@ export async function loadReadiness(
   const planned = new Set([...taught, ...keysReadIn(coming.flatMap(({ steps }) => steps))]);
   const deadline = deadlineOf(settings, day.date);
   const morning = interviewMorning(interview, day, now);
-  const places = [...drafts.keys()].flatMap((name) =>
-    name.startsWith(placePrefix) ? name.slice(placePrefix.length) : [],
+  const places = new Map(
+    [...drafts].flatMap(([name, at]) => (name.startsWith(placePrefix) ? [[name.slice(placePrefix.length), at]] : [])),
   );
   const answers = withDrafts(sent, drafts);
   // A reader of a removed lesson has begun the chapter that took it in.
-  const begun = [...places, ...[...(await readLessons(userId)).keys()].map(slugNow)];
+  const begun = [...places.keys(), ...[...(await readLessons(userId)).keys()].map(slugNow)];
   const done = { cards, read: chaptersRead(taught, read, begun), answers, quizzed };
   const core = chaptersOf(level);
   const readinessAt = (when: number): Readiness => readiness(core, done, when);
-  const ahead = interview === null || morning === null ? null : { date: interview, at: morning };
   return {
     ...readinessAt(morning ?? now),
-    interview: ahead?.date ?? null,
+    interview: morning === null ? null : interview,
     answers,
     quizzed,
     readOn: readingDates(coming, taught),
@@ -115,7 +114,7 @@ export async function loadReadiness(
     taught,
     passagesRead: read,
     knownCards: new Set([...cards].flatMap(([id, { knew }]) => (knew ? id : []))),
-    recall: recallDaysOf(readinessAt, { date: day.date, at: now }, ahead),
+    recall: recallOf(readinessAt, now, morning),
     deadline,
     readsAll: deadline === 'none' || mainLessons.flatMap(dealtOf).every((key) => planned.has(key)),
   };

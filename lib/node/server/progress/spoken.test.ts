@@ -5,6 +5,7 @@ import { dayAt } from '#lib/day.ts';
 import { hearAnswer } from '#lib/node/course/practice/grader.ts';
 import { allQuestions, questionById } from '#lib/node/course/practice/questions.ts';
 import { findAttempt, listAttempts } from '#lib/node/store/attempts.ts';
+import { standingOf } from '#lib/plan/progress/answer-state.ts';
 import { weaknessOf } from '#lib/plan/question-choice.ts';
 import { beginInterview } from '#lib/practice/interview/begin.ts';
 import { beforeYes, finish, no, tasksIn, tryMove, yes } from '#lib/practice/interview/interview.fixture.ts';
@@ -18,7 +19,6 @@ import { loadOutlook } from '../plan/standing.ts';
 import { fullAnswer, storeAnswer, storeInterview } from '../practice/answers.fixture.ts';
 import { replaceInterview } from '../practice/interviews.ts';
 import { interviews, learnerAfter, rightPicks, timeOn } from './history.fixture.ts';
-import { shortfallNotes } from './shortfall.ts';
 import { loadAnswers } from './spoken.ts';
 
 const start = timeOn(0);
@@ -137,7 +137,7 @@ test.each([
     const [attempt] = await listAttempts(user);
     expect(await answerOf(user)).toMatchObject({
       state: 'again',
-      last: { note: shortfallNotes.unconfirmed, opinionHref: `/practice/which-lock/${attempt.id}` },
+      last: { need: 'unconfirmed', opinionHref: `/practice/which-lock/${attempt.id}` },
     });
     expect(tasksIn(attempt.interview, question)).toEqual(['confirm not-redlock']);
     const { text } = judgedAnswerOf(question, attempt.interview).points.find(({ id }) => id === 'not-redlock');
@@ -198,14 +198,37 @@ test('any other question that was ready before the Yes stays so until its next a
     [],
   ]);
   await storeInterview(user, leader.id, timeOn(2), finish(leader, beginInterview(leader, interview.answer, 'senior')));
-  expect(await answerOf(user)).toMatchObject({ state: 'again', last: { note: shortfallNotes.unconfirmed } });
+  expect(await answerOf(user)).toMatchObject({ state: 'again', last: { need: 'unconfirmed' } });
   await storeAnswer(user, leader.id, timeOn(3));
   expect((await answerOf(user)).state).toBe('ready');
 });
 
+test.each([
+  ['template', 'half', 'Template done'],
+  ['unchecked', 'none', 'Not finished'],
+  ['unconfirmed', 'none', 'Not finished'],
+  ['flawed', 'fix', 'Needs a fix'],
+  ['denied', 'fix', 'Needs a fix'],
+  ['other', 'none', 'Not judged yet'],
+  ['aloud', 'half', 'Said aloud'],
+  ['good', 'half', 'Nearly ready'],
+  ['good | good', 'right', 'Ready'],
+  ['good | good | flawed', 'fix', 'Needs a fix'],
+])('after “%s”, Practice and Progress show the mark “%s” with “%s”', async (history, mark, word) => {
+  expect(standingOf(await answerOf(await learnerAfter(site, history)))).toMatchObject({ mark, word });
+});
+
+test('Progress quotes only a sentence that got the learner’s Yes', async () => {
+  const saidAfter = async (history: string) => (await answerOf(await learnerAfter(site, history))).last.said;
+  const said = await saidAfter('good | good');
+  expect(said).toBeTruthy();
+  expect(interviews.good.answer.text).toContain(said);
+  expect(await saidAfter('unconfirmed')).toBeNull();
+});
+
 test('a higher level needs a new answer', async () => {
   expect(await loadAnswers(await learnerAfter(site, 'good | good'), 'staff', today)).toMatchObject([
-    { state: 'again', last: { note: shortfallNotes.unasked } },
+    { state: 'again', last: { need: 'unasked' } },
   ]);
 });
 
@@ -228,12 +251,12 @@ test.each([
   { tags: 'slow' },
   async (event, shortfall, weakness) => {
     const user = await learnerAfter(site, `good | ${event}`);
-    expect(await loadAnswers(user, 'senior', today)).toMatchObject([{ last: { note: shortfallNotes[shortfall] } }]);
+    expect(await loadAnswers(user, 'senior', today)).toMatchObject([{ last: { need: shortfall } }]);
     expect((await answersInPlan(user)).map(weaknessOf)).toEqual([weakness]);
   },
 );
 
-test('“Another way” leads to a second opinion on that answer, and the plan does not keep asking', async () => {
+test('“Something else” leads to a second opinion on that answer, and the plan does not keep asking', async () => {
   const user = await learnerAfter(site, 'read other | other');
   const [{ id }] = await listAttempts(user);
   expect(await loadAnswers(user, 'senior', today)).toMatchObject([

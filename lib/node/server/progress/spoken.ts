@@ -3,19 +3,19 @@ import 'server-only';
 import type { Depth } from '#lib/cards/card.ts';
 import { dateAt, type LocalDay } from '#lib/day.ts';
 import { allQuestions } from '#lib/node/course/practice/questions.ts';
-import { type Attempt, findAttempts, findMockBefore } from '#lib/node/store/attempts.ts';
+import { type Attempt, findAttempts } from '#lib/node/store/attempts.ts';
 import type { Answer } from '#lib/plan/progress/readiness.ts';
 import { mistakesOf } from '#lib/practice/interview/findings.ts';
+import { confirmationOn } from '#lib/practice/interview/said.ts';
 import { wasEnough } from '#lib/practice/interview/was-enough.ts';
-import { keyFactCountsOf } from '#lib/practice/mock/facts.ts';
-import { attemptHrefOf, whoRead } from '#lib/practice/sheet/own-text.ts';
+import { attemptHrefOf } from '#lib/practice/sheet/own-text.ts';
 import { isNearlyReady, shortfallOf } from '#lib/practice/verdict/ready.ts';
 import { isScored } from '#lib/practice/verdict/score.ts';
 import { strengthOf } from '../plan/answer-strength.ts';
 import { type QuestionStanding, readStandings } from '../plan/standing.ts';
 import { gapOf, hasRightChoices } from './answer-evidence.ts';
 import { loadPointsPutRight } from './known-since.ts';
-import { reasonOf, shortfallNotes } from './shortfall.ts';
+import { reasonOf } from './shortfall.ts';
 
 function stateOf({ scores, last, isReady }: QuestionStanding): Answer['state'] {
   if (isReady) return 'ready';
@@ -24,17 +24,15 @@ function stateOf({ scores, last, isReady }: QuestionStanding): Answer['state'] {
   return spoken.some((score) => isScored(score) && score.id !== last.id) ? 'again' : 'once';
 }
 
-const answerAgain = 'Answer it again on a later day, without looking.';
-
-function transcriptResultOf({ question, isReady }: QuestionStanding, attempt: Attempt, level: Depth): Answer['last'] {
+function transcriptResultOf({ question }: QuestionStanding, attempt: Attempt, level: Depth): Answer['last'] {
   const isEnough = wasEnough(question, attempt, level);
-  const noteIfEnough = isReady ? whoRead({ level, ...attempt.transcript! }) : answerAgain;
   return {
     at: attempt.at.getTime(),
     isMock: attempt.transcript?.mock !== undefined,
     shows: isEnough ? 'words' : null,
     gap: null,
-    note: isEnough ? noteIfEnough : shortfallNotes.former,
+    need: isEnough ? 'later-day' : 'former',
+    said: null,
     share: strengthOf(question, { ...attempt, untaught: [] }, level).share,
     hasFlaw: Boolean(attempt.mistakes),
     correction: null,
@@ -59,15 +57,14 @@ function resultOf(
   const correction = gap?.flaw ?? null;
   const reason = isMended ? 'mended' : shortfall && !isReady && reasonOf(shortfall, interview, correction);
   const choices = shortfall && hasRightChoices(question, interview, shortfall) ? 'choices' : null;
-  const noteIfMet = isReady
-    ? `${interview.picks.length > 0 ? 'No choice was wrong. ' : ''}${whoRead(interview)}`
-    : answerAgain;
+  const confirmed = question.deciding.flatMap((id) => confirmationOn(interview, { id })?.said || []);
   return {
     at: last.at.getTime(),
     isMock: last.isMock,
     shows: isReady || !shortfall ? 'words' : choices,
     gap,
-    note: reason ? shortfallNotes[reason] : noteIfMet,
+    need: reason || 'later-day',
+    said: confirmed[0] ?? null,
     share: strengthOf(question, { ...last, untaught: [] }, level).share,
     hasFlaw: mistakesOf(question, interview).length > 0,
     correction,
@@ -92,7 +89,8 @@ export function withDrafts(answers: readonly Answer[], drafts: ReadonlyMap<strin
     ];
     const [unfinished] = left.filter(({ at }) => at > 0).sort((one, two) => two.at - one.at);
     if (!unfinished) return answer ?? [];
-    return { question: { id, title }, state: 'unfinished', isToday: false, last: null, ...answer, unfinished };
+    const begun = { question: { id, title }, state: 'unfinished', hasFilledTemplate: false, isToday: false } as const;
+    return { ...begun, last: null, ...answer, unfinished, at: Math.max(unfinished.at, answer?.at ?? 0) };
   });
 }
 
@@ -105,20 +103,15 @@ export async function loadAnswers(userId: string, level: Depth, day: LocalDay): 
   const putRight = await loadPointsPutRight(userId, [...attempts.values()], day);
   return standings.map((standing) => {
     const { question, scores, last } = standing;
+    const at = scores.at(-1)!.at.getTime();
     return {
       question: { id: question.id, title: question.title },
       state: stateOf(standing),
-      isToday: dateAt(scores.at(-1)!.at.getTime(), zone) === date,
+      at,
+      hasFilledTemplate: scores.some(({ isSpoken }) => !isSpoken),
+      isToday: dateAt(at, zone) === date,
       unfinished: unfinishedOf(standing),
       last: resultOf(standing, last && attempts.get(last.id), level, last && putRight.get(last.id)),
     };
   });
-}
-
-/** A sentence on the last mock that was finished. Empty without one, and for an old one, which counted differently. */
-export async function lastMockInWords(userId: string): Promise<string> {
-  const interview = (await findMockBefore(userId, new Date()))?.interview;
-  if (!interview?.mock) return '';
-  const { told, all } = keyFactCountsOf(interview.mock);
-  return `In your last mock, the interviewer told you ${told} of the ${all} key facts.`;
 }

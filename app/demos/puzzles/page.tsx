@@ -18,7 +18,7 @@ export default function PuzzlesPage(): ReactNode {
   }));
   return (
     <article className="page page-wide">
-      <PageHeader eyebrow={<Anchor href="/practice">Practice</Anchor>} title="Puzzles">
+      <PageHeader eyebrow={<Anchor href="/demos">Demos</Anchor>} title="Puzzles">
         <p>{description}</p>
       </PageHeader>
       <PuzzleList groups={groups} />

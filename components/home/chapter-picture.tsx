@@ -1,0 +1,35 @@
+// The end of a chapter's demo, with the way to play it.
+import type { ReactNode } from 'react';
+import { endingOf, LastFrame } from '#components/demo/gallery-entry.tsx';
+import { pictureOf } from '#components/demo/picture-run.ts';
+import { toneColour } from '#components/story/marks.tsx';
+import { Anchor } from '#components/ui/anchor.tsx';
+import { livePages } from '#content/live/pages.ts';
+import { livePathOf } from '#lib/demo/live/address.ts';
+import { frameSizes } from '#lib/story/clock/grid.ts';
+
+export function ChapterPicture({ slug }: { readonly slug: string }): ReactNode {
+  const { id, title, story } = livePages.find(({ chapter }) => chapter === slug)!;
+  const timeline = pictureOf(id);
+  return (
+    <section aria-labelledby="picture">
+      <div className="home-picture-words flex items-baseline justify-between gap-x-4">
+        <h2 id="picture" className="font-serif text-xl font-[620] sm:text-2xl">
+          {title}
+        </h2>
+        <Anchor href={livePathOf(id)} className="-my-3 shrink-0 py-3 text-sm no-underline hover:underline">
+          Break it yourself
+        </Anchor>
+      </div>
+      <p className="home-picture-words mt-1 text-[0.9375rem] text-muted">{story}</p>
+      <LastFrame timeline={timeline} size={frameSizes.narrow} className="sm:mt-1" />
+      <p
+        aria-hidden="true"
+        className="home-picture-words mt-2 border-l-[3px] py-0.5 pl-3 font-serif text-[1.0625rem]/[1.35] font-[620]"
+        style={{ borderColor: toneColour(timeline.sentences.at(-1)!.tone) }}
+      >
+        {endingOf(timeline)}
+      </p>
+    </section>
+  );
+}

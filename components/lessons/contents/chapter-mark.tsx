@@ -1,0 +1,37 @@
+// A chapter's post and next task, at the top of its contents.
+import { type ReactNode, useEffect, useState } from 'react';
+import { NextTask } from '#components/progress/next-task.tsx';
+import { Post, postInWords } from '#components/progress/post.tsx';
+import { useMarks } from '#components/progress/use-marks.ts';
+import { useMe } from '#lib/browser/me.ts';
+import { partly, shareReadOf } from '#lib/plan/progress/marks.ts';
+
+export type ContentsChapter = { readonly slug: string; readonly number: number; readonly title: string };
+
+/** `passed` is the share of the sections that lie above the reader. */
+export function ChapterMark({ slug, number, title, passed }: ContentsChapter & { readonly passed: number }): ReactNode {
+  const me = useMe(slug);
+  // An evening shows no contents, and need not ask for the marks.
+  const [isWanted, setWanted] = useState(false);
+  useEffect(() => setWanted(!('tonight' in document.documentElement.dataset)), []);
+  const marked = useMarks(me, isWanted)?.chapters.find(({ id }) => id === slug);
+  const stored = marked ? shareReadOf(marked) : Number(me?.read.includes(slug) === true);
+  const share = Math.max(stored, passed > 0 ? partly(passed) : 0);
+  const isReadingNext = !marked?.status || marked.href === `/lessons/${slug}`;
+  return (
+    <li className="contents-mark">
+      <Post number={number} share={share} className="w-6" />
+      <span>
+        <span className="block text-ink">
+          {`Chapter ${number}`}
+          <span className="sr-only">{`, ${postInWords(share)}`}</span>
+        </span>
+        {isReadingNext ? (
+          <span className="text-muted">{share === 1 ? 'Read' : 'Reading'}</span>
+        ) : (
+          <NextTask {...marked} title={title} />
+        )}
+      </span>
+    </li>
+  );
+}

@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { allQuestions, questionById } from '#lib/node/course/practice/questions.ts';
+import { chapters } from './path.ts';
+import { questionGroups } from './question-groups.ts';
+
+test('each practice question is in one of four groups', () => {
+  expect(questionGroups).toHaveLength(4);
+  expect(questionGroups.flatMap(({ ids }) => ids).sort()).toEqual(
+    allQuestions()
+      .map(({ id }) => id)
+      .sort(),
+  );
+});
+
+test('each chapter ends on a question that it teaches', () => {
+  const ends = Object.fromEntries(chapters.map(({ lesson, question, related }) => [lesson, question ?? related]));
+  const { 'common-mistakes': ofMistakes, ...others } = ends;
+  for (const [lesson, id] of Object.entries(others)) expect(questionById(id).lessons, id).toContain(lesson);
+  expect(questionById(ends['redlock-debate']).asks).toContain('why not Redlock?');
+  // Common mistakes teaches no case of its own, so it gets one that no other chapter ends on.
+  expect(Object.values(others)).not.toContain(ofMistakes);
+});

@@ -1,0 +1,26 @@
+// How many of the chapters' cards a learner will probably recall: today, and at the interview or in four weeks.
+import { cardsOf } from '#lib/cards/card.ts';
+import { dayMs } from '#lib/time.ts';
+import type { Readiness } from './readiness.ts';
+
+export type Recall = { readonly today: number; readonly later: number };
+
+const daysWithoutDate = 28;
+const dayAndMonth = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'long', timeZone: 'UTC' });
+
+export function recallOf(readinessAt: (when: number) => Readiness, now: number, interviewAt: number | null): Recall {
+  function cardsAt(when: number): number {
+    const { expected, cards } = readinessAt(when);
+    return Math.round(expected * cards);
+  }
+  return { today: cardsAt(now), later: cardsAt(interviewAt ?? now + daysWithoutDate * dayMs) };
+}
+
+/** Empty while there is nothing to recall. On the day of the interview there is no later. */
+export function recallInWords({ today, later }: Recall, interview: string | null, date: string): string {
+  if (today === 0) return '';
+  const now = `About ${cardsOf(today)} from the chapters today`;
+  if (interview === date) return `${now}.`;
+  const when = interview ? `on ${dayAndMonth.format(Date.parse(interview))}` : 'in four weeks';
+  return `${now}, and ${later || 'none'} ${when} if you stop reviewing.`;
+}
