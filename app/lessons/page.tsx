@@ -41,14 +41,15 @@ export default function LessonsPage() {
   const inDepth = lessonsInDepth();
   return (
     <article className="page page-wide">
-      <FetchedMarks
-        listed={listed}
-        empty={emptyMarks()}
-        note={<AtLevel text={(depth) => `${hoursAt(depth)} hours in all`} />}
-      >
+      <FetchedMarks listed={listed} empty={emptyMarks()}>
         <NamedLessons />
       </FetchedMarks>
-      <MoreToRead />
+      <div className="mt-1 mb-7 flex flex-wrap items-center justify-between gap-x-6">
+        <p className="pt-2 text-sm text-muted sm:pt-0">
+          In this order, they take <AtLevel text={hoursAt} /> hours.
+        </p>
+        <MoreToRead />
+      </div>
       <div className="flex flex-wrap items-center justify-between gap-x-10">
         <h2 className="font-serif text-xl font-[620]">Reference</h2>
         <DepthChoice />
@@ -73,7 +74,7 @@ export default function LessonsPage() {
 
 function MoreToRead(): ReactNode {
   return (
-    <nav aria-label="More to read" className="mt-1 mb-7 flex gap-x-6 text-[0.9375rem]">
+    <nav aria-label="More to read" className="flex gap-x-6 text-[0.9375rem]">
       {beside.map(({ href, name }) => (
         <Link key={href} href={href} prefetch={false} className="inline-flex min-h-11 items-center">
           {name}

@@ -74,7 +74,7 @@ export function Welcome({ returning, ...minute }: Props): ReactNode {
     return (
       <article
         data-newcomer=""
-        className="page page-wide grid gap-x-16 gap-y-8 max-sm:gap-y-3 max-sm:pt-3 lg:grid-cols-[5fr_6fr] lg:grid-rows-[auto_1fr] lg:gap-y-10"
+        className="page page-wide grid gap-x-16 gap-y-8 max-sm:gap-y-2.5 max-sm:pt-2.5 lg:grid-cols-[5fr_6fr] lg:grid-rows-[auto_1fr] lg:gap-y-10"
       >
         <Introduction />
         {seat}

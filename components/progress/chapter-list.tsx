@@ -13,13 +13,12 @@ type Props = {
   readonly listed: readonly ListedChapter[];
   readonly chapters: readonly MarkedChapter[];
   readonly heading: string;
-  readonly note: ReactNode;
 };
 
-export function ChapterList({ listed, chapters, heading, note }: Props): ReactNode {
+export function ChapterList({ listed, chapters, heading }: Props): ReactNode {
   return (
     <>
-      <ListHead id="chapters" note={note}>
+      <ListHead id="chapters">
         <span key={heading}>{heading}</span>
       </ListHead>
       <ol aria-label="Chapters" className="gap-x-14 lg:grid lg:grid-flow-col lg:grid-cols-2 lg:grid-rows-6">

@@ -19,12 +19,11 @@ function readingOnly(empty: CourseMarks, read: readonly string[]): CourseMarks {
 type Props = {
   readonly listed: readonly ListedChapter[];
   readonly empty: CourseMarks;
-  /** Stands beside the list's heading. The children stand between the title and the list. */
-  readonly note: ReactNode;
+  /** They stand between the title and the list. */
   readonly children: ReactNode;
 };
 
-export function FetchedMarks({ listed, empty, note, children }: Props): ReactNode {
+export function FetchedMarks({ listed, empty, children }: Props): ReactNode {
   const me = useMe();
   const marks = useMarks(me);
   const { chapters, next, readWords } = marks ?? (me?.who ? readingOnly(empty, me.read) : empty);
@@ -37,7 +36,7 @@ export function FetchedMarks({ listed, empty, note, children }: Props): ReactNod
         </Anchor>
       </header>
       {children}
-      <ChapterList listed={listed} chapters={chapters} heading={readWords || `${listed.length} chapters`} note={note} />
+      <ChapterList listed={listed} chapters={chapters} heading={readWords || `${listed.length} chapters`} />
     </>
   );
 }

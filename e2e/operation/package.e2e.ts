@@ -102,7 +102,7 @@ test('the tarball installs, serves, backs up and restores', async ({ page, brows
   const errors = collectErrors(page);
   await page.goto(`${first.address}/lessons/leases`);
   await page.getByRole('button', { name: 'Mark as read' }).click();
-  await expect(page.getByText('You have read this lesson.')).toBeVisible();
+  await expect(page.getByText('You have read this page.')).toBeVisible();
   await page.goto(`${first.address}/review`);
   await gradeCard(page, 'knew');
   await allSent(page);

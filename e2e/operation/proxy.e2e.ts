@@ -73,7 +73,7 @@ for (const [name, start, takesLargeFiles] of proxies) {
     const lesson = await page.goto('/lessons/fencing');
     expect(lesson?.headers()['strict-transport-security']).toBe('max-age=31536000');
     await page.getByRole('button', { name: 'Mark as read' }).click();
-    await expect(page.getByText('You have read this lesson.')).toBeVisible();
+    await expect(page.getByText('You have read this page.')).toBeVisible();
     await page.goto('/review');
     await gradeCard(page, 'knew');
     await allSent(page);

@@ -8,7 +8,7 @@ import { test } from '../../support/test.ts';
 async function read(page: Page, slug: string) {
   await page.goto(`/lessons/${slug}`);
   await page.getByRole('button', { name: 'Mark as read' }).click();
-  await expect(page.getByText('You have read this lesson.')).toBeVisible();
+  await expect(page.getByText('You have read this page.')).toBeVisible();
 }
 
 const newDevice = async (browser: Browser) => (await browser.newContext()).newPage();

@@ -12,7 +12,7 @@ import { type OwnSite, startSite } from '../../support/site/own-site.ts';
 import { sessionCookie, siteSecret, storeLearner } from '../../support/site/stored-learner.ts';
 import { becomeVisitor } from '../../support/visitor.ts';
 
-const isRead = (page: Page) => page.getByText('You have read this lesson.');
+const isRead = (page: Page) => page.getByText('You have read this page.');
 const notice = (page: Page) => page.getByRole('alert').filter({ hasText: 'can no longer find' });
 const me = async (page: Page, site = '') => (await page.request.get(`${site}/api/me`)).json();
 const savedNote = async (page: Page) => (await (await page.request.get('/api/notes?about=lesson:leases')).json()).text;

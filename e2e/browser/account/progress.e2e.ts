@@ -64,12 +64,12 @@ test('Progress says what the learner will recall, and names the interview only w
   await expect(main).toContainText(/and \d on \d+ \w+ if you stop reviewing/);
   await page.goto('/progress#chapters');
   await expect(page).toHaveURL('/lessons#chapters');
-  await expect(chapterRows(page, pathLessons()[1].title)).toContainText('Tonight');
+  await expect(chapterRows(page)).toHaveCount(pathLessons().length);
 });
 
 test('Progress has each mistake as its statement, folds a long list, and retries them all', async ({ page }) => {
   const quizzes = lessonBySlug('redis')!
-    .quizzes.filter(({ kind }) => kind === 'choice')
+    .quizzes.filter(({ options }) => options)
     .slice(0, 6);
   for (const { id } of quizzes) {
     await page.goto(`/quiz?n=1&only=${id}`);

@@ -153,7 +153,7 @@ test('“No” leaves a guest whole on both devices, and “Yes” adds them to 
   await expect.poll(() => exported(page)).toContain('Bob’s draft');
   expect(await exported(page)).not.toMatch(/guest’s draft|leases/);
   await phone.goto('/lessons/leases');
-  await expect(phone.getByText('You have read this lesson.')).toBeVisible();
+  await expect(phone.getByText('You have read this page.')).toBeVisible();
 
   await signOut(page);
   await expect(answer(old)).toHaveValue('the guest’s draft');
@@ -215,7 +215,7 @@ test('“No” at a sign-up leaves a guest whole on both devices, with their uns
   await expect(answer(page)).toHaveValue('');
   expect(await exported(page)).not.toMatch(/guest’s draft|leases/);
   await phone.goto('/lessons/leases');
-  await expect(phone.getByText('You have read this lesson.')).toBeVisible();
+  await expect(phone.getByText('You have read this page.')).toBeVisible();
 
   await signOut(page);
   await expect.poll(() => Promise.all([viewerOf(page), viewerOf(phone)])).toEqual([guestId, guestId]);

@@ -196,7 +196,7 @@ test('“Mark as read” counts while only the demo’s script is missing', asyn
   const release = await openWithoutDemoScript(page);
   await page.getByRole('button', { name: 'Mark as read' }).click();
   await release();
-  await expect(page.getByText('You have read this lesson.')).toBeVisible();
+  await expect(page.getByText('You have read this page.')).toBeVisible();
 });
 
 test('a switch flips once if it is pressed while only the demo’s script is missing', async ({ page }) => {

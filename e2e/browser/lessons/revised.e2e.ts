@@ -57,11 +57,11 @@ test('a corrected lesson shows at its top and in the list what has changed since
 
   await expect(page.getByText('It has changed since you read it.')).toBeVisible();
   await page.getByRole('button', { name: 'Mark as read' }).click();
-  await expect(page.getByText('You have read this lesson.')).toBeVisible();
+  await expect(page.getByText('You have read this page.')).toBeVisible();
   // The note stays until the reader leaves the page.
   await expect(note(page)).toBeVisible();
   await open(page, address);
-  await expect(page.getByText('You have read this lesson.')).toBeVisible();
+  await expect(page.getByText('You have read this page.')).toBeVisible();
   await expect(note(page)).toHaveCount(0);
   await open(page, '/lessons');
   await expect(row).toContainText('Read: done. Cards: not yet');
@@ -92,7 +92,7 @@ test('reading it again to the end marks it as read, without a click', async ({ p
   // Reaching the end sooner than this counts as skimming.
   await page.clock.fastForward(61_000);
   await page.getByText('It has changed since you read it.').scrollIntoViewIfNeeded();
-  await expect(page.getByText('You have read this lesson.')).toBeVisible();
+  await expect(page.getByText('You have read this page.')).toBeVisible();
   await open(page, '/lessons');
   await expect(chapterRows(page, lesson.title)).toContainText('Read: done. Cards: not yet');
   await expect(page.getByText('changed since you read it')).toHaveCount(0);
@@ -103,7 +103,7 @@ test('a new reader is told of no corrections', async ({ page }) => {
   await expect(page.getByText(plainText(newer.what))).toBeHidden();
   await expect(note(page)).toHaveCount(0);
   await page.getByRole('button', { name: 'Mark as read' }).click();
-  await expect(page.getByText('You have read this lesson.')).toBeVisible();
+  await expect(page.getByText('You have read this page.')).toBeVisible();
   await expect(note(page)).toHaveCount(0);
 });
 

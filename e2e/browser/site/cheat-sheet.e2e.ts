@@ -68,7 +68,7 @@ test('with many mistakes, the six parts print on one page, and Progress has the 
   await expect(page.getByRole('link', { name: 'See them all in Progress' })).toHaveAttribute('href', '/progress');
   await page.emulateMedia({ media: 'screen' });
   await page.goto('/progress');
-  await expect(page.getByRole('region', { name: /mistakes/i }).locator('li')).toHaveCount(20);
+  await expect(page.getByRole('region', { name: 'What you missed' }).locator('li')).toHaveCount(20);
 });
 
 test('all answers print, at 10 pt or more and dark on white, also from the dark theme', async ({ page }) => {

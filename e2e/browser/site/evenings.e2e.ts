@@ -40,7 +40,7 @@ async function firstVisit(page: Page, press: InputMethod): Promise<void> {
   for (const next of stepsOfStory) {
     await press(page, button(page, next));
   }
-  await press(page, button(page, 'Keep them, and plan tonight'));
+  await press(page, button(page, 'Keep them, and plan my evenings'));
   await expect(page.getByRole('heading', { level: 1, name: 'When is your interview?' })).toBeVisible();
 }
 

@@ -52,12 +52,9 @@ test('Ctrl K finds a lesson, a heading, a card, a demo, a question, a log, a cal
 
 test('arrows move the selection, Escape closes, and the focus returns to where it was', async ({ page }) => {
   await page.goto('/lessons');
-  const button = page.getByRole('button', { name: 'Menu' });
+  const button = page.getByRole('button', { name: /^Find/ });
   await hydrated(button);
   await button.press('Enter');
-  await page.keyboard.press('Tab');
-  await expect(page.getByRole('button', { name: /^Find/ })).toBeFocused();
-  await page.keyboard.press('Enter');
   await page.getByRole('combobox', { name: 'Find in the course' }).fill('lease');
   const options = page.getByRole('option');
   await expect(options.nth(2)).toBeVisible();

@@ -17,7 +17,7 @@ const link = (page: Page, name: string | RegExp): Locator => page.getByRole('mai
 const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name });
 const fence = (page: Page): Locator => page.getByRole('region', { name: /chapters/ });
 const rows = (page: Page): Locator => page.getByRole('list', { name: 'Also to continue' }).getByRole('link');
-const mainButton = (page: Page): Locator => page.locator('main .bg-accent');
+const mainButton = (page: Page): Locator => page.locator('main :is(a, button).bg-accent');
 const title = (page: Page): Locator => page.getByRole('heading', { level: 1 });
 
 async function expectAboveTabs(page: Page, parts: readonly Locator[]): Promise<void> {
@@ -57,7 +57,7 @@ test('after one card, home goes on with the essentials and keeps the 47 tickets'
   await expect(title(page)).toHaveText('One down, seven to go');
   await expect(mainButton(page)).toHaveText([/^Continue the cards/]);
   await expect(rows(page)).toHaveText([/^Read “Seat 14A/, /^Take the quiz/, /^Fill in the answer template/]);
-  await expect(page.getByRole('link', { name: 'Cards, 7 due' })).toBeVisible();
+  await expect(page.getByRole('link', { name: /^Cards ?, 7 due/ })).toBeVisible();
   await expectAboveTabs(page, [mainButton(page), page.getByText('One seat, 47 tickets')]);
   await expect(fence(page)).toHaveCount(0);
   expect(await objectionsInBothThemes(page)).toEqual([]);

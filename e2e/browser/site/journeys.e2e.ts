@@ -10,7 +10,7 @@ import { holdScripts, hydrated } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
 
 const link = (page: Page, name: string): Locator =>
-  page.getByRole('navigation', { name: 'After this lesson' }).getByRole('link', { name });
+  page.getByRole('navigation', { name: 'What next' }).getByRole('link', { name });
 
 test('a chapter ends on its question with its help, its cards and, where it fits, the wizard', async ({ page }) => {
   const guided = chapters.find(({ help }) => help === 'template')!;

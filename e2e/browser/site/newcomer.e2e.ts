@@ -30,7 +30,7 @@ async function runFirstMinute(page: Page) {
   await expect(minute.getByText(/A monotonically increasing number/)).toBeHidden();
   await cardButton(minute, 'show').last().click();
   await expect(minute.getByText(/A monotonically increasing number/)).toBeVisible();
-  await minute.getByRole('button', { name: 'Keep them, and plan tonight' }).click();
+  await minute.getByRole('button', { name: 'Keep them, and plan my evenings' }).click();
   await expect(page.getByRole('heading', { level: 1, name: 'When is your interview?' })).toBeVisible();
 }
 
@@ -44,7 +44,7 @@ async function readAndAnswer(page: Page) {
   }
   expect(answered).toBeGreaterThan(0);
   await page.getByRole('button', { name: 'Mark as read' }).click();
-  await expect(page.getByText('You have read this lesson.')).toBeVisible();
+  await expect(page.getByText('You have read this page.')).toBeVisible();
 }
 
 async function reviewByKeyboard(page: Page) {
@@ -105,7 +105,7 @@ test('a newcomer walks all four journeys, signs up, and finds everything in a se
   await second.getByRole('button', { name: 'Sign in', exact: true }).click();
   await expect(second.getByRole('link', { name: '1 of 12 chapters read' })).toBeVisible();
   await second.goto('/lessons/fencing');
-  await expect(second.getByText('You have read this lesson.')).toBeVisible();
+  await expect(second.getByText('You have read this page.')).toBeVisible();
   await expect(second.getByText(/^(Right\.|Wrong\.)$/).first()).toBeVisible();
   expect((await second.goto(attempt))?.status()).toBe(200);
   await page.goto('/review');

@@ -104,7 +104,7 @@ async function visitAsLearner(page: Page, look: (what: string) => Promise<void>)
   await page.goto('/lessons/fencing');
   await answerQuestion(questionsSaying(page, 'Choose one').last(), 0);
   await page.getByRole('button', { name: 'Mark as read' }).click();
-  await expect(page.getByText('You have read this lesson.')).toBeVisible();
+  await expect(page.getByText('You have read this page.')).toBeVisible();
   await look('a lesson that was read and answered');
   await page.goto('/');
   await look('what to continue');

@@ -70,7 +70,7 @@ test('a small phone shows the four chapters that stand alone, above all twelve i
   await expect(rows).toHaveCount(12);
   await expect(rows).toContainText(mainLessons.map((slug, at) => `${at + 1}${lessonBySlug(slug)!.title}`));
   const minutes = (await rows.allInnerTexts()).reduce((sum, text) => sum + Number(/^(\d+) min$/m.exec(text)![1]), 0);
-  expect(await page.getByRole('main').innerText()).toContain(`${(minutes / 60).toFixed(1)} hours in all`);
+  expect(await page.getByText(/they take/).innerText()).toContain(`take ${(minutes / 60).toFixed(1)} hours`);
 });
 
 test('every width has the six places, Find and Progress in sight, and a count of cards moves none', async ({
@@ -93,7 +93,7 @@ test('every width has the six places, Find and Progress in sight, and a count of
   for (const width of widths) before.push(await boxesAt(width));
   await markRead(page, ['seat-14a', 'redis']);
   await page.reload();
-  await expect(tabs(page).getByRole('link', { name: /^Cards, \d+ due/ })).toBeVisible();
+  await expect(tabs(page).getByRole('link', { name: /^Cards ?, \d+ due/ })).toBeVisible();
   for (const [at, width] of widths.entries()) expect(await boxesAt(width), `${width} px`).toEqual(before[at]);
 });
 

@@ -91,7 +91,7 @@ test('the thumb does a whole evening in one place, and skips nothing', async ({ 
   test.slow();
   // Only the cards that a newcomer keeps give the first evening a review.
   await page.goto('/');
-  for (const next of [...stepsOfStory, 'Keep them, and plan tonight']) await byTouch(page, button(page, next));
+  for (const next of [...stepsOfStory, 'Keep them, and plan my evenings']) await byTouch(page, button(page, next));
   await byTouch(page, button(page, /^Plan my evenings/));
   await hydrated(button(page, /^Start/));
   await byTouch(page, button(page, /^Start/));

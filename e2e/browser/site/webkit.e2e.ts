@@ -51,7 +51,7 @@ test('in WebKit, a newcomer does the first evening, with its answer and attack',
   try {
     await browser.open(`${baseURL}/`);
     expect(await browser.run('return navigator.vendor')).toContain('Apple');
-    for (const name of [...stepsOfStory, 'Keep them, and plan tonight', 'Plan my evenings', 'Start']) {
+    for (const name of [...stepsOfStory, 'Keep them, and plan my evenings', 'Plan my evenings', 'Start']) {
       await browser.press(button(name));
     }
     const paths: string[] = [];

@@ -34,7 +34,7 @@ async function studyLesson(page: Page): Promise<void> {
     await keep.click();
     await expect(page.getByText('In your cards', { exact: true }).first()).toBeVisible();
     await page.getByRole('button', { name: 'Mark as read' }).click();
-    await expect(page.getByText('You have read this lesson.')).toBeVisible();
+    await expect(page.getByText('You have read this page.')).toBeVisible();
   }
 }
 

@@ -209,7 +209,8 @@ const replies: Readonly<Record<InterviewOutcome, string>> = {
 export function afterPlan(open: Continuations, outcome: InterviewOutcome | null, stoppedAt: number): Continuations {
   if (open[0].at > stoppedAt) return open;
   const words = { action: 'Plan another interview', why: 'Your progress is kept', button: 'Plan another interview' };
-  const text = `${outcome ? replies[outcome] : ''}Your progress is kept.`;
+  const kept = open.some(({ href }) => href === '/review') ? 'Your' : 'No cards are due, and your';
+  const text = `${outcome ? replies[outcome] : ''}${kept} progress is kept.`;
   const top = { eyebrow: 'Your plan', title: 'Your plan has ended', text };
   return [{ kind: 'plan', at: stoppedAt, href: '/plan', ...words, ...top }, ...open.slice(0, maxRows)];
 }

@@ -2,11 +2,10 @@
 import 'server-only';
 import type { Depth } from '#lib/cards/card.ts';
 import { defaultDepth } from '#lib/cards/depth.ts';
-import { dayName, type LocalDay } from '#lib/day.ts';
+import type { LocalDay } from '#lib/day.ts';
 import { type Lesson, lessonBySlug } from '#lib/node/course/lessons.ts';
 import { minutesAt } from '#lib/node/course/mdx/minutes.ts';
 import { listDrafts } from '#lib/node/store/drafts.ts';
-import { capitalised } from '#lib/plan/posts.ts';
 import type { CourseMarks } from '#lib/plan/progress/marks.ts';
 import { nextChapterOf } from '#lib/plan/progress/next-steps.ts';
 import { readiness } from '#lib/plan/progress/readiness.ts';
@@ -34,7 +33,7 @@ export function minutesLeftOf(
 }
 
 async function loadWork(userId: string, overview: Overview, day: LocalDay, level: Depth): Promise<ChapterWork[]> {
-  const { rows, quizzed, mistakes, readOn, taught, deadline, interview } = overview;
+  const { rows, quizzed, mistakes, taught, deadline } = overview;
   const [deck, changed, drafts] = await Promise.all([
     loadDeck(userId, day),
     changedLessons(userId),
@@ -43,7 +42,6 @@ async function loadWork(userId: string, overview: Overview, day: LocalDay, level
   return rows.map((row) => {
     const chapter = lessonBySlug(row.id)!;
     const onPage = chapter.quizzes.map(({ id }) => id);
-    const date = readOn.get(row.id);
     const missed = mistakes.filter(({ card }) => card.lesson === row.id);
     return {
       ...row,
@@ -57,8 +55,6 @@ async function loadWork(userId: string, overview: Overview, day: LocalDay, level
       hasDue: deck.cards.some(({ card, missedAt }) => card.lesson === row.id && missedAt === undefined),
       minutes: minutesAt(chapter.passages, level),
       minutesLeft: minutesLeftOf(chapter, placesIn(drafts, row.id), taught, level),
-      plannedFor:
-        date && (date === day.date ? (date === interview ? 'Today' : 'Tonight') : capitalised(dayName(date, day.date))),
       isChanged: row.id in changed,
       deadline,
     };
@@ -99,7 +95,6 @@ export function emptyMarks(): CourseMarks {
     hasDue: false,
     minutes: 0,
     minutesLeft: 0,
-    plannedFor: undefined,
     isChanged: false,
     deadline: 'none',
   } as const;

@@ -19,8 +19,6 @@ export type ChapterWork = ChapterRow & {
   readonly hasDue: boolean;
   readonly minutes: number;
   readonly minutesLeft: number;
-  /** The day on which a plan reads it, in words. */
-  readonly plannedFor: string | undefined;
   readonly isChanged: boolean;
   readonly deadline: PlanDeadline;
 };
@@ -97,7 +95,6 @@ function nextTaskOf(work: ChapterWork, marks: readonly Mark[]): Task {
   if (deadline === 'imminent' && reading !== 'unread')
     return [reading === 'whole' ? 'Read' : capitalised(readingWords[reading]), null];
   if (reading === 'part') return readingLeft;
-  if (reading !== 'whole' && work.plannedFor) return [work.plannedFor, null];
   if (reading === 'unread') return [null, null];
   if (reading !== 'whole') return deadline === 'none' ? readingLeft : [capitalised(readingWords[reading]), null];
   if (work.hasDue || seen + aside < cards) return ['Review cards', studyAddress({ lesson: id })];

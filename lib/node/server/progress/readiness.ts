@@ -27,7 +27,7 @@ import {
   readiness,
 } from '#lib/plan/progress/readiness.ts';
 import { type Recall, recallOf } from '#lib/plan/progress/recall.ts';
-import { type Evening, keysReadIn, passageKey, type Step, summary } from '#lib/plan/types.ts';
+import { type Evening, keysReadIn, passageKey, summary } from '#lib/plan/types.ts';
 import { placePrefix } from '#lib/sync/draft.ts';
 import { knownIdeas, passagesKnown, passagesRead } from '../plan/taught.ts';
 import { readCourseStates, readEvenings, readLessons, readMistakes, readSettings } from '../request/reads.ts';
@@ -38,8 +38,6 @@ export type ReadinessNow = Readiness & {
   readonly interview: string | null;
   readonly answers: readonly Answer[];
   readonly quizzed: readonly Quizzed[];
-  /** For each chapter that the plan will read, the date of its next evening. */
-  readonly readOn: ReadonlyMap<string, string>;
   /** When the learner was last at a place in each lesson, the latest first. */
   readonly places: ReadonlyMap<string, number>;
   /** The keys of the passages that were read or placed out of. */
@@ -74,7 +72,7 @@ function deadlineOf(settings: StoredSettings | null, today: string): PlanDeadlin
   return isImminent(settings.interview, today) ? 'imminent' : 'set';
 }
 
-/** The `coming` evenings say when a chapter is read, and whether all are. They change no figure. */
+/** The `coming` evenings say whether all chapters will be read. They change no figure. */
 export async function loadReadiness(
   userId: string,
   coming: readonly Evening[],
@@ -109,7 +107,6 @@ export async function loadReadiness(
     interview: morning === null ? null : interview,
     answers,
     quizzed,
-    readOn: readingDates(coming, taught),
     places,
     taught,
     passagesRead: read,
@@ -127,17 +124,6 @@ async function loadQuizzed(userId: string): Promise<readonly Quizzed[]> {
     const lesson = quizById(id)?.lesson;
     return lesson ? { id, lesson, isRight } : [];
   });
-}
-
-/** Tonight keeps its finished steps, so a step counts only while it has something unread. */
-function readingDates(coming: readonly Evening[], taught: ReadonlySet<string>): ReadonlyMap<string, string> {
-  const unreadIn = (step: Step): readonly string[] =>
-    step.kind === 'lesson' && step.passages.some((anchor) => !taught.has(passageKey(step.slug, anchor)))
-      ? [step.slug]
-      : [];
-  return new Map(
-    coming.toReversed().flatMap(({ date, steps }) => steps.flatMap(unreadIn).map((slug) => [slug, date] as const)),
-  );
 }
 
 function chaptersRead(
