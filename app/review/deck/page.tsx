@@ -82,7 +82,7 @@ export default async function DeckPage({ searchParams }: { searchParams: Promise
         words={choice.words ?? ''}
         maxLetters={maxLetters}
         filters={filtersOf(tally, choice, allLessons())}
-        isOpen={!isQuickFilter(choice)}
+        isQuick={isQuickFilter(choice)}
       />
       <section id="found" aria-label="Found" className="scroll-mt-4">
         {/* Also shown without a row, to report the result of the last click. */}

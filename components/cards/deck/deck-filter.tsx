@@ -8,12 +8,12 @@ type Props = {
   readonly words: string;
   readonly maxLetters: number;
   readonly filters: readonly Filter[];
-  /** Whether the filters that are in use need to be shown here. */
-  readonly isOpen: boolean;
+  /** A quick filter already shows what is chosen. */
+  readonly isQuick: boolean;
 };
 
-export function DeckFilter({ words, maxLetters, filters, isOpen }: Props): ReactNode {
-  const inUse = filters.filter(({ now }) => now !== '').length;
+export function DeckFilter({ words, maxLetters, filters, isQuick }: Props): ReactNode {
+  const inUse = isQuick ? 0 : filters.filter(({ now }) => now !== '').length;
   return (
     // Opens the page at the results.
     <form action="/review/deck#found" aria-label="Find cards" className="mt-4">
@@ -32,7 +32,7 @@ export function DeckFilter({ words, maxLetters, filters, isOpen }: Props): React
       <Fold
         heading="More filters"
         note={inUse > 0 && `${inUse} in use`}
-        open={isOpen && inUse > 0}
+        open={inUse > 0}
         className="fold mt-0! border-0!"
       >
         <div className="grid grid-cols-2 gap-x-4 gap-y-3 pb-4 md:grid-cols-3">

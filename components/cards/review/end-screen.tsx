@@ -1,10 +1,11 @@
 'use client';
-// The end of a review: the score, what is due next, and the offer of more.
+// The end of a review: the score, what to remember, when the cards come back, and the offer of more.
 import Link from 'next/link';
 import { type ReactNode, useEffect, useRef } from 'react';
 import { StepEnd } from '#components/plan/step-end.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
+import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Actions, MainLink, mainButtonClass } from '#components/ui/screen.tsx';
 import { useEvening } from '#lib/browser/evening.ts';
 import { cardsOf } from '#lib/cards/card.ts';
@@ -29,6 +30,27 @@ function onwardFrom(chosen: ChosenStudy | null): { readonly href: string; readon
 
 const mainClass = `${buttonClass('primary')} ${mainButtonClass}`;
 const quietClass = `${buttonClass('quiet')} min-h-13`;
+
+/** More would push the buttons off a phone's screen. */
+const maxStatements = 3;
+
+/** What the cards that were missed teach. An own card has no such statement. */
+function Missed({ grades }: { readonly grades: readonly DoneCard[] }): ReactNode {
+  const statements = new Set(grades.flatMap(({ grade, before }) => (grade === 1 && before.card.remember) || []));
+  if (statements.size === 0) return null;
+  return (
+    <div className="raised-sheet py-3 sm:p-5">
+      <h3 className="text-sm font-[600]">To remember</h3>
+      <ul className="divide-y divide-line font-serif text-[1.0625rem]/snug">
+        {[...statements].slice(0, maxStatements).map((text) => (
+          <li key={text} className="py-2 last:pb-0">
+            <InlineCode text={text} />
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}
 
 type Props = { readonly page: SessionProps; readonly state: SessionState; readonly firsts: readonly DoneCard[] };
 
@@ -62,18 +84,19 @@ export function EndScreen({ page, state, firsts }: Props): ReactNode {
           {`You knew ${grades.filter(({ grade }) => grade !== 1).length} of ${grades.length}`}
         </p>
       )}
-      <p className="mt-1.5 font-serif text-lg">
+      <p className="mt-1.5 mb-5 font-serif text-lg">
         {graded > 0 && !hasScore && `You graded ${cardsOf(graded)}. `}
         {aside > 0 && `You set ${cardsOf(aside)} aside. `}
         <span data-silent-tonight="">{whatIsNext(othersWait, sharedOver, next && onDay(next, today))}</span>
       </p>
+      <Missed grades={grades} />
       <StepEnd kind="cards" isMain />
       {isInEvening ? (
         more && <MoreLink ids={more} className={quietClass} />
       ) : (
         <Actions hasEdge>
           <EnterClicksMainButton />
-          {more ? (
+          {more && !chosen?.othersDue ? (
             <>
               <MoreLink ids={more} className={mainClass} isMain />
               <Link href={other.href} prefetch={false} className={quietClass}>

@@ -43,7 +43,11 @@ function Choice({ chosen, cards: { length } }: SessionProps): ReactNode {
     <p className="mb-3 text-sm text-muted">
       You chose {words}: {total > length ? `the first ${length} of ${cardsOf(total)}` : cardsOf(length)}
       {ahead === 0 ? '.' : ahead === length ? ', ahead of time.' : `, ${ahead} of them ahead of time.`}{' '}
-      {!lesson && <Link href={back}>Back to the list</Link>}
+      {!lesson && (
+        <Link href={back} className="whitespace-nowrap">
+          Back to the list
+        </Link>
+      )}
     </p>
   );
 }

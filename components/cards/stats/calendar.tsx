@@ -38,7 +38,7 @@ function Week({ cells, maxReviews, isOld }: { cells: readonly Cell[]; maxReviews
       {cells.map(({ date, reviews }) => (
         <div
           key={date}
-          title={reviews > 0 ? `${shortDate(date)}: ${counted(reviews, 'grade')}` : undefined}
+          title={reviews > 0 ? `${shortDate(date)}: ${counted(reviews, 'card')}` : undefined}
           className={`aspect-square ${shades[Math.ceil((reviews / maxReviews) * (shades.length - 1))]}`}
         />
       ))}
@@ -51,7 +51,7 @@ const weekdays = new Intl.DateTimeFormat('en', { weekday: 'short', timeZone: 'UT
 function RecentDays({ days, today }: { days: StudyDays; today: string }): ReactNode {
   const agos = Array.from({ length: recentDays }, (_, at) => recentDays - 1 - at);
   return (
-    <ol aria-label={`Grades in the last ${recentDays} days`} className="grid max-w-md grid-cols-7 gap-1.5 text-center">
+    <ol aria-label={`Cards in the last ${recentDays} days`} className="grid max-w-md grid-cols-7 gap-1.5 text-center">
       {agos.map((ago) => {
         const count = days.get(ago)?.reviews ?? 0;
         return (
@@ -60,7 +60,7 @@ function RecentDays({ days, today }: { days: StudyDays; today: string }): ReactN
               {ago === 0 ? 'Today' : weekdays.format(Date.parse(addDays(today, -ago)))}
             </span>{' '}
             <span
-              className={`mt-1 grid aspect-square place-items-center rounded-md font-serif text-lg tabular-nums ${count > 0 ? 'bg-ink font-[600] text-paper' : 'border border-line text-muted'}`}
+              className={`mt-1 grid aspect-square place-items-center rounded-md border font-serif text-lg tabular-nums ${count > 0 ? 'border-muted bg-raised font-[600]' : 'border-line text-muted'}`}
             >
               {count}
             </span>
@@ -73,7 +73,7 @@ function RecentDays({ days, today }: { days: StudyDays; today: string }): ReactN
 
 function findingOf(days: StudyDays, reviews: number): string {
   const streak = streakOf(days);
-  return `You gave ${counted(reviews, 'grade')} on ${counted(days.size, 'day')}${streak > 1 ? `, the last ${streak} in a row` : ''}.`;
+  return `You reviewed ${counted(reviews, 'card')} on ${counted(days.size, 'day')}${streak > 1 ? `, the last ${streak} in a row` : ''}. Repeats count too.`;
 }
 
 export function Calendar({ days, reviews, today }: { days: StudyDays; reviews: number; today: string }): ReactNode {
@@ -106,13 +106,13 @@ export function Calendar({ days, reviews, today }: { days: StudyDays; reviews: n
             {shades.map((shade) => (
               <span key={shade} className={`size-2.5 ${shade}`} />
             ))}
-            {counted(maxReviews, 'grade')}
+            {counted(maxReviews, 'card')}
           </div>
         </div>
       )}
       {rows.length > 0 && (
         <Folded summary="All days as a table">
-          <Table caption="Grades by day" head={['Day', 'Grades']} rows={rows} />
+          <Table caption="Cards by day" head={['Day', 'Cards']} rows={rows} />
         </Folded>
       )}
     </Section>

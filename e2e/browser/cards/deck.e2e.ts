@@ -171,7 +171,7 @@ test('a card in the list leads to its place in the lesson, where a card that was
   await pressByKey(page, `Set aside: ${asked}`);
   await expect(said(page)).toContainText('Set aside');
   await page.getByRole('link', { name: asked, exact: true }).click();
-  await page.getByRole('link', { name: `Read about this in “${lesson.title}”` }).click();
+  await page.getByRole('link', { name: 'Read about this' }).click();
   await keep();
   await expect(row(page, asked)).toContainText('New');
 });
@@ -238,7 +238,7 @@ test('a malformed address gives a message and the ordinary page', async ({ page 
   await readLesson(page);
   const alert = page.getByRole('main').getByRole('alert');
   for (const query of ['lesson=nowhere', 'kind=poem', 'state=due&state=new', `q=${'x'.repeat(200)}`, 'of=%00']) {
-    expect(await alertsAt(page, `/review/deck?${query}`)).toMatch(/ link .*\. Here is /);
+    expect(await alertsAt(page, `/review/deck?${query}`)).toMatch(/ link .*\. Here are all your cards/);
   }
   await page.goto('/review?kind=poem');
   await expect(alert).toHaveText(/ link .*\. Here is /);

@@ -355,6 +355,7 @@ test('“Make it a card” puts a puzzle in today’s cards, where it waits', as
   await page.context().setOffline(false);
   await expect(page.getByText('In today’s cards')).toBeVisible();
   await page.goto('/review');
+  await gradeCards(page, overdue.length, 'knew');
   await expect(shownCard(page)).toContainText(questionOf('seat-14a-race'));
   await meetFirst(page, 'plan', questionOf('seat-14a-race'));
 });

@@ -68,7 +68,7 @@ test('a visitor writes a card with gaps, keeps it through a failed save, reviews
   await page.keyboard.press('Control+Enter');
   await expect(region(page, 'Question')).toHaveText('The lease lasts […] ms.');
   await expect(page.getByLabel('Your note')).toHaveValue('use 1 s');
-  await expect(page.getByRole('row', { name: /Good/ })).toBeVisible();
+  await expect(page.getByRole('row', { name: /Knew it/ })).toBeVisible();
   await press(page, 'Delete this card');
   expect(await objectionsInBothThemes(page, { within: 'main' })).toEqual([]);
   await press(page, 'Yes, delete 1 card');

@@ -20,7 +20,7 @@ test('a retired card is graded offline, and its page and old anchor lead to its 
 
   const section = addressOf(placeNow('leases', id));
   await page.goto(`/review/cards/${id}`);
-  await expect(page.getByRole('link', { name: /^Read about this in / })).toHaveAttribute('href', section);
+  await expect(page.getByRole('link', { name: 'Read about this' })).toHaveAttribute('href', section);
   await page.goto(`/lessons/leases#${id}`);
   await expect(page).toHaveURL(section);
 });

@@ -174,6 +174,14 @@ test.describe('review', () => {
     await expect(page.getByText('Your cards come back tomorrow.')).toBeVisible();
   });
 
+  test('the end of a round says what a missed card teaches', async ({ page }) => {
+    await page.goto('/review');
+    await gradeCard(page, 'missed');
+    await gradeCards(page, 8, 'knew');
+    const statement = recallTable()[0].remember.replaceAll('`', '');
+    await expect(page.getByRole('region', { name: 'Done' }).getByRole('listitem')).toHaveText([statement]);
+  });
+
   test('a card that asks for a number rejects other text with a message, and keeps its answer hidden', async ({
     page,
   }) => {

@@ -2,7 +2,15 @@
 import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { dayMs } from '#lib/time.ts';
 import { freshEmail, signUp } from '../../support/account-forms.ts';
-import { cardGrades, expectLeft, giveGrade, gradeCard, gradeCards, reveal } from '../../support/answers/card.ts';
+import {
+  cardButton,
+  cardGrades,
+  expectLeft,
+  giveGrade,
+  gradeCard,
+  gradeCards,
+  reveal,
+} from '../../support/answers/card.ts';
 import { missedQuestion } from '../../support/answers/missed-question.ts';
 import { answerQuestion } from '../../support/answers/question.ts';
 import { openFolds } from '../../support/lesson-page.ts';
@@ -66,8 +74,12 @@ test('after a cold start offline, lessons, a demo and ten cards arrive once when
     await studyLesson(page);
     await page.goto('/');
     await page.getByRole('link', { name: /^Review \d+ cards/ }).click();
+    await expect(cardButton(page, 'show')).toBeVisible();
+    await page.goto('/review?state=missed');
     await expect(missedQuestion(page)).toHaveId('fencing-quiz-enforcer');
-    await gradeCards(page, 5, 'knew');
+    await gradeCard(page, 'knew');
+    await page.goto('/review');
+    await gradeCards(page, 4, 'knew');
     await page.reload();
     await gradeCards(page, 5, 'knew');
     network.restore();

@@ -133,7 +133,7 @@ test('an open review leaves out what the phone has graded, and its next grade co
   await allSent(phone);
   await touchAfterPause(page);
   await expectLeft(page, 5);
-  await expect(page.getByText('This review has caught up')).toBeVisible();
+  await expect(page.getByText('This round has caught up')).toBeVisible();
   await expect(cardButton(page, 'show')).toBeVisible();
   await expect(shownCard(page).getByRole('heading')).toHaveText(
     await shownCard(phone).getByRole('heading').innerText(),

@@ -9,6 +9,7 @@ import { NoteField } from '#components/cards/note-field.tsx';
 import { OwnText } from '#components/cards/own-text.tsx';
 import { CardHistory } from '#components/cards/stats/card-history.tsx';
 import { Picture } from '#components/diagram/picture.tsx';
+import { AnswerPicture } from '#components/question/answer-picture.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
@@ -21,6 +22,7 @@ import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { writtenOut } from '#lib/node/course/misses/miss-text.ts';
 import { findCard } from '#lib/node/server/cards/cards.ts';
 import { listAddress } from '#lib/node/server/cards/review/address.ts';
+import { backingsOf } from '#lib/node/server/cards/review/card-extras.ts';
 import { cardHistory } from '#lib/node/server/cards/stats/history.ts';
 import { textOfCard } from '#lib/node/server/cards/texts.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
@@ -53,11 +55,12 @@ export default async function CardPage({ params, searchParams }: Props): Promise
   ]);
   // The server renders the Markdown, so the browser does not load the library.
   const written = writtenOut(card);
+  const lesson = lessonBySlug(card.lesson);
   const Text = written.own ? OwnText : CardText;
   return (
     <article className="page page-left">
       <DeckTools />
-      <PageHeader title={card.own ? 'Your card' : 'Card'} />
+      <PageHeader title={card.own ? 'Your card' : 'Card'}>{lesson && <p>From “{lesson.title}”</p>}</PageHeader>
       {card.own && other?.own && (
         <p role="status" className="mb-5 border-l-2 border-ink pl-3">
           Another edit was saved first, so this one is now a second card. Compare it with{' '}
@@ -72,6 +75,7 @@ export default async function CardPage({ params, searchParams }: Props): Promise
           <Text card={written} side="answer" />
           {card.diagram && <Picture drawing={card.diagram.answer} className="mt-4" />}
         </section>
+        <AnswerPicture picture={backingsOf([card])[id]?.picture} isShown />
       </div>
       <Links card={card} />
       <NoteField viewerId={viewerId} about={about} text={notes[about] ?? ''} />
@@ -97,7 +101,7 @@ function Links({ card }: { card: Card }): ReactNode {
       )}
       {lesson && (
         <a href={`/lessons/${lesson.slug}${card.own || card.practice || !anchor ? '' : `#${anchor}`}`} className="py-3">
-          Read about this in “{lesson.title}”
+          Read about this
         </a>
       )}
       {card.tags.map((tag) => (
