@@ -9,7 +9,6 @@ import {
   elapsedDays,
   type GradeNumber,
   graded,
-  grades,
   type Memory,
   newMemory,
   retrievability,
@@ -65,7 +64,7 @@ describe('the interval on a button is the interval that is applied', () => {
   test('a preview has the four grades in order, and changes nothing', () => {
     const memory = lived('a', [{ grade: 3, gap: 0 }]).memory;
     const before = structuredClone(memory);
-    expect(preview('a', memory, start).map((one) => grades[one.grade - 1])).toEqual(['Again', 'Hard', 'Good', 'Easy']);
+    expect(preview('a', memory, start).map((one) => one.grade)).toEqual([1, 2, 3, 4]);
     expect(memory).toEqual(before);
   });
 

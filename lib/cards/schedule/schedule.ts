@@ -13,7 +13,6 @@ import {
 import { perObject } from '#lib/memo.ts';
 import { dayMs, type EpochMs } from '#lib/time.ts';
 
-export const grades = ['Again', 'Hard', 'Good', 'Easy'] as const;
 /** 1 Again, 2 Hard, 3 Good, 4 Easy. */
 export type GradeNumber = 1 | 2 | 3 | 4;
 

@@ -82,19 +82,15 @@ export async function withEssentialsOf(userId: string, study: Study, today: Loca
   return withEssentials(study, recallTable(), { deck: entries, learner, hasRead, today });
 }
 
-/** The round at `/review`. */
-export async function loadRound(userId: string, today: LocalDay): Promise<Study> {
-  return withEssentialsOf(userId, dueStudy(await loadDeck(userId, today), { kind: 'nothing' }, []), today);
-}
-
-/** Until then, the essentials are an offer, and do not count as due. */
+/** Until the learner has a card or a quiz answer, the essentials are only an offer, and do not count as due. */
 export async function hasBegunCards(userId: string, today: LocalDay): Promise<boolean> {
   return (await loadToday(userId, today)).inDeck > 0 || (await listQuizAnswers(userId)).length > 0;
 }
 
 /** `now` only decides whether a card that was just missed comes first. */
 export async function loadNextCards(userId: string, today: LocalDay, now: number = Date.now()): Promise<NextCards> {
-  return nextCardsOf(await loadRound(userId, today), await hasBegunCards(userId, today), now, today);
+  const due = dueStudy(await loadDeck(userId, today), { kind: 'nothing' }, []);
+  return nextCardsOf(await withEssentialsOf(userId, due, today), await hasBegunCards(userId, today), now, today);
 }
 
 /** The number of cards that `/review` will still ask now. Every screen that counts them shows this. */
