@@ -9,7 +9,6 @@ import { LinkRow, ListHead } from '#components/ui/list/rows.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { counted } from '#lib/in-words.ts';
 import { isSignUpOpen } from '#lib/node/server/account/account.ts';
-import { dueCount } from '#lib/node/server/plan/due-cards.ts';
 import { type AccountTotals, loadCounts } from '#lib/node/server/progress/progress.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
@@ -61,11 +60,7 @@ export default async function AccountPage({ searchParams }: { searchParams: Prom
   const who = await viewer();
   if (!who) redirect('/sign-in');
   const today = await learnerDay(Date.now());
-  const [totals, due, settings] = await Promise.all([
-    loadCounts(who.id, today),
-    dueCount(who.id, today),
-    findSettings(who.id),
-  ]);
+  const [totals, settings] = await Promise.all([loadCounts(who.id, today), findSettings(who.id)]);
   const news = newsIn(await searchParams);
   return (
     <article className="page">
@@ -95,7 +90,7 @@ export default async function AccountPage({ searchParams }: { searchParams: Prom
         <LinkRow href="/plan" note={settings ? settingsInWords(settings) : 'For your interview'}>
           {settings ? 'Change your plan' : 'Set a date'}
         </LinkRow>
-        <LinkRow href="/review" note={due > 0 ? `${due} due` : 'Nothing is due'}>
+        <LinkRow href="/review" note={totals.due > 0 ? `${totals.due} due` : 'Nothing is due'}>
           Cards
         </LinkRow>
         <LinkRow href="/progress" note={workInWords(totals)}>

@@ -13,7 +13,7 @@ type Props = { readonly miss: Miss; readonly label?: string };
 const words = {
   idle: 'Make it a card',
   saving: 'Adding…',
-  saved: 'In today’s cards',
+  saved: 'In your cards',
   waiting: 'Will be added when you are online',
   failed: 'Not saved. Try again',
 } as const;

@@ -7,6 +7,7 @@ import { Calendar } from '#components/cards/stats/calendar.tsx';
 import { Hardest } from '#components/cards/stats/hardest.tsx';
 import { Parameters } from '#components/cards/stats/parameters.tsx';
 import { Retention } from '#components/cards/stats/retention.tsx';
+import { Forwards } from '#components/lessons/mdx/forwards.tsx';
 import { NewDay } from '#components/plan/new-day.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
@@ -37,6 +38,7 @@ export default async function StatisticsPage(): Promise<ReactNode> {
           How your rounds have gone so far. For the coming days, see <Link href="/progress">Progress</Link>.
         </p>
       </PageHeader>
+      <Forwards links={{ forecast: '/progress#recall' }} />
       <Retention days={days} />
       {reviews > 0 && <Calendar days={days} reviews={reviews} today={today.date} />}
       <Hardest cards={hardest} />

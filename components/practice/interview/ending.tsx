@@ -111,7 +111,7 @@ export function Ending(props: Props): ReactNode {
       </Fold>
       <Transcript live={live} />
       {hasFix && <OutlineAttack live={live} />}
-      {cards && <p className="mt-4 text-sm text-muted">Added to your next review: {cards}.</p>}
+      {cards && <p className="mt-4 text-sm text-muted">Added to your cards: {cards}.</p>}
     </Verdict>
   );
 }

@@ -145,17 +145,17 @@ test('a wrong answer in a chapter returns each day, until it is right on a later
   expect(await know(page, 3)).toContain(question);
   await allSent(page);
   await page.goto('/progress');
-  await expect(page.getByRole('main')).toContainText('0 of 1 right');
+  await expect(page.getByRole('main')).toContainText('1 open mistake');
 
   await returnOn(page, 3, '/');
-  await expect(page.getByText('Your mistake comes first.')).toBeVisible();
-  await page.getByRole('link', { name: /^Review \d+ card/ }).click();
+  await expect(page.getByText('Your mistake comes first')).toBeVisible();
+  await page.getByRole('link', { name: /^Review (the|\d+) card/ }).click();
   await answerMissed(page, true);
   await expect(page.getByText('That closes this mistake.')).toBeVisible();
   await returnOn(page, 4, '/cheat-sheet');
   await expect(page.locator('.first-page li')).toHaveText([/Missed on \d days\.$/]);
   await page.goto('/progress');
-  await expect(page.getByRole('main')).toContainText('1 of 1 right');
+  await expect(page.getByRole('main')).toContainText('You have no open mistakes.');
 });
 
 test('the mistakes of a round open the next evening, each as its question', async ({ browser }) => {
@@ -299,7 +299,7 @@ test('“I don’t know” in a chapter, to a prediction or to a drill comes bac
   await press(page, 'I don’t know');
   await expect(page.getByText(promise)).toBeVisible();
   await returnOn(page, 2, '/progress');
-  await expect(page.getByText('Predictions: 0 of 1 right.')).toBeAttached();
+  await expect(page.getByRole('main')).toContainText('3 open mistakes');
   await page.goto('/review');
   expect(await know(page, 3)).toEqual([
     askedIn('sql-case-tips'),
@@ -353,19 +353,19 @@ test('“Make it a card” puts a puzzle in today’s cards, where it waits', as
   await press(page, 'Make it a card');
   await expect(page.getByText('Will be added when you are online')).toBeVisible();
   await page.context().setOffline(false);
-  await expect(page.getByText('In today’s cards')).toBeVisible();
+  await expect(page.getByText('In your cards')).toBeVisible();
   await page.goto('/review');
   await gradeCards(page, overdue.length, 'knew');
   await expect(shownCard(page)).toContainText(questionOf('seat-14a-race'));
   await meetFirst(page, 'plan', questionOf('seat-14a-race'));
 });
 
-test('the cards that a verdict adds to the next review open it', async ({ browser }) => {
+test('the cards that a verdict adds come first on the next day', async ({ browser }) => {
   const page = await newLearner(browser, 'no plan');
   await page.goto('/practice/booking');
   const question = await pickFlawed(page, 'Your answer');
   await finishConversation(page);
-  await expect(page.getByText('Added to your next review: 1 card.')).toBeVisible();
+  await expect(page.getByText('Added to your cards: 1 card.')).toBeVisible();
   await meetAndClose(page, 'no plan', question);
 });
 

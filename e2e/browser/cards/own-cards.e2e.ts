@@ -104,7 +104,7 @@ test('misses that the course has no card for become own cards, and a filter paus
 }) => {
   async function makeCard(within: Locator | Page = page): Promise<void> {
     await within.getByRole('button', { name: 'Make it a card' }).first().dblclick();
-    await expect(within.getByRole('button', { name: 'In today’s cards' })).toBeFocused();
+    await expect(within.getByRole('button', { name: 'In your cards' })).toBeFocused();
   }
   await page.goto('/demos/break/released-twice');
   await press(page, 'More');

@@ -228,7 +228,7 @@ test.describe('review', () => {
   test('the cards of a skimmed chapter join the deck without a grade, as its link says', async ({ page }) => {
     await page.goto('/lessons/sagas');
     await hydrated(page.getByRole('button', { name: 'Mark as read' }));
-    await page.getByRole('link', { name: 'Review its cards They join your deck' }).click();
+    await page.getByRole('link', { name: 'Review its cards They come back before you forget them' }).click();
     await expect(shownCard(page)).toBeVisible();
     await allSent(page);
     await page.goto('/review');

@@ -52,8 +52,8 @@ test('a demo reveals nothing before the answer, takes it by keyboard, and says w
   await expect(optionIn(asked(page), truth)).toBeDisabled();
   await allSent(page);
   await page.goto('/progress');
-  await expect(page.getByText('Predictions: 1 of 1 right.')).toBeVisible();
-  await expect(page.getByRole('row', { name: /^(A guess|Fairly sure|Certain)/ })).toHaveCount(0);
+  await expect(page.getByText('You have no open mistakes.')).toBeVisible();
+  await expect(page.getByText('How often you are right when you are sure')).toHaveCount(0);
 });
 
 test('the progress page shows a wrong prediction as an open mistake', async ({ page }) => {
@@ -66,8 +66,7 @@ test('the progress page shows a wrong prediction as an open mistake', async ({ p
   expect(await objections(page, { within: '[data-demo]' })).toEqual([]);
   await allSent(page);
   await page.goto('/progress');
-  await expect(page.getByText('Predictions: 0 of 1 right.')).toBeVisible();
-  await expect(page.getByRole('region', { name: '1 open mistake' })).toBeVisible();
+  await expect(page.getByRole('region', { name: 'What you missed' }).getByRole('listitem')).toHaveCount(1);
   expect(await objections(page)).toEqual([]);
 });
 

@@ -35,7 +35,7 @@ test('a drill is checked by keyboard, shows its working, becomes a card, and can
   await allSent(page);
   await page.keyboard.press('Enter');
   await expect(drill.getByRole('heading')).not.toHaveText(question);
-  await page.getByRole('link', { name: /^Cards/ }).click();
+  await page.goto('/review?state=missed');
   await expect(shownCard(page)).toContainText(question);
 });
 

@@ -160,6 +160,7 @@ test('a reload keeps the round, Progress counts its confidence, and another read
   await expect(question(other)).toHaveText(first ?? '');
   await allSent(page);
   await page.goto('/progress');
+  await page.getByText('How often you are right when you are sure').click();
   await expect(page.getByRole('row', { name: /^Certain [01] of 1 right/ })).toBeVisible();
   await expect(page.getByRole('row', { name: 'A guess none yet' })).toBeVisible();
 });
@@ -177,8 +178,8 @@ test('Check without an answer says what to do, and an answer without confidence 
   await expect(page.getByRole('main')).not.toContainText(/certain|guess|confiden/i);
   await allSent(page);
   await page.goto('/progress');
-  await expect(page.getByRole('main')).toContainText(/\d of \d right/);
-  await expect(page.getByRole('row', { name: /^(A guess|Fairly sure|Certain)/ })).toHaveCount(0);
+  await expect(page.getByRole('main')).toContainText(/open mistake/);
+  await expect(page.getByText('How often you are right when you are sure')).toHaveCount(0);
 });
 
 test('a round has questions from the lessons that were read, no deeper than chosen', async ({ page }) => {
@@ -245,7 +246,7 @@ test('after a wrong answer to a history, its card can be reviewed', async ({ pag
   await expect(optionIn(page, known.right).locator('[data-mark=tick]')).toBeVisible();
   await expect(page.getByText('It comes back in your cards')).toBeVisible();
   await allSent(page);
-  await page.goto('/review');
+  await page.goto('/review?state=missed');
   await expect(shownCard(page)).toContainText(questionById(asked.id).quiz.question);
 });
 

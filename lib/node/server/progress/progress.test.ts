@@ -152,7 +152,7 @@ describe('an answer to a quiz question', () => {
 test('an account counts each question answered once, every attempt, and what is due', { tags: 'slow' }, async () => {
   const user = await site.newUser();
   const today = dayAt(now, 'UTC');
-  expect(await loadCounts(user, today)).toEqual({ inDeck: 0, due: 0, read: 0, answered: 0, attempts: 0 });
+  expect(await loadCounts(user, today)).toEqual({ due: 0, read: 0, answered: 0, attempts: 0 });
   const quiz = ofKind('single');
   for (const given of [wrong(quiz), right(quiz)]) await storeAnswer(user, answer(quiz, given), now);
   const choices = Object.fromEntries(
@@ -163,9 +163,10 @@ test('an account counts each question answered once, every attempt, and what is 
   }
   await storeLessonRead(user, 'seat-14a', now);
   const { length } = allCards().filter((card) => card.lesson === 'seat-14a' && card.core);
+  // The missed points wait for tomorrow.
+  expect(await loadCounts(user, today)).toEqual({ due: length, read: 1, answered: 1, attempts: 2 });
   // Both attempts missed the same points.
-  const cards = length + rubricOf('booking').points.length;
-  expect(await loadCounts(user, today)).toEqual({ inDeck: cards, due: cards, read: 1, answered: 1, attempts: 2 });
+  expect(await keptCards(user)).toHaveLength(length + rubricOf('booking').points.length);
 });
 
 describe('two users', { tags: 'slow' }, () => {

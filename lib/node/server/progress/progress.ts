@@ -4,7 +4,7 @@ import { mainLessons } from '#content/path.ts';
 import { comesWithReading } from '#lib/cards/card.ts';
 import type { LocalDay } from '#lib/day.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
-import { loadDeck } from '../plan/due-cards.ts';
+import { dueCount } from '../plan/due-cards.ts';
 import { newestAnswers } from '../quiz/quiz-answers.ts';
 import { readCourseStates, readLessons, readScores } from '../request/reads.ts';
 
@@ -26,7 +26,6 @@ export async function keptCards(userId: string, slug?: string): Promise<readonly
 
 /** The totals of an account. */
 export type AccountTotals = {
-  readonly inDeck: number;
   readonly due: number;
   readonly read: number;
   /** Quiz questions with an answer, each counted once. */
@@ -35,15 +34,14 @@ export type AccountTotals = {
 };
 
 export async function loadCounts(userId: string, today: LocalDay): Promise<AccountTotals> {
-  const [deck, read, answers, attempts] = await Promise.all([
-    loadDeck(userId, today),
+  const [due, read, answers, attempts] = await Promise.all([
+    dueCount(userId, today),
     readLessons(userId),
     newestAnswers(userId),
     readScores(userId),
   ]);
   return {
-    inDeck: deck.inDeck,
-    due: deck.cards.length,
+    due,
     read: read.size,
     answered: answers.length,
     attempts: attempts.length,
