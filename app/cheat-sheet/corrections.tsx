@@ -6,7 +6,7 @@ import { InlineCode } from '#components/ui/inline-code.tsx';
 import type { Correction, SheetMistakes } from '#lib/practice/sheet/sheet-mistakes.ts';
 
 export function Corrections({ shown, folded, hasMore }: SheetMistakes): ReactNode {
-  if (shown.length + folded.length === 0 && !hasMore) return <p>You have no open mistakes.</p>;
+  if (shown.length + folded.length === 0 && !hasMore) return <p>You have no mistakes to fix.</p>;
   return (
     <>
       <Statements corrections={shown} />
@@ -19,7 +19,7 @@ export function Corrections({ shown, folded, hasMore }: SheetMistakes): ReactNod
       )}
       {(hasMore || folded.length > 0) && (
         <p className={hasMore ? 'text-muted' : 'hidden text-muted print:block'}>
-          You have more open mistakes than fit here.{' '}
+          You have more mistakes to fix than fit here.{' '}
           <Link href="/progress" prefetch={false}>
             See them all in Progress
           </Link>

@@ -2,12 +2,14 @@
 import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
 import { GalleryEntry, LeadingEntry } from '#components/demo/gallery-entry.tsx';
+import { LinkRows } from '#components/home/link-rows.tsx';
 import { Forwards } from '#components/lessons/mdx/forwards.tsx';
+import { buttonClass } from '#components/ui/button.tsx';
 import { HoverPrefetchLink } from '#components/ui/hover-prefetch-link.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { livePages } from '#content/live/pages.ts';
 
-const description = 'Cause a fault, then find its fix.';
+const description = 'Open a demo, cause a fault, and find its fix.';
 
 export const metadata: Metadata = { title: 'Demos', description };
 
@@ -15,34 +17,26 @@ const scripted = '/demos/scripted';
 const formerAnchors = Object.fromEntries(['begin', 'others', 'list', 'all'].map((id) => [id, `${scripted}#${id}`]));
 
 const besideGallery = [
-  { href: '/demos/47-tickets', title: 'One seat, 47 tickets', note: 'Why locks, in one minute' },
-  { href: '/demos/puzzles', title: 'Puzzles', note: 'Break a lock, fix it, or find the bug' },
-  { href: '/demos/matrix', title: 'Which lock survives what', note: 'Every lock against every fault' },
-] as const;
+  { href: '/demos/puzzles', action: 'Puzzles', why: 'Break a lock, fix it, or find the bug in its code' },
+  { href: '/demos/matrix', action: 'Which lock survives what', why: 'A table of every lock against every fault' },
+];
 
 export default function GalleryPage(): ReactNode {
   const [first, ...others] = livePages;
   return (
     <article className="page page-wide">
-      <PageHeader title="Demos">
-        <p>{description}</p>
-      </PageHeader>
+      <div className="flex flex-wrap items-center justify-between gap-x-6 *:mb-4! sm:*:mb-6!">
+        <PageHeader title="Demos">
+          <p className="max-sm:-mt-2 max-sm:text-base">{description}</p>
+        </PageHeader>
+        <HoverPrefetchLink href="/demos/47-tickets" className={`${buttonClass('primary')} min-h-12 max-sm:grow`}>
+          Start with one seat, 47 tickets
+        </HoverPrefetchLink>
+      </div>
       <Forwards links={formerAnchors} />
-      <nav aria-label="Other demos" className="-mt-5 mb-4 grid grid-cols-3 gap-2 sm:mb-8 sm:gap-4">
-        {besideGallery.map(({ href, title, note }) => (
-          <HoverPrefetchLink
-            key={href}
-            href={href}
-            data-leads=""
-            className="list-row raised-sheet group p-2.5! max-sm:justify-center max-sm:text-center max-sm:after:hidden sm:p-4!"
-          >
-            <span>
-              <b className="font-serif font-[620] sm:text-lg text-accent group-hover:underline">{title}</b>{' '}
-              <small className="text-muted max-sm:hidden! sm:text-sm!">{note}</small>
-            </span>
-          </HoverPrefetchLink>
-        ))}
-      </nav>
+      <div className="*:gap-x-14 sm:*:grid sm:*:grid-cols-2 [&_a]:border-0 max-sm:[&_li+li]:border-t [&_li]:border-line">
+        <LinkRows label="Beside the demos" links={besideGallery} />
+      </div>
       <ul>
         <LeadingEntry page={first!} />
         {others.map((page) => (
@@ -51,7 +45,7 @@ export default function GalleryPage(): ReactNode {
       </ul>
       <p className="border-t border-ink pt-2">
         <HoverPrefetchLink href={scripted} className="inline-flex min-h-11 items-center">
-          Scripted demos and the experiment
+          More demos, for each lock and fault
         </HoverPrefetchLink>
       </p>
     </article>

@@ -10,10 +10,12 @@ import { OpenMistakes } from '#components/progress/open-mistakes.tsx';
 import { RefreshOnBack } from '#components/progress/refresh-on-back.tsx';
 import { WeekChart } from '#components/progress/week-chart.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
+import { buttonClass } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
 import { Fold } from '#components/ui/fold.tsx';
 import { ListHead } from '#components/ui/list/rows.tsx';
 import { MainLink } from '#components/ui/screen.tsx';
+import { maxChosen } from '#lib/cards/deck/choice.ts';
 import { studyAddress } from '#lib/cards/deck/choice-address.ts';
 import type { LocalDay } from '#lib/day.ts';
 import { numberText } from '#lib/in-words.ts';
@@ -27,14 +29,15 @@ import { readSettings } from '#lib/node/server/request/reads.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
 import { answerActionOf } from '#lib/plan/progress/continuations.ts';
-import { nextAnswerOf } from '#lib/plan/progress/next-steps.ts';
+import { nextAnswerOf, nextChapterOf } from '#lib/plan/progress/next-steps.ts';
 import { recallInWords } from '#lib/plan/progress/recall.ts';
 import type { Evening } from '#lib/plan/types.ts';
+import { quizAddress } from '#lib/quiz/address.ts';
 import { type Calibrated, calibrationOf } from '#lib/quiz/calibration.ts';
 
 export const metadata: Metadata = {
   title: 'Progress',
-  description: 'The answers that you can say, your open mistakes, and the cards that you will recall.',
+  description: 'The answers that you can say, the mistakes to fix, and the cards that you will recall.',
 };
 export const dynamic = 'force-dynamic';
 
@@ -53,6 +56,8 @@ export default async function ProgressPage(): Promise<ReactNode> {
     loadForecast(userId, day),
   ]);
   const morning = await loadLastMorning(userId, overview, day);
+  const begun = overview.rows.findIndex((row) => row === nextChapterOf(overview) && row.reading !== 'unread');
+  const reading = overview.readWords || (begun >= 0 && `Chapter ${begun + 1} begun`);
   const recall = recallInWords(overview.recall, overview.interview, day.date);
   return (
     <article className="page page-wide">
@@ -62,14 +67,17 @@ export default async function ProgressPage(): Promise<ReactNode> {
       <header className="flex items-center justify-between gap-x-4">
         <h1 className="page-title">Progress</h1>
         <p className="flex gap-x-5 text-[0.9375rem] *:py-2.5 *:no-underline *:hover:underline">
-          {overview.readWords && (
-            <Anchor href="/lessons" className="max-sm:hidden">
-              {overview.readWords}
-            </Anchor>
-          )}
           <Anchor href="/cheat-sheet">Cheat sheet</Anchor>
         </p>
       </header>
+      <p className="text-muted sm:mt-1 sm:text-lg">
+        {!overview.hasBegun && 'Nothing here yet. Do any of these, and the page fills in.'}
+        {reading && (
+          <Anchor href="/lessons" className="-my-2.5 inline-block py-2.5 no-underline hover:underline">
+            {reading}
+          </Anchor>
+        )}
+      </p>
       <Forwards links={formerAnchors} />
       {morning && <LastMorningSummary {...morning} isReviewed={coming?.length === 0} />}
       <Totals {...overview} />
@@ -78,10 +86,15 @@ export default async function ProgressPage(): Promise<ReactNode> {
         <Mistakes {...overview} day={day} calibration={calibrationOf([...overview.predictions, ...quizAnswers])} />
         <section aria-labelledby="recall">
           <ListHead id="recall">What you will recall</ListHead>
-          <p className={`${sentenceClass} ${recall ? '' : 'text-muted'}`}>
-            {recall || 'Once you know some cards, you see here how long they will last.'}{' '}
-            {!recall && <Anchor href="/review">Review cards</Anchor>}
-          </p>
+          {recall ? (
+            <p className={sentenceClass}>{recall}</p>
+          ) : (
+            <EmptyPart text="Review the chapters’ cards, and see here how many you will still know in four weeks.">
+              <Anchor href="/review" className={buttonClass()}>
+                Review cards
+              </Anchor>
+            </EmptyPart>
+          )}
           <WeekChart counts={counts} today={day.date} />
         </section>
       </div>
@@ -96,27 +109,38 @@ async function loadComing(userId: string, now: number, day: LocalDay): Promise<r
   return (await wholePlan(userId, settings, await loadTonight(userId, now, day))).coming;
 }
 
-/** Each stands above its section. A zero would only discourage, so its place stays empty. */
+/** A section that has nothing yet says what will be there, and how to get it. */
+function EmptyPart({ text, children }: { readonly text: string; readonly children: ReactNode }): ReactNode {
+  return (
+    <div className="mt-4 flex flex-col gap-y-4 rounded-[10px] border border-dashed border-read p-4 lg:min-h-46 lg:p-6">
+      <p className="font-serif text-base/[1.35] sm:text-lg/[1.35]">{text}</p>
+      <p className="mt-auto flex *:min-h-12 *:grow *:text-center">{children}</p>
+    </div>
+  );
+}
+
+/** Each stands above its section. A zero would only discourage, so words stand in its place. */
 function Totals({ answers, mistakes, recall }: Overview): ReactNode {
   const ready = answers.filter(({ state }) => state === 'ready').length;
   const totals = [
-    [ready || answers.length, (count: number) => `${count === 1 ? 'answer' : 'answers'} ${ready ? 'ready' : 'begun'}`],
-    [mistakes.length, (count: number) => (count === 1 ? 'open mistake' : 'open mistakes')],
-    [recall.today, (count: number) => (count === 1 ? 'card in memory' : 'cards in memory')],
+    [ready || answers.length, 'answer', ready ? 'ready' : 'begun', 'No answer yet'],
+    [mistakes.length, 'mistake', 'to fix', 'Nothing to fix'],
+    [recall.today, 'card', 'that you know', 'No card known yet'],
   ] as const;
   if (totals.every(([count]) => count === 0)) return null;
   return (
-    <div className="mt-2 grid grid-cols-3 gap-x-2 lg:mt-6 lg:-mb-3.5 lg:gap-x-11">
-      {totals.map(([count, wordsFor], at) => (
-        <p key={at} className="text-[0.8125rem] text-muted max-lg:empty:hidden lg:font-serif lg:text-xl">
+    <div className="mt-3 grid grid-cols-3 items-baseline gap-x-2 lg:mt-5 lg:-mb-3.5 lg:gap-x-11">
+      {totals.map(([count, noun, rest, none]) => (
+        <p
+          key={noun}
+          className={`text-[0.8125rem] text-muted lg:font-serif lg:text-xl ${count ? '' : 'max-lg:hidden'}`}
+        >
           {count > 0 && (
-            <>
-              <span className="font-serif text-[2.75rem]/none font-[620] tracking-tight text-ink max-lg:block lg:mr-1.5 lg:text-[4rem]/none">
-                {numberText(count)}
-              </span>{' '}
-              {wordsFor(count)}
-            </>
-          )}
+            <span className="font-serif text-[2.75rem]/none font-[620] tracking-tight text-ink max-lg:block lg:mr-1.5 lg:text-[4rem]/none">
+              {numberText(count)}
+            </span>
+          )}{' '}
+          {count > 0 ? `${noun}${count === 1 ? '' : 's'} ${rest}` : none}
         </p>
       ))}
     </div>
@@ -128,22 +152,24 @@ function Answers(overview: Overview): ReactNode {
   const next = nextAnswerOf(overview);
   const href = next?.href ?? '/practice';
   const action = next ? answerActionOf(next) : 'Practise another answer';
-  const hasOnlyBegun = answers.length > 0 && answers.every(({ state }) => state !== 'ready');
+  const button =
+    mistakes.length === 0 ? (
+      <MainLink href={href}>{action}</MainLink>
+    ) : (
+      <Anchor href={href} className={`${buttonClass()} max-sm:grow`}>
+        {action}
+      </Anchor>
+    );
   return (
     <section aria-labelledby="ready">
-      <ListHead id="ready">{hasOnlyBegun ? 'Your answers' : 'What you can say'}</ListHead>
+      <ListHead id="ready">What you can say</ListHead>
       {answers.length > 0 ? (
-        <AnswerList answers={answers} isImminent={deadline === 'imminent'} />
+        <>
+          <AnswerList answers={answers} isImminent={deadline === 'imminent'} />
+          {mistakes.length === 0 && <p className="mt-4 flex">{button}</p>}
+        </>
       ) : (
-        <p className={`${sentenceClass} text-muted`}>
-          The interview answers that you practise show here.{' '}
-          {mistakes.length > 0 && <Anchor href={href}>{action}</Anchor>}
-        </p>
-      )}
-      {mistakes.length === 0 && (
-        <p className="mt-4 flex">
-          <MainLink href={href}>{action}</MainLink>
-        </p>
+        <EmptyPart text="Practise an interview answer, and see here what it still needs.">{button}</EmptyPart>
       )}
     </section>
   );
@@ -161,7 +187,7 @@ function Mistakes({ mistakes, hasBegun, day, calibration }: MistakesProps): Reac
           <OpenMistakes mistakes={listedMistakesOf(mistakes.map(({ card }) => card))} />
           <p className="mt-4 flex">
             <MainLink href={studyAddress({ state: 'missed' })}>
-              {length === 1 ? 'Retry it' : `Retry these ${numberText(length)}`}
+              {length === 1 ? 'Retry it' : length > maxChosen ? `Retry ${maxChosen} of them` : `Retry these ${length}`}
             </MainLink>
           </p>
           {mistakes.some(({ missedAt }) => missedAt >= day.start) && (
@@ -169,9 +195,13 @@ function Mistakes({ mistakes, hasBegun, day, calibration }: MistakesProps): Reac
           )}
         </>
       ) : (
-        <p className={`${sentenceClass} text-muted`}>
-          {hasBegun ? 'You have no open mistakes.' : 'What you get wrong shows here, until you know it.'}
-        </p>
+        <EmptyPart
+          text={`${hasBegun ? 'You have no mistakes to fix. ' : ''}What you get wrong stays here until you know it.`}
+        >
+          <a href={quizAddress()} className={buttonClass()}>
+            Take the quiz
+          </a>
+        </EmptyPart>
       )}
       {calibration.some(({ came }) => came.length > 0) && (
         <Fold heading={<h3 id="calibration">How often you are right when you are sure</h3>} className="fold mt-4">

@@ -20,7 +20,7 @@ export default async function SignInPage({ searchParams }: { searchParams: Promi
     <article className="page page-form">
       <PageHeader title="Sign in">
         {changed && <p role="status">Your password is changed.</p>}
-        <p>Sign in to continue on this device.</p>
+        <p>Sign in to get your progress on this device. Everything also works without an account.</p>
       </PageHeader>
       <SignInForm
         providers={outsideProviders()}

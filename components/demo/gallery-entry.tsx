@@ -22,13 +22,13 @@ export function LeadingEntry({ page }: Props): ReactNode {
   return (
     <li className="relative border-t border-ink pt-4 pb-6 md:pt-6 md:pb-12">
       <Title page={page} className="text-[1.625rem]/8 md:text-[2rem]/10" />
-      <p className="mt-1 mb-3 font-serif text-muted md:mb-6 md:text-xl">{page.story}</p>
-      <LastFrame timeline={timeline} size={frameSizes.narrow} className="lg:hidden" />
-      <LastFrame timeline={timeline} size={frameSizes.wide} className="max-lg:hidden" />
-      <p aria-hidden="true" className="mt-3 font-serif md:text-xl">
+      <p className="mt-1 font-serif text-muted md:text-xl">{page.story}</p>
+      <p aria-hidden="true" className="mt-1 mb-3 font-serif font-[600] md:mb-6 md:text-xl">
         {endingOf(timeline)}
       </p>
-      <p className="mt-1 text-xs text-muted md:text-sm">{withUnits(liveDemoOf(page.id).assumes ?? '')}</p>
+      <LastFrame timeline={timeline} size={frameSizes.narrow} className="lg:hidden" />
+      <LastFrame timeline={timeline} size={frameSizes.wide} className="max-lg:hidden" />
+      <p className="mt-3 text-xs text-muted md:text-sm">{withUnits(liveDemoOf(page.id).assumes ?? '')}</p>
     </li>
   );
 }

@@ -19,15 +19,15 @@ const nextSteps = [
   'Remember it for the interview',
 ];
 
-/** `isBeside`: the page has a main button of its own. */
-type Props = { readonly runs: readonly LiveRun[]; readonly isBeside?: boolean } & Omit<
+/** Whether its button is the page's main one: `later` means from the second step on. */
+type Props = { readonly runs: readonly LiveRun[]; readonly leads: 'always' | 'later' | 'never' } & Omit<
   ComponentProps<typeof StarterCards>,
   'again'
 >;
 
 const soldAt = ({ statuses }: LiveRun, now: number): number => latestAt(statuses, now)?.stake.tickets ?? 0;
 
-export function FirstMinute({ runs, isBeside = false, ...keeping }: Props): ReactNode {
+export function FirstMinute({ runs, leads, ...keeping }: Props): ReactNode {
   const [at, setAt] = useState(0);
   const section = useRef<HTMLElement>(null);
   const moved = useRef(false);
@@ -42,7 +42,7 @@ export function FirstMinute({ runs, isBeside = false, ...keeping }: Props): Reac
   return (
     <section ref={section} aria-label="The first minute" className={`scroll-my-3 ${at === 0 ? 'first-run' : ''}`}>
       {at < runs.length ? (
-        <Run key={at} runs={runs} isBeside={isBeside} at={at} go={setAt} />
+        <Run key={at} runs={runs} leads={leads} at={at} go={setAt} />
       ) : (
         <>
           <Heading at={at}>Three cards to keep</Heading>
@@ -66,14 +66,15 @@ function Heading({ at, children }: { at: number; children: ReactNode }): ReactNo
 
 function Run({
   runs,
-  isBeside,
+  leads,
   at,
   go,
-}: Pick<Props, 'runs' | 'isBeside'> & { at: number; go(to: number): void }): ReactNode {
+}: Pick<Props, 'runs' | 'leads'> & { at: number; go(to: number): void }): ReactNode {
   const run = runs[at]!;
   const { timeline } = run;
   const clock = useClock(timeline, () => 'fast', at === 0 ? timeline.end : replayStartOf(timeline));
   const sold = soldAt(run, clock.now);
+  const isLeading = leads === 'always' || (leads === 'later' && at > 0);
   return (
     <>
       <Heading at={at}>
@@ -85,7 +86,7 @@ function Run({
       <form action={() => go(at + 1)} className="flex gap-4 sm:mt-3">
         <Button
           type="submit"
-          variant={!isBeside && at > 0 && clock.now >= timeline.end ? 'primary' : 'quiet'}
+          variant={isLeading && clock.now >= timeline.end ? 'primary' : 'quiet'}
           className="max-sm:flex-1 sm:min-h-12"
         >
           {nextSteps[at]}

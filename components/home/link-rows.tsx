@@ -1,3 +1,4 @@
+// A short list of things to do, each as a row with its reason.
 import type { ReactNode } from 'react';
 import { linkTo } from '#components/progress/next-task.tsx';
 import { HoverPrefetchLink } from '#components/ui/hover-prefetch-link.tsx';

@@ -55,7 +55,7 @@ export type ReturningParts = {
   readonly isReading: boolean;
 };
 
-type Props = ComponentProps<typeof FirstMinute> & { readonly returning: ReturningParts | null };
+type Props = Omit<ComponentProps<typeof FirstMinute>, 'leads'> & { readonly returning: ReturningParts | null };
 
 export function Welcome({ returning, ...minute }: Props): ReactNode {
   // Saved work refreshes the page. Once a visitor has touched the seat, that must not move or remove it.
@@ -67,7 +67,7 @@ export function Welcome({ returning, ...minute }: Props): ReactNode {
       className={parts ? 'home-picture' : 'min-w-0 lg:row-span-2 lg:pt-2'}
       onFocusCapture={() => setHeld({ returning: parts })}
     >
-      <FirstMinute {...minute} isBeside={parts !== null} />
+      <FirstMinute {...minute} leads={parts ? 'never' : 'later'} />
     </div>
   );
   if (!parts)

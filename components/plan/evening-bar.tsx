@@ -43,7 +43,7 @@ function isInSight(element: HTMLElement): boolean {
 /** Where a step has several screens, “Next step” would read as its next screen. */
 const skips: Partial<Record<ShownStep['kind'], string>> = {
   cards: 'Skip cards',
-  lesson: 'Skip lesson',
+  lesson: 'Skip reading',
   answer: 'Skip answer',
   template: 'Skip template',
   quiz: 'Skip quiz',

@@ -23,7 +23,7 @@ function Note({ answer, isImminent }: RowProps): ReactNode {
         <span className="mt-0.5 line-clamp-4 font-serif text-base/[1.35] wrap-anywhere sm:text-[1.0625rem]/[1.35]">
           “<span data-own-words="">{said}</span>”
         </span>
-        <small className="text-muted">Ready: right picks on two days, and you confirmed this sentence</small>
+        <small className="text-muted">Ready: you answered it on two days, and confirmed this sentence</small>
       </>
     );
   const words = gap ? `${gap.flaw ? 'Fix' : 'Add'} ${gap.topic}` : next && !isImminent ? `${word}: ${next}` : word;

@@ -2,21 +2,27 @@
 import type { ReactNode } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
+import type { ListedMistake } from '#lib/plan/progress/listed-mistake.ts';
 import { FoldedList } from './folded-list.tsx';
 
-/** `href` leads to where it is taught. Several cards can teach one statement, and `count` says how many were missed. */
-export type ListedMistake = { readonly text: string; readonly href: string; readonly count: number };
-
 export function OpenMistakes({ mistakes }: { readonly mistakes: readonly ListedMistake[] }): ReactNode {
-  const rows = mistakes.map(({ text, href, count }) => (
-    <li key={text}>
-      <Anchor href={href} className="list-row block py-3">
-        <span dir="auto" className="line-clamp-6 font-serif text-base/[1.35] wrap-anywhere sm:text-[1.0625rem]/[1.35]">
-          <InlineCode text={text} />
-        </span>
-        {count > 1 && <small className="text-muted">{`${count} mistakes`}</small>}
-      </Anchor>
-    </li>
-  ));
+  const rows = mistakes.map(({ text, about, href, count }, at) => {
+    const isSameCase = about.split(' (')[0] === mistakes[at - 1]?.about.split(' (')[0];
+    const tool = /\((.+)\)$/.exec(about)?.[1];
+    const ofCase = about && (isSameCase ? `Same case${tool ? `, with ${tool}` : ''}` : about);
+    const note = [ofCase, count > 1 && `${count} mistakes`].filter(Boolean).join(' · ');
+    return (
+      <li key={text}>
+        <Anchor href={href} data-leads="" className="list-row py-3">
+          <span className="min-w-0">
+            <span dir="auto" className="block font-serif text-base/[1.35] wrap-anywhere sm:text-[1.0625rem]/[1.35]">
+              <InlineCode text={text} />
+            </span>{' '}
+            {note && <small className="text-muted">{note}</small>}
+          </span>
+        </Anchor>
+      </li>
+    );
+  });
   return <FoldedList rows={rows} />;
 }

@@ -60,7 +60,8 @@ function refusalText({ kind, answer }: Answered): string {
 function lostGuestText(): string | null {
   const lost = readLocal(lostGuestKey);
   const start = 'This site can no longer find the progress that you saved as a guest';
-  if (lost === 'signed-up') return 'Your progress is now in your account. Sign in to continue on this device.';
+  if (lost === 'signed-up')
+    return 'Your progress is now in your account. Sign in to get your progress on this device. Everything also works without an account.';
   if (lost === 'session-ended') return 'You were signed out. Sign in again to get back to what you wrote.';
   if (lost === true)
     return `${start}. You may have signed in or out on another device. Sign in, or go on as a new guest.`;

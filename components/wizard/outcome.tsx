@@ -56,7 +56,7 @@ export function WizardOutcome({ tree, answers, outcome, lessonTitle }: Props): R
           {objection && (
             <section aria-labelledby="objection" className="mt-4 lg:mt-8">
               <h2 id="objection" className="font-[600]">
-                {objection.question}
+                <span className="font-normal text-muted">They may ask:</span> {objection.question}
               </h2>
               <p className="mt-1 font-serif text-base/[1.45] lg:text-lg/[1.6]">
                 <InlineCode text={objection.answer} />
@@ -132,9 +132,9 @@ function Onward({ outcome }: { outcome: Recommendation }): ReactNode {
       <StepEnd kind="wizard" isMain isInBar />
       {practice && (
         <span data-silent-tonight="" className="contents">
-          <MainLink
-            href={practiceHref(practice)}
-          >{`Practise ${practice.isSimilar ? 'a similar case' : 'it'}`}</MainLink>
+          <MainLink href={practiceHref(practice)}>
+            {practice.isSimilar ? 'Practise a similar case' : 'Build the full answer'}
+          </MainLink>
         </span>
       )}
       <RecallButton isMain={!practice} />

@@ -67,7 +67,7 @@ async function walk(page: Page): Promise<void> {
 
   await page.goto('/practice/leader/build');
   await passTemplate(page, 'leader');
-  await page.getByText('See it hold').click();
+  await page.getByText('See it survive the faults').click();
   await expect(page.locator('[data-story]')).toBeVisible({ timeout: 30_000 });
   await page.locator('[data-story]').evaluate((story) => story.scrollIntoView({ block: 'center' }));
   await capture(page, 'attack');

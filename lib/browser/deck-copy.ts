@@ -17,8 +17,6 @@ export type DeckCopy = StoredDeck & {
   readonly viewerId: string;
   /** Names the version of the course. Earlier releases stored none. */
   readonly course?: string;
-  /** The learner has a card, or has answered a quiz. Earlier releases stored none. */
-  readonly hasBegun?: boolean;
   readonly read: readonly string[];
   readonly notes: Notes;
   readonly faces: Faces;

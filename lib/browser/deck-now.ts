@@ -62,7 +62,7 @@ export function storedStudy({ deck, others, learner, today, lessonTitles, read }
 export async function storedMe(last: Me | null): Promise<Me | null> {
   const stored = await deckNow();
   if (!stored) return null;
-  const { deck, hasBegun = false, now, today, read } = stored;
+  const { deck, now, today, read } = stored;
   const { id, guest } = browserUser();
   const user = id === visitor.id ? { who: null } : { who: { name: null, guest }, viewerId: id };
   const kept = deck.flatMap(({ card, aside }) => (aside || card.own ? [] : [card.id]));
@@ -75,7 +75,7 @@ export async function storedMe(last: Me | null): Promise<Me | null> {
     ...user,
     read,
     kept,
-    due: nextCardsOf(storedStudy(stored, {}), hasBegun || deck.length > 0, now, today).left,
+    due: nextCardsOf(storedStudy(stored, {}), now, today).left,
   };
 }
 

@@ -16,7 +16,7 @@ import { wholeDeck } from '#lib/node/server/cards/deck.ts';
 import { shownNotes } from '#lib/node/server/cards/notes.ts';
 import { backingsOf } from '#lib/node/server/cards/review/card-extras.ts';
 import { jsonRoute } from '#lib/node/server/http/json-route.ts';
-import { hasBegunCards, loadToday } from '#lib/node/server/plan/due-cards.ts';
+import { loadToday } from '#lib/node/server/plan/due-cards.ts';
 import { readSlugs } from '#lib/node/server/progress/progress.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
@@ -69,7 +69,6 @@ export const GET = jsonRoute(async (request) => {
     backings,
     paragraphs,
     notes: await shownNotes(viewerId),
-    hasBegun: await hasBegunCards(viewerId, today),
     read: await readSlugs(viewerId),
     weights: await findWeights(viewerId),
   };

@@ -50,7 +50,7 @@ export default async function DeckPage({ searchParams }: { searchParams: Promise
   const { tally, page, cards } = loaded;
   const isWhole = listAddress(choice) === listAddress({});
   const own = tally.found.of.get('own') ?? 0;
-  const { left: due, essentials } = await loadNextCards(who.id, today);
+  const { left: due, unmet } = await loadNextCards(who.id, today);
   const mistakes = (await loadOpenMistakes(who.id, today)).length;
   const startsToday = isWhole && due > 0;
   return (
@@ -61,8 +61,8 @@ export default async function DeckPage({ searchParams }: { searchParams: Promise
         <PageHeader title={title}>
           {deleted}
           <DeckCounts all={tally.all} />
-          {essentials && startsToday && (
-            <p className="mt-1 text-sm">The essentials join this list as you review them.</p>
+          {unmet > 0 && startsToday && (
+            <p className="mt-1 text-sm">{`Today’s round has ${due - unmet} of them, and ${cardsOf(unmet)} on the essentials that you have not seen.`}</p>
           )}
         </PageHeader>
         {startsToday && (

@@ -39,8 +39,8 @@ export default async function StatisticsPage(): Promise<ReactNode> {
         </p>
       </PageHeader>
       <Forwards links={{ forecast: '/progress#recall' }} />
-      <Retention days={days} />
       {reviews > 0 && <Calendar days={days} reviews={reviews} today={today.date} />}
+      <Retention days={days} />
       <Hardest cards={hardest} />
       <Parameters fit={fit} reviews={reviews} today={today} change={changeParameters} />
     </article>

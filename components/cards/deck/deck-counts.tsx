@@ -21,9 +21,12 @@ export function DeckCounts({ all }: Pick<Tally, 'all'>): ReactNode {
   };
   const parts = Object.entries(named).flatMap(([name, count]) => (count === 0 ? [] : `${count} ${name}`));
   const paused = countIn(all, 'paused');
+  const total = totalOf(all);
+  if (named.reviewed === total) return <p>{`You have reviewed ${cardsOf(total)}.`}</p>;
+  if (named.new === total) return <p>{`You have ${cardsOf(total)} to begin.`}</p>;
   return (
     <p>
-      {cardsOf(totalOf(all))}: {(paused > 0 ? [...parts, ''] : parts).join(', ')}
+      {cardsOf(total)}: {(paused > 0 ? [...parts, ''] : parts).join(', ')}
       {paused > 0 && <a href={`${listAddress({ state: 'paused' })}#found`}>{paused} paused</a>}.
     </p>
   );
@@ -47,7 +50,7 @@ export function FoundHead({ tally: { all, found }, choice }: FoundProps): ReactN
   ].filter(({ count }) => count > 0 && !isWhole);
   return (
     <div className="flex flex-wrap items-center gap-3">
-      <p className="mr-auto text-muted">{isWhole ? 'Nothing is due today.' : matches}</p>
+      <p className="mr-auto text-muted">{isWhole ? 'Nothing is due today, but you can go ahead.' : matches}</p>
       {buttons.map(({ kind, count, label }, at) => (
         // With this key, “Pause” keeps the focus when it turns into “Resume”.
         <button key={at} type="submit" name="card" value={`${kind} ${address}`} className={buttonClass('quiet')}>

@@ -5,6 +5,7 @@ import { type DeckCard, standingWords } from '#lib/cards/deck/choice.ts';
 import { groupOf, shortQuestion } from '#lib/cards/deck/listing.ts';
 import type { LessonName } from '#lib/cards/deck/options.ts';
 import type { LocalDay } from '#lib/day.ts';
+import { isQuestionCard } from '#lib/quiz/question-card.ts';
 
 export function DeckList({
   cards,
@@ -39,7 +40,8 @@ export function DeckList({
 
 function Row({ deckCard, today }: { deckCard: DeckCard; today: LocalDay }) {
   const { card, version, aside, paused } = deckCard;
-  const question = shortQuestion(card);
+  // The questions on one practice case all begin with that case.
+  const question = isQuestionCard(card) && card.practice ? card.asks.quiz.question : shortQuestion(card);
   const label = paused ? 'Resume' : aside ? 'Restore' : 'Set aside';
   return (
     <li className="grid grid-cols-[minmax(0,1fr)_auto] items-center gap-x-4 border-b border-line py-2.5">

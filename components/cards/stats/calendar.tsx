@@ -1,6 +1,7 @@
 // The study days since the first, for a year at most: one column a week, with more ink for more reviews. A phone has
 // room for the newest weeks only.
 import type { ReactNode } from 'react';
+import { DayBars } from '#components/ui/day-bars.tsx';
 import { shortDate } from '#components/ui/figures.ts';
 import { type StudyDays, streakOf } from '#lib/cards/stats/days.ts';
 import { addDays } from '#lib/day.ts';
@@ -38,7 +39,7 @@ function Week({ cells, maxReviews, isOld }: { cells: readonly Cell[]; maxReviews
       {cells.map(({ date, reviews }) => (
         <div
           key={date}
-          title={reviews > 0 ? `${shortDate(date)}: ${counted(reviews, 'card')}` : undefined}
+          title={reviews > 0 ? `${shortDate(date)}: ${counted(reviews, 'answer')}` : undefined}
           className={`aspect-square ${shades[Math.ceil((reviews / maxReviews) * (shades.length - 1))]}`}
         />
       ))}
@@ -46,34 +47,24 @@ function Week({ cells, maxReviews, isOld }: { cells: readonly Cell[]; maxReviews
   );
 }
 
-const weekdays = new Intl.DateTimeFormat('en', { weekday: 'short', timeZone: 'UTC' });
-
 function RecentDays({ days, today }: { days: StudyDays; today: string }): ReactNode {
-  const agos = Array.from({ length: recentDays }, (_, at) => recentDays - 1 - at);
+  const recent = Array.from({ length: recentDays }, (_, at) => {
+    const ago = recentDays - 1 - at;
+    return { date: addDays(today, -ago), count: days.get(ago)?.reviews ?? 0 };
+  });
+  const label = `Answers in the last ${recentDays} days, up to today: ${recent.map(({ count }) => count).join(', ')}`;
   return (
-    <ol aria-label={`Cards in the last ${recentDays} days`} className="grid max-w-md grid-cols-7 gap-1.5 text-center">
-      {agos.map((ago) => {
-        const count = days.get(ago)?.reviews ?? 0;
-        return (
-          <li key={ago}>
-            <span className="text-xs text-muted">
-              {ago === 0 ? 'Today' : weekdays.format(Date.parse(addDays(today, -ago)))}
-            </span>{' '}
-            <span
-              className={`mt-1 grid aspect-square place-items-center rounded-md border font-serif text-lg tabular-nums ${count > 0 ? 'border-muted bg-raised font-[600]' : 'border-line text-muted'}`}
-            >
-              {count}
-            </span>
-          </li>
-        );
-      })}
-    </ol>
+    <figure className="raised-sheet sm:py-5">
+      <figcaption className="text-sm text-muted">Answers on each day</figcaption>
+      <DayBars days={recent} today={today} label={label} />
+    </figure>
   );
 }
 
 function findingOf(days: StudyDays, reviews: number): string {
   const streak = streakOf(days);
-  return `You reviewed ${counted(reviews, 'card')} on ${counted(days.size, 'day')}${streak > 1 ? `, the last ${streak} in a row` : ''}. Repeats count too.`;
+  const inARow = streak > 1 ? `, the last ${streak} in a row` : '';
+  return `You gave ${counted(reviews, 'answer')} on ${counted(days.size, 'day')}${inARow}. A card that you miss is asked again.`;
 }
 
 export function Calendar({ days, reviews, today }: { days: StudyDays; reviews: number; today: string }): ReactNode {
@@ -106,13 +97,13 @@ export function Calendar({ days, reviews, today }: { days: StudyDays; reviews: n
             {shades.map((shade) => (
               <span key={shade} className={`size-2.5 ${shade}`} />
             ))}
-            {counted(maxReviews, 'card')}
+            {counted(maxReviews, 'answer')}
           </div>
         </div>
       )}
       {rows.length > 0 && (
         <Folded summary="All days as a table">
-          <Table caption="Cards by day" head={['Day', 'Cards']} rows={rows} />
+          <Table caption="Answers by day" head={['Day', 'Answers']} rows={rows} />
         </Folded>
       )}
     </Section>

@@ -12,7 +12,7 @@ import { counted, numberText } from '#lib/in-words.ts';
 import { Folded, Table } from './table.tsx';
 
 const unfolded = 12;
-const head = ['Day', 'What happened', 'Next due'];
+const head = ['Day', 'What happened', 'Due in'];
 /** Hard and Easy come from an import or an earlier release. */
 const gradeNames: Readonly<Record<GradeNumber, string>> = {
   1: 'Missed it',
@@ -70,7 +70,7 @@ export function CardHistory({
       <ListHead id="history">History</ListHead>
       <p className="my-3">
         {summaryOf(memory, isMissed, now)}
-        {isMissed && ' It is an open mistake, and comes back until you know it.'}
+        {isMissed && ' You missed it, so it comes back until you know it on a later day.'}
       </p>
       {rows.length > 0 && <Table caption="History, newest first" head={head} rows={rows.slice(0, unfolded)} />}
       {rows.length > unfolded && (

@@ -6,6 +6,7 @@ import { dateAt, type LocalDay } from '#lib/day.ts';
 import { counted } from '#lib/in-words.ts';
 import { type ChangeParameters, FitButtons } from './fit-buttons.tsx';
 import { Section } from './section.tsx';
+import { Folded } from './table.tsx';
 
 function explanationOf(fit: Fit | null): string {
   if (fit) {
@@ -30,9 +31,13 @@ export function Parameters({
 }): ReactNode {
   if (!fit && reviews < minReviews) {
     return (
-      <p id="parameters" className="mt-10 text-sm text-muted">
-        Your cards follow the standard schedule. After {minReviews} grades you can fit it to your memory.
-      </p>
+      <div id="parameters" className="mt-8">
+        <Folded summary="How your cards are scheduled">
+          <p className="pb-3">
+            {`They follow the standard schedule. Once you have given ${minReviews} answers, you can have it adjusted here to how quickly you forget.`}
+          </p>
+        </Folded>
+      </div>
     );
   }
   const finding = fit

@@ -20,7 +20,10 @@ const comparisons = {
 function findingOf(days: StudyDays): string {
   const month = retentionOver(days, 30).all;
   const when = [...days.keys()].some((ago) => ago >= 30) ? ' in the last 30 days' : '';
-  if (month.of === 0) return when ? `No card came back${when}.` : 'You will see this when your first cards come back.';
+  if (month.of === 0)
+    return when
+      ? `No card came back${when}.`
+      : 'When your cards come back on a later day, you see here how many you still knew.';
   const verdict = verdictOn(month);
   if (verdict === 'too-few')
     return `You recalled ${month.passed} of ${counted(month.of, 'card')} that came back${when}.`;

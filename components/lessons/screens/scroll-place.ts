@@ -41,7 +41,8 @@ export function followScrolling(slug: string, passages: readonly string[], signa
     const block = shownBlocks().find((one) => one.getBoundingClientRect().bottom > topPx);
     const isAtEnd = (lessonText()?.getBoundingClientRect().bottom ?? 0) <= window.innerHeight;
     if (isAtEnd || !block) place.finish();
-    else if (screenOf(block) !== (keptScreen(slug, passages) ?? 0))
+    // A reader goes back to the top to reach the logo or the menu, and keeps their place.
+    else if (screenOf(block) > 0 && screenOf(block) !== keptScreen(slug, passages))
       place.keep(screenOf(block), Date.now() - opened >= minReadingMs);
   }
 

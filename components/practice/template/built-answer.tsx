@@ -61,7 +61,7 @@ export function BuiltDesign({ template, filling }: { template: AnswerTemplate; f
       <Picture drawing={{ svg: svgOf(diagram, 'whole'), text: describe(diagram, 'whole') }} className="mb-4" />
       <div className="mt-2 min-h-14">
         {result?.verdict === 'holds' && (
-          <Fold heading="See it hold" style={{ margin: 0 }}>
+          <Fold heading="See it survive the faults" style={{ margin: 0 }}>
             <p className="font-medium">{withUnits(result.title)}</p>
             <ReportBody report={result} />
           </Fold>

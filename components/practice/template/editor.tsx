@@ -102,6 +102,8 @@ export function Editor({ template, given, judged, picked, serverId, post }: Prop
     textOf: ({ choices }) => wordsOf(template, choices),
     mayOpen,
     isBusy: holdsRecall,
+    // A first pick is work, and home offers to go on with it.
+    makesGuest: true,
     watch,
   });
   const [refused, action] = useActionState(post, null);

@@ -61,7 +61,7 @@ export function FromMemoryResult({
   const isHydrated = useHydrated();
   const step = useIsStep('template', questionId) ? ({ kind: 'template', id: questionId } as const) : undefined;
   const answer = judged && withTries(judged, tries);
-  const hasGap = answer ? tasksOf(answer).length > 0 : tries.earlier === undefined;
+  const hasGap = answer !== undefined && tasksOf(answer).length > 0;
   const next = [helpHref(questionId, 'words'), 'Answer in your own words'] as const;
   const onward = <Onward step={step} next={next} leadsAgain={hasGap && !step} onSayAgain={onSayAgain} />;
   const folds = (

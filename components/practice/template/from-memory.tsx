@@ -14,7 +14,8 @@ export function FromMemory({ template: { points, prompt }, filling, children }: 
   return (
     <div className="template-columns">
       <Question title="Say it from memory">
-        <ul aria-label="What to cover" className="mt-2 -mb-3 list-disc pl-5 text-sm text-muted">
+        <p className="mt-1.5 text-sm">Type your answer, or say it aloud against the clock. Cover these:</p>
+        <ul aria-label="What to cover" className="mt-1 -mb-3 list-disc pl-5 text-sm text-muted">
           {['Your tool, and why', ...cues].map((cue) => (
             <li key={cue}>
               <InlineCode text={cue} />
@@ -24,10 +25,10 @@ export function FromMemory({ template: { points, prompt }, filling, children }: 
         {children}
       </Question>
       <div>
-        <Fold heading="Show the words" style={{ margin: 0 }}>
+        <p className="mb-3 text-sm text-muted lg:text-[0.9375rem]/normal">{prompt}</p>
+        <Fold heading="Show the answer that you built" style={{ margin: 0 }}>
           <BuiltAnswer filling={filling} />
         </Fold>
-        <p className="mt-3 text-sm text-muted lg:text-[0.9375rem]/normal">{prompt}</p>
       </div>
     </div>
   );

@@ -2,7 +2,8 @@
 import type { ReactNode } from 'react';
 import type { StepButtonProps } from '#components/plan/step-button.tsx';
 import { StepEnd } from '#components/plan/step-end.tsx';
-import { Button } from '#components/ui/button.tsx';
+import { Anchor } from '#components/ui/anchor.tsx';
+import { Button, buttonClass } from '#components/ui/button.tsx';
 import { Actions, MainButton, MainLink } from '#components/ui/screen.tsx';
 
 type Props = {
@@ -20,6 +21,11 @@ export function Onward({ step, next: [href, name], leadsAgain, isNewAnswer, onSa
       {leadsAgain && <MainButton onClick={onSayAgain}>Say it again</MainButton>}
       {step && <StepEnd {...step} isInBar isMain={!leadsAgain} isQuiet={leadsAgain} />}
       {!step && !leadsAgain && <MainLink href={href}>{name}</MainLink>}
+      {!step && leadsAgain && (
+        <Anchor href={href} className={`${buttonClass('plain')} max-sm:max-w-36 max-sm:px-1 max-sm:text-sm/tight`}>
+          {name}
+        </Anchor>
+      )}
       {!leadsAgain && (
         <Button variant="plain" className="max-sm:px-1" onClick={onSayAgain}>
           {isNewAnswer ? 'New answer' : 'Say it again'}

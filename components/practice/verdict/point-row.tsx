@@ -13,7 +13,7 @@ const sources: Readonly<Record<JudgedPoint['by'], readonly [MarkKind, string]>> 
   template: ['right', 'Right pick'],
   reading: ['right', 'Read as right'],
   earlier: ['right', 'Right before'],
-  shown: ['none', 'Missed blank'],
+  shown: ['none', 'Wrong in the template'],
 };
 
 function statusOf(answer: JudgedAnswer, point: JudgedPoint): readonly [MarkKind, string] {

@@ -32,7 +32,7 @@ export const relatedDemos: readonly DemoRule[] = [
     id: 'rate-limit-race',
     shows: 'problem',
     story:
-      'Servers A and B each read the last number and add one, so both get the same number. A sequence never gives a number out twice.',
+      'A and B each read a count, add one, and write it back, so one step is lost. Numbers that are made this way repeat, and a sequence never gives one out twice.',
   },
   {
     candidates: ['reservation'],
@@ -113,7 +113,7 @@ export const relatedDemos: readonly DemoRule[] = [
     id: 'database-transaction',
     shows: 'step',
     story:
-      'A freezes before it commits, so B never sees its unfinished change. A rename publishes a file in one step, as a commit publishes a row.',
+      'This demo has a database row in place of a file. A freezes before it commits, and its unfinished change never takes effect. A file that is never renamed into place has no effect either.',
   },
   {
     candidates: ['queue'],

@@ -43,7 +43,7 @@ test('a newcomer’s Progress has no zero, and leads to the classic template', a
   await page.goto('/');
   await page.getByRole('link', { name: 'Progress' }).click();
   await expect(page.getByRole('heading', { level: 2 })).toHaveText([/can say$/, /missed$/, /will recall$/]);
-  await expect(page.getByRole('main')).not.toContainText(/\d/);
+  await expect(page.getByRole('main')).not.toContainText(/\b0\b/);
   await page.getByRole('link', { name: /^Fill in the answer template/ }).press('Enter');
   await expect(page).toHaveURL('/practice/which-lock/build');
 });
@@ -53,15 +53,17 @@ test('Progress says what the learner will recall, and names the interview only w
   await page.goto('/progress');
   const main = page.getByRole('main');
   await expect(main).not.toContainText(/tonight|evening/i);
-  await expect(main).toContainText(`${cards} cards in memory`);
-  await expect(main).toContainText(new RegExp(`About ${cards} cards from the chapters today, and \\d in four weeks`));
+  await expect(main).toContainText(`${cards} cards that you know`);
+  await expect(main).toContainText(
+    new RegExp(`about ${cards} cards of the chapters. If you stop .* \\d in four weeks`),
+  );
   await expect(main.getByRole('img', { name: `Cards due today: 0, tomorrow: ${cards},` })).toBeVisible();
 
   await planFor(page, 10);
   // Ten evenings have no time for every whole chapter.
   await expect(page.getByRole('region', { name: '1 chapter read' })).toBeVisible();
   await page.goto('/progress');
-  await expect(main).toContainText(/and \d on \d+ \w+ if you stop reviewing/);
+  await expect(main).toContainText(/that falls to \d on \d+ \w+\./);
   await page.goto('/progress#chapters');
   await expect(page).toHaveURL('/lessons#chapters');
   await expect(chapterRows(page)).toHaveCount(pathLessons().length);
@@ -77,7 +79,7 @@ test('Progress has each mistake as its statement, folds a long list, and retries
     await allSent(page);
   }
   await page.goto('/progress');
-  await expect(page.getByRole('main')).toContainText('6 open mistakes');
+  await expect(page.getByRole('main')).toContainText('6 mistakes to fix');
   const missed = page.getByRole('region', { name: 'What you missed' });
   await expect(missed.getByRole('listitem')).toHaveCount(4);
   await missed.getByText('2 more').press('Enter');

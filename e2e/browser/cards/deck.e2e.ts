@@ -216,7 +216,7 @@ test('one button starts a round: today’s cards, or those of the filter', async
   await readLesson(page);
   await page.goto('/review/deck');
   await expect(quickFilter(page, `New ${cards}`)).toBeVisible();
-  await expect(page.getByRole('link', { name: /^Open mistakes/ })).toHaveCount(0);
+  await expect(page.getByRole('link', { name: /^Mistakes/ })).toHaveCount(0);
   await expect(roundLinks(page)).toHaveText([`Review ${cards} cards for today`]);
   await roundLinks(page).click();
   await gradeCard(page, 'missed');
@@ -224,7 +224,7 @@ test('one button starts a round: today’s cards, or those of the filter', async
   await allSent(page);
   await page.goto('/review/deck');
   await expect(roundLinks(page)).toHaveText([`Review ${cards - 1} cards for today`]);
-  await quickFilter(page, 'Open mistakes 1').click();
+  await quickFilter(page, 'Mistakes 1').click();
   await expect(roundLinks(page)).toHaveText(['Review this card']);
   await page.goto('/review/deck?state=forgotten');
   await roundLinks(page).click();
@@ -257,7 +257,7 @@ test('the list works without script: filters, setting aside and taking back', as
   await bare.goto('/review/deck');
   await bare.getByLabel('Words').fill(first.split(' ').slice(0, 4).join(' '));
   await bare.getByText('More filters', { exact: true }).click();
-  await bare.getByLabel('Topic', { exact: true }).selectOption(lesson.slug);
+  await bare.getByLabel('From', { exact: true }).selectOption(lesson.slug);
   await bare.getByRole('button', { name: 'Search' }).click();
   await expect(found(bare).getByText(/^\d+ of \d+ cards\.$/)).toBeVisible();
   await bare.getByRole('button', { name: `Set aside: ${first}` }).click();

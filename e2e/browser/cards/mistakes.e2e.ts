@@ -127,7 +127,9 @@ test('a wrong answer in a chapter returns each day, until it is right on a later
   await expect(page.getByText(promise)).toBeVisible();
   await allSent(page);
   await page.goto(`/review/cards/missed-quiz-${id}`);
-  await expect(page.getByRole('main')).toContainText('It is an open mistake, and comes back until you know it.');
+  await expect(page.getByRole('main')).toContainText(
+    'You missed it, so it comes back until you know it on a later day.',
+  );
   await page.goto('/review?state=missed');
   await expect(missedQuestion(page)).toContainText(question);
   expect(await optionsNow()).not.toEqual(options);
@@ -145,7 +147,7 @@ test('a wrong answer in a chapter returns each day, until it is right on a later
   expect(await know(page, 3)).toContain(question);
   await allSent(page);
   await page.goto('/progress');
-  await expect(page.getByRole('main')).toContainText('1 open mistake');
+  await expect(page.getByRole('main')).toContainText('1 mistake to fix');
 
   await returnOn(page, 3, '/');
   await expect(page.getByText('Your mistake comes first')).toBeVisible();
@@ -155,7 +157,7 @@ test('a wrong answer in a chapter returns each day, until it is right on a later
   await returnOn(page, 4, '/cheat-sheet');
   await expect(page.locator('.first-page li')).toHaveText([/Missed on \d days\.$/]);
   await page.goto('/progress');
-  await expect(page.getByRole('main')).toContainText('You have no open mistakes.');
+  await expect(page.getByRole('main')).toContainText('You have no mistakes to fix.');
 });
 
 test('the mistakes of a round open the next evening, each as its question', async ({ browser }) => {
@@ -202,7 +204,7 @@ test('after a quiz, Cards opens on the essentials, and tomorrow on its questions
   await page.goto('/account');
   await expect(page.getByRole('main').getByRole('link', { name: 'Cards 7 due' })).toBeVisible();
   await page.goto('/review/deck');
-  await expect(page.getByRole('link', { name: 'Open mistakes 2' })).toBeVisible();
+  await expect(page.getByRole('link', { name: 'Mistakes 2' })).toBeVisible();
   await page.getByRole('link', { name: 'Review 7 cards for today' }).click();
   await gradeCards(page, 7, 'knew');
   await expect(page.getByText('You knew 8 of 8')).toBeVisible();
@@ -220,7 +222,7 @@ test('after a quiz, Cards opens on the essentials, and tomorrow on its questions
   await expect(page.getByText('You set 2 cards aside.')).toBeVisible();
   await allSent(page);
   await page.goto('/review?state=missed');
-  await expect(page.getByText('You have no open mistakes.')).toBeVisible();
+  await expect(page.getByText('You have no mistakes to fix.')).toBeVisible();
 });
 
 test('a review judges every kind of question', async ({ browser }) => {
@@ -281,7 +283,7 @@ test('“I don’t know” opens a mistake for every kind of question, and keeps
   }
   await page.context().setOffline(false);
   await returnOn(page, 3, '/progress');
-  await expect(page.getByRole('main')).toContainText(`${ids.length} open mistakes`);
+  await expect(page.getByRole('main')).toContainText(`${ids.length} mistakes to fix`);
 });
 
 test('“I don’t know” in a chapter, to a prediction or to a drill comes back', async ({ browser }) => {
@@ -299,7 +301,7 @@ test('“I don’t know” in a chapter, to a prediction or to a drill comes bac
   await press(page, 'I don’t know');
   await expect(page.getByText(promise)).toBeVisible();
   await returnOn(page, 2, '/progress');
-  await expect(page.getByRole('main')).toContainText('3 open mistakes');
+  await expect(page.getByRole('main')).toContainText('3 mistakes to fix');
   await page.goto('/review');
   expect(await know(page, 3)).toEqual([
     askedIn('sql-case-tips'),

@@ -45,7 +45,7 @@ test('a missed question explains every option and is listed as an open mistake',
   await page.reload();
   await expect(question.getByText('Wrong.', { exact: true })).toBeVisible();
   await page.goto('/review/deck');
-  await page.getByRole('link', { name: 'Open mistakes 1' }).click();
+  await page.getByRole('link', { name: 'Mistakes 1' }).click();
   await page.getByRole('link', { name: 'Review this card' }).click();
   await expect(page.getByText('You missed this before.')).toBeVisible();
   await expect(page.getByText('You chose your open mistakes: 1 card.')).toBeVisible();

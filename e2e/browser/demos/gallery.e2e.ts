@@ -26,14 +26,14 @@ test('Lessons leads to the gallery, the gallery to a demo, and the demo to its c
   await page.getByRole('link', { name: 'Demos', exact: true }).click();
   const main = page.getByRole('main');
   await expect(main.getByRole('link')).toHaveText([
-    /^One seat, 47 tickets/,
+    /47 tickets$/,
     /^Puzzles/,
     /^Which lock survives/,
     ...livePages.map(({ title }) => title),
-    /^Scripted demos/,
+    /^More demos/,
   ]);
   await expect(main.locator('[data-story]:visible')).toHaveCount(livePages.length);
-  await main.getByRole('listitem').getByRole('link').first().press('Enter');
+  await main.getByRole('heading', { level: 2 }).getByRole('link').first().press('Enter');
   await expect(titleOn(page)).toHaveText('Five locks, one fault');
   await expect(liveDemoOn(page).button('Freeze A')).toBeInViewport({ ratio: 1 });
   await main.getByRole('link', { name: /^Read chapter 5/ }).click();

@@ -52,7 +52,7 @@ test('a demo reveals nothing before the answer, takes it by keyboard, and says w
   await expect(optionIn(asked(page), truth)).toBeDisabled();
   await allSent(page);
   await page.goto('/progress');
-  await expect(page.getByText('You have no open mistakes.')).toBeVisible();
+  await expect(page.getByText('You have no mistakes to fix.')).toBeVisible();
   await expect(page.getByText('How often you are right when you are sure')).toHaveCount(0);
 });
 

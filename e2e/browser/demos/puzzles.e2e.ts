@@ -25,7 +25,7 @@ for (const [path, query] of hostile) {
 
 test('the three released lists lead to the one list', async ({ page }) => {
   for (const path of ['/demos/break', '/demos/fix', '/practice/code'])
-    expect((await page.request.get(path)).url()).toMatch(/\/practice\/puzzles$/);
+    expect((await page.request.get(path)).url()).toMatch(/\/demos\/puzzles$/);
   await page.goto('/demos/puzzles');
   await expect(page.getByRole('main').getByRole('listitem')).toHaveCount(allPuzzles.length);
   await expect(page.getByRole('link', { name: 'Check your own lock' })).toBeVisible();

@@ -40,7 +40,7 @@ test('a visitor who reads for over a minute can continue from home, and one who 
   await readAt('Several regions');
   await expect.poll(async () => (await me()).who).not.toBeNull();
   await page.goto('/');
-  await page.getByRole('link', { name: /^Continue reading/ }).click();
+  await page.getByRole('link', { name: /^Continue (at|reading)/ }).click();
   await expect(page.getByRole('heading', { name: 'Several regions' })).toBeInViewport();
 });
 

@@ -41,7 +41,7 @@ test('only right answers that are no guess are skipped, and the lessons ask the 
   await expect(page.getByText('Only first answers count.')).toBeVisible();
   // Of this chapter's questions, one was passed, one guessed and one known.
   const answers = [{ quizId: placement[ways.indexOf('unsaid')]!.quiz, correct: true }];
-  expect(await (await page.request.get('/api/me?lesson=redis')).json()).toMatchObject({ due: 8, answers });
+  expect(await (await page.request.get('/api/me?lesson=redis')).json()).toMatchObject({ due: 0, answers });
   await page.goto('/review?state=missed');
   const missed = questionById(placement[ways.indexOf('wrong')]!.quiz)!.quiz;
   await expect(shownCard(page)).toContainText(missed.question.replaceAll('`', ''));

@@ -37,12 +37,10 @@ async function pass(page: Page, place: string): Promise<void> {
 }
 
 test('“Quiz me” shows a first question at once, and a fresh round the second time', async ({ page }) => {
-  for (const address of ['/', '/lessons', '/lessons/sagas']) {
+  for (const address of ['/', '/lessons/sagas']) {
     await page.goto(address);
     const rounds = new Set<string>();
-    // The first two have the same link.
-    const presses = address.startsWith('/lessons') ? 2 : 1;
-    for (let press = 0; press < presses; press += 1) {
+    for (let press = 0; press < 2; press += 1) {
       await hydrated(link(page, 'Quiz me'));
       await link(page, 'Quiz me').click();
       await expect(page.getByText(/^Question 1 of/)).toBeVisible();
@@ -51,7 +49,7 @@ test('“Quiz me” shows a first question at once, and a fresh round the second
       await page.goBack();
       await expect(page.getByText(/^Question 1 of/)).toBeHidden();
     }
-    expect(rounds.size, address).toBe(presses);
+    expect(rounds.size, address).toBe(2);
   }
   for (const slug of mainLessons)
     expect(await (await page.request.get(`/lessons/${slug}`)).text()).toContain(`href="${quizAddress(slug)}"`);

@@ -178,7 +178,7 @@ test('Check without an answer says what to do, and an answer without confidence 
   await expect(page.getByRole('main')).not.toContainText(/certain|guess|confiden/i);
   await allSent(page);
   await page.goto('/progress');
-  await expect(page.getByRole('main')).toContainText(/open mistake/);
+  await expect(page.getByRole('main')).toContainText(/mistakes? to fix/);
   await expect(page.getByText('How often you are right when you are sure')).toHaveCount(0);
 });
 

@@ -85,7 +85,7 @@ test('it opens on the general form, and each flawed pick gets its case and count
   await expect(verdictOn(page)).toContainText('7 of 9 right on the first try');
   await expect(verdictOn(page)).toBeInViewport({ ratio: 1 });
   await expect(paragraph(page).locator('mark')).toHaveCount(2);
-  await expect(region(page, 'Your design')).toContainText('See it hold');
+  await expect(region(page, 'Your design')).toContainText('See it survive the faults');
   await expectUnderThumb(button(page, 'Say it from memory'));
   await allSent(page);
   await page.goto('/practice?help=words');
@@ -99,7 +99,7 @@ test('the answer from memory outlasts a reload, and ends on a verdict that quote
   await page.keyboard.press('Enter');
   await expect(page.getByLabel('Your answer')).toBeFocused();
   await expect(paragraph(page)).toBeHidden();
-  await page.getByText('Show the words').click();
+  await page.getByText('Show the answer that you built').click();
   await expect(paragraph(page)).toBeVisible();
   await page.getByLabel('Your answer').fill(flawedRecall);
   await expect(page).toHaveURL(attemptAddress);

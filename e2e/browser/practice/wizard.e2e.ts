@@ -134,7 +134,7 @@ test('the recommended design holds in its live demo, which leaves the address al
   await demo.getByRole('switch', { name: 'Fencing token' }).click();
   await expect(demo.getByRole('switch', { checked: true })).toHaveText(['etcd']);
   await expect(page).toHaveURL(address);
-  await page.getByRole('link', { name: 'Practise it' }).click();
+  await page.getByRole('link', { name: 'Build the full answer' }).click();
   await expect(page).toHaveURL(/practice.leader.build\?lock=etcd/);
   await expect(page.getByRole('main')).toContainText('I’d use a lease in etcd');
 });
@@ -223,7 +223,7 @@ test('a laptop shows one sentence to say, and its main button above the example'
   await page.setViewportSize({ width: 1280, height: 800 });
   await page.goto('/wizard?need=correctness&risk=sale&hold=moment');
   await expect(page.getByText(/I’d/).filter({ visible: true })).toHaveCount(1);
-  await expect(page.getByRole('link', { name: 'Practise it' })).toBeInViewport();
+  await expect(page.getByRole('link', { name: 'Build the full answer' })).toBeInViewport();
   await expect(page.locator('[data-bottom-bar] ~ [aria-labelledby=example]')).toBeVisible();
 });
 
@@ -241,7 +241,7 @@ test('the keyboard alone leads to a result, to the answer that changes it, and o
     await press(answers(page).getByRole('link', { name }));
   await press(drawing(page).getByRole('link', { name: /^Instead/ }));
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^A reservation/);
-  await press(page.getByRole('link', { name: 'Practise it' }));
+  await press(page.getByRole('link', { name: 'Build the full answer' }));
   await expect(page).toHaveURL(/practice.booking/);
 });
 

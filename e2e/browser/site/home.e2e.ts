@@ -105,7 +105,7 @@ test('after a chapter, home has the next one with its picture and the fence, als
   await expect(title(page)).toHaveText(`${cards - 1} cards to review`);
 
   await page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: 'Demos' }).click();
-  await link(page, /^One seat, 47 tickets/).click();
+  await link(page, /47 tickets$/).click();
   await button(page, 'Put a lock on it').click();
   await expect(page.getByRole('heading', { name: '2 of 5' })).toBeVisible();
 });

@@ -101,7 +101,8 @@ test('titles have one size, and begin at one of two margins', async ({ page }) =
   const routes = `/ /lessons /lessons/fencing /cheat-sheet /sources /progress /demos /demos/47-tickets /demos/live/fencing
     /demos/puzzles /demos/matrix /review/deck /review/stats /review/import /practice /practice/booking/model /plan
     /plan/tomorrow /sign-in /phone /manual /decisions /nowhere`;
-  const [sizes, margins] = [new Set(), new Set()];
+  const sizes = new Set();
+  const margins = new Set();
   for (const route of routes.split(/\s+/)) {
     await page.goto(route);
     const title = page.getByRole('heading', { level: 1 });

@@ -97,7 +97,7 @@ test('after a cold start offline, lessons, a demo and ten cards arrive once when
       ),
       'ten grades, two kept cards, and the card of the wrong quiz answer',
     ).toEqual([2, 1, 13]);
-    await expect(other.getByText('Predictions: 1 of 1 right.')).toBeVisible();
+    expect(await withDatabase((db) => db.prediction.findMany(own))).toMatchObject([{ correct: true }]);
   } finally {
     await app.close();
   }

@@ -34,9 +34,9 @@ test('a step that one tab could not send outlasts the progress of a second tab',
   await page.waitForURL(/lessons/);
   const second = await context.newPage();
   await second.goto(page.url());
-  await hydrated(button(second, /^Skip lesson/));
+  await hydrated(button(second, /^Skip reading/));
   await stopSaves(context);
-  await press(page, /^Skip lesson/);
+  await press(page, /^Skip reading/);
   await expect(page.getByRole('region', { name: 'Tonight' })).toContainText('Not saved yet');
   await button(second, /^Continue/).click();
   const back = await comeBack(context);
@@ -133,10 +133,10 @@ test('without the server, an evening stays on its page', async ({ page, context 
   await press(page, /^Plan my evenings/);
   await press(page, /^Start/);
   await page.waitForURL(/lessons/);
-  await hydrated(button(page, /^Skip lesson/));
+  await hydrated(button(page, /^Skip reading/));
   const lesson = page.url();
   await context.route('**', (route) => route.abort());
-  await press(page, /^Skip lesson/);
+  await press(page, /^Skip reading/);
   await expect(page.getByRole('region', { name: 'Tonight' })).toContainText('No connection');
   await context.unrouteAll();
   await page.keyboard.press('n');

@@ -78,7 +78,8 @@ const replySeconds = 10;
 /** The minutes that a learner needs for what the page has shown since the last call. They speak their answers. */
 export async function takeMinutes(page: Page): Promise<number> {
   const { texts, decisions, replies } = await takeShown(page);
-  const spoken = replies > 0 || texts.includes('Show the words') ? answerSeconds + replies * replySeconds : 0;
+  const spoken =
+    replies > 0 || texts.includes('Show the answer that you built') ? answerSeconds + replies * replySeconds : 0;
   const typed = texts.reduce((sum, text) => sum + (typing.find(([asks]) => asks.test(text))?.[1] ?? 0), 0);
   const hasDemo = texts.some((text) => /^(Break it for me|Freeze)/.test(text));
   const seconds = (hasDemo && playingSeconds[new URL(page.url()).pathname.replace('/lessons/', '')]) || 0;

@@ -65,10 +65,10 @@ export function standingOf({ memory, aside, paused }: Scheduled, today: Day): St
 
 const plainWords = { new: 'New', aside: 'Set aside', paused: 'Paused' } as const;
 
-/** `New`, `Open mistake`, `Set aside`, `Paused`, or the day on which the card is due: `Due on Thursday`. */
+/** `New`, `Mistake to fix`, `Set aside`, `Paused`, or the day on which the card is due: `Due on Thursday`. */
 export function standingWords(item: DeckCard, today: LocalDay): string {
   const standing = standingOf(item, today);
-  if (item.missedAt !== undefined && !item.aside) return 'Open mistake';
+  if (item.missedAt !== undefined && !item.aside) return 'Mistake to fix';
   if (standing === 'new' || standing === 'aside' || standing === 'paused') return plainWords[standing];
   const date = item.memory && !isKnownToday(item, today) ? dueDate(item.memory, today) : addDays(today.date, 1);
   return `Due ${onDay(date, today.date)}`;

@@ -28,7 +28,7 @@ function tagsOffered(counts: ReadonlyMap<string, number>, { tag }: CardChoice): 
 export function filtersOf({ all, left }: Tally, choice: CardChoice, lessons: readonly LessonName[]): readonly Filter[] {
   const titles = new Map(lessons.map(({ slug, title }) => [slug, title]));
   const filters = [
-    ['lesson', 'Topic', 'Any topic', [...titles.keys()], (slug: string) => titles.get(slug)],
+    ['lesson', 'From', 'Any chapter or page', [...titles.keys()], (slug: string) => titles.get(slug)],
     ['kind', 'Kind', 'Any kind', cardKinds, (kind: string) => kindName(kind as CardKind)],
     ['depth', 'Level', 'Any level', depths, (depth: string) => depthNames[depth as Depth]],
     ['tag', 'Tag', 'Any tag', tagsOffered(all.tag, choice), (tag: string) => tag],

@@ -6,8 +6,10 @@ import type { Study } from './pick-study.ts';
 import { cardsDealt, cardsLeft, startSession } from './session-state.ts';
 
 export type NextCards = {
-  /** The cards that Cards will still ask now. 0 for a learner who has done nothing, although the essentials wait. */
+  /** The cards that Cards will still ask now. 0 if it has only essentials that were never met: they are an offer. */
   readonly left: number;
+  /** The essentials in the round that are not among the learner's cards yet. */
+  readonly unmet: number;
   readonly first: Card | null;
   /** How many open mistakes lead the round. */
   readonly mistakesFirst: number;
@@ -15,8 +17,7 @@ export type NextCards = {
   readonly essentials: { readonly grades: readonly ('knew' | 'missed')[]; readonly total: number } | null;
 };
 
-/** `hasBegun`: the learner has a card, or has answered a quiz. */
-export function nextCardsOf(round: Study, hasBegun: boolean, now: number, today: LocalDay): NextCards {
+export function nextCardsOf(round: Study, now: number, today: LocalDay): NextCards {
   const state = startSession(round.cards, now, today, {}, null, round.planned);
   const left = cardsLeft(state, now);
   const firstOther = left.findIndex(({ front }) => !front);
@@ -24,8 +25,10 @@ export function nextCardsOf(round: Study, hasBegun: boolean, now: number, today:
   const grades = state.cards
     .filter((card) => isGradedToday(card, today) && !card.front && !card.last)
     .map(({ missedAt }) => (missedAt === undefined ? 'knew' : 'missed'));
+  const unmet = round.hasEssentials ? round.cards.filter(({ version }) => version === 0).length : 0;
   return {
-    left: hasBegun ? left.length : 0,
+    left: unmet === round.cards.length ? 0 : left.length,
+    unmet,
     first: left[0]?.card ?? null,
     mistakesFirst: firstOther < 0 ? left.length : firstOther,
     essentials: round.hasEssentials ? { grades, total: cardsDealt(state).size } : null,

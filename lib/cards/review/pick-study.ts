@@ -80,7 +80,7 @@ export function selectedStudy(
   const key = studyAddress(choice);
   if (picked.length === 0) {
     const isMistakes = key === studyAddress({ state: 'missed' });
-    const trouble = isMistakes ? 'You have no open mistakes.' : 'None of your cards match this link.';
+    const trouble = isMistakes ? 'You have no mistakes to fix.' : 'None of your cards match this link.';
     return { ...due, key, chosen: null, trouble };
   }
   const ids = new Set(picked.map(({ card }) => card.id));

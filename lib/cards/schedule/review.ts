@@ -75,6 +75,9 @@ export function asDealt<E extends DeckEntry>(
   };
 }
 
+const isFreshQuestion = (entry: DeckEntry, today: Day): boolean =>
+  isQuestionId(entry.card.id) && isFreshMistake(entry, today);
+
 /**
  * Leaves out the questions that were missed today outside Cards. Only a later day can close them, so they come first
  * tomorrow. On the day of the interview nothing can wait.
@@ -85,7 +88,7 @@ export function withoutFreshQuestions<E extends DeckEntry>(
   today: Day,
 ): readonly E[] {
   if (planned?.interview === today.date) return deck;
-  return deck.filter((entry) => !isQuestionId(entry.card.id) || !isFreshMistake(entry, today));
+  return deck.filter((entry) => !isFreshQuestion(entry, today));
 }
 
 /**
@@ -112,8 +115,12 @@ function plannedCards<E extends DeckEntry>(
 ): readonly E[] {
   const byId = new Map(deck.map((entry) => [entry.card.id, entry]));
   const isOpen = (entry: E): boolean => !isFinished(entry, planned.since);
-  const left = planned.cards.flatMap((id) => byId.get(id) ?? []).filter(isOpen);
-  if (left.length > 0) return left;
+  const step = planned.cards.flatMap((id) => byId.get(id) ?? []);
+  const left = step.filter(isOpen);
+  // A step of nothing but today's misses waits for its evening, or Cards would open on the quiz that was just taken.
+  const waits =
+    !planned.isBegun && planned.interview !== today.date && step.every((one) => isFreshQuestion(one, today));
+  if (left.length > 0 && !waits) return left;
   const after = share.filter(
     (entry) => isWaitingMistake(entry, today) || (isBroughtToday(entry, today) && isOpen(entry)),
   );
@@ -133,7 +140,7 @@ function nextDueOf(deck: readonly DeckEntry[], asked: ReadonlySet<DeckEntry>, to
   return Number.isFinite(soonest) ? Math.max(soonest, today.end) : null;
 }
 
-function isTakenUp({ memory, missedAt, broughtAt = 0 }: DeckEntry, since: number): boolean {
+export function isTakenUp({ memory, missedAt, broughtAt = 0 }: Omit<DeckEntry, 'card'>, since: number): boolean {
   // A card that was never graded is due from when it was kept.
   return missedAt !== undefined || Math.max(broughtAt, memory?.lastReview ?? memory?.due ?? 0) >= since;
 }

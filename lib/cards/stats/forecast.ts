@@ -7,7 +7,6 @@ import { dayCounter } from './days.ts';
 
 export type DueForecast = {
   readonly counts: readonly number[];
-  readonly isSharedOut: boolean;
 };
 
 const forecastDays = 28;
@@ -24,13 +23,11 @@ export function forecastOf(
   const daysAhead = dues.filter((due) => due < horizon).map((due) => -daysAgo(Math.max(due, today.end)));
   const counts = [asked];
   let waiting = 0;
-  let isSharedOut = dues.some((due) => due < today.end);
   for (let day = 1; day < forecastDays; day += 1) {
     const room = Math.floor((minutesOn(day) * 60) / secondsPerCard);
     waiting += daysAhead.filter((ahead) => ahead === day).length;
     counts.push(Math.min(waiting, room));
     waiting = Math.max(0, waiting - room);
-    isSharedOut ||= waiting > 0;
   }
-  return { counts, isSharedOut };
+  return { counts };
 }

@@ -10,7 +10,7 @@ import {
 import type { Score } from '#lib/practice/verdict/score.ts';
 import { connect, type Owner, type Transaction } from './database.ts';
 import type { Attempt as AttemptRow } from './generated/client.ts';
-import { byDialect, inMs, storedTime } from './sql.ts';
+import { byDialect, inMs } from './sql.ts';
 
 export type DatedScore = Score & { readonly questionId: string; readonly at: Date };
 
@@ -126,16 +126,6 @@ export async function listScores(owner: Owner): Promise<readonly ListedScore[]> 
 export async function findMock(owner: Owner, id: string): Promise<Attempt | null> {
   const attempt = await findById(owner, id);
   return attempt && conversationOf(attempt)?.mock ? attempt : null;
-}
-
-const selectMockBefore = `SELECT id FROM Attempt WHERE userId = :userId AND createdAt < :before AND ${isMock}
-  AND ${field('stage')} = 'end' ORDER BY createdAt DESC LIMIT 1`;
-
-/** The latest one that was finished. */
-export async function findMockBefore(owner: Owner, before: Date): Promise<Attempt | null> {
-  const { query, userId } = await connect(owner);
-  const [row] = await query<[id: string]>(selectMockBefore, { userId, before: storedTime(before.getTime()) });
-  return row ? findMock(owner, row[0]) : null;
 }
 
 /** `blanks` is null for a spoken answer. */

@@ -9,7 +9,7 @@ export type AnswerStanding = {
   readonly next?: string;
 };
 
-const answerAgain = 'answer again, from memory';
+const answerAgain = 'answer again, without looking';
 const needsFix = { mark: 'fix', word: 'Needs a fix' } as const;
 const notReady = { mark: 'none', word: 'Not ready yet' } as const;
 const notJudged = { mark: 'none', word: 'Not judged yet' } as const;
@@ -34,7 +34,7 @@ const standings: Readonly<Record<AnswerNeed, AnswerStanding>> = {
 
 export function standingOf({ state, last, isToday }: Answer): AnswerStanding {
   if (state === 'ready') return { mark: 'right', word: 'Ready' };
-  if (state === 'template') return { mark: 'half', word: 'Template done', next: 'now say it yourself' };
+  if (state === 'template') return { mark: 'half', word: 'Template done', next: 'now answer in your own words' };
   if (!last) return notFinished;
   if (last.gap) return { ...needsFix, next: last.gap.topic };
   const standing = standings[last.need];

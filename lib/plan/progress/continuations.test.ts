@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { afterPlan, continuationsOf } from './continuations.ts';
 import { answerTo, classicDone, row } from './next-steps.fixture.ts';
 
-const noCards = { left: 0, first: null, mistakesFirst: 0, essentials: null, openMistakes: 0, at: 0 };
+const noCards = { left: 0, unmet: 0, first: null, mistakesFirst: 0, essentials: null, openMistakes: 0, at: 0 };
 const reading = { slug: 'a', number: 1, title: 'A', question: 'Why?', minutesLeft: 8, isBegun: false, at: 0 };
 const quiz = { href: '/quiz?seed=1', title: 'The essentials', answered: 3, total: 10 };
 const offered = ({ cards, ...more }) =>
@@ -78,6 +78,20 @@ test('with nothing due, a learner who has only reviewed cards is offered the nex
   ];
   expect(offered({ rows, cards: { at: 1 } })[0].href).toBe('/review?lesson=b');
   expect(offered({ rows })[0].href).toBe('/lessons/a');
+});
+
+test('a chapter’s cards that were begun go on, before the essentials and the earlier chapters', () => {
+  const rows = [
+    { ...row('a', 'unread'), cards: 6, seen: 0 },
+    { ...row('b', 'unread'), cards: 6, seen: 2 },
+  ];
+  const [main] = offered({ rows, cards: { at: 1, lesson: 'b', unmet: 8 } });
+  expect(main).toMatchObject({ href: '/review?lesson=b', button: 'Continue its cards' });
+});
+
+test('essentials that were never met are offered, and not called due', () => {
+  const [main] = offered({ cards: { unmet: 8 } });
+  expect(main).toMatchObject({ href: '/review', title: 'Eight essential cards', button: 'Start the cards' });
 });
 
 test('a learner who has done everything still gets a button', () => {

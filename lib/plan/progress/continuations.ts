@@ -4,7 +4,7 @@ import { studyAddress } from '#lib/cards/deck/choice-address.ts';
 import type { NextCards } from '#lib/cards/review/next-cards.ts';
 import { capitalised } from '#lib/plan/posts.ts';
 import type { InterviewOutcome } from '#lib/plan/types.ts';
-import { numberInWords } from '#lib/practice/interview/wording.ts';
+import { inWords, numberInWords } from '#lib/practice/interview/wording.ts';
 import { quizAddress } from '#lib/quiz/address.ts';
 import { type AnswerWork, type NextAnswer, needsAnswer, nextAnswerOf, nextAnswerTo, openHrefOf } from './next-steps.ts';
 import type { ChapterRow } from './readiness.ts';
@@ -30,7 +30,12 @@ export type Continuations = readonly [Continuation, ...Continuation[]];
 
 const maxRows = 3;
 
-export type OpenCards = NextCards & { readonly openMistakes: number; readonly at: number };
+export type OpenCards = NextCards & {
+  readonly openMistakes: number;
+  readonly at: number;
+  /** The lesson of the card that was graded last, unless that was an essential card or a mistake. */
+  readonly lesson: string | undefined;
+};
 
 export type OpenReading = {
   readonly slug: string;
@@ -71,27 +76,38 @@ function whyCards({ left, mistakesFirst, openMistakes }: OpenCards): string {
   return mistakesFirst === 1 ? 'Your mistake comes first' : `Your ${mistakesFirst} mistakes come first`;
 }
 
-/** For a learner who reviews cards and has read nothing. */
-function furtherCards(rows: readonly ChapterRow[], at: number): Continuation | null {
-  const row = rows.find(({ seen, aside, cards }) => seen + aside < cards);
-  if (!row || at === 0 || rows.some(({ reading }) => reading !== 'unread')) return null;
+const hasUnseen = ({ seen, aside, cards }: ChapterRow): boolean => seen + aside < cards;
+
+/** The rest of the chapter whose cards were begun. A learner who has read nothing then gets the next chapter's. */
+function furtherCards({ rows, cards: { at, lesson, unmet } }: OpenWork): Continuation | null {
+  const begun = rows.find((row) => row.id === lesson && hasUnseen(row));
+  const onlyReviews = at > 0 && unmet === 0 && rows.every(({ reading }) => reading === 'unread');
+  const row = begun ?? (onlyReviews ? rows.find(hasUnseen) : undefined);
+  if (!row) return null;
   const chapter = `chapter ${rows.indexOf(row) + 1}`;
-  return {
-    kind: 'cards',
-    at,
-    href: studyAddress({ lesson: row.id }),
-    action: 'Review more cards',
-    why: `From ${chapter}, “${row.title}”`,
-    eyebrow: 'Cards',
-    title: 'Today’s cards are done',
-    text: `They come back before you forget them. If you want more, ${chapter} is “${row.title}”.`,
-    button: `Review the cards of ${chapter}`,
-  };
+  const step = { kind: 'cards', at, href: studyAddress({ lesson: row.id }) } as const;
+  const words = { action: 'Review more cards', why: `From ${chapter}, “${row.title}”` };
+  const top = begun
+    ? { title: row.title, text: 'This chapter has more cards that you have not seen.', button: 'Continue its cards' }
+    : {
+        title: 'Today’s cards are done',
+        text: `They come back before you forget them. If you want more, ${chapter} is “${row.title}”.`,
+        button: `Review the cards of ${chapter}`,
+      };
+  return { ...step, ...words, ...top, eyebrow: begun ? `Cards of ${chapter}` : 'Cards' };
 }
 
-function cardsToReview({ cards, rows }: OpenWork): Continuation | null {
+function essentialsToBegin({ unmet, first: card }: OpenCards): Continuation | null {
+  if (unmet === 0) return null;
+  const title = capitalised(inWords(unmet, 'essential card'));
+  const words = { action: 'Start the cards', why: title, button: 'Start the cards' };
+  return { kind: 'cards', at: 0, href: '/review', card, eyebrow: 'Cards', title, ...words };
+}
+
+function cardsToReview(work: OpenWork): Continuation | null {
+  const { cards } = work;
   const { left, first: card, essentials, at } = cards;
-  if (left === 0) return furtherCards(rows, at);
+  if (left === 0) return furtherCards(work) ?? essentialsToBegin(cards);
   const step = { kind: 'cards', at, card, href: '/review', action: `Review ${cardsOf(left)}` } as const;
   const why = whyCards(cards);
   if (!essentials?.grades.length) {

@@ -6,6 +6,7 @@ export type Mark = {
   readonly kind: 'read' | 'cards' | 'quiz' | 'answer';
   /** From 0 to 1. Only 1 is done. */
   readonly fill: number;
+  /** No page shows them. They stay in /api/chapters for the programs that read it. */
   readonly words: string;
   /** Where the learner can fill it. */
   readonly href: string;
@@ -31,6 +32,7 @@ export const shareReadOf = ({ marks }: MarkedChapter): number => marks.find(({ k
 export type CourseMarks = {
   readonly chapters: readonly MarkedChapter[];
   readonly next: { readonly action: string; readonly href: string };
+  /** Only for the programs that read /api/chapters. */
   readonly mistakes: number;
   /** Such as `3 of 12 chapters read`. */
   readonly readWords: string;

@@ -23,7 +23,9 @@ test('the classic template is offered until it is filled, whatever else was read
   const template = '/practice/which-lock/build';
   expect(nextHref([], [])).toBe(template);
   expect(nextHref(rows, [])).toBe(template);
-  expect(nextHref(rows, [answerTo('which-lock')])).toBe(template);
+  expect(nextHref(rows, [answerTo('which-lock', { unfinished: { href: '/practice/which-lock', at: 2 } })])).toBe(
+    template,
+  );
   expect(nextHref(rows, [answerTo('which-lock', { hasFilledTemplate: true })])).toBe('/a');
 });
 

@@ -55,7 +55,6 @@ export const needsAnswer = (answer: Answer | null): boolean =>
 function classicTemplate(answers: readonly Answer[]): NextAnswer | null {
   const answer = answers.find(({ question }) => question.id === classicQuestion) ?? null;
   if (answer?.hasFilledTemplate || !needsAnswer(answer)) return null;
-  if (answer?.unfinished) return nextAnswerTo(answer.question, answer);
   return { questionId: classicQuestion, help: 'template', href: helpHref(classicQuestion, 'template'), answer };
 }
 

@@ -77,9 +77,11 @@ describe('readiness', () => {
         '2027-01-05',
       );
     const cards = new Map([...cardsDone(known), ['sql-0', forgotten()]]);
-    expect(words(cards, null)).toMatch(/^About 4 cards from the chapters today, and [1-3] in four weeks if you stop/);
-    expect(words(cards, '2027-01-08', 3)).toMatch(/, and [34] on 8 January if/);
-    expect(words(cards, '2027-01-05')).toBe('About 4 cards from the chapters today.');
+    expect(words(cards, null)).toMatch(
+      /about 4 cards of the chapters\. If you stop reviewing, that falls to [1-3] in four weeks/,
+    );
+    expect(words(cards, '2027-02-08', 34)).toMatch(/falls to [1-3] on 8 February/);
+    expect(words(cards, '2027-01-05')).toBe('Today you would recall about 4 cards of the chapters.');
     expect(words(cardsDone(forgotten), null)).toBe('');
   });
 

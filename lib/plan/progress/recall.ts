@@ -19,8 +19,8 @@ export function recallOf(readinessAt: (when: number) => Readiness, now: number, 
 /** Empty while there is nothing to recall. On the day of the interview there is no later. */
 export function recallInWords({ today, later }: Recall, interview: string | null, date: string): string {
   if (today === 0) return '';
-  const now = `About ${cardsOf(today)} from the chapters today`;
-  if (interview === date) return `${now}.`;
+  const now = `Today you would recall about ${cardsOf(today)} of the chapters.`;
+  if (interview === date || later === today) return now;
   const when = interview ? `on ${dayAndMonth.format(Date.parse(interview))}` : 'in four weeks';
-  return `${now}, and ${later || 'none'} ${when} if you stop reviewing.`;
+  return `${now} If you stop reviewing, that falls to ${later || 'none'} ${when}.`;
 }

@@ -11,7 +11,6 @@ import type { LocalDay } from '#lib/day.ts';
 import { recallTable } from '#lib/node/course/cards.ts';
 import { findOwnCards } from '#lib/node/store/own-cards.ts';
 import { findStoppedAt } from '#lib/node/store/plans.ts';
-import { listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
 import { isOpen } from '#lib/plan/evening-now.ts';
 import { cardsIn } from '#lib/plan/types.ts';
 import { readLessons, readSettings } from '../request/reads.ts';
@@ -82,15 +81,10 @@ export async function withEssentialsOf(userId: string, study: Study, today: Loca
   return withEssentials(study, recallTable(), { deck: entries, learner, hasRead, today });
 }
 
-/** Until the learner has a card or a quiz answer, the essentials are only an offer, and do not count as due. */
-export async function hasBegunCards(userId: string, today: LocalDay): Promise<boolean> {
-  return (await loadToday(userId, today)).inDeck > 0 || (await listQuizAnswers(userId)).length > 0;
-}
-
 /** `now` only decides whether a card that was just missed comes first. */
 export async function loadNextCards(userId: string, today: LocalDay, now: number = Date.now()): Promise<NextCards> {
   const due = dueStudy(await loadDeck(userId, today), { kind: 'nothing' }, []);
-  return nextCardsOf(await withEssentialsOf(userId, due, today), await hasBegunCards(userId, today), now, today);
+  return nextCardsOf(await withEssentialsOf(userId, due, today), now, today);
 }
 
 /** The number of cards that `/review` will still ask now. Every screen that counts them shows this. */

@@ -18,7 +18,7 @@ import { tasksOf } from './task.ts';
 
 const whyAgain: Readonly<Record<Weakness, string>> = {
   mistake: 'Your last answer had a mistake.',
-  'few-points': 'Your last answer earned few points.',
+  'few-points': 'Your last answer left much out.',
 };
 
 type Words = Pick<ShownStep, 'id' | 'title' | 'name' | 'about' | 'href'> & Partial<ShownStep>;

@@ -60,6 +60,13 @@ test('doing what the status says ends on “Done”, and a mistake takes that ba
   expect(await first(user)).toMatchObject({ status: 'Answer again', href: '/practice/booking' });
   await storeAnswer(user, 'booking', now);
   expect(await first(user)).toMatchObject({ status: 'Done', href: null, marks: Array(4).fill({ fill: 1 }) });
+  for (const [kind, status] of [
+    ['aside', '1 card set aside'],
+    ['back', 'Done'],
+  ] as const) {
+    await appendEvent(user, { id: randomUUID(), cardId: cards[0].id, seenVersion: 'any', kind }, now);
+    expect((await first(user)).status).toBe(status);
+  }
 
   await transact(user, (tx) => bringMissedCards(tx, [lesson.cards.find(({ core }) => !core).id], randomUUID(), now));
   const { status, href, marks } = await first(user);

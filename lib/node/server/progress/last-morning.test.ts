@@ -118,7 +118,7 @@ test('a flaw comes first, then the card that was missed on the most days, which 
   expect(looks.map(({ source, question }) => [source, question])).toEqual([
     ['From your answer: Sell each seat once', rubric.points[0].ask],
     ['Missed on 3 days', 'What is a fencing token?'],
-    ['From your open mistakes', 'What is the safest distributed lock?'],
+    ['From your mistakes', 'What is the safest distributed lock?'],
   ]);
 });
 

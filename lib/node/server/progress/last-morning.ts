@@ -103,7 +103,7 @@ async function loadMissedLooks(userId: string, cards: readonly Card[], day: Loca
   return cards
     .map((card) => ({ card, days: missedDays.get(card.id) ?? 1 }))
     .sort((one, two) => two.days - one.days)
-    .map(({ card, days }) => cardLook(card, days > 1 ? `Missed on ${days} days` : 'From your open mistakes'));
+    .map(({ card, days }) => cardLook(card, days > 1 ? `Missed on ${days} days` : 'From your mistakes'));
 }
 
 function essentialLooks(recalled: ReadonlySet<string>): readonly LastLook[] {

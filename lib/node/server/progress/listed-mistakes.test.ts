@@ -4,6 +4,7 @@ import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { cardOfMiss } from '#lib/node/course/misses/course-card.ts';
 import { courseCardById } from '#lib/node/course/misses/question-cards.ts';
 import { allQuestions } from '#lib/node/course/practice/questions.ts';
+import { allBlanksIn, missOfBlank } from '#lib/practice/template/missed-blank.ts';
 import { listedMistakesOf } from './listed-mistakes.ts';
 
 const cardsOfPoints = ({ id: of, points }) =>
@@ -13,6 +14,15 @@ test('the mistakes of one answer differ within their first eight words', () => {
   for (const question of allQuestions()) {
     const starts = listedMistakesOf(cardsOfPoints(question)).map(({ text }) => text.split(' ', 8).join(' '));
     expect(new Set(starts).size, starts.join('\n')).toBe(question.points.length);
+  }
+});
+
+test('the missed blanks of a template do not begin with the title of their question', () => {
+  for (const { id, title, answers } of allQuestions()) {
+    const cards = allBlanksIn(answers).map(({ answer, blank }) =>
+      courseCardById(cardOfMiss(missOfBlank(id, answer, blank))),
+    );
+    for (const { text } of listedMistakesOf(cards)) expect(text.startsWith(title), text).toBe(false);
   }
 });
 

@@ -5,8 +5,8 @@ import { cardAddress } from '#lib/cards/card-address.ts';
 import { statementOf } from '#lib/cards/statement.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { statementOfMissed } from '#lib/node/course/misses/statement.ts';
-
-type ListedMistake = { readonly text: string; readonly href: string; readonly count: number };
+import { questionById } from '#lib/node/course/practice/questions.ts';
+import type { ListedMistake } from '#lib/plan/progress/listed-mistake.ts';
 
 /** An own card can be long. The course's statements are all shorter, so none of them is cut. */
 const maxLetters = 320;
@@ -15,13 +15,21 @@ function hrefOf({ id, lesson, heading, own }: Card): string {
   return own || !lessonBySlug(lesson) ? cardAddress(id) : `/lessons/${lesson}${heading ? `#${heading}` : ''}`;
 }
 
+/** A statement on a template's blank begins with the title of its question, which would make neighbours look alike. */
+function partsOf(card: Card): Pick<ListedMistake, 'text' | 'about'> {
+  const whole = statementOfMissed(card) ?? statementOf(card);
+  const title = questionById(card.practice ?? '')?.title;
+  const colon = title && whole.startsWith(title) ? whole.indexOf(': ', title.length) : -1;
+  if (colon >= 0) return { text: whole.slice(colon + 2), about: whole.slice(0, colon) };
+  return { text: whole.length > maxLetters ? `${whole.slice(0, maxLetters).trimEnd()}…` : whole, about: '' };
+}
+
 export function listedMistakesOf(cards: readonly Card[]): readonly ListedMistake[] {
   const byText = new Map<string, ListedMistake>();
   for (const card of cards) {
-    const whole = statementOfMissed(card) ?? statementOf(card);
-    const text = whole.length > maxLetters ? `${whole.slice(0, maxLetters).trimEnd()}…` : whole;
-    const before = byText.get(text);
-    byText.set(text, { text, href: before?.href ?? hrefOf(card), count: (before?.count ?? 0) + 1 });
+    const parts = partsOf(card);
+    const before = byText.get(parts.text);
+    byText.set(parts.text, { ...parts, href: hrefOf(card), ...before, count: (before?.count ?? 0) + 1 });
   }
   return [...byText.values()];
 }

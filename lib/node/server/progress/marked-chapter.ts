@@ -1,6 +1,7 @@
 // How full each mark of a chapter is, and what the chapter needs next. Wrong or unjudged work never fills a mark.
 import 'server-only';
-import { studyAddress } from '#lib/cards/deck/choice-address.ts';
+import { cardsOf } from '#lib/cards/card.ts';
+import { listAddress, studyAddress } from '#lib/cards/deck/choice-address.ts';
 import { capitalised } from '#lib/plan/posts.ts';
 import { standingOf } from '#lib/plan/progress/answer-state.ts';
 import { doneStatus, type Mark, type MarkedChapter, partly } from '#lib/plan/progress/marks.ts';
@@ -103,7 +104,8 @@ function nextTaskOf(work: ChapterWork, marks: readonly Mark[]): Task {
   if (toAnswer && !answer?.isToday) return ['Answer again', toAnswer];
   if (mistakes > 0) return [`Fix ${mistakesOf(mistakes)} tomorrow`, null];
   if (toAnswer) return ['Answer again tomorrow', null];
-  return toCards && work.recalled + aside < cards ? ['Review cards', toCards] : [doneStatus, null];
+  if (toCards && work.recalled + aside < cards) return ['Review cards', toCards];
+  return aside > 0 ? [`${cardsOf(aside)} set aside`, listAddress({ lesson: id, state: 'aside' })] : [doneStatus, null];
 }
 
 export function markedChapterOf(work: ChapterWork): MarkedChapter {

@@ -1,6 +1,7 @@
 // Loads what a learner without a plan has begun, and when they last did each thing.
 import 'server-only';
 import { mainLessons } from '#content/path.ts';
+import { isEssentialId } from '#lib/cards/card.ts';
 import { defaultDepth } from '#lib/cards/depth.ts';
 import type { LocalDay } from '#lib/day.ts';
 import { cardById } from '#lib/node/course/cards.ts';
@@ -50,15 +51,21 @@ export async function loadOpenWork(userId: string, overview: Overview, day: Loca
     loadNextCards(userId, day),
     findLastGrade(userId),
     loadReading(userId, overview),
-    unfinishedQuiz(userId, day),
+    unfinishedQuiz(userId),
   ]);
   const gradedAt = grade?.at ?? 0;
-  const placeAt = places.get(cardById(grade?.cardId ?? '')?.lesson ?? '') ?? Number.NEGATIVE_INFINITY;
+  const graded = cardById(grade?.cardId ?? '');
+  const placeAt = places.get(graded?.lesson ?? '') ?? Number.NEGATIVE_INFINITY;
   const isInLesson = gradedAt - placeAt < maxReadingPauseMs;
   return {
     rows,
     answers,
-    cards: { ...cards, openMistakes: mistakes.length, at: isInLesson ? Math.min(gradedAt, placeAt - 1) : gradedAt },
+    cards: {
+      ...cards,
+      openMistakes: mistakes.length,
+      lesson: graded && !isEssentialId(graded.id) ? graded.lesson : undefined,
+      at: isInLesson ? Math.min(gradedAt, placeAt - 1) : gradedAt,
+    },
     reading,
     quiz,
     hasTakenQuiz: quizzed.length > 0,

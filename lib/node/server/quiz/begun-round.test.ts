@@ -57,7 +57,7 @@ test('Quiz, its chapter’s quiz and its link go on with a round until it is fin
 test('Quiz offers a round only on the day of its last answer, and its chapter and its link also later', async () => {
   const user = await userWith();
   await answer(user, ask[0], true, id);
-  expect(await unfinishedQuiz(user, today)).toEqual({
+  expect(await unfinishedQuiz(user)).toEqual({
     href,
     title: 'Redis locks and leases',
     answered: 1,
@@ -65,7 +65,7 @@ test('Quiz offers a round only on the day of its last answer, and its chapter an
     at,
   });
   const tomorrow = dayAt(today.end, 'UTC');
-  expect(await unfinishedQuiz(user, tomorrow)).toBeNull();
+  expect(await begunAt(user, usualRound, tomorrow)).toBeFalsy();
   for (const asked of [link, { ...usualRound, of: ['redis'] }]) expect(await begunAt(user, asked, tomorrow)).toBe(href);
 });
 

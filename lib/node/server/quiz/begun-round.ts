@@ -38,7 +38,11 @@ export type BegunRound = {
  * The unfinished round that this address means. Without a seed that is the latest on the lessons that it names. If it
  * names none, it is today's latest, so that a new day begins with the mistakes of earlier days.
  */
-export async function findBegun(userId: string, asked: RoundAddress, today: Day): Promise<BegunRound | null> {
+export async function findBegun(
+  userId: string,
+  asked: RoundAddress,
+  today: Pick<Day, 'start'>,
+): Promise<BegunRound | null> {
   const latestFirst = (await listDrafts(userId, roundDraftName)).toSorted((one, two) => two.at - one.at);
   const begun = latestFirst.flatMap((row) => {
     const [, query] = String(Object(valueIn(row)).address).split('?');
@@ -57,6 +61,6 @@ export async function findBegun(userId: string, asked: RoundAddress, today: Day)
   return { href: toAddress(round), title, answered, total: questions.length, at: round.at };
 }
 
-/** The round with which “Quiz” goes on. */
-export const unfinishedQuiz = (userId: string, today: Day): Promise<BegunRound | null> =>
-  findBegun(userId, usualRound, today);
+/** The latest round, if it was left unfinished, also on an earlier day. Home offers to go on with it. */
+export const unfinishedQuiz = (userId: string): Promise<BegunRound | null> =>
+  findBegun(userId, usualRound, { start: 0 });

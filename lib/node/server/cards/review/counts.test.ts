@@ -9,12 +9,11 @@ import { cardsLeft, startSession } from '#lib/cards/review/session-state.ts';
 import { dayAt, type LocalDay } from '#lib/day.ts';
 import { allCards, recallTable } from '#lib/node/course/cards.ts';
 import { transact } from '#lib/node/store/database.ts';
-import { addQuizAnswer } from '#lib/node/store/quiz-answers.ts';
 import type { Query } from '#lib/query.ts';
 import { openSite, type Site } from '../../fresh-site.fixture.ts';
 import { storeLessonRead } from '../../lessons/reading.ts';
 import { dueCount, loadNextCards, loadToday } from '../../plan/due-cards.ts';
-import { storeSettings } from '../../plan/plan.ts';
+import { storeEnding, storeSettings } from '../../plan/plan.ts';
 import { startTonight } from '../../plan/tonight.ts';
 import { readLessons } from '../../request/reads.ts';
 import { loadForecast } from '../coming-days.ts';
@@ -122,11 +121,11 @@ test('a newcomer gets the essentials after a quiz, and its questions first on th
   await expectMistakes(1, 4);
 });
 
-test('the essentials count after a quiz without a miss, and after one card', async () => {
-  const answer = { quizId: 'sql-case-tips', given: [0], correct: true, sureness: null, round: null, at: timeOn(0) };
-  await transact(user, (tx) => addQuizAnswer(tx, randomUUID(), answer));
-  expect(await countedRound(0)).toEqual(essentials);
-  user = await site.newUser();
+test('the essentials are an offer after a quiz or a card of a chapter, and count once one is graded', async () => {
+  await miss(questions, 0);
+  await put(recallCard, 3, 0);
+  expect(await roundOn(0)).toEqual(essentials);
+  expect(await loadNextCards(user, dayOf(0))).toMatchObject({ left: 0, unmet: essentials.length });
   await put(essentials[0], 3, 0);
   expect(await countedRound(0)).toEqual(essentials.slice(1));
 });
@@ -142,10 +141,10 @@ test('a reader gets yesterday’s question first, and today’s only in a chosen
   expect(await roundOn(0, { state: 'missed' })).toEqual([earlier, fresh]);
 });
 
-test('with a plan, today’s question comes last until the evening begins with it', async () => {
+test('with a plan, today’s question waits or comes last until the evening begins with it', async () => {
   await plan(14);
   await miss([questions[0]], 0);
-  expect(await countedRound(0)).toEqual([...essentials, questions[0]]);
+  expect(await roundOn(0)).toEqual(essentials);
   await put(recallCard, 3, -1);
   expect(await countedRound(0)).toEqual([recallCard, questions[0]]);
   await startTonight(user, timeOn(0), dayOf(0));
@@ -158,4 +157,13 @@ test('on the day of the interview, today’s question does not wait for tomorrow
   for (const id of await roundOn(0)) await put(id, 3, 0);
   await miss([questions[0]], 0);
   expect(await countedRound(0)).toContain(questions[0]);
+});
+
+test('after a plan has ended, the forecast has only the cards that then come', async () => {
+  await plan(14);
+  await put(recallCard, 3, -1);
+  await storeEnding(user, null, true, dayOf(0).date, timeOn(0) - 60_000);
+  await put(essentials[0], 3, 0);
+  expect((await loadForecast(user, dayOf(0))).counts.slice(0, 2)).toEqual([0, (await countedRound(1)).length]);
+  expect(await countedRound(1)).toEqual([essentials[0]]);
 });

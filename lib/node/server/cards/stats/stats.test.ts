@@ -64,7 +64,6 @@ test('the forecast of a backlog is what the review then asks, evening by evening
   const forecast = await loadForecast(userId, today);
   const asked = [await dueCount(userId, today), await dueCount(userId, dayAt(now + dayMs, today.zone))];
   expect(forecast.counts.slice(0, 6)).toEqual([...asked, 10, 0, 1, 0]);
-  expect(forecast.isSharedOut).toBe(true);
   // A plan keeps a part of each evening for lessons and answers.
   await storeSettings(
     userId,
@@ -84,6 +83,6 @@ test('cards that are set aside or gone from the course are neither forecast nor 
   await appendEvent(userId, { id: randomUUID(), cardId: cardIds[3]!, seenVersion: 'any', kind: 'aside' }, now);
   const forecast = await loadForecast(userId, today);
   const { hardest } = (await loadStatistics(userId, today))!;
-  expect([forecast.counts[1], forecast.isSharedOut]).toEqual([3, false]);
+  expect(forecast.counts[1]).toBe(3);
   expect(hardest.map(({ card }) => card.id)).toEqual([cardIds[2], cardIds[1]]);
 });
