@@ -14,9 +14,9 @@ import { loadMarks } from '#lib/node/server/progress/chapters.ts';
 import { loadOpenWork } from '#lib/node/server/progress/open-work.ts';
 import { loadOverview, type Overview } from '#lib/node/server/progress/overview.ts';
 import { findStoppedAt, type StoredSettings } from '#lib/node/store/plans.ts';
-import { afterPlan, continuationsOf } from '#lib/plan/progress/continuations.ts';
-import { isAnyBegun } from '#lib/plan/progress/marks.ts';
-import { nextChapterOf } from '#lib/plan/progress/next-steps.ts';
+import { afterPlan, continuationsOf } from '#lib/progress/continuations.ts';
+import { isAnyBegun } from '#lib/progress/marks.ts';
+import { nextChapterOf } from '#lib/progress/next-steps.ts';
 import { firstMinuteProps } from './first-minute-props.ts';
 
 export const VisitorHome = (): ReactNode => <Welcome {...firstMinuteProps()} returning={null} />;

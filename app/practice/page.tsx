@@ -1,12 +1,12 @@
 // The learner's next question, and every question with its state.
 import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
+import { QuestionChooser } from '#components/practice/chooser/question-chooser.tsx';
+import type { ListedQuestion } from '#components/practice/chooser/question-list.tsx';
 import { FormText } from '#components/practice/form-text.tsx';
-import { QuestionChooser } from '#components/practice/question-chooser.tsx';
-import type { ListedQuestion } from '#components/practice/question-list.tsx';
 import { Sentence } from '#components/practice/whole-answer.tsx';
 import { RefreshOnBack } from '#components/progress/refresh-on-back.tsx';
-import { questionGroups } from '#content/question-groups.ts';
+import { questionGroups } from '#lib/node/course/practice/question-groups.ts';
 import { allQuestions, questionById } from '#lib/node/course/practice/questions.ts';
 import { templateOf } from '#lib/node/course/practice/templates.ts';
 import { resultsByQuestion } from '#lib/node/server/practice/attempts.ts';
@@ -14,11 +14,11 @@ import { loadReadiness } from '#lib/node/server/progress/readiness.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
-import { standingOf } from '#lib/plan/progress/answer-state.ts';
-import { type AnswerWork, nextAnswerOf, nextAnswerTo, openHrefOf } from '#lib/plan/progress/next-steps.ts';
 import { type Help, helpAfter, nextQuestion } from '#lib/practice/help.ts';
 import { paragraphOf, shortNameOf } from '#lib/practice/template/paragraph.ts';
 import { type AnswerTemplate, fillingOf } from '#lib/practice/template/template.ts';
+import { standingOf } from '#lib/progress/answer-state.ts';
+import { type AnswerWork, nextAnswerOf, nextAnswerTo, openHrefOf } from '#lib/progress/next-steps.ts';
 
 export const metadata: Metadata = {
   title: 'Practice',

@@ -28,10 +28,10 @@ import { answersWithSureness } from '#lib/node/server/quiz/quiz-answers.ts';
 import { readSettings } from '#lib/node/server/request/reads.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
-import { answerActionOf } from '#lib/plan/progress/continuations.ts';
-import { nextAnswerOf, nextChapterOf } from '#lib/plan/progress/next-steps.ts';
-import { recallInWords } from '#lib/plan/progress/recall.ts';
 import type { Evening } from '#lib/plan/types.ts';
+import { answerActionOf } from '#lib/progress/continuations.ts';
+import { nextAnswerOf, nextChapterOf } from '#lib/progress/next-steps.ts';
+import { recallInWords } from '#lib/progress/recall.ts';
 import { quizAddress } from '#lib/quiz/address.ts';
 import { type Calibrated, calibrationOf } from '#lib/quiz/calibration.ts';
 

@@ -1,4 +1,4 @@
-// “Build the full answer” opens a whole answer that is the wizard's advice. The test is in this folder because wizard and
+// “Build the full answer” opens the wizard's advice as a whole answer. The test is in this folder because wizard and
 // practice do not import each other.
 import { describe, expect, it } from 'vitest';
 import { designsOf } from '#content/wizard/designs.fixture.ts';

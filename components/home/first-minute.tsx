@@ -64,12 +64,7 @@ function Heading({ at, children }: { at: number; children: ReactNode }): ReactNo
   );
 }
 
-function Run({
-  runs,
-  leads,
-  at,
-  go,
-}: Pick<Props, 'runs' | 'leads'> & { at: number; go(to: number): void }): ReactNode {
+function Run({ runs, leads, at, go }: Pick<Props, 'runs' | 'leads'> & { at: number; go(to: number): void }): ReactNode {
   const run = runs[at]!;
   const { timeline } = run;
   const clock = useClock(timeline, () => 'fast', at === 0 ? timeline.end : replayStartOf(timeline));

@@ -1,8 +1,8 @@
 // A short list of things to do, each as a row with its reason.
 import type { ReactNode } from 'react';
-import { linkTo } from '#components/progress/next-task.tsx';
+import { linkTo } from '#components/lessons/mark/next-task.tsx';
 import { HoverPrefetchLink } from '#components/ui/hover-prefetch-link.tsx';
-import type { NextStep } from '#lib/plan/progress/continuations.ts';
+import type { NextStep } from '#lib/progress/continuations.ts';
 
 export function LinkRows({ label, links }: { readonly label: string; readonly links: readonly NextStep[] }): ReactNode {
   return (

@@ -1,6 +1,6 @@
 // What a learner without a plan did last, with the one button that continues it.
 import type { ReactNode } from 'react';
-import { linkTo } from '#components/progress/next-task.tsx';
+import { linkTo } from '#components/lessons/mark/next-task.tsx';
 import { type Piece, Strip } from '#components/question/round-head.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
@@ -8,7 +8,7 @@ import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
 import type { Card } from '#lib/cards/card.ts';
 import { questionAndOptions } from '#lib/cards/gaps.ts';
-import type { Continuation } from '#lib/plan/progress/continuations.ts';
+import type { Continuation } from '#lib/progress/continuations.ts';
 
 function piecesOf({ done, total }: NonNullable<Continuation['round']>): readonly Piece[] {
   const pieceOf = (isRight: boolean | null): Piece => (isRight === null ? 'done' : isRight ? 'right' : 'wrong');

@@ -1,12 +1,12 @@
 // The questions that the learner has tried. One that is ready has a sentence of theirs, and any other its next step.
 import type { ReactNode } from 'react';
-import { standingColours } from '#components/practice/question-list.tsx';
+import { standingColours } from '#components/practice/chooser/question-list.tsx';
 import { Mark } from '#components/practice/verdict/parts.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
-import { standingOf } from '#lib/plan/progress/answer-state.ts';
-import { answerHrefOf } from '#lib/plan/progress/next-steps.ts';
-import type { Answer } from '#lib/plan/progress/readiness.ts';
+import { standingOf } from '#lib/progress/answer-state.ts';
+import { answerHrefOf } from '#lib/progress/next-steps.ts';
+import type { Answer } from '#lib/progress/readiness.ts';
 import { FoldedList } from './folded-list.tsx';
 
 const marksInOrder = ['right', 'half', 'fix', 'none'];

@@ -1,11 +1,11 @@
 // The chapters in Lessons, each with its post and its next task. The task has a fixed place, so nothing moves when it
 // loads.
 import type { ReactNode } from 'react';
+import { NextTask } from '#components/lessons/mark/next-task.tsx';
+import { Post, postInWords } from '#components/lessons/mark/post.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { ListHead } from '#components/ui/list/rows.tsx';
-import { type MarkedChapter, shareReadOf } from '#lib/plan/progress/marks.ts';
-import { NextTask } from './next-task.tsx';
-import { Post, postInWords } from './post.tsx';
+import { type MarkedChapter, shareReadOf } from '#lib/progress/marks.ts';
 
 export type ListedChapter = { readonly id: string; readonly title: string; readonly minutes: ReactNode };
 

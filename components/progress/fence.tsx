@@ -1,9 +1,9 @@
 // The chapters as a fence. Each post leads to its chapter's next task.
 import type { ReactNode } from 'react';
+import { linkTo } from '#components/lessons/mark/next-task.tsx';
+import { Post, postInWords } from '#components/lessons/mark/post.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
-import { type CourseMarks, doneStatus, shareReadOf } from '#lib/plan/progress/marks.ts';
-import { linkTo } from './next-task.tsx';
-import { Post, postInWords } from './post.tsx';
+import { type CourseMarks, doneStatus, shareReadOf } from '#lib/progress/marks.ts';
 
 /** `titles` are those of the chapters, in their order. */
 type Props = Pick<CourseMarks, 'chapters' | 'readWords'> & { readonly titles: readonly string[] };

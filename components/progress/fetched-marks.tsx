@@ -1,12 +1,12 @@
 'use client';
 // The top of Lessons with the learner's marks: what to continue, and the chapters.
 import type { ReactNode } from 'react';
+import { useMarks } from '#components/lessons/mark/use-marks.ts';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { useMe } from '#lib/browser/me.ts';
-import type { CourseMarks } from '#lib/plan/progress/marks.ts';
+import type { CourseMarks } from '#lib/progress/marks.ts';
 import { ChapterList, type ListedChapter } from './chapter-list.tsx';
-import { useMarks } from './use-marks.ts';
 
 /** Without the server, the browser knows only which lessons were read. */
 function readingOnly(empty: CourseMarks, read: readonly string[]): CourseMarks {

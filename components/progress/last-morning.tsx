@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
-import type { Ability, LastLook, LastMorning } from '#lib/plan/progress/last-morning.ts';
+import type { Ability, LastLook, LastMorning } from '#lib/progress/last-morning.ts';
 
 const headingClass = 'border-b border-ink pb-1.5 font-serif text-xl font-[620]';
 

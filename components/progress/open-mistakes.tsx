@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
-import type { ListedMistake } from '#lib/plan/progress/listed-mistake.ts';
+import type { ListedMistake } from '#lib/progress/listed-mistake.ts';
 import { FoldedList } from './folded-list.tsx';
 
 export function OpenMistakes({ mistakes }: { readonly mistakes: readonly ListedMistake[] }): ReactNode {

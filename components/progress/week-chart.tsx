@@ -1,6 +1,6 @@
 // The cards that are due on each of the next seven days. It is the site's only chart of the future.
 import type { ReactNode } from 'react';
-import { DayBars } from '#components/ui/day-bars.tsx';
+import { DayBars } from '#components/cards/stats/day-bars.tsx';
 import { addDays, dayName } from '#lib/day.ts';
 
 const daysShown = 7;

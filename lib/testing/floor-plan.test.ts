@@ -8,7 +8,7 @@ const within = (parent: string, names: string): string[] => names.split(' ').map
 /** A folder imports only from those named before it. Loose files of `lib` and `lib/node` count as their folder. */
 const floors = [
   'lib',
-  ...within('lib', 'lock story code diagram cards plan practice wizard find demo quiz puzzles sync'),
+  ...within('lib', 'lock story code diagram cards plan practice wizard find demo quiz progress puzzles sync'),
   'content',
   'lib/browser',
   'lib/node',

@@ -27,7 +27,7 @@ export function ReviewQuestion({ shown, question, review }: Props): ReactNode {
   const start = useRef<HTMLHeadingElement>(null);
   const bar = useRef<HTMLDivElement>(null);
   // A point that was left out of an answer is asked here in other words.
-  const missed = shown.card.practice && question.blankNumber === undefined ? 'this point' : 'this';
+  const missed = shown.card.practice && question.blankNumber === undefined ? 'this idea' : 'this';
   const hasActed = Object.keys(state.sent).length > 0;
   // So that it is read from its first word, also by a screen reader and after a long card.
   useLayoutEffect(() => {

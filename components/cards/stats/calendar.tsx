@@ -1,11 +1,11 @@
 // The study days since the first, for a year at most: one column a week, with more ink for more reviews. A phone has
 // room for the newest weeks only.
 import type { ReactNode } from 'react';
-import { DayBars } from '#components/ui/day-bars.tsx';
 import { shortDate } from '#components/ui/figures.ts';
 import { type StudyDays, streakOf } from '#lib/cards/stats/days.ts';
 import { addDays } from '#lib/day.ts';
 import { counted, numberText } from '#lib/in-words.ts';
+import { DayBars } from './day-bars.tsx';
 import { Section } from './section.tsx';
 import { Folded, Table } from './table.tsx';
 

@@ -1,10 +1,10 @@
 // A chapter's post and next task, at the top of its contents.
 import { type ReactNode, useEffect, useState } from 'react';
-import { NextTask } from '#components/progress/next-task.tsx';
-import { Post, postInWords } from '#components/progress/post.tsx';
-import { useMarks } from '#components/progress/use-marks.ts';
 import { useMe } from '#lib/browser/me.ts';
-import { partly, shareReadOf } from '#lib/plan/progress/marks.ts';
+import { partly, shareReadOf } from '#lib/progress/marks.ts';
+import { NextTask } from '../mark/next-task.tsx';
+import { Post, postInWords } from '../mark/post.tsx';
+import { useMarks } from '../mark/use-marks.ts';
 
 export type ContentsChapter = { readonly slug: string; readonly number: number; readonly title: string };
 

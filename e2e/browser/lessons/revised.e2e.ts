@@ -39,8 +39,8 @@ test('a corrected lesson shows at its top and in the list what has changed since
   await open(page, '/lessons');
   const row = chapterRows(page, lesson.title);
   await expect(row).toContainText(', read');
-  await expect(row).toContainText(words);
-  await expect(page.getByText(words)).toHaveCount(1);
+  await expect(row).toContainText('Read what changed');
+  await expect(page.getByText('Read what changed')).toHaveCount(1);
 
   await page.goto('/');
   await expect(page.getByRole('main')).toContainText(`${lesson.title} has changed since you read it.`);
@@ -65,7 +65,7 @@ test('a corrected lesson shows at its top and in the list what has changed since
   await expect(note(page)).toHaveCount(0);
   await open(page, '/lessons');
   await expect(row).toContainText('Review cards');
-  await expect(page.getByText(words)).toHaveCount(0);
+  await expect(page.getByText(/what changed|changed since you read it/i)).toHaveCount(0);
 });
 
 test('a reader from before all corrections sees all of them, newest first, also on a phone and in the dark theme', async ({
@@ -95,7 +95,7 @@ test('reading it again to the end marks it as read, without a click', async ({ p
   await expect(page.getByText('You have read this page.')).toBeVisible();
   await open(page, '/lessons');
   await expect(chapterRows(page, lesson.title)).toContainText('Review cards');
-  await expect(page.getByText(words)).toHaveCount(0);
+  await expect(page.getByText(/what changed|changed since you read it/i)).toHaveCount(0);
 });
 
 test('a new reader is told of no corrections', async ({ page }) => {

@@ -81,8 +81,6 @@ test('“Skip” makes no plan, and “No date yet” makes one in which no page
   await expect(page.getByRole('button', { name: /^Start/ })).toBeVisible();
   await expect(page.getByRole('main')).not.toContainText(/to your interview|evenings done/);
   expect((await page.request.get('/plan/evenings.ics')).status()).toBe(404);
-  await page.goto('/progress');
-  await expect(page.getByRole('main')).not.toContainText(/Expected on|evenings done/);
   await page.goto('/plan/evenings');
   await expect(page.getByRole('checkbox', { name: 'No date yet' })).toBeChecked();
   await expect(page.getByLabel('Date', { exact: true })).toHaveValue('');

@@ -103,7 +103,7 @@ test('a newcomer walks all four journeys, signs up, and finds everything in a se
   await second.getByLabel('E-mail').fill(email);
   await second.getByLabel('Password').fill('a long enough password');
   await second.getByRole('button', { name: 'Sign in', exact: true }).click();
-  await expect(second.getByRole('link', { name: '1 of 12 chapters read' })).toBeVisible();
+  await expect(second.getByRole('region', { name: '1 of 12 chapters read' })).toBeVisible();
   await second.goto('/lessons/fencing');
   await expect(second.getByText('You have read this page.')).toBeVisible();
   await expect(second.getByText(/^(Right\.|Wrong\.)$/).first()).toBeVisible();

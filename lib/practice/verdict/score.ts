@@ -13,8 +13,8 @@ export const hasFailed = (interview: Interview, finding: PointFinding): boolean 
   isMissed(finding) || finding.flaw !== undefined || isDenied(interview, finding.point);
 
 /**
- * A tick says that the plan need not ask for the point again, so “Something else” and a needless point have one too. After
- * a No the verdict asks no further, so a point that it would have asked about has none.
+ * A tick says that the plan need not ask for the point again, so “Something else” and a needless point have one too.
+ * After a No the verdict asks no further, so a point that it would have asked about has none.
  */
 export function scoreOf(rubric: Rubric, interview: Interview): Score {
   const first = firstTryOf(interview);

@@ -1,11 +1,11 @@
 // What a judged answer shows beyond “Ready”: whether all its choices were right, and the first thing to put right.
 import 'server-only';
 import type { CourseQuestion } from '#lib/node/course/practice/questions.ts';
-import type { PointToFix } from '#lib/plan/progress/readiness.ts';
 import { findingsOf, mistakeIn, type PointFinding } from '#lib/practice/interview/findings.ts';
 import type { Interview } from '#lib/practice/interview/interview.ts';
 import { isUnproven, type Shortfall } from '#lib/practice/verdict/ready.ts';
 import { hasFailed } from '#lib/practice/verdict/score.ts';
+import type { PointToFix } from '#lib/progress/readiness.ts';
 
 /** These are about the words or about points that were not asked, and hold nothing against the choices. */
 const harmless: readonly Shortfall[] = ['aloud', 'unconfirmed', 'unasked'];

@@ -9,7 +9,7 @@ import { roundOf } from '#lib/node/course/quiz/round.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { saveDrafts } from '#lib/node/store/drafts.ts';
 import { addQuizAnswer } from '#lib/node/store/quiz-answers.ts';
-import { isAnyBegun, shareReadOf } from '#lib/plan/progress/marks.ts';
+import { isAnyBegun, shareReadOf } from '#lib/progress/marks.ts';
 import { fromAddress } from '#lib/quiz/address.ts';
 import { dayMs } from '#lib/time.ts';
 import { appendEvent, bringMissedCards } from '../cards/reviews.ts';

@@ -11,16 +11,10 @@ import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { neededForCore } from '#lib/node/course/path.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { summaryOf } from '#lib/node/course/summary.ts';
-import {
-  abilitiesOf,
-  type LastLook,
-  type LastMorning,
-  looksOf,
-  type WorkShown,
-} from '#lib/plan/progress/last-morning.ts';
-import type { Answer } from '#lib/plan/progress/readiness.ts';
 import { summary } from '#lib/plan/types.ts';
 import { isScored } from '#lib/practice/verdict/score.ts';
+import { abilitiesOf, type LastLook, type LastMorning, looksOf, type WorkShown } from '#lib/progress/last-morning.ts';
+import type { Answer } from '#lib/progress/readiness.ts';
 import { isQuestionCard, type QuestionCard } from '#lib/quiz/question-card.ts';
 import { countMissedDays } from '../cards/missed-statements.ts';
 import { readMistakes, readScores } from '../request/reads.ts';

@@ -6,7 +6,7 @@ import { statementOf } from '#lib/cards/statement.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { statementOfMissed } from '#lib/node/course/misses/statement.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
-import type { ListedMistake } from '#lib/plan/progress/listed-mistake.ts';
+import type { ListedMistake } from '#lib/progress/listed-mistake.ts';
 
 /** An own card can be long. The course's statements are all shorter, so none of them is cut. */
 const maxLetters = 320;

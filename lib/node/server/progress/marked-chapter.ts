@@ -3,10 +3,10 @@ import 'server-only';
 import { cardsOf } from '#lib/cards/card.ts';
 import { listAddress, studyAddress } from '#lib/cards/deck/choice-address.ts';
 import { capitalised } from '#lib/plan/posts.ts';
-import { standingOf } from '#lib/plan/progress/answer-state.ts';
-import { doneStatus, type Mark, type MarkedChapter, partly } from '#lib/plan/progress/marks.ts';
-import { answerHrefOf } from '#lib/plan/progress/next-steps.ts';
-import type { ChapterRow, PlanDeadline } from '#lib/plan/progress/readiness.ts';
+import { standingOf } from '#lib/progress/answer-state.ts';
+import { doneStatus, type Mark, type MarkedChapter, partly } from '#lib/progress/marks.ts';
+import { answerHrefOf } from '#lib/progress/next-steps.ts';
+import type { ChapterRow, PlanDeadline } from '#lib/progress/readiness.ts';
 import { quizAddress, retryAddress, usualRound } from '#lib/quiz/address.ts';
 
 export type ChapterWork = ChapterRow & {

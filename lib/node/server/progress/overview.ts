@@ -2,8 +2,8 @@
 import 'server-only';
 import type { LocalDay } from '#lib/day.ts';
 import { listPredictions, type StoredPrediction } from '#lib/node/store/predictions.ts';
-import { readInWords } from '#lib/plan/progress/marks.ts';
 import type { Evening } from '#lib/plan/types.ts';
+import { readInWords } from '#lib/progress/marks.ts';
 import { loadOpenMistakes, type OpenMistake } from '../cards/mistakes.ts';
 import { loadToday } from '../plan/due-cards.ts';
 import { readExerciseResults, readLessons, readPuzzlesWon } from '../request/reads.ts';

@@ -11,7 +11,7 @@ import { saveDrafts } from '#lib/node/store/drafts.ts';
 import { findSettings } from '#lib/node/store/plans.ts';
 import { addQuizAnswer } from '#lib/node/store/quiz-answers.ts';
 import { fenceOf, postOf, postsInWords } from '#lib/plan/posts.ts';
-import { continuationsOf } from '#lib/plan/progress/continuations.ts';
+import { continuationsOf } from '#lib/progress/continuations.ts';
 import { dayMs } from '#lib/time.ts';
 import { loadStudy } from '../cards/review/review-data.ts';
 import { appendEvent, bringMissedCards } from '../cards/reviews.ts';

@@ -16,6 +16,7 @@ import type { StoredSettings } from '#lib/node/store/plans.ts';
 import { listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
 import { findLogs } from '#lib/node/store/review-log.ts';
 import { interviewMorning, isImminent } from '#lib/plan/dates.ts';
+import { type Evening, keysReadIn, passageKey, summary } from '#lib/plan/types.ts';
 import {
   type Answer,
   type CardDone,
@@ -25,9 +26,8 @@ import {
   type Quizzed,
   type Readiness,
   readiness,
-} from '#lib/plan/progress/readiness.ts';
-import { type Recall, recallOf } from '#lib/plan/progress/recall.ts';
-import { type Evening, keysReadIn, passageKey, summary } from '#lib/plan/types.ts';
+} from '#lib/progress/readiness.ts';
+import { type RecallForecast, recallOf } from '#lib/progress/recall.ts';
 import { placePrefix } from '#lib/sync/draft.ts';
 import { knownIdeas, passagesKnown, passagesRead } from '../plan/taught.ts';
 import { readCourseStates, readEvenings, readLessons, readMistakes, readSettings } from '../request/reads.ts';
@@ -45,7 +45,7 @@ export type ReadinessNow = Readiness & {
   readonly passagesRead: ReadonlySet<string>;
   /** The ids of the cards that were known at their last review, without open mistakes. */
   readonly knownCards: ReadonlySet<string>;
-  readonly recall: Recall;
+  readonly recall: RecallForecast;
   readonly deadline: PlanDeadline;
   /** Whether every chapter can be whole in time. Only then are all chapters, and all their cards, a fair goal. */
   readonly readsAll: boolean;

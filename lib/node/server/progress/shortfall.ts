@@ -1,9 +1,9 @@
 // What a learner's last answer lacked for “Ready”.
 import 'server-only';
-import type { AnswerNeed } from '#lib/plan/progress/readiness.ts';
 import type { Interview } from '#lib/practice/interview/interview.ts';
 import { isRewritten, readerOfLatest } from '#lib/practice/interview/own-words.ts';
 import type { Shortfall } from '#lib/practice/verdict/ready.ts';
+import type { AnswerNeed } from '#lib/progress/readiness.ts';
 
 /** `correction` is that of a mistake which is still to be put right. */
 export function reasonOf(shortfall: Shortfall, interview: Interview, correction: string | null): AnswerNeed {

@@ -6,7 +6,7 @@ import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.t
 import { MainLink } from '#components/ui/screen.tsx';
 import { mockMinutes } from '#lib/plan/dates.ts';
 import { type Help, helps } from '#lib/practice/help.ts';
-import { HelpChoice } from './help-links.tsx';
+import { HelpChoice } from '../help-links.tsx';
 import { hrefWith, type QuestionGroup, QuestionList } from './question-list.tsx';
 
 const ways: Readonly<Record<Help, { readonly start: string; readonly note: string; readonly text?: string }>> = {

@@ -3,9 +3,9 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type GradeNumber, graded, type Memory, newMemory } from '#lib/cards/schedule/schedule.ts';
 import { addDays, dayAt } from '#lib/day.ts';
+import { interviewMorning } from '#lib/plan/dates.ts';
+import { fenceOf, postOf } from '#lib/plan/posts.ts';
 import { dayMs } from '#lib/time.ts';
-import { interviewMorning } from '../dates.ts';
-import { fenceOf, postOf } from '../posts.ts';
 import { type Answer, type CardDone, type CoreChapter, readiness, type WorkDone } from './readiness.ts';
 import { recallInWords, recallOf } from './recall.ts';
 

@@ -1,7 +1,7 @@
 // The words beside a chapter's post: what it needs next, as a link if that can be done today.
 import type { ReactNode } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
-import { doneStatus, type MarkedChapter } from '#lib/plan/progress/marks.ts';
+import { doneStatus, type MarkedChapter } from '#lib/progress/marks.ts';
 
 /** The router would show its copy of an earlier round of the quiz. */
 export const linkTo = (href: string): 'a' | typeof Anchor => (href.startsWith('/quiz') ? 'a' : Anchor);

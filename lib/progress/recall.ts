@@ -3,12 +3,16 @@ import { cardsOf } from '#lib/cards/card.ts';
 import { dayMs } from '#lib/time.ts';
 import type { Readiness } from './readiness.ts';
 
-export type Recall = { readonly today: number; readonly later: number };
+export type RecallForecast = { readonly today: number; readonly later: number };
 
 const daysWithoutDate = 28;
 const dayAndMonth = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'long', timeZone: 'UTC' });
 
-export function recallOf(readinessAt: (when: number) => Readiness, now: number, interviewAt: number | null): Recall {
+export function recallOf(
+  readinessAt: (when: number) => Readiness,
+  now: number,
+  interviewAt: number | null,
+): RecallForecast {
   function cardsAt(when: number): number {
     const { expected, cards } = readinessAt(when);
     return Math.round(expected * cards);
@@ -17,7 +21,7 @@ export function recallOf(readinessAt: (when: number) => Readiness, now: number, 
 }
 
 /** Empty while there is nothing to recall. On the day of the interview there is no later. */
-export function recallInWords({ today, later }: Recall, interview: string | null, date: string): string {
+export function recallInWords({ today, later }: RecallForecast, interview: string | null, date: string): string {
   if (today === 0) return '';
   const now = `Today you would recall about ${cardsOf(today)} of the chapters.`;
   if (interview === date || later === today) return now;

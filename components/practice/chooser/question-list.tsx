@@ -2,9 +2,9 @@
 import type { ReactNode } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { ListHead } from '#components/ui/list/rows.tsx';
-import type { AnswerStanding } from '#lib/plan/progress/answer-state.ts';
 import { type Help, helpHref } from '#lib/practice/help.ts';
-import { Mark } from './verdict/parts.tsx';
+import type { AnswerStanding } from '#lib/progress/answer-state.ts';
+import { Mark } from '../verdict/parts.tsx';
 
 export type ListedQuestion = {
   readonly id: string;

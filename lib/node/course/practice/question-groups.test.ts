@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { allQuestions, questionById } from '#lib/node/course/practice/questions.ts';
-import { chapters } from './path.ts';
+import { chapters } from '#content/path.ts';
 import { questionGroups } from './question-groups.ts';
+import { allQuestions, questionById } from './questions.ts';
 
 test('each practice question is in one of four groups', () => {
   expect(questionGroups).toHaveLength(4);

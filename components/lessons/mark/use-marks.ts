@@ -1,7 +1,7 @@
 // The learner's marks, for the lessons' pages. Those are rendered ahead of time, so that they open offline.
 import { useEffect, useState } from 'react';
 import { fetchJson } from '#lib/browser/offline/fetch-json.ts';
-import type { CourseMarks } from '#lib/plan/progress/marks.ts';
+import type { CourseMarks } from '#lib/progress/marks.ts';
 import type { Me } from '#lib/sync/me.ts';
 
 type Fetched = { readonly viewerId: string; readonly marks: CourseMarks | null };
