@@ -112,7 +112,7 @@ async function loadComing(userId: string, now: number, day: LocalDay): Promise<r
 /** A section that has nothing yet says what will be there, and how to get it. */
 function EmptyPart({ text, children }: { readonly text: string; readonly children: ReactNode }): ReactNode {
   return (
-    <div className="mt-4 flex flex-col gap-y-4 rounded-[10px] border border-dashed border-read p-4 lg:min-h-46 lg:p-6">
+    <div className="mt-4 flex flex-col gap-y-4 rounded-[10px] border border-dashed border-read p-4 lg:min-h-50 lg:p-6">
       <p className="font-serif text-base/[1.35] sm:text-lg/[1.35]">{text}</p>
       <p className="mt-auto flex *:min-h-12 *:grow *:text-center">{children}</p>
     </div>
@@ -125,7 +125,7 @@ function Totals({ answers, mistakes, recall }: Overview): ReactNode {
   const totals = [
     [ready || answers.length, 'answer', ready ? 'ready' : 'begun', 'No answer yet'],
     [mistakes.length, 'mistake', 'to fix', 'Nothing to fix'],
-    [recall.today, 'card', 'that you know', 'No card known yet'],
+    [recall.today, 'card', 'known', 'No card known yet'],
   ] as const;
   if (totals.every(([count]) => count === 0)) return null;
   return (
@@ -152,6 +152,8 @@ function Answers(overview: Overview): ReactNode {
   const next = nextAnswerOf(overview);
   const href = next?.href ?? '/practice';
   const action = next ? answerActionOf(next) : 'Practise another answer';
+  // That heading would praise answers that are not ready.
+  const hasOnlyBegun = answers.length > 0 && answers.every(({ state }) => state !== 'ready');
   const button =
     mistakes.length === 0 ? (
       <MainLink href={href}>{action}</MainLink>
@@ -162,7 +164,7 @@ function Answers(overview: Overview): ReactNode {
     );
   return (
     <section aria-labelledby="ready">
-      <ListHead id="ready">What you can say</ListHead>
+      <ListHead id="ready">{hasOnlyBegun ? 'Your answers' : 'What you can say'}</ListHead>
       {answers.length > 0 ? (
         <>
           <AnswerList answers={answers} isImminent={deadline === 'imminent'} />

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
 import { Fold } from '#components/ui/fold.tsx';
 
-/** More would fill a phone's screen. */
-const maxUnfolded = 4;
+/** More would push the button below them off a laptop's screen. */
+const maxUnfolded = 3;
 
 /** `rows` are list items. One row more takes no more room than a fold. */
 export function FoldedList({ rows }: { readonly rows: readonly ReactNode[] }): ReactNode {

@@ -27,6 +27,8 @@ type Props = {
   readonly about?: string | undefined;
   /** A control that takes the place of `about`. */
   readonly choice?: ReactNode;
+  /** A phone has no room for `about` on one line, and leaves it out. */
+  readonly isAboutLong?: boolean;
   /** “5 of 10”. */
   readonly place?: ReactNode;
   readonly pieces?: readonly Piece[];
@@ -36,7 +38,16 @@ type Props = {
   readonly isOver?: boolean;
 };
 
-export function RoundHead({ name, about, choice, place, pieces = [], leave = '/', isOver = false }: Props): ReactNode {
+export function RoundHead({
+  name,
+  about,
+  isAboutLong = false,
+  choice,
+  place,
+  pieces = [],
+  leave = '/',
+  isOver = false,
+}: Props): ReactNode {
   const isRound = pieces.length > 0;
   const isBegun = !isOver && pieces.some((piece) => piece !== 'open' && piece !== 'now');
   const clamp = pieces.length === 1 ? 'line-clamp-1' : 'line-clamp-2';
@@ -48,7 +59,7 @@ export function RoundHead({ name, about, choice, place, pieces = [], leave = '/'
       <div className="flex min-h-11 items-center gap-x-3 text-sm/tight text-muted">
         <div className={`mr-auto min-w-0 ${choice ? 'flex items-center gap-x-2.5' : clamp}`}>
           <h1 className="inline font-[600] text-ink outline-none">{name}</h1>
-          {choice ?? (about && <span>{` · ${about}`}</span>)}
+          {choice ?? (about && <span className={isAboutLong ? 'max-sm:sr-only' : undefined}>{` · ${about}`}</span>)}
         </div>
         <div data-place="" className="shrink-0 tabular-nums">
           {place}

@@ -269,6 +269,7 @@ export function Editor({ template, given, judged, picked, serverId, post }: Prop
       <RoundHead
         name="Template"
         about={template.title}
+        isAboutLong
         place={current && placeOf(template, filling, current)}
         pieces={isJudging ? ['done'] : foreseenIn(template, filling).map((one) => pieceOf(one, one === current))}
         leave="/practice"

@@ -53,7 +53,7 @@ test('Progress says what the learner will recall, and names the interview only w
   await page.goto('/progress');
   const main = page.getByRole('main');
   await expect(main).not.toContainText(/tonight|evening/i);
-  await expect(main).toContainText(`${cards} cards that you know`);
+  await expect(main).toContainText(`${cards} cards known`);
   await expect(main).toContainText(
     new RegExp(`about ${cards} cards of the chapters. If you stop .* \\d in four weeks`),
   );
@@ -81,8 +81,8 @@ test('Progress has each mistake as its statement, folds a long list, and retries
   await page.goto('/progress');
   await expect(page.getByRole('main')).toContainText('6 mistakes to fix');
   const missed = page.getByRole('region', { name: 'What you missed' });
-  await expect(missed.getByRole('listitem')).toHaveCount(4);
-  await missed.getByText('2 more').press('Enter');
+  await expect(missed.getByRole('listitem')).toHaveCount(3);
+  await missed.getByText('3 more').press('Enter');
   await expect(missed.getByRole('listitem')).toHaveText(
     quizzes.toReversed().map(({ remember }) => shownText(remember)),
   );
