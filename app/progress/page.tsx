@@ -1,6 +1,7 @@
 // What the learner can say, what they missed, and what they will recall.
 import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
+import { type LargeNumber, Totals } from '#components/cards/stats/totals.tsx';
 import { Forwards } from '#components/lessons/mdx/forwards.tsx';
 import { NewDay } from '#components/plan/new-day.tsx';
 import { AnswerList } from '#components/progress/answer-list.tsx';
@@ -18,7 +19,6 @@ import { MainLink } from '#components/ui/screen.tsx';
 import { maxChosen } from '#lib/cards/deck/choice.ts';
 import { studyAddress } from '#lib/cards/deck/choice-address.ts';
 import type { LocalDay } from '#lib/day.ts';
-import { numberText } from '#lib/in-words.ts';
 import { loadForecast } from '#lib/node/server/cards/coming-days.ts';
 import { loadTonight, wholePlan } from '#lib/node/server/plan/tonight.ts';
 import { loadLastMorning } from '#lib/node/server/progress/last-morning.ts';
@@ -80,7 +80,7 @@ export default async function ProgressPage(): Promise<ReactNode> {
       </p>
       <Forwards links={formerAnchors} />
       {morning && <LastMorningSummary {...morning} isReviewed={coming?.length === 0} />}
-      <Totals {...overview} />
+      <Totals totals={totalsOf(overview)} className="mt-3 lg:mt-5 lg:-mb-3.5 lg:gap-x-11" />
       <div className="mt-5 grid grid-cols-1 gap-x-11 gap-y-7 lg:mt-7 lg:grid-cols-3">
         <Answers {...overview} />
         <Mistakes {...overview} day={day} calibration={calibrationOf([...overview.predictions, ...quizAnswers])} />
@@ -89,7 +89,7 @@ export default async function ProgressPage(): Promise<ReactNode> {
           {recall ? (
             <p className={sentenceClass}>{recall}</p>
           ) : (
-            <EmptyPart text="Review the chapters’ cards, and see here how many you will still know in four weeks.">
+            <EmptyPart text="Review some cards of the course, and see here how many you will still know in four weeks.">
               <Anchor href="/review" className={buttonClass()}>
                 Review cards
               </Anchor>
@@ -119,32 +119,14 @@ function EmptyPart({ text, children }: { readonly text: string; readonly childre
   );
 }
 
-/** Each stands above its section. A zero would only discourage, so words stand in its place. */
-function Totals({ answers, mistakes, recall }: Overview): ReactNode {
+/** Each stands above its section. */
+function totalsOf({ answers, mistakes, recall }: Overview): readonly LargeNumber[] {
   const ready = answers.filter(({ state }) => state === 'ready').length;
-  const totals = [
-    [ready || answers.length, 'answer', ready ? 'ready' : 'begun', 'No answer yet'],
+  return [
+    [ready || answers.length, 'answer', ready ? 'ready' : 'begun', 'No interview answer yet'],
     [mistakes.length, 'mistake', 'to fix', 'Nothing to fix'],
     [recall.today, 'card', 'known', 'No card known yet'],
-  ] as const;
-  if (totals.every(([count]) => count === 0)) return null;
-  return (
-    <div className="mt-3 grid grid-cols-3 items-baseline gap-x-2 lg:mt-5 lg:-mb-3.5 lg:gap-x-11">
-      {totals.map(([count, noun, rest, none]) => (
-        <p
-          key={noun}
-          className={`text-[0.8125rem] text-muted lg:font-serif lg:text-xl ${count ? '' : 'max-lg:hidden'}`}
-        >
-          {count > 0 && (
-            <span className="font-serif text-[2.75rem]/none font-[620] tracking-tight text-ink max-lg:block lg:mr-1.5 lg:text-[4rem]/none">
-              {numberText(count)}
-            </span>
-          )}{' '}
-          {count > 0 ? `${noun}${count === 1 ? '' : 's'} ${rest}` : none}
-        </p>
-      ))}
-    </div>
-  );
+  ];
 }
 
 function Answers(overview: Overview): ReactNode {

@@ -29,11 +29,10 @@ export default async function QuizPage({ searchParams }: Props): Promise<ReactNo
   const isNamed = round.seed !== null && Boolean(round.of ?? round.only ?? round.ask);
   if (round.seed === null || !isNamed || !round.id) {
     const now = Date.now();
-    const today = await learnerDay(now);
-    const named = isNamed ? round : await newRound(who?.id, round, now, today);
+    const named = isNamed ? round : await newRound(who?.id, round, now, await learnerDay(now));
     // “Another round”, the choice of a chapter and the form send settings, and so always get a new round.
     const mayGoOn = round.seed !== null || Object.keys(query).every((key) => key === 'of');
-    const begun = who && mayGoOn ? await findBegun(who.id, round.seed === null ? round : named, today) : null;
+    const begun = who && mayGoOn ? await findBegun(who.id, round.seed === null ? round : named) : null;
     redirect(begun?.href ?? toAddress({ ...named, id: newRoundId(now) }));
   }
   const questions = await roundOf({ ...round, seed: round.seed });

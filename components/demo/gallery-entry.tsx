@@ -20,7 +20,7 @@ export const endingOf = ({ sentences }: Timeline): string => withUnits(sentences
 export function LeadingEntry({ page }: Props): ReactNode {
   const timeline = pictureOf(page.id);
   return (
-    <li className="relative border-t border-ink pt-4 pb-6 md:pt-6 md:pb-12">
+    <li className="relative border-t border-ink pt-6 pb-6 md:pt-8 md:pb-12">
       <Title page={page} className="text-[1.625rem]/8 md:text-[2rem]/10" />
       <p className="mt-1 font-serif text-muted md:text-xl">{page.story}</p>
       <p aria-hidden="true" className="mt-1 mb-3 font-serif font-[600] md:mb-6 md:text-xl">
@@ -28,7 +28,6 @@ export function LeadingEntry({ page }: Props): ReactNode {
       </p>
       <LastFrame timeline={timeline} size={frameSizes.narrow} className="lg:hidden" />
       <LastFrame timeline={timeline} size={frameSizes.wide} className="max-lg:hidden" />
-      <p className="mt-3 text-xs text-muted md:text-sm">{withUnits(liveDemoOf(page.id).assumes ?? '')}</p>
     </li>
   );
 }
@@ -55,7 +54,10 @@ export function GalleryEntry({ page }: Props): ReactNode {
 function Title({ page: { id, title }, className }: Props & { readonly className: string }): ReactNode {
   return (
     <h2 className={`font-serif font-[620] ${className}`}>
-      <HoverPrefetchLink href={livePathOf(id)} className="after:absolute after:inset-0 after:z-1">
+      <HoverPrefetchLink
+        href={livePathOf(id)}
+        className="no-underline after:absolute after:inset-0 after:z-1 hover:underline"
+      >
         {title}
       </HoverPrefetchLink>
     </h2>

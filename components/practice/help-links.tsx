@@ -3,7 +3,7 @@ import type { MouseEvent, ReactNode } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { type Help, helpHref, helps } from '#lib/practice/help.ts';
 
-const helpNames: Readonly<Record<Help, string>> = { template: 'Template', words: 'Own words', mock: 'Mock' };
+const helpNames: Readonly<Record<Help, string>> = { template: 'Template', words: 'Own words', mock: 'Mock interview' };
 
 type ChoiceProps = {
   readonly current: Help | undefined;

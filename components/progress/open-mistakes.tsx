@@ -9,8 +9,8 @@ export function OpenMistakes({ mistakes }: { readonly mistakes: readonly ListedM
   const rows = mistakes.map(({ text, about, href, count }, at) => {
     const isSameCase = about.split(' (')[0] === mistakes[at - 1]?.about.split(' (')[0];
     const tool = /\((.+)\)$/.exec(about)?.[1];
-    const ofCase = about && (isSameCase ? `Same case${tool ? `, with ${tool}` : ''}` : about);
-    const note = [ofCase, count > 1 && `${count} mistakes`].filter(Boolean).join(' · ');
+    const ofCase = about && (isSameCase ? `From the same question${tool ? `, with ${tool}` : ''}` : `From “${about}”`);
+    const note = [ofCase, count > 1 && `Counts as ${count} mistakes`].filter(Boolean).join(' · ');
     return (
       <li key={text}>
         <Anchor href={href} data-leads="" className="list-row py-3">

@@ -5,8 +5,9 @@ import { listen } from '#lib/listen.ts';
 import { dropSecondKey } from './press-once.ts';
 import { keyOf } from './shortcut.ts';
 
-/** The option of an answered question has no use for Enter. */
-const controls = 'a, button:not([data-option][aria-disabled=true]), input, select, textarea, summary';
+/** The option of an answered question has no use for Enter, and nor has the link that has led to this page. */
+const controls =
+  'a:not(.site-header [aria-current=page]), button:not([data-option][aria-disabled=true]), input, select, textarea, summary';
 
 export function EnterClicksMainButton() {
   useEffect(() => {

@@ -2,6 +2,7 @@
 // neither side has a mark or a colour.
 import type { ReactNode } from 'react';
 import { AnswerField } from '#components/practice/interview/answer-field.tsx';
+import { Anchor } from '#components/ui/anchor.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
@@ -57,7 +58,7 @@ function FromMemory({ recall: { draftName, question, cues }, onSaid, onBack }: P
 function Comparison({ recall: { sentences }, said, onAgain, onBack }: Props): ReactNode {
   return (
     <>
-      <Heading isLong>Did you say the same thing?</Heading>
+      <Heading isLong>Compare your words with the wizard’s</Heading>
       <p className="mt-1 mb-3 text-[0.9375rem]/snug text-muted">
         Your words are not judged here. Look for what you left out or changed.
       </p>
@@ -79,6 +80,11 @@ function Comparison({ recall: { sentences }, said, onAgain, onBack }: Props): Re
           )}
         </Side>
       </div>
+      <p data-leads-away="" className="mt-2">
+        <Anchor href="/practice" className="inline-flex min-h-11 items-center">
+          Happy with it? Go on to a whole interview answer
+        </Anchor>
+      </p>
       <Actions>
         <MainButton onClick={onAgain}>Say it again</MainButton>
         <Button className="min-h-13" onClick={onBack}>

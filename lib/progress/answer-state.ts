@@ -32,9 +32,14 @@ const standings: Readonly<Record<AnswerNeed, AnswerStanding>> = {
   former: { ...notReady, next: answerAgain },
 };
 
-export function standingOf({ state, last, isToday }: Answer): AnswerStanding {
+export function standingOf({ state, last, isToday, unfinished }: Answer): AnswerStanding {
   if (state === 'ready') return { mark: 'right', word: 'Ready' };
-  if (state === 'template') return { mark: 'half', word: 'Template done', next: 'now answer in your own words' };
+  if (state === 'template')
+    return {
+      mark: 'half',
+      word: 'Template done',
+      next: unfinished ? 'finish the answer that you began' : 'now answer in your own words',
+    };
   if (!last) return notFinished;
   if (last.gap) return { ...needsFix, next: last.gap.topic };
   const standing = standings[last.need];

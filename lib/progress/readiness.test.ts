@@ -78,10 +78,10 @@ describe('readiness', () => {
       );
     const cards = new Map([...cardsDone(known), ['sql-0', forgotten()]]);
     expect(words(cards, null)).toMatch(
-      /about 4 cards of the chapters\. If you stop reviewing, that falls to [1-3] in four weeks/,
+      /about 4 of the course’s cards\. If you stop reviewing, that falls to [1-3] in four weeks/,
     );
     expect(words(cards, '2027-02-08', 34)).toMatch(/falls to [1-3] on 8 February/);
-    expect(words(cards, '2027-01-05')).toBe('Today you would recall about 4 cards of the chapters.');
+    expect(words(cards, '2027-01-05')).toBe('Today you would recall about 4 of the course’s cards.');
     expect(words(cardsDone(forgotten), null)).toBe('');
   });
 

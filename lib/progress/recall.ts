@@ -1,5 +1,4 @@
 // How many of the chapters' cards a learner will probably recall: today, and at the interview or in four weeks.
-import { cardsOf } from '#lib/cards/card.ts';
 import { dayMs } from '#lib/time.ts';
 import type { Readiness } from './readiness.ts';
 
@@ -23,7 +22,7 @@ export function recallOf(
 /** Empty while there is nothing to recall. On the day of the interview there is no later. */
 export function recallInWords({ today, later }: RecallForecast, interview: string | null, date: string): string {
   if (today === 0) return '';
-  const now = `Today you would recall about ${cardsOf(today)} of the chapters.`;
+  const now = `Today you would recall about ${today} of the course’s cards.`;
   if (interview === date || later === today) return now;
   const when = interview ? `on ${dayAndMonth.format(Date.parse(interview))}` : 'in four weeks';
   return `${now} If you stop reviewing, that falls to ${later || 'none'} ${when}.`;

@@ -16,6 +16,7 @@ import { PageHeader } from '#components/ui/page-header.tsx';
 import { cardsOf } from '#lib/cards/card.ts';
 import { filtersOf } from '#lib/cards/deck/options.ts';
 import { totalOf } from '#lib/cards/deck/tally.ts';
+import { counted } from '#lib/in-words.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { loadDeckPage } from '#lib/node/server/cards/list/deck-page.ts';
 import { loadOpenMistakes } from '#lib/node/server/cards/mistakes.ts';
@@ -57,16 +58,16 @@ export default async function DeckPage({ searchParams }: { searchParams: Promise
     <article className="page page-left">
       <NewDay today={today} />
       <DeckTools current="/review/deck" />
-      <div className="flex flex-wrap items-start justify-between gap-x-8">
+      <div className="items-start justify-between gap-x-8 *:first:mb-4! sm:flex sm:*:first:mb-6!">
         <PageHeader title={title}>
           {deleted}
           <DeckCounts all={tally.all} />
           {unmet > 0 && startsToday && (
-            <p className="mt-1 text-sm">{`Today’s round has ${due - unmet} of them, and ${cardsOf(unmet)} on the essentials that you have not seen.`}</p>
+            <p className="mt-1 text-sm">{`Today’s round also has ${counted(unmet, 'essential card')} that you have not seen yet.`}</p>
           )}
         </PageHeader>
         {startsToday && (
-          <Anchor href="/review" className={`${buttonClass('primary')} max-sm:-mt-3 max-sm:mb-6 max-sm:w-full sm:mt-1`}>
+          <Anchor href="/review" className={`${buttonClass('primary')} shrink-0 max-sm:mb-4 max-sm:w-full sm:mt-1`}>
             Review {cardsOf(due)} for today
           </Anchor>
         )}

@@ -7,6 +7,7 @@ import { Calendar } from '#components/cards/stats/calendar.tsx';
 import { Hardest } from '#components/cards/stats/hardest.tsx';
 import { Parameters } from '#components/cards/stats/parameters.tsx';
 import { Retention } from '#components/cards/stats/retention.tsx';
+import { Totals } from '#components/cards/stats/totals.tsx';
 import { Forwards } from '#components/lessons/mdx/forwards.tsx';
 import { NewDay } from '#components/plan/new-day.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
@@ -28,7 +29,7 @@ export default async function StatisticsPage(): Promise<ReactNode> {
   const today = await learnerDay(Date.now());
   const statistics = who && (await loadStatistics(who.id, today));
   if (!statistics) return <NothingYet />;
-  const { days, reviews, hardest, fit } = statistics;
+  const { days, reviews, cards, missed, hardest, fit } = statistics;
   return (
     <article className="page page-left">
       <NewDay today={today} />
@@ -39,6 +40,14 @@ export default async function StatisticsPage(): Promise<ReactNode> {
         </p>
       </PageHeader>
       <Forwards links={{ forecast: '/progress#recall' }} />
+      <Totals
+        totals={[
+          [cards, 'card', 'reviewed', 'No card reviewed'],
+          [reviews - missed, 'time', 'known', 'None known yet'],
+          [missed, 'time', 'missed', 'None missed'],
+        ]}
+        className="-mt-3"
+      />
       {reviews > 0 && <Calendar days={days} reviews={reviews} today={today.date} />}
       <Retention days={days} />
       <Hardest cards={hardest} />

@@ -23,7 +23,7 @@ export function DeckCounts({ all }: Pick<Tally, 'all'>): ReactNode {
   const paused = countIn(all, 'paused');
   const total = totalOf(all);
   if (named.reviewed === total) return <p>{`You have reviewed ${cardsOf(total)}.`}</p>;
-  if (named.new === total) return <p>{`You have ${cardsOf(total)} to begin.`}</p>;
+  if (named.new === total) return <p>{`You have ${cardsOf(total)}, and have reviewed none yet.`}</p>;
   return (
     <p>
       {cardsOf(total)}: {(paused > 0 ? [...parts, ''] : parts).join(', ')}

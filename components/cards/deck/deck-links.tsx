@@ -44,14 +44,14 @@ export function DeckTools({ current }: { readonly current?: (typeof deckTools)[n
       <nav
         aria-label="Your cards"
         data-leads-away=""
-        className="flex flex-wrap gap-x-2 max-sm:justify-between sm:gap-x-6"
+        className="mb-4 flex flex-wrap gap-x-2 border-b border-line max-sm:justify-between sm:mb-6 sm:gap-x-7"
       >
         {deckTools.map(([href, name]) => (
           <Anchor
             key={href}
             href={href}
             aria-current={href === current ? 'page' : undefined}
-            className={`${tool} aria-[current]:font-[600] aria-[current]:text-ink aria-[current]:no-underline`}
+            className={`${tool} -mb-px border-b-2 border-transparent text-muted no-underline hover:text-ink aria-[current]:border-ink aria-[current]:font-[600] aria-[current]:text-ink`}
           >
             {name}
           </Anchor>

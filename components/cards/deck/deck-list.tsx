@@ -50,7 +50,7 @@ function Row({ deckCard, today }: { deckCard: DeckCard; today: LocalDay }) {
         <a
           href={cardAddress(card.id)}
           dir="auto"
-          className={`scroll-mb-28 font-serif text-[1.0625rem]/snug no-underline hover:underline pointer-coarse:flex pointer-coarse:min-h-11 pointer-coarse:items-center ${aside ? 'text-muted' : 'text-ink'}`}
+          className={`scroll-mb-28 font-serif text-[1.0625rem]/snug no-underline hover:underline pointer-coarse:flex pointer-coarse:min-h-11 pointer-coarse:items-center ${aside ? 'text-muted' : 'text-ink hover:text-accent'}`}
         >
           <span className="min-w-0">
             <InlineCode text={question} />
@@ -69,7 +69,7 @@ function Row({ deckCard, today }: { deckCard: DeckCard; today: LocalDay }) {
         value={paused ? `resume ${card.id}` : `${aside ? 'back' : 'aside'} ${version} ${card.id}`}
         aria-label={`${label}: ${question.replaceAll('`', '')}`}
         // The status line covers the bottom of the window, hence the margin.
-        className="min-h-11 w-18 scroll-mb-28 text-right text-sm text-accent hover:underline"
+        className="min-h-11 w-18 scroll-mb-28 text-right text-sm text-muted underline decoration-line underline-offset-4 hover:text-accent"
       >
         {label}
       </button>

@@ -27,6 +27,9 @@ export function QuickFilters({ all, mistakes, choice }: Props): ReactNode {
     if (state === 'missed') return mistakes;
     return state ? (all.state.get(state) ?? 0) : of && (all.of.get(of) ?? 0);
   }
+  // “All” alone would be no choice.
+  if (isQuickFilter(choice) && quickFilters.every(([, one]) => !countOf(one)) && !choice.state && !choice.of)
+    return null;
   return (
     <nav aria-label="Quick filters" className="flex flex-wrap gap-2">
       {quickFilters.map(([name, one]) => {

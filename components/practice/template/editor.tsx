@@ -123,6 +123,7 @@ export function Editor({ template, given, judged, picked, serverId, post }: Prop
   const passed = asked.slice(0, open && asked.indexOf(open));
   const current = passed.find(({ blank, misses }) => blank.name === lastPicked && misses.length === 0) ?? open;
   const isJudging = !current && recalled !== undefined;
+  const isSaying = isJudging || (!current && isRecalling === true);
   const unused = unusedWordsIn(choices, choicesIn(filling));
   const fields = (
     <HiddenFields values={{ id: id ?? serverId, questionId, level, choices: queryOfChoices(choicesIn(filling)) }} />
@@ -271,7 +272,7 @@ export function Editor({ template, given, judged, picked, serverId, post }: Prop
         about={template.title}
         isAboutLong
         place={current && placeOf(template, filling, current)}
-        pieces={isJudging ? ['done'] : foreseenIn(template, filling).map((one) => pieceOf(one, one === current))}
+        pieces={isSaying ? ['done'] : foreseenIn(template, filling).map((one) => pieceOf(one, one === current))}
         leave="/practice"
         isOver={!current && !isJudging}
       />
@@ -283,7 +284,7 @@ export function Editor({ template, given, judged, picked, serverId, post }: Prop
         {current ? blankStep(current) : finishedStep()}
       </div>
       <div className="mt-3 flex flex-wrap items-center gap-x-5 gap-y-1">
-        <HelpLinks questionId={questionId} current="template" />
+        {!isSaying && <HelpLinks questionId={questionId} current="template" />}
         <form action={`/practice/${questionId}/build`} onSubmit={startAgain} className="question-links">
           {asked[0]!.isFilled && <button type="submit">Start again</button>}
         </form>

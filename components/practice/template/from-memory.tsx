@@ -9,14 +9,16 @@ import { BuiltAnswer } from './built-answer.tsx';
 /** `children` is the field. */
 type Props = { template: AnswerTemplate; filling: Filling; children: ReactNode };
 
-export function FromMemory({ template: { points, prompt }, filling, children }: Props): ReactNode {
-  const cues = filling.asked.flatMap(({ blank }) => points.find(({ id }) => blank.points.includes(id))?.label ?? []);
+export function FromMemory({ template: { points, asks, prompt }, filling, children }: Props): ReactNode {
+  const cues = points.filter(({ id }) => filling.asked.some(({ blank }) => blank.points.includes(id)));
+  const hasToolCue = filling.asked.slice(0, 2).some(({ blank }) => blank.points.length > 0);
   return (
     <div className="template-columns">
       <Question title="Say it from memory">
-        <p className="mt-1.5 text-sm">Type your answer, or say it aloud against the clock. Cover these:</p>
-        <ul aria-label="What to cover" className="mt-1 -mb-3 list-disc pl-5 text-sm text-muted">
-          {['Your tool, and why', ...cues].map((cue) => (
+        <p className="mt-1 font-serif text-[1.0625rem]/snug sm:mt-2 sm:text-xl/snug">{`“${asks}”`}</p>
+        <p className="mt-2 text-sm text-muted sm:mt-3 sm:text-base">Type or say an answer that covers:</p>
+        <ul aria-label="What to cover" className="mt-0.5 -mb-1 list-disc pl-5 text-sm sm:mb-0 sm:text-base">
+          {[...(hasToolCue ? [] : ['Your tool, and why']), ...cues.map(({ label }) => label)].map((cue) => (
             <li key={cue}>
               <InlineCode text={cue} />
             </li>
@@ -25,7 +27,9 @@ export function FromMemory({ template: { points, prompt }, filling, children }: 
         {children}
       </Question>
       <div>
-        <p className="mb-3 text-sm text-muted lg:text-[0.9375rem]/normal">{prompt}</p>
+        <Fold heading="Show the whole case" style={{ margin: 0 }}>
+          <p className="pb-3 font-serif text-[1.0625rem]/[1.4]">{prompt}</p>
+        </Fold>
         <Fold heading="Show the answer that you built" style={{ margin: 0 }}>
           <BuiltAnswer filling={filling} />
         </Fold>

@@ -13,12 +13,13 @@ const sources: Readonly<Record<JudgedPoint['by'], readonly [MarkKind, string]>> 
   template: ['right', 'Right pick'],
   reading: ['right', 'Read as right'],
   earlier: ['right', 'Right before'],
-  shown: ['none', 'Wrong in the template'],
+  shown: ['ask', 'Did you say it?'],
 };
 
 function statusOf(answer: JudgedAnswer, point: JudgedPoint): readonly [MarkKind, string] {
   const need = needOf(answer, point);
   if (need && need !== 'confirm') return need === 'ask' ? ['ask', 'Did you say it?'] : ['fix', 'Fix next'];
+  if (point.by === 'shown' && point.said) return ['half', 'You said it now'];
   return point.result === 'right' ? sources[point.by] : ['none', point.result === 'other' ? 'Not judged' : 'No lock'];
 }
 
@@ -58,7 +59,7 @@ export function PointRow(props: Props): ReactNode {
           <p className="question-links">
             {nearest && <Press on={() => actions.reply(point, nearest)}>Yes</Press>}
             {need === 'ask' && <Press on={() => actions.reply(point, false)}>No</Press>}
-            {said && <Press on={() => actions.reply(point, '')}>Ask me again</Press>}
+            {said && <Press on={() => actions.reply(point, '')}>Undo my Yes</Press>}
             {!isWrong && actions.changePick && <Press on={() => actions.changePick?.(point)}>Mine was different</Press>}
             <LessonLink {...point} />
             <MissButton miss={{ kind: 'point', id, of: questionId }} label={label} />

@@ -81,8 +81,7 @@ export function Problem({
     return (
       <div>
         <Breaks text={point.case}>
-          Why it matters{' '}
-          {point.said === false ? <Press on={() => actions.reply(point, '')}>Ask me again</Press> : change}
+          Why it matters {point.said === false ? <Press on={() => actions.reply(point, '')}>Undo my No</Press> : change}
         </Breaks>
       </div>
     );
@@ -133,7 +132,7 @@ export function Sentences({
 }: Pick<Props, 'answer' | 'point' | 'actions'> & { isAlone?: boolean }): ReactNode {
   return (
     <div data-sentences="" data-question={isAlone ? undefined : 'open'} tabIndex={-1} className="outline-none">
-      <p className="verdict-label">Press the sentence that says it</p>
+      <p className="verdict-label">Which of your sentences says it?</p>
       <Options
         isAlone={isAlone}
         options={sentencesOf(answer).map((text) => ({ id: text, text: <span data-own-words="">{text}</span> }))}

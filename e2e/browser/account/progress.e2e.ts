@@ -55,7 +55,7 @@ test('Progress says what the learner will recall, and names the interview only w
   await expect(main).not.toContainText(/tonight|evening/i);
   await expect(main).toContainText(`${cards} cards known`);
   await expect(main).toContainText(
-    new RegExp(`about ${cards} cards of the chapters. If you stop .* \\d in four weeks`),
+    new RegExp(`about ${cards} of the course’s cards. If you stop .* \\d in four weeks`),
   );
   await expect(main.getByRole('img', { name: `Cards due today: 0, tomorrow: ${cards},` })).toBeVisible();
 

@@ -74,7 +74,7 @@ test('one control sets how every question opens, without the server, and Back ke
   await expect(page.getByRole('main').getByRole('heading', { level: 2 })).toHaveCount(1 + 4);
   await context.setOffline(true);
   for (const [name, help] of [
-    ['Mock', 'mock'],
+    ['Mock interview', 'mock'],
     ['Template', 'template'],
     ['Own words', 'words'],
   ] as const) {

@@ -98,6 +98,9 @@ test('after a chapter, home has the next one with its picture and the fence, als
   await expect(fence(page).getByRole('link', { name: /^Seat 14A/ })).toHaveAttribute('href', '/review?lesson=seat-14a');
   await page.setViewportSize({ width: 320, height: 664 });
   expect(await objectionsInBothThemes(page)).toEqual([]);
+  await page.keyboard.press('Enter');
+  await expect(page).toHaveURL(`/lessons/${secondChapter.slug}`);
+  await page.goBack();
   await link(page, `Review ${cards} cards`).click();
   await gradeCard(page, 'knew');
   await allSent(page);

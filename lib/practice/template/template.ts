@@ -10,6 +10,7 @@ import { type Blank, type BlankOption, blanksIn, type WholeAnswer } from './whol
 export type AnswerTemplate = {
   readonly questionId: string;
   readonly title: string;
+  readonly asks: string;
   readonly brief: string;
   readonly prompt: string;
   readonly level: Level;

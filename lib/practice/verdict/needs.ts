@@ -50,7 +50,8 @@ export function needOf({ text, points }: JudgedAnswer, point: JudgedPoint): Need
   if (wasMissed || !point.isFound) return 'ask';
   // The reward for a later try names all its points, so none of them may rest on the grader's guess.
   const isAtStake = point.isReworded && points.some((one) => one.wasMissed);
-  return isAtStake || (point.decides > 0 && !point.isTaken) ? 'confirm' : undefined;
+  // Words that the template had to show get their credit from a Yes.
+  return isAtStake || point.by === 'shown' || (point.decides > 0 && !point.isTaken) ? 'confirm' : undefined;
 }
 
 export const isQuestion = (need: Need | undefined): boolean => need === 'ask' || need === 'confirm';

@@ -104,7 +104,7 @@ function Links({ card }: { card: Card }): ReactNode {
           Read about this
         </a>
       )}
-      {card.tags.map((tag) => (
+      {(card.own ? card.tags : []).map((tag) => (
         <Anchor key={tag} href={`${listAddress({ tag })}#found`} className="py-3 text-muted wrap-anywhere">
           #{tag}
         </Anchor>

@@ -5,11 +5,12 @@ import type { AnswerTemplate } from '#lib/practice/template/template.ts';
 import type { CourseQuestion } from './questions.ts';
 
 export function templateOf(question: CourseQuestion, level: Level): AnswerTemplate {
-  const { id: questionId, title, brief, prompt, answers, points } = question;
+  const { id: questionId, title, asks, brief, prompt, answers, points } = question;
   const { isModelled, actor, store, writes, transactional } = targetOf(questionId);
   return {
     questionId,
     title,
+    asks,
     brief,
     prompt,
     level,

@@ -2,7 +2,6 @@
 // Which round an address goes on with, and which answers belong to it. Runs on a real database.
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { dayAt } from '#lib/day.ts';
 import { questionsNamed } from '#lib/node/course/quiz/round.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
@@ -39,9 +38,8 @@ async function userWith(value: unknown = { address: href, drills: [] }): Promise
   return user;
 }
 
-const today = dayAt(at, 'UTC');
 const href = toAddress({ ...link, id });
-const begunAt = async (user: string, asked: RoundAddress, day = today) => (await findBegun(user, asked, day))?.href;
+const begunAt = async (user: string, asked: RoundAddress) => (await findBegun(user, asked))?.href;
 const answersOf = (user: string) => savedAnswers(user, questionsNamed(ask), id);
 
 test('Quiz, its chapter’s quiz and its link go on with a round until it is finished', async () => {
@@ -54,7 +52,7 @@ test('Quiz, its chapter’s quiz and its link go on with a round until it is fin
   for (const asked of ways) expect(await begunAt(user, asked)).toBeUndefined();
 });
 
-test('Quiz offers a round only on the day of its last answer, and its chapter and its link also later', async () => {
+test('home is told how far the unfinished round has got', async () => {
   const user = await userWith();
   await answer(user, ask[0], true, id);
   expect(await unfinishedQuiz(user)).toEqual({
@@ -64,9 +62,6 @@ test('Quiz offers a round only on the day of its last answer, and its chapter an
     total: 2,
     at,
   });
-  const tomorrow = dayAt(today.end, 'UTC');
-  expect(await begunAt(user, usualRound, tomorrow)).toBeFalsy();
-  for (const asked of [link, { ...usualRound, of: ['redis'] }]) expect(await begunAt(user, asked, tomorrow)).toBe(href);
 });
 
 test('a round has no answer from a lesson, from another round, or from the friend who shared its link', async () => {

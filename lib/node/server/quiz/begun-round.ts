@@ -1,6 +1,5 @@
 // The rounds that a learner has begun, and the answers with which a round goes on.
 import 'server-only';
-import type { Day } from '#lib/day.ts';
 import { roundOf, subjectOf } from '#lib/node/course/quiz/round.ts';
 import { listDrafts } from '#lib/node/store/drafts.ts';
 import { listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
@@ -36,13 +35,9 @@ export type BegunRound = {
 
 /**
  * The unfinished round that this address means. Without a seed that is the latest on the lessons that it names. If it
- * names none, it is today's latest, so that a new day begins with the mistakes of earlier days.
+ * names none, it is the latest of all.
  */
-export async function findBegun(
-  userId: string,
-  asked: RoundAddress,
-  today: Pick<Day, 'start'>,
-): Promise<BegunRound | null> {
+export async function findBegun(userId: string, asked: RoundAddress): Promise<BegunRound | null> {
   const latestFirst = (await listDrafts(userId, roundDraftName)).toSorted((one, two) => two.at - one.at);
   const begun = latestFirst.flatMap((row) => {
     const [, query] = String(Object(valueIn(row)).address).split('?');
@@ -51,7 +46,7 @@ export async function findBegun(
   });
   const round = begun.find((one) => {
     if (asked.seed !== null) return toAddress({ ...asked, id: one.id }) === toAddress(one);
-    return asked.of ? `${asked.of}` === `${one.of}` : one.at >= today.start;
+    return !asked.of || `${asked.of}` === `${one.of}`;
   });
   if (!round || round.seed === null) return null;
   const questions = await roundOf({ ...round, seed: round.seed });
@@ -61,6 +56,5 @@ export async function findBegun(
   return { href: toAddress(round), title, answered, total: questions.length, at: round.at };
 }
 
-/** The latest round, if it was left unfinished, also on an earlier day. Home offers to go on with it. */
-export const unfinishedQuiz = (userId: string): Promise<BegunRound | null> =>
-  findBegun(userId, usualRound, { start: 0 });
+/** The round with which “Quiz” and home go on. */
+export const unfinishedQuiz = (userId: string): Promise<BegunRound | null> => findBegun(userId, usualRound);

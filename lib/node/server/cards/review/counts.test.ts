@@ -130,6 +130,17 @@ test('the essentials are an offer after a quiz or a card of a chapter, and count
   expect(await countedRound(0)).toEqual(essentials.slice(1));
 });
 
+test('after a quiz alone, tomorrow’s round is as forecast, and the essentials follow it', async () => {
+  await miss(questions, 0);
+  expect((await loadForecast(user, dayOf(0))).counts.slice(0, 2)).toEqual([0, questions.length]);
+  expect(await countedRound(1)).toEqual(questions);
+  await put(questions[0], 1, 1);
+  for (const id of questions.slice(1)) await put(id, 3, 1);
+  expect(await countedRound(1)).toEqual([questions[0]]);
+  await put(questions[0], 3, 1);
+  expect(await roundOn(1)).toEqual(essentials);
+});
+
 test('a reader gets yesterday’s question first, and today’s only in a chosen round, at its end', async () => {
   await storeLessonRead(user, 'sql', timeOn(0));
   const cards = await countedRound(0);

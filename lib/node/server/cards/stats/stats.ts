@@ -5,6 +5,7 @@ import { type StudyDays, studyDays } from '#lib/cards/stats/days.ts';
 import type { Fit } from '#lib/cards/stats/fit.ts';
 import { reviewCount } from '#lib/cards/stats/series.ts';
 import type { LocalDay } from '#lib/day.ts';
+import { sum } from '#lib/lists.ts';
 import { giveWay } from '#lib/node/give-way.ts';
 import { findFit } from '#lib/node/store/fits.ts';
 import { findCard } from '../cards.ts';
@@ -14,6 +15,9 @@ import { allSeries } from './history.ts';
 type Statistics = {
   readonly days: StudyDays;
   readonly reviews: number;
+  readonly cards: number;
+  /** The reviews that ended in “I missed it”. */
+  readonly missed: number;
   readonly hardest: readonly { readonly card: Card; readonly lapses: number }[];
   readonly fit: Fit | null;
 };
@@ -40,6 +44,8 @@ export async function loadStatistics(userId: string, today: LocalDay): Promise<S
   return {
     days,
     reviews: reviewCount(all),
+    cards: all.filter(({ reviews }) => reviews.length > 0).length,
+    missed: sum(all.map(({ reviews }) => reviews.filter(({ grade }) => grade === 1).length)),
     hardest: await loadHardest(userId, seen),
     fit,
   };
