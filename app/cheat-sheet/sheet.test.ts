@@ -74,7 +74,7 @@ test('an answer with a miss is not folded while one without is shown', () => {
 
 test('a statement that is too long is left to Progress, and leaves its room to the next', () => {
   const texts = ['錠'.repeat(900), 'x '.repeat(5000), undefined, 'Short.'];
-  expect(renderToStaticMarkup(mistakesOf(texts, false))).toMatch(/Short\..*more open mistakes/);
+  expect(renderToStaticMarkup(mistakesOf(texts, false))).toMatch(/Short\..*more mistakes to fix/);
 });
 
 test('today’s mistakes that do not fit are folded, and older ones are left to Progress', () => {

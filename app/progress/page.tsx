@@ -87,7 +87,10 @@ export default async function ProgressPage(): Promise<ReactNode> {
         <section aria-labelledby="recall">
           <ListHead id="recall">What you will recall</ListHead>
           {recall ? (
-            <p className={sentenceClass}>{recall}</p>
+            <>
+              <p className={sentenceClass}>{recall}</p>
+              <p className="mt-1 text-sm text-muted">Missed questions and your own cards are not counted.</p>
+            </>
           ) : (
             <EmptyPart text="Review some cards of the course, and see here how many you will still know in four weeks.">
               <Anchor href="/review" className={buttonClass()}>
@@ -167,9 +170,10 @@ function Mistakes({ mistakes, hasBegun, day, calibration }: MistakesProps): Reac
     <section aria-labelledby="mistakes">
       <ListHead id="mistakes">What you missed</ListHead>
       {length > 0 ? (
-        <>
+        <div className="flex flex-col">
           <OpenMistakes mistakes={listedMistakesOf(mistakes.map(({ card }) => card))} />
-          <p className="mt-4 flex">
+          {/* Below the list, a phone would not show it. */}
+          <p className="mt-3 flex max-lg:order-first lg:mt-4">
             <MainLink href={studyAddress({ state: 'missed' })}>
               {length === 1 ? 'Retry it' : length > maxChosen ? `Retry ${maxChosen} of them` : `Retry these ${length}`}
             </MainLink>
@@ -177,7 +181,7 @@ function Mistakes({ mistakes, hasBegun, day, calibration }: MistakesProps): Reac
           {mistakes.some(({ missedAt }) => missedAt >= day.start) && (
             <p className="mt-2 text-sm text-muted">A mistake stays here until you get it right on a later day.</p>
           )}
-        </>
+        </div>
       ) : (
         <EmptyPart
           text={`${hasBegun ? 'You have no mistakes to fix. ' : ''}What you get wrong stays here until you know it.`}

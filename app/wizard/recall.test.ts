@@ -49,7 +49,8 @@ describe('every end of the wizard', { tags: 'slow' }, () => {
       const words = wordsIn(await WizardPage({ searchParams: Promise.resolve(answers) }));
       for (const text of [...recall.sentences, 'Say it from memory'])
         expect(words, recall.draftName).toContain(wordsOf(text));
-      if (page.kind === 'outcome' && page.practice) expect(words).toMatch(/practise (it|a similar case)/);
+      if (page.kind === 'outcome' && page.practice)
+        expect(words).toMatch(/build the full answer|practise a similar case/);
     }
   });
 

@@ -60,7 +60,10 @@ function Comparison({ recall: { sentences }, said, onAgain, onBack }: Props): Re
     <>
       <Heading isLong>Compare your words with the wizard’s</Heading>
       <p className="mt-1 mb-3 text-[0.9375rem]/snug text-muted">
-        Your words are not judged here. Look for what you left out or changed.
+        Your words are not judged here. Look for what you left out or changed.{' '}
+        <span data-leads-away="">
+          Then <Anchor href="/practice">practise a whole answer</Anchor>.
+        </span>
       </p>
       <div className="raised-sheet grid gap-x-8 gap-y-4 sm:grid-cols-2">
         <Side title="The wizard’s words">
@@ -80,11 +83,6 @@ function Comparison({ recall: { sentences }, said, onAgain, onBack }: Props): Re
           )}
         </Side>
       </div>
-      <p data-leads-away="" className="mt-2">
-        <Anchor href="/practice" className="inline-flex min-h-11 items-center">
-          Happy with it? Go on to a whole interview answer
-        </Anchor>
-      </p>
       <Actions>
         <MainButton onClick={onAgain}>Say it again</MainButton>
         <Button className="min-h-13" onClick={onBack}>

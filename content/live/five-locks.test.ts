@@ -114,7 +114,7 @@ function expectTruth(run) {
     if (/waited/.test(reason[0])) expect(reason[0], address).toBe(`B waited ${waited} s`);
     const opened = play(fiveLocks, { ...setting, on: withSwitch(fiveLocks, setting.on, id, true) });
     expect(opened.timeline.sentences.at(-1).text.includes(`€${erased} is gone`), address).toBe(erased > 0);
-    expect(comparedHeading(opened)).toBe(`This run erases ${erased ? 'a' : 'no'} payment.`);
+    expect(comparedHeading(opened)).toBe(`${erased ? 'A' : 'No'} payment is erased.`);
     expect(
       [timeline, opened.timeline].flatMap(({ sentences }) => sentences.filter(({ text }) => text.length > 80)),
     ).toEqual([]);

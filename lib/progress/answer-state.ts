@@ -32,9 +32,9 @@ const standings: Readonly<Record<AnswerNeed, AnswerStanding>> = {
   former: { ...notReady, next: answerAgain },
 };
 
-export function standingOf({ state, last, isToday, unfinished }: Answer): AnswerStanding {
+export function standingOf({ state, last, isToday, unfinished, hasFilledTemplate }: Answer): AnswerStanding {
   if (state === 'ready') return { mark: 'right', word: 'Ready' };
-  if (state === 'template')
+  if (!last && hasFilledTemplate)
     return {
       mark: 'half',
       word: 'Template done',

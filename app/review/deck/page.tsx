@@ -58,7 +58,7 @@ export default async function DeckPage({ searchParams }: { searchParams: Promise
     <article className="page page-left">
       <NewDay today={today} />
       <DeckTools current="/review/deck" />
-      <div className="items-start justify-between gap-x-8 *:first:mb-4! sm:flex sm:*:first:mb-6!">
+      <div className="items-start justify-between gap-x-8 *:first:mb-3! max-sm:[&_header>div]:mt-1 max-sm:[&_header>div]:text-base sm:flex sm:*:first:mb-6!">
         <PageHeader title={title}>
           {deleted}
           <DeckCounts all={tally.all} />

@@ -29,7 +29,7 @@ export default async function StatisticsPage(): Promise<ReactNode> {
   const today = await learnerDay(Date.now());
   const statistics = who && (await loadStatistics(who.id, today));
   if (!statistics) return <NothingYet />;
-  const { days, reviews, cards, missed, hardest, fit } = statistics;
+  const { days, reviews, cards, known, missed, hardest, fit } = statistics;
   return (
     <article className="page page-left">
       <NewDay today={today} />
@@ -43,12 +43,12 @@ export default async function StatisticsPage(): Promise<ReactNode> {
       <Totals
         totals={[
           [cards, 'card', 'reviewed', 'No card reviewed'],
-          [reviews - missed, 'time', 'known', 'None known yet'],
-          [missed, 'time', 'missed', 'None missed'],
+          [known, 'answer', 'known', 'None known yet'],
+          [missed, 'answer', 'missed', 'None missed'],
         ]}
         className="-mt-3"
       />
-      {reviews > 0 && <Calendar days={days} reviews={reviews} today={today.date} />}
+      {reviews > 0 && <Calendar days={days} reviews={known + missed} today={today.date} />}
       <Retention days={days} />
       <Hardest cards={hardest} />
       <Parameters fit={fit} reviews={reviews} today={today} change={changeParameters} />

@@ -49,8 +49,8 @@ export function FoundHead({ tally: { all, found }, choice }: FoundProps): ReactN
     { kind: 'resume', count: paused, label: 'Resume' },
   ].filter(({ count }) => count > 0 && !isWhole);
   return (
-    <div className="flex flex-wrap items-center gap-3">
-      <p className="mr-auto text-muted">{isWhole ? 'Nothing is due today, but you can go ahead.' : matches}</p>
+    <div className="flex flex-wrap items-center gap-x-2 gap-y-3 max-sm:text-sm sm:gap-x-3">
+      <p className="mr-auto text-muted">{isWhole ? 'Nothing is due.' : matches}</p>
       {buttons.map(({ kind, count, label }, at) => (
         // With this key, “Pause” keeps the focus when it turns into “Resume”.
         <button key={at} type="submit" name="card" value={`${kind} ${address}`} className={buttonClass('quiet')}>
@@ -60,6 +60,7 @@ export function FoundHead({ tally: { all, found }, choice }: FoundProps): ReactN
       {study > 0 && (
         <Link href={listedStudyAddress(choice)} prefetch={false} className={buttonClass('primary')}>
           Review {study === total ? allOfThem : `${study} of these cards`}
+          {isWhole && ' early'}
         </Link>
       )}
       {study === 0 && total > 0 && paused === 0 && (

@@ -16,7 +16,7 @@ export function DeckFilter({ words, maxLetters, filters, isQuick }: Props): Reac
   const inUse = isQuick ? 0 : filters.filter(({ now }) => now !== '').length;
   return (
     // Opens the page at the results.
-    <form action="/review/deck#found" aria-label="Find cards" className="mt-4">
+    <form action="/review/deck#found" aria-label="Find cards" className="mt-2.5 sm:mt-4">
       <p className="flex gap-2">
         <input
           type="search"

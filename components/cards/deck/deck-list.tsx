@@ -20,7 +20,7 @@ export function DeckList({
     .map((lesson) => ({ ...lesson, cards: cards.filter((item) => groupOf(item) === lesson.slug) }))
     .filter((group) => group.cards.length > 0);
   return groups.map(({ slug, title, cards: own }) => (
-    <section key={slug} aria-labelledby={`of-${slug}`} className="mt-4 mb-8 last-of-type:mb-0">
+    <section key={slug} aria-labelledby={`of-${slug}`} className="mt-3 mb-6 sm:mt-4 sm:mb-8 last-of-type:mb-0">
       <h2 id={`of-${slug}`} className="border-b border-ink pb-1.5 font-serif text-xl font-[620]">
         <a
           href={slug ? `/lessons/${slug}` : '/review/deck?of=own#found'}

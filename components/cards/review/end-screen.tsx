@@ -19,7 +19,7 @@ import { MoreLink } from './more-link.tsx';
 function whatIsNext(othersWait: boolean, sharedOver: number, nextDay: string | null): string {
   if (othersWait) return 'Other cards are waiting.';
   if (sharedOver > 0) return 'The rest is spread over the next evenings.';
-  return nextDay ? `Your cards come back ${nextDay}.` : 'You can review cards before you read their chapter.';
+  return nextDay ? `Your next cards come back ${nextDay}.` : 'You can review cards before you read their chapter.';
 }
 
 function onwardFrom(chosen: ChosenStudy | null): { readonly href: string; readonly words: string } {

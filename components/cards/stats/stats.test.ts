@@ -17,7 +17,7 @@ function statistics(days: StudyDays): string {
 test('a short history gets no calendar and no column for old cards, and 80% is not called close to 90%', () => {
   const html = statistics(new Map([[1, yesterday]]));
   expect(html).toContain('You recalled 80% of the cards that came back. The goal is 90%, but it is too early');
-  expect(html).not.toMatch(/role="img"|Longer/);
+  expect(html).not.toMatch(/in the last year|Longer/);
 });
 
 test.each([60, 364, 2_000])('a history of %d days gets both, and the calendar has at most a year', (ago) => {

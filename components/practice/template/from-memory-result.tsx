@@ -34,7 +34,7 @@ function withTries({ text, points }: JudgedAnswer, { now, before, earlier, first
 const standing = {
   mark: 'half',
   title: 'A good start',
-  next: 'Now answer the follow-ups, in your own words.',
+  next: 'Next, answer without the template, and meet the follow-ups.',
 } as const;
 
 type Props = {

@@ -22,10 +22,7 @@ export function Onward({ step, next: [href, name], leadsAgain, isNewAnswer, onSa
       {step && <StepEnd {...step} isInBar isMain={!leadsAgain} isQuiet={leadsAgain} />}
       {!step && !leadsAgain && <MainLink href={href}>{name}</MainLink>}
       {!step && leadsAgain && (
-        <Anchor
-          href={href}
-          className={`${buttonClass()} min-h-13 text-center max-sm:max-w-38 max-sm:px-2 max-sm:text-sm/tight`}
-        >
+        <Anchor href={href} className={`${buttonClass()} min-h-13 text-center max-sm:px-2.5 max-sm:text-sm`}>
           {name}
         </Anchor>
       )}

@@ -45,8 +45,8 @@ export const Press = ({ on, children }: { on: () => void; children: string }): R
 export const limitsLink = { variant: 'plain', size: 'small', className: '-my-2 px-0! font-normal!' } as const;
 
 export const LessonLink = ({ label, section }: Pick<JudgedPoint, 'label' | 'section'>): ReactNode => (
-  <Anchor href={`/lessons/${section}`} aria-label={`Read about this: ${label}`}>
-    Read about this
+  <Anchor href={`/lessons/${section}`} aria-label={`Explanation: ${label}`}>
+    Explanation
   </Anchor>
 );
 

@@ -10,16 +10,15 @@ import { Problem, Sentences, sayLabelOf } from './task-card.tsx';
 
 const sources: Readonly<Record<JudgedPoint['by'], readonly [MarkKind, string]>> = {
   pick: ['right', 'Right pick'],
-  template: ['right', 'Right pick'],
+  template: ['right', 'Right in the template'],
   reading: ['right', 'Read as right'],
   earlier: ['right', 'Right before'],
-  shown: ['ask', 'Did you say it?'],
+  shown: ['half', 'Missed, then said'],
 };
 
 function statusOf(answer: JudgedAnswer, point: JudgedPoint): readonly [MarkKind, string] {
   const need = needOf(answer, point);
   if (need && need !== 'confirm') return need === 'ask' ? ['ask', 'Did you say it?'] : ['fix', 'Fix next'];
-  if (point.by === 'shown' && point.said) return ['half', 'You said it now'];
   return point.result === 'right' ? sources[point.by] : ['none', point.result === 'other' ? 'Not judged' : 'No lock'];
 }
 

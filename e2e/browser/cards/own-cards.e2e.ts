@@ -142,5 +142,5 @@ test('misses that the course has no card for become own cards, and a filter paus
   await press(page, 'Delete 3 cards');
   await press(page, 'Yes, delete 3 cards');
   // The course's cards stay: five missed points.
-  await expect(page.getByText('5 cards: 5 new.')).toBeVisible();
+  await expect(page.getByText('You have 5 cards, and have reviewed none yet.')).toBeVisible();
 });

@@ -57,7 +57,7 @@ const headerCounts = (page: Page, count: number): Promise<void> =>
 test('a card learned at 21:00 is due from the morning of its day', async ({ browser }) => {
   const page = await learnerWith(browser, kept(1), at(1, 21));
   await gradeCard(page, 'knew');
-  await shows(page, 'Your cards come back tomorrow.');
+  await shows(page, 'Your next cards come back tomorrow.');
   await reviewAt(page, at(1, 23));
   await shows(page, 'The essentialsCard 1 of 8');
   await reviewAt(page, at(2, 8));
@@ -71,7 +71,7 @@ test('a day has twenty new cards, and the next twenty are there in the morning',
   await reviewAt(page, at(1, 22, 45));
   await expectLeft(page, 1);
   await know(page, 1);
-  await shows(page, 'Your cards come back tomorrow.');
+  await shows(page, 'Your next cards come back tomorrow.');
   await reviewAt(page, at(2, 6, 5));
   // Yesterday's twenty come back beside them.
   await expectLeft(page, 20 + 20);

@@ -43,7 +43,7 @@ test('a learner reads their statistics on a phone, fits parameters, reviews with
   await page.reload();
   await expect(page.getByRole('main').getByRole('link', { name: 'Progress' })).toHaveAttribute('href', '/progress');
   await expect(part('What you remember')).toContainText('below the goal of 90%');
-  await expect(part('Your days')).toContainText('1,000 cards on');
+  await expect(part('Your days')).toContainText('1,000 answers on');
   await page.getByText('All days as a table').click();
   await expect(part('Your days').getByRole('rowheader').first()).toBeVisible();
   expect(await objectionsInBothThemes(page)).toEqual([]);

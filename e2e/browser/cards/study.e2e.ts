@@ -166,12 +166,12 @@ test.describe('review', () => {
     }
     await expect(page.getByText('You knew 8 of 8')).toBeVisible();
     await expect(page.getByRole('heading', { name: 'Done for now.' })).toBeVisible();
-    await expect(page.getByText('Your cards come back tomorrow.')).toBeVisible();
+    await expect(page.getByText('Your next cards come back tomorrow.')).toBeVisible();
     await expect(page.getByText('Saved', { exact: true })).toBeVisible();
     expect((await gradesOf(await viewerOf(page))).map(({ grade }) => grade)).toEqual(Array(8).fill(3));
     await page.reload();
     await expect(page.getByRole('heading', { name: 'Nothing is due.' })).toBeVisible();
-    await expect(page.getByText('Your cards come back tomorrow.')).toBeVisible();
+    await expect(page.getByText('Your next cards come back tomorrow.')).toBeVisible();
   });
 
   test('the end of a round says what a missed card teaches', async ({ page }) => {

@@ -279,7 +279,7 @@ test('a pick can be changed at the end, and a worse one outlasts a visit to its 
   const { label, topic } = point('no-lock-first');
   await otherPoint(page, label).locator('summary').click();
   for (const name of [/^Mine was different/, /^I had nothing/, /^Continue/]) await pressInStep(page, name);
-  await page.getByRole('link', { name: /^Read about this:/ }).click();
+  await page.getByRole('link', { name: /^Explanation:/ }).click();
   await page.waitForURL(/lessons/);
   await page.goBack();
   await expect(stepTitle(page)).toHaveText(`Now add ${topic}.`);

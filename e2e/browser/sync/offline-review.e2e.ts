@@ -165,7 +165,7 @@ test('offline, a newcomer gets the essentials, a picture, and then more cards', 
   await page.reload();
   await expect(page.getByText('Card 4 of 8')).toBeVisible();
   await gradeCards(page, 5, 'knew');
-  await expect(page.getByText('Your cards come back tomorrow.')).toBeVisible();
+  await expect(page.getByText('Your next cards come back tomorrow.')).toBeVisible();
   await page.getByRole('link', { name: '8 more cards' }).click();
   await expect(page.getByText('Card 1 of 8')).toBeVisible();
   await gradeCard(page, 'knew');

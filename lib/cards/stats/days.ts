@@ -33,8 +33,13 @@ export function studyDays(all: readonly Series[], today: LocalDay): StudyDays {
   const days = new Map<number, StudyDay>();
   for (const { reviews, reviewedBefore } of all) {
     let previous = reviewedBefore === null ? null : daysAgo(reviewedBefore);
-    for (const { at, grade } of reviews) {
+    for (const { at, grade, isBeforeStudy } of reviews) {
       const ago = Math.max(0, daysAgo(at));
+      // Counting it would change a day that is over.
+      if (isBeforeStudy) {
+        previous = ago;
+        continue;
+      }
       const day = days.get(ago) ?? { reviews: 0, young: { passed: 0, of: 0 }, mature: { passed: 0, of: 0 } };
       days.set(ago, day);
       day.reviews += 1;

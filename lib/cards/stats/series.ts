@@ -2,7 +2,8 @@
 import { type CardEvent, effectiveEvents, historyOf, withLapsesAsAgain } from '../schedule/fold.ts';
 import type { GradeNumber, Weights } from '../schedule/schedule.ts';
 
-export type DatedGrade = { readonly at: number; readonly grade: GradeNumber };
+/** `isBeforeStudy`: a miss outside Cards, before the card's first grade. Only that grade brings it into a series. */
+export type DatedGrade = { readonly at: number; readonly grade: GradeNumber; readonly isBeforeStudy?: true };
 
 export type Series = {
   readonly reviews: readonly DatedGrade[];
@@ -19,9 +20,14 @@ function eventsOf(log: readonly CardEvent[], weights: Weights): readonly CardEve
 /** One series, and another one each time that an import made the card new again. */
 export function seriesOf(log: readonly CardEvent[], weights: Weights = null): readonly Series[] {
   const all: { reviews: DatedGrade[]; reviewedBefore: number | null }[] = [{ reviews: [], reviewedBefore: null }];
+  const studiedAt = log.reduce(
+    (first, { kind, at }) => (kind === 'miss' || kind === 'bring' ? first : Math.min(first, at)),
+    Infinity,
+  );
   for (const event of eventsOf(log, weights)) {
     const { reviews } = all.at(-1)!;
-    if (event.kind === 'grade') reviews.push({ at: event.at, grade: event.grade });
+    if (event.kind === 'grade')
+      reviews.push({ at: event.at, grade: event.grade, ...(event.at < studiedAt && { isBeforeStudy: true }) });
     if (event.kind !== 'set') continue;
     const { lastReview } = event.memory;
     if (lastReview === null || reviews.length === 0) all.push({ reviews: [], reviewedBefore: lastReview });

@@ -57,7 +57,10 @@ test('words that were shown after a miss get no praise', () => {
   const after = (isMissed) => recalled(leader, 'I use etcd.', undefined, missing(isMissed));
   const once = after(({ points }) => points.includes('step-down'));
   expect(once.points.filter(({ by }) => by === 'shown')).toMatchObject([{ id: 'step-down' }]);
-  expect([once, after(() => true)].map(goodLineOf)).toEqual([expect.stringMatching(/^Good pick/), undefined]);
+  expect([once, after(() => true)].map(goodLineOf)).toEqual([
+    expect.stringMatching(/^Right in the template/),
+    undefined,
+  ]);
 });
 
 test('a point above the level is left out', () => {

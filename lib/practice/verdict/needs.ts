@@ -47,11 +47,11 @@ export function needOf({ text, points }: JudgedAnswer, point: JudgedPoint): Need
   if (result === 'flawed' && !wasMissed) return 'fix';
   if ((result === 'missing' && !wasMissed) || said === false) return 'add';
   if (said || text === '' || (result !== 'right' && !wasMissed)) return undefined;
-  if (wasMissed || !point.isFound) return 'ask';
+  // Words that the template had to show get their credit from a Yes.
+  if (wasMissed || !point.isFound || point.by === 'shown') return 'ask';
   // The reward for a later try names all its points, so none of them may rest on the grader's guess.
   const isAtStake = point.isReworded && points.some((one) => one.wasMissed);
-  // Words that the template had to show get their credit from a Yes.
-  return isAtStake || point.by === 'shown' || (point.decides > 0 && !point.isTaken) ? 'confirm' : undefined;
+  return isAtStake || (point.decides > 0 && !point.isTaken) ? 'confirm' : undefined;
 }
 
 export const isQuestion = (need: Need | undefined): boolean => need === 'ask' || need === 'confirm';

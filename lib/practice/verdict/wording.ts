@@ -16,6 +16,8 @@ export function goodLineOf(answer: JudgedAnswer): string | undefined {
   const isGood = (point: JudgedPoint): boolean =>
     point.result === 'right' && !['earlier', 'shown'].includes(point.by) && needOf(answer, point) !== 'add';
   const [best] = answer.points.filter(isGood).toSorted((one, two) => two.weight - one.weight);
+  // Beside words that were just typed, “Good pick” would seem to praise those.
+  if (best?.by === 'template') return `Right in the template: ${inSentence(best.label)}.`;
   return best && `Good ${best.by === 'reading' ? 'point' : 'pick'}: ${inSentence(best.label)}.`;
 }
 
@@ -36,9 +38,11 @@ export function summaryOf(answer: JudgedAnswer): string {
 }
 
 /** The one line on what was checked. `reader` has read the words of this try. */
-export function limitsOf({ text, earlier }: JudgedAnswer, reader?: string): string {
+export function limitsOf({ text, earlier, points }: JudgedAnswer, reader?: string): string {
   if (reader) return `${reader.replace(/^your/, 'Your')} read your words. It can be wrong.`;
   if (text === '') return 'We checked only your picks.';
+  if (earlier === undefined && points.some(({ by }) => by === 'template' || by === 'shown'))
+    return 'We checked the template’s blanks, not these words.';
   return earlier === undefined
     ? 'We checked your picks, not your words.'
     : 'We looked for the parts of a full answer, but did not judge your words.';

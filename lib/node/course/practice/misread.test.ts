@@ -49,7 +49,7 @@ test('a second try with fencing tokens leaves the flawed pick behind, and mends 
   const { nearest, isMended } = shownOn(whichLock, again, 'fencing');
   expect([nearest, isMended]).toEqual([expect.stringMatching(/^Both databases reject/), false]);
   const mended = confirmed(whichLock, after(whichLock, again, yes('fencing', nearest)));
-  expect(summaryOf(judgedAnswerOf(whichLock, mended))).toBe('Mended in a later try');
+  expect(summaryOf(judgedAnswerOf(whichLock, mended))).toBe('Fixed in a later try');
   expect([isNearlyReady(whichLock, mended), shortfallOf(whichLock, mended)]).toEqual([true, 'flaw']);
 });
 

@@ -7,7 +7,7 @@ import { fold, isAside } from '#lib/cards/schedule/fold.ts';
 import { newCardsPerDay } from '#lib/cards/schedule/queue.ts';
 import { type GradeNumber, graded, newMemory } from '#lib/cards/schedule/schedule.ts';
 import { dayAt } from '#lib/day.ts';
-import { allCards, recallTable } from '#lib/node/course/cards.ts';
+import { allCards } from '#lib/node/course/cards.ts';
 import type { Connection } from '#lib/node/store/database.ts';
 import { eventOf, memoryOf } from '#lib/node/store/rows.fixture.ts';
 import { dayMs } from '#lib/time.ts';
@@ -276,8 +276,7 @@ describe('a card set aside', () => {
     await appendEvent(user, bring(), now);
     await appendEvent(user, asideAs('aside', 1), now);
     expect(await loadDeck(user, dayOf(now + 900 * dayMs))).toMatchObject({ cards: [], nextDue: null, inDeck: 1 });
-    // A learner who has read nothing still has the essentials.
-    expect(await dueCount(user, dayOf(now))).toBe(recallTable().length);
+    expect(await dueCount(user, dayOf(now))).toBe(0);
     await appendEvent(user, bring(other), now);
     const later = await appendEvent(user, grade(1, 4, other), now);
     if (later.kind !== 'saved') throw new Error('it is saved');

@@ -175,7 +175,7 @@ test('reading brings no such card, and tonight asks a missed point before hundre
   await startTonight(user, now, today, []);
   expect(idsOf((await loadDeck(user, today)).cards)[0]).toBe(resume);
   await know(user, resume);
-  expect(await due(user)).not.toContain(resume);
+  expect(await due(user, dayAt(today.end, 'UTC'))).not.toContain(resume);
 });
 
 test('a guest’s cards move to their account, and one that was set aside stays aside', async () => {
@@ -186,7 +186,7 @@ test('a guest’s cards move to their account, and one that was set aside stays 
   await appendEvent(guest, { id: randomUUID(), cardId: whichWorse, kind: 'aside', seenVersion: 1 }, now);
   await mergeGuest(guest, account);
   expect(idsOf(await deckCards(account, today))).toEqual([resume, whichWorse]);
-  expect(await due(account)).toEqual([resume]);
+  expect(await due(account, dayAt(today.end, 'UTC'))).toEqual([resume]);
 });
 
 test('a point’s own card does not change how many cards the chapters have', async () => {

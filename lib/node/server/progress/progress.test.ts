@@ -8,6 +8,7 @@ import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { findAttempt, listAttempts } from '#lib/node/store/attempts.ts';
 import type { Quiz, QuizKind, QuizResponse } from '#lib/quiz/quiz.ts';
 import { dayMs } from '#lib/time.ts';
+import { loadOpenMistakes } from '../cards/mistakes.ts';
 import { appendEvent } from '../cards/reviews.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { storeLessonRead } from '../lessons/reading.ts';
@@ -166,7 +167,7 @@ test('an account counts each question answered once, every attempt, and what is 
   // The missed points wait for tomorrow.
   expect(await loadCounts(user, today)).toEqual({ due: length, read: 1, answered: 1, attempts: 2 });
   // Both attempts missed the same points.
-  expect(await keptCards(user)).toHaveLength(length + rubricOf('booking').points.length);
+  expect(await loadOpenMistakes(user, today)).toHaveLength(rubricOf('booking').points.length);
 });
 
 describe('two users', { tags: 'slow' }, () => {

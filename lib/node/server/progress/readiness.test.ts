@@ -80,7 +80,7 @@ describe('loadReadiness', () => {
 
   test('after a chapter comes the next one, and beside it its cards, the quiz and the classic template', async () => {
     const user = await site.newUser();
-    expect(await links(user)).toEqual(['/lessons/seat-14a', '/quiz', classic]);
+    expect(await links(user)).toEqual(['/review', '/lessons/seat-14a', '/quiz', classic]);
     await storeLessonRead(user, 'seat-14a', now);
     expect(await links(user)).toEqual(['/lessons/redis', '/review', '/quiz', classic]);
     await storeTemplate(user, 'which-lock', now - 2);

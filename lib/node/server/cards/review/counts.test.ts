@@ -171,7 +171,7 @@ test('on the day of the interview, today’s question does not wait for tomorrow
 });
 
 test('after a plan has ended, the forecast has only the cards that then come', async () => {
-  await plan(14);
+  await plan(0);
   await put(recallCard, 3, -1);
   await storeEnding(user, null, true, dayOf(0).date, timeOn(0) - 60_000);
   await put(essentials[0], 3, 0);

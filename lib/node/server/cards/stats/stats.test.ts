@@ -15,7 +15,7 @@ import { storeSettings } from '../../plan/plan.ts';
 import { storeEvents } from '../card-log.ts';
 import { loadForecast } from '../coming-days.ts';
 import { importMemories } from '../imported.fixture.ts';
-import { appendEvent } from '../reviews.ts';
+import { appendEvent, bringMissedCards } from '../reviews.ts';
 import { allSeries, cardHistory } from './history.ts';
 import { loadStatistics } from './stats.ts';
 
@@ -85,4 +85,13 @@ test('cards that are set aside or gone from the course are neither forecast nor 
   const { hardest } = (await loadStatistics(userId, today))!;
   expect(forecast.counts[1]).toBe(3);
   expect(hardest.map(({ card }) => card.id)).toEqual([cardIds[2], cardIds[1]]);
+});
+
+test('a miss before a card’s first grade does not change its day afterwards', async () => {
+  const userId = await site.newUser();
+  const [cardId] = cardIds;
+  await transact(userId, (tx) => bringMissedCards(tx, [cardId], randomUUID(), now - dayMs));
+  await appendEvent(userId, { id: randomUUID(), cardId, seenVersion: 'any', kind: 'grade', grade: 3 }, now);
+  const { days, known, missed } = (await loadStatistics(userId, today))!;
+  expect([[...days.keys()], known, missed]).toEqual([[0], 1, 0]);
 });

@@ -5,7 +5,6 @@ import { type StudyDays, studyDays } from '#lib/cards/stats/days.ts';
 import type { Fit } from '#lib/cards/stats/fit.ts';
 import { reviewCount } from '#lib/cards/stats/series.ts';
 import type { LocalDay } from '#lib/day.ts';
-import { sum } from '#lib/lists.ts';
 import { giveWay } from '#lib/node/give-way.ts';
 import { findFit } from '#lib/node/store/fits.ts';
 import { findCard } from '../cards.ts';
@@ -16,7 +15,8 @@ type Statistics = {
   readonly days: StudyDays;
   readonly reviews: number;
   readonly cards: number;
-  /** The reviews that ended in “I missed it”. */
+  /** The reviews that the days count, by how they ended. */
+  readonly known: number;
   readonly missed: number;
   readonly hardest: readonly { readonly card: Card; readonly lapses: number }[];
   readonly fit: Fit | null;
@@ -41,11 +41,14 @@ export async function loadStatistics(userId: string, today: LocalDay): Promise<S
   await giveWay();
   const days = studyDays(all, today);
   await giveWay();
+  const answers = all.flatMap(({ reviews }) => reviews.filter(({ isBeforeStudy }) => !isBeforeStudy));
+  const missed = answers.filter(({ grade }) => grade === 1).length;
   return {
     days,
     reviews: reviewCount(all),
-    cards: all.filter(({ reviews }) => reviews.length > 0).length,
-    missed: sum(all.map(({ reviews }) => reviews.filter(({ grade }) => grade === 1).length)),
+    cards: all.length,
+    known: answers.length - missed,
+    missed,
     hardest: await loadHardest(userId, seen),
     fit,
   };
