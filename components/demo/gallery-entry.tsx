@@ -20,7 +20,7 @@ export const endingOf = ({ sentences }: Timeline): string => withUnits(sentences
 export function LeadingEntry({ page }: Props): ReactNode {
   const timeline = pictureOf(page.id);
   return (
-    <li className="relative border-t border-ink pt-6 pb-6 md:pt-8 md:pb-12">
+    <li className="relative border-t border-ink pt-5 pb-3 md:pt-8 md:pb-12">
       <Title page={page} className="text-[1.625rem]/8 md:text-[2rem]/10" />
       <p className="mt-1 font-serif text-muted md:text-xl">{page.story}</p>
       <p aria-hidden="true" className="mt-1 mb-3 font-serif font-[600] md:mb-6 md:text-xl">
@@ -35,7 +35,7 @@ export function LeadingEntry({ page }: Props): ReactNode {
 export function GalleryEntry({ page }: Props): ReactNode {
   const timeline = pictureOf(page.id);
   return (
-    <li className="relative grid gap-x-14 gap-y-1.5 border-t border-line py-3 md:grid-cols-[2fr_3fr] md:py-8">
+    <li className="relative grid gap-x-14 gap-y-1.5 border-t border-line py-2.5 md:grid-cols-[2fr_3fr] md:py-8">
       <div className="font-serif md:text-lg">
         <Title page={page} className="text-xl md:text-2xl" />
         <p className="my-2 text-muted max-md:hidden">{page.story}</p>

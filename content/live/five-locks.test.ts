@@ -121,7 +121,7 @@ function expectTruth(run) {
   }
   const { text } = timeline.sentences.at(-1);
   expect(endings.find(([words]) => words.test(text))?.[1](facts), `${address}: ${text}`).toBe(true);
-  const count = ['no payment', 'One', 'Two', 'Three', 'Four'][facts.filter(({ erased }) => erased).length];
+  const count = ['No payment', 'One', 'Two', 'Three', 'Four'][facts.filter(({ erased }) => erased).length];
   expect(comparedHeading(run), address).toContain(count);
   for (const size of [frameSizes.narrow, frameSizes.wide]) {
     const frames = timeline.sentences.map(({ at }) => at).map(framesOf(timeline, size));

@@ -198,7 +198,7 @@ test('after a quiz, Cards opens on the essentials, and tomorrow on its questions
   await allSent(page);
   await page.goto('/review');
   await expect(page.getByText('Cards · The essentials')).toBeVisible();
-  await expectDue(8);
+  await expectLeft(page, 8);
   await gradeCard(page, 'knew');
   await expectDue(7);
   await page.goto('/account');

@@ -183,7 +183,7 @@ test('an evening survives a reload with a fast clock, and a double click skips o
   await page.waitForURL(/lessons/);
   await page.reload();
   const press = await handOf(page, false);
-  const next = button(page, /^Skip (cards|lesson|answer)/);
+  const next = button(page, /^Skip (cards|reading|answer)/);
   await press(next, [0]);
   await page.waitForURL((url) => url.pathname !== '/lessons/seat-14a');
   await expect(next).toBeEnabled();

@@ -48,7 +48,7 @@ test('a missed question explains every option and is listed as an open mistake',
   await page.getByRole('link', { name: 'Mistakes 1' }).click();
   await page.getByRole('link', { name: 'Review this card' }).click();
   await expect(page.getByText('You missed this before.')).toBeVisible();
-  await expect(page.getByText('You chose your open mistakes: 1 card.')).toBeVisible();
+  await expect(page.getByText('You chose your mistakes: 1 card.')).toBeVisible();
 });
 
 test('a section has a link of its own that is not part of its heading’s name', async ({ page }) => {
@@ -219,8 +219,7 @@ test.describe('review', () => {
     await allSent(page);
     expect(await (await page.request.get('/api/me')).json()).toMatchObject({
       read: [],
-      // Cards still has the essentials for a learner who has read nothing.
-      due: recallTable().length,
+      due: 0,
       kept: { length: count + 8 },
     });
   });

@@ -68,7 +68,7 @@ test('a card fills in its diagram with the answer, on its page and in the review
   await page.getByRole('button', { name: /^Keep/ }).click();
   await expect(page.getByText('In your cards', { exact: true })).toBeVisible();
 
-  await page.goto('/review');
+  await page.goto('/review?state=new');
   await expect(picture).toHaveAccessibleName(blank);
   await cardButton(page, 'show').click();
   await expect(picture).toHaveAccessibleName(filled);

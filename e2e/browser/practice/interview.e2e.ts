@@ -153,7 +153,7 @@ async function sayAgainAndKeep(page: Page, press: InputMethod): Promise<void> {
   await expect(page.getByRole('main')).toContainText(`${sound} ${mendedFlaw} ${job}`);
   await page.goto('/review/deck');
   await expect(page.getByRole('main')).toContainText(
-    courseCardById(cardOfMiss({ kind: 'point', id: settled.id, of: 'payments' })).question,
+    courseCardById(cardOfMiss({ kind: 'point', id: settled.id, of: 'payments' })).asks.quiz.question,
   );
 }
 

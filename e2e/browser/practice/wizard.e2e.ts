@@ -197,7 +197,7 @@ test('the keyboard alone recalls a sentence, and unfinished words stay at their 
   await expect(field).toBeFocused();
   await page.keyboard.type('A key');
   await page.keyboard.press('Control+Enter');
-  await expect(heading.filter({ hasText: 'the same thing' })).toBeFocused();
+  await expect(heading.filter({ hasText: 'Compare your words' })).toBeFocused();
   await page.keyboard.press('Tab');
   await page.keyboard.press('Tab');
   await expect(button(page, 'Back to the wizard')).toBeFocused();

@@ -109,7 +109,7 @@ test('a newcomer plans and does the first evening with the keyboard alone', asyn
   await readTonight(page, 21);
   await doTonight(page, byKeyboard);
   await expect(title(page)).toHaveText('Done for tonight');
-  await expect(page.getByRole('link', { name: '1 of 12 chapters read' })).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('region', { name: '1 of 12 chapters read' })).toBeInViewport({ ratio: 1 });
   await expect(page.getByText('1 of 21 evenings done')).toBeVisible();
   await page.context().close();
 });
@@ -306,6 +306,6 @@ test('without the network the place is kept, and a finished evening can continue
   await page.goto('/');
   await button(page, /^Do more, \d+ min/).click();
   await expect(bar).toContainText(/\d+ min left/);
-  await expect(bar.getByRole('button', { name: /^Skip (cards|lesson|answer)/ })).toBeVisible();
+  await expect(bar.getByRole('button', { name: /^Skip (cards|reading|answer)/ })).toBeVisible();
   await page.context().close();
 });

@@ -23,7 +23,7 @@ test('a chapter ends on its question with its help, its cards and, where it fits
   await expect(link(page, 'Wizard')).toHaveCount(0);
   const { lesson, related } = chapters.find(({ question }) => question === null)!;
   await page.goto(`/lessons/${lesson}`);
-  await expect(link(page, 'Now answer it')).toHaveAttribute('href', `/practice/${related}`);
+  await expect(link(page, 'Now answer it')).toHaveAttribute('href', `/practice/${related}/build`);
   await page.goto('/lessons/use-cases');
   await expect(link(page, 'Wizard')).toHaveAttribute('href', '/wizard');
   await page.goto('/lessons/trade-offs');

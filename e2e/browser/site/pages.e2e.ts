@@ -108,7 +108,7 @@ async function visitAsLearner(page: Page, look: (what: string) => Promise<void>)
   await look('a lesson that was read and answered');
   await page.goto('/');
   await look('what to continue');
-  await page.getByRole('link', { name: 'Plan for an interview' }).click();
+  await page.getByRole('link', { name: 'Plan my evenings' }).click();
   await expect(page.getByRole('heading', { level: 1, name: 'When is your interview?' })).toBeVisible();
   await look('the three questions');
   await page.getByRole('button', { name: /Plan my evenings/ }).click();

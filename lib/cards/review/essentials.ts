@@ -2,7 +2,7 @@
 // round stores nothing.
 import { State } from 'ts-fsrs';
 import type { Day } from '#lib/day.ts';
-import { type Card, isEssentialId, isOwnId } from '../card.ts';
+import { type Card, isEssentialId, isOwnId, isQuestionId } from '../card.ts';
 import { isFreshMistake } from '../schedule/mistake.ts';
 import type { DeckEntry } from '../schedule/priority.ts';
 import { isNew } from '../schedule/queue.ts';
@@ -55,8 +55,11 @@ export function withEssentials(
   // Only mistakes share the round. Other due cards keep their own, with the count that led to it.
   if (others.some(({ missedAt }) => missedAt === undefined)) return due;
   const isBegun = essentials.some(isMetToday);
-  // The mistakes of earlier days are a round of their own, so that it has the size that Progress has forecast.
-  if (!isBegun && others.some((one) => !isFreshMistake(one, today))) return due;
+  // A card that was failed in such a round is a mistake now, but a reload must not change its round.
+  if (!isBegun && others.some((one) => !isQuestionId(one.card.id) && isGradedToday(one, today))) return due;
+  // Essentials that were never begun would make a round of earlier mistakes larger than Progress has forecast.
+  const hasMetAny = deck.some(({ card }) => isEssentialId(card.id));
+  if (!hasMetAny && others.some((one) => !isFreshMistake(one, today))) return due;
   if (!essentials.some(isNew) || (!isBegun && deck.some(isOtherStudy))) return due;
   // An empty deck has nothing else to choose from.
   const trouble = deck.length > 0 ? due.trouble : null;

@@ -175,7 +175,7 @@ test('reading brings no such card, and tonight asks a missed point before hundre
   await startTonight(user, now, today, []);
   expect(idsOf((await loadDeck(user, today)).cards)[0]).toBe(resume);
   await know(user, resume);
-  expect(await due(user, dayAt(today.end, 'UTC'))).not.toContain(resume);
+  expect(await due(user)).not.toContain(resume);
 });
 
 test('a guest’s cards move to their account, and one that was set aside stays aside', async () => {

@@ -19,7 +19,7 @@ import { readSettings } from '../request/reads.ts';
 import { minutesLeftOf } from './chapters.ts';
 import type { Overview } from './overview.ts';
 
-/** A card that is graded this soon after the reader was at a place in its lesson is one on that lesson's page. */
+/** A card that is graded this soon after the reader was at a place in its unread lesson is one on that lesson's page. */
 const maxReadingPauseMs = 5 * 60_000;
 
 async function loadReading(userId: string, overview: Overview): Promise<OpenReading | null> {
@@ -56,7 +56,7 @@ export async function loadOpenWork(userId: string, overview: Overview, day: Loca
   const gradedAt = grade?.at ?? 0;
   const graded = cardById(grade?.cardId ?? '');
   const placeAt = places.get(graded?.lesson ?? '') ?? Number.NEGATIVE_INFINITY;
-  const isInLesson = gradedAt - placeAt < maxReadingPauseMs;
+  const isInLesson = gradedAt - placeAt < maxReadingPauseMs && !overview.read.has(graded!.lesson);
   return {
     rows,
     answers,

@@ -94,6 +94,7 @@ describe('loadReadiness', () => {
     await draft(user, 'place.seat-14a', now - 2);
     await grade(user, cards[0].id, 3, now - 1);
     expect((await links(user))[0]).toBe('/lessons/seat-14a');
+    await draft(user, 'place.redis', now - 1);
     await grade(user, lessonBySlug('redis').cards[0].id, 3);
     expect((await links(user))[0]).toBe('/review');
   });
