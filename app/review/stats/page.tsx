@@ -43,8 +43,8 @@ export default async function StatisticsPage(): Promise<ReactNode> {
       <Totals
         totals={[
           [cards, 'card', 'reviewed', 'No card reviewed'],
-          [known, 'answer', 'known', 'None known yet'],
-          [missed, 'answer', 'missed', 'None missed'],
+          [known + missed, 'time', 'asked', 'None asked yet'],
+          [missed, 'time', 'missed', 'None missed'],
         ]}
         className="-mt-3"
       />

@@ -13,7 +13,7 @@ const sources: Readonly<Record<JudgedPoint['by'], readonly [MarkKind, string]>> 
   template: ['right', 'Right in the template'],
   reading: ['right', 'Read as right'],
   earlier: ['right', 'Right before'],
-  shown: ['half', 'Missed, then said'],
+  shown: ['half', 'You said it this time'],
 };
 
 function statusOf(answer: JudgedAnswer, point: JudgedPoint): readonly [MarkKind, string] {
@@ -58,7 +58,7 @@ export function PointRow(props: Props): ReactNode {
           <p className="question-links">
             {nearest && <Press on={() => actions.reply(point, nearest)}>Yes</Press>}
             {need === 'ask' && <Press on={() => actions.reply(point, false)}>No</Press>}
-            {said && <Press on={() => actions.reply(point, '')}>Undo my Yes</Press>}
+            {said && <Press on={() => actions.reply(point, '')}>Undo</Press>}
             {!isWrong && actions.changePick && <Press on={() => actions.changePick?.(point)}>Mine was different</Press>}
             <LessonLink {...point} />
             <MissButton miss={{ kind: 'point', id, of: questionId }} label={label} />

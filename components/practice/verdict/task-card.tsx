@@ -81,7 +81,7 @@ export function Problem({
     return (
       <div>
         <Breaks text={point.case}>
-          Why it matters {point.said === false ? <Press on={() => actions.reply(point, '')}>Undo my No</Press> : change}
+          Why it matters {point.said === false ? <Press on={() => actions.reply(point, '')}>Undo</Press> : change}
         </Breaks>
       </div>
     );

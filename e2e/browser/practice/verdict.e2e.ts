@@ -139,7 +139,7 @@ test('Yes and No take a key of their own, keep the focus, outlast a reload, and 
   await expect(line.getByRole('list', { name: 'Answers' }).getByRole('button')).toHaveCount(2);
   for (const [name, status] of [
     ['No', 'Fix next'],
-    ['Undo my No', 'Did you say it?'],
+    ['Undo', 'Did you say it?'],
   ]) {
     await byKeyboard(page, line.getByRole('button', { name, exact: true }));
     await expect(line.locator('summary')).toContainText(status);
@@ -147,7 +147,7 @@ test('Yes and No take a key of their own, keep the focus, outlast a reload, and 
   }
 
   await verdictTitle(page).focus();
-  await byKeyboard(page, verdictCard(page).getByRole('button', { name: 'Undo my No' }));
+  await byKeyboard(page, verdictCard(page).getByRole('button', { name: 'Undo' }));
   await expect(verdictTitle(page)).toHaveText(asked);
   for (const next of ['ask', 'confirm']) {
     await replyOnce(page, 'yes', byKeyboard);

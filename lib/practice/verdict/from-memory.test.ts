@@ -49,7 +49,7 @@ test.each(allQuestions())('each template of $id only asks, and has the sentences
   }
 });
 
-test('words that were shown after a miss get no praise', () => {
+test('no good line stands above words from memory, whatever was picked in the template', () => {
   const missing =
     (isMissed) =>
     ({ blank, misses }) =>
@@ -57,10 +57,7 @@ test('words that were shown after a miss get no praise', () => {
   const after = (isMissed) => recalled(leader, 'I use etcd.', undefined, missing(isMissed));
   const once = after(({ points }) => points.includes('step-down'));
   expect(once.points.filter(({ by }) => by === 'shown')).toMatchObject([{ id: 'step-down' }]);
-  expect([once, after(() => true)].map(goodLineOf)).toEqual([
-    expect.stringMatching(/^Right in the template/),
-    undefined,
-  ]);
+  expect([once, after(() => true)].map(goodLineOf)).toEqual([undefined, undefined]);
 });
 
 test('a point above the level is left out', () => {

@@ -13,11 +13,10 @@ export function goodLineOf(answer: JudgedAnswer): string | undefined {
   const picks = answer.points.filter(({ by, result }) => by === 'pick' && result !== 'no-lock');
   const isAllRight = answer.points.every(({ result }) => result === 'right' || result === 'no-lock');
   if (isAllRight && picks.length > 1) return `${titled(allOf(picks.length, 'pick'))} were right.`;
+  // After a template, a tick would stand above words that were just typed, and seem to praise those.
   const isGood = (point: JudgedPoint): boolean =>
-    point.result === 'right' && !['earlier', 'shown'].includes(point.by) && needOf(answer, point) !== 'add';
+    point.result === 'right' && ['pick', 'reading'].includes(point.by) && needOf(answer, point) !== 'add';
   const [best] = answer.points.filter(isGood).toSorted((one, two) => two.weight - one.weight);
-  // Beside words that were just typed, “Good pick” would seem to praise those.
-  if (best?.by === 'template') return `Right in the template: ${inSentence(best.label)}.`;
   return best && `Good ${best.by === 'reading' ? 'point' : 'pick'}: ${inSentence(best.label)}.`;
 }
 
