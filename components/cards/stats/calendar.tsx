@@ -64,7 +64,7 @@ function RecentDays({ days, today }: { days: StudyDays; today: string }): ReactN
 function findingOf(days: StudyDays, reviews: number): string {
   const streak = streakOf(days);
   const inARow = streak > 1 ? ` You have reviewed ${streak} days in a row.` : '';
-  return `You gave ${counted(reviews, 'answer')} on ${counted(days.size, 'day')}, with repeats.${inARow}`;
+  return `You gave ${counted(reviews, 'answer')} on ${counted(days.size, 'day')}.${inARow}`;
 }
 
 export function Calendar({ days, reviews, today }: { days: StudyDays; reviews: number; today: string }): ReactNode {

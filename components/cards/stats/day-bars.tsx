@@ -1,4 +1,4 @@
-// One bar for each of a few days, under its number. Today's is darker.
+// One bar for each of a few days, under its number. Today's stands out.
 import type { ReactNode } from 'react';
 
 const weekdays = new Intl.DateTimeFormat('en-GB', { weekday: 'short', timeZone: 'UTC' });
@@ -19,7 +19,7 @@ export function DayBars({ days, today, label }: Props): ReactNode {
         <div key={date} className={`min-w-0 flex-1 ${date === today ? 'font-[600]' : ''}`}>
           <span className={count > 0 ? undefined : 'text-muted'}>{count}</span>
           <div
-            className={`mx-1 mt-0.5 rounded-t-[3px] forced-color-adjust-none ${date === today ? 'bg-ink' : 'bg-read'}`}
+            className={`mx-auto mt-0.5 w-[85%] max-w-11 rounded-t-[3px] forced-color-adjust-none ${date === today ? 'bg-accent' : 'bg-read'}`}
             style={{ height: `${(count / most) * tallestRem}rem` }}
           />
           <div className="border-t border-read pt-1 text-xs font-normal text-muted">

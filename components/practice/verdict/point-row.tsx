@@ -8,17 +8,18 @@ import { isQuestion, type JudgedAnswer, type JudgedPoint, nearestTo, needOf } fr
 import { LessonLink, Mark, type MarkKind, Press, Quote, type VerdictActions } from './parts.tsx';
 import { Problem, Sentences, sayLabelOf } from './task-card.tsx';
 
-const sources: Readonly<Record<JudgedPoint['by'], readonly [MarkKind, string]>> = {
+const sources: Readonly<Record<'pick' | 'reading' | 'earlier', readonly [MarkKind, string]>> = {
   pick: ['right', 'Right pick'],
-  template: ['right', 'Right in the template'],
   reading: ['right', 'Read as right'],
   earlier: ['right', 'Right before'],
-  shown: ['half', 'You said it this time'],
 };
 
 function statusOf(answer: JudgedAnswer, point: JudgedPoint): readonly [MarkKind, string] {
   const need = needOf(answer, point);
   if (need && need !== 'confirm') return need === 'ask' ? ['ask', 'Did you say it?'] : ['fix', 'Fix next'];
+  // These rows are about words from memory, which only the learner has checked. So they get no tick.
+  if (point.by === 'template' || point.by === 'shown')
+    return point.said ? ['half', 'You confirmed it'] : need ? ['ask', 'To check'] : ['none', 'Not checked'];
   return point.result === 'right' ? sources[point.by] : ['none', point.result === 'other' ? 'Not judged' : 'No lock'];
 }
 

@@ -108,7 +108,7 @@ export function Problem({
 export function sayLabelOf(answer: JudgedAnswer, { point, need }: VerdictTask): string {
   if (findQuote(answer.text, point.advice)) return 'Keep to what you said';
   if (point.isChanged) return 'What to say';
-  return need === 'add' && !point.way?.flaw ? 'Add this' : 'Say this instead';
+  return need === 'add' && !point.way?.flaw ? 'Add this when you say it again' : 'Say this instead';
 }
 
 export function FixCard(props: Props): ReactNode {
@@ -162,7 +162,7 @@ export function AskCard({ answer, point, need, actions }: Props): ReactNode {
         {isChoosing && <Sentences answer={answer} point={point} actions={actions} />}
         {!isChoosing && nearest && (
           <Quote label={need === 'ask' ? 'Your nearest sentence' : 'You said'} text={nearest} isOwn>
-            {sentences.length > 1 && <Press on={choose}>Another of mine</Press>}
+            {sentences.length > 1 && <Press on={choose}>Choose another</Press>}
           </Quote>
         )}
       </div>

@@ -107,7 +107,7 @@ test('the answer from memory outlasts a reload, and ends on a verdict that quote
   await expect(page.getByLabel('Your answer')).toHaveValue(flawedRecall);
   await button(page, 'Done').click();
   await expectFlawQuoted(page);
-  await expect(verdict(page)).toContainText('We checked the template’s blanks, not these words.');
+  await expect(verdict(page)).toContainText('We cannot judge your words, so you check them.');
   await expect(verdictOn(page)).toHaveCount(0);
   await page.getByText('The answer that you built').click();
   await expect(paragraph(page)).toBeVisible();

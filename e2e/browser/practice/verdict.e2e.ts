@@ -156,7 +156,7 @@ test('Yes and No take a key of their own, keep the focus, outlast a reload, and 
   }
   await page.keyboard.press('Enter');
   await expect(verdictCard(page)).toContainText('1 of 2');
-  await byKeyboard(page, button(page, 'Another of mine'));
+  await byKeyboard(page, button(page, 'Choose another'));
   await expect(verdictCard(page).locator(':focus')).toHaveCount(1);
   await replyToAll(page, 'yes', byKeyboard);
   await expect(verdictTitle(page)).toHaveText('Nearly ready');

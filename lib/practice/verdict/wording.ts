@@ -41,7 +41,7 @@ export function limitsOf({ text, earlier, points }: JudgedAnswer, reader?: strin
   if (reader) return `${reader.replace(/^your/, 'Your')} read your words. It can be wrong.`;
   if (text === '') return 'We checked only your picks.';
   if (earlier === undefined && points.some(({ by }) => by === 'template' || by === 'shown'))
-    return 'We checked the template’s blanks, not these words.';
+    return 'We cannot judge your words, so you check them.';
   return earlier === undefined
     ? 'We checked your picks, not your words.'
     : 'We looked for the parts of a full answer, but did not judge your words.';
