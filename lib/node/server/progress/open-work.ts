@@ -19,7 +19,7 @@ import { readSettings } from '../request/reads.ts';
 import { minutesLeftOf } from './chapters.ts';
 import type { Overview } from './overview.ts';
 
-/** A card that is graded this soon after the reader was at a place in its unread lesson is one on that lesson's page. */
+/** A card that is graded this soon after a place in its unread lesson is one on that lesson's page. */
 const maxReadingPauseMs = 5 * 60_000;
 
 async function loadReading(userId: string, overview: Overview): Promise<OpenReading | null> {
