@@ -131,7 +131,7 @@ test('a dictated answer from memory is shown with its words, also after a reload
   await expectDictationQuoted(page);
   await replyOnce(page, 'no');
   await page.reload();
-  await expect(verdictTitle(page)).toHaveText(`Now add ${epoch.topic}.`);
+  await expect(verdictTitle(page)).toHaveText(`Add ${epoch.topic}.`);
 
   await sayFromMemory(page, 'Say it again', again);
   await expect(verdictTitle(page)).toHaveText(`Did you say ${epoch.topic}?`);
@@ -198,7 +198,7 @@ test('the tries outlast Leave and Back, and the praise waits for a Yes to each s
   await replyOnce(page, 'no');
   await leave();
   await page.goBack();
-  await expect(verdictTitle(page)).toHaveText(`Now add ${epoch.topic}.`);
+  await expect(verdictTitle(page)).toHaveText(`Add ${epoch.topic}.`);
 
   await sayFromMemory(page, 'Say it again', second);
   await expect(verdictTitle(page)).toHaveText(`Did you say ${epoch.topic}?`);

@@ -199,6 +199,8 @@ test('the keyboard alone recalls a sentence, and unfinished words stay at their 
   await page.keyboard.press('Control+Enter');
   await expect(heading.filter({ hasText: 'Compare your words' })).toBeFocused();
   await page.keyboard.press('Tab');
+  await expect(page.getByRole('link', { name: 'practise a whole answer' })).toBeFocused();
+  await page.keyboard.press('Tab');
   await page.keyboard.press('Tab');
   await expect(button(page, 'Back to the wizard')).toBeFocused();
   await page.keyboard.press('Enter');
