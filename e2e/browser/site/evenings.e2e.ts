@@ -52,7 +52,7 @@ async function readTonight(page: Page, days: number): Promise<readonly string[]>
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^Tonight, \d+ minutes$/);
   await expect(page.getByText(new RegExp(`^${days} days? to your interview`))).toBeVisible();
   await expect(button(page, /^Start/)).toBeInViewport();
-  const steps = await page.getByRole('main').locator('ol > li').allInnerTexts();
+  const steps = await page.getByRole('main').locator('ol:not(.fence) > li').allInnerTexts();
   const total = sumOf(steps.map(promisedBy));
   expect(total).toBeLessThanOrEqual(minutes);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(`Tonight, ${total} minutes`);
@@ -246,13 +246,13 @@ test('a first try on a second day is ready with its last Yes, and not before', a
   await expect(verdict(page)).not.toContainText('Ready', { useInnerText: true });
   await expect(page.locator('[data-saved=true]')).toBeVisible();
   await page.goto('/progress');
-  await expect(inProgress).not.toHaveText(/ Ready$/);
-  await page.getByRole('link', { name: 'Open your answer' }).click();
+  await expect(inProgress).toContainText('confirm what you said');
+  await inProgress.click();
   await expect(verdictCard(page)).toContainText('2 of 2');
   await replyToAll(page, 'yes');
   await expect(verdictTitle(page)).toHaveText('Ready');
   await page.goto('/progress');
-  await expect(inProgress).toHaveText(/ Ready$/);
+  await expect(inProgress).toContainText('Ready: you answered it on two days');
   await page.context().close();
 });
 
