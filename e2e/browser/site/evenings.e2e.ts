@@ -11,7 +11,6 @@ import { fullAnswer, storeAnswer } from '#lib/node/server/practice/answers.fixtu
 import { closeDatabase, setDatabase } from '#lib/node/store/database.ts';
 import { openSqlite } from '#lib/node/store/sqlite/open.ts';
 import { dayMs } from '#lib/time.ts';
-import { chapterRows } from '../../support/chapter-list.ts';
 import { stepsOfStory } from '../../support/first-minute.ts';
 import { byEnter, byKeyboard, byTouch, type InputMethod } from '../../support/input-methods.ts';
 import { collectErrors, hydrated } from '../../support/scripts.ts';
@@ -190,10 +189,10 @@ test('a learner on a phone does four of fourteen evenings, and ends the plan', a
   await byTouch(page, page.getByRole('link', { name: 'The whole plan' }));
   await expect(page.getByText('✓ Done')).toHaveCount(4);
   await page.goBack();
-  await byTouch(page, page.getByRole('link', { name: 'Progress' }));
-  await expect(page.getByRole('heading', { name: '4 questions ready, 5 more answered' })).toBeVisible();
-  await expect(chapterRows(page, 'Seat 14A')).toContainText('Answer: ready');
-  await expect(page.getByRole('region', { name: /questions ready/ })).toContainText(/Ready.*No one has read/);
+  await byTouch(page, page.getByRole('banner').getByRole('link', { name: 'Progress' }));
+  await expect(page.getByRole('main')).toContainText('4 answers ready');
+  const canSay = page.getByRole('region', { name: 'What you can say' });
+  await expect(canSay.getByRole('link', { name: 'Sell each seat once' })).toContainText('Ready');
   await expect(page.getByRole('main')).not.toContainText(/\b0 of \d|on a later day, without/);
 
   await comeBack(page, at(15, 8));
