@@ -106,7 +106,7 @@ points:
     label: The store refuses the old leader
     topic: how you stop the old leader’s write
     text: Once a new leader has taken over at the store, the store refuses the old leader’s writes, in the same step as the write.
-    advice: Each election issues a fencing token that no failover can repeat. The store rejects only lower ones.
+    advice: Each election issues a fencing token that rises even across failovers. The store rejects only lower ones.
     detail: The write itself checks a number that never resets and old leaders cannot refresh.
     case: The old coordinator wakes up and writes. The store accepts that late write, which overwrites the new assignment.
     level: mid

@@ -109,7 +109,7 @@ points:
     label: The databases refuse a stale worker
     topic: how you stop a frozen worker’s late write
     text: A worker that has been replaced cannot damage the bill, however long it was frozen.
-    advice: Every write carries a fencing token that no failover can repeat. Both databases reject stale ones.
+    advice: Every write carries a fencing token that rises even across failovers. Both databases reject stale ones.
     detail: Both databases must check the token, in the same step as each write.
     case: A worker that freezes for long enough loses its lock, and another recalculates the bill. The first wakes up and overwrites part of it.
     level: mid
@@ -128,7 +128,7 @@ points:
       - '(?:not|never|neither database) (?:accept|allow|appl|tak|commit)\w* ~ (?:lower|older|smaller|stale|old|outdated|earlier|previous|superseded|below|less|behind|highest|higher|larger|bigger|newer)'
     ways:
       - id: refuses-lower
-        says: Each of the two databases checks its fencing token, which a consensus service like etcd issued.
+        says: A consensus service like etcd issued its fencing token, and both databases check it.
         words:
           - '(?<!(?:no|not|lacks?|without|nothing) (?:\S+ ){0,5}(?:for|that|which) (?:\S+ ){0,2})(?:databases?|stores?|storage|resources?|postgres|tables?) (?:(?!redlock |could |might |etcd |zookeeper |consul )\S+ ){0,10}?(?:(?:refus|reject|drop|ignor|discard|bounc)\w*|(?:turn|throw)\w* (?:down|away|out)) ~ (?:lower|older|smaller|stale|old|outdated|below)(?! (?:than )?or equal)'
         also:
@@ -136,7 +136,7 @@ points:
         unless:
           - "(?:fresh|new|latest|current) (?:token|epoch|revision) (?:on|for|before) (?:every|each)"
       - id: database-counter
-        says: Each of the two databases checks its fencing token, from our synchronously replicated counter.
+        says: Our synchronously replicated counter issued its fencing token, and both databases check it.
       - id: first-database
         says: One database checks its fencing token for both, since each step writes there first.
         flaw: The worker can freeze between a step’s two writes. The second database checks nothing, so it accepts the late one.
@@ -146,13 +146,13 @@ points:
         unless: ['if only|not enough|(?:both|each) databases? (?:\S+ )?(?:check|reject|refus|compar|enforc)\w*']
         design: { check: none }
       - id: redis-counter
-        says: Each of the two databases checks its fencing token, which an atomic Redis counter issued.
+        says: An atomic Redis counter issued its fencing token, and both databases check it.
         flaw: A Redis failover can lose the last increment. Two workers then have the same token, and the databases accept both.
         words:
           - "(?:tokens?|numbers?) (?:is|are|comes? from|from|via|with|using) (?:an? |the )?(?:redis (?:incr|counter)|(?:incr|counter) (?:in|on) redis)"
         design: { check: none }
       - id: timestamp
-        says: Each of the two databases checks its fencing token, which is the time on its clock.
+        says: The time on its clock is its fencing token, and both databases check it.
         flaw: Clocks differ and jump, so the old worker can have the later time, and its write passes.
         words:
           - "(?:token|fence) (?:is|=|comes from) (?:(?:just|simply|the|a|its|worker|is|own|current|unix) ){0,5}(?:wall clock|timestamp|system time)"
@@ -167,7 +167,7 @@ points:
         unless: ['revisions?|c?zxid|rising|increas\w+|monotonic\w*|counter']
         design: { check: none }
       - id: latest-token
-        says: Each of the two databases checks its fencing token, which it fetches again per write.
+        says: For every write it fetches its fencing token again, and both databases check it.
         flaw: The old worker fetches its successor’s token or a higher one, so its write passes.
         advice: Each write carries the token from the worker’s own grant, and both databases reject stale ones.
         words:
