@@ -228,7 +228,7 @@ export function Editor({ template, given, judged, picked, serverId, post }: Prop
     }
     if (isRecalling)
       return (
-        <FromMemory template={template} filling={filling}>
+        <FromMemory template={template} filling={filling} tries={tries}>
           <AnswerField
             draftName={`${questionId}.recalled`}
             seconds={answerSeconds}
@@ -286,7 +286,7 @@ export function Editor({ template, given, judged, picked, serverId, post }: Prop
       <div className="mt-3 flex flex-wrap items-center gap-x-5 gap-y-1">
         {!isSaying && <HelpLinks questionId={questionId} current="template" />}
         <form action={`/practice/${questionId}/build`} onSubmit={startAgain} className="question-links">
-          {asked[0]!.isFilled && <button type="submit">Start again</button>}
+          {asked[0]!.isFilled && <button type="submit">{isSaying ? 'Fill the template again' : 'Start again'}</button>}
         </form>
       </div>
     </div>

@@ -15,27 +15,15 @@ import { Verdict } from '../verdict/verdict.tsx';
 import { BuiltAnswer } from './built-answer.tsx';
 import type { RecalledTries } from './use-tries.ts';
 
-function withTries({ text, points }: JudgedAnswer, { now, before, earlier, first = '' }: RecalledTries): JudgedAnswer {
+function withTries({ text, points }: JudgedAnswer, { now, before, earlier }: RecalledTries): JudgedAnswer {
   function replied(point: JudgedPoint): JudgedPoint {
     const wasMissed = before[point.id] === false;
     const confirmed = before[point.id] || '';
     const said = now[point.id] ?? (hasSentence(text, confirmed) ? confirmed : undefined);
-    return {
-      ...point,
-      said,
-      wasMissed,
-      isReworded: !hasSentence(first, point.text),
-      isMended: wasMissed && Boolean(said),
-    };
+    return { ...point, said, wasMissed, isMended: wasMissed && Boolean(said) };
   }
   return { text, earlier: earlier || undefined, points: points.map(replied) };
 }
-
-const standing = {
-  mark: 'half',
-  title: 'A good start',
-  next: 'Next, answer without the template, and meet the follow-ups.',
-} as const;
 
 type Props = {
   readonly questionId: string;
@@ -61,47 +49,53 @@ export function FromMemoryResult({
   const isHydrated = useHydrated();
   const step = useIsStep('template', questionId) ? ({ kind: 'template', id: questionId } as const) : undefined;
   const answer = judged && withTries(judged, tries);
-  const hasGap = answer !== undefined && tasksOf(answer).length > 0;
-  const next = [helpHref(questionId, 'words'), 'Answer in your own words'] as const;
+  const isChecking = isHydrated && answer !== undefined;
+  const hasGap = isChecking && tasksOf(answer).length > 0;
+  const next = [helpHref(questionId, 'words'), 'Answer without help'] as const;
   const onward = <Onward step={step} next={next} leadsAgain={hasGap && !step} onSayAgain={onSayAgain} />;
   const folds = (
     <>
       {recalled && (
-        <Fold heading="All that you said" open={!answer} style={{ margin: 0 }}>
+        <Fold heading="All that you said" open={!isChecking} style={{ margin: 0 }}>
           <div className="pb-3">
             <Said reply={recalled} />
           </div>
         </Fold>
       )}
-      <Fold heading="The answer that you built" open={!answer} style={{ margin: 0 }}>
+      <Fold heading="The answer that you built" open={!isChecking} style={{ margin: 0 }}>
         <BuiltAnswer filling={filling} />
       </Fold>
     </>
   );
-  if (!answer)
+  const comparison = (
+    <CurrentStep title="Compare with what you said">
+      <div className="mt-3 max-w-[46rem]">
+        {recalled && !answer && <p className="mb-3 text-muted">Your result comes once the server has your words.</p>}
+        {folds}
+        {onward}
+      </div>
+    </CurrentStep>
+  );
+  if (!answer) return comparison;
+  // The server does not know the replies. If its question changed under a finger, the wrong one would get the Yes.
+  if (!isHydrated)
     return (
-      <CurrentStep title="Compare with what you said">
-        <div className="mt-3 max-w-[46rem]">
-          {recalled && <p className="mb-3 text-muted">Your result comes once the server has your words.</p>}
-          {folds}
-          {onward}
-        </div>
-      </CurrentStep>
+      <>
+        <p className="min-h-svh text-muted noscript:hidden">Loading your result…</p>
+        <div className="hidden noscript:block">{comparison}</div>
+      </>
     );
   const reply = ({ id }: JudgedPoint, said: string | false): void =>
     onTries({ ...tries, now: { ...tries.now, [id]: said } });
+  const standing = {
+    mark: 'half',
+    title: 'Template done',
+    next: `${step ? 'Later' : 'Next'}, answer the same question without help. You then get follow-up questions.`,
+  } as const;
   const limits = limitsOf(answer);
-  const verdict = (
+  return (
     <Verdict {...{ questionId, answer, standing, limits, onward }} actions={{ reply }}>
       {folds}
     </Verdict>
-  );
-  if (isHydrated) return verdict;
-  // The server does not know the replies. If its question changed under a finger, the wrong one would get the Yes.
-  return (
-    <>
-      <p className="min-h-svh text-muted noscript:hidden">Loading your result…</p>
-      <div className="hidden noscript:block">{verdict}</div>
-    </>
   );
 }

@@ -5,22 +5,27 @@ import { Fold } from '#components/ui/fold.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import type { AnswerTemplate, Filling } from '#lib/practice/template/template.ts';
 import { BuiltAnswer } from './built-answer.tsx';
+import type { RecalledTries } from './use-tries.ts';
 
 /** `children` is the field. */
-type Props = { template: AnswerTemplate; filling: Filling; children: ReactNode };
+type Props = { template: AnswerTemplate; filling: Filling; tries: RecalledTries; children: ReactNode };
 
-export function FromMemory({ template: { points, asks, prompt }, filling, children }: Props): ReactNode {
+export function FromMemory({ template: { points, asks, prompt }, filling, tries, children }: Props): ReactNode {
   const cues = points.filter(({ id }) => filling.asked.some(({ blank }) => blank.points.includes(id)));
   const hasToolCue = filling.asked.slice(0, 2).some(({ blank }) => blank.points.length > 0);
+  const isAgain = tries.text !== undefined;
   return (
     <div className="template-columns">
-      <Question title="Say it from memory">
+      <Question title={isAgain ? 'Say it from memory again' : 'Say it from memory'}>
         <p className="mt-1 font-serif text-[1.0625rem]/snug sm:mt-2 sm:text-xl/snug">{`“${asks}”`}</p>
-        <p className="mt-2 text-sm text-muted sm:mt-3 sm:text-base">Type or say an answer that covers:</p>
+        <p className="mt-2 text-sm text-muted sm:mt-3 sm:text-base">
+          {hasToolCue ? 'Type or say an answer that covers:' : 'Say which tool you’d use and why, and cover:'}
+        </p>
         <ul aria-label="What to cover" className="mt-0.5 -mb-1 list-disc pl-5 text-sm sm:mb-0 sm:text-base">
-          {[...(hasToolCue ? [] : ['Your tool, and why']), ...cues.map(({ label }) => label)].map((cue) => (
-            <li key={cue}>
-              <InlineCode text={cue} />
+          {cues.map(({ id, label }) => (
+            <li key={id}>
+              <InlineCode text={label} />
+              {tries.now[id] === false && <b className="font-[600] text-wrong"> (missed last time)</b>}
             </li>
           ))}
         </ul>

@@ -6,25 +6,20 @@ import { readLocal, writeLocal } from '#lib/browser/storage/local-store.ts';
 
 type Replies = Readonly<Record<string, string | false>>;
 
-/** The replies by point, in this try and `before` it, and the words of this try, the `earlier` one and the `first`. */
+/** The replies by point, in this try and `before` it, and the words of this try and of the `earlier` one. */
 export type RecalledTries = {
   readonly now: Replies;
   readonly before: Replies;
   readonly text?: string | undefined;
   readonly earlier?: string | undefined;
-  readonly first?: string | undefined;
 };
 
 export const noTries: RecalledTries = { now: {}, before: {} };
-export const nextTry = (
-  { now, before, text: earlier, first = earlier }: RecalledTries,
-  text: string,
-): RecalledTries => ({
+export const nextTry = ({ now, before, text: earlier }: RecalledTries, text: string): RecalledTries => ({
   now: {},
   before: { ...before, ...now },
   text,
   earlier,
-  first,
 });
 
 type Opened = { readonly id?: string | undefined; readonly recalled?: string | undefined };

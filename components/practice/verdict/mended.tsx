@@ -63,7 +63,7 @@ export function MendedCard({ questionId, answer, mended, actions }: Props): Reac
       <div>
         <p className="verdict-label">
           {isNewIn(answer, main.said || '') ? 'Your new sentence' : 'Your sentence'}
-          <Press on={() => actions.reply(main, '')}>Undo</Press>
+          <Press on={() => actions.reply(main, '')}>Check again</Press>
         </p>
         <p data-own-words="" className="verdict-quote leading-normal! text-muted">
           {cuts.slice(1).map((end, at) =>

@@ -23,7 +23,7 @@ export function Onward({ step, next: [href, name], leadsAgain, isNewAnswer, onSa
       {!step && !leadsAgain && <MainLink href={href}>{name}</MainLink>}
       {!step && leadsAgain && (
         <Anchor href={href} className={`${buttonClass()} min-h-13 text-center max-sm:grow max-sm:basis-36`}>
-          Skip the rest
+          {name}
         </Anchor>
       )}
       {!leadsAgain && (

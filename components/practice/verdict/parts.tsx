@@ -52,13 +52,15 @@ export const LessonLink = ({ label, section }: Pick<JudgedPoint, 'label' | 'sect
 
 export type MarkKind = 'right' | 'fix' | 'ask' | 'half' | 'none';
 
-export function Mark({ kind, className = '' }: { kind: MarkKind; className?: string }): ReactNode {
+type MarkProps = { kind: MarkKind; sign?: string | undefined; className?: string };
+
+export function Mark({ kind, sign, className = '' }: MarkProps): ReactNode {
   const state = kind === 'right' ? kind : kind === 'fix' ? 'missed' : undefined;
   const half =
     kind === 'half' ? '*:border-accent *:bg-linear-to-r *:from-accent *:from-50% *:to-transparent *:to-50%' : '';
   return (
     <span className={`verdict-mark shrink-0 ${half} ${className}`}>
-      <OptionMark state={state} sign={kind === 'ask' ? '?' : undefined} />
+      <OptionMark state={state} sign={kind === 'ask' ? '?' : sign} />
     </span>
   );
 }

@@ -1,5 +1,5 @@
-// A point that does not lead the verdict, as one folded line. Its tick is for the pick, so no own sentence stands under
-// it.
+// A point that does not lead the verdict, as one folded line. A tick is for the pick, so no own sentence stands under
+// one.
 import type { ReactNode } from 'react';
 import { MissButton } from '#components/sync/miss-button.tsx';
 import { Fold } from '#components/ui/fold.tsx';
@@ -16,25 +16,26 @@ const sources: Readonly<Record<'pick' | 'reading' | 'earlier', readonly [MarkKin
 
 function statusOf(answer: JudgedAnswer, point: JudgedPoint): readonly [MarkKind, string] {
   const need = needOf(answer, point);
+  // Only the learner has checked words from memory. So they get no tick.
+  if (point.by === 'template')
+    return need ? ['fix', 'Missed'] : ['none', point.isMended ? 'Added this time' : 'Confirmed'];
   if (need && need !== 'confirm') return need === 'ask' ? ['ask', 'Did you say it?'] : ['fix', 'Fix next'];
-  // These rows are about words from memory, which only the learner has checked. So they get no tick.
-  if (point.by === 'template' || point.by === 'shown')
-    return point.said ? ['half', 'You confirmed it'] : need ? ['ask', 'To check'] : ['none', 'Not checked'];
   return point.result === 'right' ? sources[point.by] : ['none', point.result === 'other' ? 'Not judged' : 'No lock'];
 }
 
 type Props = { questionId: string; answer: JudgedAnswer; point: JudgedPoint; actions: VerdictActions };
 
-export function PointRow(props: Props): ReactNode {
+function PointRow(props: Props): ReactNode {
   const { questionId, answer, point, actions } = props;
   const { id, label, advice, goal, way, result, said } = point;
   const need = needOf(answer, point);
   const [mark, status] = statusOf(answer, point);
   const nearest = need === 'ask' && nearestTo(answer, point);
   const isWrong = need && !isQuestion(need);
+  const isRecalled = point.by === 'template';
   const heading = (
     <>
-      <Mark kind={mark} />
+      <Mark kind={mark} sign={isRecalled ? String(answer.points.indexOf(point) + 1) : undefined} />
       <span>
         <InlineCode text={label} />
       </span>
@@ -52,14 +53,16 @@ export function PointRow(props: Props): ReactNode {
           {isWrong && <Quote label={sayLabelOf(answer, { point, need })} text={advice} />}
           {need === 'ask' && <Quote label="Did you say this?" text={advice} />}
           {nearest && <Quote label="Your nearest sentence" text={nearest} isOwn />}
-          {!isWrong && need !== 'ask' && result !== 'no-lock' && (
+          {isRecalled && said && <Quote label="What to say" text={advice} />}
+          {isRecalled && said && <Quote label="You said" text={said} isOwn />}
+          {!isRecalled && !isWrong && need !== 'ask' && result !== 'no-lock' && (
             <Quote label={way ? 'You picked' : 'The goal'} text={way?.says ?? goal} />
           )}
           {need === 'ask' && !nearest && <Sentences {...props} isAlone={false} />}
           <p className="question-links">
             {nearest && <Press on={() => actions.reply(point, nearest)}>Yes</Press>}
             {need === 'ask' && <Press on={() => actions.reply(point, false)}>No</Press>}
-            {said && <Press on={() => actions.reply(point, '')}>Undo</Press>}
+            {said && <Press on={() => actions.reply(point, '')}>Check again</Press>}
             {!isWrong && actions.changePick && <Press on={() => actions.changePick?.(point)}>Mine was different</Press>}
             <LessonLink {...point} />
             <MissButton miss={{ kind: 'point', id, of: questionId }} label={label} />
@@ -67,5 +70,20 @@ export function PointRow(props: Props): ReactNode {
         </div>
       </Fold>
     </li>
+  );
+}
+
+type ListProps = Omit<Props, 'point'> & { label: string; points: readonly JudgedPoint[] };
+
+export function PointList({ label, points, ...props }: ListProps): ReactNode {
+  return (
+    <>
+      <p className="pb-2 text-sm text-muted">{label}</p>
+      <ul aria-label={label} className="border-b border-line">
+        {points.map((point) => (
+          <PointRow key={point.id} {...props} point={point} />
+        ))}
+      </ul>
+    </>
   );
 }

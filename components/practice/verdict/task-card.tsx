@@ -81,7 +81,8 @@ export function Problem({
     return (
       <div>
         <Breaks text={point.case}>
-          Why it matters {point.said === false ? <Press on={() => actions.reply(point, '')}>Undo</Press> : change}
+          Why it matters{' '}
+          {point.said === false ? <Press on={() => actions.reply(point, '')}>Check again</Press> : change}
         </Breaks>
       </div>
     );
@@ -165,6 +166,7 @@ export function AskCard({ answer, point, need, actions }: Props): ReactNode {
             {sentences.length > 1 && <Press on={choose}>Choose another</Press>}
           </Quote>
         )}
+        {!isChoosing && !nearest && <p className="text-muted">We found no sentence like it in your answer.</p>}
       </div>
       <Actions>
         <Button className="min-h-13 flex-1 px-2!" onClick={() => actions.reply(point, false)}>

@@ -5,6 +5,7 @@ import { InlineCode } from '#components/ui/inline-code.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
 import {
   fixesOf,
+  isFromMemory,
   isQuestion,
   type JudgedAnswer,
   type JudgedPoint,
@@ -13,11 +14,11 @@ import {
   tasksOf,
 } from '#lib/practice/verdict/needs.ts';
 import type { StandingLine } from '#lib/practice/verdict/ready.ts';
-import { allOf, clipped, goodLineOf, headingOf, inSentence } from '#lib/practice/verdict/wording.ts';
+import { allOf, clipped, goodLineOf, headingOf, inSentence, selfCheckOf } from '#lib/practice/verdict/wording.ts';
 import { CurrentStep } from '../step.tsx';
 import { MendedBanner, MendedCard, Pieces } from './mended.tsx';
 import { Mark, Press, Quote, Say, type VerdictActions } from './parts.tsx';
-import { PointRow } from './point-row.tsx';
+import { PointList } from './point-row.tsx';
 import { AskCard, FixCard, isCut } from './task-card.tsx';
 
 type Props = {
@@ -54,29 +55,45 @@ function GoodLine({ text }: { text: string }): ReactNode {
   );
 }
 
-function screenOf({ questionId, answer, standing, actions }: Props): Screen {
+const banner = 'verdict-won rounded-t-[10px] pt-4 text-[1.8125rem]/[1.12] sm:pt-8 sm:text-5xl/[1.12]';
+
+function screenOf(props: Props): Screen {
+  const { questionId, answer, standing, actions } = props;
   const { points, text, earlier } = answer;
   const [task] = tasksOf(answer);
   const mended = mendedIn(answer);
   const good = earlier === undefined && goodLineOf(answer);
   const room = !task || !isQuestion(task.need) || (nearestTo(answer, task.point) ?? text).length > 110 ? 0 : 13;
-  const lead = mended[0] ? <MendedBanner point={mended[0]} maxWords={room} /> : good && <GoodLine text={good} />;
+  const praise = mended[0] ? <MendedBanner point={mended[0]} maxWords={room} /> : good && <GoodLine text={good} />;
+  const isRecalled = isFromMemory(answer);
+  const lead = isRecalled ? <p className="font-medium sm:mt-3 sm:text-base">{selfCheckOf(answer)}</p> : praise;
   if (task) {
     const Card = isQuestion(task.need) ? AskCard : FixCard;
     const card = <Card {...task} questionId={questionId} answer={answer} actions={actions} />;
     return {
       key: task.need + task.point.id,
       lead,
-      title: headingOf(task, Boolean(good)),
+      title: headingOf(task, isRecalled && fixesOf(answer).length > 1 ? 'First,' : good ? 'Now' : undefined),
       card,
       shown: isCut(task.point) ? [] : [task.point],
     };
   }
+  if (isRecalled)
+    return {
+      key: 'done',
+      title: <span className={`${banner} rounded-b-[10px] pb-4 sm:pb-8`}>{selfCheckOf(answer)}</span>,
+      wide: (
+        <p className="verdict-quote mt-3 sm:mt-5">
+          <b className="font-[600]">{standing.title}.</b> {standing.next}
+        </p>
+      ),
+      card: <PointList {...props} label="The parts of a full answer" points={points} />,
+      shown: points,
+    };
   const needed = points.filter(({ result }) => result !== 'no-lock');
   const isWhole = standing.mark !== 'none' && needed.length > 1;
   if (mended.length > 0) {
-    const covered = isWhole ? allOf(needed.length, 'point') : mended[0]!.topic;
-    const banner = 'verdict-won rounded-t-[10px] pt-4 text-[1.8125rem]/[1.12] sm:pt-8 sm:text-5xl/[1.12]';
+    const covered = isWhole ? allOf(needed.length, 'part') : mended[0]!.topic;
     return {
       key: 'mended',
       title: <span className={banner}>Now you cover {covered}.</span>,
@@ -126,7 +143,7 @@ function screenOf({ questionId, answer, standing, actions }: Props): Screen {
             text={clipped(point.said || '', 84 / confirmed.length - 10)}
             isOwn
           >
-            <Press on={() => actions.reply(point, '')}>Undo</Press>
+            <Press on={() => actions.reply(point, '')}>Check again</Press>
           </Quote>
         ))}
       </div>
@@ -146,15 +163,17 @@ function onClick({ target, currentTarget: all }: MouseEvent): void {
 }
 
 export function Verdict(props: Props): ReactNode {
-  const { questionId, answer, actions, limits, onward, children } = props;
+  const { answer, limits, onward, children } = props;
   const { key, lead, title, wide, card, shown } = screenOf(props);
   const tasks = tasksOf(answer);
-  const others = [
-    ...new Set([
-      ...fixesOf(answer),
-      ...answer.points.filter((one) => answer.earlier === undefined || (one.wasMissed && !one.said)),
-    ]),
-  ].filter((point) => !shown.includes(point));
+  const isAsking = isQuestion(tasks[0]?.need);
+  // From memory, every part gets its own screen. So it is listed only once it has its reply.
+  const isRecalled = isFromMemory(answer);
+  const rest = answer.points.filter(({ said, wasMissed }) =>
+    isRecalled ? said : answer.earlier === undefined || (wasMissed && !said),
+  );
+  const others = [...new Set([...fixesOf(answer), ...rest])].filter((point) => !shown.includes(point));
+  const label = isRecalled && isAsking ? 'Checked so far' : 'The other parts of a full answer';
   return (
     <div data-verdict={tasks[0]?.need ?? key} {...pressOnce} {...{ onClick }}>
       <CurrentStep key={key} lead={lead} title={title}>
@@ -162,22 +181,10 @@ export function Verdict(props: Props): ReactNode {
         <div className="mt-3 grid items-start gap-x-13 gap-y-3.5 sm:mt-5 lg:grid-cols-[minmax(0,41.5rem)_minmax(0,1fr)]">
           <div className="min-w-0">
             {card}
-            {!isQuestion(tasks[0]?.need) && onward}
+            {!isAsking && onward}
           </div>
           <div className="verdict-side min-w-0">
-            {others.length > 0 && (
-              <>
-                <p className="pb-2 text-sm text-muted max-lg:hidden">The other parts of a full answer</p>
-                <ul
-                  aria-label="The other parts of a full answer"
-                  className="border-b border-line max-lg:*:first:*:border-0"
-                >
-                  {others.map((point) => (
-                    <PointRow key={point.id} questionId={questionId} answer={answer} point={point} actions={actions} />
-                  ))}
-                </ul>
-              </>
-            )}
+            {others.length > 0 && <PointList {...props} label={label} points={others} />}
             <div className="pt-3 pb-4 text-[0.8125rem] text-muted sm:text-sm">{limits}</div>
             {children}
           </div>

@@ -144,7 +144,7 @@ async function sayAgainAndKeep(page: Page, press: InputMethod): Promise<void> {
   await expectStep(page, `Did you say ${settled.topic}?`);
   await expect(verdictCard(page).locator('[data-own-words]')).toContainText(mendedFlaw);
   await replyToAll(page, 'yes', press);
-  await expectStep(page, 'Now you cover all five points.');
+  await expectStep(page, 'Now you cover all five parts.');
   await expect(verdictCard(page).locator('mark')).toContainText(mendedFlaw);
   await expect(verdict(page)).not.toContainText(flaw, { useInnerText: true });
   await expect(verdict(page)).toContainText('but did not judge your words.');

@@ -31,6 +31,7 @@ const ownWords = (page: Page): Locator => verdictCard(page).locator('[data-own-w
 const attemptAddress = /\/practice\/redis-lock\/[0-9a-f-]{36}/;
 const flawedRecall = 'To release the lock, I compare my value after a GET, and then send a plain <b>DEL</b>.';
 
+const epoch = questionById('leader').points.find(({ id }) => id === 'epoch-check');
 const spoken = {
   address:
     '/practice/leader/build?lock=etcd&because=correctness&ttl=15&heartbeat=5&lease-timing=lease&step-down=before-expiry' +
@@ -49,17 +50,21 @@ async function sayFromMemory(page: Page, start: string, text: string): Promise<v
   await button(page, 'Done').click();
 }
 
+/** Says Yes to each part before the one with this topic. */
+async function confirmUntil(page: Page, topic: string): Promise<void> {
+  await expectNeed(page, 'ask');
+  while (!(await verdictTitle(page).innerText()).includes(topic)) await replyOnce(page, 'yes');
+}
+
 async function expectFlawQuoted(page: Page): Promise<void> {
-  await expect(verdictTitle(page)).toHaveText(/^Did you say how a worker releases/);
+  await confirmUntil(page, 'how a worker releases');
   await expect(ownWords(page)).toHaveText(flawedRecall);
   await page.getByText('All that you said').click();
   await expect(page.locator('details[open]').getByText(flawedRecall)).toBeVisible();
 }
 
-/** After its other questions, the verdict quotes the dictated words on the deciding point. */
 async function expectDictationQuoted(page: Page): Promise<void> {
-  await expectNeed(page, /ask|confirm/);
-  while ((await verdict(page).getAttribute('data-verdict')) === 'ask') await replyOnce(page, 'yes');
+  await confirmUntil(page, epoch.topic);
   await expect(ownWords(page)).toContainText('an older number');
 }
 
@@ -112,6 +117,7 @@ test('the answer from memory outlasts a reload, and ends on a verdict that quote
   await page.getByText('The answer that you built').click();
   await expect(paragraph(page)).toBeVisible();
   await replyOnce(page, 'no');
+  await replyToAll(page, 'yes');
   await expect(verdictTitle(page)).toHaveText(/add how a worker releases/i);
   await expectFirstScreen(page);
   await expectUnderThumb(button(page, 'Say it again'));
@@ -122,7 +128,7 @@ test('a dictated answer from memory is shown with its words, also after a reload
   page,
 }) => {
   const again = 'Every write carries a fencing token, and the store refuses a lower one in the same atomic step.';
-  const epoch = questionById('leader').points.find(({ id }) => id === 'epoch-check');
+  const added = verdict(page).getByRole('listitem').filter({ hasText: 'Added this time' });
   await open(page, spoken.address);
   await sayFromMemory(page, 'Say it from memory', spoken.text);
   await expectDictationQuoted(page);
@@ -130,25 +136,27 @@ test('a dictated answer from memory is shown with its words, also after a reload
   await page.reload();
   await expectDictationQuoted(page);
   await replyOnce(page, 'no');
+  await expect(verdict(page)).toContainText('Check your own answer: part 4 of 4');
+  await replyOnce(page, 'yes');
   await page.reload();
   await expect(verdictTitle(page)).toHaveText(`Add ${epoch.topic}.`);
+  await expect(verdict(page)).toContainText('You confirmed 3 of 4 parts.');
 
   await sayFromMemory(page, 'Say it again', again);
-  await expect(verdictTitle(page)).toHaveText(`Did you say ${epoch.topic}?`);
+  await confirmUntil(page, epoch.topic);
   await expect(ownWords(page)).toHaveText(again);
-  await expect(verdict(page)).not.toContainText(/Now you cover|two leaders/, { useInnerText: true });
+  await expect(verdict(page)).not.toContainText(/You confirmed|two leaders/, { useInnerText: true });
   await replyToAll(page, 'yes');
-  await expect(verdictTitle(page)).toHaveText(/^Now you cover all/);
-  await expect(verdictCard(page).locator('mark')).toHaveText(again);
-  await expectFirstScreen(page);
+  await expect(verdictTitle(page)).toHaveText('You confirmed all four parts.');
+  await expect(added).toContainText([again]);
   expect(await objectionsInBothThemes(page, { within: 'main' })).toEqual([]);
-  await expect(page.locator('a[data-enter]', { hasText: 'Answer in your own words' })).toHaveAttribute(
+  await expect(page.locator('a[data-enter]', { hasText: 'Answer without help' })).toHaveAttribute(
     'href',
     spoken.address.replace(/\/build.*/, ''),
   );
   await page.reload();
-  await expect(verdictTitle(page)).toHaveText(/^Now you cover all/);
-  await expect(verdictCard(page).locator('mark')).toHaveText(again);
+  await expect(verdictTitle(page)).toHaveText('You confirmed all four parts.');
+  await expect(added).toContainText([again]);
 
   // A Yes is for its own words, also if a reload comes between the tries.
   await button(page, 'Say it again').click();
@@ -157,33 +165,31 @@ test('a dictated answer from memory is shown with its words, also after a reload
   await expect(page.getByLabel('Your answer')).toHaveValue(spoken.text);
   await button(page, 'Done').click();
   await expectDictationQuoted(page);
-  await expect(verdict(page)).not.toContainText('Now you cover');
+  await expect(verdict(page)).not.toContainText('You confirmed');
 });
 
 test('on a slow line, a reload asks no question that has its reply', async ({ page }) => {
   await open(page, spoken.address);
   await sayFromMemory(page, 'Say it from memory', spoken.text);
-  await expectNeed(page, 'ask');
   await expectDictationQuoted(page);
   const release = await holdScripts(page);
   await page.reload({ waitUntil: 'commit' });
   await expect(page.locator('#step').getByText('Loading your result…')).toBeVisible();
-  await expect(button(page, 'Start again')).not.toBeInViewport();
+  await expect(button(page, 'Fill the template again')).not.toBeInViewport();
   await expect(verdict(page)).toHaveCount(0);
-  const firstNeed = page.waitForFunction(() => {
-    const shown = document.querySelector('[data-verdict]');
-    return shown?.checkVisibility() && shown.dataset.verdict;
+  const firstQuestion = page.waitForFunction(() => {
+    const shown = document.querySelector('[data-verdict] h2');
+    return shown?.checkVisibility() && shown.textContent;
   });
   release();
-  expect(await (await firstNeed).jsonValue()).toBe('confirm');
+  expect(await (await firstQuestion).jsonValue()).toBe(`Did you say ${epoch.topic}?`);
   await expect(verdictTitle(page)).toBeFocused();
 });
 
-test('the tries outlast Leave and Back, and the praise waits for a Yes to each sentence that has changed', async ({
+test('the tries outlast Leave and Back, and the check asks again about each sentence that has changed', async ({
   page,
 }) => {
   const { points } = questionById('leader');
-  const epoch = points.find(({ id }) => id === 'epoch-check');
   const first = points.map(({ reply }) => reply).join(' ');
   const second = first.replace(/\. /g, ', I think. ');
   const token = 'Every write carries a fencing token, and the store refuses a lower one in the same atomic step.';
@@ -191,23 +197,29 @@ test('the tries outlast Leave and Back, and the praise waits for a Yes to each s
     await page.getByRole('link', { name: 'Leave' }).click();
     await expect(page).toHaveURL('/practice');
   }
+  async function missOnlyEpoch(): Promise<void> {
+    await confirmUntil(page, epoch.topic);
+    await replyOnce(page, 'no');
+    await replyToAll(page, 'yes');
+  }
 
   await open(page, spoken.address);
   await sayFromMemory(page, 'Say it from memory', first);
-  await expectNeed(page, 'confirm');
-  await replyOnce(page, 'no');
+  await missOnlyEpoch();
   await leave();
   await page.goBack();
   await expect(verdictTitle(page)).toHaveText(`Add ${epoch.topic}.`);
 
   await sayFromMemory(page, 'Say it again', second);
-  await expect(verdictTitle(page)).toHaveText(`Did you say ${epoch.topic}?`);
-  await replyOnce(page, 'no');
+  // This try has changed the sentences that had their Yes.
+  await expect(verdict(page)).toContainText('part 1 of 4');
+  await missOnlyEpoch();
   await leave();
   await page.goBack();
   await expect(verdictTitle(page)).toHaveText(`Add ${epoch.topic}.`);
 
   await button(page, 'Say it again').click();
+  await expect(page.getByRole('listitem').filter({ hasText: 'missed last time' })).toContainText([epoch.label]);
   await page.getByLabel('Your answer').fill(`${second} ${token}`);
   await leave();
   await open(page, '/practice/leader/build');
@@ -215,9 +227,21 @@ test('the tries outlast Leave and Back, and the praise waits for a Yes to each s
   await button(page, 'Done').click();
   await expect(verdictTitle(page)).toHaveText(`Did you say ${epoch.topic}?`);
   await replyOnce(page, 'yes');
-  await expect(verdict(page).getByText(`Now you cover ${epoch.topic}.`)).toBeVisible();
-  // The second try changed the other sentences, and got no Yes for them.
-  await expectNeed(page, 'confirm');
+  await expect(verdictTitle(page)).toHaveText('You confirmed all four parts.');
+});
+
+test('the check ends on a list of all parts, where a Yes can be taken back', async ({ page }) => {
+  await open(page, spoken.address);
+  await sayFromMemory(page, 'Say it from memory', spoken.text);
+  await expectNeed(page, 'ask');
+  await replyToAll(page, 'yes');
+  await expect(verdictTitle(page)).toHaveText('You confirmed all four parts.');
+  await expect(verdict(page).locator('[data-state=right]')).toHaveCount(0);
+  expect(await objectionsInBothThemes(page, { within: 'main' })).toEqual([]);
+  await page.getByRole('list', { name: 'The parts of a full answer' }).getByText(epoch.label).click();
+  await button(page, 'Check again').click();
+  await expect(verdictTitle(page)).toHaveText(`Did you say ${epoch.topic}?`);
+  await expect(verdictTitle(page)).toBeFocused();
 });
 
 test('an answer from memory that is said offline gets its verdict when the network returns', async ({
@@ -284,7 +308,8 @@ test('the template works without script, and only its owner sees the attempt', a
   await button(page, 'Say it from memory').click();
   await page.getByLabel('Your answer').fill(flawedRecall);
   await button(page, 'Done').click();
-  await expectFlawQuoted(page);
+  for (const part of [page.getByText(flawedRecall), paragraph(page)]) await expect(part).toBeVisible();
+  await expect(page.getByRole('link', { name: 'Answer without help' })).toBeVisible();
   await expect(page).toHaveURL(attemptAddress);
   await open(other, '/practice/redis-lock/build');
   await passTemplate(other, 'redis-lock');

@@ -67,7 +67,7 @@ async function expectFix(page: Page): Promise<void> {
 }
 
 async function expectMended(page: Page): Promise<void> {
-  await expect(verdictTitle(page)).toHaveText('Now you cover all four points.');
+  await expect(verdictTitle(page)).toHaveText('Now you cover all four parts.');
   await expect(verdictCard(page).locator('mark')).toHaveText(token);
   await expect(verdictCard(page).getByText('The same case, with the fix')).toBeVisible();
   await expect(picture(page)).toBeInViewport({ ratio: 1 });
@@ -139,7 +139,7 @@ test('Yes and No take a key of their own, keep the focus, outlast a reload, and 
   await expect(line.getByRole('list', { name: 'Answers' }).getByRole('button')).toHaveCount(2);
   for (const [name, status] of [
     ['No', 'Fix next'],
-    ['Undo', 'Did you say it?'],
+    ['Check again', 'Did you say it?'],
   ]) {
     await byKeyboard(page, line.getByRole('button', { name, exact: true }));
     await expect(line.locator('summary')).toContainText(status);
@@ -147,7 +147,7 @@ test('Yes and No take a key of their own, keep the focus, outlast a reload, and 
   }
 
   await verdictTitle(page).focus();
-  await byKeyboard(page, verdictCard(page).getByRole('button', { name: 'Undo' }));
+  await byKeyboard(page, verdictCard(page).getByRole('button', { name: 'Check again' }));
   await expect(verdictTitle(page)).toHaveText(asked);
   for (const next of ['ask', 'confirm']) {
     await replyOnce(page, 'yes', byKeyboard);

@@ -8,15 +8,11 @@ import { pointToSay } from './judged.ts';
 import type { JudgedAnswer, JudgedPoint } from './needs.ts';
 import { countedPoints } from './score.ts';
 
-export function fromMemoryOf(rubric: Rubric, { answer, asked }: Filling, level: Level, recalled: Turn): JudgedAnswer {
+export function fromMemoryOf(rubric: Rubric, { answer }: Filling, level: Level, recalled: Turn): JudgedAnswer {
   const points = countedPoints(rubric, level).flatMap((point): JudgedPoint | [] => {
     const way = point.ways.find(({ id }) => id === answer.ways[point.id]);
     if (!way) return [];
-    const isMissed = asked.some(({ blank, misses }) =>
-      misses.some((miss) => [miss.point, ...blank.points].includes(point.id)),
-    );
-    const by = isMissed ? 'shown' : 'template';
-    return { ...pointToSay(rubric, point, way), ...wordsOn(rubric, recalled, point), result: 'right', by };
+    return { ...pointToSay(rubric, point, way), ...wordsOn(rubric, recalled, point), result: 'right', by: 'template' };
   });
   return { text: recalled.text, points };
 }

@@ -13,8 +13,8 @@ export type JudgedPoint = Pick<Point, 'id' | 'label' | 'topic' | 'section' | 'as
     /** Its place among the deciding points, from 1. It is 0 for any other. */
     readonly decides: number;
     readonly result: PickResult;
-    /** `earlier` is the last attempt. The `template` had a right pick, or has `shown` the words after a miss. */
-    readonly by: 'pick' | 'reading' | 'earlier' | 'template' | 'shown';
+    /** `earlier` is the last attempt. After a `template`, the learner checks the words from memory. */
+    readonly by: 'pick' | 'reading' | 'earlier' | 'template';
     readonly way?: Pick<Way, 'id' | 'says' | 'flaw'> | undefined;
     /** A later pick was better, and does not count. */
     readonly isChanged?: boolean;
@@ -47,8 +47,7 @@ export function needOf({ text, points }: JudgedAnswer, point: JudgedPoint): Need
   if (result === 'flawed' && !wasMissed) return 'fix';
   if ((result === 'missing' && !wasMissed) || said === false) return 'add';
   if (said || text === '' || (result !== 'right' && !wasMissed)) return undefined;
-  // Words that the template had to show get their credit from a Yes.
-  if (wasMissed || !point.isFound || point.by === 'shown') return 'ask';
+  if (wasMissed || !point.isFound || point.by === 'template') return 'ask';
   // The reward for a later try names all its points, so none of them may rest on the grader's guess.
   const isAtStake = point.isReworded && points.some((one) => one.wasMissed);
   return isAtStake || (point.decides > 0 && !point.isTaken) ? 'confirm' : undefined;
@@ -63,14 +62,18 @@ const rankOf = ({ point, need }: VerdictTask): number => (need === 'ask' && poin
 const placeOf = ({ point, need }: VerdictTask): number =>
   point.decides || 20 - 2 * point.weight - Number(need === 'fix');
 
-/** The worst first. */
-export const tasksOf = (answer: JudgedAnswer): readonly VerdictTask[] =>
-  answer.points
-    .flatMap((point) => {
-      const need = needOf(answer, point);
-      return need ? { point, need } : [];
-    })
-    .sort((one, two) => rankOf(one) - rankOf(two) || placeOf(one) - placeOf(two));
+export const isFromMemory = ({ points }: JudgedAnswer): boolean => points.some(({ by }) => by === 'template');
+
+/** The worst first. An answer from memory is checked to its end, in its own order, before anything is fixed. */
+export function tasksOf(answer: JudgedAnswer): readonly VerdictTask[] {
+  const tasks = answer.points.flatMap((point) => {
+    const need = needOf(answer, point);
+    return need ? { point, need } : [];
+  });
+  const first = isFromMemory(answer) ? tasks.filter(({ need }) => isQuestion(need)) : [];
+  const rest = tasks.filter((task) => !first.includes(task));
+  return [...first, ...rest.sort((one, two) => rankOf(one) - rankOf(two) || placeOf(one) - placeOf(two))];
+}
 
 export const fixesOf = (answer: JudgedAnswer): readonly JudgedPoint[] =>
   tasksOf(answer).flatMap(({ point, need }) => (isQuestion(need) ? [] : point));

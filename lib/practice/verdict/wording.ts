@@ -1,7 +1,15 @@
 // The verdict's own sentences.
 import { titled } from '../attack/design.ts';
 import { inWords } from '../interview/wording.ts';
-import { isQuestion, type JudgedAnswer, type JudgedPoint, needOf, tasksOf, type VerdictTask } from './needs.ts';
+import {
+  isFromMemory,
+  isQuestion,
+  type JudgedAnswer,
+  type JudgedPoint,
+  needOf,
+  tasksOf,
+  type VerdictTask,
+} from './needs.ts';
 
 export const inSentence = (label: string): string => label.replace(/^./, (first) => first.toLowerCase());
 
@@ -20,28 +28,38 @@ export function goodLineOf(answer: JudgedAnswer): string | undefined {
   return best && `Good ${best.by === 'reading' ? 'point' : 'pick'}: ${inSentence(best.label)}.`;
 }
 
-/** `isAfterPraise`: a good line stands above it. */
-export function headingOf({ point: { topic, way }, need }: VerdictTask, isAfterPraise: boolean): string {
+/** How far the learner's own check of an answer from memory has come, or how it has ended. */
+export function selfCheckOf(answer: JudgedAnswer): string {
+  const { points, earlier } = answer;
+  const open = points.findIndex((point) => isQuestion(needOf(answer, point)));
+  if (open >= 0)
+    return `Check ${earlier ? 'what has changed' : 'your own answer'}: part ${open + 1} of ${points.length}`;
+  const confirmed = points.filter(({ said }) => said).length;
+  return `You confirmed ${confirmed === points.length ? allOf(confirmed, 'part') : `${confirmed} of ${points.length} parts`}.`;
+}
+
+/** `opening` stands before the verb of a fix. */
+export function headingOf({ point: { topic, way }, need }: VerdictTask, opening?: string): string {
   if (need === 'confirm') return 'Last check: does your sentence say this?';
   if (need === 'ask') return `Did you say ${topic}?`;
   const verb = need === 'add' && way?.flaw ? 'fix' : need;
-  return `${isAfterPraise ? `Now ${verb}` : titled(verb)} ${topic}.`;
+  return `${opening ? `${opening} ${verb}` : titled(verb)} ${topic}.`;
 }
 
 /** For a list of attempts. */
 export function summaryOf(answer: JudgedAnswer): string {
   const [task] = tasksOf(answer);
-  if (task) return isQuestion(task.need) ? 'It has a question for you' : headingOf(task, false).slice(0, -1);
+  if (task) return isQuestion(task.need) ? 'It has a question for you' : headingOf(task).slice(0, -1);
   if (answer.points.some(({ wasMissed }) => wasMissed)) return 'Fixed in a later try';
   return answer.points.some(({ result }) => result === 'other') ? 'Not judged in full' : 'No pick was wrong';
 }
 
 /** The one line on what was checked. `reader` has read the words of this try. */
-export function limitsOf({ text, earlier, points }: JudgedAnswer, reader?: string): string {
+export function limitsOf(answer: JudgedAnswer, reader?: string): string {
+  const { text, earlier } = answer;
   if (reader) return `${reader.replace(/^your/, 'Your')} read your words. It can be wrong.`;
   if (text === '') return 'We checked only your picks.';
-  if (earlier === undefined && points.some(({ by }) => by === 'template' || by === 'shown'))
-    return 'We cannot judge your words, so you check them.';
+  if (isFromMemory(answer)) return 'We cannot judge your words, so you check them.';
   return earlier === undefined
     ? 'We checked your picks, not your words.'
     : 'We looked for the parts of a full answer, but did not judge your words.';
