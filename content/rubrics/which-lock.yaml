@@ -5,7 +5,7 @@ trap:
 deciding: [fencing, not-redlock]
 whyNot:
   ask: Why not lock the bill in one of the two databases?
-  reply: A row lock protects only its own database, and occupies a connection for minutes. A lease row with a counter does work, if its commits survive a failover and both databases check that number.
+  reply: A row lock protects only its own database, and occupies a connection for minutes. A lease in a table does work, if it survives a failover and issues a fencing token that both databases check.
 points:
   - id: lock-choice
     idea: correctness-lock
@@ -41,7 +41,7 @@ points:
           - "(?:etcd|zookeeper) (?:is|are|would be) (?:overkill|too)"
           - "i (?:would |will )?(?:just )?(?:use|take|pick|choose|go with) (?:the )?redlock"
       - id: lease-row
-        says: A lease row in our database, because synchronous replication makes a grant durable.
+        says: A lease in a database table, because synchronous replication never loses it.
         words: ["(?:lease|locks?) (?:row|table)"]
         also: ['correctness|durabl\w+|synchronous\w*|survives?']
       - id: database-decides
@@ -136,7 +136,7 @@ points:
         unless:
           - "(?:fresh|new|latest|current) (?:token|epoch|revision) (?:on|for|before) (?:every|each)"
       - id: database-counter
-        says: Our synchronously replicated counter issued its fencing token, and both databases check it.
+        says: A database counter, replicated synchronously, issued its fencing token, and both databases check it.
       - id: first-database
         says: One database checks its fencing token for both, since each step writes there first.
         flaw: The worker can freeze between a step’s two writes. The second database checks nothing, so it accepts the late one.

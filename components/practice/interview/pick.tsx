@@ -11,18 +11,34 @@ import { isMissed } from '#lib/practice/interview/findings.ts';
 import { repliesTo } from '#lib/practice/interview/interview.ts';
 import { answerIdOf } from '#lib/practice/interview/own-words.ts';
 import { mayLackLock, noWay, picksOn, waysToPick } from '#lib/practice/interview/picks.ts';
-import type { Point } from '#lib/practice/rubric.ts';
+import { partsAmong } from '#lib/practice/interview/repeated-words.ts';
+import type { Point, Way } from '#lib/practice/rubric.ts';
 import { PickedWay } from '../picked-way.tsx';
 import { CurrentStep } from '../step.tsx';
 import { Say } from '../verdict/parts.tsx';
 import { Replied, Strong } from './follow-up.tsx';
 import type { LiveInterview } from './use-interview.ts';
 
+function WayText({ says, among }: { says: string; among: readonly Way[] }): ReactNode {
+  const [start, own, end] = partsAmong(
+    says,
+    among.map((way) => way.says),
+  );
+  return (
+    <>
+      <span className="text-muted">{start}</span>
+      <InlineCode text={own} />
+      <span className="text-muted">{end}</span>
+    </>
+  );
+}
+
 /** `onCancel` is for a learner who changes a pick. */
 type Props = { live: LiveInterview; point: Point; onPicked: () => void; onCancel?: (() => void) | undefined };
 
 export function WhichIsYours({ live, point, onPicked, onCancel }: Props): ReactNode {
   const { rubric, interview, attemptId, press } = live;
+  const ways = waysToPick(rubric, interview, point, attemptId);
 
   function pick(way: string): void {
     press({ kind: 'choose', point: point.id, way, answerId: answerIdOf(interview) });
@@ -33,9 +49,9 @@ export function WhichIsYours({ live, point, onPicked, onCancel }: Props): ReactN
     <CurrentStep title={point.ask} isLong>
       <div className="touch-manipulation" {...pressOnce}>
         <Replied reply={repliesTo(interview, point.id).findLast(({ turn }) => turn)?.turn?.text} />
-        <p className="mt-2 text-sm text-muted">Pick what you said. If two fit, pick the main one.</p>
+        <p className="mt-2 text-sm text-muted">Pick what you said. If two fit, pick the one you meant.</p>
         <Options
-          options={waysToPick(rubric, interview, point, attemptId).map(({ id, says }) => ({ id, text: says }))}
+          options={ways.map(({ id, says }) => ({ id, text: <WayText says={says} among={ways} /> }))}
           onPick={pick}
         />
         <p className="mt-1.5 flex flex-wrap gap-1.5 *:grow *:rounded-lg *:px-2! sm:mt-2 sm:gap-2">
@@ -88,7 +104,7 @@ export function AfterMiss({ live: { interview }, point, onNext }: MissProps): Re
       <div className="verdict-card my-3">
         <Say label="What to say" text={way?.advice ?? point.advice} />
       </div>
-      <Fold heading="A longer reply, for the usual design" style={{ margin: 0 }}>
+      <Fold heading="One way to say it at length" style={{ margin: 0 }}>
         <Strong text={point.reply} />
       </Fold>
     </CurrentStep>

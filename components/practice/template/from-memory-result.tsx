@@ -51,7 +51,7 @@ export function FromMemoryResult({
   const answer = judged && withTries(judged, tries);
   const isChecking = isHydrated && answer !== undefined;
   const hasGap = isChecking && tasksOf(answer).length > 0;
-  const next = [helpHref(questionId, 'words'), 'Answer without help'] as const;
+  const next = [helpHref(questionId, 'words'), hasGap ? 'Skip to the next step' : 'Answer without help'] as const;
   const onward = <Onward step={step} next={next} leadsAgain={hasGap && !step} onSayAgain={onSayAgain} />;
   const folds = (
     <>

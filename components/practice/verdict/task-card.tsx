@@ -82,7 +82,7 @@ export function Problem({
       <div>
         <Breaks text={point.case}>
           Why it matters{' '}
-          {point.said === false ? <Press on={() => actions.reply(point, '')}>Check again</Press> : change}
+          {point.said === false ? <Press on={() => actions.reply(point, '')}>I did say it</Press> : change}
         </Breaks>
       </div>
     );

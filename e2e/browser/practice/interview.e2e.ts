@@ -117,7 +117,7 @@ async function followChain(page: Page, press: InputMethod): Promise<void> {
   await expectSeen(page, (await pickWay(page, 'flawed', press)).flaw);
   await expectStep(page, 'That answer has a flaw');
   await expectSeen(page, settled.advice);
-  await expect(fold(page, 'A longer reply, for the usual design')).toContainText(shownText(settled.reply));
+  await expect(fold(page, 'One way to say it at length')).toContainText(shownText(settled.reply));
   await pressInStep(page, /^Continue/, press);
   await expectQuestion(page, payments.whyNot.ask);
   await expect(page.getByRole('main')).not.toContainText(payments.whyNot.reply);

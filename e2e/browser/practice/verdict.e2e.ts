@@ -147,7 +147,7 @@ test('Yes and No take a key of their own, keep the focus, outlast a reload, and 
   }
 
   await verdictTitle(page).focus();
-  await byKeyboard(page, verdictCard(page).getByRole('button', { name: 'Check again' }));
+  await byKeyboard(page, verdictCard(page).getByRole('button', { name: 'I did say it' }));
   await expect(verdictTitle(page)).toHaveText(asked);
   for (const next of ['ask', 'confirm']) {
     await replyOnce(page, 'yes', byKeyboard);

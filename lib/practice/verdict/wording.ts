@@ -32,8 +32,7 @@ export function goodLineOf(answer: JudgedAnswer): string | undefined {
 export function selfCheckOf(answer: JudgedAnswer): string {
   const { points, earlier } = answer;
   const open = points.findIndex((point) => isQuestion(needOf(answer, point)));
-  if (open >= 0)
-    return `Check ${earlier ? 'what has changed' : 'your own answer'}: part ${open + 1} of ${points.length}`;
+  if (open >= 0) return `Check your ${earlier ? 'new' : 'own'} answer: part ${open + 1} of ${points.length}`;
   const confirmed = points.filter(({ said }) => said).length;
   return `You confirmed ${confirmed === points.length ? allOf(confirmed, 'part') : `${confirmed} of ${points.length} parts`}.`;
 }
