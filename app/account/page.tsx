@@ -88,7 +88,7 @@ export default async function AccountPage({ searchParams }: { searchParams: Prom
       )}
       <Part title="Your preparation">
         <LinkRow href="/plan" note={settings ? settingsInWords(settings) : 'For your interview'}>
-          {settings ? 'Change your plan' : 'Set a date'}
+          {settings ? 'Change your plan' : 'Plan my evenings'}
         </LinkRow>
         <LinkRow href="/review" note={totals.due > 0 ? `${totals.due} due` : 'Nothing is due'}>
           Cards

@@ -18,7 +18,7 @@ const formerAnchors = Object.fromEntries(['begin', 'others', 'list', 'all'].map(
 
 const besideGallery = [
   { href: '/demos/puzzles', action: 'Puzzles', why: 'Break a lock, fix it, or find the bug in its code' },
-  { href: '/demos/matrix', action: 'Which lock survives what', why: 'A table of every lock against every fault' },
+  { href: '/demos/matrix', action: 'Every lock against every fault', why: 'A table of which lock survives what' },
 ];
 
 export default function GalleryPage(): ReactNode {

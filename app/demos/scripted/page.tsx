@@ -31,7 +31,7 @@ export const metadata: Metadata = {
 };
 
 const others = [
-  ['/demos/matrix', 'The matrix', 'See which faults break which locks, and how.'],
+  ['/demos/matrix', 'Every lock against every fault', 'See which faults break which locks, and how.'],
   ['/demos/experiment', 'Your own experiment', 'Choose a lock, a lease and some faults, then search for a failure.'],
 ] as const;
 

@@ -9,7 +9,7 @@ import { MatrixTable } from './table.tsx';
 export function Matrix({ property }: { property: PropertyId }) {
   return (
     <article className="page page-wide">
-      <PageHeader eyebrow={<Link href="/demos/scripted">Scripted demos</Link>} title="Every lock against every fault" />
+      <PageHeader eyebrow={<Link href="/demos">Demos</Link>} title="Every lock against every fault" />
       <MatrixTable property={property} rows={rowsFor(property)} troubles={MATRIX_FAULTS} />
       <div className="grid gap-x-16 gap-y-8 lg:grid-cols-2">
         <Guide />

@@ -20,7 +20,7 @@ test('a guest’s progress survives signing up, and a second device gets it and 
   await markRead(page, ['leases']);
   const email = freshEmail();
   await signUp(page, email);
-  await page.getByRole('link', { name: 'Set a date' }).click();
+  await page.getByRole('link', { name: 'Plan my evenings' }).click();
   await page.getByRole('button', { name: /Plan my evenings/ }).click();
   await expect(page.getByRole('heading', { level: 1, name: /^Tonight/ })).toBeVisible();
   const second = await newDevice(browser);

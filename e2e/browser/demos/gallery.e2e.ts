@@ -28,7 +28,7 @@ test('Lessons leads to the gallery, the gallery to a demo, and the demo to its c
   await expect(main.getByRole('link')).toHaveText([
     /47 tickets$/,
     /^Puzzles/,
-    /^Which lock survives/,
+    /^Every lock against every fault/,
     ...livePages.map(({ title }) => title),
     /^More demos/,
   ]);

@@ -83,8 +83,8 @@ test('Back returns to the matrix after a jump to its guide', async ({ page }) =>
   const jump = page.getByRole('link', { name: 'How to read the table' });
   await hydrated(jump);
   await jump.click();
-  await page.getByRole('link', { name: 'Scripted demos' }).click();
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Scripted demos');
+  await page.getByRole('main').getByRole('link', { name: 'Demos', exact: true }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Demos');
   await page.goBack();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Every lock against every fault');
 });

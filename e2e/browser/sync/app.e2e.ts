@@ -132,7 +132,7 @@ test('an evening goes on offline and is saved later, and no personal page is sto
   await page.getByLabel('Password').fill('correct horse battery');
   await guestAnswer(page, 'Yes').check();
   await button(page, 'Create the account').click();
-  await page.getByRole('link', { name: 'Set a date' }).click();
+  await page.getByRole('link', { name: 'Plan my evenings' }).click();
   await button(page, /^Plan my evenings/).click();
   await readyOffline(page);
   await page.goto('/cheat-sheet', { waitUntil: 'networkidle' });
