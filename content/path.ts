@@ -18,7 +18,7 @@ export const chapters: readonly Chapter[] = [
   { lesson: 'redlock-debate', question: null, related: 'which-lock', help: 'template' },
   { lesson: 'trade-offs', question: 'which-lock', help: 'words' },
   { lesson: 'use-cases', question: 'cron', help: 'words' },
-  { lesson: 'common-mistakes', question: null, related: 'file', help: 'template' },
+  { lesson: 'common-mistakes', question: null, related: 'long-job', help: 'template' },
   { lesson: 'idempotency', question: 'payments', help: 'words' },
   { lesson: 'sql', question: 'transfer', help: 'words' },
   { lesson: 'leader-election', question: 'leader', help: 'words' },

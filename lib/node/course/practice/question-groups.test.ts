@@ -17,6 +17,8 @@ test('each chapter ends on a question that it teaches', () => {
   const { 'common-mistakes': ofMistakes, ...others } = ends;
   for (const [lesson, id] of Object.entries(others)) expect(questionById(id).lessons, id).toContain(lesson);
   expect(questionById(ends['redlock-debate']).asks).toContain('why not Redlock?');
-  // Common mistakes teaches no case of its own, so it gets one that no other chapter ends on.
-  expect(Object.values(others)).not.toContain(ofMistakes);
+  // Common mistakes teaches no case of its own, so it returns to one that the chapters before it have taught.
+  const before = Object.keys(ends).slice(0, Object.keys(ends).indexOf('common-mistakes'));
+  expect(before).toEqual(expect.arrayContaining([...questionById(ofMistakes).lessons]));
+  expect(ofMistakes).not.toBe(ends.redis);
 });
