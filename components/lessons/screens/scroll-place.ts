@@ -20,7 +20,8 @@ export function followScrolling(slug: string, passages: readonly string[], signa
   const place = openPlace(slug, passages);
   /** Whether the reader has used the page since it last scrolled by itself. */
   let hasMoved = false;
-  const opened = Date.now();
+  /** Set once the visitor has stayed long enough to count as a reader. */
+  let isReader = false;
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   /** A summary is the top of the page. Its own screen comes late in an evening, which would skip the text before it. */
@@ -36,20 +37,27 @@ export function followScrolling(slug: string, passages: readonly string[], signa
     if (block) window.scrollBy({ top: block.getBoundingClientRect().top - topPx, behavior: 'instant' });
   }
 
-  function keep(): void {
+  /** `isAgain` saves a place that has not changed. */
+  function keep(isAgain = false): void {
     if (signal.aborted) return;
     const block = shownBlocks().find((one) => one.getBoundingClientRect().bottom > topPx);
     const isAtEnd = (lessonText()?.getBoundingClientRect().bottom ?? 0) <= window.innerHeight;
     if (isAtEnd || !block) place.finish();
     // A reader goes back to the top to reach the logo or the menu, and keeps their place.
-    else if (screenOf(block) > 0 && screenOf(block) !== keptScreen(slug, passages))
-      place.keep(screenOf(block), Date.now() - opened >= minReadingMs);
+    else if (screenOf(block) > 0 && (isAgain || screenOf(block) !== keptScreen(slug, passages)))
+      place.keep(screenOf(block), isReader);
   }
 
   function keepSoon(): void {
     clearTimeout(timer);
     if (hasMoved) timer = setTimeout(keep, minStayMs);
   }
+
+  // A visitor who has stopped scrolling is still reading.
+  setTimeout(() => {
+    isReader = true;
+    if (hasMoved) keep(true);
+  }, minReadingMs);
 
   function noteMove(): void {
     if (!place.hasJustFollowed()) hasMoved = true;

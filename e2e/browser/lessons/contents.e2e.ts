@@ -1,6 +1,7 @@
 // A reader of a lesson's page knows where they are, and can read its tables on a phone.
 import { expect, type Page } from '@playwright/test';
 import { standaloneChapters } from '#content/path.ts';
+import { allSent } from '../../support/outbox.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
 
@@ -37,8 +38,9 @@ test('a visitor who reads for over a minute can continue from home, and one who 
   await readAt('The holder crashes');
   expect((await me()).who).toBeNull();
   await page.clock.fastForward(60_000);
-  await readAt('Several regions');
   await expect.poll(async () => (await me()).who).not.toBeNull();
+  await readAt('Several regions');
+  await allSent(page);
   await page.goto('/');
   await page.getByRole('link', { name: /^Continue (at|reading)/ }).click();
   await expect(page.getByRole('heading', { name: 'Several regions' })).toBeInViewport();
