@@ -46,10 +46,12 @@ test('after one card, the essentials go on, with the first chapter, the quiz and
   expect(rows.map(({ href }) => href)).toEqual(['/lessons/a', '/quiz', '/practice/which-lock/build']);
 });
 
-test('a template goes on in own words, and an answer of today leaves the lead to the next thing', () => {
+test('a template goes on in own words, and an answer of today leads only while it needs something', () => {
   const [afterTemplate] = offered({ answers: [answerTo('a', { state: 'template', last: null })] });
   expect(afterTemplate).toMatchObject({ href: '/practice/a', button: 'Answer in your own words' });
   expect(offered({ answers: [answerTo('a', { isToday: true })] })[0].kind).toBe('reading');
+  const [toFix] = offered({ answers: [answerTo('a', { isToday: true, last: { gap: { topic: 'the TTL' } } })] });
+  expect(toFix).toMatchObject({ href: '/practice/a', button: 'Answer it again' });
   const waiting = { isToday: true, last: { need: 'unconfirmed', opinionHref: '/practice/a/1' } };
   expect(offered({ answers: [answerTo('a', waiting)] })[0]).toMatchObject({
     href: '/practice/a/1',

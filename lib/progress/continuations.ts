@@ -175,7 +175,7 @@ export function answerActionOf({ help, href, answer }: NextAnswer): string {
 /** What the learner worked on last goes on, as long as there is something to do about it today. */
 function answerToGive(work: OpenWork): Continuation | null {
   const [latest] = work.answers.toSorted((one, two) => two.at - one.at);
-  const goesOn = latest && (openHrefOf(latest) || needsAnswer(latest));
+  const goesOn = latest && (openHrefOf(latest) || needsAnswer(latest) || latest.last?.gap);
   const next = goesOn ? nextAnswerTo(latest.question, latest) : nextAnswerOf(work);
   if (!next) return null;
   const { title, asks } = work.questionById(next.questionId);

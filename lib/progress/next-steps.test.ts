@@ -29,8 +29,9 @@ test('the classic template is offered until it is filled, whatever else was read
   expect(nextHref(rows, [answerTo('which-lock', { hasFilledTemplate: true })])).toBe('/a');
 });
 
-test('it is not offered on the day that its question was answered in own words', () => {
-  expect(nextHref([row('a', 'whole')], [answerTo('which-lock', { isToday: true })])).toBe('/practice/a');
+test('an answer in own words takes it away only once its question is ready', () => {
+  const after = (answer: object) => nextHref([row('a', 'whole')], [answerTo('which-lock', answer)]);
+  expect([{ isToday: true }, { state: 'ready' }].map(after)).toEqual(['/practice/which-lock/build', '/practice/a']);
 });
 
 test('a flawed answer comes before a missing one, and that before a weak one', () => {

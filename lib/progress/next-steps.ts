@@ -54,7 +54,7 @@ export const needsAnswer = (answer: Answer | null): boolean =>
 
 function classicTemplate(answers: readonly Answer[]): NextAnswer | null {
   const answer = answers.find(({ question }) => question.id === classicQuestion) ?? null;
-  if (answer?.hasFilledTemplate || !needsAnswer(answer)) return null;
+  if (answer?.hasFilledTemplate || answer?.state === 'ready') return null;
   return { questionId: classicQuestion, help: 'template', href: helpHref(classicQuestion, 'template'), answer };
 }
 

@@ -34,6 +34,8 @@ test('the first screen names the template, and help fades with each attempt', as
   await expect(page).toHaveURL('/practice/which-lock/build');
   await hydrated(page.locator('#step'));
   expect(await page.evaluate(() => Object.keys(localStorage).filter((key) => key.includes('draft')))).toEqual([]);
+  await passTemplate(page, 'which-lock');
+  await allSent(page);
 
   await link(page, 'Own words').click();
   await expect(page).toHaveURL('/practice/which-lock');
