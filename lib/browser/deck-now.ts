@@ -50,7 +50,7 @@ export function storedStudy({ deck, others, learner, today, lessonTitles, read }
   const all = [...deck, ...unseen];
   const review = more.length > 0 ? reviewOfMore(all, learner, today, more) : reviewOf(deck, learner, today);
   const due = { ...review, inDeck: deck.length };
-  const fitting = all.filter((item) => fitsDrill(item, drilled));
+  const fitting = all.filter((item) => fitsDrill(item, drilled, today));
   const study =
     asked.kind === 'choice'
       ? chosenStudy(due, fitting, asked.choice, today, lessonTitles[asked.choice.lesson ?? ''])

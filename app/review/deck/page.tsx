@@ -53,7 +53,7 @@ export default async function DeckPage({ searchParams }: { searchParams: Promise
   const own = tally.found.of.get('own') ?? 0;
   const { left: due, unmet } = await loadNextCards(who.id, today);
   const mistakes = (await loadOpenMistakes(who.id, today)).length;
-  const startsToday = isWhole && due > 0;
+  const startsToday = isWhole && due + unmet > 0;
   return (
     <article className="page page-left">
       <NewDay today={today} />
@@ -62,13 +62,13 @@ export default async function DeckPage({ searchParams }: { searchParams: Promise
         <PageHeader title={title}>
           {deleted}
           <DeckCounts all={tally.all} />
-          {unmet > 0 && startsToday && (
+          {unmet > 0 && due > 0 && isWhole && (
             <p className="mt-1 text-sm">{`Today’s round also has ${counted(unmet, 'essential card')} that you have not seen yet.`}</p>
           )}
         </PageHeader>
         {startsToday && (
           <Anchor href="/review" className={`${buttonClass('primary')} shrink-0 max-sm:mb-4 max-sm:w-full sm:mt-1`}>
-            Review {cardsOf(due)} for today
+            {due > 0 ? `Review ${cardsOf(due)} for today` : `Start ${counted(unmet, 'essential card')}`}
           </Anchor>
         )}
       </div>

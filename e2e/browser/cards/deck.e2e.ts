@@ -6,6 +6,7 @@ import { cardsPerPage } from '#lib/cards/deck/listing.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { allLessons, lessonBySlug } from '#lib/node/course/lessons.ts';
 import { expectLeft, gradeCard, reveal } from '../../support/answers/card.ts';
+import { answerQuiz } from '../../support/answers/question.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { allSent } from '../../support/outbox.ts';
 import { alertsAt, hydrated } from '../../support/scripts.ts';
@@ -230,6 +231,17 @@ test('one button starts a round: today’s cards, or those of the filter', async
   await roundLinks(page).click();
   await expect(page.getByText(/You chose what you forgot in the last 7 days: 1 card/)).toBeVisible();
   await expect(question(page)).toHaveText(first);
+});
+
+test('after a newcomer’s missed question, that button starts the essentials', async ({ page }) => {
+  const { id } = lesson.quizzes.find(({ options }) => options)!;
+  await page.goto(`/quiz?n=1&only=${id}`);
+  await answerQuiz(page, id, false);
+  await allSent(page);
+  await page.goto('/review/deck');
+  await expect(page.getByRole('link', { name: /early$/ })).toHaveCount(0);
+  await page.getByRole('link', { name: 'Start 8 essential cards' }).click();
+  await expectLeft(page, 8);
 });
 
 test('a malformed address gives a message and the ordinary page', async ({ page }) => {

@@ -1,7 +1,7 @@
 // The cards of one review: those that the plan asks for tonight, else the due ones, or those that the address chooses
 // from the learner's own deck, due or not. The drill of a lesson also has cards that join the deck when graded.
 
-import type { LocalDay } from '#lib/day.ts';
+import type { Day, LocalDay } from '#lib/day.ts';
 import { type Card, comesWithReading } from '../card.ts';
 import { type CardChoice, chosenCards, type DeckCard, matching } from '../deck/choice.ts';
 import { type ChoiceInAddress, listAddress, studyAddress } from '../deck/choice-address.ts';
@@ -10,7 +10,7 @@ import { isBeyond } from '../depth.ts';
 import { isWaitingMistake, placeAsMistake } from '../schedule/mistake.ts';
 import type { Priorities } from '../schedule/priority.ts';
 import { isDue } from '../schedule/queue.ts';
-import type { Review } from '../schedule/review.ts';
+import { isFreshQuestion, type Review } from '../schedule/review.ts';
 import type { StudyCard } from './session-state.ts';
 
 export type DueCard = Pick<StudyCard, 'card' | 'memory' | 'version' | 'missedAt'>;
@@ -43,9 +43,12 @@ export function drilledIds(
   return (atLevel.length > 0 ? atLevel : cards).map(({ id }) => id);
 }
 
-/** Like today's cards, a drill leaves out the unseen cards of the deck that are beyond the learner's level. */
-export const fitsDrill = ({ card, memory }: DueCard, drilled: readonly string[]): boolean =>
-  drilled.length === 0 || memory !== null || card.own !== undefined || drilled.includes(card.id);
+/** Like today's cards, a drill leaves out the questions that were missed today, and unseen cards beyond the level. */
+export function fitsDrill(entry: DueCard, drilled: readonly string[], today: Day): boolean {
+  if (drilled.length === 0) return true;
+  const { card, memory } = entry;
+  return !isFreshQuestion(entry, today) && (memory !== null || card.own !== undefined || drilled.includes(card.id));
+}
 
 /** What a choice takes from a deck. */
 export type Selection = {

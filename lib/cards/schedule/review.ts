@@ -75,7 +75,7 @@ export function asDealt<E extends DeckEntry>(
   };
 }
 
-const isFreshQuestion = (entry: DeckEntry, today: Day): boolean =>
+export const isFreshQuestion = (entry: DeckEntry, today: Day): boolean =>
   isQuestionId(entry.card.id) && isFreshMistake(entry, today);
 
 /**

@@ -59,7 +59,7 @@ export async function loadSelection(
     card,
     ...withMistake(states.get(id) ?? unstarted, found.view.mistakes.get(id), today),
   }));
-  const course = found.course.filter((item) => !item.aside && fitsDrill(item, drilled));
+  const course = found.course.filter((item) => !item.aside && fitsDrill(item, drilled, today));
   const chosen = chosenCards([...own, ...course], today);
   const withTexts = await loadOwn(found.view, chosen.map(({ card }) => card.id).filter(isOwnId));
   const byId = new Map([...withTexts, ...course].map((item) => [item.card.id, item]));

@@ -141,14 +141,14 @@ test('after a quiz alone, tomorrow’s round is as forecast, and the essentials 
   expect(await roundOn(1)).toEqual(essentials);
 });
 
-test('a reader gets yesterday’s question first, and today’s only in a chosen round, at its end', async () => {
+test('a reader gets yesterday’s question first, and today’s only in a round of mistakes', async () => {
   await storeLessonRead(user, 'sql', timeOn(0));
   const cards = await countedRound(0);
   const [, earlier, fresh] = questions;
   await miss([earlier], -1);
   await miss([fresh], 0);
   expect(await countedRound(0)).toEqual([earlier, ...cards]);
-  expect(await roundOn(0, { lesson: 'sql' })).toEqual([earlier, ...cards, fresh]);
+  expect(await roundOn(0, { lesson: 'sql' })).toEqual([earlier, ...cards]);
   expect(await roundOn(0, { state: 'missed' })).toEqual([earlier, fresh]);
 });
 
