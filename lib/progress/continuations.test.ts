@@ -51,7 +51,11 @@ test('a template goes on in own words, and an answer of today leads only while i
   expect(afterTemplate).toMatchObject({ href: '/practice/a', button: 'Answer in your own words' });
   expect(offered({ answers: [answerTo('a', { isToday: true })] })[0].kind).toBe('reading');
   const [toFix] = offered({ answers: [answerTo('a', { isToday: true, last: { gap: { topic: 'the TTL' } } })] });
-  expect(toFix).toMatchObject({ href: '/practice/a', button: 'Answer it again' });
+  expect(toFix).toMatchObject({
+    href: '/practice/a',
+    button: 'Answer it again',
+    text: 'Last time, you missed the TTL.',
+  });
   const waiting = { isToday: true, last: { need: 'unconfirmed', opinionHref: '/practice/a/1' } };
   expect(offered({ answers: [answerTo('a', waiting)] })[0]).toMatchObject({
     href: '/practice/a/1',

@@ -180,6 +180,7 @@ function answerToGive(work: OpenWork): Continuation | null {
   if (!next) return null;
   const { title, asks } = work.questionById(next.questionId);
   const action = answerActionOf(next);
+  const gap = next.answer?.last?.gap;
   // A mock's prompt is vague on purpose.
   const isHidden = next.help === 'mock';
   return {
@@ -190,7 +191,7 @@ function answerToGive(work: OpenWork): Continuation | null {
     why: isHidden ? 'A mock interview' : title,
     eyebrow: 'Practice',
     title: isHidden ? 'Your mock interview' : title,
-    text: isHidden ? undefined : `The interviewer asks: “${asks}”`,
+    text: isHidden ? undefined : gap ? `Last time, you missed ${gap.topic}.` : `The interviewer asks: “${asks}”`,
     button: action,
   };
 }

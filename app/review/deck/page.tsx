@@ -62,13 +62,17 @@ export default async function DeckPage({ searchParams }: { searchParams: Promise
         <PageHeader title={title}>
           {deleted}
           <DeckCounts all={tally.all} />
-          {unmet > 0 && due > 0 && isWhole && (
-            <p className="mt-1 text-sm">{`Today’s round also has ${counted(unmet, 'essential card')} that you have not seen yet.`}</p>
+          {unmet > 0 && isWhole && (
+            <p className="mt-1 text-sm">
+              {due > 0
+                ? `Today’s round also has ${counted(unmet, 'essential card')} that you have not seen yet.`
+                : `Nothing in this list is due today. Meanwhile, learn the essentials.`}
+            </p>
           )}
         </PageHeader>
         {startsToday && (
           <Anchor href="/review" className={`${buttonClass('primary')} shrink-0 max-sm:mb-4 max-sm:w-full sm:mt-1`}>
-            {due > 0 ? `Review ${cardsOf(due)} for today` : `Start ${counted(unmet, 'essential card')}`}
+            {due > 0 ? `Review ${cardsOf(due)} for today` : `Start ${counted(unmet, 'new card')}`}
           </Anchor>
         )}
       </div>

@@ -11,34 +11,18 @@ import { isMissed } from '#lib/practice/interview/findings.ts';
 import { repliesTo } from '#lib/practice/interview/interview.ts';
 import { answerIdOf } from '#lib/practice/interview/own-words.ts';
 import { mayLackLock, noWay, picksOn, waysToPick } from '#lib/practice/interview/picks.ts';
-import { partsAmong } from '#lib/practice/interview/repeated-words.ts';
-import type { Point, Way } from '#lib/practice/rubric.ts';
+import type { Point } from '#lib/practice/rubric.ts';
 import { PickedWay } from '../picked-way.tsx';
 import { CurrentStep } from '../step.tsx';
 import { Say } from '../verdict/parts.tsx';
 import { Replied, Strong } from './follow-up.tsx';
 import type { LiveInterview } from './use-interview.ts';
 
-function WayText({ says, among }: { says: string; among: readonly Way[] }): ReactNode {
-  const [start, own, end] = partsAmong(
-    says,
-    among.map((way) => way.says),
-  );
-  return (
-    <>
-      <span className="text-muted">{start}</span>
-      <InlineCode text={own} />
-      <span className="text-muted">{end}</span>
-    </>
-  );
-}
-
 /** `onCancel` is for a learner who changes a pick. */
 type Props = { live: LiveInterview; point: Point; onPicked: () => void; onCancel?: (() => void) | undefined };
 
 export function WhichIsYours({ live, point, onPicked, onCancel }: Props): ReactNode {
   const { rubric, interview, attemptId, press } = live;
-  const ways = waysToPick(rubric, interview, point, attemptId);
 
   function pick(way: string): void {
     press({ kind: 'choose', point: point.id, way, answerId: answerIdOf(interview) });
@@ -49,9 +33,9 @@ export function WhichIsYours({ live, point, onPicked, onCancel }: Props): ReactN
     <CurrentStep title={point.ask} isLong>
       <div className="touch-manipulation" {...pressOnce}>
         <Replied reply={repliesTo(interview, point.id).findLast(({ turn }) => turn)?.turn?.text} />
-        <p className="mt-2 text-sm text-muted">Pick what you said. If two fit, pick the one you meant.</p>
+        <p className="mt-2 text-sm text-muted">Pick what you said. If you said two, pick the first.</p>
         <Options
-          options={ways.map(({ id, says }) => ({ id, text: <WayText says={says} among={ways} /> }))}
+          options={waysToPick(rubric, interview, point, attemptId).map(({ id, says }) => ({ id, text: says }))}
           onPick={pick}
         />
         <p className="mt-1.5 flex flex-wrap gap-1.5 *:grow *:rounded-lg *:px-2! sm:mt-2 sm:gap-2">

@@ -174,7 +174,7 @@ export function AskCard({ answer, point, need, actions }: Props): ReactNode {
         </Button>
         {!isChoosing && (
           <Button className="min-h-13 flex-1 px-2!" onClick={nearest ? () => actions.reply(point, nearest) : choose}>
-            {nearest ? 'Yes, that says it' : 'Find my sentence'}
+            {nearest ? 'Yes, that says it' : 'I did say it'}
           </Button>
         )}
       </Actions>

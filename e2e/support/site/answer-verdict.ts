@@ -24,7 +24,7 @@ export async function replyOnce(page: Page, reply: 'yes' | 'no', press: InputMet
   const no = named(/^(No, not quite|I left it out)/);
   await hydrated(no);
   const step = await verdict(page).locator('[data-current]').elementHandle();
-  const find = named(/^Find my sentence/);
+  const find = named(/^I did say it/);
   if (reply === 'yes' && (await find.isVisible())) await press(page, find);
   await press(page, reply === 'no' ? no : named(/^Yes, that says it/).or(offeredPicks(verdictCard(page)).last()));
   await step.waitForElementState('hidden');
