@@ -80,7 +80,7 @@ test.each([
   const retries = [[], [pick(last)], [pick(last, 'other')], [yes(last)], [repair(...all, 'more'), pick(last)]];
   for (const one of [...retries.map((moves) => play(missed, ...moves)), play(passed, pick(last, result))]) {
     expect(tasksIn(one)).toEqual([`${one.repairs.length > 0 ? 'ask' : need} ${last}`, ...lastChecks]);
-    expect(goodLineOf(judged(one))).toMatch(/^Good pick: /);
+    expect(goodLineOf(judged(one))).toMatch(result === 'flawed' ? /^Four of five picks were right\.$/ : /^Good pick: /);
     expect([one.stage, canAnswer(rubric, one), mistakesOf(rubric, one).length]).toEqual([
       'end',
       false,

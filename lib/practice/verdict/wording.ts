@@ -1,6 +1,6 @@
 // The verdict's own sentences.
 import { titled } from '../attack/design.ts';
-import { inWords } from '../interview/wording.ts';
+import { inWords, numberInWords } from '../interview/wording.ts';
 import {
   isFromMemory,
   isQuestion,
@@ -21,6 +21,10 @@ export function goodLineOf(answer: JudgedAnswer): string | undefined {
   const picks = answer.points.filter(({ by, result }) => by === 'pick' && result !== 'no-lock');
   const isAllRight = answer.points.every(({ result }) => result === 'right' || result === 'no-lock');
   if (isAllRight && picks.length > 1) return `${titled(allOf(picks.length, 'pick'))} were right.`;
+  // Above a wrong pick, “Good pick” would seem to praise that one.
+  const right = picks.filter(({ result }) => result === 'right').length;
+  if (right > 0 && picks.some(({ result }) => result === 'flawed'))
+    return `${titled(numberInWords(right))} of ${inWords(picks.length, 'pick')} ${right === 1 ? 'was' : 'were'} right.`;
   // After a template, a tick would stand above words that were just typed, and seem to praise those.
   const isGood = (point: JudgedPoint): boolean =>
     point.result === 'right' && ['pick', 'reading'].includes(point.by) && needOf(answer, point) !== 'add';
