@@ -53,6 +53,7 @@ export default async function DeckPage({ searchParams }: { searchParams: Promise
   const own = tally.found.of.get('own') ?? 0;
   const { left: due, unmet } = await loadNextCards(who.id, today);
   const mistakes = (await loadOpenMistakes(who.id, today)).length;
+  const waiting = mistakes > 0 ? 'What you missed comes back tomorrow.' : 'None of your cards is due.';
   const startsToday = isWhole && due + unmet > 0;
   return (
     <article className="page page-left">
@@ -66,13 +67,13 @@ export default async function DeckPage({ searchParams }: { searchParams: Promise
             <p className="mt-1 text-sm">
               {due > 0
                 ? `Today’s round also has ${counted(unmet, 'essential card')} that you have not seen yet.`
-                : `Nothing in this list is due today. Meanwhile, learn the essentials.`}
+                : `${waiting} Today, learn the basics with other cards.`}
             </p>
           )}
         </PageHeader>
         {startsToday && (
           <Anchor href="/review" className={`${buttonClass('primary')} shrink-0 max-sm:mb-4 max-sm:w-full sm:mt-1`}>
-            {due > 0 ? `Review ${cardsOf(due)} for today` : `Start ${counted(unmet, 'new card')}`}
+            {due > 0 ? `Review ${cardsOf(due)} for today` : `Learn ${counted(unmet, 'more card')}`}
           </Anchor>
         )}
       </div>

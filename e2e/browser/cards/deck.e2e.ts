@@ -240,7 +240,7 @@ test('after a newcomer’s missed question, that button starts the essentials', 
   await allSent(page);
   await page.goto('/review/deck');
   await expect(page.getByRole('link', { name: /early$/ })).toHaveCount(0);
-  await page.getByRole('link', { name: 'Start 8 new cards' }).click();
+  await page.getByRole('link', { name: 'Learn 8 more cards' }).click();
   await expectLeft(page, 8);
 });
 
