@@ -1,5 +1,5 @@
-// A point that does not lead the verdict, as one folded line. A tick is for the pick, so no own sentence stands under
-// one.
+// A point that does not lead the verdict, as one folded line. Its tick is for the pick, and no Yes to a sentence
+// earns one.
 import type { ReactNode } from 'react';
 import { MissButton } from '#components/sync/miss-button.tsx';
 import { Fold } from '#components/ui/fold.tsx';
@@ -19,7 +19,8 @@ function statusOf(answer: JudgedAnswer, point: JudgedPoint): readonly [MarkKind,
   // Only the learner has checked words from memory. So they get no tick.
   if (point.by === 'template')
     return need ? ['fix', 'Missed'] : ['none', point.isMended ? 'Added this time' : 'Confirmed'];
-  if (need && need !== 'confirm') return need === 'ask' ? ['ask', 'Did you say it?'] : ['fix', 'Fix next'];
+  if (need && !isQuestion(need)) return ['fix', 'Fix next'];
+  if (need && point.wasMissed) return ['ask', 'Did you say it?'];
   return point.result === 'right' ? sources[point.by] : ['none', point.result === 'other' ? 'Not judged' : 'No lock'];
 }
 
@@ -51,7 +52,9 @@ function PointRow(props: Props): ReactNode {
         <div className="space-y-2 pb-1 pl-7.5 wrap-anywhere [&_.verdict-quote]:text-[1.0625rem]/snug">
           {isWrong && <Problem {...props} need={need} />}
           {isWrong && <Quote label={sayLabelOf(answer, { point, need })} text={advice} />}
-          {need === 'ask' && <Quote label="Did you say this?" text={advice} />}
+          {need === 'ask' && (
+            <Quote label={`Was this in your ${answer.earlier ? 'new' : 'opening'} answer?`} text={advice} />
+          )}
           {nearest && <Quote label="Your nearest sentence" text={nearest} isOwn />}
           {isRecalled && said && <Quote label="What to say" text={advice} />}
           {isRecalled && said && <Quote label="You said" text={said} isOwn />}

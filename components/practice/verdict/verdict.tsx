@@ -152,10 +152,11 @@ function screenOf(props: Props): Screen {
   };
 }
 
-/** Keeps the focus near a press that removes its own button, or even its folded line. */
+/** Shows a line that was opened. Keeps the focus near a press that removes its own button, or even its folded line. */
 function onClick({ target, currentTarget: all }: MouseEvent): void {
   const line = (target as Element).closest('details')?.querySelector('summary');
   setTimeout(() => {
+    if (line?.contains(target as Element)) line.closest('li > [open]')?.scrollIntoView({ block: 'nearest' });
     if ((target as Element).isConnected || document.activeElement !== document.body) return;
     const next = line?.isConnected ? line : all.querySelector<HTMLElement>('.verdict-card [data-sentences]');
     (next ?? all.querySelector('h2'))?.focus({ preventScroll: true });

@@ -130,7 +130,7 @@ async function sayAgainAndKeep(page: Page, press: InputMethod): Promise<void> {
   await expectStep(page, `Now fix ${settled.topic}.`);
   await expectFirstScreen(page);
   for (const { label } of [unknown, sameKey, record, state])
-    await expect(otherPoint(page, label).locator('summary')).toHaveText(/(Right pick|Did you say it\?)$/);
+    await expect(otherPoint(page, label).locator('summary')).toHaveText(/Right pick$/);
   await press(page, fold(page, 'A strong answer').locator('summary'));
   await expect(fold(page, 'A strong answer').locator('mark').first()).toBeVisible();
   await expectUnderThumb(button(page, /^Say it again/));

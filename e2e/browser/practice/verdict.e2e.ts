@@ -139,7 +139,7 @@ test('Yes and No take a key of their own, keep the focus, outlast a reload, and 
   await expect(line.getByRole('list', { name: 'Answers' }).getByRole('button')).toHaveCount(2);
   for (const [name, status] of [
     ['No', 'Fix next'],
-    ['I did say it', 'Did you say it?'],
+    ['I did say it', 'Right pick'],
   ]) {
     await byKeyboard(page, line.getByRole('button', { name, exact: true }));
     await expect(line.locator('summary')).toContainText(status);
