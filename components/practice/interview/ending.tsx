@@ -56,6 +56,8 @@ export function Ending(props: Props): ReactNode {
   const answer = judgedAnswerOf(rubric, interview);
   const unlearnt = unlearntIn(rubric, interview, answer);
   const hasFix = fixesOf(answer).length > 0;
+  // A guess that the design breaks must not contradict right picks on what decides it.
+  const mayBreak = fixesOf(answer).some(({ decides }) => decides > 0);
   const cards = counted(interview.cards?.length ?? 0, 'card');
   const nearest = nearestAnswer(answers, cluesOf(rubric, interview));
   const missed = missedIn(rubric, interview);
@@ -110,7 +112,7 @@ export function Ending(props: Props): ReactNode {
         </p>
       </Fold>
       <Transcript live={live} />
-      {hasFix && <OutlineAttack live={live} />}
+      {mayBreak && <OutlineAttack live={live} />}
       {cards && <p className="mt-4 text-sm text-muted">Added to your cards: {cards}.</p>}
     </Verdict>
   );

@@ -45,15 +45,19 @@ async function reload(page: Page): Promise<void> {
   await hydrated(verdictTitle(page));
 }
 
-async function answerWithFlawedPick(page: Page): Promise<void> {
+async function answerWithFlawedPick(
+  page: Page,
+  flawed = checksFirst,
+  said = [etcd, lease, check, redlock],
+): Promise<void> {
   await page.goto('/practice/which-lock');
-  await say(page, etcd, lease, check, redlock);
+  await say(page, ...said);
   for (;;) {
     await finishConversation(page, undefined, 'findings');
-    if (await currentStep(page).getByText(checksFirst.says).isVisible()) break;
+    if (await currentStep(page).getByText(flawed.says).isVisible()) break;
     await pickWay(page, 'right');
   }
-  await pickOption(currentStep(page), checksFirst.says);
+  await pickOption(currentStep(page), flawed.says);
   await finishConversation(page);
 }
 
@@ -161,4 +165,22 @@ test('Yes and No take a key of their own, keep the focus, outlast a reload, and 
   await replyToAll(page, 'yes', byKeyboard);
   await expect(verdictTitle(page)).toHaveText('Nearly ready');
   await expect(verdictTitle(page)).toBeFocused();
+});
+
+test('a design that was misread is not shown to break while the deciding picks stand', async ({ page }) => {
+  const longTtl = renewal.ways.find(({ says }) => says.includes('TTL of an hour'));
+  await answerWithFlawedPick(page, longTtl, [
+    'I would use a lease in etcd with a fencing token, and both databases reject writes with an older token.',
+    'Redlock gives no token and depends on clocks. A long TTL makes sure a frozen worker never overlaps.',
+  ]);
+  await expect(picture(page)).toBeVisible();
+  await page.waitForLoadState('networkidle');
+  const guess = verdict(page).getByText('Did you mean this design?');
+  await expect(guess).toHaveCount(0);
+  const line = otherPoint(page, fencing.label);
+  await line.locator('summary').click();
+  await line.getByRole('button', { name: 'Mine was different' }).click();
+  await pickOption(currentStep(page), checksFirst.says);
+  await finishConversation(page);
+  await expect(guess).toBeVisible();
 });
