@@ -164,7 +164,7 @@ test('a best-effort cron job is said from memory on a phone and compared, and a 
   const words = 'One key for each run, and it expires.';
   await page.setViewportSize({ width: 390, height: 664 });
   await page.goto('/wizard');
-  for (const name of [/^Fast, best-effort/, /cron job/i, /^Yes/])
+  for (const name of [/^Fast, best-effort/, /^A cron job/, /^Yes/])
     await answers(page).getByRole('link', { name }).click();
   await button(page, 'Say it from memory').click();
   for (const part of [field, button(page, 'I said it aloud')]) await expect(part).toBeInViewport({ ratio: 1 });
