@@ -163,7 +163,7 @@ test.each([true, false])('mistakes take no part away from half an hour; made tod
   }));
   const steps = sittingFor(30, { cards });
   expect(namesOf(steps)).toEqual([...(first ? [] : ['cards']), ...namesOf(sittingFor(30))]);
-  expect(minutesOf(steps)).toBe(first ? 28 : 29);
+  expect(minutesOf(steps)).toBe(first ? 29 : 30);
 });
 
 test('what was done is skipped, and its minutes go to what a longer sitting has next', () => {
