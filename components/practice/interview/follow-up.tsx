@@ -34,7 +34,7 @@ export function Strong({ text, writer }: StrongReply): ReactNode {
   return (
     <p className="mt-3 max-w-[46rem] font-serif text-lg/snug wrap-anywhere">
       <b className="font-sans text-[0.9375rem] font-[600]">
-        {writer ? `A reply by ${writer}, not reviewed:` : 'Compare with a strong reply:'}
+        {writer ? `A reply by ${writer}, not reviewed:` : 'For comparison:'}
       </b>{' '}
       <InlineCode text={text} />
     </p>

@@ -124,12 +124,7 @@ export function Conversation({ saved, ending }: { saved: SavedInterview; ending:
     if (reply !== undefined) {
       const strong = strongReplyTo(rubric, whatIf);
       return (
-        <CurrentStep
-          key="replied"
-          lead="This one is not marked"
-          title={questionOf(rubric, whatIf)}
-          onNext={() => ask(undefined)}
-        >
+        <CurrentStep key="replied" lead="Not judged" title={questionOf(rubric, whatIf)} onNext={() => ask(undefined)}>
           <Replied reply={reply} />
           {strong && <Strong {...strong} />}
         </CurrentStep>

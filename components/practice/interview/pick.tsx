@@ -33,7 +33,7 @@ export function WhichIsYours({ live, point, onPicked, onCancel }: Props): ReactN
     <CurrentStep title={point.ask} isLong>
       <div className="touch-manipulation" {...pressOnce}>
         <Replied reply={repliesTo(interview, point.id).findLast(({ turn }) => turn)?.turn?.text} />
-        <p className="mt-2 text-sm text-muted">Which is yours? Pick what you said.</p>
+        <p className="mt-2 text-sm text-muted">Pick what you said.</p>
         <Options
           options={waysToPick(rubric, interview, point, attemptId).map(({ id, says }) => ({ id, text: says }))}
           onPick={pick}

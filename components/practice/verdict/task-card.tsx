@@ -166,7 +166,7 @@ export function AskCard({ answer, point, need, actions }: Props): ReactNode {
             {sentences.length > 1 && <Press on={choose}>Choose another</Press>}
           </Quote>
         )}
-        {!isChoosing && !nearest && <p className="text-muted">We found no sentence like it in your answer.</p>}
+        {!isChoosing && !nearest && <p className="text-muted">We found nothing similar.</p>}
       </div>
       <Actions>
         <Button className="min-h-13 flex-1 px-2!" onClick={() => actions.reply(point, false)}>

@@ -87,7 +87,7 @@ function screenOf(props: Props): Screen {
           <b className="font-[600]">{standing.title}.</b> {standing.next}
         </p>
       ),
-      card: <PointList {...props} label="The parts of a full answer" points={points} />,
+      card: <PointList {...props} label="Parts of the answer" points={points} />,
       shown: points,
     };
   const needed = points.filter(({ result }) => result !== 'no-lock');
@@ -174,7 +174,7 @@ export function Verdict(props: Props): ReactNode {
     isRecalled ? said : answer.earlier === undefined || (wasMissed && !said),
   );
   const others = [...new Set([...fixesOf(answer), ...rest])].filter((point) => !shown.includes(point));
-  const label = isRecalled && isAsking ? 'Checked so far' : 'The other parts of a full answer';
+  const label = isRecalled && isAsking ? 'Checked so far' : 'Other parts of the answer';
   return (
     <div data-verdict={tasks[0]?.need ?? key} {...pressOnce} {...{ onClick }}>
       <CurrentStep key={key} lead={lead} title={title}>

@@ -198,7 +198,7 @@ test('the check ends on a list of all parts, where a Yes can be taken back', asy
   await expect(verdictTitle(page)).toHaveText('You confirmed all four parts.');
   await expect(verdict(page).locator('[data-state=right]')).toHaveCount(0);
   expect(await objectionsInBothThemes(page, { within: 'main' })).toEqual([]);
-  await page.getByRole('list', { name: 'The parts of a full answer' }).getByText(epoch.label).click();
+  await page.getByRole('list', { name: 'Parts of the answer' }).getByText(epoch.label).click();
   await button(page, 'Check again').click();
   await expect(verdictTitle(page)).toHaveText(`Did you say ${epoch.topic}?`);
   await expect(verdictTitle(page)).toBeFocused();

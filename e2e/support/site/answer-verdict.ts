@@ -12,7 +12,7 @@ export const verdictCard = (page: Page): Locator => verdict(page).locator('.verd
 
 export const otherPoint = (page: Page, label: string): Locator =>
   page
-    .getByRole('list', { name: 'The other parts of a full answer' })
+    .getByRole('list', { name: 'Other parts of the answer' })
     .locator('> li', { has: page.locator('summary', { hasText: shownText(label) }) });
 
 export const expectNeed = (page: Page, need: string | RegExp): Promise<void> =>
