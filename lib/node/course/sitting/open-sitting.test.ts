@@ -34,7 +34,7 @@ const namesOf = (steps) =>
   steps.map((step) => (step.isMisses ? 'misses' : (step.slug ?? [step.kind, step.question ?? []].flat().join(' '))));
 
 test.each([
-  [30, 28, 'redis, fencing, redlock-debate, trade-offs, common-mistakes, template which-lock, misses, sheet'],
+  [30, 29, 'redis, fencing, redlock-debate, trade-offs, common-mistakes, template which-lock, misses, sheet'],
   [
     60,
     53,
@@ -43,7 +43,7 @@ test.each([
   ],
   [
     120,
-    112,
+    113,
     'seat-14a, answer booking, redis, fencing, redlock-debate, trade-offs, break, use-cases, common-mistakes, ' +
       'template which-lock, idempotency, sql, quiz, answer which-lock, mock, misses, sheet',
   ],
