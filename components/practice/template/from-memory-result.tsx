@@ -90,7 +90,7 @@ export function FromMemoryResult({
   const standing = {
     mark: 'half',
     title: 'Template done',
-    next: `${step ? 'Later' : 'Next'}, answer the same question without help. You then get follow-up questions.`,
+    next: step ? '' : 'Next, answer the same question without help. You then get follow-up questions.',
   } as const;
   const limits = limitsOf(answer);
   return (

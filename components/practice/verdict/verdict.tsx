@@ -66,7 +66,13 @@ function screenOf(props: Props): Screen {
   const room = !task || !isQuestion(task.need) || (nearestTo(answer, task.point) ?? text).length > 110 ? 0 : 13;
   const praise = mended[0] ? <MendedBanner point={mended[0]} maxWords={room} /> : good && <GoodLine text={good} />;
   const isRecalled = isFromMemory(answer);
-  const lead = isRecalled ? <p className="font-medium sm:mt-3 sm:text-base">{selfCheckOf(answer)}</p> : praise;
+  const { line, place } = selfCheckOf(answer);
+  const checked = (
+    <p className="flex gap-2.5 font-medium sm:mt-3 sm:text-base">
+      <span>{line}</span> {place && <span className="font-[600] text-accent">{place}</span>}
+    </p>
+  );
+  const lead = isRecalled ? checked : praise;
   if (task) {
     const Card = isQuestion(task.need) ? AskCard : FixCard;
     const card = <Card {...task} questionId={questionId} answer={answer} actions={actions} />;
@@ -81,7 +87,7 @@ function screenOf(props: Props): Screen {
   if (isRecalled)
     return {
       key: 'done',
-      title: <span className={`${banner} rounded-b-[10px] pb-4 sm:pb-8`}>{selfCheckOf(answer)}</span>,
+      title: <span className={`${banner} rounded-b-[10px] pb-4 sm:pb-8`}>{line}</span>,
       wide: (
         <p className="verdict-quote mt-3 sm:mt-5">
           <b className="font-[600]">{standing.title}.</b> {standing.next}
@@ -174,7 +180,7 @@ export function Verdict(props: Props): ReactNode {
     isRecalled ? said : answer.earlier === undefined || (wasMissed && !said),
   );
   const others = [...new Set([...fixesOf(answer), ...rest])].filter((point) => !shown.includes(point));
-  const label = isRecalled && isAsking ? 'Checked so far' : 'Other parts of the answer';
+  const label = isRecalled && isAsking ? 'Checked' : 'Other parts of the answer';
   return (
     <div data-verdict={tasks[0]?.need ?? key} {...pressOnce} {...{ onClick }}>
       <CurrentStep key={key} lead={lead} title={title}>

@@ -96,7 +96,7 @@ test('a dictated answer from memory is shown with its words, also after a reload
   await page.reload();
   await expectDictationQuoted(page);
   await replyOnce(page, 'no');
-  await expect(verdict(page)).toContainText('Check your own answer: part 4 of 4');
+  await expect(verdict(page)).toContainText('Check your own answer 4 of 4');
   await replyOnce(page, 'yes');
   await page.reload();
   await expect(verdictTitle(page)).toHaveText(`Add ${epoch.topic}.`);
@@ -172,7 +172,7 @@ test('the tries outlast Leave and Back, and the check asks again about each sent
 
   await sayFromMemory(page, 'Say it again', second);
   // This try has changed the sentences that had their Yes.
-  await expect(verdict(page)).toContainText('part 1 of 4');
+  await expect(verdict(page)).toContainText('Check your new answer 1 of 4');
   await missOnlyEpoch();
   await leave();
   await page.goBack();

@@ -54,9 +54,9 @@ test('the check goes on after a No, and then counts only the parts that got a Ye
     ...answer,
     points: answer.points.map((point, at) => ({ ...point, said: replies[at] })),
   });
-  expect(selfCheckOf(after(false))).toBe('Check your own answer: part 2 of 4');
+  expect(selfCheckOf(after(false))).toEqual({ line: 'Check your own answer', place: '2 of 4' });
   expect(tasksOf(after(false)).map(({ need }) => need)).toEqual(['ask', 'ask', 'ask', 'add']);
-  expect(selfCheckOf(after(false, answer.text, false, answer.text))).toBe('You confirmed 2 of 4 parts.');
+  expect(selfCheckOf(after(false, answer.text, false, answer.text))).toEqual({ line: 'You confirmed 2 of 4 parts.' });
 });
 
 test('no good line stands above words from memory', () => {

@@ -33,12 +33,13 @@ export function goodLineOf(answer: JudgedAnswer): string | undefined {
 }
 
 /** How far the learner's own check of an answer from memory has come, or how it has ended. */
-export function selfCheckOf(answer: JudgedAnswer): string {
+export function selfCheckOf(answer: JudgedAnswer): { readonly line: string; readonly place?: string } {
   const { points, earlier } = answer;
+  const total = points.length;
   const open = points.findIndex((point) => isQuestion(needOf(answer, point)));
-  if (open >= 0) return `Check your ${earlier ? 'new' : 'own'} answer: part ${open + 1} of ${points.length}`;
+  if (open >= 0) return { line: `Check your ${earlier ? 'new' : 'own'} answer`, place: `${open + 1} of ${total}` };
   const confirmed = points.filter(({ said }) => said).length;
-  return `You confirmed ${confirmed === points.length ? allOf(confirmed, 'part') : `${confirmed} of ${points.length} parts`}.`;
+  return { line: `You confirmed ${confirmed === total ? allOf(total, 'part') : `${confirmed} of ${total} parts`}.` };
 }
 
 /** `opening` stands before the verb of a fix. */

@@ -34,7 +34,7 @@ const namesOf = (steps) =>
   steps.map((step) => (step.isMisses ? 'misses' : (step.slug ?? [step.kind, step.question ?? []].flat().join(' '))));
 
 test.each([
-  [30, 29, 'redis, fencing, redlock-debate, trade-offs, common-mistakes, template which-lock, misses, sheet'],
+  [30, 28, 'redis, fencing, redlock-debate, trade-offs, common-mistakes, template which-lock, misses, sheet'],
   [
     60,
     53,
@@ -43,7 +43,7 @@ test.each([
   ],
   [
     120,
-    113,
+    112,
     'seat-14a, answer booking, redis, fencing, redlock-debate, trade-offs, break, use-cases, common-mistakes, ' +
       'template which-lock, idempotency, sql, quiz, answer which-lock, mock, misses, sheet',
   ],
@@ -163,7 +163,7 @@ test.each([true, false])('mistakes take no part away from half an hour; made tod
   }));
   const steps = sittingFor(30, { cards });
   expect(namesOf(steps)).toEqual([...(first ? [] : ['cards']), ...namesOf(sittingFor(30))]);
-  expect(minutesOf(steps)).toBe(first ? 29 : 30);
+  expect(minutesOf(steps)).toBe(first ? 28 : 29);
 });
 
 test('what was done is skipped, and its minutes go to what a longer sitting has next', () => {

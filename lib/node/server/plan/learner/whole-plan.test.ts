@@ -53,9 +53,7 @@ describe.each(depths)('14 evenings of 25 minutes at %s level', async (level) => 
   });
 
   test('practise on the thirteenth, and have their only mock on the last', () => {
-    // At staff level, no earlier evening has room for the template.
-    const practice = level === 'staff' ? /^cards answer answer template wizard$/ : /^cards( answer){3,}/;
-    expect(evenings[12].map(({ kind }) => kind).join(' ')).toMatch(practice);
+    expect(evenings[12].map(({ kind }) => kind).join(' ')).toMatch(/^cards( answer){3,}/);
     expect(evenings.flatMap((steps, at) => (namesIn(steps).includes('mock') ? at : []))).toEqual([13]);
   });
 });
