@@ -65,7 +65,7 @@ points:
     label: A short TTL with a heartbeat
     topic: how long the lock lasts
     text: A crashed worker blocks its bill only briefly, and a healthy one can work for minutes.
-    advice: The lock times out quickly, unless its worker keeps renewing it in good time.
+    advice: The TTL is short, say 30 seconds, and a heartbeat renews it every 10.
     detail: Name both numbers. Several heartbeats must fit into one TTL.
     case: A long TTL blocks the bill after a crash. A short one without renewal expires while a healthy worker is still writing.
     level: mid

@@ -68,6 +68,9 @@ export default async function QuestionPage({ params, searchParams }: Props) {
   const hasStarters = id === chapters[0]?.question && !attempts.some(({ isSpoken }) => isSpoken);
   return (
     <article className="page">
+      <p className="text-sm/4 text-muted max-sm:-mt-3 mb-0.5 sm:mb-2">
+        Answer in your own words. Follow-ups come next.
+      </p>
       <Heading isLong>{asks}</Heading>
       <p className="mt-2 font-serif text-base/[1.35] text-muted sm:mt-3 sm:text-[1.1875rem]/normal">
         {prompt.replace(asks, '')}

@@ -45,7 +45,7 @@ export function ChoicesVerdict({ filling }: { filling: Filling }): ReactNode {
         <b className="mr-1 text-[2.875rem]/none font-[600] sm:text-[4rem]/none">{share}</b> {words}
       </h2>
       <p className="mt-2 text-sm text-muted">
-        {firstMissesIn(filling).length > 0 && 'You missed the underlined words. '}Read the answer aloud once.
+        {firstMissesIn(filling).length > 0 && 'You missed the underlined words. '}Read it aloud once, for the gist.
       </p>
     </section>
   );

@@ -91,6 +91,16 @@ describe.each(allQuestions())('$id', (question) => {
   });
 });
 
+test('a paragraph without a question waits for the finished answer', () => {
+  const shownAt = (level) => {
+    const template = templateOf(questionById('which-lock'), level);
+    const filling = fillingOf(template, { lock: 'etcd' });
+    return textOfSentence(paragraphOf(template, filling, filling.asked.at(-1).blank, false).built);
+  };
+  expect(shownAt('mid')).toContain('stale tokens. I wouldn’t use Redlock');
+  expect(shownAt('staff')).toContain('Here that means both databases');
+});
+
 const redisLock = templateOf(questionById('redis-lock'), 'senior');
 const statesIn = (html: string): string[] =>
   [...html.matchAll(/<li data-state="(\w+)"/g)].map(([, state]) => state).sort();

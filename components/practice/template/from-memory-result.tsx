@@ -51,7 +51,7 @@ export function FromMemoryResult({
   const answer = judged && withTries(judged, tries);
   const isChecking = isHydrated && answer !== undefined;
   const hasGap = isChecking && tasksOf(answer).length > 0;
-  const next = [helpHref(questionId, 'words'), hasGap ? 'Skip to the next step' : 'Answer without help'] as const;
+  const next = [helpHref(questionId, 'words'), hasGap ? 'Next: own words' : 'Answer in your own words'] as const;
   const onward = <Onward step={step} next={next} leadsAgain={hasGap && !step} onSayAgain={onSayAgain} />;
   const folds = (
     <>
@@ -90,7 +90,7 @@ export function FromMemoryResult({
   const standing = {
     mark: 'half',
     title: 'Template done',
-    next: step ? '' : 'Next, answer the same question without help. You then get follow-up questions.',
+    next: step ? '' : 'Next, answer the same question in your own words. You then get follow-up questions.',
   } as const;
   const limits = limitsOf(answer);
   return (

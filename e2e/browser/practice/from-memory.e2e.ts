@@ -110,7 +110,7 @@ test('a dictated answer from memory is shown with its words, also after a reload
   await expect(verdictTitle(page)).toHaveText('You confirmed all four parts.');
   await expect(added).toContainText([again]);
   expect(await objectionsInBothThemes(page, { within: 'main' })).toEqual([]);
-  await expect(page.locator('a[data-enter]', { hasText: 'Answer without help' })).toHaveAttribute(
+  await expect(page.locator('a[data-enter]', { hasText: 'Answer in your own words' })).toHaveAttribute(
     'href',
     spoken.address.replace(/\/build.*/, ''),
   );

@@ -90,7 +90,7 @@ test('the template works without script, and only its owner sees the attempt', a
   await page.getByLabel('Your answer').fill(flawedRecall);
   await button(page, 'Done').click();
   for (const part of [page.getByText(flawedRecall), paragraph(page)]) await expect(part).toBeVisible();
-  await expect(page.getByRole('link', { name: 'Answer without help' })).toBeVisible();
+  await expect(page.getByRole('link', { name: 'Answer in your own words' })).toBeVisible();
   await expect(page).toHaveURL(attemptAddress);
   await open(other, '/practice/redis-lock/build');
   await passTemplate(other, 'redis-lock');

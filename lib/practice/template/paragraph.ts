@@ -29,7 +29,9 @@ export function placeOf(template: AnswerTemplate, filling: Filling, current: Ask
 }
 
 export function paragraphOf(template: AnswerTemplate, filling: Filling, blank: Blank, isAnswered: boolean): Paragraph {
-  const sentences = filling.answer.paragraphs.flat();
+  // A paragraph without a question would push the learner's picks out of sight. It waits for the finished answer.
+  const hasQuestion = (parts: AnswerSentence): boolean => filling.asked.some((one) => parts.includes(one.blank));
+  const sentences = filling.answer.paragraphs.filter((paragraph) => paragraph.some(hasQuestion)).flat();
   const place = sentences.findIndex((parts) => parts.includes(blank));
   const sentence = sentences[place]!;
   const cut = sentence.indexOf(blank) + 1;
