@@ -11,6 +11,7 @@ export type AnswerStanding = {
 
 const answerAgain = 'answer again, without looking';
 const needsFix = { mark: 'fix', word: 'Needs a fix' } as const;
+const needsMore = { mark: 'fix', word: 'Something to add' } as const;
 const notReady = { mark: 'none', word: 'Not ready yet' } as const;
 const notJudged = { mark: 'none', word: 'Not judged yet' } as const;
 const nearlyReady = { mark: 'half', word: 'Nearly ready', next: 'say it once more' } as const;
@@ -41,7 +42,7 @@ export function standingOf({ state, last, isToday, unfinished, hasFilledTemplate
       next: unfinished ? 'finish the answer that you began' : 'now answer in your own words',
     };
   if (!last) return notFinished;
-  if (last.gap) return { ...needsFix, next: last.gap.topic };
+  if (last.gap) return { ...(last.hasFlaw || last.gap.flaw ? needsFix : needsMore), next: last.gap.topic };
   const standing = standings[last.need];
   return standing === nearlyReady && isToday ? { ...standing, next: 'say it again tomorrow' } : standing;
 }

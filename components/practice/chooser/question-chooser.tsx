@@ -57,7 +57,8 @@ export function QuestionChooser({ groups, next, form }: Props): ReactNode {
       <section aria-labelledby="next" className="raised-sheet mt-3 mb-6 grid grid-cols-1 p-0 md:grid-cols-2">
         <div className="flex min-h-53 flex-col px-4 py-3.5 md:min-h-61 md:px-7 md:py-5.5">
           <p className="text-[0.8125rem] text-muted sm:text-sm">
-            Your next question<span className="md:hidden">{` · ${note}`}</span>
+            {question.standing ? 'Back to this question' : 'Your next question'}
+            <span className="md:hidden">{` · ${note}`}</span>
           </p>
           <h2 id="next" className="question-title my-1!">
             {isMock ? 'A question that you don’t know in advance' : next.asks}

@@ -208,7 +208,7 @@ test.each([
   ['unchecked', 'none', 'Not finished'],
   ['unconfirmed', 'none', 'Not finished'],
   ['flawed', 'fix', 'Needs a fix'],
-  ['denied', 'fix', 'Needs a fix'],
+  ['denied', 'fix', 'Something to add'],
   ['other', 'none', 'Not judged yet'],
   ['aloud', 'half', 'Said aloud'],
   ['good', 'half', 'Nearly ready'],
