@@ -34,6 +34,8 @@ type Props = {
   readonly pieces?: readonly Piece[];
   /** Where “Leave” leads. */
   readonly leave?: string;
+  /** An answer was given before the first piece. */
+  readonly isUnderWay?: boolean;
   /** The result shows, so a phone has its tabs again. */
   readonly isOver?: boolean;
 };
@@ -46,10 +48,11 @@ export function RoundHead({
   place,
   pieces = [],
   leave = '/',
+  isUnderWay = false,
   isOver = false,
 }: Props): ReactNode {
   const isRound = pieces.length > 0;
-  const isBegun = !isOver && pieces.some((piece) => piece !== 'open' && piece !== 'now');
+  const isBegun = !isOver && (isUnderWay || pieces.some((piece) => piece !== 'open' && piece !== 'now'));
   const clamp = pieces.length === 1 ? 'line-clamp-1' : 'line-clamp-2';
   return (
     <header

@@ -153,7 +153,7 @@ function WayOn({ live, isTonight, isSaidAgain, hasFix, onSayAgain }: Props & { h
   return (
     <Onward
       step={isTonight ? step : undefined}
-      next={mock ? ['/practice/mock', 'Another mock'] : ['/practice', 'Next question']}
+      next={mock ? ['/practice/mock', 'Another mock'] : ['/practice', 'Choose a question']}
       isNewAnswer={isNewAnswer}
       leadsAgain={hasFix && !isSaidAgain && !(isTonight && repairs.length > 0)}
       onSayAgain={isNewAnswer ? () => router.push(`/practice/${questionId}?again`) : onSayAgain}

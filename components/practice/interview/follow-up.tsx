@@ -2,7 +2,9 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { headingId } from '#components/ui/screen.tsx';
-import { repliesTo, type WhatIf } from '#lib/practice/interview/interview.ts';
+import { chainOf } from '#lib/practice/interview/chain.ts';
+import { isOpen } from '#lib/practice/interview/findings.ts';
+import { closingGaps, repliesTo, type WhatIf } from '#lib/practice/interview/interview.ts';
 import { firstReadingOf } from '#lib/practice/interview/own-words.ts';
 import { type AskedAndReplied, questionOf, type StrongReply } from '#lib/practice/interview/transcript.ts';
 import { CurrentStep, ownWordsClass } from '../step.tsx';
@@ -63,6 +65,13 @@ type OpenProps = ShownWhatIf & {
   onReplied: (reply: string | null) => void;
 };
 
+function introOf({ rubric, interview }: LiveInterview, gap: string): string {
+  if (closingGaps.includes(gap)) return 'Extra, not judged:';
+  if (interview.replies.length + interview.picks.length > 0) return 'Next:';
+  const finding = chainOf(rubric, interview).find(({ whatIf }) => whatIf.gap === gap)?.finding;
+  return finding && isOpen(finding) ? 'Reply, then pick from a list.' : 'The interviewer asks:';
+}
+
 export function OpenWhatIf({ live, whatIf, isSending, news, onChange, onReplied }: OpenProps): ReactNode {
   const { attemptId, rubric, interview, press, say } = live;
   const to = whatIf.gap;
@@ -88,7 +97,11 @@ export function OpenWhatIf({ live, whatIf, isSending, news, onChange, onReplied 
   }
 
   return (
-    <CurrentStep lead={news ?? 'The interviewer asks'} title={questionOf(rubric, whatIf)} titleId={headingId}>
+    <CurrentStep
+      lead={[news, introOf(live, to)].join(' ').trim()}
+      title={questionOf(rubric, whatIf)}
+      titleId={headingId}
+    >
       <AnswerField
         draftName={`${attemptId}.${to}`}
         label="Your reply"

@@ -38,8 +38,8 @@ type Picked = { readonly point: Point; readonly isChanging?: boolean };
 
 /** These picks need no screen of their own, so the next question begins with a line on them. */
 const pickNews: Partial<Record<PickResult, string>> = {
-  right: 'That works. The interviewer asks',
-  other: 'We can’t judge that answer. The interviewer asks',
+  right: 'Right pick.',
+  other: 'We can’t judge that answer.',
 };
 
 const tryNames = ['Your answer', 'Second try', 'Third try'];
@@ -152,7 +152,8 @@ export function Conversation({ saved, ending }: { saved: SavedInterview; ending:
     setPastes(pastes + 1);
   }
 
-  const offersOpinion = (step || isUnread) && hasWords && !asked && !needsConsent && !reading.isAwaited;
+  const offersOpinion =
+    (step || isUnread) && again !== 'saying' && hasWords && !asked && !needsConsent && !reading.isAwaited;
   return (
     <article
       className={`page page-round ${again === 'saying' ? '' : 'page-wide'}`}
@@ -163,6 +164,8 @@ export function Conversation({ saved, ending }: { saved: SavedInterview; ending:
       <RoundHead
         name={isInChain ? 'Follow-ups' : (tryNames[interview.repairs.length] ?? 'Another try')}
         about={ending.title}
+        isAboutLong
+        isUnderWay
         place={isInChain && place >= 0 && `${place + 1} of ${chain.length}`}
         pieces={isInChain ? chain.map((one, at) => (at === place && !missed ? 'now' : pieceOf(one))) : ['done']}
         leave="/practice"

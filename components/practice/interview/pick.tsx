@@ -31,16 +31,16 @@ export function WhichIsYours({ live, point, onPicked, onCancel }: Props): ReactN
 
   return (
     <CurrentStep title={point.ask} isLong>
-      <div className="touch-manipulation" {...pressOnce}>
+      <div className="ruled-options touch-manipulation" {...pressOnce}>
         <Replied reply={repliesTo(interview, point.id).findLast(({ turn }) => turn)?.turn?.text} />
-        <p className="mt-2 text-sm text-muted">Pick what you said.</p>
+        <p className="mt-2.5 text-[0.9375rem] font-medium sm:mt-4 sm:text-base">Which did you say?</p>
         <Options
           options={waysToPick(rubric, interview, point, attemptId).map(({ id, says }) => ({ id, text: says }))}
           onPick={pick}
         />
-        <p className="mt-1.5 flex flex-wrap gap-1.5 *:grow *:rounded-lg *:px-2! sm:mt-2 sm:gap-2">
+        <p className="mt-2 flex flex-wrap gap-1.5 *:grow *:rounded-lg *:px-2! sm:mt-2 sm:gap-2">
           <Button size="small" onClick={() => pick(noWay.missing)}>
-            I had nothing
+            I left it out
           </Button>
           <Button size="small" onClick={() => pick(noWay.other)}>
             Something else

@@ -12,7 +12,7 @@ import { limitsLink } from '../verdict/parts.tsx';
 import type { LiveInterview } from './use-interview.ts';
 
 const hints = {
-  Ready: 'Your own AI chat can look for flaws.',
+  Ready: 'Your AI chat can find flaws.',
   Copied: 'Copied. Paste it into your AI chat.',
   Selected: 'The text is selected. Copy it into your AI chat.',
   Edited: 'Copied, without your new answer. To include it, send it and copy again.',
@@ -63,7 +63,7 @@ export function SecondOpinion({ live, prompt, limits, onRead }: Props): ReactNod
   return (
     <div className={limits ? undefined : 'my-4 print:hidden'}>
       {limits && `${limits} `}
-      <Button size="small" {...(limits && limitsLink)} onClick={copy}>
+      <Button {...limitsLink} onClick={copy}>
         {limits ? 'Get a second opinion' : 'Copy for a second opinion'}
       </Button>
       <p aria-live="polite" className="text-sm text-muted not-empty:mt-2">

@@ -22,7 +22,10 @@ export function Onward({ step, next: [href, name], leadsAgain, isNewAnswer, onSa
       {step && <StepEnd {...step} isInBar isMain={!leadsAgain} isQuiet={leadsAgain} />}
       {!step && !leadsAgain && <MainLink href={href}>{name}</MainLink>}
       {!step && leadsAgain && (
-        <Anchor href={href} className={`${buttonClass()} min-h-13 text-center max-sm:grow max-sm:basis-36`}>
+        <Anchor
+          href={href}
+          className={`${buttonClass()} min-h-13 text-center max-sm:grow max-sm:basis-36 max-sm:px-2!`}
+        >
           {name}
         </Anchor>
       )}

@@ -30,10 +30,18 @@ export const isCut = ({ suspicion }: JudgedPoint): boolean =>
   (clipped(suspicion.quote, maxSuspicion.quote) !== suspicion.quote ||
     clipped(suspicion.breakingCase, maxSuspicion.breakingCase) !== suspicion.breakingCase);
 
-/** Without a label above it, the case itself is red. */
-function Breaks({ text, children }: { text: string; children?: ReactNode }): ReactNode {
+/** Without a label above it, the case itself is red. What was only left unsaid has broken nothing. */
+function Breaks({
+  text,
+  isUnsaid = false,
+  children,
+}: {
+  text: string;
+  isUnsaid?: boolean;
+  children?: ReactNode;
+}): ReactNode {
   return (
-    <div className="border-l-[3px] border-broken pl-3 not-first:mt-3 sm:pl-4 sm:not-first:mt-5">
+    <div className={`not-first:mt-3 sm:not-first:mt-5 ${isUnsaid ? '' : 'border-l-[3px] border-broken pl-3 sm:pl-4'}`}>
       {children && <p className="verdict-label">{children}</p>}
       <p className={`verdict-quote ${children ? '' : 'text-broken'}`}>
         <InlineCode text={text} />
@@ -80,7 +88,7 @@ export function Problem({
   if (need === 'add' || !way?.flaw)
     return (
       <div>
-        <Breaks text={point.case}>
+        <Breaks text={point.case} isUnsaid={point.result === 'right'}>
           Why it matters{' '}
           {point.said === false ? <Press on={() => actions.reply(point, '')}>I did say it</Press> : change}
         </Breaks>
@@ -153,6 +161,7 @@ export function AskCard({ answer, point, need, actions }: Props): ReactNode {
   );
   const place = `${deciding.filter(({ said }) => said).length + 1} of ${deciding.length}`;
   const isDeciding = need === 'confirm' && point.decides > 0;
+  const isPicked = point.by === 'pick' && answer.earlier === undefined;
   const choose = (): void => setChoosing(true);
   return (
     <>
@@ -166,7 +175,12 @@ export function AskCard({ answer, point, need, actions }: Props): ReactNode {
             {sentences.length > 1 && <Press on={choose}>Choose another</Press>}
           </Quote>
         )}
-        {!isChoosing && !nearest && <p className="text-muted">We found nothing similar.</p>}
+        {!isChoosing && !nearest && (
+          <p className="verdict-label">
+            {isPicked ? 'Was it in your first answer too?' : 'Was it in your answer?'}{' '}
+            {sentences.length > 0 && <Press on={choose}>Show my answer</Press>}
+          </p>
+        )}
       </div>
       <Actions>
         <Button className="min-h-13 flex-1 px-2!" onClick={() => actions.reply(point, false)}>

@@ -44,10 +44,13 @@ type Screen = {
   readonly shown: readonly JudgedPoint[];
 };
 
-function GoodLine({ text }: { text: string }): ReactNode {
+/** A tick above a wrong pick would read as a pass. */
+function GoodLine({ text, isMixed }: { text: string; isMixed: boolean }): ReactNode {
   return (
-    <p className="flex items-center gap-2 text-[0.90625rem]/tight font-medium text-(--right) sm:mt-3 sm:mb-2 sm:text-base">
-      <Mark kind="right" />
+    <p
+      className={`flex items-center gap-2 text-[0.90625rem]/tight font-medium sm:mt-3 sm:mb-2 sm:text-base ${isMixed ? 'text-muted' : 'text-(--right)'}`}
+    >
+      {!isMixed && <Mark kind="right" />}
       <span>
         <InlineCode text={text} />
       </span>
@@ -64,7 +67,12 @@ function screenOf(props: Props): Screen {
   const mended = mendedIn(answer);
   const good = earlier === undefined && goodLineOf(answer);
   const room = !task || !isQuestion(task.need) || (nearestTo(answer, task.point) ?? text).length > 110 ? 0 : 13;
-  const praise = mended[0] ? <MendedBanner point={mended[0]} maxWords={room} /> : good && <GoodLine text={good} />;
+  const isMixed = points.some(({ result }) => result === 'flawed');
+  const praise = mended[0] ? (
+    <MendedBanner point={mended[0]} maxWords={room} />
+  ) : (
+    good && <GoodLine text={good} isMixed={isMixed} />
+  );
   const isRecalled = isFromMemory(answer);
   const { line, place } = selfCheckOf(answer);
   const checked = (
@@ -87,7 +95,7 @@ function screenOf(props: Props): Screen {
   if (isRecalled)
     return {
       key: 'done',
-      title: <span className={`${banner} rounded-b-[10px] pb-4 sm:pb-8`}>{line}</span>,
+      title: <span className="mt-2 block text-[1.8125rem]/[1.12] sm:mt-4 sm:text-5xl/[1.12]">{line}</span>,
       wide: (
         <p className="verdict-quote mt-3 sm:mt-5">
           <b className="font-[600]">{standing.title}.</b> {standing.next}

@@ -124,7 +124,7 @@ test('misses that the course has no card for become own cards, and a filter paus
     .fill('I take a Redis lock with a TTL, and the lock guarantees that only one server can sell the seat.');
   await press(page, /^Done/);
   for (let point = 0; point < 5; point += 1)
-    for (const name of [/^I said it aloud/, /^I had nothing/, /^Continue/]) await pressInStep(page, name);
+    for (const name of [/^I said it aloud/, /^I left it out/, /^Continue/]) await pressInStep(page, name);
   await finishConversation(page);
   await page.locator('summary', { hasText: 'Fix next' }).first().click();
   await makeCard();

@@ -110,7 +110,7 @@ async function followChain(page: Page, press: InputMethod): Promise<void> {
     await expect(button(page, 'Something else')).toBeInViewport();
     await pickWay(page, 'right', press);
     await expectQuestion(page, next.ask);
-    await expectSeen(page, 'That works.');
+    await expectSeen(page, 'Right pick.');
     await pressInStep(page, /^I said it aloud/, press);
   }
   await expectWays(page, settled);
@@ -136,7 +136,7 @@ async function sayAgainAndKeep(page: Page, press: InputMethod): Promise<void> {
   await expectUnderThumb(button(page, /^Say it again/));
   await press(page, button(page, /^Say it again/));
   await expectQuestion(page, questionById('payments').asks);
-  await expect(fold(page, 'Show what to mend')).toBeVisible();
+  await expect(fold(page, 'Show what to fix')).toBeVisible();
   await expect(page.getByRole('list', { name: 'To fix' })).toBeHidden();
   await press(page, button(page, 'Start from my last words'));
   await expect(field(page)).toHaveValue(`${sound} ${flaw} ${job}`);
@@ -278,7 +278,7 @@ test('a pick can be changed at the end, and a worse one outlasts a visit to its 
   await expect(verdict(page)).toHaveText(/^All five picks were right\./);
   const { label, topic } = point('no-lock-first');
   await otherPoint(page, label).locator('summary').click();
-  for (const name of [/^Mine was different/, /^I had nothing/, /^Continue/]) await pressInStep(page, name);
+  for (const name of [/^Mine was different/, /^I left it out/, /^Continue/]) await pressInStep(page, name);
   await page.getByRole('link', { name: /^Explanation:/ }).click();
   await page.waitForURL(/lessons/);
   await page.goBack();

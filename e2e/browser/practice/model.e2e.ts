@@ -97,7 +97,7 @@ test('the model asks, settles points, can be overruled, and reads the repair', a
     await expect(stepTitle(page)).toHaveText(ask);
     await pressInStep(page, aloud);
   }
-  for (const name of [/I had nothing/, /^Continue/]) await pressInStep(page, name);
+  for (const name of [/^I left it out/, /^Continue/]) await pressInStep(page, name);
   await expect(stepTitle(page)).toHaveText(whatIf);
   expect(fake.requests).toHaveLength(1);
   await writeReply(page, 'She tries again and sees her own hold.');
@@ -210,7 +210,7 @@ test('a hanging model holds up no save, and its late reading leaves the learnerâ
   await page.reload();
   await expect(stepTitle(page)).toHaveText('fake-70b is reading itâ€¦');
   await pressInStep(page, /Go on/);
-  for (const name of [/I had nothing/, /^Continue/, aloud]) await pressInStep(page, name);
+  for (const name of [/^I left it out/, /^Continue/, aloud]) await pressInStep(page, name);
   await expect(page.getByText('is still reading')).toBeVisible();
   await expect(page.locator('[data-saved=true]')).toBeVisible();
   const ways = await pickGroup(currentStep(page)).textContent();
@@ -292,7 +292,7 @@ test('a kill -9 during a reading loses nothing', async ({ page }) => {
   await reachFirstPick(page);
   await expect.poll(() => fake.requests.length).toBe(1);
   await site.stop('SIGKILL');
-  await pressInStep(page, /I had nothing/);
+  await pressInStep(page, /^I left it out/);
   fake.release();
   site = await startSite(site.file, { port: site.port, env: fake.env });
   await page.reload();

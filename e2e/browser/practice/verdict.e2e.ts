@@ -64,6 +64,7 @@ async function answerWithFlawedPick(
 async function expectFix(page: Page): Promise<void> {
   await expect(verdictTitle(page)).toHaveText(`Now fix ${fencing.topic}.`);
   await expect(verdict(page).getByText('Three of four picks were right.')).toBeInViewport({ ratio: 1 });
+  await expect(verdict(page).locator('p', { hasText: 'Three of four' }).locator('.option-mark')).toHaveCount(0);
   await expect(picture(page)).toBeInViewport({ ratio: 1 });
   for (const text of [checksFirst.says, checksFirst.flaw, fencing.advice])
     await expect(verdictCard(page)).toContainText(shownText(text));

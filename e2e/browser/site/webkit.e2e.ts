@@ -25,7 +25,7 @@ async function pressUntil(browser: WebKit, next: string, end: string): Promise<v
 async function answerAndAttack(browser: WebKit): Promise<void> {
   await browser.type(field, 'I take a Redis lock with a TTL of 30 seconds, read the seat and write the booking.');
   await browser.press(button('Done'));
-  const onward = ['I said it aloud', 'I had nothing', 'Continue'].map((name) => `//*[@data-current]${button(name)}`);
+  const onward = ['I said it aloud', 'I left it out', 'Continue'].map((name) => `//*[@data-current]${button(name)}`);
   await pressUntil(browser, onward.join(' | '), '//*[@data-verdict]');
   await browser.press("//summary[contains(., 'See it break')]");
   await browser.waitFor("//figure[contains(., 'sold twice')]");

@@ -62,7 +62,7 @@ test('the moves of an interview outlast their tab', async ({ page, context }) =>
   await stopSaves(context);
   await hydrated(currentStep(page).getByRole('textbox'));
   await currentStep(page).getByRole('textbox').fill('No idea');
-  for (const name of [/^Reply/, /^I had nothing/, /^Continue/, /^I said it aloud/]) await pressInStep(page, name);
+  for (const name of [/^Reply/, /^I left it out/, /^Continue/, /^I said it aloud/]) await pressInStep(page, name);
   await expect(notice(page, 'Not saved yet')).toBeVisible();
   const userId = await viewerOf(page);
   await comeBack(context);
