@@ -31,7 +31,7 @@ type Props = {
   readonly label?: string;
   readonly button?: string;
   readonly initial?: string | undefined;
-  /** The learner's last words, which one press puts into the empty field. */
+  /** Words that the learner has said before, which one press puts into the empty field. */
   readonly earlier?: string | undefined;
   /** Resolves to null once the text is saved, or else to the reason. */
   readonly onDone: (text: string, seconds: number) => Promise<string | null>;
@@ -101,7 +101,7 @@ export function AnswerField(props: Props) {
     speak: ['Speak', speak],
     allow: ['Allow and speak', speak],
     download: [speech.state === 'installing' ? 'Downloading…' : 'Download dictation', speech.install],
-    earlier: ['Start from my last words', takeEarlier],
+    earlier: ['Use what I said', takeEarlier],
   };
 
   useRetry(message === refusals.offline, send);
@@ -210,7 +210,7 @@ export function AnswerField(props: Props) {
         className={`field in-data-current:field-sizing-content in-data-current:min-h-28 max-sm:placeholder-shown:h-28 px-3.5 py-3 font-serif text-lg/normal -outline-offset-1 placeholder:text-muted sm:text-xl/normal ${isListening ? 'max-sm:h-28' : ''}`}
       />
       {/* The row keeps its height when “I said it aloud” moves to the bar, so the bar stays under the pointer. */}
-      <div className={`-mx-3 flex flex-wrap ${onAloud && seconds !== null ? 'sm:min-h-9' : ''}`}>
+      <div className={`-mx-3 flex flex-wrap ${(onAloud && seconds !== null) || props.earlier ? 'sm:min-h-9' : ''}`}>
         {below.map((press) => (
           <Fragment key={press}>{quietButton(press)}</Fragment>
         ))}

@@ -3,9 +3,10 @@ import { type ReactNode, useEffect, useState } from 'react';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { headingId } from '#components/ui/screen.tsx';
 import { chainOf } from '#lib/practice/interview/chain.ts';
-import { isOpen } from '#lib/practice/interview/findings.ts';
-import { closingGaps, repliesTo, type WhatIf } from '#lib/practice/interview/interview.ts';
+import { isOpen, type PointFinding } from '#lib/practice/interview/findings.ts';
+import { closingGaps, type Interview, repliesTo, type WhatIf } from '#lib/practice/interview/interview.ts';
 import { firstReadingOf } from '#lib/practice/interview/own-words.ts';
+import { wordsOn } from '#lib/practice/interview/said.ts';
 import { type AskedAndReplied, questionOf, type StrongReply } from '#lib/practice/interview/transcript.ts';
 import { CurrentStep, ownWordsClass } from '../step.tsx';
 import { AnswerField } from './answer-field.tsx';
@@ -60,15 +61,14 @@ export function useShownWhatIf(
 type OpenProps = ShownWhatIf & {
   live: LiveInterview;
   /** What became of the pick before. */
-  news: string | undefined;
+  news: ReactNode;
   onChange: (next: ShownWhatIf) => void;
   onReplied: (reply: string | null) => void;
 };
 
-function introOf({ rubric, interview }: LiveInterview, gap: string): string {
+function introOf({ replies, picks }: Interview, gap: string, finding: PointFinding | undefined): string {
   if (closingGaps.includes(gap)) return 'Extra, not judged:';
-  if (interview.replies.length + interview.picks.length > 0) return 'Next:';
-  const finding = chainOf(rubric, interview).find(({ whatIf }) => whatIf.gap === gap)?.finding;
+  if (replies.length + picks.length > 0) return 'Next:';
   return finding && isOpen(finding) ? 'Reply, then pick from a list.' : 'The interviewer asks:';
 }
 
@@ -77,6 +77,8 @@ export function OpenWhatIf({ live, whatIf, isSending, news, onChange, onReplied 
   const to = whatIf.gap;
   const about = { to, ...(firstReadingOf(interview) && { isRead: true as const }) };
   const isAnswered = !isSending && repliesTo(interview, to).length > 0;
+  const finding = chainOf(rubric, interview).find((one) => one.whatIf.gap === to)?.finding;
+  const said = finding && wordsOn(rubric, interview.answer, finding.point).text;
   // What has arrived from the other window can push the field down.
   useEffect(() => {
     if (isAnswered) document.querySelector('[data-current] textarea')?.scrollIntoView({ block: 'nearest' });
@@ -98,7 +100,11 @@ export function OpenWhatIf({ live, whatIf, isSending, news, onChange, onReplied 
 
   return (
     <CurrentStep
-      lead={[news, introOf(live, to)].join(' ').trim()}
+      lead={
+        <>
+          {news} {introOf(interview, to, finding)}
+        </>
+      }
       title={questionOf(rubric, whatIf)}
       titleId={headingId}
     >
@@ -108,6 +114,7 @@ export function OpenWhatIf({ live, whatIf, isSending, news, onChange, onReplied 
         button="Reply"
         seconds={null}
         rows={3}
+        earlier={said}
         news={isAnswered && 'You answered this in another window. If you reply here, this reply is kept too.'}
         onDone={reply}
         onAloud={replyAloud}

@@ -37,9 +37,9 @@ import { type ReadingState, useReading } from './use-reading.ts';
 type Picked = { readonly point: Point; readonly isChanging?: boolean };
 
 /** These picks need no screen of their own, so the next question begins with a line on them. */
-const pickNews: Partial<Record<PickResult, string>> = {
-  right: 'Right pick.',
-  other: 'We can’t judge that answer.',
+const pickNews: Partial<Record<PickResult, ReactNode>> = {
+  right: <b className="font-[600] text-(--right)">Right pick.</b>,
+  other: <b className="font-[600]">We can’t judge that answer.</b>,
 };
 
 const tryNames = ['Your answer', 'Second try', 'Third try'];

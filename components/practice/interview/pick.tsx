@@ -38,7 +38,7 @@ export function WhichIsYours({ live, point, onPicked, onCancel }: Props): ReactN
           options={waysToPick(rubric, interview, point, attemptId).map(({ id, says }) => ({ id, text: says }))}
           onPick={pick}
         />
-        <p className="mt-2 flex flex-wrap gap-1.5 *:grow *:rounded-lg *:px-2! sm:mt-2 sm:gap-2">
+        <p className="mt-2 flex flex-wrap gap-1.5 *:grow *:rounded-lg *:px-2! sm:gap-2">
           <Button size="small" onClick={() => pick(noWay.missing)}>
             I left it out
           </Button>

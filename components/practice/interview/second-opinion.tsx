@@ -64,7 +64,7 @@ export function SecondOpinion({ live, prompt, limits, onRead }: Props): ReactNod
     <div className={limits ? undefined : 'my-4 print:hidden'}>
       {limits && `${limits} `}
       <Button {...limitsLink} onClick={copy}>
-        {limits ? 'Get a second opinion' : 'Copy for a second opinion'}
+        Get a second opinion
       </Button>
       <p aria-live="polite" className="text-sm text-muted not-empty:mt-2">
         {!(limits && outcome === 'Ready') && hints[outcome]}

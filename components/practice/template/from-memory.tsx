@@ -17,11 +17,14 @@ export function FromMemory({ template: { points, asks, prompt }, filling, tries,
   return (
     <div className="template-columns">
       <Question title={isAgain ? 'Say it from memory again' : 'Say it from memory'}>
-        <p className="mt-1 font-serif text-[1.0625rem]/snug sm:mt-2 sm:text-xl/snug">{`“${asks}”`}</p>
-        <p className="mt-2 text-sm text-muted sm:mt-3 sm:text-base">
+        <p className="mt-1 font-serif text-[1.0625rem]/snug sm:mt-3 sm:text-xl/snug">{`“${asks}”`}</p>
+        <p className="mt-2 text-sm text-muted sm:mt-5 sm:text-base">
           {hasToolCue ? 'Type or say an answer that covers:' : 'Say which tool you’d use and why, and cover:'}
         </p>
-        <ul aria-label="What to cover" className="mt-0.5 -mb-1 list-disc pl-5 text-sm sm:mb-0 sm:text-base">
+        <ul
+          aria-label="What to cover"
+          className="mt-0.5 -mb-1 list-disc pl-5 text-sm sm:mt-1 sm:mb-0 sm:space-y-1 sm:text-base"
+        >
           {cues.map(({ id, label }) => (
             <li key={id}>
               <InlineCode text={label} />

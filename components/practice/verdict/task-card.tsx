@@ -30,16 +30,10 @@ export const isCut = ({ suspicion }: JudgedPoint): boolean =>
   (clipped(suspicion.quote, maxSuspicion.quote) !== suspicion.quote ||
     clipped(suspicion.breakingCase, maxSuspicion.breakingCase) !== suspicion.breakingCase);
 
+type BreaksProps = { text: string; isUnsaid?: boolean; children?: ReactNode };
+
 /** Without a label above it, the case itself is red. What was only left unsaid has broken nothing. */
-function Breaks({
-  text,
-  isUnsaid = false,
-  children,
-}: {
-  text: string;
-  isUnsaid?: boolean;
-  children?: ReactNode;
-}): ReactNode {
+function Breaks({ text, isUnsaid = false, children }: BreaksProps): ReactNode {
   return (
     <div className={`not-first:mt-3 sm:not-first:mt-5 ${isUnsaid ? '' : 'border-l-[3px] border-broken pl-3 sm:pl-4'}`}>
       {children && <p className="verdict-label">{children}</p>}
@@ -161,7 +155,6 @@ export function AskCard({ answer, point, need, actions }: Props): ReactNode {
   );
   const place = `${deciding.filter(({ said }) => said).length + 1} of ${deciding.length}`;
   const isDeciding = need === 'confirm' && point.decides > 0;
-  const isPicked = point.by === 'pick' && answer.earlier === undefined;
   const choose = (): void => setChoosing(true);
   return (
     <>
@@ -176,10 +169,7 @@ export function AskCard({ answer, point, need, actions }: Props): ReactNode {
           </Quote>
         )}
         {!isChoosing && !nearest && (
-          <p className="verdict-label">
-            {isPicked ? 'Was it in your first answer too?' : 'Was it in your answer?'}{' '}
-            {sentences.length > 0 && <Press on={choose}>Show my answer</Press>}
-          </p>
+          <p className="verdict-label">Not sure? {sentences.length > 0 && <Press on={choose}>Show my answer</Press>}</p>
         )}
       </div>
       <Actions>

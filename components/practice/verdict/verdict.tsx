@@ -87,7 +87,7 @@ function screenOf(props: Props): Screen {
     return {
       key: task.need + task.point.id,
       lead,
-      title: headingOf(task, isRecalled && fixesOf(answer).length > 1 ? 'First,' : good ? 'Now' : undefined),
+      title: headingOf(answer, task, isRecalled && fixesOf(answer).length > 1 ? 'First,' : good ? 'Now' : undefined),
       card,
       shown: isCut(task.point) ? [] : [task.point],
     };
@@ -95,7 +95,7 @@ function screenOf(props: Props): Screen {
   if (isRecalled)
     return {
       key: 'done',
-      title: <span className="mt-2 block text-[1.8125rem]/[1.12] sm:mt-4 sm:text-5xl/[1.12]">{line}</span>,
+      title: <span className="mt-2 block text-[1.8125rem]/[1.12] sm:mt-4 sm:text-[2.25rem]/[1.12]">{line}</span>,
       wide: (
         <p className="verdict-quote mt-3 sm:mt-5">
           <b className="font-[600]">{standing.title}.</b> {standing.next}

@@ -138,7 +138,7 @@ async function sayAgainAndKeep(page: Page, press: InputMethod): Promise<void> {
   await expectQuestion(page, questionById('payments').asks);
   await expect(fold(page, 'Show what to fix')).toBeVisible();
   await expect(page.getByRole('list', { name: 'To fix' })).toBeHidden();
-  await press(page, button(page, 'Start from my last words'));
+  await press(page, button(page, 'Use what I said'));
   await expect(field(page)).toHaveValue(`${sound} ${flaw} ${job}`);
   await say(page, press, `${sound} ${mendedFlaw} ${job}`);
   await expectStep(page, `Did you say ${settled.topic}?`);
@@ -186,7 +186,7 @@ test.describe('on a phone', () => {
     await page.goto('/practice/leader');
     await say(page, byTouch, `${lease} ${takeover}`);
     await finishConversation(page, byTouch);
-    await expectStep(page, `Did you say ${fencing.topic}?`);
+    await expectStep(page, `Did your first answer say ${fencing.topic}?`);
     await expect(verdict(page)).toHaveText(/^All four picks were right\./);
     await expect(verdict(page)).not.toContainText(/not hear/i);
     await pressInStep(page, new RegExp(takeover), byTouch);
@@ -220,7 +220,7 @@ test.describe('on a phone', () => {
     await expectStep(page, 'These sentences decide the answer.');
     for (const id of deciding) await expectSeen(page, point(id).advice);
     await expect(verdict(page)).toContainText('We checked only your picks.');
-    await expect(verdict(page)).not.toContainText('Did you say');
+    await expect(verdict(page)).not.toContainText('Did you');
     await saved(page);
     await page.reload();
     await expectNeed(page, 'aloud');
@@ -256,7 +256,7 @@ test('a fault that a rule has read is only asked about, and after a No its desig
   await page.goto('/practice/booking');
   await say(page, byKeyboard, weak);
   await finishConversation(page);
-  await expect(stepTitle(page)).toHaveText(`Did you say ${point('conditional-update').topic}?`);
+  await expect(stepTitle(page)).toHaveText(`Did your first answer say ${point('conditional-update').topic}?`);
   await expect(verdict(page)).not.toContainText('Fix next');
   await replyOnce(page, 'no');
   const guess = fold(page, 'Did you mean this design? See it break');

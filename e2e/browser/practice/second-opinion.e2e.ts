@@ -21,7 +21,7 @@ async function answer(page: Page, text: string, question = 'booking'): Promise<v
 }
 
 async function copy(page: Page): Promise<string> {
-  await page.getByRole('button', { name: /^(Copy for|Get) a second opinion/ }).tap();
+  await page.getByRole('button', { name: 'Get a second opinion' }).tap();
   await expect(page.getByText('Copied. Paste it')).toBeVisible();
   await page.evaluate(() => document.body.appendChild(document.createElement('textarea')).focus());
   await page.keyboard.press('ControlOrMeta+V');
@@ -116,8 +116,6 @@ test('at the first pick, the navigation bar does not cover the copy button', asy
     const { left, width, bottom } = button.getBoundingClientRect();
     return button.contains(document.elementFromPoint(left + width / 2, bottom - 1));
   };
-  await expect
-    .poll(() => page.getByRole('button', { name: 'Copy for a second opinion' }).evaluate(isUncovered))
-    .toBe(true);
+  await expect.poll(() => page.getByRole('button', { name: 'Get a second opinion' }).evaluate(isUncovered)).toBe(true);
   await expect(stepTitle(page)).toBeInViewport({ ratio: 1 });
 });

@@ -126,7 +126,7 @@ test('Yes and No take a key of their own, keep the focus, outlast a reload, and 
   await page.goto('/practice/which-lock');
   await say(page, token, redlock);
   await finishConversation(page);
-  const asked = `Did you say ${choice.topic}?`;
+  const asked = `Did your first answer say ${choice.topic}?`;
   await expect(verdictTitle(page)).toHaveText(asked);
   await expect(verdictTitle(page)).toBeFocused();
   await page.keyboard.press('Enter');
@@ -184,4 +184,16 @@ test('a design that was misread is not shown to break while the deciding picks s
   await pickOption(currentStep(page), checksFirst.says);
   await finishConversation(page);
   await expect(guess).toBeVisible();
+});
+
+test('a follow-up takes the sentence of the first answer with one press, and its pick is still asked', async ({
+  page,
+}) => {
+  await page.goto('/practice/which-lock');
+  await say(page, etcd, lease, check, redlock);
+  await currentStep(page).getByRole('button', { name: 'Use what I said' }).click();
+  await expect(page.getByRole('textbox')).toHaveValue(etcd);
+  await pressInStep(page, /^Reply/);
+  await expect(page.getByRole('region', { name: 'You replied' })).toHaveText(etcd);
+  await expect(currentStep(page)).toContainText('Which did you say?');
 });

@@ -23,8 +23,9 @@ export function goodLineOf(answer: JudgedAnswer): string | undefined {
   if (isAllRight && picks.length > 1) return `${titled(allOf(picks.length, 'pick'))} were right.`;
   // Above a wrong pick, “Good pick” would seem to praise that one.
   const right = picks.filter(({ result }) => result === 'right').length;
+  const judged = picks.filter(({ result }) => result !== 'other').length;
   if (right > 0 && picks.some(({ result }) => result === 'flawed'))
-    return `${titled(numberInWords(right))} of ${inWords(picks.length, 'pick')} ${right === 1 ? 'was' : 'were'} right.`;
+    return `${titled(numberInWords(right))} of ${inWords(judged, 'pick')} ${right === 1 ? 'was' : 'were'} right.`;
   // After a template, a tick would stand above words that were just typed, and seem to praise those.
   const isGood = (point: JudgedPoint): boolean =>
     point.result === 'right' && ['pick', 'reading'].includes(point.by) && needOf(answer, point) !== 'add';
@@ -43,8 +44,14 @@ export function selfCheckOf(answer: JudgedAnswer): { readonly line: string; read
 }
 
 /** `opening` stands before the verb of a fix. */
-export function headingOf({ point: { topic, way }, need }: VerdictTask, opening?: string): string {
+export function headingOf(
+  { earlier }: JudgedAnswer,
+  { point: { topic, way, by }, need }: VerdictTask,
+  opening?: string,
+): string {
   if (need === 'confirm') return 'Last check: does your sentence say this?';
+  // The learner has just picked it in a follow-up, and would take the question to be about that.
+  if (need === 'ask' && by === 'pick' && earlier === undefined) return `Did your first answer say ${topic}?`;
   if (need === 'ask') return `Did you say ${topic}?`;
   const verb = need === 'add' && way?.flaw ? 'fix' : need;
   return `${opening ? `${opening} ${verb}` : titled(verb)} ${topic}.`;
@@ -53,7 +60,7 @@ export function headingOf({ point: { topic, way }, need }: VerdictTask, opening?
 /** For a list of attempts. */
 export function summaryOf(answer: JudgedAnswer): string {
   const [task] = tasksOf(answer);
-  if (task) return isQuestion(task.need) ? 'It has a question for you' : headingOf(task).slice(0, -1);
+  if (task) return isQuestion(task.need) ? 'It has a question for you' : headingOf(answer, task).slice(0, -1);
   if (answer.points.some(({ wasMissed }) => wasMissed)) return 'Fixed in a later try';
   return answer.points.some(({ result }) => result === 'other') ? 'Not judged in full' : 'No pick was wrong';
 }
