@@ -282,7 +282,8 @@ test.describe('between releases', () => {
     const finish = page.getByRole('button', { name: /^Finish this answer/ });
     await hydrated(finish);
     await finish.click();
-    await expect(page.getByRole('region', { name: 'You said' })).toContainText(words);
+    await page.getByText('All that you said').click();
+    await expect(page.locator('details[open]', { hasText: 'All that you said' })).toContainText(words);
     await finishConversation(page);
     await page.reload();
     await expect(verdict(page)).toContainText(words);

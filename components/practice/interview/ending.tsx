@@ -73,6 +73,7 @@ export function Ending(props: Props): ReactNode {
     <Verdict
       {...{ questionId, answer, actions }}
       standing={standingAfter(rubric, interview, outlook)}
+      news={props.isSaidAgain && 'That try had no new words to check.'}
       onward={<WayOn {...props} hasFix={hasFix} />}
       limits={
         answer.text ? (

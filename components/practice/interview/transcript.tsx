@@ -15,18 +15,17 @@ import type { LiveInterview } from './use-interview.ts';
 
 /** Beside the follow-ups. It has no strong replies, since a learner could match the ways against them. */
 export function OwnWords({ interview }: { interview: Interview }): ReactNode {
-  const replies = interview.replies.flatMap(({ turn }) => turn?.text ?? []);
   const { text } = latestAnswerOf(interview);
+  const replies = interview.replies.flatMap(({ turn }) => (turn?.text && !text.includes(turn.text) ? turn.text : []));
   if (!text && replies.length === 0) return null;
   return (
-    <section aria-label="You said" className="raised-sheet mb-3 space-y-3 sm:px-5 sm:py-4">
-      <p className="text-sm text-muted">You said</p>
+    <Fold heading="All that you said" style={{ margin: 0 }}>
       {[text || [], replies].flat().map((said, at) => (
-        <p key={at} data-own-words="" className={ownWordsClass}>
+        <p key={at} data-own-words="" className={`pb-3 ${ownWordsClass}`}>
           {said}
         </p>
       ))}
-    </section>
+    </Fold>
   );
 }
 

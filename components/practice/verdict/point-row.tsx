@@ -19,7 +19,7 @@ function statusOf(answer: JudgedAnswer, point: JudgedPoint): readonly [MarkKind,
   // Only the learner has checked words from memory. So they get no tick.
   if (point.by === 'template')
     return need ? ['fix', 'Missed'] : ['none', point.isMended ? 'Added this time' : 'Confirmed'];
-  if (need && !isQuestion(need)) return ['fix', 'Fix next'];
+  if (need && !isQuestion(need)) return ['fix', 'To fix'];
   if (need && point.wasMissed) return ['ask', 'Did you say it?'];
   return point.result === 'right' ? sources[point.by] : ['none', point.result === 'other' ? 'Not judged' : 'No lock'];
 }
@@ -66,7 +66,7 @@ function PointRow(props: Props): ReactNode {
             {nearest && <Press on={() => actions.reply(point, nearest)}>Yes</Press>}
             {need === 'ask' && <Press on={() => actions.reply(point, false)}>No</Press>}
             {said && <Press on={() => actions.reply(point, '')}>Check again</Press>}
-            {!isWrong && actions.changePick && <Press on={() => actions.changePick?.(point)}>Mine was different</Press>}
+            {!isWrong && actions.changePick && <Press on={() => actions.changePick?.(point)}>Change my pick</Press>}
             <LessonLink {...point} />
             <MissButton miss={{ kind: 'point', id, of: questionId }} label={label} />
           </p>

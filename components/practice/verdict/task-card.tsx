@@ -78,7 +78,7 @@ export function Problem({
       </div>
     );
   }
-  const change = actions.changePick && <Press on={() => actions.changePick?.(point)}>Mine was different</Press>;
+  const change = actions.changePick && <Press on={() => actions.changePick?.(point)}>Change my pick</Press>;
   if (need === 'add' || !way?.flaw)
     return (
       <div>

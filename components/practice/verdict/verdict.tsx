@@ -26,6 +26,8 @@ type Props = {
   readonly answer: JudgedAnswer;
   readonly standing: StandingLine;
   readonly actions: VerdictActions;
+  /** Takes the place of the good line. */
+  readonly news?: string | false;
   /** The one line on what was checked. */
   readonly limits: ReactNode;
   /** The buttons that lead on. */
@@ -178,7 +180,7 @@ function onClick({ target, currentTarget: all }: MouseEvent): void {
 }
 
 export function Verdict(props: Props): ReactNode {
-  const { answer, limits, onward, children } = props;
+  const { answer, news, limits, onward, children } = props;
   const { key, lead, title, wide, card, shown } = screenOf(props);
   const tasks = tasksOf(answer);
   const isAsking = isQuestion(tasks[0]?.need);
@@ -191,7 +193,11 @@ export function Verdict(props: Props): ReactNode {
   const label = isRecalled && isAsking ? 'Checked' : 'Other parts of the answer';
   return (
     <div data-verdict={tasks[0]?.need ?? key} {...pressOnce} {...{ onClick }}>
-      <CurrentStep key={key} lead={lead} title={title}>
+      <CurrentStep
+        key={key}
+        lead={news ? <p className="font-medium text-ink sm:mt-3 sm:text-base">{news}</p> : lead}
+        title={title}
+      >
         {wide}
         <div className="mt-3 grid items-start gap-x-13 gap-y-3.5 sm:mt-5 lg:grid-cols-[minmax(0,41.5rem)_minmax(0,1fr)]">
           <div className="min-w-0">

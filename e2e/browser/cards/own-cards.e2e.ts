@@ -126,7 +126,7 @@ test('misses that the course has no card for become own cards, and a filter paus
   for (let point = 0; point < 5; point += 1)
     for (const name of [/^I said it aloud/, /^I left it out/, /^Continue/]) await pressInStep(page, name);
   await finishConversation(page);
-  await page.locator('summary', { hasText: 'Fix next' }).first().click();
+  await page.locator('summary', { hasText: 'To fix' }).first().click();
   await makeCard();
   await allSent(page);
 

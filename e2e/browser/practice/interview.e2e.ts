@@ -257,7 +257,7 @@ test('a fault that a rule has read is only asked about, and after a No its desig
   await say(page, byKeyboard, weak);
   await finishConversation(page);
   await expect(stepTitle(page)).toHaveText(`Did your first answer say ${point('conditional-update').topic}?`);
-  await expect(verdict(page)).not.toContainText('Fix next');
+  await expect(verdict(page)).not.toContainText('To fix');
   await replyOnce(page, 'no');
   const guess = fold(page, 'Did you mean this design? See it break');
   await guess.locator('summary').first().click();
@@ -278,7 +278,7 @@ test('a pick can be changed at the end, and a worse one outlasts a visit to its 
   await expect(verdict(page)).toHaveText(/^All five picks were right\./);
   const { label, topic } = point('no-lock-first');
   await otherPoint(page, label).locator('summary').click();
-  for (const name of [/^Mine was different/, /^I left it out/, /^Continue/]) await pressInStep(page, name);
+  for (const name of [/^Change my pick/, /^I left it out/, /^Continue/]) await pressInStep(page, name);
   await page.getByRole('link', { name: /^Explanation:/ }).click();
   await page.waitForURL(/lessons/);
   await page.goBack();

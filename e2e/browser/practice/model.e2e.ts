@@ -221,7 +221,7 @@ test('a hanging model holds up no save, and its late reading leaves the learnerâ
   expect(Math.abs((await stepTitle(page).boundingBox()).y - y)).toBeLessThan(2);
   await finishConversation(page);
   await expect(stepTitle(page)).toHaveText(`Now add ${points[0].topic}.`);
-  await expect(verdict(page)).not.toContainText('Fix next');
+  await expect(verdict(page)).not.toContainText('To fix');
   expect(fake.requests).toHaveLength(1);
 });
 

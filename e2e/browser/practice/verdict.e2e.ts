@@ -76,7 +76,7 @@ async function expectMended(page: Page): Promise<void> {
   await expect(verdictCard(page).locator('mark')).toHaveText(token);
   await expect(verdictCard(page).getByText('The same case, with the fix')).toBeVisible();
   await expect(picture(page)).toBeInViewport({ ratio: 1 });
-  for (const old of [checksFirst.says, checksFirst.flaw, check, 'Fix next'])
+  for (const old of [checksFirst.says, checksFirst.flaw, check, 'To fix'])
     await expect(verdict(page)).not.toContainText(shownText(old), { useInnerText: true });
   await expectFirstScreen(page);
 }
@@ -91,6 +91,11 @@ test('a flawed pick gets its picture and one sentence, and a second try gets its
     await expect(otherPoint(page, label)).toHaveText(/^[^.]+Right pick$/, { useInnerText: true });
   expect(await objectionsInBothThemes(page, { within: 'main' })).toEqual([]);
   const broken = await picture(page).textContent();
+
+  await pressInStep(page, /^Say it again/);
+  await say(page, etcd, lease, check, redlock);
+  await expect(verdict(page)).toHaveText(/^That try had no new words to check\./);
+  await expect(verdictTitle(page)).toHaveText(`Now fix ${fencing.topic}.`);
 
   await pressInStep(page, /^Say it again/);
   await say(page, etcd, lease, token, redlock);
@@ -143,7 +148,7 @@ test('Yes and No take a key of their own, keep the focus, outlast a reload, and 
   await byKeyboard(page, line.locator('summary'));
   await expect(line.getByRole('list', { name: 'Answers' }).getByRole('button')).toHaveCount(2);
   for (const [name, status] of [
-    ['No', 'Fix next'],
+    ['No', 'To fix'],
     ['I did say it', 'Right pick'],
   ]) {
     await byKeyboard(page, line.getByRole('button', { name, exact: true }));
@@ -180,7 +185,7 @@ test('a design that was misread is not shown to break while the deciding picks s
   await expect(guess).toHaveCount(0);
   const line = otherPoint(page, fencing.label);
   await line.locator('summary').click();
-  await line.getByRole('button', { name: 'Mine was different' }).click();
+  await line.getByRole('button', { name: 'Change my pick' }).click();
   await pickOption(currentStep(page), checksFirst.says);
   await finishConversation(page);
   await expect(guess).toBeVisible();

@@ -74,7 +74,7 @@ test('right picks are enough only with a Yes for each deciding sentence', () => 
 
 test('a pick that was not judged is not counted as a wrong one', () => {
   const mixed = finish(rubric, begin(...all), { [last]: 'flawed', [all[0]]: 'other' });
-  expect(goodLineOf(judged(mixed))).toBe('Three of four picks were right.');
+  expect(goodLineOf(judged(mixed))).toBe('Three of four judged picks were right.');
 });
 
 test.each([

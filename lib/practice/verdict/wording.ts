@@ -25,7 +25,7 @@ export function goodLineOf(answer: JudgedAnswer): string | undefined {
   const right = picks.filter(({ result }) => result === 'right').length;
   const judged = picks.filter(({ result }) => result !== 'other').length;
   if (right > 0 && picks.some(({ result }) => result === 'flawed'))
-    return `${titled(numberInWords(right))} of ${inWords(judged, 'pick')} ${right === 1 ? 'was' : 'were'} right.`;
+    return `${titled(numberInWords(right))} of ${inWords(judged, judged < picks.length ? 'judged pick' : 'pick')} ${right === 1 ? 'was' : 'were'} right.`;
   // After a template, a tick would stand above words that were just typed, and seem to praise those.
   const isGood = (point: JudgedPoint): boolean =>
     point.result === 'right' && ['pick', 'reading'].includes(point.by) && needOf(answer, point) !== 'add';
