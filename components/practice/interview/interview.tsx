@@ -11,7 +11,7 @@ import { showProgress, useEvening } from '#lib/browser/evening.ts';
 import { currentStep } from '#lib/plan/shown.ts';
 import { chainOf, type FollowUp } from '#lib/practice/interview/chain.ts';
 import { closingGaps, isSaidAloud, latestAnswerOf, progressOf, stampsOf } from '#lib/practice/interview/interview.ts';
-import { type PickResult, picksOn } from '#lib/practice/interview/picks.ts';
+import { picksOn } from '#lib/practice/interview/picks.ts';
 import { questionOf, strongReplyTo } from '#lib/practice/interview/transcript.ts';
 import { untoldFactsOf } from '#lib/practice/mock/facts.ts';
 import type { OfferedModel } from '#lib/practice/model/service.ts';
@@ -36,11 +36,8 @@ import { type ReadingState, useReading } from './use-reading.ts';
 /** The point that the learner has just picked for, or whose pick they are changing. */
 type Picked = { readonly point: Point; readonly isChanging?: boolean };
 
-/** These picks need no screen of their own, so the next question begins with a line on them. */
-const pickNews: Partial<Record<PickResult, ReactNode>> = {
-  right: <b className="font-[600] text-(--right)">Right pick.</b>,
-  other: <b className="font-[600]">We can’t judge that answer.</b>,
-};
+/** A right pick needs no screen of its own, so the next question begins with a line on it. */
+const rightNews = <b className="font-[600] text-(--right)">Right pick.</b>;
 
 const tryNames = ['Your answer', 'Second try', 'Third try'];
 
@@ -68,7 +65,8 @@ export function Conversation({ saved, ending }: { saved: SavedInterview; ending:
     drafts.some(({ name }) => name === `${attemptId}.${gap}`),
   );
   const lastResult = picked && picksOn(interview, picked.point).at(-1)?.result;
-  const missed = !picked?.isChanging && (lastResult === 'flawed' || lastResult === 'missing') && picked?.point;
+  const missed =
+    !picked?.isChanging && lastResult !== undefined && !['right', 'no-lock'].includes(lastResult) && picked?.point;
   // The follow-ups of a mock assume its key facts, also those that the learner has not been told.
   const untold = mock && stage !== 'end' ? untoldFactsOf(mock).filter(({ isDeciding }) => isDeciding) : [];
   const facts = untold.length > 0 && <FactList facts={untold} />;
@@ -136,7 +134,7 @@ export function Conversation({ saved, ending }: { saved: SavedInterview; ending:
         live={live}
         whatIf={whatIf}
         isSending={isSending}
-        news={lastResult && pickNews[lastResult]}
+        news={lastResult === 'right' && rightNews}
         onChange={ask}
         onReplied={(text) => {
           setPicked(undefined);

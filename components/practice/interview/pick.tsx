@@ -1,4 +1,5 @@
-// The ways under a point's question, and what follows a miss. The point's label waits, since it can name the right way.
+// The ways under a point's question, and what follows a pick that is not right. The point's label waits, since it can
+// name the right way.
 import type { ReactNode } from 'react';
 import { Options } from '#components/question/options.tsx';
 import type { Piece } from '#components/question/round-head.tsx';
@@ -71,22 +72,24 @@ type MissProps = { live: LiveInterview; point: Point; onNext: () => void };
 
 /** The strong reply is folded, since it is written for one design, and the learner may have another. */
 export function AfterMiss({ live: { interview }, point, onNext }: MissProps): ReactNode {
-  const way = picksOn(interview, point).at(-1)?.way;
+  const { way, result } = picksOn(interview, point).at(-1)!;
+  const isOther = result === 'other';
   return (
     <CurrentStep
       lead={<InlineCode text={point.ask} />}
-      title={way ? 'That answer has a flaw' : 'Say this next time'}
+      title={way ? 'That answer has a flaw' : isOther ? 'We can’t judge that answer' : 'Say this next time'}
       onNext={onNext}
     >
       {way?.flaw ? (
         <PickedWay says={way.says} flaw={way.flaw} />
       ) : (
         <p className="mt-2">
-          <b className="font-medium">Without it:</b> <InlineCode text={point.case} />
+          <b className="font-medium">{isOther ? 'Yours must avoid this:' : 'Without it:'}</b>{' '}
+          <InlineCode text={point.case} />
         </p>
       )}
       <div className="verdict-card my-3">
-        <Say label="What to say" text={way?.advice ?? point.advice} />
+        <Say label={isOther ? 'One answer that works' : 'What to say'} text={way?.advice ?? point.advice} />
       </div>
       <Fold heading="One way to say it at length" style={{ margin: 0 }}>
         <Strong text={point.reply} />

@@ -53,14 +53,15 @@ function PointRow(props: Props): ReactNode {
           {isWrong && <Problem {...props} need={need} />}
           {isWrong && <Quote label={sayLabelOf(answer, { point, need })} text={advice} />}
           {need === 'ask' && (
-            <Quote label={`Was this in your ${answer.earlier ? 'new' : 'opening'} answer?`} text={advice} />
+            <Quote label={`Was this in your ${answer.earlier ? 'new' : 'first'} answer?`} text={advice} />
           )}
           {nearest && <Quote label="Your nearest sentence" text={nearest} isOwn />}
           {isRecalled && said && <Quote label="What to say" text={advice} />}
           {isRecalled && said && <Quote label="You said" text={said} isOwn />}
-          {!isRecalled && !isWrong && need !== 'ask' && result !== 'no-lock' && (
+          {!isRecalled && !isWrong && need !== 'ask' && result !== 'no-lock' && result !== 'other' && (
             <Quote label={way ? 'You picked' : 'The goal'} text={way?.says ?? goal} />
           )}
+          {result === 'other' && !need && <Quote label="One answer that works" text={advice} />}
           {need === 'ask' && !nearest && <Sentences {...props} isAlone={false} />}
           <p className="question-links">
             {nearest && <Press on={() => actions.reply(point, nearest)}>Yes</Press>}

@@ -85,7 +85,7 @@ test('the learner can write replies before and after a paste, and all that the c
   await expect(stepTitle(page)).toHaveText(points[3].ask);
   await finishConversation(page);
   await expect(verdictCard(page)).toContainText(new RegExp(`Your chat \\w+ this case${breakingCase}`));
-  await expect(otherPoint(page, points[0].label)).toContainText('Was this in your opening answer?');
+  await expect(otherPoint(page, points[0].label)).toContainText('Was this in your first answer?');
   // The chat has not seen the later replies.
   await expect(verdict(page)).toContainText('We checked your picks, not your words.');
 });

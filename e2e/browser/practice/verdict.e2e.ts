@@ -202,3 +202,15 @@ test('a follow-up takes the sentence of the first answer with one press, and its
   await expect(page.getByRole('region', { name: 'You replied' })).toHaveText(etcd);
   await expect(currentStep(page)).toContainText('Which did you say?');
 });
+
+test('“Something else” gets an answer to compare with, and neither a tick nor a flaw', async ({ page }) => {
+  await page.goto('/practice/which-lock');
+  await say(page, 'I would use one Redis, because it is simple.', lease, token, redlock);
+  await finishConversation(page, undefined, 'findings');
+  await pressInStep(page, /^Something else/);
+  for (const text of ['We can’t judge that answer', choice.case, choice.advice])
+    await expect(currentStep(page).getByText(shownText(text))).toBeInViewport();
+  await finishConversation(page);
+  await otherPoint(page, choice.label).getByText('Not judged').click();
+  await expect(otherPoint(page, choice.label).getByText(shownText(choice.advice))).toBeVisible();
+});
