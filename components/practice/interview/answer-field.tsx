@@ -101,7 +101,7 @@ export function AnswerField(props: Props) {
     speak: ['Speak', speak],
     allow: ['Allow and speak', speak],
     download: [speech.state === 'installing' ? 'Downloading…' : 'Download dictation', speech.install],
-    earlier: ['Use what I said', takeEarlier],
+    earlier: ['Insert my earlier words', takeEarlier],
   };
 
   useRetry(message === refusals.offline, send);

@@ -12,7 +12,7 @@ import { limitsLink } from '../verdict/parts.tsx';
 import type { LiveInterview } from './use-interview.ts';
 
 const hints = {
-  Ready: 'Your AI chat can find flaws.',
+  Ready: 'Any AI chat can find flaws.',
   Copied: 'Copied. Paste it into your AI chat.',
   Selected: 'The text is selected. Copy it into your AI chat.',
   Edited: 'Copied, without your new answer. To include it, send it and copy again.',
@@ -66,8 +66,8 @@ export function SecondOpinion({ live, prompt, limits, onRead }: Props): ReactNod
       <Button {...limitsLink} onClick={copy}>
         Get a second opinion
       </Button>
-      <p aria-live="polite" className="text-sm text-muted not-empty:mt-2">
-        {!(limits && outcome === 'Ready') && hints[outcome]}
+      <p aria-live="polite" className="mt-2 text-sm text-muted">
+        {hints[outcome]}
       </p>
       {text && (
         <pre

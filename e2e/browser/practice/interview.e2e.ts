@@ -138,7 +138,7 @@ async function sayAgainAndKeep(page: Page, press: InputMethod): Promise<void> {
   await expectQuestion(page, questionById('payments').asks);
   await expect(fold(page, 'Show what to fix')).toBeVisible();
   await expect(page.getByRole('list', { name: 'To fix' })).toBeHidden();
-  await press(page, button(page, 'Use what I said'));
+  await press(page, button(page, 'Insert my earlier words'));
   await expect(field(page)).toHaveValue(`${sound} ${flaw} ${job}`);
   await say(page, press, `${sound} ${mendedFlaw} ${job}`);
   await expectStep(page, `Did you say ${settled.topic}?`);

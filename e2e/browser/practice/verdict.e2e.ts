@@ -196,7 +196,7 @@ test('a follow-up takes the sentence of the first answer with one press, and its
 }) => {
   await page.goto('/practice/which-lock');
   await say(page, etcd, lease, check, redlock);
-  await currentStep(page).getByRole('button', { name: 'Use what I said' }).click();
+  await currentStep(page).getByRole('button', { name: 'Insert my earlier words' }).click();
   await expect(page.getByRole('textbox')).toHaveValue(etcd);
   await pressInStep(page, /^Reply/);
   await expect(page.getByRole('region', { name: 'You replied' })).toHaveText(etcd);
