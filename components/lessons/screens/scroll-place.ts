@@ -68,4 +68,9 @@ export function followScrolling(slug: string, passages: readonly string[], signa
   signal.addEventListener('abort', place.watch(show));
   // After a reload or Back, the browser has restored its own position.
   if (window.scrollY === 0) show(place.opensAt);
+  // On a slow network the reader may have scrolled before this script came. A kept place waits for a sure move.
+  else if (place.opensAt === 0) {
+    hasMoved = true;
+    keepSoon();
+  }
 }

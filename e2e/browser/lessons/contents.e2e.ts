@@ -2,7 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { standaloneChapters } from '#content/path.ts';
 import { allSent } from '../../support/outbox.ts';
-import { hydrated } from '../../support/scripts.ts';
+import { holdScripts, hydrated } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
 
 const contentsOn = (page: Page) => page.getByRole('navigation', { name: 'Contents' });
@@ -28,7 +28,9 @@ test('a visitor who reads for over a minute can continue from home, and one who 
 }) => {
   const me = async () => (await page.request.get('/api/me')).json();
   await page.clock.install();
-  await page.goto('/lessons/trade-offs', { waitUntil: 'networkidle' });
+  // On a slow line, they scroll before the script that keeps their place has come.
+  const letScriptCome = await holdScripts(page, '.blocks[data-screens]');
+  await page.goto('/lessons/trade-offs');
   async function readAt(name: string): Promise<void> {
     await page.keyboard.press('Shift');
     await page.getByRole('heading', { name }).evaluate((heading) => heading.scrollIntoView());
@@ -36,6 +38,8 @@ test('a visitor who reads for over a minute can continue from home, and one who 
     await page.clock.runFor(3000);
   }
   await readAt('The holder crashes');
+  letScriptCome();
+  await expect.poll(() => page.evaluate(() => Object.keys(localStorage).join())).toContain('place.trade-offs');
   expect((await me()).who).toBeNull();
   await page.clock.fastForward(60_000);
   await expect.poll(async () => (await me()).who).not.toBeNull();
