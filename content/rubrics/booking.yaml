@@ -103,6 +103,10 @@ points:
             passes: false,
           }
         - { case: Ann picks a seat that Ben has bought, values: { status: 13, until: 999, holder: 2 }, passes: false }
+    groups:
+      An update with a condition: [if-free, no-count, any-expired]
+      A transaction, or a row lock: [in-turn, row-lock, read-first, missing-row]
+      A unique key, or a version check: [insert, in-turn, no-count]
     ways:
       - id: if-free
         says: I update only if it’s free, and check the row count.
@@ -185,6 +189,9 @@ points:
       q: A script skips your booking code and inserts a second ticket for one seat. What should stop it?
       a: A unique constraint on flight and seat in the tickets table.
       remember: A unique constraint on flight and seat stops a second ticket, whichever code inserts it.
+    groups:
+      A unique key on the tickets: [flight-and-seat, with-customer, with-order, ticket-id, seat-only]
+      The seat’s own record, or a check in my code: [one-record, in-code]
     ways:
       - id: flight-and-seat
         says: Tickets are unique on exactly flight and seat.
@@ -231,6 +238,9 @@ points:
       q: How do you keep a seat for ten minutes of checkout without holding a lock?
       a: Store the order and an expiry in the row. Confirm only if that hold is still valid.
       remember: Hold a seat for ten minutes. Confirming and any clean-up must check that it is still the same hold.
+    groups:
+      A hold of ten minutes or more: [stored, redis, any-hold, by-id, blind-release]
+      A shorter hold, a row lock or no time limit: [short, open-transaction, no-expiry]
     ways:
       - id: stored
         says: She gets ten minutes, and confirming and any clean-up check it’s still her hold.

@@ -23,6 +23,9 @@ points:
       q: A popular cache entry expires. How do you stop thousands of requests from running the same query?
       a: Take a lock for that entry. Only the winner rebuilds it.
       remember: To stop a cache stampede, only the request that wins `SET NX` on a shared key rebuilds the entry.
+    groups:
+      A request that wins a lock or a flag: [lock-winner, each-server, flag, own-key, host-lock]
+      A background job, or any request that misses: [background, any-miss]
     ways:
       - id: lock-winner
         says: One request does, by winning `SET NX` on a key all servers share.
@@ -93,6 +96,9 @@ points:
       q: One request is rebuilding a popular cache entry. What do the other requests do?
       a: They serve the stale copy. If there is none, they wait briefly and check the cache again.
       remember: While a cache entry is rebuilt, serve the old copy from a key that outlives its refresh time.
+    groups:
+      The old list: [old-copy, expired-key, delete-first]
+      The new list, after a wait: [wait-briefly, query-too, all-block]
     ways:
       - id: old-copy
         says: They get the old list, from a key that outlives its refresh time.
@@ -148,6 +154,9 @@ points:
       a: About ten seconds. That outlasts a slow rebuild and frees the lock soon after a crash.
       remember: Set a short TTL together with a cache’s rebuild lock, so that a dead rebuilder does not block the refresh.
     setsLease: true
+    groups:
+      Its lock expires: [short-ttl, long-ttl, too-short, separate-expire]
+      Its code releases the lock, or it held none: [next-one, cleanup]
     ways:
       - id: short-ttl
         says: Its lock expires in about ten seconds, a TTL that I set atomically.

@@ -31,6 +31,9 @@ points:
       rows:
         - { case: The job last ran yesterday, values: { last: 1, slot: 2 }, passes: true }
         - { case: Another instance has just claimed tonight’s run, values: { last: 2, slot: 2 }, passes: false }
+    groups:
+      A unique key that is kept: [unique-row, each-statement, own-key, per-host, overwrites]
+      A lock, a short claim, a lookup or a leader: [freed, read-first, one-runner, overwrites]
     ways:
       - id: unique-row
         says: It hits a lasting unique key on job and scheduled time, so it exits.
@@ -103,7 +106,7 @@ points:
         flaw: The leader is replaced just after 02:00. The new one cannot tell whether the job ran, so it repeats or skips it.
         advice: The leader first records each scheduled run atomically, so a new leader can’t start it twice.
       - id: overwrites
-        says: Each claims the run by upserting itself as owner, and continues if that succeeds.
+        says: Each claims the run by upserting itself as owner, and continues only if that succeeds.
         flaw: The write refuses no instance. Each sees its own name as the owner, and sends the statements.
         advice: My claim succeeds only if tonight’s run has no owner yet, so one instance wins.
   - id: lock-gap
@@ -163,6 +166,9 @@ points:
       q: How can other instances tell that a nightly job crashed halfway?
       a: Its row has a start time, but no end time by the deadline.
       remember: When a nightly job’s heartbeat stops, another instance takes the run over with a conditional update.
+    groups:
+      Another instance takes over after some time: [overdue, sweep, too-soon, unclaimed]
+      The job frees the run, or marks it done: [done-at-start, on-error]
     ways:
       - id: overdue
         says: Another instance takes over with a conditional update once the heartbeat stops.
@@ -218,6 +224,9 @@ points:
       q: How do you make a job that e-mails every customer safe to run again?
       a: Keep a unique row for each customer and run. Skip those marked as sent.
       remember: Record each mail by customer and date, so that a rerun skips those already sent.
+    groups:
+      A record of what was sent: [row-each, progress, customer-only, at-end, no-gap]
+      A key or a token on each mail: [provider-key, per-attempt, fencing-token]
     ways:
       - id: row-each
         says: I save a record per customer and date, mail by mail.

@@ -145,6 +145,9 @@ points:
       a: Tie each refund to the extra charge’s id, for example as its idempotency key.
       remember: Make each refund’s idempotency key from the extra charge’s id, so that a rerun refunds nothing twice.
     needs: ['refund\w*|void\w*|revers\w+|credit\w*|back|reimburs\w+']
+    groups:
+      An idempotency key on each refund: [keyed, newest, pay-out, refund-all]
+      The script’s own list, record or lookup: [recorded, newest, start-over, mark-after]
     ways:
       - id: keyed
         says: Each refund’s idempotency key comes from the extra charge’s id.
@@ -195,6 +198,9 @@ points:
       q: A retry after a timeout charged invoices twice. What must change before billing resumes?
       a: Every try for an invoice sends the same idempotency key.
       remember: To prevent double charges, give each invoice one idempotency key that stays the same across retries and runs.
+    groups:
+      An idempotency key: [invoice-key, changing, replays-old]
+      A lock, a claim, a constraint or a timeout: [never-blind, own-side, unique-row, longer-timeout]
     ways:
       - id: invoice-key
         says: Each invoice gets one idempotency key, the same across retries and runs.

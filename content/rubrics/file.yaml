@@ -61,6 +61,9 @@ points:
       q: How do you replace a shared object in S3 without erasing another writer’s change?
       a: Put with `If-Match` and the ETag you read. After a 412, read again; redo the change if it is missing.
       remember: Replace a shared file with `If-Match` and the ETag that you built on, and rebuild if it is refused.
+    groups:
+      A put to the same file: [etag-read, fresh-etag, none-match, plain-put, resend]
+      A new file name, or a pointer in a database: [next-number, pointer-row, random-name]
     ways:
       - id: etag-read
         says: It sends `If-Match` with the ETag it built on, and rebuilds if refused.
@@ -135,6 +138,9 @@ points:
       q: How do you change several files in an object store so that readers see all the changes or none?
       a: Write new files under new names, then conditionally replace one pointer to them.
       remember: Upload changed files under new, unique names, and then switch the manifest that lists them.
+    groups:
+      I upload first, and then commit: [new-names, fixed-names, delete-inputs, deleted-on-error]
+      I commit first, or overwrite the old files: [manifest-first, in-place]
     ways:
       - id: new-names
         says: I upload them under new, unique names, then commit, leaving other files alone.
@@ -214,6 +220,9 @@ points:
       remember: A lock for minutes of work is a short lease, which its holder renews well before it expires.
     onlyWith: lock
     setsLease: true
+    groups:
+      A lease that I renew: [renewed, slow-renewal]
+      One fixed TTL, or none: [fixed, too-short, too-long, cleanup]
     ways:
       - id: renewed
         says: It’s a short lease, which I renew well before it expires.

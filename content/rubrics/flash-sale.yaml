@@ -35,6 +35,10 @@ points:
       rows:
         - { case: Ann buys when nothing is left, values: { stock: 0, sold: 1, total: 1 }, passes: false }
         - { case: Ann buys the last console, values: { stock: 1, sold: 0, total: 1 }, passes: true }
+    groups:
+      A decrement with a condition: [some-left, not-negative, no-count, redis-decides]
+      I read the stock first: [row-lock, read-first]
+      A row per console, or a constraint: [units, refused]
     ways:
       - id: some-left
         says: PostgreSQL decrements `WHERE stock > 0`, and I check the row count.
@@ -106,6 +110,9 @@ points:
       q: A million buyers want a thousand items. How do you keep the database from overloading?
       a: A waiting room admits only as many as it can serve, and closes when the stock is gone.
       remember: In a flash sale, a waiting room admits buyers in small batches, so that the database stays up.
+    groups:
+      A waiting room, a gate or a flag: [waiting-room, gate, all-at-noon, cached-flag]
+      A rate limit, or more servers: [per-buyer, replicas]
     ways:
       - id: waiting-room
         says: A waiting room queues buyers, and admits them in small batches.
@@ -147,6 +154,9 @@ points:
       q: How do you limit each customer to one item in a flash sale?
       a: Put a unique constraint on sale and customer. Insert the order and decrement in one transaction.
       remember: For one item per customer, make orders unique by customer, in the transaction that takes the stock.
+    groups:
+      A unique key on the orders: [unique, with-order, with-session, after-commit]
+      A look at earlier orders: [one-step, look-up]
     ways:
       - id: unique
         says: Orders are unique per customer, inside the stock’s transaction.
@@ -197,6 +207,9 @@ points:
       q: A flash-sale buyer reserves an item and never pays. How does it get back on sale?
       a: The reservation expires. One atomic step cancels it and returns its unit.
       remember: Restock an unpaid order only in the transaction that cancels it while pending, and refuse late payments.
+    groups:
+      A job or a timer frees them: [cancel, late-payment, returns-twice, short, expiry-event, blind-release]
+      A message from a queue, Redis or the browser: [cancel, closed-tab, expiry-event]
     ways:
       - id: cancel
         says: After five minutes, only the transaction changing “pending” to “cancelled” restocks, and late payments fail.
@@ -259,6 +272,9 @@ points:
       q: In a flash sale, every order updates the same stock row. How do you get more sales per second?
       a: Shorten the transaction, batch several sales into one update, or split the stock across rows.
       remember: Sales take turns on a stock row, so each must lock it for only milliseconds.
+    groups:
+      All sales share the one row: [one-row, connections, payment-inside]
+      I use several rows: [split, units, copies, payment-inside]
     ways:
       - id: one-row
         says: Sales take turns on it, for milliseconds each.

@@ -23,6 +23,9 @@ points:
       q: A hotel sells room types for stays that can overlap. How do you store its stock?
       a: One row per room type and night, with the number of rooms left.
       remember: Keep one stock row per room type and night. A stay takes each night, but not the check-out day.
+    groups:
+      Stock rows or keys, by date: [stock-rows, check-in, both-dates, check-out-day]
+      A search of the bookings, or a constraint: [rooms, counted, lock-bookings]
     ways:
       - id: stock-rows
         says: Each takes a stock row per night, excluding check-out day.
@@ -93,6 +96,10 @@ points:
       rows:
         - { case: Wednesday has no room left, values: { left: 0, booked: 1, total: 1 }, passes: false }
         - { case: Ann asks for Wednesday’s last room, values: { left: 1, booked: 0, total: 1 }, passes: true }
+    groups:
+      A decrement with a condition, or a constraint: [room-left, constraint, not-negative]
+      A lock: [row-lock, before-turn, outside-lock]
+      A transaction, or a version check: [in-turn, read-first]
     ways:
       - id: room-left
         says: I decrement the stock `WHERE rooms_left > 0`.
@@ -163,6 +170,9 @@ points:
       q: Your conditional update for a five-night stay changes four rows and raises no error. What must your code do?
       a: Roll back the transaction. Commit only if the row count equals the number of nights.
       remember: Book a stay in one transaction, and commit only after checking that you got every night.
+    groups:
+      One transaction, or one row: [roll-back, one-write, any-row, no-count]
+      I give the other nights back: [saga, handler]
     ways:
       - id: roll-back
         says: I commit only after checking that I got all five nights.
@@ -193,7 +203,7 @@ points:
           - '(?:if|when) (?:the )?(?:row ?count|rows affected|affected rows) (?:is at least|>=) (?:1|one) (?:\S+ ){0,2}commit\w*'
         unless: ["(?:each|every) (?:night is )?(?:update|statement)|for each night|loop"]
       - id: handler
-        says: I commit night by night, and my catch block returns them.
+        says: I commit night by night, and my catch block returns them if one fails.
         flaw: A server that dies halfway runs no error handler, so part of a stay remains booked.
         advice: If I miss a night, a durable saga gives the others back, even after a crash.
         words:
@@ -219,6 +229,9 @@ points:
       q: Two hotel bookings each lock several of the same nights. How do you prevent a deadlock?
       a: Lock the rows in the same order everywhere, such as by date.
       remember: Bookings cannot deadlock if each explicitly locks its nights in date order.
+    groups:
+      The way that I lock the nights prevents it: [by-date, only-one, scarcest, one-update]
+      One of them fails, and may retry: [retry, turn-away]
     ways:
       - id: by-date
         says: Every booking explicitly locks its nights in date order.
@@ -270,6 +283,9 @@ points:
       q: How do you keep five hotel nights for a guest who is paying, without an open transaction?
       a: Commit a hold with an expiry. Confirm it only while it is valid; otherwise return the nights once.
       remember: Free an expired hold’s nights in one transaction, only if they are still held, and refuse late payments.
+    groups:
+      They are freed after ten minutes or more: [stored, blind-confirm, returns-twice, blind-release]
+      They are freed sooner, or never: [short, open-transaction]
     ways:
       - id: stored
         says: After ten minutes, one transaction frees them only if still held, and late payments fail.

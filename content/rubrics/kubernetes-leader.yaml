@@ -24,6 +24,9 @@ points:
       a: They compete for a Lease object. The holder renews it, and the others wait for it to expire.
       remember: In Kubernetes, one pod holds a short Lease and renews it often, while the standbys wait for it to expire.
     setsLease: true
+    groups:
+      One pod holds a lease: [kubernetes-lease, at-once, long-lease, late-renewal]
+      There is no election: [no-leader, one-replica]
     ways:
       - id: kubernetes-lease
         says: One pod holds a short lease, renewed several times per TTL, and standbys await expiry.
@@ -116,6 +119,9 @@ points:
       q: Two operator pods call a cloud API for the same resource. Where should the idempotency key come from?
       a: From the resource’s UID and the operation, so every pod and every retry sends the same key.
       remember: An operator makes each cloud call’s idempotency key from the resource’s UID and the operation.
+    groups:
+      An idempotency key: [uid-key, saved-key, changing-key, pod-key, random-key]
+      A fixed name, a check or the Lease: [unique-name, changing-key, look-first, cloud-fences]
     ways:
       - id: uid-key
         says: The idempotency key comes from the resource’s UID, with nothing that changes.

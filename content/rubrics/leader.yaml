@@ -24,6 +24,9 @@ points:
       a: After 10 to 15 s, when the lease expires.
       remember: A leader renews a short lease several times per TTL, and a standby takes over once it has expired.
     setsLease: true
+    groups:
+      A standby gets the lock or lease: [lease, at-once, long-lease, late-renewal]
+      The nodes vote, or a person steps in: [vote, manual-release, own-view]
     ways:
       - id: lease
         says: A standby waits out a short lease, renewed several times per TTL.
@@ -124,6 +127,10 @@ points:
       rows:
         - { case: "The store has seen epoch 8, and a write has 7", values: { mine: 7, seen: 8 }, passes: false }
         - { case: "The store has seen epoch 8, and a write has 2", values: { mine: 2, seen: 8 }, passes: false }
+    groups:
+      A fencing token, or an epoch:
+        [refuses-lower, leader-compares, latest-epoch, own-number, redis-counter, refuses-equal]
+      Another check, or the election itself: [still-current, leader-compares, election-stops]
     ways:
       - id: refuses-lower
         says: The store rejects lower fencing tokens, which come from the election, like etcd’s revision.
@@ -250,6 +257,9 @@ points:
       q: A leader cannot renew its lease. When should it stop, and which clock tells it?
       a: Before the lease expires, timed on a monotonic clock from sending the last successful renewal.
       remember: A leader that cannot renew its lease stops before the TTL is up, timed on its monotonic clock.
+    groups:
+      When its own timer runs out: [before-expiry, grace, from-reply, wall-clock]
+      When a call fails, or reports the loss: [on-doubt, same-store, until-told]
     ways:
       - id: before-expiry
         says: It stops before the TTL is up, timed on its monotonic clock.

@@ -23,6 +23,10 @@ points:
       q: Which calls does a lock service offer, and what does a grant return?
       a: Open a session, acquire, renew and release. Each grant returns a fencing token.
       remember: A lock service grants a short lease that is renewed often, and a fencing token that never resets.
+    groups:
+      A token, and a lease that you renew often:
+        [rising-token, timestamp, own-counter, deleted-counter, random-token, late-renewal]
+      A lock that you renew once per TTL, or never: [until-release, late-renewal]
     ways:
       - id: rising-token
         says: You get a short lease, renewed often, and a replicated fencing token that never resets.
@@ -177,6 +181,9 @@ points:
       q: A partition splits five lock servers into three and two. Which of them can grant locks?
       a: Only the three. The other two cannot reach a majority.
       remember: When the network splits a lock service, only the side with a majority grants and renews locks.
+    groups:
+      The side with a quorum, or with the database: [majority-only, one-database, minority-renews, too-few]
+      Both sides, or the old leader’s side: [old-leader, minority-renews, both-sides, too-few]
     ways:
       - id: majority-only
         says: Only the side with a majority grants and renews locks.
@@ -271,6 +278,9 @@ points:
         - { case: "The database has seen token 8, and a write has 7", values: { mine: 7, seen: 8 }, passes: false }
         - { case: "The database has seen token 8, and a write has 2", values: { mine: 2, seen: 8 }, passes: false }
       near: "(?:teams?|callers?|their|own database|resource|downstream)(?! ~ release)"
+    groups:
+      The database checks a token: [refuses-lower, claim-row, asks-service, refuses-equal, latest-token, per-client]
+      The client or our service checks: [asks-service, service-refuses]
     ways:
       - id: refuses-lower
         says: The database atomically rejects tokens below that lock’s highest so far.

@@ -24,6 +24,9 @@ points:
       q: How does a worker take an hour-long job from a table without locking the row for an hour?
       a: It writes an owner and an expiry in one atomic update, commits, then works.
       remember: A worker checks and claims a job’s row in one atomic step, and commits before it starts the work.
+    groups:
+      A claim on the job’s row: [atomic-update, select-then-update, holds-row, commits-between]
+      A queue, or a lock that lasts the whole job: [handed-out, lock-per-job, holds-row]
     ways:
       - id: atomic-update
         says: A worker checks and claims the row atomically, then commits before working.
@@ -79,6 +82,9 @@ points:
       a: Give it a one-minute lease that the worker must keep renewing.
       remember: A long job has a short lease, renewed several times per TTL, which expires by the server’s clock.
     setsLease: true
+    groups:
+      A lease that it was renewing: [renewed, late-renewal, between-steps, own-clock]
+      A timeout, or its shutdown handler: [short-steps, long-lease, handler]
     ways:
       - id: renewed
         says: Its short lease, renewed several times per TTL, expires by the server’s clock.
@@ -141,6 +147,9 @@ points:
       rows:
         - { case: "The job is at attempt 2, and attempt 1 writes", values: { mine: 1, seen: 2 }, passes: false }
         - { case: "The job is at attempt 4, and attempt 1 writes", values: { mine: 1, seen: 4 }, passes: false }
+    groups:
+      A condition on the update: [own-attempt, by-status, reads-first, same-token, at-least]
+      The worker’s own check, or a unique key: [first-wins, by-id, reads-first]
     ways:
       - id: own-attempt
         says: The update requires its exact fencing token, which every claim changes.

@@ -65,6 +65,9 @@ points:
       q: A server dies between two steps of a saga. What lets the order finish?
       a: Saved progress, such as a state row or an outbox event, from which another process continues.
       remember: A saga stores its progress from the start, so that another worker can resume it after a crash.
+    groups:
+      A workflow, or the customer’s retry: [state-row, in-memory, client-retry]
+      Events or messages between the services: [outbox, publish-after, early-ack]
     ways:
       - id: state-row
         says: Another worker resumes the workflow, whose progress is persisted from the start.
@@ -131,6 +134,9 @@ points:
       q: A saga may repeat any call. What is the idempotency key of a step made of?
       a: The order id and the step’s name, such as `order-42:charge`.
       remember: A saga step’s idempotency key is the order id plus the step, and it commits with that step.
+    groups:
+      An idempotency key, or a message id: [step-key, inbox, fresh-key, one-key, saved-apart]
+      The platform, or a lock: [broker, fencing-token]
     ways:
       - id: step-key
         says: The idempotency key is order id plus step, committed with the step.
@@ -195,6 +201,9 @@ points:
       [
         'timeouts?|timing out|unknown|unclear|slow|silen\w+|(?:no|lost|missing) (?:reply|answer|response)|(?:reply|answer|response) is lost|not (?:hear|answer|respond|reply)|nothing comes back|redeliver\w*',
       ]
+    groups:
+      I retry, or ask the service: [find-out, as-refusal, not-found]
+      I cancel the charge, or go on: [cancel-by-id, as-success, blind-cancel]
     ways:
       - id: find-out
         says: I keep trying for a definite answer, and undo nothing meanwhile.

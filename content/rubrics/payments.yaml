@@ -62,6 +62,9 @@ points:
       q: What makes a card charge safe to retry?
       a: The same idempotency key on every retry, so the provider returns the first result.
       remember: Every resend of a charge, from any worker, must bring the same provider the same idempotency key.
+    groups:
+      An idempotency key: [stored-key, changing, per-worker, broad, other-provider]
+      A lock, a claim or a check of the order: [never-resend, own-check, one-worker]
     ways:
       - id: stored-key
         says: The idempotency key is fixed per order, and goes to the same provider.
@@ -138,6 +141,9 @@ points:
       q: What do you store before you call a payment provider?
       a: A pending row, whose id is the idempotency key. Allow one pending or charged row per order.
       remember: Before you call a payment provider, commit a row that blocks a second payment for the order, even once paid.
+    groups:
+      A row or a workflow step, before the call: [pending-row, log, row-each, pending-only]
+      A cache entry, or a row after the call: [uncommitted, volatile]
     ways:
       - id: pending-row
         says: Before the call, I commit a row that blocks a second, even once paid.

@@ -23,6 +23,9 @@ points:
       q: What does a lock around a rate limiter’s counter cost?
       a: Requests queue, each needs two more round trips, and a crashed holder blocks the customer.
       remember: "A rate limiter needs no lock: all servers share one count for each customer."
+    groups:
+      In a store that all servers share: [atomic, short-lock, by-address]
+      On the servers themselves: [owner, own-count, split-limit]
     ways:
       - id: atomic
         says: The servers share one count per customer, and take no lock.
@@ -66,6 +69,9 @@ points:
       q: Which two things must a rate limiter do in one atomic Redis step?
       a: Increment the counter, and set its expiry if the key is new.
       remember: Count a request with one Lua script that increments, and sets the expiry only on a new key.
+    groups:
+      A counter: [one-step, minute-key, pipeline, restarts, get-set]
+      A token bucket, or a sorted set: [get-set, bucket-script, request-log, same-member]
     ways:
       - id: one-step
         says: One Lua script increments, and sets the expiry only on a new key.
@@ -133,6 +139,9 @@ points:
       q: A fixed window allows 100 requests a minute. How can a client send 200 in two seconds?
       a: It sends 100 just before the counter resets and 100 just after.
       remember: A fixed window lets twice the rate limit through around its reset. Limit that burst, or accept it knowingly.
+    groups:
+      A fixed or a sliding window: [accepted, sliding, aligned]
+      A token bucket: [bucket, fast-refill, rounds-down]
     ways:
       - id: accepted
         says: My fixed window allows all two hundred, which does no harm here.

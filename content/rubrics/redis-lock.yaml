@@ -23,6 +23,9 @@ points:
       q: Why do `NX` and `PX` belong in the same `SET` when you acquire a Redis lock?
       a: A crash between two separate commands would leave a lock that never expires.
       remember: Acquire a Redis lock with one `SET NX PX`, on a key that is named after the resource.
+    groups:
+      With `SET`: [one-set, without-nx, plain-set, own-key]
+      With `SETNX`, a script or a library: [one-set, script, two-commands, no-ttl]
     ways:
       - id: one-set
         says: Each sends `SET NX PX` on a key named after the report.
@@ -86,6 +89,9 @@ points:
       q: Why is the host name a poor value for a Redis lock?
       a: Two attempts on one host could release each other’s locks. Use a random value for each attempt.
       remember: Store a new random value in a Redis lock for every attempt, so that no two holders share one.
+    groups:
+      A random value, like a UUID: [random, holder-name, at-start]
+      Another id, or a timestamp: [holder-name, host, report-id, clock]
     ways:
       - id: random
         says: Each stores a random UUID, new for every attempt.
@@ -148,6 +154,9 @@ points:
       q: How do you release a Redis lock that may already have passed to another worker?
       a: Compare the value and delete in one step, with a Lua script or `DELEX … IFEQ`.
       remember: Release a Redis lock with one Lua script, which deletes the key only if it holds your value.
+    groups:
+      It checks the key, and then deletes it: [one-step, watch, two-calls, exists]
+      It only deletes the key, or lets it expire: [no-delete, plain-delete]
     ways:
       - id: one-step
         says: One Lua script deletes the key if it holds A’s value.
@@ -211,6 +220,9 @@ points:
       a: Keep it short and extend it with an ownership check. Stop if the extension fails.
       remember: Renew a Redis lock well before it expires, and only if it is still yours. Otherwise, stop the work.
     setsLease: true
+    groups:
+      I renew the lock: [extend-own, blind, takes-back, late-heartbeat]
+      I set one fixed TTL: [long-ttl, short-ttl]
     ways:
       - id: extend-own
         says: A watchdog renews well before expiry if it’s mine, and otherwise I stop.

@@ -80,6 +80,9 @@ points:
       rows:
         - { case: Ann has 1 and sends 100, values: { balance: 1, amount: 100 }, passes: false }
         - { case: Ann has 100 and sends 30, values: { balance: 100, amount: 30 }, passes: true }
+    groups:
+      A debit with a condition or a constraint: [covers, check-constraint, positive, count-ignored]
+      A lock, a transaction or a version check: [row-lock, refused-by-database, read-first, outside-lock]
     ways:
       - id: covers
         says: I debit `WHERE balance >= amount`, and stop if no row changes.
@@ -152,6 +155,9 @@ points:
       q: Why can transfers deadlock if each locks its sender first?
       a: Opposite transfers each hold the row that the other needs. Lock the lower id first.
       remember: Opposite transfers cannot deadlock if both lock their accounts in id order.
+    groups:
+      They lock the accounts in a set order: [by-id, sender-first, by-balance]
+      A retry, a single lock or a single statement: [retry, no-cycle, unsorted]
     ways:
       - id: by-id
         says: Both transfers lock their accounts in id order, the lower first.
@@ -216,6 +222,9 @@ points:
       q: What stops a retried transfer from moving the money twice?
       a: The client’s transfer id, inserted under a unique constraint in the same transaction.
       remember: A resent transfer repeats its id, so a unique constraint rolls the whole repeat back.
+    groups:
+      A unique constraint: [client-id, fresh-id, same-fields, conflict-ignored]
+      A lookup, or an id outside the database: [same-fields, saved-after, look-up]
     ways:
       - id: client-id
         says: The phone repeats its id, and a unique constraint rolls back the whole repeat.

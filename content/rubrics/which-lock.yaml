@@ -27,6 +27,9 @@ points:
     needs:
       - '(?:etcd|zookeeper|consul|chubby|consensus|raft|paxos|(?:leases?|locks?|claims?) (?:row|table|record|item)|(?:postgres|database) (?:row|table|lease|counter|sequence)|(?:counter|sequence|leases?|locks?|row|table|ownership) ~ (?:in|from) ~ (?:database|postgres|mysql|sql)) (?:\S+ ){0,40}(?:because|since|already|correct\w*|consisten\w+|safe|safer|safety(?! against)|money|costs?|wrong\w*|right|corrupt\w*|majority|quorum|raft|consensus|cp|agree\w*|replicat\w+|reliabl\w+|durabl\w+|transactional|acid|atomic|order\w*|lineari[sz]able|guarantees?|slow\w*|speed|surviv\w+|forgets?|failover|loses?|lost|partitions?|truth|billing|invoices?|(?:as|which|it) (?:it )?(?:gives|keeps|hands|has|is))'
       - '(?:because|since|already|correct\w*|consisten\w+|safe|safer|safety(?! against)|money|costs?|wrong\w*|right|corrupt\w*|majority|quorum|raft|consensus|cp|agree\w*|replicat\w+|reliabl\w+|durabl\w+|transactional|acid|atomic|order\w*|lineari[sz]able|guarantees?|slow\w*|speed|surviv\w+|forgets?|failover|loses?|lost|partitions?|truth|billing|invoices?|(?:as|which|it) (?:it )?(?:gives|keeps|hands|has|is)) (?:\S+ ){0,40}(?:etcd|zookeeper|consul|chubby|consensus|raft|paxos|(?:leases?|locks?|claims?) (?:row|table|record|item)|(?:postgres|database) (?:row|table|lease|counter|sequence)|(?:counter|sequence|leases?|locks?|row|table|ownership) ~ (?:in|from) ~ (?:database|postgres|mysql|sql))'
+    groups:
+      Redis or Redlock: [database-decides, redis-replica, redlock, fastest]
+      etcd, ZooKeeper or a database: [consensus, lease-row, row-lock]
     ways:
       - id: consensus
         says: A consensus service like etcd, because correctness matters more than speed.
@@ -81,6 +84,9 @@ points:
       [
         '(?<!(?:no|never|not|without) (?:an? |any |need |to )*)(?:renew|heartbeat|refresh|exten[ds]|ping|prolong|watchdog|bump|push|top)\w*|alive',
       ]
+    groups:
+      A short TTL that I renew: [heartbeat, late-renewal]
+      One fixed TTL, or none: [long-ttl, fixed-ttl, until-released, at-once]
     ways:
       - id: heartbeat
         says: It has a short TTL, which a heartbeat renews several times per TTL.
@@ -126,6 +132,11 @@ points:
       - '(?<!(?:not|never|nothing|nobody|no|cannot|could|might|without|neither)(?: \S+){0,2} |(?:no|lacks?|without|nothing|not \S+ (?:you |us |me )?(?:an?|out an?)) (?:\S+ ){1,4}(?:to|for|that|which) (?:\S+ ){0,7}|(?:etcd|zookeeper|consul|service|worker) (?:will |would |just |then |is )?|(?:extend|renew|releas)\w* (?:it|the lease) |(?:in|with|against) (?:etcd|zookeeper|consul) (?:first )?and (?:\S+ )?)(?:(?:refus|reject|ignor|discard|bounc|den[iy]|declin|abort|rollback|drop|block|check|compar|validat|verif|enforc|guard|gat[ei]|condition|predicat|requir|assert)\w*|fails?|errors?|(?:turn|throw)\w* (?:\S+ ){0,3}(?:down|away|out)|only (?:accept|appl|take|allow|let|commit|succeed|pass|work|go(?:es)? through)\w*|(?:accept|appl|take|allow|let|commit|succeed|pass|work|go(?:es)? through)\w* (?:\S+ ){0,5}only|where|iff|makes? sure|looks? at) ~ (?:lower|older|smaller|stale|old|outdated|earlier|previous|superseded|below|less|behind|highest|higher|larger|bigger|newer|tokens?|epochs?|revisions?|c?zxid|numbers?|generations?|gen|versions?|stamp\w*|counters?|sequence|tickets?|terms?|fence|<|<=|>=)'
       - '(?<!(?:no|not|without|lacks?) (?:\S+ ){0,4})(?:seen|lower|older|smaller|stale|old|outdated|earlier|previous|superseded|below|less|behind|highest|higher|larger|bigger|newer|tokens?|epochs?|revisions?|c?zxid|numbers?|generations?|gen|versions?|stamp\w*|counters?|sequence|tickets?|terms?|fence) (?:(?!not |no |never |redlock |(?:etcd|zookeeper|consul) (?:re|ch))\S+ ){0,10}(?:(?:refus|reject|ignor|discard|bounc|abort|rollback|error|enforc|compar|guard|condition)\w*|denied|dropped|checks?|checked|fails?|where clause|says? no|(?:turn|throw)\w* (?:\S+ )?(?:down|away|out)|(?:no|zero|0) (?:rows?|effect|commit)|(?:not|nothing) (?:\S+ )?(?:accept|commit|sav|land|writ|chang)\w*)'
       - '(?:not|never|neither database) (?:accept|allow|appl|tak|commit)\w* ~ (?:lower|older|smaller|stale|old|outdated|earlier|previous|superseded|below|less|behind|highest|higher|larger|bigger|newer)'
+    groups:
+      A fencing token from a consensus service or a database:
+        [refuses-lower, database-counter, first-database, latest-token]
+      A fencing token from Redis or a clock: [redis-counter, timestamp]
+      The worker or the lock service notices: [checks-first, service-refuses]
     ways:
       - id: refuses-lower
         says: A consensus service like etcd issued its fencing token, and both databases check it.
@@ -206,6 +217,10 @@ points:
       - '(?:redlock|kleppmann?|(?:five|majority of) redis|redis algorithm) (?:(?!i (?:would |will )?(?:use|take|pick|choose|go) |(?<!unlike |than |like |as )(?:etcd|zookeeper|consul|lease row) |(?:safety|protect\w*|guard\w*) against |(?<!not |never )(?:copes|handles|tolerates|as good) )\S+ ){0,30}(?:timing|clocks?|on time|timed|timeouts?|drift|paus\w+|delays?|fenc\w+|restarts?|reboots?|synchron\w+|random)'
       - 'redlock ~~ (?:no|not|never|nothing|lacks?|without|missing) ~ (?:tokens?|numbers?|counter|generations?|epochs?|versions?|revisions?|stamps?|sequence|tickets?|order\w*|monotonic\w*|increas\w+|rising)'
       - '(?:timing|clocks?|tokens?|fenc\w+|restarts?) ~~ (?:(?:unlike|breaks?|with|against|of|in|rules? out|why not) redlock|redlock (?:does|can|lacks|has|is))'
+    groups:
+      Its clocks, pauses or timing: [timing, same-time, pause-only]
+      Its tokens, or a failover: [no-token, replicas]
+      A missing proof, or nothing: [no-proof, nothing]
     ways:
       - id: no-token
         says: Its grants carry no rising number to use as a fencing token.

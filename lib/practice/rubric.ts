@@ -76,6 +76,8 @@ export type Point = Entry & {
   readonly setsLease?: boolean | undefined;
   /** The first one is the strong answer's. At least two are wrong, and as long and concrete as the right ones. */
   readonly ways: readonly Way[];
+  /** A long list is picked from in two steps: one of these names, and then one of the ways whose ids it has. */
+  readonly groups?: Readonly<Record<string, readonly string[]>> | undefined;
   readonly condition?: RowTest | undefined;
   /** The detail that usually breaks it. `fencepost grade` asks the learner to check it. */
   readonly detail: string;

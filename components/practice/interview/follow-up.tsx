@@ -69,7 +69,9 @@ type OpenProps = ShownWhatIf & {
 function introOf({ replies, picks }: Interview, gap: string, finding: PointFinding | undefined): string {
   if (closingGaps.includes(gap)) return 'Extra, not judged:';
   if (replies.length + picks.length > 0) return 'Next:';
-  return finding && isOpen(finding) ? 'Reply, then pick from a list.' : 'The interviewer asks:';
+  return finding && isOpen(finding)
+    ? 'Reply. Then pick what you said from a list, and we judge that.'
+    : 'The interviewer asks:';
 }
 
 export function OpenWhatIf({ live, whatIf, isSending, news, onChange, onReplied }: OpenProps): ReactNode {

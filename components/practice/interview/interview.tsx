@@ -193,7 +193,6 @@ export function Conversation({ saved, ending }: { saved: SavedInterview; ending:
             </p>
           )}
           {mock && isAsking && <ReadAloud text={questionOf(rubric, asked.whatIf)} />}
-          {offersOpinion && <SecondOpinion live={live} prompt={ending.prompt} onRead={afterPaste} />}
         </div>
         <div className="min-w-0">
           <LeftDrafts live={live} gap={isAsking ? asked.whatIf.gap : undefined} />
@@ -209,6 +208,7 @@ export function Conversation({ saved, ending }: { saved: SavedInterview; ending:
               {mock && <MockOpening mock={mock} />}
             </Fold>
           )}
+          {offersOpinion && <SecondOpinion live={live} prompt={ending.prompt} onRead={afterPaste} />}
           {model && !needsConsent && (model.isAllowed || !asked) && <ConsentLine model={model} />}
         </div>
       </div>

@@ -1,6 +1,6 @@
 // The ways under a point's question, and what follows a pick that is not right. The point's label waits, since it can
 // name the right way.
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { Options } from '#components/question/options.tsx';
 import type { Piece } from '#components/question/round-head.tsx';
 import { Button } from '#components/ui/button.tsx';
@@ -24,6 +24,9 @@ type Props = { live: LiveInterview; point: Point; onPicked: () => void; onCancel
 
 export function WhichIsYours({ live, point, onPicked, onCancel }: Props): ReactNode {
   const { rubric, interview, attemptId, press } = live;
+  const [group, setGroup] = useState<string>();
+  const lists = waysToPick(rubric, interview, point, attemptId);
+  const ways = lists.find(({ name }) => name === group)?.ways;
 
   function pick(way: string): void {
     press({ kind: 'choose', point: point.id, way, answerId: answerIdOf(interview) });
@@ -31,22 +34,35 @@ export function WhichIsYours({ live, point, onPicked, onCancel }: Props): ReactN
   }
 
   return (
-    <CurrentStep title={point.ask} isLong>
-      <div className="ruled-options touch-manipulation" {...pressOnce}>
+    <CurrentStep key={group} title={point.ask} isLong>
+      <div className="touch-manipulation" {...pressOnce}>
         <Replied reply={repliesTo(interview, point.id).findLast(({ turn }) => turn)?.turn?.text} />
-        <p className="mt-2.5 text-[0.9375rem] font-medium sm:mt-4 sm:text-base">Which did you say?</p>
-        <Options
-          options={waysToPick(rubric, interview, point, attemptId).map(({ id, says }) => ({ id, text: says }))}
-          onPick={pick}
-        />
+        <p className="mt-3 -mb-1 font-[600] sm:mt-6 sm:text-lg">
+          {group
+            ? 'More exactly, which did you say?'
+            : ways
+              ? 'Which did you say?'
+              : 'What kind of answer did you give?'}
+        </p>
+        {ways ? (
+          <Options options={ways.map(({ id, says }) => ({ id, text: says }))} onPick={pick} />
+        ) : (
+          <Options options={lists.map(({ name = '' }) => ({ id: name, text: name }))} onPick={setGroup} />
+        )}
         <p className="mt-2 flex flex-wrap gap-1.5 *:grow *:rounded-lg *:px-2! sm:gap-2">
-          <Button size="small" onClick={() => pick(noWay.missing)}>
-            I left it out
-          </Button>
+          {group ? (
+            <Button size="small" onClick={() => setGroup(undefined)}>
+              Back
+            </Button>
+          ) : (
+            <Button size="small" onClick={() => pick(noWay.missing)}>
+              I left it out
+            </Button>
+          )}
           <Button size="small" onClick={() => pick(noWay.other)}>
             Something else
           </Button>
-          {mayLackLock(interview.answer, point) && (
+          {!group && mayLackLock(interview.answer, point) && (
             <Button size="small" onClick={() => pick(noWay['no-lock'])}>
               I use no lock
             </Button>

@@ -1,7 +1,8 @@
 // The verdict on a phone's screen: one thing to fix, a second try, and the learner's Yes or No.
 import { expect, type Page } from '@playwright/test';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
-import { pickOption } from '../../support/answers/pick.ts';
+import { wayListsOf } from '#lib/practice/interview/picks.ts';
+import { offeredPicks } from '../../support/answers/pick.ts';
 import { shownText } from '../../support/answers/shown-text.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { byKeyboard } from '../../support/input-methods.ts';
@@ -16,7 +17,14 @@ import {
   verdictCard,
   verdictTitle,
 } from '../../support/site/answer-verdict.ts';
-import { currentStep, finishConversation, pickWay, pressInStep } from '../../support/site/conversation.ts';
+import {
+  currentStep,
+  finishConversation,
+  pickWay,
+  pointToPick,
+  pressInStep,
+  stepTitle,
+} from '../../support/site/conversation.ts';
 import { beginEveningWith } from '../../support/site/shown-evening.ts';
 import { test } from '../../support/test.ts';
 
@@ -54,10 +62,10 @@ async function answerWithFlawedPick(
   await say(page, ...said);
   for (;;) {
     await finishConversation(page, undefined, 'findings');
-    if (await currentStep(page).getByText(flawed.says).isVisible()) break;
+    if ((await pointToPick(page)).ways.some(({ says }) => says === flawed.says)) break;
     await pickWay(page, 'right');
   }
-  await pickOption(currentStep(page), flawed.says);
+  await pickWay(page, flawed);
   await finishConversation(page);
 }
 
@@ -186,7 +194,7 @@ test('a design that was misread is not shown to break while the deciding picks s
   const line = otherPoint(page, fencing.label);
   await line.locator('summary').click();
   await line.getByRole('button', { name: 'Change my pick' }).click();
-  await pickOption(currentStep(page), checksFirst.says);
+  await pickWay(page, checksFirst);
   await finishConversation(page);
   await expect(guess).toBeVisible();
 });
@@ -200,7 +208,22 @@ test('a follow-up takes the sentence of the first answer with one press, and its
   await expect(page.getByRole('textbox')).toHaveValue(etcd);
   await pressInStep(page, /^Reply/);
   await expect(page.getByRole('region', { name: 'You replied' })).toHaveText(etcd);
-  await expect(currentStep(page)).toContainText('Which did you say?');
+  await expect(currentStep(page)).toContainText('What kind of answer did you give?');
+});
+
+test('a long list takes two steps, and a look into a group counts for nothing', async ({ page }) => {
+  const [redis, other] = wayListsOf(choice);
+  const options = async () => (await offeredPicks(currentStep(page)).allTextContents()).map(shownText).sort();
+  await page.goto('/practice/which-lock');
+  await say(page, etcd, lease, token, redlock);
+  await finishConversation(page, undefined, 'findings');
+  await pressInStep(page, new RegExp(redis.name), byKeyboard);
+  await expect(stepTitle(page)).toBeFocused();
+  expect(await options()).toEqual(redis.ways.map(({ says }) => shownText(says)).sort());
+  await pressInStep(page, /^Back/, byKeyboard);
+  expect(await options()).toEqual([redis.name, other.name].sort());
+  await finishConversation(page);
+  await expect(verdict(page)).toHaveText(/^All four picks were right\./);
 });
 
 test('“Something else” gets an answer to compare with, and neither a tick nor a flaw', async ({ page }) => {

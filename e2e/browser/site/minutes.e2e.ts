@@ -8,7 +8,7 @@ import { allQuestions, questionById } from '#lib/node/course/practice/questions.
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { readingSteps } from '#lib/plan/planner/chapters.ts';
 import { firstAnswerOf, minutesToRehearse, rehearsalOf } from '#lib/plan/question-choice.ts';
-import { offeredWays } from '#lib/practice/template/options.ts';
+import { wayListsOf } from '#lib/practice/interview/picks.ts';
 import { textOfAnswer } from '#lib/practice/template/whole-answer.ts';
 import { byEnter } from '../../support/input-methods.ts';
 import { skimToEnd } from '../../support/lesson-page.ts';
@@ -46,7 +46,10 @@ test('each chapter takes the minutes that its evening promises', async ({ page }
 const wordsOf = (question: string): number => {
   const { points, deciding, whyNot } = rubricOf(question);
   const asked = points.filter(({ level }) => level !== 'staff');
-  const texts = asked.flatMap((one) => [one.ask, one.label, ...offeredWays(one).map(({ says }) => says)]);
+  const texts = asked.flatMap((one) => {
+    const { ways } = wayListsOf(one).find((list) => list.ways.includes(one.ways[0]))!;
+    return [one.ask, one.label, ...Object.keys(one.groups ?? {}), ...ways.map(({ says }) => says)];
+  });
   const confirmed = points.filter(({ id }) => deciding.includes(id)).flatMap(({ label, advice }) => [label, advice]);
   return wordsIn([...texts, ...confirmed, whyNot.ask, whyNot.reply].join(' '));
 };

@@ -2,7 +2,8 @@
 
 import { expect, type Locator, type Page } from '@playwright/test';
 import { allQuestions } from '#lib/node/course/practice/questions.ts';
-import type { Way } from '#lib/practice/rubric.ts';
+import { wayListsOf } from '#lib/practice/interview/picks.ts';
+import type { Point, Way } from '#lib/practice/rubric.ts';
 import { offeredWays } from '#lib/practice/template/options.ts';
 import { offeredPicks, pickOption } from '../answers/pick.ts';
 import { shownText } from '../answers/shown-text.ts';
@@ -26,15 +27,30 @@ export const pressInStep = (page: Page, name: RegExp, press: InputMethod = byCli
 
 const ways = (page: Page): Locator => offeredPicks(currentStep(page));
 
-/** A mock's page does not name its question, so the point is known by the words of its ways. */
-export async function pickWay(page: Page, kind: 'right' | 'flawed', press: InputMethod = byClick): Promise<Way> {
+/** A mock's page does not name its question, so the point is known by its first options. */
+export async function pointToPick(page: Page): Promise<Point> {
   await hydrated(ways(page).first());
-  const texts = (await ways(page).allTextContents()).map(shownText);
-  const way = allQuestions()
-    .flatMap(({ points }) => points.map(offeredWays))
-    .find((offered) => offered.length === texts.length && offered.every(({ says }) => texts.includes(shownText(says))))!
-    .find(({ flaw }) => !flaw === (kind === 'right'))!;
-  await pickOption(currentStep(page), way.says, (_, option) => leaveStepBy(page, option, press));
+  const texts = (await ways(page).allTextContents()).map(shownText).sort().join();
+  const title = shownText(await stepTitle(page).innerText());
+  const optionsOf = (point: Point): string[] =>
+    point.groups ? Object.keys(point.groups) : offeredWays(point).map(({ says }) => says);
+  return allQuestions()
+    .flatMap(({ points }) => points)
+    .find((point) => shownText(point.ask) === title && optionsOf(point).map(shownText).sort().join() === texts)!;
+}
+
+/** Picks this way, or the first of this kind. */
+export async function pickWay(
+  page: Page,
+  wanted: 'right' | 'flawed' | Way,
+  press: InputMethod = byClick,
+): Promise<Way> {
+  const point = await pointToPick(page);
+  const way =
+    typeof wanted === 'string' ? offeredWays(point).find(({ flaw }) => !flaw === (wanted === 'right'))! : wanted;
+  const { name } = wayListsOf(point).find((list) => list.ways.some(({ id }) => id === way.id))!;
+  for (const text of name ? [name, way.says] : [way.says])
+    await pickOption(currentStep(page), text, (_, option) => leaveStepBy(page, option, press));
   return way;
 }
 

@@ -6,11 +6,17 @@ import { habits, learntHabit } from '../template/habits.fixture.ts';
 import { offeredWays } from '../template/options.ts';
 import { beginInterview } from './begin.ts';
 import { findingsOf, isOpen, isSettled } from './findings.ts';
-import { begin, hearing, next, rubric, tryMove } from './interview.fixture.ts';
+import { hearing, next, tryMove } from './interview.fixture.ts';
 import { turnOf } from './interview.ts';
-import { waysToPick } from './picks.ts';
+import { wayListsOf, waysToPick } from './picks.ts';
 
 const seeds = Array.from({ length: 20 }, (_, at) => `attempt-${at}`);
+
+/** A habit takes a group by its name, as it takes a way by its words. */
+function wayBy(habit, lists) {
+  const groups = lists.map(({ name = '', ways }) => ({ says: name, ways, flaw: ways.every(({ flaw }) => flaw) }));
+  return habit(habit(groups).ways);
+}
 
 function getsAllPoints(question, level, habit, seed, untaught = []): boolean {
   let now = beginInterview(question, turnOf('Words.', hearing()), level, { untaught });
@@ -19,7 +25,7 @@ function getsAllPoints(question, level, habit, seed, untaught = []): boolean {
     const { point } = findingsOf(question, now).find(isOpen);
     now = tryMove(
       now,
-      { kind: 'choose', point: point.id, way: habit(waysToPick(question, now, point, seed)).id },
+      { kind: 'choose', point: point.id, way: wayBy(habit, waysToPick(question, now, point, seed)).id },
       question,
     );
   }
@@ -59,15 +65,22 @@ test('word counts from the other questions pick a right way at most 15 points mo
   expect(results.reduce((sum, lead) => sum + lead) / results.length).toBeLessThanOrEqual(0.15);
 });
 
-test('every offered way is shown, in an order that differs between attempts', () => {
-  for (const point of rubric.points) {
-    const orders = seeds.map((seed) => waysToPick(rubric, begin(), point, seed).map(({ id }) => id));
-    for (const order of orders)
-      expect(order.toSorted()).toEqual(
-        offeredWays(point)
-          .map(({ id }) => id)
-          .sort(),
+test('every offered way is shown, among at most six, in an order that differs between attempts', () => {
+  for (const question of allQuestions())
+    for (const point of question.points) {
+      const begun = beginInterview(question, turnOf('Words.', hearing()), 'staff', {});
+      const orders = seeds.map((seed) =>
+        waysToPick(question, begun, point, seed).map(({ ways }) => ways.map(({ id }) => id)),
       );
-    expect(new Set(orders.map(String)).size).toBeGreaterThan(4);
-  }
+      for (const order of orders) {
+        expect(new Set(order.flat())).toEqual(new Set(offeredWays(point).map(({ id }) => id)));
+        expect(Math.max(order.length, ...order.map(({ length }) => length))).toBeLessThanOrEqual(6);
+      }
+      expect(new Set(orders.map(String)).size, point.id).toBeGreaterThan(offeredWays(point).length > 3 ? 4 : 2);
+    }
+});
+
+test('the flaws of a point are in two groups or more, so that no group is the one to avoid', () => {
+  for (const point of allQuestions().flatMap(({ points }) => points.filter(({ groups }) => groups)))
+    expect(wayListsOf(point).filter(({ ways }) => ways.some(({ flaw }) => flaw)).length, point.id).toBeGreaterThan(1);
 });

@@ -44,15 +44,40 @@ export function isAsked(interview: Interview, point: Point): boolean {
   return isSurelyHeard(interview.answer, point) || picksOn(interview, point).length > 0;
 }
 
+/** Ways that are shown together. A point without groups has one list, which has no name. */
+export type WayList = { readonly name?: string | undefined; readonly ways: readonly Way[] };
+
+export function wayListsOf(point: Point): readonly WayList[] {
+  const ways = offeredWays(point);
+  if (!point.groups) return [{ ways }];
+  return Object.entries(point.groups).map(([name, ids]) => ({ name, ways: ways.filter(({ id }) => ids.includes(id)) }));
+}
+
+const isFlawed = (way: Way | undefined): boolean => way?.flaw !== undefined;
+const reversed = (lists: readonly WayList[]): readonly WayList[] =>
+  lists.map((list) => ({ ...list, ways: list.ways.toReversed() })).toReversed();
+
+function withFlawFirst(lists: readonly WayList[]): readonly WayList[] {
+  const list = lists.find(({ ways }) => ways.some(isFlawed))!;
+  const way = list.ways.find(isFlawed)!;
+  return [{ ...list, ways: [way, ...list.ways.filter((one) => one !== way)] }, ...lists.filter((one) => one !== list)];
+}
+
 /** Shuffled by `seed`. Some point starts with a flawed way and some point ends with one, so neither habit passes. */
-export function waysToPick({ points }: Rubric, interview: Interview, point: Point, seed: string): readonly Way[] {
-  const orders = new Map(points.map((one) => [one.id, [...shuffledBy(offeredWays(one), `${one.id} ${seed}`)]]));
+export function waysToPick({ points }: Rubric, interview: Interview, point: Point, seed: string): readonly WayList[] {
+  function shuffledLists(one: Point): readonly WayList[] {
+    const lists = shuffledBy(wayListsOf(one), `${one.id} ${seed}`);
+    return lists.map(({ name, ways }) => ({ name, ways: shuffledBy(ways, `${name ?? one.id} ${seed}`) }));
+  }
   const asked = points.filter((one) => isAsked(interview, one) && !interview.known?.[one.id]);
   const forAnyDesign = asked.filter(({ onlyWith }) => !onlyWith);
-  const lists = (forAnyDesign.length > 0 ? forAnyDesign : asked).map(({ id }) => orders.get(id)!);
-  const drawn = lists.length > 0 ? drawnBy(seed, lists) : [];
-  const isFlawed = (way: Way | undefined): boolean => way?.flaw !== undefined;
-  if (!lists.some((ways) => isFlawed(ways[0]))) drawn.unshift(...drawn.splice(drawn.findIndex(isFlawed), 1));
-  if (!lists.some((ways) => isFlawed(ways.at(-1)))) drawn.push(...drawn.splice(drawn.findLastIndex(isFlawed), 1));
-  return orders.get(point.id)!;
+  const met = forAnyDesign.length > 0 ? forAnyDesign : asked;
+  let lists = shuffledLists(point);
+  if (met.length === 0 || drawnBy(seed, met).id !== point.id) return lists;
+  const others = met.filter(({ id }) => id !== point.id).map(shuffledLists);
+  const anyStartsFlawed = (all: readonly (readonly WayList[])[]): boolean =>
+    all.some(([first]) => isFlawed(first?.ways[0]));
+  if (!anyStartsFlawed([lists, ...others])) lists = withFlawFirst(lists);
+  if (!anyStartsFlawed([lists, ...others].map(reversed))) lists = reversed(withFlawFirst(reversed(lists)));
+  return lists;
 }

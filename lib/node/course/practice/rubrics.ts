@@ -6,6 +6,7 @@ import { perProcess } from '#lib/node/per-process.ts';
 import { checks, locks } from '#lib/practice/attack/design.ts';
 import type { Idea } from '#lib/practice/claim.ts';
 import { levels, type Rubric } from '#lib/practice/rubric.ts';
+import { offeredWays } from '#lib/practice/template/options.ts';
 import { parseYamlOnce } from '../mdx/parse-once.ts';
 import { slug } from '../mdx/slug.ts';
 import { allIdeas, sectionAddress } from './ideas.ts';
@@ -46,6 +47,9 @@ const rowTest = z.strictObject({
   rows: z.array(z.strictObject({ case: words(14), values, passes: z.boolean() })).min(2),
 });
 
+/** A longer list is hard to compare, and needs groups. A group may have one more, to keep a flaw by its look-alike. */
+const maxOptions = 5;
+
 const point = z.strictObject({
   ...entry,
   /** Where this question's use of the idea is taught, if that is not the idea's own section. */
@@ -54,6 +58,15 @@ const point = z.strictObject({
   topic: words(10).startsWith('how '),
   setsLease: z.boolean().optional(),
   ways: z.array(way).min(3).max(12),
+  groups: z
+    .record(
+      words(10),
+      z
+        .array(slug)
+        .min(2)
+        .max(maxOptions + 1),
+    )
+    .optional(),
   condition: rowTest.optional(),
   detail: words(20),
   case: words(26),
@@ -64,6 +77,13 @@ const point = z.strictObject({
   weight: z.int().min(1).max(3),
   card: z.strictObject({ q: text.max(160), a: words(20), remember: text }),
 });
+
+function showsEveryWay({ ways, groups }: z.infer<typeof point>): boolean {
+  const offered = offeredWays({ ways }).map(({ id }) => id);
+  if (!groups) return offered.length <= maxOptions;
+  const grouped = new Set(Object.values(groups).flat());
+  return grouped.size === offered.length && offered.every((id) => grouped.has(id));
+}
 
 const mistake = z.strictObject({
   ...entry,
@@ -78,7 +98,10 @@ const rubricSchema = z
     trap: z.strictObject({ point: slug, ask: words(24).endsWith('?'), reply: words(40) }),
     whyNot: z.strictObject({ ask: words(14).startsWith('Why not ').endsWith('?'), reply: words(40) }),
     deciding: z.array(slug).min(1),
-    points: z.array(point).min(4).max(8),
+    points: z
+      .array(point.refine(showsEveryWay, `over ${maxOptions} listed ways need groups, which name exactly those ways`))
+      .min(4)
+      .max(8),
     mistakes: z.array(mistake).min(1),
   })
   .refine(({ points, mistakes }) => isDistinct([...points, ...mistakes].map(({ id }) => id)), 'an id is used twice')
