@@ -249,7 +249,7 @@ points:
         words:
           - '(?:exten|renew)\w* fails? ~ (?:sets? (?:the key|it) again|overwrit\w+)(?! with nx)'
       - id: long-ttl
-        says: I set a TTL of at least an hour, outlasting any render.
+        says: I set one fixed TTL, long enough to outlast any render.
         flaw: A worker that crashes after two seconds then blocks its report for the whole TTL.
         words:
           - '(?:setnx|nx) ex (?:3[6-9]\d\d|[4-9]\d{3}|\d{5,})'

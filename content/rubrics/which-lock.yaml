@@ -61,7 +61,7 @@ points:
         flaw: A transaction covers one database. If the worker loses its row lock, its writes to the other database still go through.
         advice: An overlap corrupts a bill, so I use a lease row that is replicated synchronously.
       - id: fastest
-        says: The fastest lock, `SET NX`, because a rare overlap only wastes work.
+        says: One Redis with `SET NX`, because it’s simple, and overlaps are rare.
         flaw: Here an overlap makes a bill wrong. A few milliseconds saved mean nothing beside minutes of work.
   - id: renewal
     idea: renewal

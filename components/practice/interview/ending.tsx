@@ -9,6 +9,7 @@ import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Actions, MainButton } from '#components/ui/screen.tsx';
 import type { Figure as Shown } from '#lib/diagram/diagram.ts';
 import { cluesOf } from '#lib/practice/interview/designs.ts';
+import { findingsOf } from '#lib/practice/interview/findings.ts';
 import { takesRepair } from '#lib/practice/interview/moves.ts';
 import { readerOfLatest } from '#lib/practice/interview/own-words.ts';
 import { counted } from '#lib/practice/interview/wording.ts';
@@ -137,7 +138,7 @@ export function UnreadEnding(props: Props): ReactNode {
 
 /** An evening has minutes for one more try. Where another try could not count, it is a new answer. */
 function WayOn({ live, isTonight, isSaidAgain, hasFix, onSayAgain }: Props & { hasFix: boolean }): ReactNode {
-  const { questionId, interview, outlook, isSaved, press } = live;
+  const { questionId, rubric, interview, outlook, isSaved, press } = live;
   const { stage, mock, repairs } = interview;
   const router = useRouter();
   // Its question has lost the points that were still open. Its waiting moves must be saved first.
@@ -150,11 +151,12 @@ function WayOn({ live, isTonight, isSaidAgain, hasFix, onSayAgain }: Props & { h
       </Actions>
     );
   const step = mock ? ({ kind: 'mock' } as const) : ({ kind: 'answer', id: questionId } as const);
-  const isNewAnswer = !takesRepair(interview) || (!hasFix && (isUnproven(interview) || !(outlook.isOfToday || mock)));
+  const needsPicks = isUnproven(interview) || findingsOf(rubric, interview).some(({ state }) => state === 'other');
+  const isNewAnswer = !takesRepair(interview) || (!hasFix && (needsPicks || !(outlook.isOfToday || mock)));
   return (
     <Onward
       step={isTonight ? step : undefined}
-      next={mock ? ['/practice/mock', 'Another mock'] : ['/practice', 'Choose a question']}
+      next={mock ? ['/practice/mock', 'Another mock'] : ['/practice', 'Back to Practice']}
       isNewAnswer={isNewAnswer}
       leadsAgain={hasFix && !isSaidAgain && !(isTonight && repairs.length > 0)}
       onSayAgain={isNewAnswer ? () => router.push(`/practice/${questionId}?again`) : onSayAgain}

@@ -67,8 +67,8 @@ type OpenProps = ShownWhatIf & {
 };
 
 function introOf({ replies, picks }: Interview, gap: string, finding: PointFinding | undefined): string {
-  if (closingGaps.includes(gap)) return 'Extra, not judged:';
-  if (replies.length + picks.length > 0) return 'Next:';
+  if (closingGaps.includes(gap)) return 'One more, which we don’t judge:';
+  if (replies.length + picks.length > 0) return 'Next question:';
   return finding && isOpen(finding)
     ? 'Reply. Then pick what you said from a list, and we judge that.'
     : 'The interviewer asks:';

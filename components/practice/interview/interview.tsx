@@ -37,7 +37,7 @@ import { type ReadingState, useReading } from './use-reading.ts';
 type Picked = { readonly point: Point; readonly isChanging?: boolean };
 
 /** A right pick needs no screen of its own, so the next question begins with a line on it. */
-const rightNews = <b className="font-[600] text-(--right)">Right pick.</b>;
+const rightNews = <b className="block font-[600] text-(--right)">Your last pick was right.</b>;
 
 const tryNames = ['Your answer', 'Second try', 'Third try'];
 

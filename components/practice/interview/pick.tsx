@@ -9,7 +9,7 @@ import { InlineCode } from '#components/ui/inline-code.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
 import type { FollowUp } from '#lib/practice/interview/chain.ts';
 import { isMissed } from '#lib/practice/interview/findings.ts';
-import { repliesTo } from '#lib/practice/interview/interview.ts';
+import { type Interview, repliesTo } from '#lib/practice/interview/interview.ts';
 import { answerIdOf } from '#lib/practice/interview/own-words.ts';
 import { mayLackLock, noWay, picksOn, waysToPick } from '#lib/practice/interview/picks.ts';
 import type { Point } from '#lib/practice/rubric.ts';
@@ -18,6 +18,9 @@ import { CurrentStep } from '../step.tsx';
 import { Say } from '../verdict/parts.tsx';
 import { Replied, Strong } from './follow-up.tsx';
 import type { LiveInterview } from './use-interview.ts';
+
+const replyTo = (interview: Interview, { id }: Point): string | undefined =>
+  repliesTo(interview, id).findLast(({ turn }) => turn)?.turn?.text;
 
 /** `onCancel` is for a learner who changes a pick. */
 type Props = { live: LiveInterview; point: Point; onPicked: () => void; onCancel?: (() => void) | undefined };
@@ -36,7 +39,7 @@ export function WhichIsYours({ live, point, onPicked, onCancel }: Props): ReactN
   return (
     <CurrentStep key={group} title={point.ask} isLong>
       <div className="touch-manipulation" {...pressOnce}>
-        <Replied reply={repliesTo(interview, point.id).findLast(({ turn }) => turn)?.turn?.text} />
+        <Replied reply={replyTo(interview, point)} />
         <p className="mt-3 -mb-1 font-[600] sm:mt-6 sm:text-lg">
           {group
             ? 'More exactly, which did you say?'
@@ -96,11 +99,12 @@ export function AfterMiss({ live: { interview }, point, onNext }: MissProps): Re
       title={way ? 'That answer has a flaw' : isOther ? 'We can’t judge that answer' : 'Say this next time'}
       onNext={onNext}
     >
+      {isOther && <Replied reply={replyTo(interview, point)} />}
       {way?.flaw ? (
         <PickedWay says={way.says} flaw={way.flaw} />
       ) : (
         <p className="mt-2">
-          <b className="font-medium">{isOther ? 'Yours must avoid this:' : 'Without it:'}</b>{' '}
+          <b className="font-medium">{isOther ? 'Check yours against this case:' : 'Without it:'}</b>{' '}
           <InlineCode text={point.case} />
         </p>
       )}

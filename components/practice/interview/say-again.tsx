@@ -39,7 +39,7 @@ export function SayAgain({ live, asks, mends, onClose }: Props): ReactNode {
   }
 
   return (
-    <CurrentStep lead="Say it again" title={asks} titleId={headingId}>
+    <CurrentStep lead="Say the whole answer again" title={asks} titleId={headingId}>
       <AnswerField
         draftName={draftName}
         seconds={answerSeconds}

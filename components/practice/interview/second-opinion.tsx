@@ -12,7 +12,7 @@ import { limitsLink } from '../verdict/parts.tsx';
 import type { LiveInterview } from './use-interview.ts';
 
 const hints = {
-  Ready: 'Any AI chat can find flaws.',
+  Ready: 'It copies your answer, to paste into any AI chat.',
   Copied: 'Copied. Paste it into your AI chat.',
   Selected: 'The text is selected. Copy it into your AI chat.',
   Edited: 'Copied, without your new answer. To include it, send it and copy again.',

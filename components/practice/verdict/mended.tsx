@@ -5,27 +5,15 @@ import type { FlawRun } from '#lib/practice/attack/flaw-run.ts';
 import type { Evidence } from '#lib/practice/claim.ts';
 import { findQuote } from '#lib/practice/interview/sentences.ts';
 import { isNewIn, type JudgedAnswer, type JudgedPoint } from '#lib/practice/verdict/needs.ts';
-import { clipped } from '#lib/practice/verdict/wording.ts';
 import { FlawPicture } from './flaw-picture.tsx';
 import { Press, type VerdictActions } from './parts.tsx';
 
-/** Above the next thing to do, which leaves room for `maxWords` of the new sentence. */
-export function MendedBanner({
-  point: { topic, said },
-  maxWords,
-}: {
-  point: JudgedPoint;
-  maxWords: number;
-}): ReactNode {
+/** Above the next thing to fix. */
+export function MendedBanner({ point: { topic } }: { point: JudgedPoint }): ReactNode {
   return (
-    <div className="verdict-won mb-3 rounded-[10px] py-3 font-serif sm:mb-6 sm:py-5.5">
-      <p className="text-lg/tight font-[600] sm:text-[1.75rem]/tight">Now you cover {topic}.</p>
-      {maxWords > 0 && (
-        <p data-own-words="" className="mt-1 text-base/tight wrap-anywhere text-[#cfe6e0] sm:text-lg">
-          “{clipped(said || '', maxWords)}”
-        </p>
-      )}
-    </div>
+    <p className="verdict-won mb-3 rounded-[10px] py-3 font-serif text-lg/tight font-[600] sm:mb-6 sm:py-5.5 sm:text-[1.75rem]/tight">
+      You now cover {topic}.
+    </p>
   );
 }
 

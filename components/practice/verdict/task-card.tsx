@@ -159,8 +159,10 @@ export function AskCard({ answer, point, need, actions }: Props): ReactNode {
   return (
     <>
       <div className="verdict-card">
-        <Say label={isDeciding ? 'What decides this answer' : 'What to say'} text={point.advice}>
-          {isDeciding && deciding.length > 1 && <span className="font-[600] text-accent">{place}</span>}
+        <Say label={isDeciding ? 'What you must say' : 'What to say'} text={point.advice}>
+          {isDeciding && deciding.length > 1 && answer.earlier === undefined && (
+            <span className="font-[600] text-accent">{place}</span>
+          )}
         </Say>
         {isChoosing && <Sentences answer={answer} point={point} actions={actions} />}
         {!isChoosing && nearest && (

@@ -10,7 +10,6 @@ import {
   type JudgedAnswer,
   type JudgedPoint,
   mendedIn,
-  nearestTo,
   tasksOf,
 } from '#lib/practice/verdict/needs.ts';
 import type { StandingLine } from '#lib/practice/verdict/ready.ts';
@@ -68,13 +67,8 @@ function screenOf(props: Props): Screen {
   const [task] = tasksOf(answer);
   const mended = mendedIn(answer);
   const good = earlier === undefined && goodLineOf(answer);
-  const room = !task || !isQuestion(task.need) || (nearestTo(answer, task.point) ?? text).length > 110 ? 0 : 13;
   const isMixed = points.some(({ result }) => result === 'flawed');
-  const praise = mended[0] ? (
-    <MendedBanner point={mended[0]} maxWords={room} />
-  ) : (
-    good && <GoodLine text={good} isMixed={isMixed} />
-  );
+  const praise = mended[0] ? <MendedBanner point={mended[0]} /> : good && <GoodLine text={good} isMixed={isMixed} />;
   const isRecalled = isFromMemory(answer);
   const { line, place } = selfCheckOf(answer);
   const checked = (
@@ -82,7 +76,8 @@ function screenOf(props: Props): Screen {
       <span>{line}</span> {place && <span className="font-[600] text-accent">{place}</span>}
     </p>
   );
-  const lead = isRecalled ? checked : praise;
+  // While the learner checks new words, nothing is praised yet.
+  const lead = isRecalled || (earlier !== undefined && isQuestion(task?.need)) ? checked : praise;
   if (task) {
     const Card = isQuestion(task.need) ? AskCard : FixCard;
     const card = <Card {...task} questionId={questionId} answer={answer} actions={actions} />;
@@ -107,16 +102,18 @@ function screenOf(props: Props): Screen {
       shown: points,
     };
   const needed = points.filter(({ result }) => result !== 'no-lock');
-  const isWhole = standing.mark !== 'none' && needed.length > 1;
-  if (mended.length > 0) {
+  const mendedCard = mended[0] && <MendedCard {...{ questionId, answer, mended, actions }} />;
+  // A banner would read as a pass, so an answer that is not even nearly ready leads with its standing.
+  if (mended.length > 0 && standing.mark !== 'none') {
+    const isWhole = needed.length > 1;
     const covered = isWhole ? allOf(needed.length, 'part') : mended[0]!.topic;
     return {
       key: 'mended',
-      title: <span className={banner}>Now you cover {covered}.</span>,
+      title: <span className={banner}>You now cover {covered}.</span>,
       wide: (
         <>
           <Pieces points={isWhole ? needed : mended} />
-          <MendedCard questionId={questionId} answer={answer} mended={mended} actions={actions} />
+          {mendedCard}
         </>
       ),
       card: (
@@ -138,7 +135,7 @@ function screenOf(props: Props): Screen {
     ));
     return { key: 'aloud', lead, title, card: <div className="verdict-card *:not-first:pt-0">{card}</div>, shown: [] };
   }
-  const confirmed = deciding.filter(({ said }) => said);
+  const confirmed = mendedCard ? [] : deciding.filter(({ said }) => said);
   return {
     key: 'done',
     title: (
@@ -149,7 +146,12 @@ function screenOf(props: Props): Screen {
         {standing.title}
       </span>
     ),
-    wide: <p className="verdict-quote mt-2 text-muted sm:mt-3">{standing.next}</p>,
+    wide: (
+      <>
+        <p className="verdict-quote mt-2 text-muted sm:mt-3">{standing.next}</p>
+        {mendedCard}
+      </>
+    ),
     card: confirmed.length > 0 && (
       <div className="verdict-card [&_.verdict-quote]:font-[600]">
         {confirmed.map((point) => (
@@ -186,8 +188,8 @@ export function Verdict(props: Props): ReactNode {
   const isAsking = isQuestion(tasks[0]?.need);
   // From memory, every part gets its own screen. So it is listed only once it has its reply.
   const isRecalled = isFromMemory(answer);
-  const rest = answer.points.filter(({ said, wasMissed }) =>
-    isRecalled ? said : answer.earlier === undefined || (wasMissed && !said),
+  const rest = answer.points.filter(({ said, wasMissed, result }) =>
+    isRecalled ? said : answer.earlier === undefined || (wasMissed ? !said : result === 'other'),
   );
   const others = [...new Set([...fixesOf(answer), ...rest])].filter((point) => !shown.includes(point));
   const label = isRecalled && isAsking ? 'Checked' : 'Other parts of the answer';

@@ -110,7 +110,7 @@ async function followChain(page: Page, press: InputMethod): Promise<void> {
     await expect(button(page, 'Something else')).toBeInViewport();
     await pickWay(page, 'right', press);
     await expectQuestion(page, next.ask);
-    await expectSeen(page, 'Right pick.');
+    await expectSeen(page, 'Your last pick was right.');
     await pressInStep(page, /^I said it aloud/, press);
   }
   await expectWays(page, settled);
@@ -144,7 +144,7 @@ async function sayAgainAndKeep(page: Page, press: InputMethod): Promise<void> {
   await expectStep(page, `Did you say ${settled.topic}?`);
   await expect(verdictCard(page).locator('[data-own-words]')).toContainText(mendedFlaw);
   await replyToAll(page, 'yes', press);
-  await expectStep(page, 'Now you cover all five parts.');
+  await expectStep(page, 'You now cover all five parts.');
   await expect(verdictCard(page).locator('mark')).toContainText(mendedFlaw);
   await expect(verdict(page)).not.toContainText(flaw, { useInnerText: true });
   await expect(verdict(page)).toContainText('but did not judge your words.');

@@ -123,11 +123,11 @@ test('the model asks, settles points, can be overruled, and reads the repair', a
     .fill(`${text.replace('One update', 'A guarded update')} I capture the payment only once the ticket exists.`);
   await pressInStep(page, /^Done/);
   await expect(verdict(page)).toContainText(wasRead);
-  await expect(verdict(page)).not.toContainText('Now you cover');
+  await expect(verdict(page)).not.toContainText('You now cover');
   await replyToAll(page, 'yes');
-  await expect(stepTitle(page)).toHaveText(/^Now you cover how /);
+  await expect(stepTitle(page)).toHaveText('Not ready yet');
   await page.reload();
-  await expect(verdict(page)).toContainText('Not ready yet. You disagreed with a flaw');
+  await expect(verdict(page)).toContainText('You disagreed with a flaw');
   await expect(verdict(page)).toContainText(wasRead);
   expect(fake.requests).toHaveLength(3);
 

@@ -71,7 +71,7 @@ test('one tap copies the request, and the pasted reply settles the points', asyn
   await paste(page, replyFor(newRequest));
   await expect(verdict(page)).toContainText(wasRead);
   await replyToAll(page, 'yes');
-  await expect(stepTitle(page)).toHaveText('Now you cover all five parts.');
+  await expect(stepTitle(page)).toHaveText('You now cover all five parts.');
 });
 
 test('the learner can write replies before and after a paste, and all that the chat found stays', async ({ page }) => {

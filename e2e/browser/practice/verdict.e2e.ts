@@ -60,6 +60,11 @@ async function answerWithFlawedPick(
 ): Promise<void> {
   await page.goto('/practice/which-lock');
   await say(page, ...said);
+  await pickOnItsPoint(page, flawed);
+}
+
+/** Every other pick is right. */
+async function pickOnItsPoint(page: Page, flawed): Promise<void> {
   for (;;) {
     await finishConversation(page, undefined, 'findings');
     if ((await pointToPick(page)).ways.some(({ says }) => says === flawed.says)) break;
@@ -80,7 +85,7 @@ async function expectFix(page: Page): Promise<void> {
 }
 
 async function expectMended(page: Page): Promise<void> {
-  await expect(verdictTitle(page)).toHaveText('Now you cover all four parts.');
+  await expect(verdictTitle(page)).toHaveText('You now cover all four parts.');
   await expect(verdictCard(page).locator('mark')).toHaveText(token);
   await expect(verdictCard(page).getByText('The same case, with the fix')).toBeVisible();
   await expect(picture(page)).toBeInViewport({ ratio: 1 });
@@ -109,11 +114,12 @@ test('a flawed pick gets its picture and one sentence, and a second try gets its
   await say(page, etcd, lease, token, redlock);
   await expect(verdictTitle(page)).toHaveText(`Did you say ${fencing.topic}?`);
   await expect(verdictCard(page).locator('[data-own-words]')).toHaveText(token);
-  await expect(verdict(page)).not.toContainText(/Now you cover|with the fix/);
+  await expect(verdict(page)).not.toContainText(/You now cover|with the fix/);
   await expect(picture(page)).toHaveCount(0);
   await replyOnce(page, 'yes');
   await expectNeed(page, 'confirm');
-  await expect(verdict(page).getByText(`Now you cover ${fencing.topic}.`)).toBeVisible();
+  await expect(verdict(page)).toHaveText(/^Check your new answer 1 left/);
+  await expect(verdict(page)).not.toContainText('You now cover');
   await expectFirstScreen(page);
   await replyOnce(page, 'yes');
   await expectMended(page);
@@ -236,4 +242,30 @@ test('“Something else” gets an answer to compare with, and neither a tick no
   await finishConversation(page);
   await otherPoint(page, choice.label).getByText('Not judged').click();
   await expect(otherPoint(page, choice.label).getByText(shownText(choice.advice))).toBeVisible();
+});
+
+test('a second try with an unjudged part gets no banner, reads alike in Practice, and a new answer settles it', async ({
+  page,
+}) => {
+  await page.goto('/practice/which-lock');
+  await say(page, 'I would use a lock file.', lease, check, redlock);
+  await finishConversation(page, undefined, 'findings');
+  await pressInStep(page, /^Something else/);
+  await pickOnItsPoint(page, checksFirst);
+  await pressInStep(page, /^Say it again/);
+  await say(page, etcd, lease, token, redlock);
+  await expectNeed(page, 'ask');
+  await replyToAll(page, 'yes');
+  await expect(verdictTitle(page)).toHaveText('Not judged yet');
+  await expect(verdict(page)).not.toContainText('You now cover');
+  await expect(otherPoint(page, choice.label)).toContainText('Not judged');
+  await page.getByRole('link', { name: /^Back to Practice/ }).click();
+  const row = page.getByRole('listitem').filter({ hasText: 'Choose a lock, and say why not Redlock' }).last();
+  await expect(row).toContainText('Not judged yet');
+  await page.goBack();
+  await button(page, 'New answer').click();
+  await say(page, etcd, lease, token, redlock);
+  await finishConversation(page);
+  await replyToAll(page, 'yes');
+  await expect(verdictTitle(page)).toHaveText('Nearly ready');
 });

@@ -41,16 +41,23 @@ export function shortfallOf(rubric: Rubric, interview: Interview): Shortfall | n
   return answer.points.some(({ result }) => result === 'other') ? 'another-way' : null;
 }
 
-/** Whether it is enough for the earlier day. Of the points that were not taught yet, only a deciding one is needed. */
-export function isNearlyReady(rubric: Rubric, interview: Interview): boolean {
+/** The latest try leaves nothing to fix or to confirm. Of the untaught points, only a deciding one is needed. */
+export function isCovered(rubric: Rubric, interview: Interview): boolean {
   const answer = judgedAnswerOf(rubric, interview);
-  const isCovered =
+  return (
     interview.stage === 'end' &&
     answer.text !== '' &&
     tasksOf(answer).every(({ need }) => isQuestion(need)) &&
-    answer.points.every(({ result }) => result !== 'other') &&
-    unlearntIn(rubric, interview, answer).every(({ id }) => !rubric.deciding.includes(id));
-  return (isCovered && !lacksYes(answer) && !isUnproven(interview)) || shortfallOf(rubric, interview) === null;
+    unlearntIn(rubric, interview, answer).every(({ id }) => !rubric.deciding.includes(id)) &&
+    !lacksYes(answer) &&
+    !isUnproven(interview)
+  );
+}
+
+/** Whether it is enough for the earlier day. */
+export function isNearlyReady(rubric: Rubric, interview: Interview): boolean {
+  const isJudged = judgedAnswerOf(rubric, interview).points.every(({ result }) => result !== 'other');
+  return (isJudged && isCovered(rubric, interview)) || shortfallOf(rubric, interview) === null;
 }
 
 /** What the other attempts mean for one whose first try is enough. `level` is the learner's level of today. */
@@ -82,12 +89,21 @@ export function standingAfter(rubric: Rubric, own: Interview, outlook: ReadyOutl
   if (own.hasSeenWays) return notReady('You had seen the right options before. Give a new answer.');
   if (isUnproven(own)) return notReady('You disagreed with a flaw, and we can’t tell who is right. Give a new answer.');
   const what = unjudged.length > 1 ? `your own answers to ${inWords(unjudged.length, 'question')}` : unjudged[0]?.topic;
-  if (what) return { mark: 'none', title: 'Not judged yet', next: `We can’t judge ${what}. Get a second opinion.` };
+  if (what)
+    return {
+      mark: 'none',
+      title: 'Not judged yet',
+      next: `We can’t judge ${what}. Give a new answer, or get a second opinion.`,
+    };
   if (!isNearlyReady(rubric, interview) || unlearntIn(rubric, interview, answer).length > 0)
     return {
       mark: 'half',
       title: 'A good start',
       next: 'A full answer has more parts. Read on, then answer it again.',
     };
-  return { mark: 'half', title: 'Nearly ready', next: `Answer it again ${isOfToday ? 'tomorrow, ' : ''}from memory.` };
+  return {
+    mark: 'half',
+    title: 'Nearly ready',
+    next: `To be ready, answer it again ${isOfToday ? 'tomorrow, ' : ''}from memory.`,
+  };
 }

@@ -99,7 +99,7 @@ test.each([
 test('“Something else” gets no praise, no fix and no card, and is not weak', () => {
   const other = confirmed(rubric, finish(rubric, begin(...all), { [last]: 'other' }));
   expect(goodLineOf(judged(other))).toMatch(/^Good pick: /);
-  expect(standingOf(other).next).toBe(`We can’t judge ${topicOf(last)}. Get a second opinion.`);
+  expect(standingOf(other).next).toBe(`We can’t judge ${topicOf(last)}. Give a new answer, or get a second opinion.`);
   expect([tasksIn(other), mistakesOf(rubric, other), missedIn(rubric, other)]).toEqual([[], [], []]);
   expect(scoreOf(rubric, other)).toEqual(scoreOf(rubric, passed));
   expect(shortfallOf(rubric, play(other, pick(last)))).toBe('another-way');

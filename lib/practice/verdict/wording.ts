@@ -33,12 +33,15 @@ export function goodLineOf(answer: JudgedAnswer): string | undefined {
   return best && `Good ${best.by === 'reading' ? 'point' : 'pick'}: ${inSentence(best.label)}.`;
 }
 
-/** How far the learner's own check of an answer from memory has come, or how it has ended. */
+/** How far the learner's own check of an answer from memory or of a later try has come, or how it has ended. */
 export function selfCheckOf(answer: JudgedAnswer): { readonly line: string; readonly place?: string } {
   const { points, earlier } = answer;
   const total = points.length;
-  const open = points.findIndex((point) => isQuestion(needOf(answer, point)));
-  if (open >= 0) return { line: `Check your ${earlier ? 'new' : 'own'} answer`, place: `${open + 1} of ${total}` };
+  const open = points.filter((point) => isQuestion(needOf(answer, point)));
+  if (open[0]) {
+    const place = isFromMemory(answer) ? `${points.indexOf(open[0]) + 1} of ${total}` : `${open.length} left`;
+    return { line: `Check your ${earlier ? 'new' : 'own'} answer`, place };
+  }
   const confirmed = points.filter(({ said }) => said).length;
   return { line: `You confirmed ${confirmed === total ? allOf(total, 'part') : `${confirmed} of ${total} parts`}.` };
 }
@@ -49,7 +52,7 @@ export function headingOf(
   { point: { topic, way, by }, need }: VerdictTask,
   opening?: string,
 ): string {
-  if (need === 'confirm') return 'Last check: does your sentence say this?';
+  if (need === 'confirm') return 'Does your sentence say this?';
   // The learner has just picked it in a follow-up, and would take the question to be about that.
   if (need === 'ask' && by === 'pick' && earlier === undefined) return `Did your first answer say ${topic}?`;
   if (need === 'ask') return `Did you say ${topic}?`;

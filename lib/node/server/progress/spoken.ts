@@ -8,7 +8,7 @@ import { mistakesOf } from '#lib/practice/interview/findings.ts';
 import { confirmationOn } from '#lib/practice/interview/said.ts';
 import { wasEnough } from '#lib/practice/interview/was-enough.ts';
 import { attemptHrefOf } from '#lib/practice/sheet/own-text.ts';
-import { isNearlyReady, shortfallOf } from '#lib/practice/verdict/ready.ts';
+import { isCovered, isNearlyReady, shortfallOf } from '#lib/practice/verdict/ready.ts';
 import { isScored } from '#lib/practice/verdict/score.ts';
 import type { Answer } from '#lib/progress/readiness.ts';
 import { strengthOf } from '../plan/answer-strength.ts';
@@ -52,10 +52,11 @@ function resultOf(
   const interview = { level, ...attempt.interview };
   const shortfall = shortfallOf(question, { ...interview, level });
   const isMissed = shortfall === 'flaw' || shortfall === 'left-out';
-  const isMended = isMissed && isNearlyReady(question, interview);
+  const isMended = isMissed && isCovered(question, interview);
   const gap = isMissed && !isMended ? gapOf(question, interview, putRight) : null;
   const correction = gap?.flaw ?? null;
-  const reason = isMended ? 'mended' : shortfall && !isReady && reasonOf(shortfall, interview, correction);
+  const afterMend = isMended && isNearlyReady(question, interview) ? 'mended' : 'unread';
+  const reason = isMended ? afterMend : shortfall && !isReady && reasonOf(shortfall, interview, correction);
   const choices = shortfall && hasRightChoices(question, interview, shortfall) ? 'choices' : null;
   const confirmed = question.deciding.flatMap((id) => confirmationOn(interview, { id })?.said || []);
   return {
