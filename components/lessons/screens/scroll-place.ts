@@ -37,15 +37,19 @@ export function followScrolling(slug: string, passages: readonly string[], signa
     if (block) window.scrollBy({ top: block.getBoundingClientRect().top - topPx, behavior: 'instant' });
   }
 
-  /** `isAgain` saves a place that has not changed. */
-  function keep(isAgain = false): void {
-    if (signal.aborted) return;
+  /** Null once the lesson's end is in sight. */
+  function shownScreen(): number | null {
     const block = shownBlocks().find((one) => one.getBoundingClientRect().bottom > topPx);
     const isAtEnd = (lessonText()?.getBoundingClientRect().bottom ?? 0) <= window.innerHeight;
-    if (isAtEnd || !block) place.finish();
+    return isAtEnd || !block ? null : screenOf(block);
+  }
+
+  function keep(): void {
+    if (signal.aborted) return;
+    const screen = shownScreen();
+    if (screen === null) place.finish();
     // A reader goes back to the top to reach the logo or the menu, and keeps their place.
-    else if (screenOf(block) > 0 && (isAgain || screenOf(block) !== keptScreen(slug, passages)))
-      place.keep(screenOf(block), isReader);
+    else if (screen > 0 && screen !== keptScreen(slug, passages)) place.keep(screen, isReader);
   }
 
   function keepSoon(): void {
@@ -56,7 +60,8 @@ export function followScrolling(slug: string, passages: readonly string[], signa
   // A visitor who has stopped scrolling is still reading.
   setTimeout(() => {
     isReader = true;
-    if (hasMoved) keep(true);
+    const screen = hasMoved && !signal.aborted && shownScreen();
+    if (screen) place.keep(screen, true);
   }, minReadingMs);
 
   function noteMove(): void {
@@ -68,8 +73,8 @@ export function followScrolling(slug: string, passages: readonly string[], signa
   signal.addEventListener('abort', place.watch(show));
   // After a reload or Back, the browser has restored its own position.
   if (window.scrollY === 0) show(place.opensAt);
-  // On a slow network the reader may have scrolled before this script came. A kept place waits for a sure move.
-  else if (place.opensAt === 0) {
+  // On a slow network the reader may have scrolled before this script came. That guess replaces and ends no place.
+  else if (place.opensAt === 0 && shownScreen() !== null) {
     hasMoved = true;
     keepSoon();
   }

@@ -1,11 +1,22 @@
 // A reader of a lesson's page knows where they are, and can read its tables on a phone.
-import { expect, type Page } from '@playwright/test';
+import { expect, type Page, type Route } from '@playwright/test';
 import { standaloneChapters } from '#content/path.ts';
 import { allSent } from '../../support/outbox.ts';
 import { holdScripts, hydrated } from '../../support/scripts.ts';
+import { markRead } from '../../support/site/given-work.ts';
 import { test } from '../../support/test.ts';
 
 const contentsOn = (page: Page) => page.getByRole('navigation', { name: 'Contents' });
+
+/** Only the script that keeps a reader's place has these words. */
+const placeScript = '.blocks[data-screens]';
+const placeRequest = /api\/drafts\?from=place/;
+const placesIn = (page: Page) =>
+  page.evaluate(() =>
+    Object.entries(localStorage).flatMap(
+      ([key, row]) => (key.includes('place.trade-offs') && JSON.parse(row).value) || [],
+    ),
+  );
 
 test('a laptop keeps the contents beside the text and the demo, and marks the section', async ({ page }) => {
   await page.goto('/lessons/trade-offs');
@@ -29,7 +40,7 @@ test('a visitor who reads for over a minute can continue from home, and one who 
   const me = async () => (await page.request.get('/api/me')).json();
   await page.clock.install();
   // On a slow line, they scroll before the script that keeps their place has come.
-  const letScriptCome = await holdScripts(page, '.blocks[data-screens]');
+  const letScriptCome = await holdScripts(page, placeScript);
   await page.goto('/lessons/trade-offs');
   async function readAt(name: string): Promise<void> {
     await page.keyboard.press('Shift');
@@ -39,7 +50,8 @@ test('a visitor who reads for over a minute can continue from home, and one who 
   }
   await readAt('The holder crashes');
   letScriptCome();
-  await expect.poll(() => page.evaluate(() => Object.keys(localStorage).join())).toContain('place.trade-offs');
+  await expect.poll(() => placesIn(page)).toHaveLength(1);
+  await page.unrouteAll({ behavior: 'wait' });
   expect((await me()).who).toBeNull();
   await page.clock.fastForward(60_000);
   await expect.poll(async () => (await me()).who).not.toBeNull();
@@ -48,6 +60,35 @@ test('a visitor who reads for over a minute can continue from home, and one who 
   await page.goto('/');
   await page.getByRole('link', { name: /^Continue (at|reading)/ }).click();
   await expect(page.getByRole('heading', { name: 'Several regions' })).toBeInViewport();
+});
+
+test('a page that opens at its end, untouched, leaves the place of another device alone', async ({ page, browser }) => {
+  await markRead(page, ['redis']);
+  const isFollowing = page.waitForRequest(placeRequest);
+  await page.goto('/lessons/trade-offs');
+  await isFollowing;
+  await page.keyboard.press('Shift');
+  await page.getByRole('heading', { name: 'Several regions' }).evaluate((heading) => heading.scrollIntoView());
+  await expect.poll(() => placesIn(page)).toHaveLength(1);
+  await allSent(page);
+
+  const context = await browser.newContext();
+  await context.addCookies(await page.context().cookies());
+  const other = await context.newPage();
+  await other.clock.install();
+  const letScriptCome = await holdScripts(other, placeScript);
+  const held: Route[] = [];
+  await other.route(placeRequest, (route) => held.push(route));
+  await other.goto('/lessons/trade-offs');
+  await other.evaluate(() => scrollTo(0, document.body.scrollHeight));
+  letScriptCome();
+  await expect.poll(() => held.length).toBeGreaterThan(0);
+  await other.clock.runFor(3000);
+  for (const route of held) await route.continue();
+  await expect.poll(() => placesIn(other)).toHaveLength(1);
+  await other.unrouteAll({ behavior: 'wait' });
+  await other.clock.fastForward(60_000);
+  expect(await placesIn(other)).toEqual(await placesIn(page));
 });
 
 test.describe('on a phone', () => {
