@@ -114,7 +114,7 @@ export const flawRuns: Readonly<Record<string, Readonly<Record<string, PointRuns
       fix: { check: 'owner' },
       ways: { exists: lateRelease, 'plain-delete': lateRelease },
     },
-    renewal: renewed({ 'long-ttl': tooLong(1), 'short-ttl': tooShort(5, 10), 'late-heartbeat': lateRenewal }),
+    renewal: renewed({ 'long-ttl': tooLong(0.25), 'short-ttl': tooShort(5, 10), 'late-heartbeat': lateRenewal }),
     'best-effort': { design: lease, ways: { 'never-two': pause, replica: failover } },
   },
   'which-lock': {

@@ -104,9 +104,9 @@ points:
           }
         - { case: Ann picks a seat that Ben has bought, values: { status: 13, until: 999, holder: 2 }, passes: false }
     groups:
-      An update with a condition: [if-free, no-count, any-expired]
+      An update with a condition: [if-free, no-count, read-first, any-expired]
       A transaction, or a row lock: [in-turn, row-lock, read-first, missing-row]
-      A unique key, or a version check: [insert, in-turn, no-count]
+      A unique key, or a version check: [insert, in-turn, no-count, read-first]
     ways:
       - id: if-free
         says: I update only if it’s free, and check the row count.

@@ -32,7 +32,7 @@ points:
         - { case: The job last ran yesterday, values: { last: 1, slot: 2 }, passes: true }
         - { case: Another instance has just claimed tonight’s run, values: { last: 2, slot: 2 }, passes: false }
     groups:
-      A unique key that is kept: [unique-row, each-statement, own-key, per-host, overwrites]
+      A unique key: [unique-row, each-statement, own-key, per-host, overwrites]
       A lock, a short claim, a lookup or a leader: [freed, read-first, one-runner, overwrites]
     ways:
       - id: unique-row

@@ -36,9 +36,9 @@ points:
         - { case: Ann buys when nothing is left, values: { stock: 0, sold: 1, total: 1 }, passes: false }
         - { case: Ann buys the last console, values: { stock: 1, sold: 0, total: 1 }, passes: true }
     groups:
-      A decrement with a condition: [some-left, not-negative, no-count, redis-decides]
+      A decrement with a condition: [some-left, not-negative, read-first, no-count, redis-decides]
       I read the stock first: [row-lock, read-first]
-      A row per console, or a constraint: [units, refused]
+      A row per console, or a constraint: [units, refused, read-first]
     ways:
       - id: some-left
         says: PostgreSQL decrements `WHERE stock > 0`, and I check the row count.

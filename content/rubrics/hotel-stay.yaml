@@ -97,8 +97,8 @@ points:
         - { case: Wednesday has no room left, values: { left: 0, booked: 1, total: 1 }, passes: false }
         - { case: Ann asks for Wednesday’s last room, values: { left: 1, booked: 0, total: 1 }, passes: true }
     groups:
-      A decrement with a condition, or a constraint: [room-left, constraint, not-negative]
-      A lock: [row-lock, before-turn, outside-lock]
+      A decrement with a condition, or a constraint: [room-left, constraint, not-negative, read-first]
+      A lock: [row-lock, read-first, before-turn, outside-lock]
       A transaction, or a version check: [in-turn, read-first]
     ways:
       - id: room-left

@@ -24,9 +24,9 @@ points:
       a: Open a session, acquire, renew and release. Each grant returns a fencing token.
       remember: A lock service grants a short lease that is renewed often, and a fencing token that never resets.
     groups:
-      A token, and a lease that you renew often:
+      A token, and a lease that you renew:
         [rising-token, timestamp, own-counter, deleted-counter, random-token, late-renewal]
-      A lock that you renew once per TTL, or never: [until-release, late-renewal]
+      A lock that you renew rarely, or never: [until-release, late-renewal]
     ways:
       - id: rising-token
         says: You get a short lease, renewed often, and a replicated fencing token that never resets.

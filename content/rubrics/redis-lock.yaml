@@ -24,8 +24,8 @@ points:
       a: A crash between two separate commands would leave a lock that never expires.
       remember: Acquire a Redis lock with one `SET NX PX`, on a key that is named after the resource.
     groups:
-      With `SET`: [one-set, without-nx, plain-set, own-key]
-      With `SETNX`, a script or a library: [one-set, script, two-commands, no-ttl]
+      With `SET`: [one-set, two-commands, without-nx, plain-set, own-key, no-ttl]
+      With `SETNX`, a script or a library: [one-set, script, two-commands, own-key, no-ttl]
     ways:
       - id: one-set
         says: Each sends `SET NX PX` on a key named after the report.

@@ -81,7 +81,7 @@ points:
         - { case: Ann has 1 and sends 100, values: { balance: 1, amount: 100 }, passes: false }
         - { case: Ann has 100 and sends 30, values: { balance: 100, amount: 30 }, passes: true }
     groups:
-      A debit with a condition or a constraint: [covers, check-constraint, positive, count-ignored]
+      A debit with a condition or a constraint: [covers, check-constraint, positive, read-first, count-ignored]
       A lock, a transaction or a version check: [row-lock, refused-by-database, read-first, outside-lock]
     ways:
       - id: covers
@@ -223,8 +223,8 @@ points:
       a: The client’s transfer id, inserted under a unique constraint in the same transaction.
       remember: A resent transfer repeats its id, so a unique constraint rolls the whole repeat back.
     groups:
-      A unique constraint: [client-id, fresh-id, same-fields, conflict-ignored]
-      A lookup, or an id outside the database: [same-fields, saved-after, look-up]
+      A unique constraint: [client-id, fresh-id, same-fields, saved-after, conflict-ignored]
+      A lookup, or a separate store of ids: [same-fields, saved-after, look-up]
     ways:
       - id: client-id
         says: The phone repeats its id, and a unique constraint rolls back the whole repeat.

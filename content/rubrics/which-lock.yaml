@@ -62,7 +62,7 @@ points:
         advice: An overlap corrupts a bill, so I use a lease row that is replicated synchronously.
       - id: fastest
         says: One Redis with `SET NX`, because it’s simple, and overlaps are rare.
-        flaw: Here an overlap makes a bill wrong. A few milliseconds saved mean nothing beside minutes of work.
+        flaw: Here even a rare overlap makes a bill wrong, and one Redis can lose a lock when it restarts.
   - id: renewal
     idea: renewal
     label: A short TTL with a heartbeat
@@ -134,7 +134,7 @@ points:
       - '(?:not|never|neither database) (?:accept|allow|appl|tak|commit)\w* ~ (?:lower|older|smaller|stale|old|outdated|earlier|previous|superseded|below|less|behind|highest|higher|larger|bigger|newer)'
     groups:
       A fencing token from a consensus service or a database:
-        [refuses-lower, database-counter, first-database, latest-token]
+        [refuses-lower, database-counter, first-database, latest-token, checks-first]
       A fencing token from Redis or a clock: [redis-counter, timestamp]
       The worker or the lock service notices: [checks-first, service-refuses]
     ways:

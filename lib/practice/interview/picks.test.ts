@@ -80,7 +80,11 @@ test('every offered way is shown, among at most six, in an order that differs be
     }
 });
 
-test('the flaws of a point are in two groups or more, so that no group is the one to avoid', () => {
-  for (const point of allQuestions().flatMap(({ points }) => points.filter(({ groups }) => groups)))
-    expect(wayListsOf(point).filter(({ ways }) => ways.some(({ flaw }) => flaw)).length, point.id).toBeGreaterThan(1);
+test('a point has flaws in every group, so that no group passes by itself', () => {
+  for (const point of allQuestions().flatMap(({ points }) => points))
+    for (const { name, ways } of wayListsOf(point))
+      expect(
+        ways.some(({ flaw }) => flaw),
+        `${point.id}: ${name}`,
+      ).toBe(true);
 });
