@@ -13,7 +13,7 @@ const answerAgain = 'answer again, without looking';
 const needsFix = { mark: 'fix', word: 'Needs a fix' } as const;
 const needsMore = { mark: 'fix', word: 'Something to add' } as const;
 const notReady = { mark: 'none', word: 'Not ready yet' } as const;
-const notJudged = { mark: 'none', word: 'Not judged yet' } as const;
+const notJudged = { mark: 'none', word: 'Not fully judged' } as const;
 const nearlyReady = { mark: 'half', word: 'Nearly ready', next: 'say it once more' } as const;
 const notFinished = { mark: 'none', word: 'Not finished', next: 'go on where you stopped' } as const;
 

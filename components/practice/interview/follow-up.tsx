@@ -80,7 +80,7 @@ export function OpenWhatIf({ live, whatIf, isSending, news, onChange, onReplied 
   const about = { to, ...(firstReadingOf(interview) && { isRead: true as const }) };
   const isAnswered = !isSending && repliesTo(interview, to).length > 0;
   const finding = chainOf(rubric, interview).find((one) => one.whatIf.gap === to)?.finding;
-  const said = finding && wordsOn(rubric, interview.answer, finding.point).text;
+  const said = finding && wordsOn(rubric, interview.answer, finding.point);
   // What has arrived from the other window can push the field down.
   useEffect(() => {
     if (isAnswered) document.querySelector('[data-current] textarea')?.scrollIntoView({ block: 'nearest' });
@@ -116,7 +116,7 @@ export function OpenWhatIf({ live, whatIf, isSending, news, onChange, onReplied 
         button="Reply"
         seconds={null}
         rows={3}
-        earlier={said}
+        earlier={said?.isFound ? said.text : undefined}
         news={isAnswered && 'You answered this in another window. If you reply here, this reply is kept too.'}
         onDone={reply}
         onAloud={replyAloud}

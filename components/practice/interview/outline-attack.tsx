@@ -20,7 +20,7 @@ function BreakingRun({ questionId, design }: { questionId: string; design: Desig
   // The outline of most flawed answers holds too, so only a run that breaks says anything.
   if (result?.verdict !== 'broken') return null;
   return (
-    <Fold heading="Did you mean this design? See it break" style={{ margin: 0 }}>
+    <Fold heading="What may break your design" style={{ margin: 0 }}>
       <p className="text-muted">It is a guess from your words, and may be wrong.</p>
       <ReportBody report={result} />
     </Fold>

@@ -4,18 +4,9 @@ import { flawRunOf } from '#content/flaws/flaw-runs.ts';
 import type { FlawRun } from '#lib/practice/attack/flaw-run.ts';
 import type { Evidence } from '#lib/practice/claim.ts';
 import { findQuote } from '#lib/practice/interview/sentences.ts';
-import { isNewIn, type JudgedAnswer, type JudgedPoint } from '#lib/practice/verdict/needs.ts';
+import type { JudgedAnswer, JudgedPoint } from '#lib/practice/verdict/needs.ts';
 import { FlawPicture } from './flaw-picture.tsx';
 import { Press, type VerdictActions } from './parts.tsx';
-
-/** Above the next thing to fix. */
-export function MendedBanner({ point: { topic } }: { point: JudgedPoint }): ReactNode {
-  return (
-    <p className="verdict-won mb-3 rounded-[10px] py-3 font-serif text-lg/tight font-[600] sm:mb-6 sm:py-5.5 sm:text-[1.75rem]/tight">
-      You now cover {topic}.
-    </p>
-  );
-}
 
 /** The lower half of the banner. */
 export function Pieces({ points }: { points: readonly JudgedPoint[] }): ReactNode {
@@ -50,7 +41,7 @@ export function MendedCard({ questionId, answer, mended, actions }: Props): Reac
     >
       <div>
         <p className="verdict-label">
-          {isNewIn(answer, main.said || '') ? 'Your new sentence' : 'Your sentence'}
+          Only you have checked this
           <Press on={() => actions.reply(main, '')}>Check again</Press>
         </p>
         <p data-own-words="" className="verdict-quote leading-normal! text-muted">
@@ -72,7 +63,7 @@ export function MendedCard({ questionId, answer, mended, actions }: Props): Reac
       </div>
       {run && (
         <div className="not-has-[[data-story],[aria-busy=true]]:hidden">
-          <p className="verdict-label">The same case, with the fix</p>
+          <p className="verdict-label">The same case, with our fix</p>
           <FlawPicture questionId={questionId} run={run} isFixed />
         </div>
       )}

@@ -159,7 +159,7 @@ export function AskCard({ answer, point, need, actions }: Props): ReactNode {
   return (
     <>
       <div className="verdict-card">
-        <Say label={isDeciding ? 'What you must say' : 'What to say'} text={point.advice}>
+        <Say label="What to say" text={point.advice}>
           {isDeciding && deciding.length > 1 && answer.earlier === undefined && (
             <span className="font-[600] text-accent">{place}</span>
           )}
@@ -167,7 +167,7 @@ export function AskCard({ answer, point, need, actions }: Props): ReactNode {
         {isChoosing && <Sentences answer={answer} point={point} actions={actions} />}
         {!isChoosing && nearest && (
           <Quote label={need === 'ask' ? 'Your nearest sentence' : 'You said'} text={nearest} isOwn>
-            {sentences.length > 1 && <Press on={choose}>Choose another</Press>}
+            {sentences.length > 1 && <Press on={choose}>Another sentence</Press>}
           </Quote>
         )}
         {!isChoosing && !nearest && (

@@ -3,6 +3,7 @@
 import type { MouseEvent, ReactNode } from 'react';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
+import { inWords } from '#lib/practice/interview/wording.ts';
 import {
   fixesOf,
   isFromMemory,
@@ -15,7 +16,7 @@ import {
 import type { StandingLine } from '#lib/practice/verdict/ready.ts';
 import { allOf, clipped, goodLineOf, headingOf, inSentence, selfCheckOf } from '#lib/practice/verdict/wording.ts';
 import { CurrentStep } from '../step.tsx';
-import { MendedBanner, MendedCard, Pieces } from './mended.tsx';
+import { MendedCard, Pieces } from './mended.tsx';
 import { Mark, Press, Quote, Say, type VerdictActions } from './parts.tsx';
 import { PointList } from './point-row.tsx';
 import { AskCard, FixCard, isCut } from './task-card.tsx';
@@ -68,7 +69,8 @@ function screenOf(props: Props): Screen {
   const mended = mendedIn(answer);
   const good = earlier === undefined && goodLineOf(answer);
   const isMixed = points.some(({ result }) => result === 'flawed');
-  const praise = mended[0] ? <MendedBanner point={mended[0]} /> : good && <GoodLine text={good} isMixed={isMixed} />;
+  const gain = good || (mended.length > 0 && `You confirmed ${inWords(mended.length, 'new part')}.`);
+  const praise = gain && <GoodLine text={gain} isMixed={isMixed || !good} />;
   const isRecalled = isFromMemory(answer);
   const { line, place } = selfCheckOf(answer);
   const checked = (
@@ -84,7 +86,7 @@ function screenOf(props: Props): Screen {
     return {
       key: task.need + task.point.id,
       lead,
-      title: headingOf(answer, task, isRecalled && fixesOf(answer).length > 1 ? 'First,' : good ? 'Now' : undefined),
+      title: headingOf(answer, task, isRecalled && fixesOf(answer).length > 1 ? 'First,' : gain ? 'Now' : undefined),
       card,
       shown: isCut(task.point) ? [] : [task.point],
     };
@@ -103,7 +105,7 @@ function screenOf(props: Props): Screen {
     };
   const needed = points.filter(({ result }) => result !== 'no-lock');
   const mendedCard = mended[0] && <MendedCard {...{ questionId, answer, mended, actions }} />;
-  // A banner would read as a pass, so an answer that is not even nearly ready leads with its standing.
+  // A banner would read as a pass, so an answer that has earned no mark leads with its standing.
   if (mended.length > 0 && standing.mark !== 'none') {
     const isWhole = needed.length > 1;
     const covered = isWhole ? allOf(needed.length, 'part') : mended[0]!.topic;
@@ -138,6 +140,7 @@ function screenOf(props: Props): Screen {
   const confirmed = mendedCard ? [] : deciding.filter(({ said }) => said);
   return {
     key: 'done',
+    lead,
     title: (
       <span className="flex items-center gap-3.5 text-[2.375rem]/none sm:mt-4 sm:text-[4rem]/none">
         {standing.mark !== 'none' && (

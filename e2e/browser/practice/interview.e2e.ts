@@ -259,7 +259,7 @@ test('a fault that a rule has read is only asked about, and after a No its desig
   await expect(stepTitle(page)).toHaveText(`Did your first answer say ${point('conditional-update').topic}?`);
   await expect(verdict(page)).not.toContainText('To fix');
   await replyOnce(page, 'no');
-  const guess = fold(page, 'Did you mean this design? See it break');
+  const guess = fold(page, 'What may break your design');
   await guess.locator('summary').first().click();
   await expect(guess).toContainText(/may be wrong.*Redis lock.*sold twice/);
 });

@@ -87,7 +87,7 @@ async function expectFix(page: Page): Promise<void> {
 async function expectMended(page: Page): Promise<void> {
   await expect(verdictTitle(page)).toHaveText('You now cover all four parts.');
   await expect(verdictCard(page).locator('mark')).toHaveText(token);
-  await expect(verdictCard(page).getByText('The same case, with the fix')).toBeVisible();
+  await expect(verdictCard(page).getByText('The same case, with our fix')).toBeVisible();
   await expect(picture(page)).toBeInViewport({ ratio: 1 });
   for (const old of [checksFirst.says, checksFirst.flaw, check, 'To fix'])
     await expect(verdict(page)).not.toContainText(shownText(old), { useInnerText: true });
@@ -114,7 +114,7 @@ test('a flawed pick gets its picture and one sentence, and a second try gets its
   await say(page, etcd, lease, token, redlock);
   await expect(verdictTitle(page)).toHaveText(`Did you say ${fencing.topic}?`);
   await expect(verdictCard(page).locator('[data-own-words]')).toHaveText(token);
-  await expect(verdict(page)).not.toContainText(/You now cover|with the fix/);
+  await expect(verdict(page)).not.toContainText(/You now cover|with our fix/);
   await expect(picture(page)).toHaveCount(0);
   await replyOnce(page, 'yes');
   await expectNeed(page, 'confirm');
@@ -180,7 +180,7 @@ test('Yes and No take a key of their own, keep the focus, outlast a reload, and 
   }
   await page.keyboard.press('Enter');
   await expect(verdictCard(page)).toContainText('1 of 2');
-  await byKeyboard(page, button(page, 'Choose another'));
+  await byKeyboard(page, button(page, 'Another sentence'));
   await expect(verdictCard(page).locator(':focus')).toHaveCount(1);
   await replyToAll(page, 'yes', byKeyboard);
   await expect(verdictTitle(page)).toHaveText('Nearly ready');
@@ -195,7 +195,7 @@ test('a design that was misread is not shown to break while the deciding picks s
   ]);
   await expect(picture(page)).toBeVisible();
   await page.waitForLoadState('networkidle');
-  const guess = verdict(page).getByText('Did you mean this design?');
+  const guess = verdict(page).getByText('What may break your design');
   await expect(guess).toHaveCount(0);
   const line = otherPoint(page, fencing.label);
   await line.locator('summary').click();
@@ -253,15 +253,15 @@ test('a second try with an unjudged part gets no banner, reads alike in Practice
   await pressInStep(page, /^Something else/);
   await pickOnItsPoint(page, checksFirst);
   await pressInStep(page, /^Say it again/);
-  await say(page, etcd, lease, token, redlock);
+  await say(page, 'I would use a lock file.', lease, token, redlock);
   await expectNeed(page, 'ask');
   await replyToAll(page, 'yes');
-  await expect(verdictTitle(page)).toHaveText('Not judged yet');
+  await expect(verdictTitle(page)).toHaveText('Not fully judged');
   await expect(verdict(page)).not.toContainText('You now cover');
   await expect(otherPoint(page, choice.label)).toContainText('Not judged');
   await page.getByRole('link', { name: /^Back to Practice/ }).click();
   const row = page.getByRole('listitem').filter({ hasText: 'Choose a lock, and say why not Redlock' }).last();
-  await expect(row).toContainText('Not judged yet');
+  await expect(row).toContainText('Not fully judged');
   await page.goBack();
   await button(page, 'New answer').click();
   await say(page, etcd, lease, token, redlock);

@@ -27,7 +27,7 @@ async function answerAndAttack(browser: WebKit): Promise<void> {
   await browser.press(button('Done'));
   const onward = ['I said it aloud', 'I left it out', 'Continue'].map((name) => `//*[@data-current]${button(name)}`);
   await pressUntil(browser, onward.join(' | '), '//*[@data-verdict]');
-  await browser.press("//summary[contains(., 'See it break')]");
+  await browser.press("//summary[contains(., 'What may break')]");
   await browser.waitFor("//figure[contains(., 'sold twice')]");
   await browser.waitFor('//*[@data-saved="true"]');
 }

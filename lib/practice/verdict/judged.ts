@@ -4,7 +4,7 @@ import { firstTryOf, type Interview, latestAnswerOf, repairOf } from '../intervi
 import { hasWords, readingOf } from '../interview/own-words.ts';
 import { picksOn } from '../interview/picks.ts';
 import { confirmationOn, isDenied, type PointWords, wordsOn } from '../interview/said.ts';
-import { hasSentence } from '../interview/sentences.ts';
+import { findQuote, hasSentence } from '../interview/sentences.ts';
 import { alwaysAsked, isTakenAsSaid } from '../interview/was-enough.ts';
 import type { Point, Rubric, Way } from '../rubric.ts';
 import type { JudgedAnswer, JudgedPoint } from './needs.ts';
@@ -24,6 +24,7 @@ export function judgedAnswerOf(rubric: Rubric, interview: Interview): JudgedAnsw
   const { repairs, answer } = interview;
   const repair = repairOf(interview);
   const latest = latestAnswerOf(interview);
+  const earlier = repair && (repairs.at(-2) ?? answer).text;
   const reading = readingOf(interview);
   const findings = findingsOf(rubric, interview);
   const isTaken = isTakenAsSaid(rubric, interview, findings);
@@ -37,12 +38,16 @@ export function judgedAnswerOf(rubric: Rubric, interview: Interview): JudgedAnsw
   function judged(finding: PointFinding): JudgedPoint {
     const { point, state, isRead, pick, read, flaw } = finding;
     const hasFailed = isMissed(finding) || atFirst.some((one) => one.point === point && isMissed(one));
-    const wasMissed = earlierTries.some((before) => hasFailed || isDenied(before, point));
     // A Yes must come after whatever has put the point in doubt.
     const doubts = [hasFailed && repairs[0], reading?.points[point.id]?.result === 'missing' && reading.pastes?.at(-1)];
     const given = confirmationOn(interview, point);
-    const reply = given?.said && doubts.some((doubt) => doubt && doubt.at > given.at) ? undefined : given;
+    const sure = given?.said && doubts.some((doubt) => doubt && doubt.at > given.at) ? undefined : given;
     const words = wordsOn(rubric, latest, point, read);
+    // A later try may swap an unjudged design for the known one. After a No, it stays unjudged.
+    const isUnjudged = repair !== undefined && state === 'other' && !hasFailed;
+    const isSwapped = isUnjudged && (sure ? sure.said !== false : words.isFound && !findQuote(earlier!, words.text));
+    const reply = isUnjudged && !isSwapped ? undefined : sure;
+    const wasMissed = isUnjudged ? isSwapped : earlierTries.some((before) => hasFailed || isDenied(before, point));
     const standsHere = flaw && (!repair || flaw.quote === '' || hasWords([repair], flaw.quote));
     // Without a pick, the learner may have any of the right ways.
     const isAnyWay = state === 'right' && !pick && point.ways.some((way) => way.advice && !way.flaw);
@@ -52,7 +57,7 @@ export function judgedAnswerOf(rubric: Rubric, interview: Interview): JudgedAnsw
       ...words,
       isReworded:
         repair !== undefined && !(hasSentence(answer.text, words.text) && wordsOn(rubric, answer, point, read).isFound),
-      result: state === 'open' ? 'other' : state,
+      result: isSwapped ? 'missing' : state === 'open' ? 'other' : state,
       by: isRead ? 'reading' : pick || state !== 'right' ? 'pick' : 'earlier',
       way: pick?.way && { id: pick.way.id, says: pick.way.says, flaw: pick.way.flaw },
       isChanged: picksOn(interview, point).at(-1)?.result !== pick?.result,
@@ -70,7 +75,7 @@ export function judgedAnswerOf(rubric: Rubric, interview: Interview): JudgedAnsw
   const standIn = !hasDeciding && (points.find(({ isFound, result }) => isFound && result === 'right') ?? points[0]);
   return {
     text: latest.text,
-    earlier: repair && (repairs.at(-2) ?? answer).text,
+    earlier,
     points: points.map((one) => (one === standIn ? { ...one, decides: 1 } : one)),
   };
 }

@@ -92,7 +92,7 @@ export function standingAfter(rubric: Rubric, own: Interview, outlook: ReadyOutl
   if (what)
     return {
       mark: 'none',
-      title: 'Not judged yet',
+      title: 'Not fully judged',
       next: `We can’t judge ${what}. Give a new answer, or get a second opinion.`,
     };
   if (!isNearlyReady(rubric, interview) || unlearntIn(rubric, interview, answer).length > 0)
@@ -104,6 +104,6 @@ export function standingAfter(rubric: Rubric, own: Interview, outlook: ReadyOutl
   return {
     mark: 'half',
     title: 'Nearly ready',
-    next: `To be ready, answer it again ${isOfToday ? 'tomorrow, ' : ''}from memory.`,
+    next: `To be ready, answer it again ${isOfToday ? 'tomorrow, ' : ''}without looking.`,
   };
 }

@@ -39,7 +39,9 @@ export function selfCheckOf(answer: JudgedAnswer): { readonly line: string; read
   const total = points.length;
   const open = points.filter((point) => isQuestion(needOf(answer, point)));
   if (open[0]) {
-    const place = isFromMemory(answer) ? `${points.indexOf(open[0]) + 1} of ${total}` : `${open.length} left`;
+    // A No ends the check of a later try.
+    const left = `${open.length > 1 ? 'up to ' : ''}${open.length} left`;
+    const place = isFromMemory(answer) ? `${points.indexOf(open[0]) + 1} of ${total}` : left;
     return { line: `Check your ${earlier ? 'new' : 'own'} answer`, place };
   }
   const confirmed = points.filter(({ said }) => said).length;
@@ -52,7 +54,7 @@ export function headingOf(
   { point: { topic, way, by }, need }: VerdictTask,
   opening?: string,
 ): string {
-  if (need === 'confirm') return 'Does your sentence say this?';
+  if (need === 'confirm') return `Did your ${earlier === undefined ? 'first' : 'new'} answer say this?`;
   // The learner has just picked it in a follow-up, and would take the question to be about that.
   if (need === 'ask' && by === 'pick' && earlier === undefined) return `Did your first answer say ${topic}?`;
   if (need === 'ask') return `Did you say ${topic}?`;
@@ -64,8 +66,8 @@ export function headingOf(
 export function summaryOf(answer: JudgedAnswer): string {
   const [task] = tasksOf(answer);
   if (task) return isQuestion(task.need) ? 'It has a question for you' : headingOf(answer, task).slice(0, -1);
-  if (answer.points.some(({ wasMissed }) => wasMissed)) return 'Fixed in a later try';
-  return answer.points.some(({ result }) => result === 'other') ? 'Not judged in full' : 'No pick was wrong';
+  if (answer.points.some(({ result }) => result === 'other')) return 'Not fully judged';
+  return answer.points.some(({ wasMissed }) => wasMissed) ? 'Fixed in a later try' : 'No pick was wrong';
 }
 
 /** The one line on what was checked. `reader` has read the words of this try. */

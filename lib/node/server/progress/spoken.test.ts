@@ -209,7 +209,7 @@ test.each([
   ['unconfirmed', 'none', 'Not finished'],
   ['flawed', 'fix', 'Needs a fix'],
   ['denied', 'fix', 'Something to add'],
-  ['other', 'none', 'Not judged yet'],
+  ['other', 'none', 'Not fully judged'],
   ['aloud', 'half', 'Said aloud'],
   ['good', 'half', 'Nearly ready'],
   ['good | good', 'right', 'Ready'],

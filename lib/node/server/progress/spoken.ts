@@ -52,11 +52,13 @@ function resultOf(
   const interview = { level, ...attempt.interview };
   const shortfall = shortfallOf(question, { ...interview, level });
   const isMissed = shortfall === 'flaw' || shortfall === 'left-out';
-  const isMended = isMissed && isCovered(question, interview);
-  const gap = isMissed && !isMended ? gapOf(question, interview, putRight) : null;
+  const isMended = (isMissed || shortfall === 'another-way') && isNearlyReady(question, interview);
+  const isFixed = isMissed && isCovered(question, interview);
+  const gap = isMissed && !isFixed ? gapOf(question, interview, putRight) : null;
   const correction = gap?.flaw ?? null;
-  const afterMend = isMended && isNearlyReady(question, interview) ? 'mended' : 'unread';
-  const reason = isMended ? afterMend : shortfall && !isReady && reasonOf(shortfall, interview, correction);
+  // Once its misses are fixed, only a point that was not judged can hold an answer back.
+  const lacks = shortfall && !isReady && reasonOf(isFixed ? 'another-way' : shortfall, interview, correction);
+  const reason = isMended ? 'mended' : lacks;
   const choices = shortfall && hasRightChoices(question, interview, shortfall) ? 'choices' : null;
   const confirmed = question.deciding.flatMap((id) => confirmationOn(interview, { id })?.said || []);
   return {
