@@ -152,7 +152,7 @@ points:
       The worker’s own check, or a unique key: [first-wins, by-id, reads-first]
     ways:
       - id: own-attempt
-        says: The update requires its exact fencing token, which every claim changes.
+        says: The update requires its exact fencing token or attempt number, which every claim changes.
         words:
           - '(?:(?:writ|result|sav|complet|finish|commit|updat|statement|publish)\w*) ~~ (?:conditional on|only (?:\S+ ){0,2}(?:if|when|where|under|with)|where|checks?|requires?|must match|guarded by|fenced by|predicated on) (?:\S+ ){0,4}(?:attempts?|tokens?|epoch|generation|gen|version|fence|(?:run|claim|lease|sequence|try) (?:number|id|counter)|nonce)'
           - "skip ?locked ~ (?:output|result) ~ in (?:that|the) same transaction"

@@ -9,7 +9,6 @@ import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Actions, MainButton } from '#components/ui/screen.tsx';
 import type { Figure as Shown } from '#lib/diagram/diagram.ts';
 import { cluesOf } from '#lib/practice/interview/designs.ts';
-import { findingsOf } from '#lib/practice/interview/findings.ts';
 import { takesRepair } from '#lib/practice/interview/moves.ts';
 import { readerOfLatest } from '#lib/practice/interview/own-words.ts';
 import { counted } from '#lib/practice/interview/wording.ts';
@@ -151,14 +150,15 @@ function WayOn({ live, isTonight, isSaidAgain, hasFix, onSayAgain }: Props & { h
       </Actions>
     );
   const step = mock ? ({ kind: 'mock' } as const) : ({ kind: 'answer', id: questionId } as const);
-  const needsPicks = isUnproven(interview) || findingsOf(rubric, interview).some(({ state }) => state === 'other');
+  const isUnjudged = judgedAnswerOf(rubric, interview).points.some(({ result }) => result === 'other');
+  const needsPicks = isUnjudged || isUnproven(interview);
   const isNewAnswer = !takesRepair(interview) || (!hasFix && (needsPicks || !(outlook.isOfToday || mock)));
   return (
     <Onward
       step={isTonight ? step : undefined}
       next={mock ? ['/practice/mock', 'Another mock'] : ['/practice', 'Back to Practice']}
       isNewAnswer={isNewAnswer}
-      leadsAgain={hasFix && !isSaidAgain && !(isTonight && repairs.length > 0)}
+      leadsAgain={hasFix ? !isSaidAgain && !(isTonight && repairs.length > 0) : isUnjudged && !isTonight && !mock}
       onSayAgain={isNewAnswer ? () => router.push(`/practice/${questionId}?again`) : onSayAgain}
     />
   );

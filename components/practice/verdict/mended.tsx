@@ -12,10 +12,10 @@ import { Press, type VerdictActions } from './parts.tsx';
 export function Pieces({ points }: { points: readonly JudgedPoint[] }): ReactNode {
   return (
     <div aria-hidden="true" className="verdict-won flex! gap-1 rounded-b-[10px] pt-3 pb-4 sm:gap-1.5 sm:pt-5.5 sm:pb-6">
-      {points.map(({ id, label, isMended }) => (
-        <span key={id} className={`flex-1 text-sm ${isMended ? 'font-[600]' : 'text-[#cfe6e0]'}`}>
-          <span className={`block h-2.5 rounded-full sm:mb-2 ${isMended ? 'bg-white' : 'bg-[#74c9bb]'}`} />
-          <span className="max-sm:hidden">{label.replaceAll('`', '')}</span>
+      {points.map(({ id, label }) => (
+        <span key={id} className="flex-1 text-sm">
+          <span className="block h-2.5 rounded-full bg-white sm:mb-2" />
+          <span className="block pr-3 max-sm:hidden">{label.replaceAll('`', '')}</span>
         </span>
       ))}
     </div>
@@ -41,7 +41,7 @@ export function MendedCard({ questionId, answer, mended, actions }: Props): Reac
     >
       <div>
         <p className="verdict-label">
-          Only you have checked this
+          Your words, which we did not judge
           <Press on={() => actions.reply(main, '')}>Check again</Press>
         </p>
         <p data-own-words="" className="verdict-quote leading-normal! text-muted">

@@ -1,4 +1,4 @@
-// The buttons under a verdict. Saying it again leads while something is to fix.
+// The buttons under a verdict. Saying it again leads while something is to fix or was not judged.
 import type { ReactNode } from 'react';
 import type { StepButtonProps } from '#components/plan/step-button.tsx';
 import { StepEnd } from '#components/plan/step-end.tsx';
@@ -16,9 +16,10 @@ type Props = {
 };
 
 export function Onward({ step, next: [href, name], leadsAgain, isNewAnswer, onSayAgain }: Props): ReactNode {
+  const again = isNewAnswer ? 'New answer' : 'Say it again';
   return (
     <Actions>
-      {leadsAgain && <MainButton onClick={onSayAgain}>Say it again</MainButton>}
+      {leadsAgain && <MainButton onClick={onSayAgain}>{again}</MainButton>}
       {step && <StepEnd {...step} isInBar isMain={!leadsAgain} isQuiet={leadsAgain} />}
       {!step && !leadsAgain && <MainLink href={href}>{name}</MainLink>}
       {!step && leadsAgain && (
@@ -31,7 +32,7 @@ export function Onward({ step, next: [href, name], leadsAgain, isNewAnswer, onSa
       )}
       {!leadsAgain && (
         <Button variant="plain" className="max-sm:px-1" onClick={onSayAgain}>
-          {isNewAnswer ? 'New answer' : 'Say it again'}
+          {again}
         </Button>
       )}
     </Actions>

@@ -11,7 +11,7 @@ import { Problem, Sentences, sayLabelOf } from './task-card.tsx';
 const sources: Readonly<Record<'pick' | 'reading' | 'earlier', readonly [MarkKind, string]>> = {
   pick: ['right', 'Right pick'],
   reading: ['right', 'Read as right'],
-  earlier: ['right', 'Right before'],
+  earlier: ['right', 'Right last time'],
 };
 
 function statusOf(answer: JudgedAnswer, point: JudgedPoint): readonly [MarkKind, string] {
@@ -21,6 +21,7 @@ function statusOf(answer: JudgedAnswer, point: JudgedPoint): readonly [MarkKind,
     return need ? ['fix', 'Missed'] : ['none', point.isMended ? 'Added this time' : 'Confirmed'];
   if (need && !isQuestion(need)) return ['fix', 'To fix'];
   if (need && point.wasMissed) return ['ask', 'Did you say it?'];
+  if (point.result === 'other' && point.isChanged) return ['none', 'Your first pick counts'];
   return point.result === 'right' ? sources[point.by] : ['none', point.result === 'other' ? 'Not judged' : 'No lock'];
 }
 

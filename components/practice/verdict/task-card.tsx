@@ -145,6 +145,22 @@ export function Sentences({
   );
 }
 
+export function Traps({ traps }: { traps: readonly string[] }): ReactNode {
+  const label = 'Say No if you mean one of these flaws';
+  return (
+    <>
+      <p className="pb-1.5 text-sm font-[600] text-wrong">{label}</p>
+      <ul aria-label={label} className="list-disc space-y-1 pl-4.5 text-sm sm:text-[0.9375rem]">
+        {traps.map((says) => (
+          <li key={says}>
+            <InlineCode text={says} />
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
 /** Yes and No look alike, and Enter presses neither, so that a Yes is the learner's own choice. */
 export function AskCard({ answer, point, need, actions }: Props): ReactNode {
   const nearest = nearestTo(answer, point);

@@ -19,7 +19,7 @@ import { CurrentStep } from '../step.tsx';
 import { MendedCard, Pieces } from './mended.tsx';
 import { Mark, Press, Quote, Say, type VerdictActions } from './parts.tsx';
 import { PointList } from './point-row.tsx';
-import { AskCard, FixCard, isCut } from './task-card.tsx';
+import { AskCard, FixCard, isCut, Traps } from './task-card.tsx';
 
 type Props = {
   readonly questionId: string;
@@ -111,6 +111,7 @@ function screenOf(props: Props): Screen {
     const covered = isWhole ? allOf(needed.length, 'part') : mended[0]!.topic;
     return {
       key: 'mended',
+      lead: <p className="mb-2 font-medium sm:text-base">By your own check</p>,
       title: <span className={banner}>You now cover {covered}.</span>,
       wide: (
         <>
@@ -195,6 +196,7 @@ export function Verdict(props: Props): ReactNode {
     isRecalled ? said : answer.earlier === undefined || (wasMissed ? !said : result === 'other'),
   );
   const others = [...new Set([...fixesOf(answer), ...rest])].filter((point) => !shown.includes(point));
+  const traps = isAsking && tasks[0]?.point.traps;
   const label = isRecalled && isAsking ? 'Checked' : 'Other parts of the answer';
   return (
     <div data-verdict={tasks[0]?.need ?? key} {...pressOnce} {...{ onClick }}>
@@ -204,15 +206,19 @@ export function Verdict(props: Props): ReactNode {
         title={title}
       >
         {wide}
-        <div className="mt-3 grid items-start gap-x-13 gap-y-3.5 sm:mt-5 lg:grid-cols-[minmax(0,41.5rem)_minmax(0,1fr)]">
+        <div className="mt-3 grid items-start gap-x-13 gap-y-3.5 sm:mt-5 lg:grid-cols-[minmax(0,41.5rem)_minmax(0,1fr)] lg:grid-rows-[auto_1fr]">
           <div className="min-w-0">
             {card}
             {!isAsking && onward}
           </div>
-          <div className="verdict-side min-w-0">
-            {others.length > 0 && <PointList {...props} label={label} points={others} />}
-            <div className="pt-3 pb-4 text-[0.8125rem] text-muted sm:text-sm">{limits}</div>
-            {children}
+          <div className="verdict-side min-w-0 lg:contents">
+            <div className="min-w-0 lg:row-span-2">
+              {traps && <Traps traps={traps} />}
+              {!traps && others.length > 0 && <PointList {...props} label={label} points={others} />}
+              <div className="pt-3 pb-4 text-[0.8125rem] text-muted sm:text-sm">{limits}</div>
+            </div>
+            {/* They hold long texts and pictures, which need the wide column. */}
+            <div className="min-w-0 lg:pt-3">{children}</div>
           </div>
         </div>
       </CurrentStep>

@@ -116,9 +116,12 @@ test('a flawed pick gets its picture and one sentence, and a second try gets its
   await expect(verdictCard(page).locator('[data-own-words]')).toHaveText(token);
   await expect(verdict(page)).not.toContainText(/You now cover|with our fix/);
   await expect(picture(page)).toHaveCount(0);
+  const traps = verdict(page).getByRole('list', { name: /^Say No if/ });
+  await expect(traps.getByRole('listitem').first()).toBeInViewport();
+  await expect(traps).toContainText('An atomic Redis counter');
   await replyOnce(page, 'yes');
   await expectNeed(page, 'confirm');
-  await expect(verdict(page)).toHaveText(/^Check your new answer 1 left/);
+  await expect(verdict(page)).toHaveText(/^Check your new answer last check/);
   await expect(verdict(page)).not.toContainText('You now cover');
   await expectFirstScreen(page);
   await replyOnce(page, 'yes');
@@ -242,6 +245,9 @@ test('“Something else” gets an answer to compare with, and neither a tick no
   await finishConversation(page);
   await otherPoint(page, choice.label).getByText('Not judged').click();
   await expect(otherPoint(page, choice.label).getByText(shownText(choice.advice))).toBeVisible();
+  await otherPoint(page, choice.label).getByRole('button', { name: 'Change my pick' }).click();
+  await pickWay(page, 'right');
+  await expect(otherPoint(page, choice.label)).toContainText('Your first pick counts');
 });
 
 test('a second try with an unjudged part gets no banner, reads alike in Practice, and a new answer settles it', async ({
@@ -263,7 +269,7 @@ test('a second try with an unjudged part gets no banner, reads alike in Practice
   const row = page.getByRole('listitem').filter({ hasText: 'Choose a lock, and say why not Redlock' }).last();
   await expect(row).toContainText('Not fully judged');
   await page.goBack();
-  await button(page, 'New answer').click();
+  await button(page, /^New answer/).click();
   await say(page, etcd, lease, token, redlock);
   await finishConversation(page);
   await replyToAll(page, 'yes');

@@ -7,6 +7,7 @@ import { confirmationOn, isDenied, type PointWords, wordsOn } from '../interview
 import { findQuote, hasSentence } from '../interview/sentences.ts';
 import { alwaysAsked, isTakenAsSaid } from '../interview/was-enough.ts';
 import type { Point, Rubric, Way } from '../rubric.ts';
+import { offeredWays } from '../template/options.ts';
 import type { JudgedAnswer, JudgedPoint } from './needs.ts';
 import { countedPoints } from './score.ts';
 
@@ -65,6 +66,7 @@ export function judgedAnswerOf(rubric: Rubric, interview: Interview): JudgedAnsw
       said: reply?.said,
       isTaken: isTaken && point.id !== alwaysAsked,
       wasMissed,
+      traps: wasMissed ? offeredWays(point).flatMap(({ says, flaw }) => (flaw ? says : [])) : undefined,
       isMended: wasMissed && Boolean(reply?.said) && reply!.at > repair!.at,
     };
   }

@@ -29,6 +29,8 @@ export type JudgedPoint = Pick<Point, 'id' | 'label' | 'topic' | 'section' | 'as
     /** In an earlier try. It `isMended` by a Yes in this one. */
     readonly wasMissed?: boolean;
     readonly isMended?: boolean;
+    /** The flawed ways of a missed point. A later try has no picks, and its Yes must not cover another flaw. */
+    readonly traps?: readonly string[] | undefined;
   };
 
 /** Plain JSON. `text` is empty if it was only said aloud, and `earlier` is the try before it, if there was one. */

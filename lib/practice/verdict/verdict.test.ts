@@ -110,7 +110,7 @@ test('a later try covers an unjudged point only with new words and a Yes, and a 
 
 test('“Something else” gets no praise, no fix and no card, and is not weak', () => {
   const other = confirmed(rubric, finish(rubric, begin(...all), { [last]: 'other' }));
-  expect(goodLineOf(judged(other))).toMatch(/^Good pick: /);
+  expect(goodLineOf(judged(other))).toBe('Four picks were right.');
   expect(standingOf(other).next).toBe(`We can’t judge ${topicOf(last)}. Give a new answer, or get a second opinion.`);
   expect([tasksIn(other), mistakesOf(rubric, other), missedIn(rubric, other)]).toEqual([[], [], []]);
   expect(scoreOf(rubric, other)).toEqual(scoreOf(rubric, passed));

@@ -26,6 +26,7 @@ export function goodLineOf(answer: JudgedAnswer): string | undefined {
   const judged = picks.filter(({ result }) => result !== 'other').length;
   if (right > 0 && picks.some(({ result }) => result === 'flawed'))
     return `${titled(numberInWords(right))} of ${inWords(judged, judged < picks.length ? 'judged pick' : 'pick')} ${right === 1 ? 'was' : 'were'} right.`;
+  if (right > 1 && right === judged) return `${titled(inWords(right, 'pick'))} were right.`;
   // After a template, a tick would stand above words that were just typed, and seem to praise those.
   const isGood = (point: JudgedPoint): boolean =>
     point.result === 'right' && ['pick', 'reading'].includes(point.by) && needOf(answer, point) !== 'add';
@@ -40,7 +41,7 @@ export function selfCheckOf(answer: JudgedAnswer): { readonly line: string; read
   const open = points.filter((point) => isQuestion(needOf(answer, point)));
   if (open[0]) {
     // A No ends the check of a later try.
-    const left = `${open.length > 1 ? 'up to ' : ''}${open.length} left`;
+    const left = open.length > 1 ? `up to ${open.length} checks left` : 'last check';
     const place = isFromMemory(answer) ? `${points.indexOf(open[0]) + 1} of ${total}` : left;
     return { line: `Check your ${earlier ? 'new' : 'own'} answer`, place };
   }
