@@ -146,11 +146,11 @@ export function Sentences({
 }
 
 export function Traps({ traps }: { traps: readonly string[] }): ReactNode {
-  const label = 'Say No if you mean one of these flaws';
+  const label = 'These are flawed, and don’t count';
   return (
     <>
       <p className="pb-1.5 text-sm font-[600] text-wrong">{label}</p>
-      <ul aria-label={label} className="list-disc space-y-1 pl-4.5 text-sm sm:text-[0.9375rem]">
+      <ul aria-label={label} className="list-['✕__'] space-y-1 pl-5 text-sm marker:text-wrong sm:text-[0.9375rem]">
         {traps.map((says) => (
           <li key={says}>
             <InlineCode text={says} />

@@ -138,6 +138,20 @@ function screenOf(props: Props): Screen {
     ));
     return { key: 'aloud', lead, title, card: <div className="verdict-card *:not-first:pt-0">{card}</div>, shown: [] };
   }
+  const unjudged = points.find(({ result }) => result === 'other');
+  if (unjudged && standing.mark === 'none')
+    return {
+      key: 'done',
+      lead,
+      title: standing.title,
+      wide: <p className="verdict-quote mt-2">{standing.next}</p>,
+      card: (
+        <div className="verdict-card">
+          <Say label="One answer that works" text={unjudged.advice} />
+        </div>
+      ),
+      shown: [],
+    };
   const confirmed = mendedCard ? [] : deciding.filter(({ said }) => said);
   return {
     key: 'done',

@@ -141,7 +141,8 @@ async function sayAgainAndKeep(page: Page, press: InputMethod): Promise<void> {
   await press(page, button(page, 'Insert my earlier words'));
   await expect(field(page)).toHaveValue(`${sound} ${flaw} ${job}`);
   await say(page, press, `${sound} ${mendedFlaw} ${job}`);
-  await expectStep(page, `Did you say ${settled.topic}?`);
+  await expectStep(page, 'Did your new answer say this?');
+  await expect(verdictCard(page)).toContainText(shownText(settled.advice));
   await expect(verdictCard(page).locator('[data-own-words]')).toContainText(mendedFlaw);
   await replyToAll(page, 'yes', press);
   await expectStep(page, 'You now cover all five parts.');

@@ -63,7 +63,8 @@ test('one tap copies the request, and the pasted reply settles the points', asyn
   await page.getByRole('textbox').fill('One update takes the seat only if it is still free.');
   await pressInStep(page, /^Done/);
   // The words that had the flaw are gone, so it is no longer shown, and its point is asked about.
-  await expect(stepTitle(page)).toHaveText(`Did you say ${points[3].topic}?`);
+  await expect(stepTitle(page)).toHaveText('Did your new answer say this?');
+  await expect(verdictCard(page)).toContainText(points[3].advice);
   await expect(verdict(page)).not.toContainText(breakingCase);
   const newRequest = await copy(page);
   await paste(page, replyFor(request));

@@ -112,16 +112,16 @@ test('a flawed pick gets its picture and one sentence, and a second try gets its
 
   await pressInStep(page, /^Say it again/);
   await say(page, etcd, lease, token, redlock);
-  await expect(verdictTitle(page)).toHaveText(`Did you say ${fencing.topic}?`);
+  await expect(verdictTitle(page)).toHaveText('Did your new answer say this?');
   await expect(verdictCard(page).locator('[data-own-words]')).toHaveText(token);
   await expect(verdict(page)).not.toContainText(/You now cover|with our fix/);
   await expect(picture(page)).toHaveCount(0);
-  const traps = verdict(page).getByRole('list', { name: /^Say No if/ });
+  const traps = verdict(page).getByRole('list', { name: /^These are flawed/ });
   await expect(traps.getByRole('listitem').first()).toBeInViewport();
   await expect(traps).toContainText('An atomic Redis counter');
   await replyOnce(page, 'yes');
   await expectNeed(page, 'confirm');
-  await expect(verdict(page)).toHaveText(/^Check your new answer last check/);
+  await expect(verdict(page)).toHaveText(/^Check your new answer 2 of 2/);
   await expect(verdict(page)).not.toContainText('You now cover');
   await expectFirstScreen(page);
   await replyOnce(page, 'yes');
@@ -261,8 +261,10 @@ test('a second try with an unjudged part gets no banner, reads alike in Practice
   await pressInStep(page, /^Say it again/);
   await say(page, 'I would use a lock file.', lease, token, redlock);
   await expectNeed(page, 'ask');
-  await replyToAll(page, 'yes');
+  while (await button(page, /^(No, not quite|I left it out)/).isVisible())
+    await replyOnce(page, (await verdictCard(page).innerText()).includes(choice.advice) ? 'no' : 'yes');
   await expect(verdictTitle(page)).toHaveText('Not fully judged');
+  await expect(verdictCard(page)).toContainText(choice.advice);
   await expect(verdict(page)).not.toContainText('You now cover');
   await expect(otherPoint(page, choice.label)).toContainText('Not judged');
   await page.getByRole('link', { name: /^Back to Practice/ }).click();

@@ -4,7 +4,7 @@ import { firstTryOf, type Interview, latestAnswerOf, repairOf } from '../intervi
 import { hasWords, readingOf } from '../interview/own-words.ts';
 import { picksOn } from '../interview/picks.ts';
 import { confirmationOn, isDenied, type PointWords, wordsOn } from '../interview/said.ts';
-import { findQuote, hasSentence } from '../interview/sentences.ts';
+import { hasSentence } from '../interview/sentences.ts';
 import { alwaysAsked, isTakenAsSaid } from '../interview/was-enough.ts';
 import type { Point, Rubric, Way } from '../rubric.ts';
 import { offeredWays } from '../template/options.ts';
@@ -25,7 +25,6 @@ export function judgedAnswerOf(rubric: Rubric, interview: Interview): JudgedAnsw
   const { repairs, answer } = interview;
   const repair = repairOf(interview);
   const latest = latestAnswerOf(interview);
-  const earlier = repair && (repairs.at(-2) ?? answer).text;
   const reading = readingOf(interview);
   const findings = findingsOf(rubric, interview);
   const isTaken = isTakenAsSaid(rubric, interview, findings);
@@ -46,7 +45,7 @@ export function judgedAnswerOf(rubric: Rubric, interview: Interview): JudgedAnsw
     const words = wordsOn(rubric, latest, point, read);
     // A later try may swap an unjudged design for the known one. After a No, it stays unjudged.
     const isUnjudged = repair !== undefined && state === 'other' && !hasFailed;
-    const isSwapped = isUnjudged && (sure ? sure.said !== false : words.isFound && !findQuote(earlier!, words.text));
+    const isSwapped = isUnjudged && sure?.said !== false;
     const reply = isUnjudged && !isSwapped ? undefined : sure;
     const wasMissed = isUnjudged ? isSwapped : earlierTries.some((before) => hasFailed || isDenied(before, point));
     const standsHere = flaw && (!repair || flaw.quote === '' || hasWords([repair], flaw.quote));
@@ -77,7 +76,7 @@ export function judgedAnswerOf(rubric: Rubric, interview: Interview): JudgedAnsw
   const standIn = !hasDeciding && (points.find(({ isFound, result }) => isFound && result === 'right') ?? points[0]);
   return {
     text: latest.text,
-    earlier,
+    earlier: repair && (repairs.at(-2) ?? answer).text,
     points: points.map((one) => (one === standIn ? { ...one, decides: 1 } : one)),
   };
 }

@@ -96,16 +96,15 @@ test.each([
   expect(pointIn(play(missed, pick(last)), last)).toMatchObject({ result, isChanged: true });
 });
 
-test('a later try covers an unjudged point only with new words and a Yes, and a No leaves it unjudged', () => {
+test('a later try covers an unjudged point only with a Yes, and a No leaves it unjudged', () => {
   const other = confirmed(rubric, finish(rubric, begin(...others), { [last]: 'other' }));
   const swapped = play(other, repair(...all));
   expect(tasksIn(swapped)).toEqual([`ask ${last}`]);
   expect(standingOf(play(swapped, yes(last))).title).toBe('Nearly ready');
   expect(shortfallOf(rubric, play(swapped, yes(last)))).toBe('another-way');
-  for (const one of [play(swapped, no(last)), play(other, repair(...others.toReversed()))]) {
-    expect([tasksIn(one), missedIn(rubric, one)]).toEqual([[], []]);
-    expect([standingOf(one).title, summaryOf(judged(one))]).toEqual(['Not fully judged', 'Not fully judged']);
-  }
+  const denied = play(swapped, no(last));
+  expect([tasksIn(denied), missedIn(rubric, denied)]).toEqual([[], []]);
+  expect([standingOf(denied).title, summaryOf(judged(denied))]).toEqual(['Not fully judged', 'Not fully judged']);
 });
 
 test('“Something else” gets no praise, no fix and no card, and is not weak', () => {

@@ -39,13 +39,11 @@ export function selfCheckOf(answer: JudgedAnswer): { readonly line: string; read
   const { points, earlier } = answer;
   const total = points.length;
   const open = points.filter((point) => isQuestion(needOf(answer, point)));
-  if (open[0]) {
-    // A No ends the check of a later try.
-    const left = open.length > 1 ? `up to ${open.length} checks left` : 'last check';
-    const place = isFromMemory(answer) ? `${points.indexOf(open[0]) + 1} of ${total}` : left;
-    return { line: `Check your ${earlier ? 'new' : 'own'} answer`, place };
-  }
   const confirmed = points.filter(({ said }) => said).length;
+  if (open[0]) {
+    const [done, all] = isFromMemory(answer) ? [points.indexOf(open[0]), total] : [confirmed, confirmed + open.length];
+    return { line: `Check your ${earlier ? 'new' : 'own'} answer`, place: `${done + 1} of ${all}` };
+  }
   return { line: `You confirmed ${confirmed === total ? allOf(total, 'part') : `${confirmed} of ${total} parts`}.` };
 }
 
@@ -55,9 +53,11 @@ export function headingOf(
   { point: { topic, way, by }, need }: VerdictTask,
   opening?: string,
 ): string {
-  if (need === 'confirm') return `Did your ${earlier === undefined ? 'first' : 'new'} answer say this?`;
+  // “Did you say how …?” would earn a Yes for any method, and no pick follows a later try.
+  if (need === 'confirm' || (need === 'ask' && by !== 'template' && earlier !== undefined))
+    return `Did your ${earlier === undefined ? 'first' : 'new'} answer say this?`;
   // The learner has just picked it in a follow-up, and would take the question to be about that.
-  if (need === 'ask' && by === 'pick' && earlier === undefined) return `Did your first answer say ${topic}?`;
+  if (need === 'ask' && by === 'pick') return `Did your first answer say ${topic}?`;
   if (need === 'ask') return `Did you say ${topic}?`;
   const verb = need === 'add' && way?.flaw ? 'fix' : need;
   return `${opening ? `${opening} ${verb}` : titled(verb)} ${topic}.`;
