@@ -5,7 +5,7 @@ trap:
 deciding: [safe-release, atomic-acquire]
 whyNot:
   ask: Why not Redlock, which takes the lock on three of five servers?
-  reply: Redlock survives the loss of a server, but it needs several independent ones, and a paused worker still outlives its lock. A second render is harmless here, so one Redis is enough.
+  reply: Redlock survives a lost server, but needs several independent ones, and a paused worker still outlives its lock. A second render is harmless, so one Redis is enough.
 points:
   - id: atomic-acquire
     idea: atomic-acquire
@@ -17,7 +17,7 @@ points:
     case: Two workers both get the report. Or one dies before setting the expiry, and the report stays locked forever.
     level: mid
     weight: 3
-    ask: Two workers want the same report, and either could crash. How do they take the lock?
+    ask: Two workers want one report, and either could crash. How do they lock it?
     reply: One SET with NX and PX. It creates the key only if it is absent and sets the expiry in the same command. One worker wins, and a crash cannot leave the lock stuck.
     card:
       q: Why do `NX` and `PX` belong in the same `SET` when you acquire a Redis lock?
@@ -45,7 +45,7 @@ points:
         words: ["xreadgroup|consumer group|b?lmove|b?rpoplpush"]
         also: ['x(?:auto)?claim|reclaim\w*|requeue\w*|reaper|sweeper']
       - id: two-commands
-        says: Each sends `SETNX`, then a second command, `EXPIRE`, right behind it.
+        says: Each sets the free key, then immediately sends `EXPIRE`.
         flaw: Two commands are not atomic, even in a pipeline. If only the first arrives, the lock never expires.
         words:
           - 'setnx ~~ (?:followed by|and then|then) p?expire ~ (?:round trip|batch\w*)'
@@ -58,7 +58,7 @@ points:
         words: ['set (?:\S+ ){0,10}xx (?:and |with )?(?:px|ex|an? ttl|an expiry)|set ~ (?:px|ex) (?:\S+ )?xx']
         unless: ["nx|setnx"]
       - id: plain-set
-        says: Each takes the free key with an ordinary `SET PX`, which is atomic.
+        says: Each takes the free key with an ordinary, atomic `SET PX`.
         flaw: Without `NX`, a `SET` overwrites a held lock, so two workers can both win. Checking first still leaves a gap.
       - id: own-key
         says: Each sends `SET NX PX` on a key named after report and worker.
@@ -71,7 +71,7 @@ points:
           - "(?:one|a|own) (?:lock )?key (?:per|for each) worker"
         unless: ["(?:heartbeat|liveness) key"]
       - id: no-ttl
-        says: Each sends `SETNX` with no TTL, and workers clear out old locks.
+        says: Each sets the free key without a TTL, and clears old locks.
         flaw: Redis never frees a crashed holder’s key. Workers that judge its age by their own clocks can remove a live lock.
   - id: unique-value
     idea: unique-value
@@ -83,7 +83,7 @@ points:
     case: Two holders store the same value. The late one takes the other’s lock for its own, and deletes it.
     level: mid
     weight: 2
-    ask: Two workers take the same lock in turn. What does each store in the key?
+    ask: Workers take the lock in turn. What does each store in the key?
     reply: A random value, such as a UUID, that is new for each attempt. It lets a worker tell its own lock from the next holder’s.
     card:
       q: Why is the host name a poor value for a Redis lock?
@@ -91,7 +91,7 @@ points:
       remember: Store a new random value in a Redis lock for every attempt, so that no two holders share one.
     groups:
       A random value, like a UUID: [random, holder-name, at-start]
-      Another id, or a timestamp: [holder-name, host, report-id, clock]
+      Another id, a word or the time: [holder-name, host, report-id, clock]
     ways:
       - id: random
         says: Each stores a random UUID, new for every attempt.
@@ -113,13 +113,13 @@ points:
           - "consumer name ~ unique|unique consumer name"
           - "xreadgroup ~~ records the (?:owner|consumer)"
       - id: at-start
-        says: Each stores its process’s unique UUID, shared by all its threads.
+        says: Each stores its process’s unique UUID, shared by its threads.
         flaw: Two attempts in one process store the same value, so the late one can delete the other’s lock.
         words:
           - '(?:uuid|token|value) ~ (?:once|at (?:\S+ )?(?:start ?up|boot)) ~~ (?:all|every|shared?|reus\w+) (?:\S+ ){0,3}(?:threads?|attempts?|locks?|workers|acqui\w+)'
         unless: ["thread id|counter|attempt number"]
       - id: host
-        says: Each stores an existing id, like its host name.
+        says: Each stores its host name, or just “locked”.
         flaw: Two workers can then store the same value, so each can delete the other’s lock.
         words:
           [
@@ -128,7 +128,7 @@ points:
           ]
         unless: ["uuid|nonce|random (?:value|token|suffix)"]
       - id: report-id
-        says: Each stores the report’s id, which is unique.
+        says: Each stores the report’s unique id.
         flaw: Every holder of this report then stores the same value, so each can delete the other’s lock.
       - id: clock
         says: Each stores the current timestamp, which is always new.
@@ -144,11 +144,11 @@ points:
     topic: how a worker releases the lock
     text: A worker that finishes late never deletes the next holder’s lock.
     advice: Redis deletes the key only if it still holds my unique value, in one atomic step.
-    detail: Redis must check your value as it deletes. A pipeline doesn’t do that.
+    detail: Redis must check your value as it deletes. A pipeline doesn’t.
     case: A’s lock expires, and B takes it. A’s late release deletes B’s lock, so C renders beside B.
     level: mid
     weight: 3
-    ask: Worker A finishes late, and B already holds the lock. What does A’s release do?
+    ask: Worker A finishes late, and B holds the lock. What does A’s release do?
     reply: Nothing. Release is a Lua script that compares the value and deletes the key only if it is still mine, in one atomic step.
     card:
       q: How do you release a Redis lock that may already have passed to another worker?
@@ -176,7 +176,7 @@ points:
         design: { check: owner }
         words: ['watch(?:es)? ~~ (?:del\w* ~ multi|multi ~ del\w*)']
       - id: no-delete
-        says: A never deletes the key, and lets it expire.
+        says: A just lets the key expire.
         advice: I just let the key expire, so I can never delete another worker’s lock.
         design: { check: owner }
         words:
@@ -225,7 +225,7 @@ points:
       I set one fixed TTL: [long-ttl, short-ttl]
     ways:
       - id: extend-own
-        says: A watchdog renews well before expiry if it’s mine, and otherwise I stop.
+        says: A watchdog renews early if it’s mine, and otherwise I stop.
         words:
           - '(?:exten[ds]|renew|refresh|watch ?dog|heartbeat|p?expire|push|bump|top|reset|prolong)\w* ~~ (?:if|while|as long as|provided|when|after) ~ (?:mine|ours|match\w*|own\w*|(?:my|our|its|same) (?:\S+ )?(?:value|token|uuid|id|number|nonce))'
         when: "!(renewal >= lease)"
@@ -244,19 +244,19 @@ points:
           - "(?:sends?|calls?|does|runs?|(?:renews?|extends?) (?:it )?with) (?:a )?(?:plain|bare|unconditional) p?expire"
           - 'every \S+ (?:s|seconds?) (?:\S+ )?set (?:\S+ ){0,2}xx'
       - id: takes-back
-        says: A watchdog renews well before expiry, and I keep rendering even if refused.
+        says: A watchdog renews early, and I keep rendering even if refused.
         flaw: The key may be another worker’s by then, so both render. Setting the key again also steals that worker’s lock.
         words:
           - '(?:exten|renew)\w* fails? ~ (?:sets? (?:the key|it) again|overwrit\w+)(?! with nx)'
       - id: long-ttl
-        says: I set one fixed TTL, long enough to outlast any render.
+        says: I set one TTL, long enough to outlast any render.
         flaw: A worker that crashes after two seconds then blocks its report for the whole TTL.
         words:
           - '(?:setnx|nx) ex (?:3[6-9]\d\d|[4-9]\d{3}|\d{5,})'
           - '(?:ttl|expiry) (?:is|of|to|=) (?:an?|one|two|six|\d+) (?:hours?|h|days?)(?! would| blocks| means| is)'
         unless: ['cap\w*|at most|max\w*|(?:done|result|finished) (?:marker|key)']
       - id: short-ttl
-        says: I set one fixed TTL under ten minutes, so crashes clear quickly.
+        says: I set one TTL under ten minutes, so crashes clear quickly.
         flaw: A ten-minute render outlasts that TTL, so a second worker starts beside a healthy one.
       - id: late-heartbeat
         says: I renew if it’s mine, with at least a full TTL between heartbeats.
@@ -267,11 +267,11 @@ points:
     topic: how you deal with a second render
     text: Says that a pause or a lost key can still let two workers run, and accepts this because a duplicate only wastes work.
     advice: A pause or a Redis crash can always cause a second render, and I accept that.
-    detail: A pause stops the heartbeat too, and neither replicas nor Redlock change that.
+    detail: A pause stops the heartbeat too, even with replicas or Redlock.
     case: You promise one render at a time. A worker freezes past its expiry, wakes up and renders beside the next holder.
-    level: staff
+    level: senior
     weight: 2
-    ask: The team asks whether a report can ever be rendered twice. What do you tell them?
+    ask: Can a report ever be rendered twice?
     reply: It is best effort. A long pause or a Redis restart can still let two workers run. That only wastes one render, so I accept it. I would not protect money with this lock.
     card:
       q: A pause or restart can give a Redis lock two holders. When is it still a good choice?
@@ -279,12 +279,12 @@ points:
       remember: A pause or a crash of Redis can give a lock two holders, so use it only where a duplicate just wastes work.
     ways:
       - id: accept
-        says: A long pause can cause that, and so can a Redis crash, which I accept.
+        says: A long pause or a Redis crash can cause that, which I accept.
       - id: never-two
         says: It can’t, because the lock is atomic and my heartbeat renews it.
         flaw: A pause stops the heartbeat too, so the key expires and two workers render.
       - id: redlock
-        says: A long pause can cause that, and Redlock’s majority would rule it out.
+        says: A pause can cause that, and Redlock would rule it out.
         flaw: A paused worker’s lock expires on five servers just as it does on one.
       - id: replica
         says: A pause can cause that, but with a replica, a Redis crash can’t.
@@ -297,7 +297,7 @@ points:
     topic: how the other workers wait
     text: Workers that find the lock taken neither flood Redis nor wait forever.
     advice: Workers that don’t get the lock back off until a deadline, or take another report.
-    detail: A crashed holder announces nothing, so a waiting worker needs a deadline.
+    detail: A crashed holder announces nothing, so waiters need a deadline.
     case: Nineteen workers flood Redis with retries, or wait forever for a release that never comes.
     level: senior
     weight: 1
@@ -313,7 +313,7 @@ points:
         words:
           - '(?:retr\w+|back\w* ?off|sleep\w*) ~ (?:jitter\w*|random\w*) ~~ (?:deadline|give up|limit|max\w*|timeout)'
       - id: other-work
-        says: They pick another report, so no worker sits idle.
+        says: They pick another report, so nobody sits idle.
         words:
           - '(?:others?|losers?|loses|workers?|taken|busy|held) ~ (?:tak|pick|mov|skip|go|tr[iy]|grab|block)\w* (?:\S+ ){0,3}(?:another|next|different|other) (?:report|job|work|task|one|entry)'
       - id: notified
@@ -322,7 +322,7 @@ points:
         isUnlisted: true
         words: ['(?:subscrib\w+|pub ?sub|blpop|keyspace) ~~ (?:timeout|give up|deadline)']
       - id: spin
-        says: They retry immediately, and take the lock the moment it’s free.
+        says: They retry immediately, to take the lock without delay.
         flaw: Nineteen workers then flood Redis for ten minutes and render nothing.
       - id: message-only
         says: They wait for the release message, however long it takes.

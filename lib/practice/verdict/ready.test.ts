@@ -62,7 +62,7 @@ test.each(allQuestions())('on $id, no moves without a Yes mend a point or lead t
         lackingOnlyYes += Number(canAnswer(question, one));
       }
     }),
-    { seed: 1, numRuns: 40 },
+    { seed: 1, numRuns: 60 },
   );
   expect(lackingOnlyYes).toBeGreaterThan(5);
 });
