@@ -1,7 +1,7 @@
 // The learner's next question, and every question with its state.
 import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
-import { QuestionChooser } from '#components/practice/chooser/question-chooser.tsx';
+import { type NextQuestion, QuestionChooser } from '#components/practice/chooser/question-chooser.tsx';
 import type { ListedQuestion } from '#components/practice/chooser/question-list.tsx';
 import { FormText } from '#components/practice/form-text.tsx';
 import { Sentence } from '#components/practice/whole-answer.tsx';
@@ -18,7 +18,7 @@ import { type Help, helpAfter, nextQuestion } from '#lib/practice/help.ts';
 import { paragraphOf, shortNameOf } from '#lib/practice/template/paragraph.ts';
 import { type AnswerTemplate, fillingOf } from '#lib/practice/template/template.ts';
 import { standingOf } from '#lib/progress/answer-state.ts';
-import { type AnswerWork, nextAnswerOf, nextAnswerTo, openHrefOf } from '#lib/progress/next-steps.ts';
+import { type AnswerWork, nextAnswerOf, nextAnswerTo, nextQuestionWith, openHrefOf } from '#lib/progress/next-steps.ts';
 
 export const metadata: Metadata = {
   title: 'Practice',
@@ -66,15 +66,21 @@ export default async function PracticePage(): Promise<ReactNode> {
   const now = Date.now();
   const work = await loadReadiness(userId, [], now, await learnerDay(now));
   const next = await loadNext(userId, work);
-  const question = questionById(next.id)!;
-  const template = templateOf(question, await findDepth(userId));
+  const depth = await findDepth(userId);
+  const ids = [next.id, ...questionGroups.flatMap((group) => group.ids)];
+  function offered(help: Help): NextQuestion {
+    const question = questionById(help === next.help ? next.id : nextQuestionWith(help, ids, work.answers))!;
+    return { id: question.id, asks: question.asks, brief: templateOf(question, depth).brief };
+  }
+  const nextWith = { template: offered('template'), words: offered('words'), mock: offered('mock') };
   return (
     <article className="page page-wide">
       <RefreshOnBack renderedAt={now} />
       <QuestionChooser
         groups={questionGroups.map(({ title, ids }) => ({ title, questions: ids.map((id) => listed(id, work)) }))}
-        next={{ ...next, asks: question.asks, brief: template.brief }}
-        form={<EmptyForm template={template} />}
+        needed={next.help}
+        nextWith={nextWith}
+        form={<EmptyForm template={templateOf(questionById(nextWith.template.id)!, depth)} />}
       />
     </article>
   );

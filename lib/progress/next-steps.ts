@@ -52,6 +52,16 @@ export function nextAnswerTo(question: Question, answer: Answer | null): NextAns
 export const needsAnswer = (answer: Answer | null): boolean =>
   !answer?.last || !(answer.state === 'ready' || answer.isToday);
 
+/** The first of `ids` that has a use for the help which the learner has chosen, or else the very first. */
+export function nextQuestionWith(help: Help, ids: readonly string[], answers: readonly Answer[]): string {
+  function hasUse(id: string): boolean {
+    const answer = answers.find(({ question }) => question.id === id) ?? null;
+    if (help === 'mock' || openHrefOf(answer)) return true;
+    return help === 'template' ? !answer?.hasFilledTemplate : needsAnswer(answer);
+  }
+  return ids.find(hasUse) ?? ids[0]!;
+}
+
 function classicTemplate(answers: readonly Answer[]): NextAnswer | null {
   const answer = answers.find(({ question }) => question.id === classicQuestion) ?? null;
   if (answer?.hasFilledTemplate || answer?.state === 'ready') return null;

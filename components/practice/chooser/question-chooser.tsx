@@ -25,24 +25,32 @@ const ways: Readonly<Record<Help, { readonly start: string; readonly note: strin
 
 const addressOf = (help: Help): string => `/practice?help=${help}`;
 
+/** The learner's last choice, for when a link leads back here. A new page load forgets it. */
+let chosen: Help | undefined;
+
 function choose(help: Help, press: MouseEvent): void {
   if (press.metaKey || press.ctrlKey || press.shiftKey) return;
   press.preventDefault();
+  chosen = help;
   // Next follows this address without asking the server, and Back from a question finds the choice in it.
   history.replaceState(null, '', addressOf(help));
 }
 
+export type NextQuestion = { readonly id: string; readonly asks: string; readonly brief: string };
+
 type Props = {
   readonly groups: readonly QuestionGroup[];
-  /** `help` is what the learner needs next on it. */
-  readonly next: { readonly id: string; readonly help: Help; readonly asks: string; readonly brief: string };
+  /** What the learner needs next, unless they choose. */
+  readonly needed: Help;
+  readonly nextWith: Readonly<Record<Help, NextQuestion>>;
   /** The next question's template, with its blanks empty. */
   readonly form: ReactNode;
 };
 
-export function QuestionChooser({ groups, next, form }: Props): ReactNode {
+export function QuestionChooser({ groups, needed, nextWith, form }: Props): ReactNode {
   const asked = useSearchParams().get('help');
-  const help = helps.find((one) => one === asked) ?? next.help;
+  const help = helps.find((one) => one === asked) ?? chosen ?? needed;
+  const next = nextWith[help];
   const question = groups.flatMap(({ questions }) => questions).find(({ id }) => id === next.id)!;
   const isOpen = question.open?.help === help;
   const isMock = help === 'mock';

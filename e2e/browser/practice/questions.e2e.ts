@@ -10,6 +10,7 @@ import { objectionsInBothThemes } from '../../support/axe.ts';
 import { skimToEnd } from '../../support/lesson-page.ts';
 import { allSent } from '../../support/outbox.ts';
 import { hydrated } from '../../support/scripts.ts';
+import { replyToAll } from '../../support/site/answer-verdict.ts';
 import { finishConversation, pickWay } from '../../support/site/conversation.ts';
 import { markRead } from '../../support/site/given-work.ts';
 import { passTemplate } from '../../support/site/template.ts';
@@ -94,6 +95,24 @@ test('one control sets how every question opens, without the server, and Back ke
   await expect(page).toHaveURL('/practice/booking');
   await page.goBack();
   await expect(link(page, 'Answer in your own words')).toBeVisible();
+});
+
+test('the choice lasts through an answer, and then offers another question', async ({ page }) => {
+  await page.goto('/practice');
+  await hydrated(link(control(page), 'Own words'));
+  await link(control(page), 'Own words').click();
+  await link(page, 'Answer in your own words').click();
+  await expect(page).toHaveURL('/practice/which-lock');
+  const replies = rubricOf('which-lock').points.map(({ reply }) => reply);
+  await page.getByLabel('Your answer').fill(replies.join(' '));
+  await page.getByRole('button', { name: /^Done/ }).click();
+  await finishConversation(page);
+  await replyToAll(page, 'yes');
+  await allSent(page);
+  await link(page, /^Back to Practice/).click();
+  await expect(link(page, 'Answer in your own words')).toHaveAttribute('href', /^\/practice\/(?!which-lock)[\w-]+$/);
+  await link(control(page), 'Template').click();
+  await expect(link(page, 'Start with the template')).toHaveAttribute('href', '/practice/which-lock/build');
 });
 
 test('a question has no mark until it is tried, and goes on where it was left', async ({ page }) => {
