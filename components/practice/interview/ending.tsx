@@ -15,7 +15,7 @@ import { counted } from '#lib/practice/interview/wording.ts';
 import { nearestAnswer, type WholeAnswer } from '#lib/practice/template/whole-answer.ts';
 import { judgedAnswerOf } from '#lib/practice/verdict/judged.ts';
 import { fixesOf } from '#lib/practice/verdict/needs.ts';
-import { isUnproven, standingAfter, unlearntIn } from '#lib/practice/verdict/ready.ts';
+import { canCheckUnjudged, isUnproven, standingAfter, unlearntIn } from '#lib/practice/verdict/ready.ts';
 import { missedIn } from '#lib/practice/verdict/score.ts';
 import { limitsOf } from '#lib/practice/verdict/wording.ts';
 import { MockExtras } from '../mock-report/mock-extras.tsx';
@@ -151,7 +151,7 @@ function WayOn({ live, isTonight, isSaidAgain, hasFix, onSayAgain }: Props & { h
     );
   const step = mock ? ({ kind: 'mock' } as const) : ({ kind: 'answer', id: questionId } as const);
   const isUnjudged = judgedAnswerOf(rubric, interview).points.some(({ result }) => result === 'other');
-  const needsPicks = isUnjudged || isUnproven(interview);
+  const needsPicks = (isUnjudged && !canCheckUnjudged(interview, outlook)) || isUnproven(interview);
   const isNewAnswer = !takesRepair(interview) || (!hasFix && (needsPicks || !(outlook.isOfToday || mock)));
   return (
     <Onward

@@ -82,7 +82,9 @@ export function Conversation({ saved, ending }: { saved: SavedInterview; ending:
 
   function stepBeforeVerdict(): ReactNode {
     if (again === 'saying') {
-      const mends = isUnread ? [] : fixesOf(judgedAnswerOf(rubric, interview)).map(({ advice }) => advice);
+      const answer = judgedAnswerOf(rubric, interview);
+      const unjudged = answer.points.filter(({ result }) => result === 'other');
+      const mends = isUnread ? [] : [...fixesOf(answer), ...unjudged].map(({ advice }) => advice);
       return (
         <SayAgain
           live={live}
@@ -124,7 +126,11 @@ export function Conversation({ saved, ending }: { saved: SavedInterview; ending:
       return (
         <CurrentStep key="replied" lead="Not judged" title={questionOf(rubric, whatIf)} onNext={() => ask(undefined)}>
           <Replied reply={reply} />
-          {strong && <Strong {...strong} />}
+          {strong && (
+            <div className="mt-3 rounded-[10px] bg-accent-soft px-4 pt-px pb-3">
+              <Strong {...strong} />
+            </div>
+          )}
         </CurrentStep>
       );
     }

@@ -104,7 +104,7 @@ export function AfterMiss({ live: { interview }, point, onNext }: MissProps): Re
         <PickedWay says={way.says} flaw={way.flaw} />
       ) : (
         <p className="mt-2">
-          <b className="font-medium">{isOther ? 'Check yours against this case:' : 'Without it:'}</b>{' '}
+          <b className="font-medium">{isOther ? 'Could this happen with yours?' : 'Without it:'}</b>{' '}
           <InlineCode text={point.case} />
         </p>
       )}

@@ -53,8 +53,8 @@ export function SayAgain({ live, asks, mends, onClose }: Props): ReactNode {
         </Button>
       </AnswerField>
       {mends.length > 0 && (
-        <Fold heading="Show what to fix" style={{ margin: '0.5rem 0 0' }}>
-          <ul aria-label="To fix" className="mt-2 mb-3 list-disc space-y-1 pl-5 text-[0.9375rem] wrap-anywhere">
+        <Fold heading="Show what to say" style={{ margin: '0.5rem 0 0' }}>
+          <ul aria-label="What to say" className="mt-2 mb-3 list-disc space-y-1 pl-5 text-[0.9375rem] wrap-anywhere">
             {[...new Set(mends)].map((mend) => (
               <li key={mend}>
                 <InlineCode text={mend} />

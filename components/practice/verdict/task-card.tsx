@@ -183,7 +183,7 @@ export function AskCard({ answer, point, need, actions }: Props): ReactNode {
         {isChoosing && <Sentences answer={answer} point={point} actions={actions} />}
         {!isChoosing && nearest && (
           <Quote label={need === 'ask' ? 'Your nearest sentence' : 'You said'} text={nearest} isOwn>
-            {sentences.length > 1 && <Press on={choose}>Another sentence</Press>}
+            {sentences.length > 1 && <Press on={choose}>My other sentences</Press>}
           </Quote>
         )}
         {!isChoosing && !nearest && (

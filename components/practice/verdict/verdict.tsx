@@ -116,17 +116,16 @@ function screenOf(props: Props): Screen {
       wide: (
         <>
           <Pieces points={isWhole ? needed : mended} />
+          <p className="mt-2.5 flex gap-2.5 text-sm sm:mt-4 sm:text-base">
+            <Mark kind={standing.mark} />
+            <span>
+              <b className="font-[600]">{standing.title}.</b> {standing.next}
+            </span>
+          </p>
           {mendedCard}
         </>
       ),
-      card: (
-        <p className="flex gap-2.5 text-sm sm:text-base">
-          <Mark kind={standing.mark} />
-          <span>
-            <b className="font-[600]">{standing.title}.</b> {standing.next}
-          </span>
-        </p>
-      ),
+      card: null,
       shown: mended,
     };
   }
@@ -211,7 +210,7 @@ export function Verdict(props: Props): ReactNode {
   );
   const others = [...new Set([...fixesOf(answer), ...rest])].filter((point) => !shown.includes(point));
   const traps = isAsking && tasks[0]?.point.traps;
-  const label = isRecalled && isAsking ? 'Checked' : 'Other parts of the answer';
+  const label = isRecalled && isAsking ? 'Checked' : `${shown.length > 0 ? 'Other parts' : 'Parts'} of the answer`;
   return (
     <div data-verdict={tasks[0]?.need ?? key} {...pressOnce} {...{ onClick }}>
       <CurrentStep

@@ -136,8 +136,8 @@ async function sayAgainAndKeep(page: Page, press: InputMethod): Promise<void> {
   await expectUnderThumb(button(page, /^Say it again/));
   await press(page, button(page, /^Say it again/));
   await expectQuestion(page, questionById('payments').asks);
-  await expect(fold(page, 'Show what to fix')).toBeVisible();
-  await expect(page.getByRole('list', { name: 'To fix' })).toBeHidden();
+  await expect(fold(page, 'Show what to say')).toBeVisible();
+  await expect(page.getByRole('list', { name: 'What to say' })).toBeHidden();
   await press(page, button(page, 'Insert my earlier words'));
   await expect(field(page)).toHaveValue(`${sound} ${flaw} ${job}`);
   await say(page, press, `${sound} ${mendedFlaw} ${job}`);

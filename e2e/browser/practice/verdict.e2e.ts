@@ -183,7 +183,7 @@ test('Yes and No take a key of their own, keep the focus, outlast a reload, and 
   }
   await page.keyboard.press('Enter');
   await expect(verdictCard(page)).toContainText('1 of 2');
-  await byKeyboard(page, button(page, 'Another sentence'));
+  await byKeyboard(page, button(page, 'My other sentences'));
   await expect(verdictCard(page).locator(':focus')).toHaveCount(1);
   await replyToAll(page, 'yes', byKeyboard);
   await expect(verdictTitle(page)).toHaveText('Nearly ready');
@@ -248,6 +248,24 @@ test('“Something else” gets an answer to compare with, and neither a tick no
   await otherPoint(page, choice.label).getByRole('button', { name: 'Change my pick' }).click();
   await pickWay(page, 'right');
   await expect(otherPoint(page, choice.label)).toContainText('Your first pick counts');
+});
+
+test('a learner whose design is not listed says it again, and checks that part themselves', async ({ page }) => {
+  await page.goto('/practice/which-lock');
+  await say(page, 'I would use Chubby, which is built on consensus.', lease, token, redlock);
+  await finishConversation(page, undefined, 'findings');
+  await pressInStep(page, /^Something else/);
+  await finishConversation(page);
+  await replyToAll(page, 'yes');
+  await expect(verdictTitle(page)).toHaveText('Not fully judged');
+  await pressInStep(page, /^Say it again/);
+  await page.getByText('Show what to say').click();
+  await expect(page.getByRole('list', { name: 'What to say' })).toContainText(choice.advice);
+  await say(page, etcd, lease, token, redlock);
+  await expect(verdictCard(page)).toContainText(choice.advice);
+  await replyToAll(page, 'yes');
+  await expect(verdict(page)).toContainText('By your own check');
+  await expect(verdict(page).getByText('Nearly ready.')).toBeInViewport({ ratio: 1 });
 });
 
 test('a second try with an unjudged part gets no banner, reads alike in Practice, and a new answer settles it', async ({

@@ -12,7 +12,7 @@ export const verdictCard = (page: Page): Locator => verdict(page).locator('.verd
 
 export const otherPoint = (page: Page, label: string): Locator =>
   page
-    .getByRole('list', { name: 'Other parts of the answer' })
+    .getByRole('list', { name: 'parts of the answer' })
     .locator('> li', { has: page.locator('summary', { hasText: shownText(label) }) });
 
 export const expectNeed = (page: Page, need: string | RegExp): Promise<void> =>

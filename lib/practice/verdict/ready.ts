@@ -69,6 +69,10 @@ export type ReadyOutlook = {
   readonly todayStart: number;
 };
 
+/** A second try lets the learner check an unjudged point themselves. After a No there, only new picks can settle it. */
+export const canCheckUnjudged = (interview: Interview, { isOfToday }: ReadyOutlook): boolean =>
+  isOfToday && interview.repairs.length === 0 && !isSaidAloud(interview.answer) && !isUnproven(interview);
+
 /** Where the learner stands once nothing is left to fix or to ask. */
 export type StandingLine = { readonly mark: 'right' | 'half' | 'none'; readonly title: string; readonly next: string };
 
@@ -89,11 +93,12 @@ export function standingAfter(rubric: Rubric, own: Interview, outlook: ReadyOutl
   if (own.hasSeenWays) return notReady('You had seen the right options before. Give a new answer.');
   if (isUnproven(own)) return notReady('You disagreed with a flaw, and we can’t tell who is right. Give a new answer.');
   const what = unjudged.length > 1 ? `your own answers to ${inWords(unjudged.length, 'question')}` : unjudged[0]?.topic;
+  const remedy = canCheckUnjudged(own, outlook) ? 'Say it again and check it yourself' : 'Give a new answer';
   if (what)
     return {
       mark: 'none',
       title: 'Not fully judged',
-      next: `We can’t judge ${what}. Give a new answer, or get a second opinion.`,
+      next: `We can’t judge ${what}. ${remedy}, or get a second opinion.`,
     };
   if (!isNearlyReady(rubric, interview) || unlearntIn(rubric, interview, answer).length > 0)
     return {

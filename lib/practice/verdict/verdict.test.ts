@@ -105,12 +105,15 @@ test('a later try covers an unjudged point only with a Yes, and a No leaves it u
   const denied = play(swapped, no(last));
   expect([tasksIn(denied), missedIn(rubric, denied)]).toEqual([[], []]);
   expect([standingOf(denied).title, summaryOf(judged(denied))]).toEqual(['Not fully judged', 'Not fully judged']);
+  expect(standingOf(denied).next).toContain('Give a new answer');
 });
 
 test('“Something else” gets no praise, no fix and no card, and is not weak', () => {
   const other = confirmed(rubric, finish(rubric, begin(...all), { [last]: 'other' }));
   expect(goodLineOf(judged(other))).toBe('Four picks were right.');
-  expect(standingOf(other).next).toBe(`We can’t judge ${topicOf(last)}. Give a new answer, or get a second opinion.`);
+  expect(standingOf(other).next).toBe(
+    `We can’t judge ${topicOf(last)}. Say it again and check it yourself, or get a second opinion.`,
+  );
   expect([tasksIn(other), mistakesOf(rubric, other), missedIn(rubric, other)]).toEqual([[], [], []]);
   expect(scoreOf(rubric, other)).toEqual(scoreOf(rubric, passed));
   expect(shortfallOf(rubric, play(other, pick(last)))).toBe('another-way');
