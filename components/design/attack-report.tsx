@@ -44,7 +44,7 @@ export function ReportBody({
     <div className="mt-1">
       <p className="mb-3 max-w-[46rem]">Design: {withUnits(ran)}</p>
       {run && <RunFigure run={run} />}
-      <p className="font-medium">{conclusion}</p>
+      {conclusion && <p className="font-medium">{conclusion}</p>}
       {withoutLock && <p className="mt-2 max-w-[46rem]">{withoutLock}</p>}
       {notes.length > 0 && <p className="mt-2 max-w-[46rem] text-sm text-muted">{notes.join(' ')}</p>}
     </div>

@@ -22,7 +22,8 @@ function BreakingRun({ questionId, design }: { questionId: string; design: Desig
   return (
     <Fold heading="What may break your design" style={{ margin: 0 }}>
       <p className="text-muted">It is a guess from your words, and may be wrong.</p>
-      <ReportBody report={result} />
+      {/* Its conclusion is a question, which has no field here. */}
+      <ReportBody report={{ ...result, conclusion: '' }} />
     </Fold>
   );
 }
