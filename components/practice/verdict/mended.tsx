@@ -63,7 +63,7 @@ export function MendedCard({ questionId, answer, mended, actions }: Props): Reac
       </div>
       {run && (
         <div className="not-has-[[data-story],[aria-busy=true]]:hidden">
-          <p className="verdict-label">The same case, with our fix</p>
+          <p className="verdict-label">With our fix</p>
           <FlawPicture questionId={questionId} run={run} isFixed />
         </div>
       )}

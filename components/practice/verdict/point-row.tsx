@@ -63,7 +63,9 @@ function PointRow(props: Props): ReactNode {
             <Quote label={way ? 'You picked' : 'The goal'} text={way?.says ?? goal} />
           )}
           {result === 'other' && !need && <Quote label="One answer that works" text={advice} />}
-          {need === 'ask' && !nearest && <Sentences {...props} isAlone={false} />}
+          {need === 'ask' && !nearest && (
+            <Sentences answer={answer} onPick={(sentence) => actions.reply(point, sentence)} isAlone={false} />
+          )}
           <p className="question-links">
             {nearest && <Press on={() => actions.reply(point, nearest)}>Yes</Press>}
             {need === 'ask' && <Press on={() => actions.reply(point, false)}>No</Press>}

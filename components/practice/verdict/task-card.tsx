@@ -126,20 +126,17 @@ export function FixCard(props: Props): ReactNode {
   );
 }
 
-/** A press is the Yes. In a folded line it is a question of its own, so digits pick only with its focus. */
-export function Sentences({
-  answer,
-  point,
-  actions,
-  isAlone = true,
-}: Pick<Props, 'answer' | 'point' | 'actions'> & { isAlone?: boolean }): ReactNode {
+type SentencesProps = { answer: JudgedAnswer; onPick: (sentence: string) => void; isAlone?: boolean };
+
+/** In a folded line it is a question of its own, so digits pick only with its focus. */
+export function Sentences({ answer, onPick, isAlone = true }: SentencesProps): ReactNode {
   return (
     <div data-sentences="" data-question={isAlone ? undefined : 'open'} tabIndex={-1} className="outline-none">
       <p className="verdict-label">Which of your sentences says it?</p>
       <Options
         isAlone={isAlone}
         options={sentencesOf(answer).map((text) => ({ id: text, text: <span data-own-words="">{text}</span> }))}
-        onPick={(sentence) => actions.reply(point, sentence)}
+        onPick={onPick}
       />
     </div>
   );
@@ -163,7 +160,8 @@ export function Traps({ traps }: { traps: readonly string[] }): ReactNode {
 
 /** Yes and No look alike, and Enter presses neither, so that a Yes is the learner's own choice. */
 export function AskCard({ answer, point, need, actions }: Props): ReactNode {
-  const nearest = nearestTo(answer, point);
+  const [chosen, setChosen] = useState<string>();
+  const nearest = chosen ?? nearestTo(answer, point);
   const sentences = sentencesOf(answer);
   const [isChoosing, setChoosing] = useState(!nearest && fits(point.advice, ...sentences));
   const deciding = answer.points.filter(
@@ -172,6 +170,13 @@ export function AskCard({ answer, point, need, actions }: Props): ReactNode {
   const place = `${deciding.filter(({ said }) => said).length + 1} of ${deciding.length}`;
   const isDeciding = need === 'confirm' && point.decides > 0;
   const choose = (): void => setChoosing(true);
+  function compare(sentence: string): void {
+    setChosen(sentence);
+    setChoosing(false);
+    scrollTo({ top: 0, behavior: 'instant' });
+  }
+  // A press is the Yes, unless the point has known flaws: the list of sentences pushes those off a phone's screen.
+  const pick = point.traps ? compare : (sentence: string): void => actions.reply(point, sentence);
   return (
     <>
       <div className="verdict-card">
@@ -180,9 +185,9 @@ export function AskCard({ answer, point, need, actions }: Props): ReactNode {
             <span className="font-[600] text-accent">{place}</span>
           )}
         </Say>
-        {isChoosing && <Sentences answer={answer} point={point} actions={actions} />}
+        {isChoosing && <Sentences answer={answer} onPick={pick} />}
         {!isChoosing && nearest && (
-          <Quote label={need === 'ask' ? 'Your nearest sentence' : 'You said'} text={nearest} isOwn>
+          <Quote label={need === 'ask' && !chosen ? 'Your nearest sentence' : 'You said'} text={nearest} isOwn>
             {sentences.length > 1 && <Press on={choose}>My other sentences</Press>}
           </Quote>
         )}

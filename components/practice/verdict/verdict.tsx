@@ -85,7 +85,14 @@ function screenOf(props: Props): Screen {
     const card = <Card {...task} questionId={questionId} answer={answer} actions={actions} />;
     return {
       key: task.need + task.point.id,
-      lead,
+      lead: (
+        <>
+          {lead}
+          {lead === praise && isQuestion(task.need) && (
+            <p className="mt-1.5 sm:text-base">Last, check your own words.</p>
+          )}
+        </>
+      ),
       title: headingOf(answer, task, isRecalled && fixesOf(answer).length > 1 ? 'First,' : gain ? 'Now' : undefined),
       card,
       shown: isCut(task.point) ? [] : [task.point],

@@ -87,7 +87,7 @@ async function expectFix(page: Page): Promise<void> {
 async function expectMended(page: Page): Promise<void> {
   await expect(verdictTitle(page)).toHaveText('You now cover all four parts.');
   await expect(verdictCard(page).locator('mark')).toHaveText(token);
-  await expect(verdictCard(page).getByText('The same case, with our fix')).toBeVisible();
+  await expect(verdictCard(page).getByText('With our fix')).toBeVisible();
   await expect(picture(page)).toBeInViewport({ ratio: 1 });
   for (const old of [checksFirst.says, checksFirst.flaw, check, 'To fix'])
     await expect(verdict(page)).not.toContainText(shownText(old), { useInnerText: true });
@@ -263,6 +263,14 @@ test('a learner whose design is not listed says it again, and checks that part t
   await expect(page.getByRole('list', { name: 'What to say' })).toContainText(choice.advice);
   await say(page, etcd, lease, token, redlock);
   await expect(verdictCard(page)).toContainText(choice.advice);
+  await expect(verdict(page)).toContainText('Check your new answer 1 of 1');
+  await button(page, 'My other sentences').click();
+  await offeredPicks(verdictCard(page)).filter({ hasText: redlock }).click();
+  await expect(verdictCard(page)).toContainText(`You said My other sentences“${redlock}”`);
+  await expect(page.getByRole('list', { name: /^These are flawed/ })).toBeInViewport();
+  await expect(button(page, 'No, not quite')).toBeVisible();
+  await button(page, 'My other sentences').click();
+  await offeredPicks(verdictCard(page)).filter({ hasText: etcd }).click();
   await replyToAll(page, 'yes');
   await expect(verdict(page)).toContainText('By your own check');
   await expect(verdict(page).getByText('Nearly ready.')).toBeInViewport({ ratio: 1 });

@@ -26,7 +26,13 @@ export async function replyOnce(page: Page, reply: 'yes' | 'no', press: InputMet
   const step = await verdict(page).locator('[data-current]').elementHandle();
   const find = named(/^I did say it/);
   if (reply === 'yes' && (await find.isVisible())) await press(page, find);
-  await press(page, reply === 'no' ? no : named(/^Yes, that says it/).or(offeredPicks(verdictCard(page)).last()));
+  const yes = named(/^Yes, that says it/);
+  const hasTraps = await verdict(page)
+    .getByRole('list', { name: /^These are flawed/ })
+    .isVisible();
+  const listed = offeredPicks(verdictCard(page)).last();
+  if (reply === 'yes' && hasTraps && (await listed.isVisible())) await press(page, listed);
+  await press(page, reply === 'no' ? no : hasTraps ? yes : yes.or(listed));
   await step.waitForElementState('hidden');
 }
 
