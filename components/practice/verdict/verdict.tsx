@@ -89,7 +89,7 @@ function screenOf(props: Props): Screen {
         <>
           {lead}
           {lead === praise && isQuestion(task.need) && (
-            <p className="mt-1.5 sm:text-base">Last, check your own words.</p>
+            <p className="mt-1.5 sm:text-base">Last, check what you said before the follow-ups.</p>
           )}
         </>
       ),

@@ -22,7 +22,7 @@ export type JudgedPoint = Pick<Point, 'id' | 'label' | 'topic' | 'section' | 'as
     readonly suspicion?: ModelFlaw | undefined;
     /** The sentence that got the learner's Yes, or false after their No. */
     readonly said?: string | false | undefined;
-    /** That Yes was given in an earlier try. */
+    /** That Yes or No was given in an earlier try. */
     readonly isSaidBefore?: boolean;
     /** Its words are not those that were found in the first try, which the pick was about. */
     readonly isReworded?: boolean;
@@ -62,7 +62,13 @@ export const isQuestion = (need: Need | undefined): boolean => need === 'ask' ||
 export type VerdictTask = { readonly point: JudgedPoint; readonly need: Need };
 
 const ranks: Readonly<Record<Need, number>> = { check: 0, fix: 1, add: 1, ask: 3, confirm: 4 };
-const rankOf = ({ point, need }: VerdictTask): number => (need === 'ask' && point.wasMissed ? 2 : ranks[need]);
+
+/** In a later try, a No does not end the check that its counter has announced. */
+function rankOf({ earlier }: JudgedAnswer, { point, need }: VerdictTask): number {
+  if (need === 'add' && point.said === false && earlier !== undefined) return ranks.confirm + 1;
+  return need === 'ask' && point.wasMissed ? 2 : ranks[need];
+}
+
 const placeOf = ({ point, need }: VerdictTask): number =>
   point.decides || 20 - 2 * point.weight - Number(need === 'fix');
 
@@ -76,7 +82,10 @@ export function tasksOf(answer: JudgedAnswer): readonly VerdictTask[] {
   });
   const first = isFromMemory(answer) ? tasks.filter(({ need }) => isQuestion(need)) : [];
   const rest = tasks.filter((task) => !first.includes(task));
-  return [...first, ...rest.sort((one, two) => rankOf(one) - rankOf(two) || placeOf(one) - placeOf(two))];
+  return [
+    ...first,
+    ...rest.sort((one, two) => rankOf(answer, one) - rankOf(answer, two) || placeOf(one) - placeOf(two)),
+  ];
 }
 
 export const fixesOf = (answer: JudgedAnswer): readonly JudgedPoint[] =>

@@ -32,7 +32,7 @@ import { judgedAnswerOf } from './judged.ts';
 import { nearestTo, sentencesOf } from './needs.ts';
 import { isNearlyReady, shortfallOf, standingAfter } from './ready.ts';
 import { countedPoints, missedIn, returningIn, scoreOf } from './score.ts';
-import { goodLineOf, limitsOf, summaryOf } from './wording.ts';
+import { goodLineOf, limitsOf, selfCheckOf, summaryOf } from './wording.ts';
 
 const all = countedPoints(rubric, 'senior').map(({ id }) => id);
 const last = all.at(-1);
@@ -106,6 +106,18 @@ test('a later try covers an unjudged point only with a Yes, and a No leaves it u
   expect([tasksIn(denied), missedIn(rubric, denied)]).toEqual([[], []]);
   expect([standingOf(denied).title, summaryOf(judged(denied))]).toEqual(['Not fully judged', 'Not fully judged']);
   expect(standingOf(denied).next).toContain('Give a new answer');
+});
+
+test('a later try’s check counts from 1, and goes on after a No', () => {
+  const again = play(
+    finish(rubric, begin(...all), { [deciding]: 'flawed', [last]: 'flawed' }),
+    repair(...all.toReversed()),
+  );
+  const total = tasksIn(again).length;
+  expect(selfCheckOf(judged(again)).place).toBe(`1 of ${total}`);
+  const denied = play(again, no(deciding));
+  expect([tasksIn(denied)[0], tasksIn(denied).at(-1)]).toEqual([`ask ${last}`, `add ${deciding}`]);
+  expect(selfCheckOf(judged(denied)).place).toBe(`2 of ${total}`);
 });
 
 test('“Something else” gets no praise, no fix and no card, and is not weak', () => {
