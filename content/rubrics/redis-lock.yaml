@@ -313,7 +313,7 @@ points:
         words:
           - '(?:retr\w+|back\w* ?off|sleep\w*) ~ (?:jitter\w*|random\w*) ~~ (?:deadline|give up|limit|max\w*|timeout)'
       - id: other-work
-        says: They pick another report, so nobody sits idle.
+        says: They pick another report, and don’t sit idle.
         words:
           - '(?:others?|losers?|loses|workers?|taken|busy|held) ~ (?:tak|pick|mov|skip|go|tr[iy]|grab|block)\w* (?:\S+ ){0,3}(?:another|next|different|other) (?:report|job|work|task|one|entry)'
       - id: notified
