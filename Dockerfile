@@ -1,15 +1,15 @@
 # The image has Node, its libraries and the installed package, and nothing else: no shell and no npm.
-FROM node:24-bookworm AS build
+FROM node:26-bookworm AS build
 WORKDIR /source
 COPY . .
 RUN npm pack --pack-destination /tmp
 RUN npm install --global --prefix /image/usr/local --ignore-scripts --no-audit --no-fund /tmp/fencepost-*.tgz
 WORKDIR /image
-# `env` starts the command. Of the SQLite drivers only one binary is needed.
+# `env` starts the command. Of the SQLite driver only one binary is needed.
 RUN set -eu; \
     modules=usr/local/lib/node_modules/fencepost/node_modules; \
-    rm -rf $modules/better-sqlite3 $modules/better-sqlite3-13/deps $modules/better-sqlite3-13/src; \
-    find $modules/better-sqlite3-13/prebuilds -type f ! -name "linux-$(node -p process.arch).node" -delete; \
+    rm -rf $modules/better-sqlite3/deps $modules/better-sqlite3/src; \
+    find $modules/better-sqlite3/prebuilds -type f ! -name "linux-$(node -p process.arch).node" -delete; \
     install -D -s "$(command -v node)" usr/local/bin/node; \
     install -D /usr/bin/env usr/bin/env; \
     ldd usr/local/bin/node usr/bin/env $(find $modules -name '*.node' ! -name '*musl*') \

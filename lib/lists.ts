@@ -1,4 +1,4 @@
-// What arrays lack. Node 20 has no `Map.groupBy`.
+// What arrays lack. Safari 16, which the site supports, has no `Map.groupBy`.
 
 export const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0);
 

@@ -20,9 +20,9 @@ jobs:
       fail-fast: false
       matrix:
         shard: [1, 2, 3]
-    # .ci/run installs Debian's packages. This is the oldest Node that Fencepost supports.
+    # .ci/run installs Debian's packages.
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       # The tests keep their databases in /dev/shm, and check that killed servers are gone.
       options: --init --shm-size=4g
     steps:
@@ -59,7 +59,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
           package-manager-cache: false
       # The runner stops the site at the end of the job. The tests use another port.
       - name: npm start

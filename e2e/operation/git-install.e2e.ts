@@ -6,15 +6,10 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
-import { chooseDriver, newDriver } from '#lib/node/install/choose-driver.cjs';
-import { quickCompile } from '#lib/node/install/driver.mjs';
 import { freePort } from '../support/free-port.ts';
 import { needs } from '../support/programs.ts';
 import { type Running, root, startProgram } from '../support/site/own-site.ts';
 import { expectSmallInstall } from './installed-size.ts';
-
-/** Where the driver comes ready-built, the install must work without a compiler. */
-const compiler = chooseDriver() === newDriver ? { CC: 'false', CXX: 'false' } : quickCompile;
 
 let prefix: string;
 let site: Running | undefined;
@@ -32,7 +27,8 @@ test(
     const options = ['--global', '--allow-git=root', '--prefix', prefix, '--prefer-offline', '--no-audit', '--timing'];
     const { stderr } = await promisify(execFile)('npm', ['install', ...options, `git+${pathToFileURL(root)}`], {
       cwd: prefix,
-      env: { ...process.env, ...compiler },
+      // The install must work without a compiler.
+      env: { ...process.env, CC: 'false', CXX: 'false' },
       maxBuffer: 1 << 26,
     });
     expect(stderr).not.toContain('TAR_ENTRY_ERROR');

@@ -2,27 +2,22 @@
 // another port.
 
 import { execFile } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
 import { getThenDelete } from '#lib/code/locks.fixture.ts';
-import { oldDriver } from '#lib/node/install/choose-driver.cjs';
-import { quickCompile } from '#lib/node/install/driver.mjs';
 import { freshEmail, password, signIn, signUp } from '../support/account-forms.ts';
 import { gradeCard } from '../support/answers/card.ts';
 import { freePort } from '../support/free-port.ts';
 import { allSent } from '../support/outbox.ts';
-import { machinePath } from '../support/programs.ts';
 import { collectErrors } from '../support/scripts.ts';
 import { type Environment, type Running, root, startProgram } from '../support/site/own-site.ts';
 import { rowsIn } from './client.ts';
 import { expectSmallInstall } from './installed-size.ts';
 
 const run = promisify(execFile);
-const runAsUser = (command: string, args: string[], cwd: string) =>
-  run(command, args, { cwd, env: { ...process.env, PATH: machinePath, ...quickCompile } });
 
 let base: string;
 const started: Running[] = [];
@@ -38,7 +33,6 @@ async function newUser(name: string) {
   const command = path.join(base, 'bin', 'fencepost');
   mkdirSync(home);
   const env: Environment = {
-    PATH: machinePath,
     HOME: home,
     XDG_DATA_HOME: path.join(home, 'share'),
     PORT: String(port),
@@ -68,34 +62,11 @@ test('the tarball installs, serves, backs up and restores', async ({ page, brows
   ).toEqual([]);
   // Like npm 12, this runs no install scripts.
   const options = ['--global', '--ignore-scripts', '--prefer-offline', '--no-audit', '--no-fund'];
-  await runAsUser('npm', ['install', ...options, '--prefix', base, path.join(base, filename)], base);
+  await run('npm', ['install', ...options, '--prefix', base, path.join(base, filename)], { cwd: base });
   expectSmallInstall(base);
-  // Node 20 and 22 come with npm 10.
-  const older = path.join(base, 'npm-10');
-  const npm10 = ['exec', '--yes', '--prefer-offline', '--', 'npm@10.9.8'];
-  await runAsUser('npm', [...npm10, 'install', ...options, '--prefix', older, path.join(base, filename)], base);
-  expectSmallInstall(older);
 
   const first = await newUser('first');
   const second = await newUser('second');
-  const modules = path.join(base, 'lib/node_modules/fencepost/node_modules');
-  const installed = path.dirname(modules);
-  const askDriver = ['--print', "require('./lib/node/install/choose-driver.cjs').chooseDriver()"];
-  if ((await runAsUser('node', askDriver, installed)).stdout.trim() === oldDriver) {
-    await expect(first.fencepost()).rejects.toMatchObject({
-      code: 1,
-      stderr: expect.stringMatching(/^[^\n]+npm rebuild better-sqlite3[^\n]+\n$/),
-    });
-    // Without a network, that compiles for a minute. On the same Node, the checkout has the same binary.
-    const binary = path.join(oldDriver, 'build/Release/better_sqlite3.node');
-    if (machinePath === process.env.PATH) cpSync(path.join(root, 'node_modules', binary), path.join(modules, binary));
-    else await runAsUser('npm', ['rebuild', oldDriver, '--ignore-scripts=false'], installed);
-  }
-  // Code that names the driver itself would work on Node 20, and fail on later versions.
-  for (const { path: name } of files.filter((file) => /^dist\/(?!site\/node_modules).*\.js$/.test(file.path))) {
-    const code = readFileSync(path.join(installed, name), 'utf8');
-    expect(code.match(/(from |\()["']better-sqlite3["']/g), name).toBeNull();
-  }
 
   const site = await first.start();
   expect(site.log()).toContain(`Database: ${first.file} (new)`);

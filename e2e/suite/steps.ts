@@ -16,9 +16,6 @@ export type StepRun = { readonly name: StepName; readonly selection: TestSelecti
 
 const playwright = 'node_modules/@playwright/test/cli.js';
 
-/** Before Node 24, the hooks of typescript.mjs run in a thread. Node 22.22.2 fails unless Playwright's do so too. */
-const loader = Number.parseInt(process.versions.node, 10) < 24 ? { PLAYWRIGHT_FORCE_ASYNC_LOADER: '1' } : {};
-
 /** Runs Node, and answers whether it ended well. If `isQuiet`, its standard output shows only after a failure. */
 async function runNode(args: readonly string[], env: object = {}, isQuiet = true): Promise<boolean> {
   const child = spawn(process.execPath, args, {
@@ -77,7 +74,7 @@ async function browser(run: StepRun): Promise<TestResult[]> {
   const hasBrowser =
     findProgram('chromium') || (await runNode([playwright, 'install', '--no-shell', 'chromium'], {}, false));
   const env = { WITHOUT_PIXELS: 'true', WITHOUT_CHROMIUM: hasBrowser || process.env.CI ? '' : 'true' };
-  return runTests(run, fromPlaywright, [playwright, 'test', ...files], { ...env, ...loader });
+  return runTests(run, fromPlaywright, [playwright, 'test', ...files], env);
 }
 
 async function lint(): Promise<TestResult[]> {

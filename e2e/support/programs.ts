@@ -16,9 +16,6 @@ type Program = {
 
 const isWindows = process.platform === 'win32';
 
-/** Leads to the machine's own Node. It may be older than the one that .ci/run installs, and starts twice as fast. */
-export const machinePath: string | undefined = process.env.MACHINE_PATH ?? process.env.PATH;
-
 const inPath = (name: string): string[] =>
   [...(process.env.PATH ?? '').split(path.delimiter), '/usr/sbin'].map((folder) =>
     path.join(folder, isWindows ? `${name}.exe` : name),

@@ -5,7 +5,6 @@ import { type EtcdServer, startEtcd } from '../servers/etcd.ts';
 import { sharedDatabase } from './database.fixture.ts';
 import { type ElectionClient, electionClient } from './election.fixture.ts';
 import { load, printed, untested } from './printed.ts';
-import { signal } from './signal.ts';
 import { statementsOf } from './sql-session.ts';
 
 const [record, decide] = statementsOf(printed('leader-election', 'UPDATE leader')) as [string, string];
@@ -133,8 +132,8 @@ describe('the election in etcd', needs('etcd'), () => {
   });
 
   test('elects the loser of a race, even if the winner leaves before the loser watches', async () => {
-    const lost = signal();
-    const left = signal();
+    const lost = Promise.withResolvers<void>();
+    const left = Promise.withResolvers<void>();
     const campaign = campaignWith({
       async waitUntilDeleted(key, revision) {
         lost.resolve();
@@ -162,7 +161,7 @@ describe('the election in etcd', needs('etcd'), () => {
 
   test('gives a node that campaigns again a new epoch, only after its former key is gone', async () => {
     const first = await campaignWith()('A');
-    const waiting = signal();
+    const waiting = Promise.withResolvers<void>();
     const again = campaignWith({
       waitUntilDeleted(key, revision) {
         waiting.resolve();
@@ -176,7 +175,7 @@ describe('the election in etcd', needs('etcd'), () => {
 
   test('gains no time from a renewal whose reply is overtaken by the next', async () => {
     let now = 0;
-    const overtaken = signal();
+    const overtaken = Promise.withResolvers<void>();
     const delays = [overtaken.promise];
     const keepAlive = async (lease: string) => (await Promise.all([etcd.keepAlive(lease), delays.shift()]))[0];
     const { renew, mayLead } = load<Deadline>(code.renew, { etcd: { keepAlive }, performance: { now: () => now } });

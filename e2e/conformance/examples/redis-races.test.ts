@@ -6,7 +6,6 @@ import { needs } from '../../support/programs.ts';
 import { connectRedis, type RedisServer, startRedis } from '../servers/redis.ts';
 import { until } from '../servers/until.ts';
 import { cache, lua, singleFlight } from './redis.fixture.ts';
-import { signal } from './signal.ts';
 
 describe('races in Redis', needs('redis'), () => {
   let server: RedisServer;
@@ -64,7 +63,7 @@ describe('races in Redis', needs('redis'), () => {
 
     /** A query that runs until the test ends it. */
     function slowQuery() {
-      const { promise, resolve } = signal();
+      const { promise, resolve } = Promise.withResolvers<void>();
       const database = {
         runs: 0,
         finish: resolve,

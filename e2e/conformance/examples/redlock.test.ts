@@ -5,7 +5,6 @@ import { needs } from '../../support/programs.ts';
 import { RELEASE } from '../locks/redis.ts';
 import { connectRedis, type RedisServer, startRedis } from '../servers/redis.ts';
 import { load, printed, untested } from './printed.ts';
-import { signal } from './signal.ts';
 
 const redlock = printed('redlock-debate', 'function acquire');
 
@@ -68,8 +67,8 @@ describe('Redlock on five Redis servers', needs('redis'), () => {
   test('frees a split vote between two rivals, so that a retry wins', async () => {
     // Each rival's requests reach the other's two servers only after the other's have.
     await servers[4]!.set('split', 'left over');
-    const arrived = servers.map(() => signal());
-    const answered = servers.map(() => signal());
+    const arrived = servers.map(() => Promise.withResolvers<void>());
+    const answered = servers.map(() => Promise.withResolvers<void>());
     function rival(near: readonly number[]): Acquire {
       function connect(at: number) {
         const redis = servers[at]!;

@@ -1,7 +1,6 @@
 // The printed handlers, and what they take for granted: tables, the `sql` tag, other services, and crashes.
 import type { sharedDatabase } from './database.fixture.ts';
 import { load, printed } from './printed.ts';
-import { signal } from './signal.ts';
 import type { Session } from './sql-session.ts';
 
 const functions = (...names: string[]): string =>
@@ -117,8 +116,8 @@ export const pointsOf = (steps: number): number[] => Array.from({ length: 2 * st
 
 /** Stops a process after this many steps, until `resume` is called. */
 export function stopAfter(steps: number): { step: Step; stopped: Promise<void>; resume(): void } {
-  const stopped = signal();
-  const resumed = signal();
+  const stopped = Promise.withResolvers<void>();
+  const resumed = Promise.withResolvers<void>();
   let done = 0;
   const step: Step = async (work) => {
     const result = await work();

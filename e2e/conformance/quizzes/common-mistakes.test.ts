@@ -5,7 +5,6 @@ import { sharedDatabase } from '../examples/database.fixture.ts';
 import { load } from '../examples/printed.ts';
 import { chapterLock } from '../examples/redis.fixture.ts';
 import { sharedRedis } from '../examples/scale.fixture.ts';
-import { signal } from '../examples/signal.ts';
 import type { Session } from '../examples/sql-session.ts';
 import { printedIn } from './printed.ts';
 
@@ -62,7 +61,7 @@ describe('in Redis', needs('redis'), () => {
 
     test('counts both if the second asks between the release and the commit', async () => {
       await db.run(table);
-      const released = signal();
+      const released = Promise.withResolvers<void>();
       const first = request(a, () => {
         released.resolve();
         return waits(b);

@@ -1,4 +1,4 @@
-// Bundles the programs that run outside Next into `dist`, since Node 20 cannot run TypeScript.
+// Bundles the programs that run outside Next into `dist`, since an installed package has no source or libraries.
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
@@ -26,8 +26,7 @@ const { metafile } = await build({
   format: 'esm',
   // With this, `server-only` is an empty module.
   conditions: ['react-server', 'module'],
-  alias: { 'better-sqlite3': '#lib/node/install/sqlite-driver.cjs' },
-  external: ['#lib/node/install/*', 'next', 'pg-native', '@open-spaced-repetition/binding'],
+  external: ['#lib/node/install/*', 'next', 'pg-native', 'better-sqlite3', '@open-spaced-repetition/binding'],
   // For the CommonJS packages in the bundle.
   banner: { js: "const require = (await import('node:module')).createRequire(import.meta.url);" },
   logLevel: 'error',

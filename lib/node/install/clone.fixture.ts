@@ -5,7 +5,6 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { onTestFinished } from 'vitest';
-import { machinePath } from '../../../e2e/support/programs.ts';
 
 /**
  * Each stub notes its name, and writes its files in two halves. Between them, the one named in HANG starts a child.
@@ -68,9 +67,7 @@ const packages: Record<string, Record<string, string>> = {
   },
   '@jitl/quickjs-wasmfile-release-sync': { wasm: 'whole' },
   'better-sqlite3': { 'index.js': driver },
-  'better-sqlite3-13': { 'index.js': '' },
   vitest: {},
-  adapter: {},
   binary: {},
 };
 
@@ -92,14 +89,13 @@ const npm = `const fs = require('node:fs');
   }`;
 
 const locked = {
-  '': { optionalDependencies: { adapter: '1' } },
+  '': {},
   ...Object.fromEntries(Object.keys(packages).map((name) => [`node_modules/${name}`, {}])),
-  'node_modules/adapter': { optional: true },
   'node_modules/binary': { optional: true, os: [process.platform], cpu: [process.arch] },
   'node_modules/foreign-binary': { optional: true, os: ['aix'] },
 };
 
-/** It plays Node 20, which has the most steps. */
+/** It plays a system for which the SQLite driver has no binary, since that has the most steps. */
 export function newClone() {
   const folder = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost clone-')));
   onTestFinished(() => fs.rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));
@@ -116,15 +112,12 @@ export function newClone() {
   write('npm-cli.js', npm);
   write(
     'preload.js',
-    `if (process.argv[1]?.endsWith('setup.mjs')) {
-      Object.defineProperty(process, 'versions', { value: { node: '20.19.0', napi: '9' } });
-      process.env.npm_execpath = require.resolve('./npm-cli.js');
-    }`,
+    `if (process.argv[1]?.endsWith('setup.mjs')) process.env.npm_execpath = require.resolve('./npm-cli.js');`,
   );
 
   function launch([program = '', ...args]: string[], settings: object = {}) {
     write('steps');
-    const env = { PATH: machinePath, NODE_OPTIONS: '--require=./preload.js', ...settings };
+    const env = { PATH: process.env.PATH, NODE_OPTIONS: '--require=./preload.js', ...settings };
     const child = spawn(program, args, { cwd: folder, env, detached: process.platform !== 'win32' });
     const printed = { stdout: '', stderr: '' };
     for (const name of ['stdout', 'stderr'] as const) child[name].on('data', (chunk) => (printed[name] += chunk));

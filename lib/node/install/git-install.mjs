@@ -4,9 +4,6 @@
 //
 // The first npm must not write into that folder meanwhile. That is why package.json has `bundleDependencies`: npm
 // unpacks a package with a bundle before any of its dependencies, to learn which of them it still needs.
-//
-// With a bundle, npm 10 forgets that a dependency's dependencies are optional, and installs the binaries of all
-// systems. So package.json lists each of those as optional itself.
 import fs from 'node:fs';
 import path from 'node:path';
 import { root } from './installation.mjs';

@@ -23,8 +23,7 @@ export function filesIn(name, skipped) {
 }
 
 export function checkNode(version = process.versions.node) {
-  const [major = 0, minor = 0] = version.split('.').map(Number);
-  if (major < 20 || (major === 20 && minor < 19)) {
-    stop(`Node ${version} is too old. Install Node 20.19 or later (https://nodejs.org) and run the command again.`);
+  if (Number.parseInt(version, 10) < 26) {
+    stop(`Node ${version} is too old. Install Node 26 or later (https://nodejs.org) and run the command again.`);
   }
 }

@@ -10,22 +10,14 @@ test('no package is tied to the address of a registry', () => {
   expect(Object.keys(packages).filter((folder) => packages[folder]?.resolved)).toEqual([]);
 });
 
-// An install from git runs their scripts in its clone, and fails if a package that is not optional needs one.
-test('an install goes on if a SQLite driver cannot be compiled', () => {
+// Prisma's adapter asks for version 12, which must be compiled.
+test('there is one SQLite driver, and it needs no install script', () => {
   const drivers = Object.entries(packages).filter(([folder]) => /node_modules\/better-sqlite3[^/]*$/.test(folder));
-  expect(drivers.map(([, { optional }]) => optional)).toEqual([true, true]);
+  expect(drivers.map(([, { hasInstallScript }]) => hasInstallScript)).toEqual([undefined]);
 });
 
 test('the binaries for other systems are listed, which npm drops if its registry lacks them', () => {
   const listed = new Set(Object.keys(packages).map((folder) => folder.split('node_modules/').at(-1)));
   const optional = Object.values(packages).flatMap((entry) => Object.keys(entry.optionalDependencies ?? {}));
   expect(optional.filter((name) => !listed.has(name))).toEqual([]);
-});
-
-test('package.json itself lists each binary of an installed Fencepost as optional, or npm 10 installs them all', () => {
-  const binaries = Object.entries(packages).filter(([, { dev, os, cpu }]) => !dev && (os || cpu));
-  expect(binaries.length).toBeGreaterThan(0);
-  expect(packages[''].optionalDependencies).toMatchObject(
-    Object.fromEntries(binaries.map(([folder, { version }]) => [folder.replace('node_modules/', ''), version])),
-  );
 });

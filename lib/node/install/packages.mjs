@@ -2,7 +2,6 @@
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
-import { linkDriver } from './driver.mjs';
 import { filesIn, root } from './installation.mjs';
 import { warn } from './report.mjs';
 import { npm, runOrStop } from './run.mjs';
@@ -16,7 +15,6 @@ import { isStepRunning, step } from './steps.mjs';
  * @property {string[]} [cpu]
  * @property {string[]} [libc]
  * @property {{ node?: string }} [engines]
- * @property {Record<string, string>} [optionalDependencies]
  */
 
 /** @type {() => Record<string, LockedPackage>} By folder. The project itself has the empty name. */
@@ -40,23 +38,20 @@ function suitsThisMachine({ os, cpu, libc, engines }) {
 
 /**
  * npm reports success after it has dropped an optional package that it could not download or build. But the site needs
- * this system's binaries, and its own optional packages.
+ * this system's binaries.
  *
  * @type {() => string | undefined}
  */
 export function findMissing() {
-  const { '': project, ...packages } = readLockFile();
-  const own = Object.keys(project?.optionalDependencies ?? {}).map((name) => `node_modules/${name}`);
-  const absent = Object.entries(packages).filter(([folder]) => !isThere(folder));
+  const absent = Object.entries(readLockFile()).filter(([folder]) => !isThere(folder));
   // The others come first, since semver is one of them.
   const missing =
-    absent.find(([, { optional }]) => !optional) ??
-    absent.find(([folder, locked]) => (locked.os || own.includes(folder)) && suitsThisMachine(locked));
+    absent.find(([, { optional }]) => !optional) ?? absent.find(([, locked]) => locked.os && suitsThisMachine(locked));
   return missing?.[0];
 }
 
 /** Files that never run, packages that the lock file lists by themselves, and what the driver's step makes. */
-const notChecked = /\.(map|md)$|\/node_modules$|\/better-sqlite3[^/]*\/build$/;
+const notChecked = /\.(map|md)$|\/node_modules$|\/better-sqlite3\/build$/;
 
 const installStamp = () => openStamp('node_modules/.fencepost/install', ['package-lock.json']);
 
@@ -64,7 +59,6 @@ const installStamp = () => openStamp('node_modules/.fencepost/install', ['packag
 export function acceptInstall() {
   // It has results of the old packages.
   fs.rmSync(path.join(root, 'dist'), { recursive: true, force: true });
-  linkDriver();
   const folders = ['node_modules/.bin', ...Object.keys(readLockFile()).filter(Boolean)];
   installStamp().write(folders.flatMap((folder) => filesIn(folder, notChecked)));
 }
@@ -76,7 +70,7 @@ function install() {
   process.once('exit', () => isStepRunning() && findMissing() && stamp.remove());
   return step('Installing packages', stamp.isValid, async () => {
     stamp.remove();
-    // No install scripts, since they could download binaries. Only the SQLite driver needs its script.
+    // No install scripts, since they could download binaries.
     const options = ['--ignore-scripts', '--prefer-offline', '--no-audit', '--no-fund', '--loglevel=error'];
     // When npm packs or installs Fencepost, its own options reach this npm through the environment.
     const own = ['--global=false', '--location=project', '--dry-run=false', '--prefix=.'];

@@ -52,7 +52,7 @@ test('a step runs again despite its stamp if one of its files is gone or empty',
   }
   // One check of sizes covers all packages, so each of these gets one kind of damage.
   for (const [damage, file] of [
-    [remove, 'adapter/package.json'],
+    [remove, 'binary/package.json'],
     [write, 'next/dist/bin/next'],
     [write, '.fencepost/install'],
   ]) {
@@ -81,16 +81,11 @@ test('a binary that npm drops in silence is named, and installed again once a st
   expect(await start()).toMatchObject({ ...serves, steps: expect.arrayContaining(['install']) });
 });
 
-test('Node 20 without a driver gets three lines, and the compiler’s output is in the named file', async () => {
+test('a driver that cannot be compiled gets two lines, and the compiler’s output is in the named file', async () => {
   const { start, at } = newClone();
   const { status, stderr } = await start({ FAIL: 'driver' });
-  const [reason, upgrade, stay, ...rest] = stderr.trim().split('\n');
-  expect([status, upgrade, stay, rest]).toEqual([
-    1,
-    expect.stringContaining('Install Node 22.14 or later'),
-    expect.stringContaining('To stay on this Node, install'),
-    [],
-  ]);
+  const [reason, ...advice] = stderr.trim().split('\n');
+  expect([status, advice]).toEqual([1, [expect.stringMatching(/Install .+, and run the command again/)]]);
   expect(readFileSync(at(/\(see (.+)\)/.exec(reason)[1]), 'utf8')).toBe('chatter\n');
   expect(await start()).toMatchObject(serves);
 });
@@ -112,7 +107,7 @@ test('a developer’s own npm ci gets the generated code, and is not repeated', 
   expect(await clone.start()).toMatchObject({ ...serves, steps: ['build', 'driver'] });
 });
 
-test.each(['adapter', 'binary', 'prisma'])('an npm ci that has dropped “%s” is repaired', async (DROP) => {
+test.each(['binary', 'prisma'])('an npm ci that has dropped “%s” is repaired', async (DROP) => {
   const clone = newClone();
   await clone.node(['npm-cli.js', 'ci'], { DROP });
   expect(await stepsAfterInstall(clone)).toEqual(['bundle', ...generate, 'install']);
@@ -135,10 +130,10 @@ test.each([[[]], [['--help']]])('%j is answered with the usage', async (args) =>
 });
 
 test.each([
-  ...['18.0.0', '20.18.3', '16.20.2'].map((version) => [version, false] as const),
-  ...['20.19.0', '22.0.0', '100.1.0'].map((version) => [version, true] as const),
+  ...['8.0.0', '20.19.0', '25.9.0'].map((version) => [version, false] as const),
+  ...['26.0.0', '100.1.0'].map((version) => [version, true] as const),
 ])('Node %s will do: %s', async (version, willDo) => {
   const program = `(await import('./lib/node/install/installation.mjs')).checkNode('${version}')`;
   const { status, stderr } = await newClone().node(['--input-type=module', '-e', program]);
-  expect([status, stderr.includes('Install Node 20.19 or later')]).toEqual(willDo ? [0, false] : [1, true]);
+  expect([status, stderr.includes('Install Node 26 or later')]).toEqual(willDo ? [0, false] : [1, true]);
 });

@@ -19,7 +19,7 @@ if (command === 'start' || command === 'dev') {
   Object.assign(process.env, settings);
   process.argv.length = 3;
   await installPackages();
-  // Compiling it is the longest step.
+  // Where it must be compiled, that is the longest step.
   void buildDriver();
   await import('./fencepost.mjs');
 } else if (command === 'pack') await prepareForNpm();

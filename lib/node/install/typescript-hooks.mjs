@@ -1,4 +1,4 @@
-// Node calls these for each import. They are synchronous, so they can run in its main thread or in one of their own.
+// Node calls these for each import. Its own type stripping would not do, since it cannot read JSX.
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { transformSync } from 'oxc-transform';
@@ -6,7 +6,7 @@ import { transformSync } from 'oxc-transform';
 /**
  * Tests also import parts of the server, which have modules that only Next provides.
  *
- * @type {import('node:module').ResolveHook}
+ * @type {import('node:module').ResolveHookSync}
  */
 export function resolve(specifier, context, next) {
   if (specifier === 'server-only') return { url: 'data:text/javascript,', shortCircuit: true };
@@ -26,7 +26,7 @@ export function resolve(specifier, context, next) {
   return next(/^next\/[\w-]+$/.test(specifier) ? `${specifier}.js` : specifier, context);
 }
 
-/** @type {import('node:module').LoadHook} */
+/** @type {import('node:module').LoadHookSync} */
 export function load(url, context, next) {
   // Vitest adds a query to the address of a test file.
   const address = url.replace(/\?.*/, '');

@@ -34,7 +34,7 @@ function addTable(db: Sqlite.Database, table: Table): Insert {
 
 /** Next would refer to the driver through a link in its build, and npm packs no links. */
 const driver = (): typeof Sqlite =>
-  process.getBuiltinModule('node:module').createRequire(`${process.cwd()}/`)('./lib/node/install/sqlite-driver.cjs');
+  process.getBuiltinModule('node:module').createRequire(`${process.cwd()}/`)('better-sqlite3');
 
 type Collection = { add(tables: Tables): void; finish(): Uint8Array };
 

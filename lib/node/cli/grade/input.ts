@@ -54,18 +54,6 @@ export function readArguments(args: string[]): 'help' | Asked | { readonly ask: 
   return { question, json, usesModel, replyTo: id === undefined ? undefined : gapOf(question, id) };
 }
 
-/** Node 20 decodes these bytes of Windows-1252 as control characters. */
-const windowsPunctuation: Readonly<Record<string, string>> = {
-  '\x85': '…',
-  '\x91': '‘',
-  '\x92': '’',
-  '\x93': '“',
-  '\x94': '”',
-  '\x95': '•',
-  '\x96': '–',
-  '\x97': '—',
-};
-
 function decode(bytes: Buffer): string {
   const [first, second] = bytes;
   if ((first === 0xff && second === 0xfe) || second === 0) return new TextDecoder('utf-16le').decode(bytes);
@@ -73,7 +61,7 @@ function decode(bytes: Buffer): string {
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
   } catch {
-    return [...bytes.toString('latin1')].map((sign) => windowsPunctuation[sign] ?? sign).join('');
+    return new TextDecoder('windows-1252').decode(bytes);
   }
 }
 

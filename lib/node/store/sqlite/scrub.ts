@@ -48,8 +48,8 @@ export function scrubberOf(file: string): Scrubber {
   async function work(isWhole: boolean): Promise<void> {
     // An earlier thread may still be trying to empty the log.
     await worker?.terminate();
-    worker = new Worker(program, { eval: true, execArgv: [], workerData: { file, driverFile, isWhole } });
-    worker.on('error', (error) => console.error(`fencepost: ${adviceFor(error, file) ?? error.message}`));
+    worker = new Worker(program, { eval: true, execArgv: [], workerData: { file, driverFile: driverFile(), isWhole } });
+    worker.on('error', (error: Error) => console.error(`fencepost: ${adviceFor(error, file) ?? error.message}`));
     await once(worker, 'message').catch(() => {});
     worker.unref();
   }
