@@ -20,6 +20,7 @@ beforeEach(() => {
   vi.stubGlobal('location', { pathname: '/', reload: vi.fn(), replace: vi.fn() });
   vi.stubGlobal('document', { body: {}, cookie: '' });
   emptyStorage();
+  sessionStorage.clear();
   Object.assign(server, { isUp: true, received: [], answer: () => ({ kind: 'saved' }) });
   vi.stubGlobal('fetch', async (_, { body }) => {
     if (!server.isUp) throw new TypeError('Failed to fetch');

@@ -2,11 +2,11 @@
 
 type Area = 'localStorage' | 'sessionStorage';
 
-const unstored = new Map<string, string>();
+const unstored: Readonly<Record<Area, Map<string, string>>> = { localStorage: new Map(), sessionStorage: new Map() };
 
 export function readText(key: string, area: Area = 'localStorage'): string | null {
   try {
-    return unstored.get(key) ?? globalThis[area].getItem(key);
+    return unstored[area].get(key) ?? globalThis[area].getItem(key);
   } catch {
     return null;
   }
@@ -14,7 +14,7 @@ export function readText(key: string, area: Area = 'localStorage'): string | nul
 
 /** Null removes the key. */
 export function writeText(key: string, text: string | null, area: Area = 'localStorage'): void {
-  unstored.delete(key);
+  unstored[area].delete(key);
   try {
     if (text === null) globalThis[area].removeItem(key);
     else globalThis[area].setItem(key, text);
@@ -22,7 +22,7 @@ export function writeText(key: string, text: string | null, area: Area = 'localS
     if (text === null) return;
     // The next page must not find an older value.
     writeText(key, null, area);
-    unstored.set(key, text);
+    unstored[area].set(key, text);
   }
 }
 
@@ -40,7 +40,8 @@ export function writeLocal(key: string, value: unknown, area?: Area): void {
 }
 
 /** Whether a key that starts like this will be lost with the page. */
-export const isUnstored = (prefix: string): boolean => [...unstored.keys()].some((key) => key.startsWith(prefix));
+export const isUnstored = (prefix: string): boolean =>
+  [...unstored.localStorage.keys()].some((key) => key.startsWith(prefix));
 
 function storedKeys(area: Area): readonly string[] {
   try {
@@ -52,5 +53,5 @@ function storedKeys(area: Area): readonly string[] {
 
 /** Sorted. */
 export function localKeys(prefix: string, area: Area = 'localStorage'): readonly string[] {
-  return [...new Set([...storedKeys(area), ...unstored.keys()])].filter((key) => key.startsWith(prefix)).sort();
+  return [...new Set([...storedKeys(area), ...unstored[area].keys()])].filter((key) => key.startsWith(prefix)).sort();
 }
