@@ -29,7 +29,8 @@ function addTable(db: Sqlite.Database, table: Table): Insert {
   const names = columns[table].split(' ');
   db.exec(`CREATE TABLE ${table} (${names.map(declaration).join(', ')})`);
   const insert = db.prepare(`INSERT INTO ${table} VALUES (${names.map(() => '?').join(', ')})`);
-  return (row) => insert.run(names.map((name) => row[name] ?? (textColumns.has(name) ? '' : 0)));
+  // Not `??`: SQLite would keep -0 as a real number, and Anki expects an integer.
+  return (row) => insert.run(names.map((name) => row[name] || (textColumns.has(name) ? '' : 0)));
 }
 
 /** Next would refer to the driver through a link in its build, and npm packs no links. */
