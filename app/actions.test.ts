@@ -1,7 +1,7 @@
 // Every server action is a public address. Whatever anyone posts to it, it does not throw, writes nothing and creates
 // no guest.
 import { randomUUID } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { placement } from '#content/path.ts';
 import { scenarioById } from '#content/scenarios/index.ts';
@@ -97,7 +97,7 @@ describe.each(actions)('%s', (_, run) => {
   test('answers any value with a failure and writes nothing', { tags: 'slow' }, async () => {
     const before = await site.everything();
     await fc.assert(
-      fc.asyncProperty(fc.array(fc.anything({ withDate: true, withMap: true }), { maxLength: 3 }), async (inputs) => {
+      fc.property(fc.array(fc.anything({ withDate: true, withMap: true }), { maxLength: 3 }), async (inputs) => {
         expectFailure(await run(...inputs));
       }),
       { numRuns: 60 },
@@ -118,7 +118,7 @@ describe.each(actions)('%s', (_, run) => {
     );
     const before = await site.everything();
     await fc.assert(
-      fc.asyncProperty(fc.array(field, { maxLength: 6 }), async (entries) => {
+      fc.property(fc.array(field, { maxLength: 6 }), async (entries) => {
         for (const inputs of [[form(entries)], [null, form(entries)]]) expectFailure(await run(...inputs));
       }),
       { numRuns: 30 },

@@ -1,5 +1,5 @@
 // Compares the drills with answers that were calculated by hand, and checks them with other numbers.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { otherNumbers, sumOf } from '#lib/quiz/drill.ts';
 import { constants } from './constants.ts';
@@ -43,8 +43,8 @@ describe('the numeric drills', () => {
     expect(own).toEqual(answers);
   });
 
-  test('with other numbers each still has a finite answer, a question that names them, and its working', () => {
-    fc.assert(
+  test('with other numbers each still has a finite answer, a question that names them, and its working', async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...drills), fc.nat(), (drill, seed) => {
         const sum = sumOf(drill, seed);
         expect(sum).toEqual(sumOf(drill, seed));
@@ -65,8 +65,8 @@ describe('the numeric drills', () => {
     }
   });
 
-  test('asking for other numbers gives other numbers', () => {
-    fc.assert(
+  test('asking for other numbers gives other numbers', async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...drills), fc.option(fc.nat(1_000)), (drill, seed) => {
         const next = otherNumbers(drill, seed);
         expect(sumOf(drill, next).question).not.toBe(sumOf(drill, seed).question);

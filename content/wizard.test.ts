@@ -1,6 +1,6 @@
 // Walks every path through the wizard to its end. fast-check adds combinations of answers that the questions never lead
 // to.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { askKey, parseAddress, wizardHref } from '#lib/wizard/address.ts';
 import { flipOf } from '#lib/wizard/flip.ts';
@@ -174,8 +174,8 @@ it('every outcome has one answer that changes it, however the following question
 });
 
 describe('answers in the address', () => {
-  it('come back unchanged, whatever they are', () => {
-    fc.assert(
+  it('come back unchanged, whatever they are', async () => {
+    await fc.assert(
       fc.property(mixed, (answers) => {
         const url = new URL(wizardHref(wizard, answers), 'http://localhost');
         expect(parseAddress(wizard, url.searchParams)).toEqual({ answers, ask: null, notices: [] });
@@ -183,8 +183,8 @@ describe('answers in the address', () => {
     );
   });
 
-  it('mean the same in any order', () => {
-    fc.assert(
+  it('mean the same in any order', async () => {
+    await fc.assert(
       fc.property(
         mixed.chain((answers) =>
           fc.tuple(
@@ -200,8 +200,8 @@ describe('answers in the address', () => {
     );
   });
 
-  it('keep every other answer when one is changed', () => {
-    fc.assert(
+  it('keep every other answer when one is changed', async () => {
+    await fc.assert(
       fc.property(mixed, fc.constantFrom(...wizard.questions), (answers, question) => {
         for (const choice of question.choices) {
           const url = new URL(wizardHref(wizard, { ...answers, [question.id]: choice.id }), 'http://localhost');
@@ -211,8 +211,8 @@ describe('answers in the address', () => {
     );
   });
 
-  it('accept any text', () => {
-    fc.assert(
+  it('accept any text', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.oneof(fc.string(), fc.constantFrom('refuse', 'harm', askKey)), fc.string())),
         (pairs) => {

@@ -1,5 +1,5 @@
 // A learner's day, from 4 in the morning to 4 in the morning local time, in every time zone and when the clocks change.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { addDays, dateAt, dayAt, dayName, daysBetween, isDate, isZone, zoneNamed } from './day.ts';
 
@@ -25,8 +25,8 @@ const wall = (at: number, timeZone: string) =>
   new Intl.DateTimeFormat('sv-SE', { timeZone, dateStyle: 'short', timeStyle: 'short' }).format(at);
 
 describe('a day', () => {
-  test('has every moment from its start to its end, and then the next one starts', () => {
-    fc.assert(
+  test('has every moment from its start to its end, and then the next one starts', async () => {
+    await fc.assert(
       fc.property(moment, zone, (now, where) => {
         const today = dayAt(now, where);
         expect(today.start).toBeLessThanOrEqual(now);
@@ -41,8 +41,8 @@ describe('a day', () => {
     );
   });
 
-  test('starts at 4 in the morning local time', () => {
-    fc.assert(
+  test('starts at 4 in the morning local time', async () => {
+    await fc.assert(
       fc.property(moment, zone, (now, where) => {
         const { date, start } = dayAt(now, where);
         expect(wall(start, where)).toBe(`${date} 04:00`);
@@ -82,8 +82,8 @@ describe('the name of a day', () => {
   });
 });
 
-test('days can be added and counted, across months and years', () => {
-  fc.assert(
+test('days can be added and counted, across months and years', async () => {
+  await fc.assert(
     fc.property(moment, fc.integer({ min: -800, max: 800 }), (now, days) => {
       const { date } = dayAt(now, 'UTC');
       expect(daysBetween(date, addDays(date, days))).toBe(days);

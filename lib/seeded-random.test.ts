@@ -1,5 +1,5 @@
 // Repeatable random numbers: the same seed gives the same numbers, and similar seeds give different ones.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { chance, shuffled } from './seeded-random.ts';
 
@@ -8,8 +8,8 @@ const drawn = (seed: number, below: number, times = 20) => {
   return Array.from({ length: times }, () => next(below));
 };
 
-test('the same seed gives the same whole numbers, all below the bound', () => {
-  fc.assert(
+test('the same seed gives the same whole numbers, all below the bound', async () => {
+  await fc.assert(
     fc.property(fc.nat(), fc.integer({ min: 1, max: 1000 }), (seed, below) => {
       const numbers = drawn(seed, below);
       expect(drawn(seed, below)).toEqual(numbers);

@@ -1,6 +1,6 @@
 // A puzzle's run ends at its break whatever the learner does, every state of it has an address, and a bad address gives
 // a message.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type DemoState, firstState } from '#components/demo/player/use-demo.ts';
 import { breakPuzzleById, breakPuzzles } from '#content/puzzles/index.ts';
@@ -36,8 +36,8 @@ function pressed(state: DemoState, choice: number): DemoState {
   return move ? play(state, { do: 'take', move, at: move.window[0].$at }) : state;
 }
 
-test('for any actions, a run of a puzzle never continues past its break', () => {
-  fc.assert(
+test('for any actions, a run of a puzzle never continues past its break', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(40), { maxLength: 60 }), (choices) => {
       let state = fresh;
       for (const choice of choices) {
@@ -131,7 +131,7 @@ test('an address with unrelated parameters opens the puzzle at its start', () =>
   }
 });
 
-test('a malformed or hostile address gives a message', () => {
+test('a malformed or hostile address gives a message', async () => {
   const query = puzzleQuery(system, won);
   const bad = [
     '?moves=999n',
@@ -150,7 +150,7 @@ test('a malformed or hostile address gives a message', () => {
     expect(asked.kind, search).toBe('bad');
     if (asked.kind === 'bad') expect(asked.why).toMatch(/^The .+\.$/);
   }
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string(), fc.string(), fc.string(), (list, sum, at) => {
       const params = new URLSearchParams({ moves: list, sum, at });
       expect(['bad', 'place']).toContain(placeFromUrl(system, `?${params}`).kind);

@@ -1,5 +1,5 @@
 // @module-tag slow
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { comparedHeading } from '#lib/demo/live/compared-heading.ts';
 import { afterPress, designOf, play, runOf } from '#lib/demo/live/play.ts';
@@ -137,7 +137,7 @@ function expectTruth(run) {
   }
 }
 
-test('after any presses and switches, each row, the sentence and the heading agree with the engine', () => {
+test('after any presses and switches, each row, the sentence and the heading agree with the engine', async () => {
   const step = fc.tuple(fc.constantFrom('freeze', 'kill', 'crash', 'token'), fc.noBias(fc.nat(240)));
   const property = fc.property(fc.array(step, { minLength: 1, maxLength: 4 }), (steps) => {
     let run = runAt('', '');
@@ -149,7 +149,7 @@ test('after any presses and switches, each row, the sentence and the heading agr
       expectTruth(run);
     }
   });
-  fc.assert(property, { seed: 5, numRuns: 25 });
+  await fc.assert(property, { seed: 5, numRuns: 25 });
 });
 
 test.each(['freeze@0', 'freeze@15', 'kill@0.1', 'kill@9.9'])('%s, which a hint suggests, does harm', (press) => {

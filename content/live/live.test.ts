@@ -1,6 +1,6 @@
 // Presses the buttons of every live demo at random moments, under every setting of its switches.
 // @module-tag slow
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { mainLessons } from '#content/path.ts';
 import { afterPress, designOf, play, runOf } from '#lib/demo/live/play.ts';
@@ -77,7 +77,7 @@ function tapped(demo, on, some) {
 /** The sentences that leave before a reader of 200 words a minute is done. The ending replaces those of its moment. */
 function hurriedIn(timeline, pace) {
   const shownFor = new Map();
-  for (let now = 0; now < timeline.end; ) {
+  for (let now = 0; now < timeline.end;) {
     const said = timeline.sentences.findLast(({ at }) => at <= now);
     const tick = nextTick(timeline, now, pace);
     shownFor.set(said, (shownFor.get(said) ?? 0) + tick.after);
@@ -149,7 +149,7 @@ describe.each(liveDemos.filter(({ rows }) => !rows))('$id', (demo) => {
     }
   });
 
-  test('after any presses and switches, heading, sentence, picture and stake agree with the engine', () => {
+  test('after any presses and switches, heading, sentence, picture and stake agree with the engine', async () => {
     const outcomes = new Map();
     const property = fc.property(fc.constantFrom(...designs), taps, (first, some) => {
       const { presses } = tapped(demo, first, some).setting;
@@ -159,7 +159,7 @@ describe.each(liveDemos.filter(({ rows }) => !rows))('$id', (demo) => {
         outcomes.set(queryOf(run.setting), run.outcome);
       }
     });
-    fc.assert(property, { seed: 9, numRuns: 40 });
+    await fc.assert(property, { seed: 9, numRuns: 40 });
     expect([...outcomes.values()]).toEqual(expect.arrayContaining(['harmed', 'unharmed']));
   });
 

@@ -1,5 +1,5 @@
 // Pinned runs of the live demos, and their addresses.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { afterPress, play } from '#lib/demo/live/play.ts';
 import { readSetting, withSwitch } from '#lib/demo/live/setting.ts';
@@ -155,7 +155,7 @@ test.each(['freeze', 'freeze@9-8', 'crash@8-9', 'drop@3', 'freeze@100', 'freeze@
   },
 );
 
-test('any address is refused, or gives a run that ends on its axis', { tags: 'slow' }, () => {
+test('any address is refused, or gives a run that ends on its axis', { tags: 'slow' }, async () => {
   const seconds = fc.nat(999).map((tenths) => tenths / 10);
   const addresses = fc.constantFrom(...liveDemos).chain((demo) => {
     const press = fc
@@ -172,7 +172,7 @@ test('any address is refused, or gives a run that ends on its axis', { tags: 'sl
     expect(timeline.length).toBeLessThan(200_000);
     if (!demo.rows) expect(statuses[0].at).toBe(0);
   });
-  fc.assert(property, { seed: 9, numRuns: 300 });
+  await fc.assert(property, { seed: 9, numRuns: 300 });
 });
 
 test.each([5000, 15_000])('sending Ben at %i ms keeps A frozen, so the lock is not praised', (now) => {

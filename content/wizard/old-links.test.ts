@@ -2,7 +2,7 @@
 // that were added later, and after another every path from before the opening question.
 
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parseAddress, wizardHref } from '#lib/wizard/address.ts';
 import { pageOf, type WizardPage } from '#lib/wizard/page.ts';
@@ -67,9 +67,9 @@ it('an unfinished address from before the opening question is asked the newer qu
   expect(follow({ ...answers, harm: 'deadlock' })).toMatchObject({ question: { id: 'cause' } });
 });
 
-it('answers left over from other paths still lead to an outcome', { tags: 'slow' }, () => {
+it('answers left over from other paths still lead to an outcome', { tags: 'slow' }, async () => {
   const paths = fc.array(fc.constantFrom(...first.map(({ answers }) => answers)), { minLength: 2, maxLength: 30 });
-  fc.assert(
+  await fc.assert(
     fc.property(paths, (visited) => open(Object.assign({}, ...visited)).kind === 'outcome'),
     { numRuns: 1000 },
   );

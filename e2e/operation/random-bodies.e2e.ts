@@ -2,7 +2,7 @@
 // None fails on the server's side, shows another user's data or writes.
 import path from 'node:path';
 import { expect, test } from '@playwright/test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { startSite } from '../support/site/own-site.ts';
 import { callAction, serverActions } from '../support/site/server-actions.ts';
 import { sessionCookie, storeLearner } from '../support/site/stored-learner.ts';
@@ -70,7 +70,7 @@ test('random bodies get no 500 and no foreign data, and write nothing', async ()
     expect(targets.length).toBeGreaterThan(20);
     const faults: string[] = [];
     const sendAll = async ([name, send]: [string, Send], seed: number) => {
-      for (const [at, one] of fc.sample(body, { seed, numRuns: 60 }).entries()) {
+      for (const [at, one] of (await fc.sample(body, { seed, numRuns: 60 })).entries()) {
         const response = await send(one, at % 2 ? { cookie: `${sessionCookie}=${token}` } : {});
         const isLeak = (await response.text()).includes(secret);
         if (response.status >= 500 || isLeak) faults.push(`${name} answers ${response.status} to ${one}`);

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { sources } from '#lib/testing/sources.fixture.ts';
 import { needs, programPath } from '../support/programs.ts';
@@ -48,8 +48,8 @@ test.each([
 ])('%s is refused', (words, message) => expect(() => parseOptions(words.split(' '))).toThrow(message));
 
 describe('--update-slow', () => {
-  test('names each test over the limit, the slowest first', () => {
-    fc.assert(
+  test('names each test over the limit, the slowest first', async () => {
+    await fc.assert(
       fc.property(fc.uniqueArray(fc.nat(1_000)), (times) => {
         const [, ...lines] = untaggedReportOf(times.map((ms) => result('a', `${ms}`, 'passed', ms / 1000)));
         const slow = times.filter((ms) => ms / 1000 > maxLightSeconds).sort((one, other) => other - one);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { formulaAt, formulaMarkdown, maxFormula, mayHaveFormula } from './formulas.ts';
 
@@ -17,9 +17,9 @@ test.each([
   expect(formulaMarkdown({ tex: source, isDisplay })).toBe(markdown);
 });
 
-test('plain brackets as an import escapes them are never a formula', () => {
+test('plain brackets as an import escapes them are never a formula', async () => {
   const text = fc.string({ unit: fc.constantFrom(...'[]a^ 1', '\\n') });
-  fc.assert(fc.property(text, (plain) => !mayHaveFormula(plain.replace(/[\\[\]]/g, '\\$&'))));
+  await fc.assert(fc.property(text, (plain) => !mayHaveFormula(plain.replace(/[\\[\]]/g, '\\$&'))));
 });
 
 test('long runs of open formulas are read', () => {

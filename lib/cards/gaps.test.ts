@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { gapsIn, makeGap, plainAnswer, plainQuestion, questionAndOptions, withGap } from './gaps.ts';
 
@@ -21,8 +21,8 @@ const madeOf = (...units: string[]): fc.Arbitrary<string> =>
 
 test('in any text, exactly the listed gaps hide something, and every card fills to the same text', {
   tags: 'slow',
-}, () => {
-  fc.assert(
+}, async () => {
+  await fc.assert(
     fc.property(madeOf('{{c1::', '{{c2::', '{{c2,3::', '{{c', '}}', '}', '{', '::', ':', 'a', '\n'), (text) => {
       expect([1, 2, 3].filter((gap) => withGap(text, gap, () => '?').includes('?'))).toEqual(gapsIn(text));
       expect(new Set([0, 1, 2, 3].map((gap) => withGap(text, gap, (inner) => inner))).size).toBe(1);
@@ -31,9 +31,9 @@ test('in any text, exactly the listed gaps hide something, and every card fills 
   );
 });
 
-test('a gap made of any selection hides just that, even code with colons and braces', () => {
+test('a gap made of any selection hides just that, even code with colons and braces', async () => {
   const code = madeOf(':', '{', '}', 'x');
-  fc.assert(
+  await fc.assert(
     fc.property(code, code, code, (before, selected, after) => {
       const { text } = makeGap(before + selected + after, before.length, before.length + selected.length);
       expect(withGap(text, 1, (inner) => `<${inner}>`)).toBe(`${before}<${selected}>${after}`);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Parser } from 'htmlparser2';
 import { expect, test } from 'vitest';
 import type { CardPart } from './gaps.ts';
@@ -89,7 +89,7 @@ test.each([
   expect(formulasIn(shown(front, 'filled'))).toEqual([filled]);
 });
 
-test('no text yields a script, a handler or a request to another host', { tags: 'slow' }, () => {
+test('no text yields a script, a handler or a request to another host', { tags: 'slow' }, async () => {
   const unit = fc.constantFrom(
     ...['{{c1::', '}}', '::', '![a](', '[a](', ')', '"', '<', '>', '`', '```', '\n', '\u2e26', '&#x2e27;', '../'],
     ...['<script>', ' onerror=x', 'javascript:x', '//example.invalid/a.png', '/api/media/a.png', '/api/media/a.mp3'],
@@ -104,7 +104,7 @@ test('no text yields a script, a handler or a request to another host', { tags: 
         expect(other).toMatch(/^(alt|title|class|controls|aria-label|type|dir|translate|data-tex|data-display)$/);
     },
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit, size: 'medium' }), (text) =>
       reader.parseComplete(shown(text, 'question') + shown(text, 'answer')),
     ),

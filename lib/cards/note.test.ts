@@ -1,5 +1,5 @@
 // @module-tag slow
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { joinedTexts, mergedNote } from './note.ts';
 
@@ -18,7 +18,7 @@ test.each([
   expect([stored, merged].map((one) => mergedNote(one, { text, seen: [base] }))).toEqual([merged, merged]);
 });
 
-test('a sentence that both texts have stands once, in whatever order they have it', () => {
+test('a sentence that both texts have stands once, in whatever order they have it', async () => {
   const sentences = [...'abcdef'].map((name) => `A whole sentence about ${name}.`);
   const text = fc.shuffledSubarray([...sentences, '', 'No']).map((lines) => lines.join('\n'));
   const holds = fc.property(text, text, text, (base, one, other) => {
@@ -36,7 +36,7 @@ test('a sentence that both texts have stands once, in whatever order they have i
       merged,
     ]);
   });
-  fc.assert(holds, { seed: 1, numRuns: 1000 });
+  await fc.assert(holds, { seed: 1, numRuns: 1000 });
 });
 
 const note = fc.array(fc.constantFrom('', 'safe', 'unsafe', 'TTL', 'TTL 30', 'No')).map((lines) => lines.join('\n'));
@@ -44,24 +44,24 @@ const linesOf = (text: string): string[] => text.split('\n').filter(Boolean);
 const missingIn = (text: string, lines: string[]): string[] =>
   linesOf(text).reduce((left, line) => left.slice(line === left[0] ? 1 : 0), lines);
 
-test('a join has the lines of both texts in their order, and repeating it changes nothing', () => {
+test('a join has the lines of both texts in their order, and repeating it changes nothing', async () => {
   const holds = fc.property(note, note, (one, other) => {
     const joined = joinedTexts(one, other);
     for (const text of [one, other]) {
       expect([missingIn(joined, linesOf(text)), joinedTexts(joined, text)]).toEqual([[], joined]);
     }
   });
-  fc.assert(holds, { seed: 1, numRuns: 2000 });
+  await fc.assert(holds, { seed: 1, numRuns: 2000 });
 });
 
-test('a merge loses no new line of either device, and repeating it changes nothing', () => {
+test('a merge loses no new line of either device, and repeating it changes nothing', async () => {
   const holds = fc.property(fc.array(note, { maxLength: 3 }), note, note, (seen, stored, text) => {
     const merged = mergedNote(stored, { text, seen });
     const added = linesOf(stored).filter((line) => !seen.flatMap(linesOf).includes(line));
     expect([missingIn(merged, added), missingIn(merged, linesOf(text))]).toEqual([[], []]);
     expect(mergedNote(merged, { text, seen })).toBe(merged);
   });
-  fc.assert(holds, { seed: 1, numRuns: 4000 });
+  await fc.assert(holds, { seed: 1, numRuns: 4000 });
 });
 
 test('a note with very many lines can be edited, and keeps the lines of an edit that competes', () => {

@@ -1,10 +1,10 @@
 // The numbers that a learner may type.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { numberIn, typedNumber } from './typed-number.ts';
 
-test('separators of thousands and spaces do not matter', () => {
-  fc.assert(
+test('separators of thousands and spaces do not matter', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: -1e12, max: 1e12 }), (number) => {
       expect(numberIn(number.toLocaleString('en-GB'))).toBe(number);
       expect(numberIn(number.toLocaleString('en-GB').replaceAll(',', '\u202f'))).toBe(number);
@@ -13,8 +13,8 @@ test('separators of thousands and spaces do not matter', () => {
   );
 });
 
-test('a decimal point can be anywhere', () => {
-  fc.assert(
+test('a decimal point can be anywhere', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 0, max: 1e9 }), fc.integer({ min: 0, max: 999 }), (whole, rest) => {
       expect(numberIn(`${whole}.${rest}`)).toBe(Number(`${whole}.${rest}`));
     }),
@@ -37,8 +37,8 @@ test.each([
   expect(typedNumber(text)).toEqual({ kind: 'number', number });
 });
 
-test('a comma that does not separate thousands gives a message, and is never ignored', () => {
-  fc.assert(
+test('a comma that does not separate thousands gives a message, and is never ignored', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 0, max: 1e6 }), fc.stringMatching(/^(\d{1,2}|\d{4,6})$/), (whole, rest) => {
       expect(typedNumber(`${whole},${rest}`)).toEqual({
         kind: 'refused',

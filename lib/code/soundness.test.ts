@@ -1,7 +1,7 @@
 // “No bug found” must not depend on how a lock is spelled, and no planted fault may get it.
 // @module-tag slow
-import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { chance } from '#lib/seeded-random.ts';
 import { realLocks } from './real-locks.fixture.ts';
 import { faults, rewrites } from './rewrites.fixture.ts';
 import { sampleLocks } from './sample-locks.fixture.ts';
@@ -18,8 +18,8 @@ const locks = [
 ];
 
 function rewritten(source, ...kinds) {
-  const [numbers] = fc.sample(fc.infiniteStream(fc.noBias(fc.nat())), { seed: seed + source.length, numRuns: 1 });
-  const pick = (options) => options[numbers.next().value % options.length];
+  const draw = chance(seed + source.length);
+  const pick = (options) => options[draw(options.length)];
   return kinds.reduce((text, kind) => rewrites[kind](text, pick), source);
 }
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   backends,
@@ -70,8 +70,8 @@ const anyChoices: fc.Arbitrary<Choices> = fc.record(
 );
 const anyProperty = fc.constantFrom(...properties.map(({ id }) => id));
 
-test('any choices can be written to an address and read back', { tags: 'slow' }, () => {
-  fc.assert(
+test('any choices can be written to an address and read back', { tags: 'slow' }, async () => {
+  await fc.assert(
     fc.property(anyChoices, anyProperty, (choices, property) => {
       const back = choicesFromQuery(queryOf(choicesToQuery(choices, property)));
       expect(back).toEqual({ kind: 'choices', choices, property });
@@ -173,8 +173,8 @@ describe('a bad address gives a message and no error', () => {
     if (answer.kind === 'bad') expect(answer.why).toContain(why);
   });
 
-  test('an unknown lock gives one short sentence, whatever was typed', () => {
-    fc.assert(
+  test('an unknown lock gives one short sentence, whatever was typed', async () => {
+    await fc.assert(
       fc.property(fc.string({ maxLength: 600 }), (lock) => {
         const answer = choicesFromQuery({ lock });
         if (answer.kind === 'choices') return;
@@ -184,14 +184,14 @@ describe('a bad address gives a message and no error', () => {
     );
   });
 
-  test('any text is either read or refused, and the engine accepts what was read', () => {
+  test('any text is either read or refused, and the engine accepts what was read', async () => {
     const keys = [...Object.keys(USUAL), 'property'];
     const value = fc.oneof(
       fc.string(),
       fc.stringMatching(/^[a-z0-9:@=,-]{0,30}$/),
       fc.constantFrom('1', 'none', 'redis'),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.dictionary(fc.constantFrom(...keys), value, { maxKeys: 4, noNullPrototype: true }), (query) => {
         const answer = choicesFromQuery(query);
         if (answer.kind === 'bad') expect(answer.why).toMatch(/^The link.*\.$/);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
 import { compile, moves, type System, scriptOf, start, type Trace, traceHash } from '#lib/lock/index.ts';
@@ -27,8 +27,8 @@ function clicked(system: System, choices: readonly number[]): Trace {
   return trace;
 }
 
-test('any run and any moment can be read from its address', { tags: 'slow' }, () => {
-  fc.assert(
+test('any run and any moment can be read from its address', { tags: 'slow' }, async () => {
+  await fc.assert(
     fc.property(
       fc.constantFrom(...small),
       fc.array(fc.nat({ max: 50 }), { maxLength: 30 }),
@@ -81,9 +81,9 @@ describe('a bad address gives a message and no error', () => {
     if (answer.kind === 'bad') expect(answer.why).toMatch(/^The .*\.$/);
   });
 
-  test('whatever is typed', () => {
+  test('whatever is typed', async () => {
     const part = fc.oneof(fc.string(), fc.stringMatching(/^[0-9n.~]{0,40}$/));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.option(part), fc.option(fc.string()), fc.option(part), (list, sum, at) => {
         const query = { moves: list ?? undefined, sum: sum ?? undefined, at: at ?? undefined };
         expect(['nothing', 'place', 'bad']).toContain(fromQuery(paused, query).kind);

@@ -2,7 +2,7 @@
 // @module-tag slow
 
 import { readdirSync, readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { reportOfRepair } from '#components/puzzles/repair-report.ts';
 import { breakPuzzleById, breakPuzzles, repairPuzzles } from '#content/puzzles/index.ts';
@@ -110,7 +110,7 @@ test('every lock fits with every fault', { timeout: 120_000 }, () => {
   expect(faults).toEqual([]);
 });
 
-test('any schedule fits at any step, and is red exactly from the step that breaks a guarantee', () => {
+test('any schedule fits at any step, and is red exactly from the step that breaks a guarantee', async () => {
   const systems = [...withLanes, ...breakPuzzles.map(({ scenario }) => scenario)].map((one) => compile(one));
   const fits = fc.property(fc.nat(systems.length - 1), fc.nat(), fc.nat(120), (index, seed, steps) => {
     const trace = run(systems[index], seeded(seed, 0.2), 120);
@@ -121,5 +121,5 @@ test('any schedule fits at any step, and is red exactly from the step that break
     if (broken.length === 0) expect(story.ending.isBroken).toBe(false);
     if (broken.some((property) => property !== 'one-believer')) expect(story.ending.isBroken).toBe(true);
   });
-  fc.assert(fits, { seed: 48, numRuns: 1000 });
+  await fc.assert(fits, { seed: 48, numRuns: 1000 });
 });

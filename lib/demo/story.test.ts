@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
 import { compile, run, scriptOf } from '#lib/lock/index.ts';
@@ -69,7 +69,7 @@ test('the story follows the run: with a check in the store, the same moves end w
 
 test('any run of any demo can be laid out, and a run that harms data never looks like a success', {
   tags: 'slow',
-}, () => {
+}, async () => {
   const systems = withLanes.map((scenario) => compile(scenario));
   const picks = fc.array(fc.nat(20), { minLength: 1, maxLength: 70, size: 'max' });
   const told = fc.property(fc.constantFrom(...systems.keys()), picks, (index, choices) => {
@@ -86,5 +86,5 @@ test('any run of any demo can be laid out, and a run that harms data never looks
     if (trace.broken.some((property) => property !== 'one-believer')) expect(isBroken).toBe(true);
     if (trace.broken.length === 0) expect(isBroken).toBe(false);
   });
-  fc.assert(told, { numRuns: 400 });
+  await fc.assert(told, { numRuns: 400 });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { FindEntry } from './entry.ts';
 import { createFinder } from './finder.ts';
@@ -101,8 +101,8 @@ describe('finding', () => {
     expect(many.total).toBe(61);
   });
 
-  test('accepts any text', () => {
-    fc.assert(
+  test('accepts any text', async () => {
+    await fc.assert(
       fc.property(fc.string(), (query) => {
         expect(find(query).entries.length).toBeLessThanOrEqual(24);
       }),

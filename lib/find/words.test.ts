@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { stemOf, synonymsIn, wordsOf } from './words.ts';
 
@@ -31,8 +31,8 @@ describe('words', () => {
     expect(stemOf(one)).not.toBe(stemOf(two));
   });
 
-  test('a stem is never empty', () => {
-    fc.assert(
+  test('a stem is never empty', async () => {
+    await fc.assert(
       fc.property(fc.stringMatching(/^[a-z]{1,12}$/), (word) => {
         expect(stemOf(word).length).toBeGreaterThan(0);
       }),

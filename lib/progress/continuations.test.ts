@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { afterPlan, continuationsOf } from './continuations.ts';
 import { answerTo, classicDone, row } from './next-steps.fixture.ts';
@@ -18,10 +18,10 @@ const offered = ({ cards, ...more }) =>
     ...more,
   });
 
-test('what was done last leads, and the others follow in at most three rows', () => {
+test('what was done last leads, and the others follow in at most three rows', async () => {
   const kinds = ['cards', 'reading', 'quiz', 'answer'];
   const times = fc.uniqueArray(fc.integer({ min: 1, max: 99 }), { minLength: 4, maxLength: 4 });
-  fc.assert(
+  await fc.assert(
     fc.property(times, (at) => {
       const all = offered({
         cards: { left: 3, at: at[0] },

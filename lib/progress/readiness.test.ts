@@ -1,5 +1,5 @@
 // Readiness counts only what the learner has done.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type GradeNumber, graded, type Memory, newMemory } from '#lib/cards/schedule/schedule.ts';
 import { addDays, dayAt } from '#lib/day.ts';
@@ -85,7 +85,7 @@ describe('readiness', () => {
     expect(words(cardsDone(forgotten), null)).toBe('');
   });
 
-  test('missing evenings never lowers a total or raises a share', () => {
+  test('missing evenings never lowers a total or raises a share', async () => {
     const evening = fc.record({
       grades: fc.array(fc.constantFrom<GradeNumber>(1, 2, 3, 4), { minLength: 4, maxLength: 4 }),
       isReady: fc.boolean(),
@@ -93,7 +93,7 @@ describe('readiness', () => {
     });
     const evenings = fc.array(evening, { minLength: core.length, maxLength: core.length });
     const days = fc.integer({ min: 0, max: 30 });
-    fc.assert(
+    await fc.assert(
       fc.property(evenings, days, (plan, idle) => {
         const startedOn = addDays(today.date, -plan.length);
         const all = plan.map((one, day) => ({ ...one, ...core[day]!, day }));

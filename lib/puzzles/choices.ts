@@ -72,7 +72,7 @@ function overdueStep(system: System, world: World): TraceStep | null {
 /** Hurries this client up to the next act. That is another client's act if the other cannot wait so long. */
 function wayToAct(system: System, from: World, client: NodeId): WayToAct | null {
   const steps: TraceStep[] = [];
-  for (let world = from; steps.length < maxStepsAhead && !isFinished(system, world); ) {
+  for (let world = from; steps.length < maxStepsAhead && !isFinished(system, world);) {
     const step = earliestStep(system, world, (pending) => concerns(pending, client)) ?? overdueStep(system, world);
     if (!step) break;
     steps.push(step);

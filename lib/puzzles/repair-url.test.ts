@@ -1,5 +1,5 @@
 // Every setting of every repair has an address, and no address can ask for anything else.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { queryOf } from '#components/puzzles/puzzle-run.ts';
 import { repairPuzzles } from '#content/puzzles/index.ts';
@@ -49,9 +49,9 @@ test('an unknown setting, or one named twice, gives a message', () => {
   }
 });
 
-test('any address gives settings of the puzzle or a message', () => {
+test('any address gives settings of the puzzle or a message', async () => {
   const names = fc.constantFrom(...first.knobs.map(slugOf), '__proto__', 'constructor', 'at');
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(fc.tuple(names, fc.oneof(fc.string(), fc.constantFrom('15-ms', 'nothing', 'toString')))),
       (pairs) => {

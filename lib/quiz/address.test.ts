@@ -1,5 +1,5 @@
 // The address of a quiz round: every round can be written and read back, and a bad value gives a message.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { depths } from '#lib/cards/card.ts';
 import type { Query } from '#lib/query.ts';
@@ -8,8 +8,8 @@ import { fromAddress, maxRoundSeed, numberIn, ownLessons, toAddress, usualRound 
 const queryOf = (address: string): Query => Object.fromEntries(new URL(address, 'http://x').searchParams);
 const names = fc.uniqueArray(fc.stringMatching(/^[a-z]{1,8}(-[a-z0-9]{1,5})?$/), { minLength: 1, maxLength: 20 });
 
-test('a round is the same after it was written to an address and read back', () => {
-  fc.assert(
+test('a round is the same after it was written to an address and read back', async () => {
+  await fc.assert(
     fc.property(
       fc.record({
         seed: fc.option(fc.integer({ min: 0, max: maxRoundSeed })),

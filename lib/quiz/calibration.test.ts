@@ -1,6 +1,6 @@
 // How sure learners were, and how often they were right. The first prediction for each question counts, and few
 // predictions say little.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { advice, calibrationOf, firstOfEach, minPredictions, type Predicted, rowWords } from './calibration.ts';
 import type { Sureness } from './sureness.ts';
@@ -19,8 +19,8 @@ const several = (sureness: Sureness, right: number, wrong: number, name: string)
   Array.from({ length: right + wrong }, (_, at) => ({ key: `${name} ${at}`, sureness, correct: at < right, at }));
 
 describe('what counts', () => {
-  test('is the first prediction for each question, whatever came later', () => {
-    fc.assert(
+  test('is the first prediction for each question, whatever came later', async () => {
+    await fc.assert(
       fc.property(predictions, (list) => {
         const counted = firstOfEach(list);
         expect(new Set(counted.map(({ key }) => key))).toEqual(new Set(list.map(({ key }) => key)));
@@ -32,8 +32,8 @@ describe('what counts', () => {
     );
   });
 
-  test('is in exactly one row, that of its certainty', () => {
-    fc.assert(
+  test('is in exactly one row, that of its certainty', async () => {
+    await fc.assert(
       fc.property(predictions, (list) => {
         const rows = calibrationOf(list);
         expect(rows.map(({ sureness }) => sureness)).toEqual([1, 2, 3]);
@@ -46,8 +46,8 @@ describe('what counts', () => {
     );
   });
 
-  test('does not change its input', () => {
-    fc.assert(
+  test('does not change its input', async () => {
+    await fc.assert(
       fc.property(predictions, (list) => {
         const before = structuredClone(list);
         calibrationOf(list);

@@ -1,6 +1,6 @@
 // A mixed round: the same for the same seed, spread over the lessons, with neighbours from different lessons where
 // possible.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Askable, mix, upTo } from './mix.ts';
 
@@ -25,8 +25,8 @@ const most = (round: readonly Askable[]) =>
   Math.max(0, ...lessons.map((lesson) => round.filter((one) => one.lesson === lesson).length));
 
 describe('mix', () => {
-  test('has as many questions as wanted, or all there are, each once', () => {
-    fc.assert(
+  test('has as many questions as wanted, or all there are, each once', async () => {
+    await fc.assert(
       fc.property(pool, seeds, counts, (questions, seed, count) => {
         const round = mix(questions, { seed, count });
         expect(round.length).toBe(Math.min(count, questions.length));
@@ -36,8 +36,8 @@ describe('mix', () => {
     );
   });
 
-  test('gives the same round for the same seed, and hardly ever for another', () => {
-    fc.assert(
+  test('gives the same round for the same seed, and hardly ever for another', async () => {
+    await fc.assert(
       fc.property(pool, seeds, counts, (questions, seed, count) => {
         expect(mix(questions, { seed, count })).toEqual(mix(questions, { seed, count }));
       }),
@@ -54,8 +54,8 @@ describe('mix', () => {
     expect(new Set(rounds).size).toBeGreaterThan(45);
   });
 
-  test('puts no two questions of one lesson side by side if that can be avoided', () => {
-    fc.assert(
+  test('puts no two questions of one lesson side by side if that can be avoided', async () => {
+    await fc.assert(
       fc.property(pool, seeds, counts, (questions, seed, count) => {
         const round = mix(without(questions), { seed, count });
         if (most(round) <= Math.ceil(round.length / 2)) expect(clashes(round)).toBe(0);
@@ -63,8 +63,8 @@ describe('mix', () => {
     );
   });
 
-  test('takes one question from every lesson before a second one from any', () => {
-    fc.assert(
+  test('takes one question from every lesson before a second one from any', async () => {
+    await fc.assert(
       fc.property(pool, seeds, counts, (questions, seed, count) => {
         const round = mix(without(questions), { seed, count });
         const asked = new Set(round.map(({ lesson }) => lesson)).size;

@@ -1,5 +1,5 @@
 // For every kind of question: what counts as an answer, and which answer is right.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   fitsQuestion,
@@ -42,8 +42,8 @@ const order = size.map((n) =>
 const notANumber = fc.constantFrom(Number.NaN, Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY);
 
 describe('single choice and prediction', () => {
-  test('accept the position of one option, and the right one is right', () => {
-    fc.assert(
+  test('accept the position of one option, and the right one is right', async () => {
+    await fc.assert(
       fc.property(single, fc.nat(), ({ quiz, right }, pick) => {
         const at = pick % quiz.options.length;
         expect(fitsQuestion(quiz, [at])).toBe(true);
@@ -52,8 +52,8 @@ describe('single choice and prediction', () => {
     );
   });
 
-  test('refuse none and two', () => {
-    fc.assert(
+  test('refuse none and two', async () => {
+    await fc.assert(
       fc.property(single, ({ quiz }) => {
         expect(fitsQuestion(quiz, [])).toBe(false);
         expect(fitsQuestion(quiz, [0, 1])).toBe(false);
@@ -63,8 +63,8 @@ describe('single choice and prediction', () => {
 });
 
 describe('several choices', () => {
-  test('are right exactly if all right options and no others are chosen, in any order', () => {
-    fc.assert(
+  test('are right exactly if all right options and no others are chosen, in any order', async () => {
+    await fc.assert(
       fc.property(several, fc.nat(), (quiz, seed) => {
         const all = quiz.options.map((_, at) => at);
         const chosen = all.filter((at) => (seed >> at) % 2 === 1);
@@ -78,8 +78,8 @@ describe('several choices', () => {
 });
 
 describe('ordering', () => {
-  test('is right exactly if every option is in its place', () => {
-    fc.assert(
+  test('is right exactly if every option is in its place', async () => {
+    await fc.assert(
       fc.property(
         order.chain((quiz) =>
           fc.tuple(
@@ -95,8 +95,8 @@ describe('ordering', () => {
     );
   });
 
-  test('needs all options, not some of them', () => {
-    fc.assert(
+  test('needs all options, not some of them', async () => {
+    await fc.assert(
       fc.property(order, (quiz) => {
         const all = [...quiz.options.keys()];
         expect(fitsQuestion(quiz, all.slice(1))).toBe(false);
@@ -110,8 +110,8 @@ describe('a typed number', () => {
   const quiz = (answer: number, tolerance?: number) =>
     quizOf('number', [false], { answer, ...(tolerance === undefined ? {} : { tolerance }) });
 
-  test('is right within the tolerance, including its ends, and wrong beyond it', () => {
-    fc.assert(
+  test('is right within the tolerance, including its ends, and wrong beyond it', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: -1e6, max: 1e6 }),
         fc.nat({ max: 100 }),
@@ -153,17 +153,17 @@ describe('bad input for every kind of question with options', () => {
     order,
   );
 
-  test('a number instead of a list is refused', () => {
-    fc.assert(
+  test('a number instead of a list is refused', async () => {
+    await fc.assert(
       fc.property(any, fc.double(), (quiz, given) => {
         expect(fitsQuestion(quiz, given)).toBe(false);
       }),
     );
   });
 
-  test('positions that are repeated, too high, fractional or not numbers are refused', () => {
+  test('positions that are repeated, too high, fractional or not numbers are refused', async () => {
     const wrong = fc.oneof(fc.integer({ max: -1 }), fc.integer({ min: 8 }), notANumber, fc.constant(0.5));
-    fc.assert(
+    await fc.assert(
       fc.property(any, wrong, (quiz, at) => {
         const all: number[] = [...quiz.options.keys()];
         const spoilt: QuizResponse[] = [[at], [...all.slice(1), at], [0, 0], [...all.slice(1), all.at(-1)!]];
@@ -172,8 +172,8 @@ describe('bad input for every kind of question with options', () => {
     );
   });
 
-  test('anything else that a page could send is refused', () => {
-    fc.assert(
+  test('anything else that a page could send is refused', async () => {
+    await fc.assert(
       fc.property(
         any,
         fc.array(fc.oneof(fc.string(), fc.constant(null), fc.boolean()), { minLength: 1 }),
@@ -196,8 +196,8 @@ describe('the order in which options are shown', () => {
       ),
     );
 
-  test('has each option once, and is the same every time', () => {
-    fc.assert(
+  test('has each option once, and is the same every time', async () => {
+    await fc.assert(
       fc.property(named, (quiz) => {
         expect([...shownOrder(quiz)].sort((one, two) => one - two)).toEqual([...quiz.options.keys()]);
         expect(shownOrder(quiz)).toEqual(shownOrder(structuredClone(quiz)));
@@ -205,8 +205,8 @@ describe('the order in which options are shown', () => {
     );
   });
 
-  test('never shows an ordering in its right order', () => {
-    fc.assert(
+  test('never shows an ordering in its right order', async () => {
+    await fc.assert(
       fc.property(named, (quiz) => {
         if (quiz.kind === 'order') expect(isCorrect(quiz, shownOrder(quiz))).toBe(false);
       }),
@@ -243,9 +243,9 @@ describe('the verdict', () => {
   });
 });
 
-test('a question that returns never shows its options as it did the last time, nor an ordering solved', () => {
+test('a question that returns never shows its options as it did the last time, nor an ordering solved', async () => {
   const asked = fc.record({ id: fc.string(), kind: fc.constantFrom('single', 'order'), turn: fc.nat(20) });
-  fc.assert(
+  await fc.assert(
     fc.property(asked, fc.integer({ min: 3, max: 6 }), (one, count) => {
       const options = [...Array(count).keys()];
       const next = shownOrder({ ...one, options, turn: one.turn + 1 });

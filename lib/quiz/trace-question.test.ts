@@ -1,6 +1,6 @@
 // The right answers come from the engine: each is compared with the run that the question's own link opens.
 // @module-tag slow
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { histories } from '#content/histories.ts';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
@@ -42,8 +42,8 @@ const seeds = fc.integer({ min: 0, max: maxSeed });
 const anySpec = fc.constantFrom(...specs);
 
 describe('a history made by the engine', () => {
-  test('the right answer equals the verdict on the run that the link opens, for every seed', () => {
-    fc.assert(
+  test('the right answer equals the verdict on the run that the link opens, for every seed', async () => {
+    await fc.assert(
       fc.property(anySpec, seeds, (spec, seed) => {
         const question = asked(spec, seed);
         const { trace, cursor } = openLinkedRun(question);
@@ -60,8 +60,8 @@ describe('a history made by the engine', () => {
     );
   });
 
-  test('the same seed gives the same question', () => {
-    fc.assert(
+  test('the same seed gives the same question', async () => {
+    await fc.assert(
       fc.property(anySpec, seeds, (spec, seed) => {
         expect(asked(spec, seed)).toEqual(asked(spec, seed));
       }),
@@ -69,8 +69,8 @@ describe('a history made by the engine', () => {
     );
   });
 
-  test('there is exactly one right option, and no option twice', () => {
-    fc.assert(
+  test('there is exactly one right option, and no option twice', async () => {
+    await fc.assert(
       fc.property(anySpec, seeds, (spec, seed) => {
         const question = asked(spec, seed);
         expect(question.options.length).toBeGreaterThanOrEqual(2);
@@ -86,8 +86,8 @@ describe('a history made by the engine', () => {
     );
   });
 
-  test('a history is long enough to contain a mistake, and never longer than its limit', () => {
-    fc.assert(
+  test('a history is long enough to contain a mistake, and never longer than its limit', async () => {
+    await fc.assert(
       fc.property(anySpec, seeds, (spec, seed) => {
         const { lines } = asked(spec, seed);
         expect(lines.length).toBeGreaterThanOrEqual(4);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { movedCursor, retyped } from './cursor.ts';
 
@@ -18,7 +18,7 @@ test.each([
 
 const lines = fc.array(fc.lorem({ maxCount: 6 }), { maxLength: 5 });
 
-test('the cursor stays at its letter, whatever happens to the other lines', () => {
+test('the cursor stays at its letter, whatever happens to the other lines', async () => {
   const own = 'My own line, #1';
   const textOf = (above, below) => [...above, own, ...below].join('\n');
   const property = fc.property(lines, lines, lines, lines, fc.nat(own.length), (a, b, c, d, column) => {
@@ -26,7 +26,7 @@ test('the cursor stays at its letter, whatever happens to the other lines', () =
     const after = textOf(c, d);
     expect(movedCursor(before, after, before.indexOf(own) + column)).toBe(after.indexOf(own) + column);
   });
-  fc.assert(property);
+  await fc.assert(property);
 });
 
 test.each([
@@ -43,7 +43,7 @@ test.each([
   expect(retyped(stale, typed, fresh)).toBe(expected);
 });
 
-test('typing into a stale text loses no letter of the fresh one, and none that was typed', () => {
+test('typing into a stale text loses no letter of the fresh one, and none that was typed', async () => {
   const text = lines.map((some) => some.join('\n'));
   const property = fc.property(text, text, fc.nat(), (stale, fresh, at) => {
     const typed = `${stale.slice(0, at % 99)}#1${stale.slice(at % 99)}`;
@@ -51,5 +51,5 @@ test('typing into a stale text loses no letter of the fresh one, and none that w
     expect(merged).toContain('#1');
     expect(merged.replace(/#1|\n/g, '')).toBe(fresh.replaceAll('\n', ''));
   });
-  fc.assert(property);
+  await fc.assert(property);
 });

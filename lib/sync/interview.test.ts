@@ -1,5 +1,5 @@
 // Two devices make moves on one interview, without seeing each other's.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { interviewSchema } from '#lib/node/data-file/interview.ts';
 import { mistakesOf } from '#lib/practice/interview/findings.ts';
@@ -30,7 +30,7 @@ const merged = (one, other) => mergeInterviews(rubric, one, other);
 const readingOf = (interview, read) => ({ answerId: answerIdOf(interview), model: null, points: { [ids[0]]: read } });
 const paste = (interview, read) => ({ kind: 'paste', reading: readingOf(interview, read) });
 
-test('moves give one interview in any order, also when they are repeated or split between two copies', () => {
+test('moves give one interview in any order, also when they are repeated or split between two copies', async () => {
   const moves = [
     say('one'),
     say('two'),
@@ -50,7 +50,7 @@ test('moves give one interview in any order, also when they are repeated or spli
   const whole = after([...moves.keys()]);
   expect(interviewSchema.parse(whole)).toEqual(whole);
   const orders = fc.shuffledSubarray([...moves.keys()], { minLength: moves.length });
-  for (const order of fc.sample(orders, { seed: 1, numRuns: 15 })) {
+  for (const order of await fc.sample(orders, { seed: 1, numRuns: 15 })) {
     const one = after(order.slice(0, 6));
     const other = after(order.slice(5));
     for (const result of [after([...order, ...order]), merged(one, other), merged(whole, one)])

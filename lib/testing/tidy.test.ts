@@ -102,6 +102,10 @@ describe('the rules of each folder', () => {
     expect(components.filter((file) => translatable.test(withoutComments(read(file))))).toEqual([]);
   });
 
+  test('each property is awaited, or its test would pass before it has run', () => {
+    expect(sources.filter((file) => /(?<!await |await expect\()\bfc\.assert\(/.test(read(file)))).toEqual([]);
+  });
+
   test('no file has a vague name', () => {
     const vague = sources.filter((file) => /(^|\/)(utils?|helpers?|misc|common|shared)(\.|\/)/.test(file));
     expect(vague).toEqual([]);

@@ -1,7 +1,7 @@
 // @module-tag slow
 
 import { randomUUID } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import type { DeckCopy } from '#lib/browser/deck-copy.ts';
 import { reviewOf } from '#lib/cards/schedule/review.ts';
@@ -116,7 +116,7 @@ test('a copy with its changes asks what the server would, whether they are unsen
   const presses = fc.array(fc.constantFrom(1, 2, 3, 4, 'aside', 'undone'), { minLength: 6, maxLength: 10 });
   const states = (stored: DeckCopy, changes: readonly Change[]): object =>
     Object.fromEntries(asked(stored, changes).map(({ card, memory, version }) => [card.id, { memory, version }]));
-  const property = fc.asyncProperty(presses, async (pressed) => {
+  const property = fc.property(presses, async (pressed) => {
     await newLearner();
     const before = await copy();
     const changes = study(before, [...pressed, 'undone']);

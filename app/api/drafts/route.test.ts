@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { eraseUser } from '#lib/node/server/account/deletion.ts';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
@@ -33,7 +33,7 @@ test('a text that was typed on after another device took it over stays, in any o
     [row('tablet', 4, 'sent')],
     [row('tablet', 4, null)],
   ];
-  const orders = fc.sample(fc.shuffledSubarray([...requests, ...requests], { minLength: 10 }), 6);
+  const orders = await fc.sample(fc.shuffledSubarray([...requests, ...requests], { minLength: 10 }), { numRuns: 6 });
   for (const [number, order] of orders.entries()) {
     for (const rows of order) await write(`answer.${number}`, ...rows);
     expect(await texts(`answer.${number}`)).toEqual(['a c', 'a b']);

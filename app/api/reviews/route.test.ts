@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { mergeGuest } from '#lib/node/server/account/merge-guest.ts';
@@ -72,9 +72,11 @@ test('grades that waited are merged once at their time, and an outdated live one
 });
 
 test('a damaged operation does not block the next one', async () => {
-  const junk = fc
-    .sample(fc.jsonValue(), 12)
-    .flatMap((value) => [value, grade({ reviewId: value }), grade({ kind: 'answer', input: value })]);
+  const junk = (await fc.sample(fc.jsonValue(), { numRuns: 12 })).flatMap((value) => [
+    value,
+    grade({ reviewId: value }),
+    grade({ kind: 'answer', input: value }),
+  ]);
   junk.push(grade({ grade: 5 }), grade({ seenVersion: 2 ** 40 }), grade({ kind: 'set' }));
   expect(await send([...junk, grade({ cardId: 'nowhere' }), grade()])).toEqual([
     ...junk.map(() => 'bad-input'),

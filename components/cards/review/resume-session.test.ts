@@ -1,4 +1,4 @@
-import { default_w } from 'ts-fsrs';
+import { FSRS6_DEFAULT_WEIGHTS } from 'ts-fsrs/models/fsrs-6';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { undoKey } from '#lib/browser/storage/review-storage.ts';
 import { begin, fresh, start as now, today } from '#lib/cards/review/session.fixture.ts';
@@ -97,7 +97,7 @@ test('an undo leaves the grade of another device standing, and says so', () => {
 });
 
 test('a grade uses the learner’s weights', () => {
-  const weights = default_w.with(3, 40);
+  const weights = FSRS6_DEFAULT_WEIGHTS.with(3, 40);
   const { cards } = grade(resumeSession(viewer, { ...begin('a'), weights }, 0, now)).state();
   expect(cards[0]?.memory.stability).toBe(40);
 });

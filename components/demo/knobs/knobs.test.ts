@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
 import { comparedFromQuery, knobsFromQuery, knobsToPairs } from '#lib/demo/choices-url.ts';
@@ -87,8 +87,8 @@ describe('every state of every demo is an address', () => {
     },
   );
 
-  test('turned knobs can be read back, with the run and the moment', { tags: 'slow' }, () => {
-    fc.assert(
+  test('turned knobs can be read back, with the run and the moment', { tags: 'slow' }, async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...small), fc.array(change, { minLength: 1, maxLength: 3 }), (base, changes) => {
         const turned = changeSetting(plain(base), { ...settingsOf(base), ...Object.assign({}, ...changes) });
         if (turned.kind === 'refused') return;
@@ -116,9 +116,9 @@ describe('every state of every demo is an address', () => {
     expect(back.kind === 'place' && traceHash(back.trace)).toBe(traceHash(trace));
   });
 
-  test('an experiment can be read from its address, and its knobs from its choices', { tags: 'slow' }, () => {
+  test('an experiment can be read from its address, and its knobs from its choices', { tags: 'slow' }, async () => {
     const first: DemoSetting = { kind: 'experiment', choices: USUAL, property: 'no-lost-update' };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(change, { minLength: 1, maxLength: 3 }), (changes) => {
         const asked = { ...knobsOfSetting(first), ...Object.assign({}, ...changes) };
         const turned = changeSetting(first, asked);
@@ -234,10 +234,10 @@ describe('every state of every demo is an address', () => {
     if (answer.kind === 'bad') expect(answer.why).toMatch(/^The link.*\.$/);
   });
 
-  test('any text for a knob is read or refused', () => {
+  test('any text for a knob is read or refused', async () => {
     const value = fc.oneof(fc.string(), fc.stringMatching(/^[a-z0-9:,-]{0,20}$/));
     const keys = ['lock', 'clients', 'ttl', 'renew', 'work', 'fence', 'release', 'network', 'faults', 'compare'];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.dictionary(fc.constantFrom(...keys), value, { noNullPrototype: true }), (query) => {
         expect(['setting', 'bad']).toContain(settingFromQuery(plain(paused), query).kind);
         expect(knobsFromQuery(settingsOf(paused), query).kind).toMatch(/choices|bad/);

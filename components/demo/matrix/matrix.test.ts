@@ -1,6 +1,6 @@
 // The matrix shows the engine's answers, and its links open the experiments of their cells.
 // @module-tag slow
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { choicesFromQuery } from '#lib/demo/choices-url.ts';
 import { fromQuery } from '#lib/demo/demo-url.ts';
@@ -138,8 +138,8 @@ const anyView: fc.Arbitrary<MatrixView> = fc.record({
 });
 
 describe('the view', () => {
-  test('any view can be written to an address and read back', () => {
-    fc.assert(
+  test('any view can be written to an address and read back', async () => {
+    await fc.assert(
       fc.property(anyView, (view) => {
         expect(viewFrom(searchOf(view), 4)).toEqual(view);
       }),
@@ -152,8 +152,8 @@ describe('the view', () => {
     (search) => expect(viewFrom(search, 4)).toEqual(usualView),
   );
 
-  test('an order only rearranges the locks', () => {
-    fc.assert(
+  test('an order only rearranges the locks', async () => {
+    await fc.assert(
       fc.property(fc.array(anyRow), anyView, (rows, view) => {
         const after = sorted(rows, view);
         expect(after).toHaveLength(rows.length);

@@ -1,5 +1,5 @@
 // @module-tag slow
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
 import { continueNaturally, firstTrace, replayScript, worldAt } from '#lib/demo/trace-of.ts';
@@ -119,7 +119,7 @@ test('a run with an orphan ends when only heartbeats are left, after the guarant
   expect(isOver(trace)).toBe(true);
 });
 
-test('for any actions, the place is inside the run and the run replays', () => {
+test('for any actions, the place is inside the run and the run replays', async () => {
   const press = fc.oneof(
     fc
       .constantFrom<DemoAction['do']>('run', 'pause', 'step', 'back', 'reset', 'undo', 'redo')
@@ -128,7 +128,7 @@ test('for any actions, the place is inside the run and the run replays', () => {
     fc.record({ do: fc.constant('tick' as const), by: fc.integer({ min: 1, max: 4 }) }),
     fc.nat({ max: 20 }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(press, { maxLength: 25 }), (presses) => {
       let state = start;
       for (const one of presses) {

@@ -2,7 +2,7 @@
 // answers no other, and the slowest grade of another learner meanwhile.
 // Each request is sent once, since a first time is often the slowest.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { default_w } from 'ts-fsrs';
+import { FSRS6_DEFAULT_WEIGHTS } from 'ts-fsrs/models/fsrs-6';
 import { storeLearner, type Tables } from '../../support/site/stored-learner.ts';
 import { showProgress } from '../measure/progress.ts';
 import { buildSite, type SiteServer, withServer } from '../measure/server.ts';
@@ -19,7 +19,7 @@ type Series = { readonly cards: number; readonly rows: readonly BlockRow[]; read
 export type Blocks = { readonly first: Series; readonly decks: readonly Series[]; readonly drafts: Series };
 
 async function settingOf({ address, database }: SiteServer, tables: Tables): Promise<Setting> {
-  const weights = JSON.stringify(default_w.map((weight) => weight * 0.99));
+  const weights = JSON.stringify(FSRS6_DEFAULT_WEIGHTS.map((weight) => weight * 0.99));
   const Fit = [{ weights, reviews: tables.ReviewLog!.length, lossBefore: 0.5, lossAfter: 0.4, at: new Date() }];
   const newGuest: Setting['newGuest'] = async (options) => {
     const { userId, token } = await storeLearner(database, { ...tables, ...(options?.hasFit && { Fit }) });

@@ -1,5 +1,5 @@
 // Runs in a blank page. Hydrates and updates random sentences, and translates them in between.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { createElement, type ReactNode, useLayoutEffect } from 'react';
 import { flushSync } from 'react-dom';
 import { hydrateRoot } from 'react-dom/client';
@@ -34,7 +34,7 @@ const lettersOf = (html: string): string => [...html.replace(/<[^>]*>/g, '').toL
 const withoutComments = (html: string): string => html.replaceAll('<!-- -->', '');
 const htmlOf = (lines: readonly ReactNode[]): string => renderToString(createElement(Screen, { lines }));
 
-const [first = [], ...updates] = fc.sample(fc.array(sentence(3), { minLength: 8, maxLength: 8 }), {
+const [first = [], ...updates] = await fc.sample(fc.array(sentence(3), { minLength: 8, maxLength: 8 }), {
   seed: 1,
   numRuns: 200,
 });

@@ -56,7 +56,7 @@ test('in WebKit, a newcomer does the first evening, with its answer and attack',
     }
     const paths: string[] = [];
     const pathNow = () => browser.run<string>('return location.pathname');
-    for (let left = '/'; ; ) {
+    for (let left = '/'; ;) {
       await expect.poll(pathNow, { timeout: 30_000 }).not.toBe(left);
       const path = await pathNow();
       if (path === '/') break;

@@ -1,7 +1,7 @@
 // Random scripts for etcd: what a client may do to its keys and leases, for both the simulated and the real server.
 // Each script has its own names for keys and leases, so several can run on one server. Left out: two writes of one key
 // in a transaction, which etcd refuses, and the order of keys that one transaction creates, which etcd does not define.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { etcd } from '#lib/lock/index.ts';
 
 export const SHORTEST_LEASE_S = 2;

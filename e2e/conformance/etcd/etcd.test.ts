@@ -3,7 +3,7 @@
 // start of the script. If leases expire, several scripts run on one server at the same time to share the waiting, so
 // only the order of revisions is compared. Left out: a change of the leader, which needs more than one server.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { etcd } from '#lib/lock/index.ts';
 import { needs } from '../../support/programs.ts';
@@ -162,7 +162,7 @@ describe('the simulated etcd and the real one', needs('etcd'), () => {
   test('answer alike, with the same revisions, as long as no lease expires', async () => {
     seen.clear();
     await fc.assert(
-      fc.asyncProperty(timeless, async (steps) => {
+      fc.property(timeless, async (steps) => {
         const said = await play(steps, await next());
         for (const { step, simulated, real } of said) {
           expect(withoutRefused(simulated), step).toEqual(withoutRefused(real));
@@ -177,7 +177,7 @@ describe('the simulated etcd and the real one', needs('etcd'), () => {
   test('end the same leases, delete the same keys and fire the same watches', async () => {
     seen.clear();
     await fc.assert(
-      fc.asyncProperty(fc.array(timed, { minLength: 8, maxLength: 8 }), async (batch) => {
+      fc.property(fc.array(timed, { minLength: 8, maxLength: 8 }), async (batch) => {
         const reals = await Promise.all(batch.map(next));
         const transcripts = await Promise.all(batch.map((steps, index) => play(steps, reals[index]!)));
         for (const said of transcripts) {

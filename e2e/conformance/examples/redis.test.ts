@@ -261,7 +261,7 @@ describe('the Redis code of the course', needs('redis'), () => {
       let started = false;
       const locking = withLock(redis, 'paused', async () => (started = true), { ttl: 2 });
       // A pause of the whole process.
-      for (const start = performance.now(); performance.now() < start + 3; );
+      for (const start = performance.now(); performance.now() < start + 3;);
       await expect(locking).rejects.toThrow('aborted');
       expect(started).toBe(false);
     });

@@ -1,7 +1,7 @@
 // Compares the lease row of the simulated PostgreSQL with a table in a real one. Time passes on the real server by
 // moving the stored expiries back, in steps of an hour, so nothing sleeps.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type pg from 'pg';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { FOREVER, type Json, postgres } from '#lib/lock/index.ts';
@@ -88,7 +88,7 @@ describe('a lease row, simulated and real', needs('postgres'), () => {
   ])('random statements get the same answers by the clock of the %s', async (_, step) => {
     const scripts = fc.array(step, { minLength: 10, maxLength: 20, size: 'max' });
     await fc.assert(
-      fc.asyncProperty(scripts, async (steps) => void (await play(steps))),
+      fc.property(scripts, async (steps) => void (await play(steps))),
       { numRuns: 30 },
     );
   });

@@ -1,6 +1,6 @@
 // Random scripts for PostgreSQL on three connections. Each step has its SQL for the real server and its statements for
 // the simulated one. There are few rows, keys and advisory locks, so the connections often compete for one.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { FOREVER, type postgres } from '#lib/lock/index.ts';
 
 export type Statement = postgres.PostgresStatement;

@@ -85,7 +85,7 @@ export function simulatedPostgres(deadlockTimeout: number = FOREVER) {
     isDeadlocked() {
       return Object.keys(look().sessions).some((first) => {
         const seen = new Set<string>();
-        for (let name: string | undefined = first; name !== undefined && !seen.has(name); ) {
+        for (let name: string | undefined = first; name !== undefined && !seen.has(name);) {
           seen.add(name);
           const item = waitsFor(name);
           name = item === null ? undefined : holderOf(item);

@@ -3,7 +3,7 @@
 // out: deadlocks (a script ends before one; see postgres-sessions.test.ts), and races whose winner PostgreSQL does not
 // define (`races` in postgres-simulated.ts).
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { needs } from '../../support/programs.ts';
 import { connectPostgres, type PostgresServer, startPostgres } from '../servers/postgres.ts';
@@ -320,9 +320,9 @@ describe('the simulated PostgreSQL and the real one', needs('postgres'), () => {
 
   test('give the same answers to random scripts', async () => {
     seen.clear();
-    const alike = fc.asyncProperty(scripts, async (steps) => void (await play(steps)));
+    const alike = fc.property(scripts, async (steps) => void (await play(steps)));
     // After this time, shrinking stops and the counterexample is reported.
-    await fc.assert(alike, { numRuns: 200, interruptAfterTimeLimit: 45_000 });
+    await fc.assert(alike, { numRuns: 200, plugins: [fc.interruptAfterTimeLimit(45_000)] });
     const wanted = ['waits', '55P03', '23505', '25P02', 'vanish', 'terminate'];
     expect(wanted.filter((what) => !seen.has(what))).toEqual([]);
   });

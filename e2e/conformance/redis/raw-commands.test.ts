@@ -2,7 +2,7 @@
 // machine: lifetimes are whole multiples of `GRAIN_MS`, no two are equal, and the time left is compared in grains.
 // Redis 7 has no IFEQ, so redis.test.ts compares that with the scripts which it replaces.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { simulatedRedis } from '#lib/code/lua/redis.fixture.ts';
@@ -82,7 +82,7 @@ describe('the Redis for ordinary code and the real one', needs('redis'), () => {
   }
 
   test('give the same replies to random commands, transactions and scripts of two clients', async () => {
-    await fc.assert(fc.asyncProperty(rawScripts, play), { numRuns: 200 });
+    await fc.assert(fc.property(rawScripts, play), { numRuns: 200 });
     // Chance rarely asks for the length of a hash that exists.
     await play([
       { client: 'A', act: 'say', calls: [['HSET', 'lock', 'A', '1']], isTransaction: false },

@@ -1,5 +1,5 @@
 // Random commands as words, from two clients: right ones, wrong ones, transactions and scripts.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** `{ unit }` stands for a lifetime that the test fills in. It is so long that it never ends. */
 export type Word = string | { readonly unit: string; readonly rank: number };

@@ -1,7 +1,7 @@
 // Random scripts for Redis: what the clients of a lock may send, for both the simulated and the real server. One of the
 // values is a number, so that INCR may meet a key that is a lock. Leases are either so short that they end within a
 // script, or so long that they never do.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { redis } from '#lib/lock/index.ts';
 
 export type Step =

@@ -6,8 +6,8 @@
 // also ends if the answer is certain but the remaining keys are not, because the simulated server deletes an expired
 // key only when it looks at it.
 
-import fc from 'fast-check';
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import * as fc from 'fast-check';
+import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { type Actor, type BackendOptions, backends, type Json, type redis } from '#lib/lock/index.ts';
 import { needs } from '../../support/programs.ts';
 import { connectRedis, type RedisServer, startRedis } from '../servers/redis.ts';
@@ -106,9 +106,9 @@ describe('the simulated Redis and the real one', needs('redis'), () => {
   }
 
   test('give the same answers to random scripts of three clients', async () => {
-    const alike = fc.asyncProperty(scripts, (steps) => play(steps, simulatedRedis()));
+    const alike = fc.property(scripts, (steps) => play(steps, simulatedRedis()));
     // A slow machine runs fewer scripts.
-    await fc.assert(alike, { numRuns: 400, interruptAfterTimeLimit: 15_000 });
+    await fc.assert(alike, { numRuns: 400, plugins: [fc.interruptAfterTimeLimit(15_000)] });
     expect(WANTED.filter((what) => !seen.has(what))).toEqual([]);
     expect(seen.get(ENDED_EARLY) ?? 0, ENDED_EARLY).toBeLessThan((seen.get(PLAYED) ?? 0) / 2);
   });
@@ -119,10 +119,10 @@ describe('the simulated Redis and the real one', needs('redis'), () => {
       return (client, request, wall) =>
         simulated(client, request.command === 'delex' ? { command: 'del', key: request.key } : request, wall);
     };
-    const alike = fc.asyncProperty(scripts, (steps) => play(steps, careless()));
-    const { failed, counterexample } = await fc.check(alike, { numRuns: 100 });
-    expect(failed).toBe(true);
-    const [steps] = counterexample!;
+    const alike = fc.property(scripts, (steps) => play(steps, careless()));
+    const onAllRunsComplete = vi.fn();
+    await expect(fc.assert(alike, { numRuns: 100, plugins: [() => ({ onAllRunsComplete })] })).rejects.toThrow();
+    const [steps] = onAllRunsComplete.mock.lastCall[0].counterexample;
     // Two commands would be enough. But a shorter script that ended early counts as equal, so shrinking may stop at a
     // longer one.
     const commands = steps.map((step) => (step.act === 'say' ? step.request.command : step.act));

@@ -2,7 +2,7 @@
 // answer by answer. Each script also returns the time that it has read from the server's clock, and the simulated
 // server gets that time. So the answers must be equal even in the millisecond in which a permit ends.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { FOREVER } from '#lib/lock/index.ts';
@@ -103,7 +103,7 @@ describe('the simulated semaphore and a sorted set in a real Redis', needs('redi
 
   test('give the same answers to random operations of four clients', async () => {
     const seen = new Set<string>();
-    const alike = fc.asyncProperty(steps, fc.integer({ min: 1, max: 3 }), async (script, holders) => {
+    const alike = fc.property(steps, fc.integer({ min: 1, max: 3 }), async (script, holders) => {
       for (const what of await play(script, holders)) seen.add(what);
     });
     await fc.assert(alike, { numRuns: 80 });

@@ -1,6 +1,6 @@
 // Random scripts for ZooKeeper: what three sessions may do to the nodes of one folder, for both the simulated and the
 // real server. Each script has its own folder, so several can run on one server.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 export const SESSIONS = 3;
 

@@ -3,7 +3,7 @@
 // and several scripts write to one server. Left out: a change of the leader, which needs more than one server, and
 // details that may differ between servers, such as how late exactly a session ends.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { needs } from '../../support/programs.ts';
 import { until } from '../servers/until.ts';
@@ -138,14 +138,14 @@ describe('the simulated ZooKeeper and the real one', needs('zookeeper'), () => {
 
   test('give the same answers and the same numbers, and report each deletion once', async () => {
     seen.clear();
-    await fc.assert(fc.asyncProperty(fc.array(timeless, { minLength: 4, maxLength: 4 }), agree), { numRuns: 50 });
+    await fc.assert(fc.property(fc.array(timeless, { minLength: 4, maxLength: 4 }), agree), { numRuns: 50 });
     for (const what of ['found', 'not found', 'deleted', NO_NODE, 'told'])
       expect(seen.get(what) ?? 0, what).toBeGreaterThan(0);
   });
 
   test('end the session of a client that is cut off, and tell those who watch its nodes, then the client itself', async () => {
     seen.clear();
-    await fc.assert(fc.asyncProperty(fc.array(timed, { minLength: 8, maxLength: 8 }), agree), { numRuns: 2 });
+    await fc.assert(fc.property(fc.array(timed, { minLength: 8, maxLength: 8 }), agree), { numRuns: 2 });
     for (const what of ['lapsed', 'told']) expect(seen.get(what) ?? 0, what).toBeGreaterThan(0);
   });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { emptyStorage, openTab } from '../browser.fixture.ts';
 
@@ -40,7 +40,7 @@ test('presses on a stale screen never move the place back, and one that has caug
     openPlace('sql', passages).keep(0);
     expect(keptScreen('sql', passages)).toBe(0);
   });
-  fc.assert(property, { numRuns: 20 });
+  await fc.assert(property, { numRuns: 20 });
 });
 
 test('a press in an earlier part of a lesson leaves the place in a later one', async () => {

@@ -1,6 +1,6 @@
 // The outbox with a server that can fail and a fake clock: no operation is lost, sent under two ids, or sent out of
 // order.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import type { Operation } from '#lib/sync/operation.ts';
 import { emptyStorage, server } from '../browser.fixture.ts';
@@ -146,7 +146,7 @@ test('with any failures and reloads in two tabs, all is written in order, and ea
     size: 'medium',
     maxLength: 30,
   });
-  const property = fc.asyncProperty(fates, steps, async (plan, life) => {
+  const property = fc.property(fates, steps, async (plan, life) => {
     emptyStorage();
     const server = serverOf(...plan);
     const tabs = [openTab(server), openTab(server)];

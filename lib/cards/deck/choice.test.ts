@@ -1,5 +1,5 @@
 // Which cards a choice selects, and in which order they are studied. The decks are random, so every standing occurs.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { State } from 'ts-fsrs';
 import { describe, expect, test } from 'vitest';
 import { dayAt } from '#lib/day.ts';
@@ -103,8 +103,8 @@ describe('the standing of a card', () => {
     expect(standingWords(deckCard(cardOf('a'), look), today)).toBe(words);
   });
 
-  test('is one of the standings, and the filter for each shows exactly its cards', () => {
-    fc.assert(
+  test('is one of the standings, and the filter for each shows exactly its cards', async () => {
+    await fc.assert(
       fc.property(deck, (list) => {
         const parts = standings.map((state) => list.filter((one) => matches(one, { state })));
         expect(parts.flat().length).toBe(list.length);
@@ -113,8 +113,8 @@ describe('the standing of a card', () => {
     );
   });
 
-  test('“due soon” means due now or within three days, and never new or set aside', () => {
-    fc.assert(
+  test('“due soon” means due now or within three days, and never new or set aside', async () => {
+    await fc.assert(
       fc.property(deck, (list) => {
         const soon = list.filter((one) => matches(one, { state: 'soon' }));
         for (const one of soon) {
@@ -130,8 +130,8 @@ describe('the standing of a card', () => {
 });
 
 describe('a choice', () => {
-  test('without a filter selects every card, and each further filter can only remove cards', () => {
-    fc.assert(
+  test('without a filter selects every card, and each further filter can only remove cards', async () => {
+    await fc.assert(
       fc.property(deck, choice, (list, limits) => {
         expect(list.every((one) => matches(one, {}))).toBe(true);
         let left = list;
@@ -155,8 +155,8 @@ describe('a choice', () => {
 });
 
 describe('a session of a choice', () => {
-  test('asks only cards of the choice, none that are set aside, and at most fifty', () => {
-    fc.assert(
+  test('asks only cards of the choice, none that are set aside, and at most fifty', async () => {
+    await fc.assert(
       fc.property(deck, choice, (list, limits) => {
         const chosen = chosenCards(matching(list, limits, today), today);
         const fit = list.filter((one) => matches(one, limits) && !one.aside);
@@ -166,8 +166,8 @@ describe('a session of a choice', () => {
     );
   });
 
-  test('puts due cards first, then new ones, then those not yet due, soonest first', () => {
-    fc.assert(
+  test('puts due cards first, then new ones, then those not yet due, soonest first', async () => {
+    await fc.assert(
       fc.property(deck, choice, (list, limits) => {
         const chosen = chosenCards(matching(list, limits, today), today);
         const rank = { learning: 0, due: 0, new: 1, later: 2, aside: 9, paused: 9 };
@@ -180,8 +180,8 @@ describe('a session of a choice', () => {
     );
   });
 
-  test('is asked to its end by the queue', () => {
-    fc.assert(
+  test('is asked to its end by the queue', async () => {
+    await fc.assert(
       fc.property(deck, choice, (list, limits) => {
         const queued = chosenCards(matching(list, limits, today), today).map(({ card, memory, version, ahead }) => ({
           id: card.id,

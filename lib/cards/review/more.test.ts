@@ -1,5 +1,5 @@
 // The offer at the end of a review: its order, and that its link deals what it promised.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { dayMs } from '#lib/time.ts';
 import type { DeckEntry } from '../schedule/priority.ts';
@@ -54,7 +54,7 @@ test('the offer has one card of a note, and none of a note that was dealt', () =
 
 test('with any plan or none, each offer is dealt as promised and only once, until every card was asked', {
   tags: 'slow',
-}, () => {
+}, async () => {
   const history = fc.tuple(fc.constantFrom<GradeNumber>(1, 2, 3, 4), fc.constantFrom(0, 1, 30));
   const plan = { date: today.date, cards: [], since: today.start };
   const plans = fc.constantFrom<Learner['planned']>(null, plan, { ...plan, isStopped: true });
@@ -72,7 +72,7 @@ test('with any plan or none, each offer is dealt as promised and only once, unti
     }
     expect(deck.filter(({ memory }) => memory?.lastReview !== start)).toEqual([]);
   });
-  fc.assert(check, { numRuns: 40 });
+  await fc.assert(check, { numRuns: 40 });
 });
 
 test('a link names at most eight cards, each once, and a released or damaged one names none', () => {

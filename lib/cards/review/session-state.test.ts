@@ -1,6 +1,6 @@
 // Compares the review's reducer with a model of the server, which has a log for each card, while another tab sometimes
 // saves first. The learner must see the state that the server has.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { State } from 'ts-fsrs';
 import { describe, expect, test } from 'vitest';
 import { dayAt } from '#lib/day.ts';
@@ -300,9 +300,9 @@ const userAction = fc.record({
 
 test('for any actions here and in another tab, no card is lost, versions only grow, and the page shows what the server has', {
   tags: 'slow',
-}, () => {
+}, async () => {
   const ids = ['a', 'b', 'c', 'd'];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(userAction, { maxLength: 30 }), (actions) => {
       const server = serverOf(ids);
       let state = begin(...ids);

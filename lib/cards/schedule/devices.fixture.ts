@@ -1,5 +1,5 @@
 // Up to three devices study one card offline. Their events then reach the server in any order, some of them twice.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { dayMs } from '#lib/time.ts';
 import type { CardEvent } from './fold.ts';
 import { type GradeNumber, graded, type Memory, newMemory } from './schedule.ts';

@@ -1,5 +1,5 @@
 // A card's state is fully determined by its log. These laws allow the database to store a copy of it.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { dayMs } from '#lib/time.ts';
 import { type CardEvent, eventToUndo, fold as foldBy, isAside } from './fold.ts';
@@ -43,8 +43,8 @@ describe('fold', () => {
     expect(fold(card, [])).toBeNull();
   });
 
-  test('of a log with one more grade is that grade applied to the fold of the log', () => {
-    fc.assert(
+  test('of a log with one more grade is that grade applied to the fold of the log', async () => {
+    await fc.assert(
       fc.property(someLog, fc.constantFrom<GradeNumber>(1, 2, 3, 4), (events, grade) => {
         const at = events.at(-1)!.at + dayMs;
         const more = [...events, { id: 'more', at, kind: 'grade', grade } as const];
@@ -53,8 +53,8 @@ describe('fold', () => {
     );
   });
 
-  test('does not change its input', () => {
-    fc.assert(
+  test('does not change its input', async () => {
+    await fc.assert(
       fc.property(log, (events) => {
         const before = structuredClone(events);
         fold(card, events);
@@ -76,8 +76,8 @@ describe('undo', () => {
     { id: `grade-${events.length}`, kind: 'grade', grade: given, at: (events.at(-1)?.at ?? start) + dayMs },
   ];
 
-  test('of the latest grade restores exactly the memory before it', () => {
-    fc.assert(
+  test('of the latest grade restores exactly the memory before it', async () => {
+    await fc.assert(
       fc.property(someLog, fc.constantFrom<GradeNumber>(1, 2, 3, 4), (events, given) => {
         expect(fold(card, undo(grade(events, given), 'undo'))).toEqual(fold(card, events));
       }),
@@ -89,8 +89,8 @@ describe('undo', () => {
     expect(fold(card, events)).toEqual(newMemory(events[0]!.at));
   });
 
-  test('twice takes back two grades, newest first', () => {
-    fc.assert(
+  test('twice takes back two grades, newest first', async () => {
+    await fc.assert(
       fc.property(
         someLog,
         fc.constantFrom<GradeNumber>(1, 2, 3, 4),
@@ -113,8 +113,8 @@ describe('undo', () => {
     expect(fold(card, undo(events, 'u'))?.due).toBe(start + 2 * dayMs);
   });
 
-  test('only adds to the log, so that a version is never used twice', () => {
-    fc.assert(
+  test('only adds to the log, so that a version is never used twice', async () => {
+    await fc.assert(
       fc.property(fc.array(wish, { maxLength: 14 }), (wishes) => {
         const lengths = wishes.map((_, at) => logOf(wishes.slice(0, at + 1)).length);
         expect([...lengths].sort((one, two) => one - two)).toEqual(lengths);
@@ -126,8 +126,8 @@ describe('undo', () => {
 });
 
 describe('bring', () => {
-  test('never makes a card due later, and does not change the rest of its memory', () => {
-    fc.assert(
+  test('never makes a card due later, and does not change the rest of its memory', async () => {
+    await fc.assert(
       fc.property(someLog, fc.integer({ min: 0, max: 400 * dayMs }), (events, later) => {
         const at = events.at(-1)!.at + later;
         const before = fold(card, events)!;
@@ -153,8 +153,8 @@ describe('setting a card aside', () => {
     { id: `undo-${events.length}`, kind: 'undo', undoes: eventToUndo(events) ?? '', at: events.at(-1)!.at },
   ];
 
-  test('and taking it back leaves its memory unchanged, at any moment', () => {
-    fc.assert(
+  test('and taking it back leaves its memory unchanged, at any moment', async () => {
+    await fc.assert(
       fc.property(someLog, (events) => {
         const before = fold(card, events);
         expect(fold(card, then(events, 'aside'))).toEqual(before);
@@ -165,8 +165,8 @@ describe('setting a card aside', () => {
     );
   });
 
-  test('and undoing that changes nothing', () => {
-    fc.assert(
+  test('and undoing that changes nothing', async () => {
+    await fc.assert(
       fc.property(someLog, (events) => {
         const undone = undo(then(events, 'aside'));
         expect(fold(card, undone)).toEqual(fold(card, events));
@@ -176,8 +176,8 @@ describe('setting a card aside', () => {
     );
   });
 
-  test('ends when the card is added again, but not when another device grades it', () => {
-    fc.assert(
+  test('ends when the card is added again, but not when another device grades it', async () => {
+    await fc.assert(
       fc.property(someLog, fc.constantFrom<GradeNumber>(1, 2, 3, 4), (events, grade) => {
         expect(isAside(then(events, 'aside', 'bring'))).toBe(false);
         const aside = then(events, 'aside');
@@ -202,8 +202,8 @@ describe('setting a card aside', () => {
 });
 
 describe('eventToUndo', () => {
-  test('is the newest event that still counts: a grade, or setting aside a card that is still aside', () => {
-    fc.assert(
+  test('is the newest event that still counts: a grade, or setting aside a card that is still aside', async () => {
+    await fc.assert(
       fc.property(log, (events) => {
         const undone = events.flatMap((event) => (event.kind === 'undo' ? [event.undoes] : []));
         const isBack = ({ kind }: CardEvent) => kind === 'back' || kind === 'bring';

@@ -1,5 +1,5 @@
 // A miss is a lapse: it never makes its card due later, or better known.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { dayAt } from '#lib/day.ts';
 import { dayMs } from '#lib/time.ts';
@@ -21,7 +21,7 @@ function eventOf(press: Press, at: number, seen = 0): CardEvent {
 const on = (press: Press, ...days: number[]): CardEvent[] => days.map((at) => eventOf(press, start + at * dayMs));
 const memoryOf = (log: readonly CardEvent[]): Memory => fold('fencing-who-checks', log, null)!;
 
-test('a miss anywhere in any history never makes the card due later, more stable or more likely to be recalled', () => {
+test('a miss anywhere in any history never makes the card due later, more stable or more likely to be recalled', async () => {
   const gap = fc.oneof(
     fc.constant(0),
     ...[hour, 14 * hour, 4 * dayMs, 400 * dayMs].map((max) => fc.noBias(fc.nat(max))),
@@ -44,7 +44,7 @@ test('a miss anywhere in any history never makes the card due later, more stable
     expect(missed.stability).toBeLessThanOrEqual(plain.stability);
     expect(retrievability(missed, now + later)).toBeLessThanOrEqual(retrievability(plain, now + later));
   });
-  fc.assert(property, { seed: 1, numRuns: 500 });
+  await fc.assert(property, { seed: 1, numRuns: 500 });
 });
 
 test.each([

@@ -1,5 +1,5 @@
 // The rule for mistakes, against a learner who misses and grades at any hour.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Day, dateAt, dayAt } from '#lib/day.ts';
 import { dayMs } from '#lib/time.ts';
@@ -33,7 +33,7 @@ function entryOf(id: string, log: readonly CardEvent[], today: Day): DeckEntry {
 const dealt = (deck: readonly DeckEntry[], today: Day): string[] =>
   shareOf(deck, { level: 'mid', path: [] }, 5, today).share.map(({ card }) => card.id);
 
-test('a mistake is asked at once and on each later day, until the first try of a later day is right', () => {
+test('a mistake is asked at once and on each later day, until the first try of a later day is right', async () => {
   const press = fc.tuple(fc.constantFrom('miss', 'miss', 1, 2, 3, 4), fc.constantFrom(0, 1, 7, 15, 24, 60));
   const zones = fc.constantFrom('UTC', 'America/Los_Angeles', 'Asia/Kolkata');
   const property = fc.property(fc.array(press, { minLength: 1, maxLength: 8 }), zones, (presses, zone) => {
@@ -55,7 +55,7 @@ test('a mistake is asked at once and on each later day, until the first try of a
       if (isOpen) expect([isDue(now.memory!, later), isDue(then.memory!, later)]).toEqual([true, true]);
     }
   });
-  fc.assert(property);
+  await fc.assert(property);
 });
 
 test('keeping opens no mistake, setting aside and pausing hide one, and an undo opens it again', () => {

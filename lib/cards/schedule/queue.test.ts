@@ -1,6 +1,6 @@
 // Which card comes next. Reviews are due on a day. Learning cards wait for their minutes only while there are other
 // cards.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { State } from 'ts-fsrs';
 import { describe, expect, test } from 'vitest';
 import { dayAt } from '#lib/day.ts';
@@ -49,16 +49,16 @@ const isToday = ({ memory }: QueuedCard) => memory.state !== State.Review || mem
 const ids = (list: readonly QueuedCard[]) => list.map((one) => one.id);
 
 describe('remaining', () => {
-  test('has exactly the reviews that are due today and all new and learning cards, each once, whatever the time', () => {
-    fc.assert(
+  test('has exactly the reviews that are due today and all new and learning cards, each once, whatever the time', async () => {
+    await fc.assert(
       fc.property(cards, fc.integer({ min: -48 * hour, max: 48 * hour }), (list, off) => {
         expect([...ids(remaining(list, now + off))].sort()).toEqual([...ids(list.filter(isToday))].sort());
       }),
     );
   });
 
-  test('has learning cards that are due first, then reviews, then new cards, and the other learning cards last', () => {
-    fc.assert(
+  test('has learning cards that are due first, then reviews, then new cards, and the other learning cards last', async () => {
+    await fc.assert(
       fc.property(cards, (list) => {
         const rank = (one: QueuedCard) => {
           if (isLearning(one)) return one.memory.due <= now ? 0 : 3;
@@ -70,8 +70,8 @@ describe('remaining', () => {
     );
   });
 
-  test('begins with due cards about which the learner was certain and wrong, in the order given', () => {
-    fc.assert(
+  test('begins with due cards about which the learner was certain and wrong, in the order given', async () => {
+    await fc.assert(
       fc.property(cards, fc.func(fc.boolean()), (list, chosen) => {
         const marked = list.map((one) => ({ ...one, front: chosen(one.id) }));
         const queue = remaining(marked, now);
@@ -84,8 +84,8 @@ describe('remaining', () => {
     );
   });
 
-  test('sorts learning cards by their due time, and keeps the order of the others', () => {
-    fc.assert(
+  test('sorts learning cards by their due time, and keeps the order of the others', async () => {
+    await fc.assert(
       fc.property(cards, (list) => {
         const queue = remaining(list, now);
         for (const ripe of [true, false]) {
@@ -144,10 +144,10 @@ describe('the day on which a card is due', () => {
     expect(isDue(memory, dayAt(day.end, 'Europe/Berlin'))).toBe(true);
   });
 
-  test('is the day on which the card is asked, for every grade, hour and time zone', { tags: 'slow' }, () => {
+  test('is the day on which the card is asked, for every grade, hour and time zone', { tags: 'slow' }, async () => {
     const zone = fc.constantFrom('UTC', 'Europe/Berlin', 'America/Los_Angeles', 'Asia/Kolkata', 'Pacific/Kiritimati');
     const moment = fc.integer({ min: Date.UTC(2026, 0, 1), max: Date.UTC(2028, 0, 1) });
-    fc.assert(
+    await fc.assert(
       fc.property(moment, zone, fc.integer({ min: 0, max: 60 }), (at, where, days) => {
         const known = graded('a', newMemory(at), 4, at);
         const later = at + days * dayMs;
@@ -172,8 +172,8 @@ describe('the day on which a card is due', () => {
 });
 
 describe('a card set aside', () => {
-  test('is never asked, and does not affect the others', () => {
-    fc.assert(
+  test('is never asked, and does not affect the others', async () => {
+    await fc.assert(
       fc.property(marked, (list) => {
         expect(remaining(list, now).filter((one) => one.aside)).toEqual([]);
         const others = list.filter((one) => !one.aside);
@@ -184,8 +184,8 @@ describe('a card set aside', () => {
 });
 
 describe('a card chosen to be studied ahead', () => {
-  test('is asked once, although it is not due', () => {
-    fc.assert(
+  test('is asked once, although it is not due', async () => {
+    await fc.assert(
       fc.property(marked, (list) => {
         const chosen = list.filter((one) => one.ahead && !one.aside);
         const queue = ids(remaining(list, now));
@@ -194,8 +194,8 @@ describe('a card chosen to be studied ahead', () => {
     );
   });
 
-  test('comes after all due cards, in the order given', () => {
-    fc.assert(
+  test('comes after all due cards, in the order given', async () => {
+    await fc.assert(
       fc.property(marked, (list) => {
         const queue = remaining(list, now);
         const isEarly = (one: QueuedCard) => one.ahead === true && !isToday(one);
@@ -206,8 +206,8 @@ describe('a card chosen to be studied ahead', () => {
     );
   });
 
-  test('changes nothing in an ordinary session: the other cards keep their order', () => {
-    fc.assert(
+  test('changes nothing in an ordinary session: the other cards keep their order', async () => {
+    await fc.assert(
       fc.property(marked, (list) => {
         const ordinary = list.map((one): QueuedCard => ({ ...one, ahead: undefined }));
         const notChosen = new Set(ids(list.filter((one) => !one.ahead)));

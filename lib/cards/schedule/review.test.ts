@@ -1,5 +1,5 @@
 // Today's share of a deck: it fits, it ends, and so does a backlog.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { State } from 'ts-fsrs';
 import { expect, test } from 'vitest';
 import { type Day, dayAt } from '#lib/day.ts';
@@ -37,9 +37,9 @@ const asked = (deck: readonly DeckEntry[], who = learner): string[] =>
 const knowing = (deck: readonly DeckEntry[], ids: readonly string[]): DeckEntry[] =>
   deck.map((entry) => (ids.includes(entry.card.id) ? pressed(entry, 4) : entry));
 
-test('the share fits the minutes, and grading any part of it leaves exactly the rest', { tags: 'slow' }, () => {
+test('the share fits the minutes, and grading any part of it leaves exactly the rest', { tags: 'slow' }, async () => {
   const count = fc.nat(70);
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.tuple(count, count, count, count),
       fc.integer({ min: 5, max: 60 }),

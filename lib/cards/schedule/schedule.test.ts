@@ -1,5 +1,5 @@
 // The grade buttons show the interval that is then applied. Histories are random, so every state occurs.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { State } from 'ts-fsrs';
 import { describe, expect, test } from 'vitest';
 import { dayMs } from '#lib/time.ts';
@@ -44,8 +44,8 @@ const lastMoment = ({ lastReview }: Memory, shownAt: number) =>
 describe('the interval on a button is the interval that is applied', () => {
   test('after any history, for each grade, also when the button is pressed some seconds after it was shown', {
     tags: 'slow',
-  }, () => {
-    fc.assert(
+  }, async () => {
+    await fc.assert(
       fc.property(cardId, history, gap, thinking, grade, (id, past, later, thought, given) => {
         const { memory, now } = lived(id, past);
         const shownAt = now + later;
@@ -74,8 +74,8 @@ describe('the interval on a button is the interval that is applied', () => {
     expect(days.size).toBeGreaterThan(3);
   });
 
-  test('the variation is seeded: the same card with the same history always comes back at the same time', () => {
-    fc.assert(
+  test('the variation is seeded: the same card with the same history always comes back at the same time', async () => {
+    await fc.assert(
       fc.property(cardId, history, (id, past) => {
         expect(lived(id, past)).toEqual(lived(id, past));
       }),
@@ -85,8 +85,8 @@ describe('the interval on a button is the interval that is applied', () => {
 });
 
 describe('days between reviews', () => {
-  test('are counted in the same way everywhere: a history moved by some hours gives the same intervals', () => {
-    fc.assert(
+  test('are counted in the same way everywhere: a history moved by some hours gives the same intervals', async () => {
+    await fc.assert(
       fc.property(cardId, history, gap, fc.integer({ min: -14 * 60, max: 14 * 60 }), (id, past, later, minutes) => {
         const moved = minutes * minute;
         const { memory, now } = lived(id, past);
@@ -124,8 +124,8 @@ describe('days between reviews', () => {
 
 describe('grades are ordered', () => {
   // A relearned card may get the same day for Good and for Easy, so the test does not expect different ones there.
-  test('Again comes back before Hard, Hard not after Good, Good not after Easy, and before Easy for a card in review', () => {
-    fc.assert(
+  test('Again comes back before Hard, Hard not after Good, Good not after Easy, and before Easy for a card in review', async () => {
+    await fc.assert(
       fc.property(cardId, history, gap, (id, past, later) => {
         const { memory, now } = lived(id, past);
         const [again, hard, good, easy] = preview(id, memory, now + later).map((one) => one.after.due);
@@ -139,8 +139,8 @@ describe('grades are ordered', () => {
     );
   });
 
-  test('a better grade never leads to a weaker memory', () => {
-    fc.assert(
+  test('a better grade never leads to a weaker memory', async () => {
+    await fc.assert(
       fc.property(cardId, history, gap, (id, past, later) => {
         const { memory, now } = lived(id, past);
         const stabilities = preview(id, memory, now + later).map((one) => one.after.stability);
@@ -149,8 +149,8 @@ describe('grades are ordered', () => {
     );
   });
 
-  test('no card is due before its grade, and only Again counts as a lapse of a known card', () => {
-    fc.assert(
+  test('no card is due before its grade, and only Again counts as a lapse of a known card', async () => {
+    await fc.assert(
       fc.property(cardId, history, gap, (id, past, later) => {
         const { memory, now } = lived(id, past);
         for (const { grade: given, after } of preview(id, memory, now + later)) {
@@ -171,8 +171,8 @@ describe('studying ahead of time', () => {
     { grade: 3, gap: 4 * dayMs },
   ]).memory;
 
-  test('never weakens the memory of a known card, and strengthens it less than waiting does', () => {
-    fc.assert(
+  test('never weakens the memory of a known card, and strengthens it less than waiting does', async () => {
+    await fc.assert(
       fc.property(
         fc.double({ min: 0, max: 0.9, noNaN: true }),
         fc.constantFrom<GradeNumber>(2, 3, 4),
@@ -186,8 +186,8 @@ describe('studying ahead of time', () => {
     );
   });
 
-  test('on the same day keeps the interval, however often the card is known', () => {
-    fc.assert(
+  test('on the same day keeps the interval, however often the card is known', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.constantFrom<GradeNumber>(2, 3, 4), { maxLength: 20 }), (given) => {
         const after = given.reduce(
           (memory, grade) => graded('ahead', memory, grade, memory.lastReview! + 5 * minute),
@@ -207,8 +207,8 @@ describe('studying ahead of time', () => {
 });
 
 describe('a memory is plain data', () => {
-  test('it survives JSON, and further reviews give the same results', () => {
-    fc.assert(
+  test('it survives JSON, and further reviews give the same results', async () => {
+    await fc.assert(
       fc.property(cardId, history, grade, (id, past, given) => {
         const { memory, now } = lived(id, past);
         const again = JSON.parse(JSON.stringify(memory)) as Memory;
@@ -224,8 +224,8 @@ describe('a memory is plain data', () => {
 });
 
 describe('clocks that disagree', () => {
-  test('a grade that is dated before the last review counts as given at that review, however late the clock is', () => {
-    fc.assert(
+  test('a grade that is dated before the last review counts as given at that review, however late the clock is', async () => {
+    await fc.assert(
       fc.property(cardId, history, grade, fc.integer({ min: 1, max: 400 * dayMs }), (id, past, given, behind) => {
         const { memory, now } = lived(id, [...past, { grade: 3, gap: 0 }]);
         expect(graded(id, memory, given, now - behind)).toEqual(graded(id, memory, given, now));
@@ -243,8 +243,8 @@ describe('clocks that disagree', () => {
 });
 
 describe('retrievability', () => {
-  test('is between 0 and 1 and never rises as time passes', () => {
-    fc.assert(
+  test('is between 0 and 1 and never rises as time passes', async () => {
+    await fc.assert(
       fc.property(cardId, history, gap, gap, (id, past, first, second) => {
         const { memory, now } = lived(id, past);
         const soon = retrievability(memory, now + first);
@@ -295,8 +295,8 @@ describe('durationText', () => {
     [36_500 * dayMs, '100 years'],
   ])('%d ms is said as “%s”', (length, said) => expect(durationText(length)).toBe(said));
 
-  test('is never “60 min” or “24 h”, which have names of their own', () => {
-    fc.assert(
+  test('is never “60 min” or “24 h”, which have names of their own', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 400 * dayMs }), (length) => {
         const [, number, unit] = /^(\d+(?:\.\d)?) (min|h|days?|months|years?)$/.exec(durationText(length)) ?? [];
         if (durationText(length) === 'now') return;

@@ -1,17 +1,10 @@
 // When a card comes back: FSRS-6 (ts-fsrs). Pure: the time is an argument and the fuzz is seeded by card id and
 // repetition, so that the browser and the server give a grade the same interval.
-import {
-  createEmptyCard,
-  FSRS,
-  forgetting_curve,
-  GenSeedStrategyWithCardId,
-  type Grade,
-  type Card as LibraryCard,
-  State,
-  StrategyMode,
-} from 'ts-fsrs';
+import { State } from 'ts-fsrs';
+import { FSRS6_DECAY, FSRS6_DEFAULT_WEIGHTS, forgettingCurve } from 'ts-fsrs/models/fsrs-6';
 import { perObject } from '#lib/memo.ts';
 import { dayMs, type EpochMs } from '#lib/time.ts';
+import { type CardScheduler, makeScheduler } from './scheduler.ts';
 
 /** 1 Again, 2 Hard, 3 Good, 4 Easy. */
 export type GradeNumber = 1 | 2 | 3 | 4;
@@ -41,17 +34,8 @@ export type Weights = readonly number[] | null;
 /** A card is due when the chance to recall it has fallen to this. */
 export const retentionGoal = 0.9;
 
-const cardIdField = 'cid';
-
-function makeScheduler(weights: Weights): FSRS {
-  const settings = { enable_fuzz: true, request_retention: retentionGoal, ...(weights ? { w: weights } : {}) };
-  return new FSRS(settings).useStrategy(StrategyMode.SEED, GenSeedStrategyWithCardId(cardIdField));
-}
-
-const standard = makeScheduler(null);
-const personal = perObject<readonly number[], FSRS>(makeScheduler);
-
-const schedulerOf = (weights: Weights): FSRS => (weights ? personal(weights) : standard);
+const schedulerWith = perObject((weights: readonly number[]) => makeScheduler(weights, retentionGoal));
+const schedulerOf = (weights: Weights): CardScheduler => schedulerWith(weights ?? FSRS6_DEFAULT_WEIGHTS);
 
 const minute = 60_000;
 const hour = 60 * minute;
@@ -66,40 +50,51 @@ export function elapsedDays(lastReview: EpochMs, now: EpochMs): number {
   return Math.max(Math.round(passed / dayMs), passed >= minNight ? 1 : 0);
 }
 
-function toLibrary(cardId: string, memory: Memory) {
+const statuses = ['new', 'learning', 'review', 'learning'] as const;
+
+/** The library counts midnights in UTC, and refuses times up to 1970. So each grade is given at this far-off time. */
+const libraryNow = Date.UTC(5000, 0);
+
+function toLibrary(cardId: string, memory: Memory, at: EpochMs): Parameters<CardScheduler['review']>[0]['card'] {
+  const { stability, difficulty, scheduledDays, reps, lapses, lastReview } = memory;
+  const state = memory.state as State;
   return {
-    [cardIdField]: cardId,
-    due: new Date(memory.due),
-    stability: memory.stability,
-    difficulty: memory.difficulty,
-    elapsed_days: 0,
-    scheduled_days: memory.scheduledDays,
-    learning_steps: memory.learningSteps,
-    reps: memory.reps,
-    lapses: memory.lapses,
-    state: memory.state as State,
-    ...(memory.lastReview === null ? {} : { last_review: new Date(memory.lastReview) }),
+    ...{ stability, difficulty, scheduledDays, reps, lapses, state },
+    // It refuses an empty id.
+    cardId: cardId || 0,
+    dueAt: new Date(libraryNow),
+    lastReviewAt: lastReview === null ? null : new Date(libraryNow - elapsedDays(lastReview, at) * dayMs),
+    learningStep: memory.learningSteps,
+    scheduleStatus: statuses[state],
   };
 }
 
-function fromLibrary(card: LibraryCard): Memory {
+function fromLibrary(card: ReturnType<CardScheduler['review']>['card'], at: EpochMs): Memory {
   return {
-    due: card.due.getTime(),
+    due: at + card.dueAt.getTime() - libraryNow,
     stability: card.stability,
     difficulty: card.difficulty,
-    scheduledDays: card.scheduled_days,
-    learningSteps: card.learning_steps,
+    scheduledDays: card.scheduledDays,
+    learningSteps: card.learningStep,
     reps: card.reps,
     lapses: card.lapses,
     state: card.state,
-    lastReview: card.last_review?.getTime() ?? null,
+    lastReview: at,
   };
 }
 
 /** A card that was never graded, due at once. */
-export function newMemory(now: EpochMs): Memory {
-  return fromLibrary(createEmptyCard(new Date(now)));
-}
+export const newMemory = (now: EpochMs): Memory => ({
+  due: now,
+  stability: 0,
+  difficulty: 0,
+  scheduledDays: 0,
+  learningSteps: 0,
+  reps: 0,
+  lapses: 0,
+  state: State.New,
+  lastReview: null,
+});
 
 /** Of a card that was only ever paused, or whose miss was taken back. It counts as a card without events. */
 export const untouchedMemory: Memory = newMemory(0);
@@ -109,13 +104,11 @@ export const isUntouched = (memory: Memory | null): boolean => !memory || (memor
 /** The memory after one grade. */
 type Rule = (cardId: string, memory: Memory, grade: GradeNumber, now: EpochMs, weights?: Weights) => Memory;
 
-/** The library counts midnights in UTC, which is afternoon in California. So it gets a last review whole days ago. */
 const gradedByElapsedDays: Rule = (cardId, memory, grade, now, weights = null) => {
   const at = notBefore(memory, now);
-  const lastReview = memory.lastReview === null ? null : at - elapsedDays(memory.lastReview, at) * dayMs;
   const scheduler = schedulerOf(weights);
-  const { card } = scheduler.next(toLibrary(cardId, { ...memory, lastReview }), new Date(at), grade as Grade);
-  return weights ? { ...fromLibrary(card), decay: scheduler.parameters.w[20]! } : fromLibrary(card);
+  const { card } = scheduler.review({ card: toLibrary(cardId, memory, at), now: new Date(libraryNow), grade });
+  return weights ? { ...fromLibrary(card, at), decay: scheduler.model.config.weights[20]! } : fromLibrary(card, at);
 };
 
 /** Knowing a learnt card again on the same day proves nothing, so its interval does not grow. */
@@ -137,7 +130,8 @@ const weakestOf = (...all: readonly Strength[]): Strength => ({
 
 /** FSRS lets a stable card off lightly on the day of its last review. Here that costs as much as on the next day. */
 function afterAgain(before: Strength, days: number, weights: Weights): Strength {
-  const after = (elapsed: number): Strength => schedulerOf(weights).next_state(before, elapsed, 1);
+  const after = (elapsed: number): Strength =>
+    schedulerOf(weights).model.step({ memoryState: before, elapsedDays: elapsed, rating: 1 });
   return weakestOf(after(days), after(Math.max(1, days)));
 }
 
@@ -189,8 +183,7 @@ export const graded: Rule = (cardId, memory, grade, now, weights = null) => {
 export function retrievability(memory: Memory, now: EpochMs): number {
   if (memory.state === State.New || memory.lastReview === null || memory.lapsedAt !== undefined) return 0;
   const days = (notBefore(memory, now) - memory.lastReview) / dayMs;
-  if (memory.decay !== undefined) return forgetting_curve(memory.decay, days, memory.stability);
-  return standard.forgetting_curve(days, memory.stability);
+  return forgettingCurve(memory.decay ?? FSRS6_DECAY, days, memory.stability);
 }
 
 /** A length of time as a person says it: `now`, `10 min`, `3 h`, `12 days`, `4 months`, `1.5 years`. */

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { dateAt, dayAt, daysBetween } from '#lib/day.ts';
 import type { CardEvent } from '../schedule/fold.ts';
@@ -14,7 +14,7 @@ const card = (grades: Readonly<Record<string, GradeNumber>>): Series => ({
   reviewedBefore: null,
 });
 
-test('a review falls on the learner’s day in any zone, also when the clocks change', () => {
+test('a review falls on the learner’s day in any zone, also when the clocks change', async () => {
   const zones = fc.constantFrom('Europe/Berlin', 'America/Los_Angeles', 'Australia/Lord_Howe', 'Asia/Kathmandu');
   const halfHours = fc.array(fc.nat(30 * 48), { minLength: 60, maxLength: 60 });
   const now = Date.UTC(2027, 3, 8);
@@ -23,7 +23,7 @@ test('a review falls on the learner’s day in any zone, also when the clocks ch
     const times = ages.map((age) => now - age * 1_800_000);
     expect(times.map(dayCounter(day))).toEqual(times.map((at) => daysBetween(dateAt(at, zone), day.date)));
   });
-  fc.assert(property, { numRuns: 20 });
+  await fc.assert(property, { numRuns: 20 });
 });
 
 test('only a card’s first review of a day counts, never on the day it was new, and Hard passes', () => {

@@ -1,6 +1,6 @@
 // A seeded learner who studies every evening on the standard schedule, while their real memory follows weights of its
 // own.
-import { default_w } from 'ts-fsrs';
+import { FSRS6_DEFAULT_WEIGHTS } from 'ts-fsrs/models/fsrs-6';
 import { chance } from '#lib/seeded-random.ts';
 import { dayMs } from '#lib/time.ts';
 import {
@@ -16,8 +16,7 @@ import type { DatedGrade, Series } from './series.ts';
 const minute = 60_000;
 
 /** First memories last a quarter as long, grow more slowly and fade more steeply. */
-export const forgetful: Weights = default_w
-  .map((weight, at) => (at < 4 ? weight / 4 : weight))
+export const forgetful: Weights = FSRS6_DEFAULT_WEIGHTS.map((weight, at) => (at < 4 ? weight / 4 : weight))
   .with(8, 1.4)
   .with(20, 0.3);
 

@@ -1,5 +1,5 @@
 // @module-tag slow
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { CodeError } from '#lib/lock/index.ts';
 import { maxSourceLength, maxTotalLength } from '../question.ts';
@@ -197,8 +197,8 @@ describe('with any text', () => {
     '`',
   ];
 
-  test('a file keeps its lines, or is refused', () => {
-    fc.assert(
+  test('a file keeps its lines, or is refused', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.constantFrom(...pieces), { maxLength: 8 }), (parts) => {
         const source = parts.join('');
         try {
@@ -211,7 +211,7 @@ describe('with any text', () => {
     );
   });
 
-  test('watching for stubs leaves the value of an expression as it is', () => {
+  test('watching for stubs leaves the value of an expression as it is', async () => {
     const { expression } = fc.letrec<{ expression: string }>((tie) => {
       const part = tie('expression');
       const sign = fc.constantFrom('&&', '||', '===', '!=', '<', '>=', '+', ',');
@@ -236,7 +236,7 @@ describe('with any text', () => {
         { c: 2 },
         (...all) => all.join(),
       );
-    fc.assert(
+    await fc.assert(
       fc.property(
         expression,
         (text) =>

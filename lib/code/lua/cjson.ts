@@ -53,7 +53,7 @@ function encodeTop(L: State, depth: number): string {
 
 function encodeTable(L: State, depth: number): string {
   const fields = new Map<string | number, string>();
-  for (lua.lua_pushnil(L); lua.lua_next(L, -2); ) {
+  for (lua.lua_pushnil(L); lua.lua_next(L, -2);) {
     if (!lua.lua_isstring(L, -2)) raise(L, `Cannot serialise ${typeAt(L, -2)}: table key must be a number or string`);
     const key = typeAt(L, -2) === 'number' ? lua.lua_tonumber(L, -2) : lua.lua_tojsstring(L, -2);
     allocate(L, String(key).length);

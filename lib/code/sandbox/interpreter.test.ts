@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { CodeError, lineOf } from '#lib/lock/index.ts';
 import { nodeInterpreter } from '../interpreter.fixture.ts';
@@ -97,14 +97,14 @@ test('an error of Redis names the line of its command, and an error of the codeâ
   expect(play(lock('throw new Error("busy");')).actions).toEqual([{ do: 'return', by: 'A', value: null, line: 3 }]);
 });
 
-test('code with any piece cut out runs or gets one line', { tags: 'slow' }, () => {
+test('code with any piece cut out runs or gets one line', { tags: 'slow' }, async () => {
   const source = lock(
     'if (await redis.set(key, id, "PX", ttl)) { try { await work(1); } finally { redis.del(key); } }',
   );
   const cut = fc
     .tuple(fc.nat(source.length), fc.nat(12))
     .map(([at, length]) => source.slice(0, at) + source.slice(at + length));
-  fc.assert(
+  await fc.assert(
     fc.property(cut, (text) => void expect(faultOf(text, ['OK']) ?? 'runs').toMatch(/^.{4,240}$/)),
     { seed: 1, numRuns: 100 },
   );

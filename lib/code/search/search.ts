@@ -34,7 +34,7 @@ const maxMoves = 500;
 export function* search({ runner }: CodeProgram, setup: Setup, limits: Limits): Generator<SearchProgress, Searched> {
   const before = runner.effort();
   const effortWith = (states: number): number => states + runner.effort() - before;
-  for (let { isStopwatch } = setup; ; ) {
+  for (let { isStopwatch } = setup; ;) {
     // Code that reads no clock cannot notice that its own has jumped.
     const matters = ({ kind, targets }: FaultRule): boolean =>
       kind !== 'clockJump' || runner.readsClock() || targets.includes('redis');

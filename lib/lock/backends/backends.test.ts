@@ -2,7 +2,7 @@
 // registry.
 // @module-tag slow
 import { readdirSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { addOne, pausing, programOf, quiet } from '../examples.fixture.ts';
 import { check } from '../experiment/check.ts';
@@ -130,8 +130,8 @@ describe.each(locks)('$title', (backend) => {
     });
 
   if (!backend.countsFromAnswer)
-    test('never lets a client believe longer than the record lasts, while clocks are right', () => {
-      fc.assert(
+    test('never lets a client believe longer than the record lasts, while clocks are right', async () => {
+      await fc.assert(
         fc.property(fc.integer(), (seed) => {
           const trace = run(compile(bySurprise), seeded(seed, 0.1), 200);
           const grants = eventsOf(trace).filter((event) => event.kind === 'granted');
@@ -145,8 +145,8 @@ describe.each(locks)('$title', (backend) => {
       );
     });
 
-  test('gives a higher token with each grant, if its tokens are meant to rise', () => {
-    fc.assert(
+  test('gives a higher token with each grant, if its tokens are meant to rise', async () => {
+    await fc.assert(
       fc.property(fc.integer(), (seed) => {
         const events = eventsOf(run(compile(bySurprise), seeded(seed, 0.1), 200));
         const fences = [...new Set(events.flatMap((event) => (event.kind === 'granted' ? [event.fence] : [])))];
@@ -157,8 +157,8 @@ describe.each(locks)('$title', (backend) => {
     );
   });
 
-  test('breaks no property in a random run without faults', () => {
-    fc.assert(
+  test('breaks no property in a random run without faults', async () => {
+    await fc.assert(
       fc.property(fc.integer(), (seed) => {
         expect(run(compile(two), seeded(seed, 0), 400).broken).toEqual([]);
       }),
@@ -166,8 +166,8 @@ describe.each(locks)('$title', (backend) => {
     );
   });
 
-  test('reads no clock but its own: a run that starts later is otherwise the same', () => {
-    fc.assert(
+  test('reads no clock but its own: a run that starts later is otherwise the same', async () => {
+    await fc.assert(
       fc.property(fc.integer(), fc.integer({ min: 1, max: 5000 }), (seed, by) => {
         const system = compile(bySurprise);
         const { steps } = run(system, seeded(seed, 0.1), 200);

@@ -2,7 +2,7 @@
 // are safe without delays, even through a change of leader. One pause longer than the lease breaks them, unless the
 // resource checks tokens.
 // @module-tag slow
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { pausing, programOf, quiet } from '../examples.fixture.ts';
 import { check } from '../experiment/check.ts';
@@ -108,7 +108,7 @@ describe.each(cases)('$backend.title $knobs', ({ backend, options }) => {
     expect(check({ ...crashed, within: 140 }, 'nobody-stuck')).toMatchObject({ kind: 'holds' });
   });
 
-  test('names one holder, and fencing works, through any random faults', () => {
+  test('names one holder, and fencing works, through any random faults', async () => {
     const stormy: Scenario = {
       ...two,
       // A restart must keep its data here; another test covers the loss (F12).
@@ -141,7 +141,7 @@ describe.each(cases)('$backend.title $knobs', ({ backend, options }) => {
       ),
     };
     const system = compile(stormy);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer(), (seed) => {
         const trace = run(system, seeded(seed, 0.08), 3000);
         expect(trace.broken).toEqual([]);

@@ -1,7 +1,7 @@
 // Laws for random combinations of locks, sessions, rounds, two locks, leases, minimum holding times, patience and
 // faults.
 // @module-tag slow
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { backends } from '../backends/registry.ts';
 import { faultKinds } from '../faults/index.ts';
@@ -71,8 +71,8 @@ function accepted(choices: Choices, property: PropertyId): Scenario {
   return made.scenario;
 }
 
-test('every accepted experiment runs, and each of its steps can be told', () => {
-  fc.assert(
+test('every accepted experiment runs, and each of its steps can be told', async () => {
+  await fc.assert(
     fc.property(settings, fc.integer(), (choices, seed) => {
       const scenario = accepted(choices, 'nobody-stuck');
       const rows = rowsOf(run(compile(scenario), seeded(seed, 0.05), 150), compile(scenario));
@@ -82,8 +82,8 @@ test('every accepted experiment runs, and each of its steps can be told', () => 
   );
 });
 
-test('without a fault no lock has two believers, and only opposite orders get stuck', () => {
-  fc.assert(
+test('without a fault no lock has two believers, and only opposite orders get stuck', async () => {
+  await fc.assert(
     fc.property(settings, fc.integer(), (choices, seed) => {
       // A first lease that is not renewed may end while its client waits for the second lock (two-locks.test.ts).
       fc.pre(!(choices.twoLocks && renewsEvery(choices) === null && choices.ttl < FOREVER));
@@ -96,9 +96,9 @@ test('without a fault no lock has two believers, and only opposite orders get st
   );
 });
 
-test('the fast search finds the same as the plain one', () => {
+test('the fast search finds the same as the plain one', async () => {
   const properties = fc.constantFrom<PropertyId>('one-believer', 'nobody-stuck');
-  fc.assert(
+  await fc.assert(
     fc.property(settings, properties, (choices, id) => {
       const scenario = accepted({ ...choices, network: [1, 1], timing: 'earliest', maxStates: MAX_STATES }, id);
       const fast = check(scenario, id);

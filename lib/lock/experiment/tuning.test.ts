@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { backends } from '../backends/registry.ts';
 import { quiet } from '../examples.fixture.ts';
@@ -85,9 +85,9 @@ describe('turning the knobs of any demo', () => {
     }
   });
 
-  test('gives a scenario without a problem, or one line that says why not', { tags: 'slow' }, () => {
+  test('gives a scenario without a problem, or one line that says why not', { tags: 'slow' }, async () => {
     const kinds = { scenario: 0, refused: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(anyTurn, ({ base, choices }) => {
         const result = withChoices(base, choices);
         kinds[result.kind] += 1;
@@ -106,8 +106,8 @@ describe('turning the knobs of any demo', () => {
     expect(Math.min(kinds.scenario, kinds.refused)).toBeGreaterThan(100);
   });
 
-  test('accepts any input', () => {
-    fc.assert(
+  test('accepts any input', async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...bases), anyKnobs, (base, knobs) => {
         const result = withChoices(base, { ...settingsOf(base), ...knobs });
         expect(['scenario', 'refused']).toContain(result.kind);
@@ -152,8 +152,8 @@ describe('settings that go together', { tags: 'slow' }, () => {
     expect(noted({ ttl: 40 })).toBe('');
   });
 
-  test('are left alone if they do not conflict', () => {
-    fc.assert(
+  test('are left alone if they do not conflict', async () => {
+    await fc.assert(
       fc.property(anyTurn, ({ base, choices }) => {
         const after = settle(base, choices);
         if (withChoices(base, choices).kind === 'scenario') expect(after).toEqual({ choices, notes: [] });

@@ -1,6 +1,6 @@
 // What each fault does, and what it does not change. The faults of whole services are tested with the backends that
 // have them.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { backends } from '../backends/registry.ts';
 import { addOne, pausing, programOf, quiet } from '../examples.fixture.ts';
@@ -258,9 +258,9 @@ describe('in any run', { tags: 'slow' }, () => {
     faults: everything,
   };
 
-  test('no fault happens more often than its budget, and each of these faults happens in some run', () => {
+  test('no fault happens more often than its budget, and each of these faults happens in some run', async () => {
     const seen = new Set<string>();
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer(), (seed) => {
         const struck: { [kind: string]: number } = {};
         for (const { move } of run(compile(storm), seeded(seed, 0.3), 300).steps) {
@@ -275,8 +275,8 @@ describe('in any run', { tags: 'slow' }, () => {
     expect([...seen].sort()).toEqual(everything.map(({ kind }) => kind).sort());
   });
 
-  test('the script replays the run, and its world is plain JSON', () => {
-    fc.assert(
+  test('the script replays the run, and its world is plain JSON', async () => {
+    await fc.assert(
       fc.property(fc.integer(), (seed) => {
         const trace = run(compile(storm), seeded(seed, 0.2), 200);
         const again = replay(compile(storm), scriptOf(trace));
@@ -289,8 +289,8 @@ describe('in any run', { tags: 'slow' }, () => {
     );
   });
 
-  test('time never goes back, and nothing is delivered to a node that is down', () => {
-    fc.assert(
+  test('time never goes back, and nothing is delivered to a node that is down', async () => {
+    await fc.assert(
       fc.property(fc.integer(), (seed) => {
         const { start: first, steps } = run(compile(storm), seeded(seed, 0.3), 300);
         let before = first;
@@ -308,7 +308,7 @@ describe('in any run', { tags: 'slow' }, () => {
 describe('the end of a connection', { tags: 'slow' }, () => {
   const locks = Object.values(backends).filter(({ connections }) => connections);
 
-  test.each(locks)('$title: neither side sends anything on it afterwards, whether it knows or not', (backend) => {
+  test.each(locks)('$title: neither side sends anything on it afterwards, whether it knows or not', async (backend) => {
     const accesses = programOf({ op: 'read' }, { op: 'work', takes: [0, 9] }, { op: 'write' });
     const program = backend.locks === false ? accesses : addOne();
     const servers = Object.keys(backend.servers(optionsOf(quiet, backend)));
@@ -321,7 +321,7 @@ describe('the end of a connection', { tags: 'slow' }, () => {
     const options = { retry: [3, 3], timeout: 9, onTimeout: 'ask-again' } as const;
     const scenario: Scenario = { ...quiet, backend: backend.id, clients: { A: program, B: program }, options, faults };
     let ends = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), (seed) => {
         for (const { world } of run(compile(scenario), seeded(seed, 0.3), 120).steps) {
           for (const end of world.pending) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Actor, FencePolicy, Json, LocalClock, LockEvent } from '../types/index.ts';
 import { resourceActor, storeRequest } from './resource.ts';
@@ -63,7 +63,7 @@ test('a compare-and-write is refused if the value is not the one that was read',
   expect(visit('none', [again, again]).answers).toEqual(['written 1', 'refused: value is 1']);
 });
 
-test('a refused access always has a token lower than the highest seen, and an accepted one never has', () => {
+test('a refused access always has a token lower than the highest seen, and an accepted one never has', async () => {
   const accesses = fc.array(
     fc.record({
       what: fc.constantFrom('read', 'write', 'compareAndWrite'),
@@ -71,7 +71,7 @@ test('a refused access always has a token lower than the highest seen, and an ac
       fence: fc.nat(6),
     }) as fc.Arbitrary<Access>,
   );
-  fc.assert(
+  await fc.assert(
     fc.property(accesses, (row) => {
       const { answers, events } = visit('reads-and-writes', row);
       events.forEach(({ accepted, fence, seen }, index) => {

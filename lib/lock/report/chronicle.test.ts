@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { pausing, quiet, stormy, struckRun } from '../examples.fixture.ts';
 import { experiment, USUAL } from '../experiment/experiment.ts';
@@ -95,8 +95,8 @@ test('a pause, an expired lease and a refusal appear as they happened', () => {
   expect(told.accesses.at(-1)).toMatchObject({ who: 'A', what: 'write', fence: 1, seen: 2, accepted: false });
 });
 
-test('in any run, every message is either on its way, delivered or lost', { tags: 'slow' }, () => {
-  fc.assert(
+test('in any run, every message is either on its way, delivered or lost', { tags: 'slow' }, async () => {
+  await fc.assert(
     fc.property(fc.integer(), fc.nat(120), (seed, length) => {
       const trace = run(compile(stormy), seeded(seed, 0.15), length);
       const told = chronicle(trace);

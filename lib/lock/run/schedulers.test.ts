@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { quiet, stormy } from '../examples.fixture.ts';
 import { compile } from '../experiment/system.ts';
@@ -27,8 +27,8 @@ function watched(scheduler: Scheduler): Scheduler {
 }
 
 describe('a seeded run', () => {
-  test('is repeatable, and picks only possible moves at allowed instants', { tags: 'slow' }, () => {
-    fc.assert(
+  test('is repeatable, and picks only possible moves at allowed instants', { tags: 'slow' }, async () => {
+    await fc.assert(
       fc.property(seeds, fc.double({ min: 0, max: 1, noNaN: true }), (seed, odds) => {
         const once = run(system, watched(seeded(seed, odds)), 120);
         expect(traceHash(run(system, seeded(seed, odds), 120))).toBe(traceHash(once));
@@ -95,8 +95,8 @@ describe('a script', () => {
     expect(trace.stuck?.why).toBe('not at that time');
   });
 
-  test('with random text never throws', () => {
-    fc.assert(
+  test('with random text never throws', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.oneof(fc.string(), fc.constantFrom(...labels))), (script) => {
         const trace = replay(compile(quiet), script);
         expect(trace.steps.length).toBe(trace.stuck ? trace.stuck.index : script.length);

@@ -1,6 +1,6 @@
 // The laws of moves() and apply(), over random runs of a scenario with every fault.
 // @module-tag slow
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { quiet, stormy } from '../examples.fixture.ts';
 import { compile, start } from '../experiment/system.ts';
@@ -28,8 +28,8 @@ function worldBefore(trace: Trace, index: number): World {
 }
 
 describe('apply', () => {
-  test('gives the same result for the same input, and does not change its input', () => {
-    fc.assert(
+  test('gives the same result for the same input, and does not change its input', async () => {
+    await fc.assert(
       fc.property(seeds, (seed) => {
         const trace = stormyRun(seed);
         trace.steps.forEach(({ move, at: when, ...expected }, index) => {
@@ -43,8 +43,8 @@ describe('apply', () => {
     );
   });
 
-  test('gives the same result for a copy of the world through JSON', () => {
-    fc.assert(
+  test('gives the same result for a copy of the world through JSON', async () => {
+    await fc.assert(
       fc.property(seeds, (seed) => {
         const trace = stormyRun(seed);
         trace.steps.forEach(({ move, at: when, world }, index) => {
@@ -58,8 +58,8 @@ describe('apply', () => {
     );
   });
 
-  test('gives the same result at a later time', () => {
-    fc.assert(
+  test('gives the same result at a later time', async () => {
+    await fc.assert(
       fc.property(seeds, fc.integer({ min: 1, max: 1e6 }), (seed, by) => {
         const trace = stormyRun(seed);
         trace.steps.forEach(({ move, at: when, world }, index) => {
@@ -86,8 +86,8 @@ describe('apply', () => {
 });
 
 describe('moves', () => {
-  test('have labels that are unique in their world', () => {
-    fc.assert(
+  test('have labels that are unique in their world', async () => {
+    await fc.assert(
       fc.property(seeds, (seed) => {
         for (const { world } of stormyRun(seed).steps) {
           const labels = moves(system, world).map(({ label }) => label);
@@ -98,8 +98,8 @@ describe('moves', () => {
     );
   });
 
-  test('are never in the past, and nothing that is due can be overtaken', () => {
-    fc.assert(
+  test('are never in the past, and nothing that is due can be overtaken', async () => {
+    await fc.assert(
       fc.property(seeds, (seed) => {
         for (const { world } of stormyRun(seed).steps) {
           const due = Math.min(...world.pending.map(({ latest }) => latest.$at));
@@ -124,8 +124,8 @@ describe('moves', () => {
   });
 });
 
-test('a run can be replayed from its labels alone, with the same hash', () => {
-  fc.assert(
+test('a run can be replayed from its labels alone, with the same hash', async () => {
+  await fc.assert(
     fc.property(seeds, (seed) => {
       const trace = stormyRun(seed);
       const again = replay(compile(stormy), scriptOf(trace));
@@ -136,9 +136,9 @@ test('a run can be replayed from its labels alone, with the same hash', () => {
   );
 });
 
-test('a paused node does nothing until it resumes, and then everything that has waited for it is due', () => {
+test('a paused node does nothing until it resumes, and then everything that has waited for it is due', async () => {
   const only: Scenario = { ...quiet, faults: [{ kind: 'pause', targets: ['A'], atMost: 1, lasts: [50] }] };
-  fc.assert(
+  await fc.assert(
     fc.property(seeds, (seed) => {
       const trace = run(compile(only), seeded(seed, 0.2), 100);
       const pause = trace.steps.findIndex(({ move }) => move.kind === 'fault');

@@ -1,12 +1,12 @@
 // A cache gives the results of its function, and calls it once for each pair.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Cache, newCache, recall } from './cache.ts';
 
 const keys = fc.oneof(fc.integer({ min: -3, max: 3 }), fc.integer());
 
-test('each pair is computed once and keeps its result while the cache grows', { tags: 'slow' }, () => {
-  fc.assert(
+test('each pair is computed once and keeps its result while the cache grows', { tags: 'slow' }, async () => {
+  await fc.assert(
     fc.property(fc.array(fc.tuple(keys, keys), { maxLength: 200, size: 'max' }), (pairs) => {
       const asked: string[] = [];
       const cache = newCache((list: string[], a, b) => list.push(`${a} ${b}`));

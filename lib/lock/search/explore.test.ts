@@ -1,5 +1,5 @@
 // Compares the search with a simple one: a breadth-first search in fifteen lines, without budgets, bounds or observers.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { pausing, programOf, quiet } from '../examples.fixture.ts';
 import { check, countStates } from '../experiment/check.ts';
@@ -125,10 +125,10 @@ describe('the search', () => {
     });
   });
 
-  test('says "holds" only if no random run breaks the property', { tags: 'slow' }, () => {
+  test('says "holds" only if no random run breaks the property', { tags: 'slow' }, async () => {
     expect(check(fenced, 'no-stale-write').kind).toBe('holds');
     const system = compile(fenced);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer(), (seed) => {
         expect(run(system, seeded(seed, 0.1), 200).broken).not.toContain('no-stale-write');
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { pausing, quiet, stormy } from '../examples.fixture.ts';
 import { compile, start } from '../experiment/system.ts';
@@ -22,8 +22,8 @@ function worldAfter(
 }
 
 describe('a fingerprint', () => {
-  test('does not depend on the current time', { tags: 'slow' }, () => {
-    fc.assert(
+  test('does not depend on the current time', { tags: 'slow' }, async () => {
+    await fc.assert(
       fc.property(seeds, fc.integer({ min: 1, max: 1e6 }), (seed, by) => {
         for (const { world } of run(compile(stormy), seeded(seed, 0.15), 120).steps) {
           expect(fingerprint(shift(world, by))).toBe(fingerprint(world));

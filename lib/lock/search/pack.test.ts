@@ -1,6 +1,6 @@
 // Converts worlds to rows and back, in random runs with every fault of the stormy example.
 // @module-tag slow
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { stormy } from '../examples.fixture.ts';
 import { compile, start } from '../experiment/system.ts';
@@ -35,9 +35,9 @@ function toRow(cells: readonly number[]): StateVector {
   return { cells: Int32Array.from(cells), length: cells.length };
 }
 
-function onRuns(check: (locals: Locals, world: World) => void): void {
+async function onRuns(check: (locals: Locals, world: World) => void): Promise<void> {
   const system = compile(torn);
-  fc.assert(
+  await fc.assert(
     fc.property(seeds, (seed) => {
       const locals = newLocals(Object.keys(system.actors));
       for (const { world } of run(system, seeded(seed, 0.15), 80).steps) check(locals, world);
@@ -65,8 +65,8 @@ describe('a row', () => {
     expect(byRow.size).toBeGreaterThan(500);
   });
 
-  test('unpacks to a world that gives the same row', () => {
-    onRuns((locals, world) => {
+  test('unpacks to a world that gives the same row', async () => {
+    await onRuns((locals, world) => {
       const row = rowOf(locals, world);
       const back = unpack(locals, toRow(row));
       expect(rowOf(locals, back)).toEqual(row);
@@ -74,12 +74,12 @@ describe('a row', () => {
     });
   });
 
-  test('does not depend on the current time', () => {
-    onRuns((locals, world) => expect(rowOf(locals, shift(world, 12_345))).toEqual(rowOf(locals, world)));
+  test('does not depend on the current time', async () => {
+    await onRuns((locals, world) => expect(rowOf(locals, shift(world, 12_345))).toEqual(rowOf(locals, world)));
   });
 
-  test('does not depend on the order in which pending things were created', () => {
-    onRuns((locals, world) => {
+  test('does not depend on the order in which pending things were created', async () => {
+    await onRuns((locals, world) => {
       const pending = world.pending.map((one, index) => ({ ...one, id: 900 - index })).reverse();
       expect(rowOf(locals, { ...world, pending })).toEqual(rowOf(locals, world));
     });
@@ -108,8 +108,8 @@ describe('time', () => {
     return [1, 5, maxMs].filter((ms) => ms > 0 && ms <= maxMs);
   };
 
-  test('passes in a row as it does in the world', () => {
-    onRuns((locals, world) => {
+  test('passes in a row as it does in the world', async () => {
+    await onRuns((locals, world) => {
       for (const ms of waits(world)) {
         const row = rowOf(locals, world);
         const later = rowOf(locals, { ...world, now: at(world.now.$at + ms) });
@@ -119,15 +119,15 @@ describe('time', () => {
     });
   });
 
-  test('can pass in two steps with the same result as in one', () => {
-    onRuns((locals, world) => {
+  test('can pass in two steps with the same result as in one', async () => {
+    await onRuns((locals, world) => {
       const row = rowOf(locals, world);
       expect(rowAfter(locals, rowAfter(locals, row, 4), 7)).toEqual(rowAfter(locals, row, 11));
     });
   });
 
-  test('leaves each pending thing in its place within its local state', () => {
-    onRuns((locals, world) => {
+  test('leaves each pending thing in its place within its local state', async () => {
+    await onRuns((locals, world) => {
       for (const id of rowOf(locals, world).slice(NODES)) {
         for (const ms of waits(world)) {
           const later = locals.all[id]?.pending.map((one) => awaitedAfter(locals, one, ms));

@@ -1,7 +1,7 @@
 // Compares the fast search with the plain one: on the examples, and on scenarios that fast-check generates.
 // @module-tag slow
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { backends } from '../backends/registry.ts';
 import { addOne, pausing, programOf, quiet, stormy } from '../examples.fixture.ts';
@@ -213,8 +213,8 @@ const timings = fc.constantFrom(...allTimings);
 const RUNS = Number(process.env.RUNS ?? 2);
 
 for (const backend of Object.keys(backends)) {
-  test(`the fast search agrees on generated scenarios with ${backend}`, () => {
-    fc.assert(
+  test(`the fast search agrees on generated scenarios with ${backend}`, async () => {
+    await fc.assert(
       fc.property(scenariosOn(backend), timings, (scenario, timing) => {
         agree(scenario, timing, 1000);
       }),
@@ -245,8 +245,8 @@ function unlikeTwins(system: System, timing: Timing, maxStates: number): readonl
 }
 
 for (const backend of Object.keys(backends)) {
-  test(`worlds on ${backend} that count as the same lead to the same worlds`, () => {
-    fc.assert(
+  test(`worlds on ${backend} that count as the same lead to the same worlds`, async () => {
+    await fc.assert(
       fc.property(scenariosOn(backend), timings, (scenario, timing) => {
         const system = compile(scenario);
         expect(unlikeTwins({ ...system, properties: system.observers }, timing, 400)).toBeNull();

@@ -1,6 +1,6 @@
 // Compares the arena and its hash table with a Map of texts.
 // @module-tag slow
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { copy, equal, newRow, newRows, note, put, read, type StateVector, setNote, stretch } from './rows.ts';
 
@@ -12,8 +12,8 @@ function rowOf(...numbers: readonly number[]): StateVector {
 
 const numbers = fc.array(fc.oneof(fc.nat(3), fc.integer()), { maxLength: 100 });
 
-test('a row has one place, is new only once, and is returned as it was stored', () => {
-  fc.assert(
+test('a row has one place, is new only once, and is returned as it was stored', async () => {
+  await fc.assert(
     fc.property(fc.array(numbers, { maxLength: 60 }), (lists) => {
       const rows = newRows();
       const places = new Map<string, number>();

@@ -1,6 +1,6 @@
 // Compares the set of states with a Map of texts.
 // @module-tag slow
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { newRow } from './rows.ts';
 import {
@@ -23,9 +23,9 @@ function addAll(states: SearchStates, rows: readonly (readonly number[])[]): num
   return batch.rows.slice(0, batch.size).map((waiting) => add(states, waiting));
 }
 
-test('a state is new only once, within a batch too, and is returned as it was stored', () => {
+test('a state is new only once, within a batch too, and is returned as it was stored', async () => {
   const cell = fc.oneof(fc.nat(2), fc.integer());
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.array(fc.tuple(cell, cell), { maxLength: 40 })), (batches) => {
       const states = newStates(2);
       const numbers = new Map<string, number>();

@@ -1,6 +1,6 @@
 // Sends single messages to the simulated PostgreSQL: what happens to a connection, and laws that hold for any messages.
 // e2e/conformance compares the answers to statements with a real server.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { at, FOREVER } from '../model/time.ts';
 import { textOf } from '../model/words.ts';
@@ -189,8 +189,8 @@ describe('for any messages', { tags: 'slow' }, () => {
   );
   const scripts = fc.array(fc.tuple(fc.constantFrom('A', 'B', 'C'), act), { maxLength: 30 });
 
-  test('at most one session has a lock, and no session waits for a free one', () => {
-    fc.assert(
+  test('at most one session has a lock, and no session waits for a free one', async () => {
+    await fc.assert(
       fc.property(scripts, (script) => {
         const db = database();
         for (const [who, done] of script) {
@@ -209,8 +209,8 @@ describe('for any messages', { tags: 'slow' }, () => {
     );
   });
 
-  test('an observer gets one event when a lock is taken and one when it is released', () => {
-    fc.assert(
+  test('an observer gets one event when a lock is taken and one when it is released', async () => {
+    await fc.assert(
       fc.property(scripts, (script) => {
         const db = database();
         for (const [who, done] of script) if (typeof done !== 'string') db.say(`${who}1`, ...done);
@@ -233,12 +233,12 @@ describe('for any messages', { tags: 'slow' }, () => {
     );
   });
 
-  test('the number contains exactly the increments of committed transactions', () => {
+  test('the number contains exactly the increments of committed transactions', async () => {
     const counting = fc.constantFrom<PostgresStatement>(begin, commit, { run: 'rollback' }, lock, raise, raise);
     const steps = fc.array(fc.tuple(fc.constantFrom('A', 'B', 'C'), fc.option(counting, { freq: 9 })), {
       maxLength: 40,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(steps, (script) => {
         const db = database();
         for (const [who, said] of script) said ? db.say(`${who}1`, said) : db.hangUp(who);

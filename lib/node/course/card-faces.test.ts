@@ -1,6 +1,6 @@
 // Cards whose numbers change, with many different numbers: short enough, easy to calculate, and right. A second
 // formula, which sees only the numbers in the question, has to give the same answer.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { drillById } from '#content/drills.ts';
 import type { CardFace } from '#lib/cards/card-face.ts';
@@ -79,8 +79,10 @@ describe('a card whose numbers change, with any numbers', () => {
     expect([...rules].sort()).toEqual(Object.keys(taught).sort());
   });
 
-  test('keeps to the limits of a card, and asks for a number that can be calculated mentally', { tags: 'slow' }, () => {
-    fc.assert(
+  test('keeps to the limits of a card, and asks for a number that can be calculated mentally', {
+    tags: 'slow',
+  }, async () => {
+    await fc.assert(
       fc.property(anyFace, ([rule, seed]) => {
         const { question, answer, value, unit } = faceOf(rule, seed)!;
         expect(question.length).toBeLessThanOrEqual(160);
@@ -93,8 +95,8 @@ describe('a card whose numbers change, with any numbers', () => {
     );
   });
 
-  test('is right according to its own working, which ends with the answer', () => {
-    fc.assert(
+  test('is right according to its own working, which ends with the answer', async () => {
+    await fc.assert(
       fc.property(anyFace, ([rule, seed]) => {
         const { answer, value } = faceOf(rule, seed)!;
         const sums = sumsIn(answer);
@@ -106,8 +108,8 @@ describe('a card whose numbers change, with any numbers', () => {
     );
   });
 
-  test('is right according to the lesson’s formula, with only the numbers in the question', () => {
-    fc.assert(
+  test('is right according to the lesson’s formula, with only the numbers in the question', async () => {
+    await fc.assert(
       fc.property(anyFace, ([rule, seed]) => {
         const { question, value } = faceOf(rule, seed)!;
         expect(value, question).toBeCloseTo(taught[rule]!(...numbersIn(question)), 6);
@@ -117,10 +119,10 @@ describe('a card whose numbers change, with any numbers', () => {
     );
   });
 
-  test('asks the same for the same seed, and changes nothing but its numbers', () => {
+  test('asks the same for the same seed, and changes nothing but its numbers', async () => {
     const words = ({ question }: CardFace) =>
       question.replaceAll(/\d+/g, '#').replace(/# lost renewals?( in a row)?/, '');
-    fc.assert(
+    await fc.assert(
       fc.property(anyFace, ([rule, seed]) => {
         expect(faceOf(rule, seed)).toEqual(faceOf(rule, seed));
         expect(words(faceOf(rule, seed)!)).toBe(words(faceOf(rule, null)!));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scenarios } from '#content/scenarios/index.ts';
 import { breakTitles, chosenFrom, facetNames, facetsOf, matches, nothing, useTitles, valuesOf } from './demo-facets.ts';
@@ -17,13 +17,13 @@ test('every offered value finds a demo, and every demo is found by each of its v
   }
 });
 
-test('without a filter all demos are left, and each filter can only remove some', () => {
+test('without a filter all demos are left, and each filter can only remove some', async () => {
   expect(ids({})).toHaveLength(scenarios.length);
   const value = (facet: (typeof facetNames)[number]) =>
     fc.option(fc.constantFrom(...valuesOf(scenarios, facet)), { nil: undefined });
   const choice = fc.record({ lock: value('lock'), use: value('use'), fault: value('fault'), breaks: value('breaks') });
   const said = (chosen: object) => Object.fromEntries(Object.entries(chosen).filter(([, one]) => one !== undefined));
-  fc.assert(
+  await fc.assert(
     fc.property(choice, (chosen) => {
       const { breaks: _, ...fewer } = chosen;
       const many = ids(said(fewer));

@@ -1,5 +1,5 @@
 // The rules for a question and its options, each with its message for the author.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Quiz, QuizKind } from '#lib/quiz/quiz.ts';
 import { cardSchema, claimSchema, optionSchema, quizFault, quizSchema } from './schema.ts';
@@ -10,8 +10,8 @@ function quiz(kind: QuizKind, marks: readonly boolean[], more: Partial<Quiz> = {
 }
 
 describe('quizFault', () => {
-  test('a single choice or prediction has exactly one right option among at least two', () => {
-    fc.assert(
+  test('a single choice or prediction has exactly one right option among at least two', async () => {
+    await fc.assert(
       fc.property(fc.constantFrom('single', 'predict'), fc.array(fc.boolean(), { maxLength: 6 }), (kind, marks) => {
         const fits = marks.length >= 2 && marks.filter(Boolean).length === 1;
         expect(quizFault(quiz(kind as QuizKind, marks, { demo: 'seat-14a' })) === null).toBe(fits);
@@ -19,16 +19,16 @@ describe('quizFault', () => {
     );
   });
 
-  test('several choices have some right and some wrong', () => {
-    fc.assert(
+  test('several choices have some right and some wrong', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.boolean(), { maxLength: 6 }), (marks) => {
         expect(quizFault(quiz('several', marks)) === null).toBe(marks.includes(true) && marks.includes(false));
       }),
     );
   });
 
-  test('an ordering has at least two options and marks none', () => {
-    fc.assert(
+  test('an ordering has at least two options and marks none', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.boolean(), { maxLength: 6 }), (marks) => {
         expect(quizFault(quiz('order', marks)) === null).toBe(marks.length >= 2 && !marks.includes(true));
       }),
@@ -102,9 +102,9 @@ describe('the schemas', () => {
     expect(result.error?.issues.map(({ message }) => message).join()).toMatch(why);
   });
 
-  test('refuse unknown fields', () => {
+  test('refuse unknown fields', async () => {
     for (const schema of [cardSchema, optionSchema, quizSchema, claimSchema]) {
-      fc.assert(
+      await fc.assert(
         fc.property(fc.stringMatching(/^z[a-z]{3,8}$/), (field) => {
           const result = schema.safeParse({ [field]: 'x' });
           const unknown = result.error?.issues.filter((issue) => issue.code === 'unrecognized_keys') ?? [];
@@ -115,8 +115,8 @@ describe('the schemas', () => {
     }
   });
 
-  test('refuse anything that is not an object, without throwing', () => {
-    fc.assert(
+  test('refuse anything that is not an object, without throwing', async () => {
+    await fc.assert(
       fc.property(fc.anything(), (anything) => {
         for (const schema of [cardSchema, quizSchema, claimSchema])
           expect(schema.safeParse(anything).success).toBe(false);

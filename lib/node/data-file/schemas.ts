@@ -3,13 +3,14 @@
 // exported them may be on this site too.
 
 import { randomUUID } from 'node:crypto';
-import { generatorParameters, State } from 'ts-fsrs';
+import { State } from 'ts-fsrs';
 import * as z from 'zod';
 import { depths } from '#lib/cards/card.ts';
 import { maxJoinedNote } from '#lib/cards/note.ts';
 import { cardGaps, maxGapsOf, maxSide, maxTag, maxTags } from '#lib/cards/own-card.ts';
 import type { CardEvent } from '#lib/cards/schedule/fold.ts';
 import type { Memory } from '#lib/cards/schedule/schedule.ts';
+import { clippedWeights } from '#lib/cards/schedule/scheduler.ts';
 import { maxSourceLength } from '#lib/code/question.ts';
 import { isDate, isZone } from '#lib/day.ts';
 import type { UserRow, UserTable } from '#lib/node/store/whole-user/rows.ts';
@@ -179,10 +180,7 @@ export function rowSchemas(now: number) {
       .transform((row) => ({ ...row, id: draftIdOf(row), at: new Date(row.at) })),
     Fit: z.object({
       // Clamped as the scheduler clamps them.
-      weights: z
-        .array(z.number())
-        .length(21)
-        .transform((w) => [...generatorParameters({ w }).w]),
+      weights: z.array(z.number()).length(21).transform(clippedWeights),
       reviews: z.int32().nonnegative(),
       lossBefore: z.number().positive().max(100),
       lossAfter: z.number().nonnegative().max(100),

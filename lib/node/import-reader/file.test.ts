@@ -1,6 +1,6 @@
 // Anki packages: good ones of each generation, and bad ones.
 import { createHash } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { State } from 'ts-fsrs';
 import { expect, test } from 'vitest';
 import { graded } from '#lib/cards/schedule/schedule.ts';
@@ -167,7 +167,7 @@ test('only real answers are grades, and the three buttons of the first scheduler
   expect(scheduleOf(card, `UPDATE col SET conf = '{}'`).grades.map(([, grade]) => grade)).toEqual([3, 2]);
 });
 
-test('a card with absurd numbers can still be graded', () => {
+test('a card with absurd numbers can still be graded', async () => {
   const odd = fc.oneof(fc.constantFrom<number | string>(0, -1, 1e300, -1e300, 1e-9, 'x'), fc.integer());
   const data = fc.oneof(
     fc.string(),
@@ -183,7 +183,9 @@ test('a card with absurd numbers can still be graded', () => {
     left: odd,
     data,
   });
-  const { notes } = read(collection(fc.sample(card, 300).map((row) => ({ fields: ['q', 'a'], cards: [row] }))));
+  const { notes } = read(
+    collection((await fc.sample(card, { numRuns: 300 })).map((row) => ({ fields: ['q', 'a'], cards: [row] }))),
+  );
   expect(notes).toHaveLength(300);
   for (const { schedules } of notes) {
     const memory = schedules[0]!.memory!;
@@ -245,9 +247,9 @@ test('a card that blows up is skipped, and the others are read', () => {
   });
 });
 
-test('a package with random damage is refused, or gives the right cards', { tags: 'slow' }, () => {
+test('a package with random damage is refused, or gives the right cards', { tags: 'slow' }, async () => {
   const whole = ankiPackage(one, { generation: 'anki21b' });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(whole.length - 5), fc.nat(255), (fromEnd, byte) => {
       expect([[], [['q', 'a']]]).toContainEqual(sidesIn(whole.with(-1 - fromEnd, byte)));
     }),

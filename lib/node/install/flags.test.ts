@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readFlags } from './flags.mjs';
 
@@ -25,9 +25,9 @@ test.each(['--port', '--port=', '--port 0', '--port 65536', '--port -H 127.0.0.1
   (line) => expect(flagsIn(line).problem).toMatch(new RegExp(`^${line.split(/[ =]/)[0]} needs`)),
 );
 
-test('whatever stands before it, -H is never dropped without a word', () => {
+test('whatever stands before it, -H is never dropped without a word', async () => {
   const word = fc.oneof(fc.constantFrom('--', '-', '-p', '-H', '--port', '4000', '--host'), fc.string());
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(word), (before) => {
       const { settings, problem } = readFlags([...before, '-H', '127.0.0.1']);
       return problem !== undefined || settings.LISTEN_ADDRESS === '127.0.0.1';

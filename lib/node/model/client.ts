@@ -49,7 +49,7 @@ async function sendWithRetries(
 ): Promise<ServerReply | ServerError> {
   const deadline = performance.now() + model.timeoutMs;
   let options = acceptedOptions.get(model.id) ?? firstOptionsOf(model);
-  for (let retries = 0, changes = 0; ; ) {
+  for (let retries = 0, changes = 0; ;) {
     const reply = await send(model, request, options, signal);
     if (!('failure' in reply)) {
       if (reply.finishReason === 'length' && hasLowCap(options)) {

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { checkReply } from '#lib/node/course/practice/grader.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
@@ -35,9 +35,9 @@ test('a right answer counts only if most of its points are called right', () => 
     expect([0, 2, 3].map((count) => markWith(count, other))).toEqual(['rejected', 'rejected', 'cleared']);
 });
 
-test('a model passes by all 64 answers, or by the first 12 and 6 if it has not failed before', () => {
+test('a model passes by all 64 answers, or by the first 12 and 6 if it has not failed before', async () => {
   const first = [...flawed.slice(0, 12), ...right.slice(0, 6)];
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.subarray(flawed, { maxLength: 6 }),
       fc.subarray(right, { maxLength: 5 }),

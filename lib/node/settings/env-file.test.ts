@@ -1,6 +1,6 @@
 // A `.env` means the same however it was saved, and no file makes the reader throw or hang.
 import { parseEnv } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseEnvFile } from './env-file.ts';
 
@@ -25,9 +25,9 @@ const setting = fc.record({
   after: fc.constantFrom('', ' ', ' # a "comment"'),
 });
 
-test('encoding, line ends, quotes, spaces and comments change nothing', () => {
+test('encoding, line ends, quotes, spaces and comments change nothing', async () => {
   const saved = fc.tuple(fc.constantFrom(...encodings), fc.constantFrom('\n', '\r\n', '\r'), fc.constantFrom('', '\n'));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(setting), saved, (settings, [encode, lineEnd, last]) => {
       const lines = settings.map(
         ({ name, value, before, equals, quote, after }) => before + name + equals + quote + value + quote + after,
@@ -57,11 +57,11 @@ test('a quote that is never closed does not swallow the next setting', () => {
   expect(valuesIn(Buffer.from('A="open\nB="closed"\n'))).toEqual({ A: '"open', B: 'closed' });
 });
 
-test('any bytes give entries in the order of their lines', { tags: 'slow' }, () => {
+test('any bytes give entries in the order of their lines', { tags: 'slow' }, async () => {
   const text = fc
     .string({ unit: fc.constantFrom(...'A="\'`# \n\r\0\\é\u2028', 'export ') })
     .map((one) => Buffer.from(one));
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.oneof(
         text,

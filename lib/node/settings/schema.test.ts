@@ -1,6 +1,6 @@
 // The environment is either valid, or one sentence names a setting that is wrong.
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { parseEnvironment, variables } from './schema.ts';
@@ -42,9 +42,9 @@ test.each([
   expect(() => parseEnvironment({ [name]: value })).toThrow(`${name} must ${must}`);
 });
 
-test('any input gives settings, or an error that names a variable and repeats no secret', () => {
+test('any input gives settings, or an error that names a variable and repeats no secret', async () => {
   const environments = fc.dictionary(fc.constantFrom(...Object.keys(variables)), fc.string());
-  fc.assert(
+  await fc.assert(
     fc.property(
       environments,
       fc.constantFrom('NEXTAUTH_SECRET', 'SMTP_URL', 'GITHUB_SECRET', 'LLM_BASE_URL', 'LLM_API_KEY'),

@@ -1,6 +1,6 @@
 // Whatever is chosen, the diagram, the sentence and the attacked design say the same.
 // @module-tag slow
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { targetOf, targets } from '#content/attacks.ts';
 import { answerWithLock } from '#content/cheat-sheet.ts';
@@ -42,7 +42,7 @@ function expectDrawn(design: Design): void {
   if (design.lock === 'none') expect(diagram.arrows.map(({ to }) => to)).toEqual(['store', 'store']);
 }
 
-test('a chosen design is the one that is drawn and said', () => {
+test('a chosen design is the one that is drawn and said', async () => {
   const property = fc.property(choices, (chosen) => {
     const design = { ...emptyDesign, ...chosen };
     const sentence = sentenceOfDesign(design, words);
@@ -53,7 +53,7 @@ test('a chosen design is the one that is drawn and said', () => {
     if (isLeased(design.lock) && typeof design.leaseSeconds === 'number')
       expect(sentence).toContain(`TTL of ${shortDuration(design.leaseSeconds)}`);
   });
-  fc.assert(property, seeded);
+  await fc.assert(property, seeded);
 });
 
 test('every lock and check has a diagram and a sentence of its own', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { judgedAnswerOf } from '../verdict/judged.ts';
 import { isNearlyReady, shortfallOf } from '../verdict/ready.ts';
@@ -148,14 +148,14 @@ test.each([
   expect([canAnswer(rubric, mended), missedIn(rubric, mended).length]).toEqual([false, 1]);
 });
 
-test('no edits, picks or failed readings clear a flaw, and a dismissal does', { tags: 'slow' }, () => {
+test('no edits, picks or failed readings clear a flaw, and a dismissal does', { tags: 'slow' }, async () => {
   const { text: first } = asked.answer;
   const place = fc.oneof(
     fc.nat(first.length),
     fc.nat(id.length).map((at) => first.indexOf(id) + at),
   );
   const edits = fc.array(fc.tuple(place, fc.nat(30), fc.string()), { minLength: 1, maxLength: 6 });
-  fc.assert(
+  await fc.assert(
     fc.property(edits, (made) => {
       let now = paste(asked, { [id]: 'flawed' });
       for (const [at, length, typed] of made) {
@@ -238,14 +238,16 @@ test('a reading that finds the deciding point only in a reply does not make the 
   expect([findingOn(read(replied)).state, canAnswer(rubric, read(replied))]).toEqual(['right', false]);
 });
 
-test('whenever a reading arrives, the presses made without it apply and their misses stand', { tags: 'slow' }, () => {
+test('whenever a reading arrives, the presses made without it apply and their misses stand', {
+  tags: 'slow',
+}, async () => {
   const anyId = fc.constantFrom(...ids);
   const press = fc.oneof(
     fc.constant(next),
     fc.tuple(anyId, fc.constantFrom(...pickResults)).map((one) => pick(...one)),
   );
   const said = fc.subarray([...ids, ...rubric.mistakes.slice(0, 2).map((one) => one.id)]);
-  fc.assert(
+  await fc.assert(
     fc.property(
       said,
       fc.array(press, { minLength: 30, maxLength: 50 }),

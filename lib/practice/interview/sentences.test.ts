@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { hasSentence, isAmong, sentencesIn } from './sentences.ts';
 
@@ -14,9 +14,9 @@ test('speech without punctuation is cut between words', () => {
   for (const piece of pieces) expect(piece).toMatch(/^((and|then) ?)+$/);
 });
 
-test('the sentences of any text join to it, each at its own place', () => {
+test('the sentences of any text join to it, each at its own place', async () => {
   const unit = fc.constantFrom('a', 'word '.repeat(30), '. ', '?', '\n', ' ', '🔒', '”');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit, maxLength: 30 }), (text) => {
       expect(
         sentencesIn(text)

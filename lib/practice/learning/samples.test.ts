@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readSamples } from './samples.ts';
 
@@ -17,9 +17,9 @@ test.each(['phrase: [c|words]', 'reply c: words', 'phrase: [a|open', 'words'])(
   },
 );
 
-test('any line is read with its labels inside the text, or refused with its line', () => {
+test('any line is read with its labels inside the text, or refused with its line', async () => {
   const body = fc.string({ unit: fc.constantFrom('[a|x]', '[', ']', '|', 'a', '-', '?', ',', ' ') });
-  fc.assert(
+  await fc.assert(
     fc.property(body, (line) => {
       try {
         return readSamples('x.txt', `phrase: ${line}`, ['a']).every(({ text, labels }) =>

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { test } from 'vitest';
 import { chooseCase, maxCommonRank } from './choose.ts';
 
@@ -10,8 +10,8 @@ const candidate = fc.record({
   answeredAt: fc.nat(2),
 });
 
-test('a first mock chooses among the common cases, if there are any', () => {
-  fc.assert(
+test('a first mock chooses among the common cases, if there are any', async () => {
+  await fc.assert(
     fc.property(fc.array(candidate, { minLength: 1 }), fc.string(), (some, seed) => {
       const common = some.filter(({ rank }) => rank <= maxCommonRank);
       return chooseCase(some, undefined, seed) === chooseCase(common.length > 0 ? common : some, 'other', seed);
@@ -19,8 +19,8 @@ test('a first mock chooses among the common cases, if there are any', () => {
   );
 });
 
-test('the next case is new and almost all taught; then the best taught, new, not the last, weak and oldest', () => {
-  fc.assert(
+test('the next case is new and almost all taught; then the best taught, new, not the last, weak and oldest', async () => {
+  await fc.assert(
     fc.property(fc.array(candidate, { minLength: 1 }), fc.string(), (some, seed) => {
       const rank = ({ untaught, questionId, isWeak, answeredAt }: (typeof some)[number]) =>
         32 * Number(answeredAt > 0 || untaught > 0.2) +

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { mistakesOf } from '../interview/findings.ts';
 import { begin, hearing, play, rubric, say } from '../interview/interview.fixture.ts';
@@ -201,13 +201,15 @@ test('only the first question is asked, without control characters', () => {
   );
 });
 
-test('a damaged reply is refused, or quotes only the answer and never calls its flaw right', { tags: 'slow' }, () => {
+test('a damaged reply is refused, or quotes only the answer and never calls its flaw right', {
+  tags: 'slow',
+}, async () => {
   const piece = fc.oneof(
     fc.string({ unit: 'binary' }),
     fc.constantFrom(...'{}[]",:\\“”\n', "'", '//', '/*', '[cite: 1]', '"result":"right",'),
   );
   const edits = fc.array(fc.tuple(fc.nat(reply.length), fc.nat(40), piece), { maxLength: 4 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...wholeReplies), edits, (whole, all) => {
       const read = validate(
         all.reduce((now, [at, cut, added]) => now.slice(0, at) + added + now.slice(at + cut), whole),

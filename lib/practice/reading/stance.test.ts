@@ -1,5 +1,5 @@
 // The parts of the reading that need no model.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { amountsIn } from '../language/amounts.ts';
 import { parse, stanceAt } from '../language/stance.ts';
@@ -94,8 +94,8 @@ const piece = fc.oneof(
 );
 const text = fc.array(piece, { maxLength: 25 }).map((pieces) => pieces.join(' '));
 
-test('any text is parsed into words that lie in it in order, each with one mood', () => {
-  fc.assert(
+test('any text is parsed into words that lie in it in order, each with one mood', async () => {
+  await fc.assert(
     fc.property(text, (given) => {
       const parsed = parse(given);
       const { words, moods, clauses } = parsed;
@@ -109,9 +109,9 @@ test('any text is parsed into words that lie in it in order, each with one mood'
   );
 });
 
-test('every Unicode form of a text has the same words', () => {
+test('every Unicode form of a text has the same words', async () => {
   const bare = (given: string) => wordsOf(given).map(({ text, gap, asks }) => [text, gap, asks]);
-  fc.assert(
+  await fc.assert(
     fc.property(text, fc.constantFrom('NFC', 'NFD', 'NFKC', 'NFKD'), (given, form) => {
       expect(bare(given.normalize(form))).toEqual(bare(given));
     }),

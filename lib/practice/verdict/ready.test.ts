@@ -1,6 +1,6 @@
 // What the grader's hearing can and cannot lead to, in any question and with the real grader.
 // @module-tag slow
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { turnOf } from '#lib/node/course/practice/grader.fixture.ts';
 import { allQuestions } from '#lib/node/course/practice/questions.ts';
@@ -16,9 +16,12 @@ import { isNearlyReady, shortfallOf, standingAfter } from './ready.ts';
 import { missedIn, scoreOf } from './score.ts';
 
 /** Good answers, and mixtures of right and flawed sentences. */
-function turnsOn({ id, answers, points }) {
+async function turnsOn({ id, answers, points }) {
   const sentences = points.flatMap(({ reply, advice, ways }) => [reply, advice, ...ways.map(({ says }) => says)]);
-  const mixtures = fc.sample(fc.shuffledSubarray(sentences, { minLength: 2, maxLength: 7 }), { seed: 1, numRuns: 8 });
+  const mixtures = await fc.sample(fc.shuffledSubarray(sentences, { minLength: 2, maxLength: 7 }), {
+    seed: 1,
+    numRuns: 8,
+  });
   const good = answers.map(textOfAnswer).map((text) => turnOf(id, text));
   return fc.oneof(fc.constantFrom(...good), fc.constantFrom(...mixtures.map((some) => turnOf(id, some.join(' ')))));
 }
@@ -26,8 +29,8 @@ function turnsOn({ id, answers, points }) {
 const allRightIn = ({ points }) => Object.fromEntries(points.map(({ id }) => [id, 'right']));
 const spoken = (turns) => fc.tuple(fc.constantFrom('say', 'repair'), turns).map(([kind, turn]) => ({ kind, ...turn }));
 
-test.each(allQuestions())('on $id, no moves without a Yes mend a point or lead towards “Ready”', (question) => {
-  const turns = turnsOn(question);
+test.each(allQuestions())('on $id, no moves without a Yes mend a point or lead towards “Ready”', async (question) => {
+  const turns = await turnsOn(question);
   const ids = question.points.map(({ id }) => id);
   const anyId = fc.constantFrom(...ids);
   const anyMove = fc.oneof(
@@ -49,7 +52,7 @@ test.each(allQuestions())('on $id, no moves without a Yes mend a point or lead t
     );
   const moves = fc.array(anyMove, { maxLength: 4 });
   let lackingOnlyYes = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(turns, fc.constantFrom(...levels), moves, moves, (turn, level, before, later) => {
       const done = finish(question, play(beginInterview(question, turn, level), before), allRightIn(question));
       for (const one of [done, play(done, later)]) {
@@ -67,17 +70,20 @@ test.each(allQuestions())('on $id, no moves without a Yes mend a point or lead t
   expect(lackingOnlyYes).toBeGreaterThan(5);
 });
 
-test.each(allQuestions())('on $id, whatever is heard, right picks leave only questions, and no miss', (question) => {
-  const turns = turnsOn(question);
-  const moves = fc.array(spoken(turns), { maxLength: 4 });
-  fc.assert(
-    fc.property(turns, fc.constantFrom(...levels), moves, (turn, level, said) => {
-      const talked = said.reduce((now, move) => tryMove(now, move, question), beginInterview(question, turn, level));
-      const done = finish(question, talked, allRightIn(question));
-      for (const one of [talked, done])
-        expect(tasksOf(judgedAnswerOf(question, one)).filter(({ need }) => !isQuestion(need))).toEqual([]);
-      expect([missedIn(question, done), scoreOf(question, done).mistakes]).toEqual([[], 0]);
-    }),
-    { seed: 1, numRuns: 30 },
-  );
-});
+test.each(allQuestions())(
+  'on $id, whatever is heard, right picks leave only questions, and no miss',
+  async (question) => {
+    const turns = await turnsOn(question);
+    const moves = fc.array(spoken(turns), { maxLength: 4 });
+    await fc.assert(
+      fc.property(turns, fc.constantFrom(...levels), moves, (turn, level, said) => {
+        const talked = said.reduce((now, move) => tryMove(now, move, question), beginInterview(question, turn, level));
+        const done = finish(question, talked, allRightIn(question));
+        for (const one of [talked, done])
+          expect(tasksOf(judgedAnswerOf(question, one)).filter(({ need }) => !isQuestion(need))).toEqual([]);
+        expect([missedIn(question, done), scoreOf(question, done).mistakes]).toEqual([[], 0]);
+      }),
+      { seed: 1, numRuns: 30 },
+    );
+  },
+);

@@ -1,5 +1,5 @@
 // The conversation's rules, with a hearing that each test dictates.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { interviewSchema } from '#lib/node/data-file/interview.ts';
 import { beginInterview } from '../interview/begin.ts';
@@ -296,7 +296,7 @@ test('an attempt stops growing where its import would be refused', { tags: 'slow
 
 test('after any moves, no value is lost, only right picks are enough, and the attempt imports', {
   tags: 'slow',
-}, () => {
+}, async () => {
   const ids = fc.subarray([...all, 'lock-alone', 'unusual']);
   const moves = fc.oneof(
     fc.constantFrom([next], rightPicks),
@@ -304,7 +304,7 @@ test('after any moves, no value is lost, only right picks are enough, and the at
     ids.map((some) => [say(...some), repair(...some)]),
     fc.tuple(fc.constantFrom(...all), fc.constantFrom(...pickResults)).map((given) => [pick(...given)]),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(ids, fc.array(moves, { maxLength: 12 }), (first, made) => {
       const interview = play(begin(...first), ...made.flat());
       const done = confirmed(rubric, finish(rubric, interview));

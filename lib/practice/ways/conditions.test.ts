@@ -1,5 +1,5 @@
 // Conditions in SQL, code and words, evaluated on rows.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse } from '../language/stance.ts';
 import { conditionsIn } from './conditions.ts';
@@ -67,12 +67,12 @@ test.each([
   ['claim it where holder is not null', 'The seat is free: your condition refuses that.'],
 ])('reads nulls, text and the time: %s', (text, verdict) => expect(verdictOn(text, seat)).toBe(verdict));
 
-test('any text gives quotes from its own words, and never throws', { tags: 'slow' }, () => {
+test('any text gives quotes from its own words, and never throws', { tags: 'slow' }, async () => {
   const piece = fc.oneof(
     fc.constantFrom(...'where if balance amount > >= = ( ) and or not 0 ? :x \' " . , \n constructor'.split(' ')),
     fc.string({ unit: 'binary', maxLength: 4 }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece, { maxLength: 20, size: 'max' }), (pieces) => {
       const text = `where balance ${pieces.join(' ')}`;
       for (const { evidence } of conditionsIn(text, parse(text), debit))

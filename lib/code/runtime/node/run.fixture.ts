@@ -22,7 +22,7 @@ function finish(code: Code, who: string): unknown[] {
   const clockAt = (ms: number): CodeTurn['clock'] => ({ wall: 1e12 + ms, monotonic: ms });
   const turns: CodeTurn[] = [{ answer: { call: who }, clock: clockAt(0) }];
   const due = new Map<number, number>();
-  for (let now = 0; turns.length < 100; ) {
+  for (let now = 0; turns.length < 100;) {
     for (const action of code.play(who, turns).actions) {
       if (action.do === 'redis') return JSON.parse(action.calls[0]?.[1] ?? '');
       if (action.do === 'timer') due.set(action.number, now + action.ms);

@@ -1,5 +1,5 @@
 // A front shows what a browser shows at first, and the back has the rest.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { sidesIn } from '#lib/node/import-reader/file.fixture.ts';
 import { ankiPackage } from './package.fixture.ts';
@@ -42,7 +42,9 @@ test.each([
   expect(sidesIn(text)).toEqual([sides]);
 });
 
-test('however folds are nested, the front has the visible words and the back has all others', { tags: 'slow' }, () => {
+test('however folds are nested, the front has the visible words and the back has all others', {
+  tags: 'slow',
+}, async () => {
   // “yes” is a visible word, and “no” a hidden one.
   const hide = (html: string): string => html.replaceAll('yes', 'no');
   const { part } = fc.letrec<{ part: string }>((tie) => ({
@@ -56,7 +58,7 @@ test('however folds are nested, the front has the visible words and the back has
       tie('part').map((body) => `<details>${hide(body)}<summary> yes </summary><summary> no </summary></details>`),
     ),
   }));
-  fc.assert(
+  await fc.assert(
     fc.property(part, (inner) => {
       const html = `Who? ${inner}`.replace(/yes|no/g, (word, at) => word + at);
       const words = sidesIn(sheet(html, 'We'))[0].map((side) => side.match(/(yes|no)\d+/g));

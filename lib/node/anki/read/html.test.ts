@@ -1,6 +1,6 @@
 // HTML becomes Markdown that shows the same text.
 // @module-tag slow
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { DomUtils, parseDocument } from 'htmlparser2';
 import { expect, test } from 'vitest';
 import { htmlOf } from '#lib/cards/markdown.ts';
@@ -46,11 +46,11 @@ test.each([
   expect(convert(html)).toBe(markdown);
 });
 
-test('no mix of tags and punctuation but a formula adds or loses a character', () => {
+test('no mix of tags and punctuation but a formula adds or loses a character', async () => {
   const signs = [...'ab1 *_`\\[]()#-+.!|~=:\n', '&lt;', '&gt;', '&amp;', 'amp;', '&nbsp;', '<br>'];
   const names = ['b', 'i', 's', 'div', 'p', 'code', 'pre', 'ul', 'ol', 'li', 'blockquote', 'h1', 'table', 'tr', 'td'];
   const tags = [...names.flatMap((name) => [`<${name}>`, `</${name}>`]), '<a href="https://example.org">', '</a>'];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit: fc.constantFrom(...signs, ...tags), maxLength: 30, size: 'max' }), (html) => {
       fc.pre(!/\\[([]/.test(shown(html)));
       expect(shown(htmlOf(convert(html)))).toBe(shown(html));

@@ -1,5 +1,5 @@
 // Converts Anki's schedule of a card to ours. Any number in the file may be absurd, so each is checked or clamped.
-import { default_w, FSRS6_DEFAULT_DECAY } from 'ts-fsrs';
+import { FSRS6_DECAY, FSRS6_DEFAULT_WEIGHTS } from 'ts-fsrs/models/fsrs-6';
 import { type GradeNumber, type Memory, newMemory, retentionGoal } from '#lib/cards/schedule/schedule.ts';
 import { dayMs } from '#lib/time.ts';
 import { withExactTimes } from '../round-trip.ts';
@@ -58,7 +58,7 @@ function fsrsData(json: string): Partial<Record<'s' | 'd' | 'decay' | 'lrt', num
 
 /** The difficulty at which FSRS would grow the interval by this ease, from its formula for stability after Good. */
 function difficultyFor(ease: number, stability: number): number {
-  const [scale = 0, damping = 0, gain = 0] = default_w.slice(8);
+  const [scale = 0, damping = 0, gain = 0] = FSRS6_DEFAULT_WEIGHTS.slice(8);
   return 11 - (ease - 1) / (Math.exp(scale) * stability ** -damping * Math.expm1((1 - retentionGoal) * gain));
 }
 
@@ -76,7 +76,7 @@ function dueOf(card: CardRow, { createdAt }: CollectionSettings): { readonly sta
 }
 
 function memoryOf(card: CardRow, lastGrade: number | undefined, settings: CollectionSettings, now: number): Memory {
-  const { s, d, cd, decay = FSRS6_DEFAULT_DECAY, lrt = 0 } = fsrsData(card.data);
+  const { s, d, cd, decay = FSRS6_DECAY, lrt = 0 } = fsrsData(card.data);
   const { start, middle } = dueOf(card, settings);
   const interval = clamp(card.ivl, 0, maxDays);
   const scheduledDays = card.type === cardType.review ? Math.max(1, interval) : 0;
@@ -98,7 +98,7 @@ function memoryOf(card: CardRow, lastGrade: number | undefined, settings: Collec
     lapses: clamp(card.lapses, 0, 100_000),
     state: card.type,
     lastReview: exact.lastReview,
-    ...(Math.abs(decay - FSRS6_DEFAULT_DECAY) < 0.001 ? {} : { decay: clamp(decay, 0.1, 0.8) }),
+    ...(Math.abs(decay - FSRS6_DECAY) < 0.001 ? {} : { decay: clamp(decay, 0.1, 0.8) }),
   };
 }
 

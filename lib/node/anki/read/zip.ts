@@ -34,7 +34,7 @@ function withZip64(numbers: readonly number[], extra: Buffer): readonly number[]
 
 export function openZip(source: ByteSource): Zip {
   const entries = new Map<string, Entry>();
-  for (let rest = directoryOf(source); rest.length > 0; ) {
+  for (let rest = directoryOf(source); rest.length > 0;) {
     if (rest.readUInt32LE(0) !== 0x02014b50) throw new Refusal(damaged);
     if (rest.readUInt16LE(8) & 1) throw new Refusal('This file has a password. Export it again without one.');
     const nameEnd = 46 + rest.readUInt16LE(28);

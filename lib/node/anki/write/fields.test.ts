@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { DomUtils, parseDocument } from 'htmlparser2';
 import { expect, test } from 'vitest';
 import type { Card } from '#lib/cards/card.ts';
@@ -56,8 +56,8 @@ const pieces = [
 ];
 const texts = fc.string({ unit: fc.constantFrom(...pieces, '\x1f', '\n', '`', '&lt;', '"', '{', '$&', 'e\u0301') });
 
-test('a learner’s text never becomes a tag, a command, a gap or a field, and comes back exactly', () => {
-  fc.assert(
+test('a learner’s text never becomes a tag, a command, a gap or a field, and comes back exactly', async () => {
+  await fc.assert(
     fc.property(texts, texts, texts, (front, back, note) => {
       const fields = fieldsOf(own(front, back), { 0: note }).join('\x1f').normalize().split('\x1f');
       expect(fields).toHaveLength(4);

@@ -1,5 +1,6 @@
 // A card's memory and history as Anki's columns. Anki numbers the four states of a card as FSRS does.
-import { FSRS6_DEFAULT_DECAY, State } from 'ts-fsrs';
+import { State } from 'ts-fsrs';
+import { FSRS6_DECAY } from 'ts-fsrs/models/fsrs-6';
 import type { HistoryStep } from '#lib/cards/schedule/fold.ts';
 import { dueDate } from '#lib/cards/schedule/queue.ts';
 import { asFailed, type Memory, retentionGoal } from '#lib/cards/schedule/schedule.ts';
@@ -33,7 +34,7 @@ function placeInQueue(memory: Memory, today: LocalDay): CollectionRow<'cards'> {
 export function scheduleColumns(stored: Memory | null, position: number, today: LocalDay): CollectionRow<'cards'> {
   if (!stored || stored.state === State.New) return { type: State.New, queue: queues.new, due: position, data: '{}' };
   const memory = asFailed(stored);
-  const { state, reps, lapses, stability, difficulty, decay = FSRS6_DEFAULT_DECAY, lastReview } = memory;
+  const { state, reps, lapses, stability, difficulty, decay = FSRS6_DECAY, lastReview } = memory;
   const lrt = lastReview === null ? undefined : seconds(lastReview);
   const data = JSON.stringify({ s: stability, d: difficulty, dr: retentionGoal, decay, lrt, cd: customData(memory) });
   return { ...placeInQueue(memory, today), type: state, mod: lrt ?? 0, factor: startingEase, reps, lapses, data };

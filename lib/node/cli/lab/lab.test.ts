@@ -2,7 +2,7 @@
 // @module-tag slow
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { answer, cells, choicesOf } from '#lib/lock/index.ts';
 import { npmRun } from '#lib/testing/npm-run.fixture.ts';
@@ -324,7 +324,7 @@ describe('a flag with several values', () => {
     expect(readFlags(['--fault', `clockRate:1@redis=${text}`]).choices.faults[0]?.rate).toEqual(rate);
   });
 
-  test('any words give flags or a refusal in one line', () => {
+  test('any words give flags or a refusal in one line', async () => {
     const pieces = [
       'pause',
       ':1',
@@ -344,7 +344,7 @@ describe('a flag with several values', () => {
     ];
     const value = fc.array(fc.constantFrom(...pieces), { maxLength: 5 }).map((parts) => parts.join(''));
     const word = fc.oneof(value, fc.constantFrom(...flagNames.map((flag) => `--${flag}`)));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(word, { maxLength: 6 }), (words) => {
         try {
           readFlags(words);

@@ -1,5 +1,5 @@
 // The interviewer's hearing of clarifying questions. The wordings and their topics are model-labelled.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { topics } from '#lib/practice/interview/mock.ts';
 import { maxQuestion } from '#lib/practice/mock/asking.ts';
@@ -61,11 +61,11 @@ test.each([
   expect([hear(text).kind, hear(text).topics.join(' ')]).toEqual([kind, asked]);
 });
 
-test('no text reveals more than three facts, or one twice', () => {
+test('no text reveals more than three facts, or one twice', async () => {
   const questions = fc
     .shuffledSubarray(topics.map((topic) => topicWords[topic].question))
     .map((some) => some.join(' '));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(questions, fc.string({ unit: 'binary', maxLength: maxQuestion })), (text) => {
       const asked = hear(text).topics;
       return asked.length <= 3 && new Set(asked).size === asked.length;

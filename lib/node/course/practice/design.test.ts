@@ -1,5 +1,5 @@
 // The design that the real reading finds in a text.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { attacked } from '#lib/practice/attack/attack.fixture.ts';
 import { type Design, describeDesign, isLock } from '#lib/practice/attack/design.ts';
@@ -150,12 +150,12 @@ test('a lock does not get a product that the text lacks', () => {
   expect(designIn('cache-stampede', 'One server takes a lock with a TTL of 10 seconds.').lock).toBe('lease');
 });
 
-test('the server accepts every design that is heard', { tags: 'slow' }, () => {
+test('the server accepts every design that is heard', { tags: 'slow' }, async () => {
   const word = fc.oneof(
     fc.constantFrom('etcd', 'ttl', '0', '9'.repeat(400), 'hours', 'ms', 'hundred', 'renew every', '2 of 99 store it'),
     fc.string(),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(word), (words) => designSchema.nullable().safeParse(hear(`etcd ${words.join(' ')}`)).success),
     { seed: 15 },
   );

@@ -1,5 +1,5 @@
 // The grader with the real rubrics. These cases pin verdicts; `npm run bench -- --grader` measures accuracy.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { closes } from '#lib/practice/interview/what-ifs.ts';
 import { dictated, sure, turnOf } from './grader.fixture.ts';
@@ -215,12 +215,12 @@ test('a strong answer earns few points of other ideas on other questions', { tag
   expect(pairs.filter((points) => points.length >= 3).length / pairs.length).toBeLessThan(0.1);
 });
 
-test('any text gets a score from 0 to 1, and evidence from its own words', { tags: 'slow' }, () => {
+test('any text gets a score from 0 to 1, and evidence from its own words', { tags: 'slow' }, async () => {
   const piece = fc.oneof(
     fc.string({ unit: 'binary' }),
     fc.constantFrom('constructor', ...samplesOf('booking').map(({ text }) => text)),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece, { maxLength: 4 }), (pieces) => {
       const text = pieces.join(' ');
       const { score, points, mistakes } = hearAnswer('booking', text);

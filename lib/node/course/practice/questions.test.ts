@@ -1,6 +1,6 @@
 // The practice questions: strict front matter, model answers that can be said, and references that exist.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { sourceByKey } from '#content/sources.ts';
 import { textOfAnswer } from '#lib/practice/template/whole-answer.ts';
@@ -65,7 +65,7 @@ describe('a damaged whole answer', () => {
     );
   });
 
-  test('is read without a stray mark, or refused with a reason', () => {
+  test('is read without a stray mark, or refused with a reason', async () => {
     const { answers, cues, why, wrong } = wholeAnswersSchema.loose().parse(splitFrontMatter(file).data);
     const { text } = answers[0];
     const property = fc.property(fc.nat(text.length), fc.nat(9), fc.constantFrom(...'[]()= \n'), (at, cut, sign) => {
@@ -78,6 +78,6 @@ describe('a damaged whole answer', () => {
         return error.cause.name === 'Error';
       }
     });
-    fc.assert(property, { seed: 75, numRuns: 300 });
+    await fc.assert(property, { seed: 75, numRuns: 300 });
   });
 });

@@ -1,5 +1,5 @@
 // Whatever passes a template is a reviewed text, no habit passes it, and older links still open.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { locks } from '#lib/practice/attack/design.ts';
 import { type Level, levels } from '#lib/practice/rubric.ts';
@@ -37,7 +37,7 @@ describe.each(questions)('$id', (question) => {
     }
   });
 
-  test('a mix of its answers passes only if all its picks are those of one answer', () => {
+  test('a mix of its answers passes only if all its picks are those of one answer', async () => {
     const template = templateOf(question, 'staff');
     const all = answers.flatMap(blanksIn);
     const picksFor = (name: string) =>
@@ -49,7 +49,7 @@ describe.each(questions)('$id', (question) => {
         expect(fillingOf(template, mix).open === undefined).toBe(isOne);
       },
     );
-    fc.assert(property, { seed: 75, numRuns: 50 });
+    await fc.assert(property, { seed: 75, numRuns: 50 });
   });
 
   test('a lock or a right way without an answer is not called wrong', { tags: 'slow' }, () => {
@@ -132,7 +132,7 @@ test('wrong numbers fail also where their point is above the level', () => {
   expect(firstMissesIn(opened('redis-lock', 'lock=redis&ttl=3600', 'mid'))).toMatchObject([{ point: 'renewal' }]);
 });
 
-test('any address opens, and the choices that count give the same template again', { tags: 'slow' }, () => {
+test('any address opens, and the choices that count give the same template again', { tags: 'slow' }, async () => {
   const template = templateOf(questionById('redis-lock'), 'senior');
   const name = fc.constantFrom('lock', 'because', 'ttl', 'safe-release', '__proto__', 'constructor');
   const pick = fc.oneof(
@@ -143,7 +143,7 @@ test('any address opens, and the choices that count give the same template again
     const filling = fillingOf(template, parseChoices(query));
     expect(fillingOf(template, choicesIn(filling))).toEqual(filling);
   });
-  fc.assert(property, { seed: 75, numRuns: 200 });
+  await fc.assert(property, { seed: 75, numRuns: 200 });
 });
 
 test('a TTL that was right for an older link’s design is not called wrong in today’s', () => {

@@ -1,5 +1,5 @@
 // The sitting for an interview tomorrow, planned from the real course.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { quickRecallCards } from '#content/essential-cards.ts';
 import { detours, sitting, sittingQuiz } from '#content/sitting.ts';
@@ -107,9 +107,9 @@ test('the hour has the cards for quick recall, the gap after a check, the four p
   );
 });
 
-test.each([30, 60])('%i minutes take no detour, whichever chapters were read before', (minutes) => {
+test.each([30, 60])('%i minutes take no detour, whichever chapters were read before', async (minutes) => {
   const chapters = ['seat-14a', 'redis', 'fencing', 'redlock-debate', 'trade-offs'];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.subarray(chapters), fc.boolean(), (slugs, isWhole) => {
       const read = slugs.flatMap(dealtOf).filter((key) => isWhole || !detours.includes(key));
       const steps = sittingFor(minutes, { read });
@@ -188,9 +188,9 @@ test.each([
   expect(sittingFor(120, { said }).find(({ question }) => question === 'booking')?.minutes).toBe(minutes);
 });
 
-test('whatever was read, a sitting fits its minutes, repeats none of it, and ends on the misses and the sheet', () => {
+test('whatever was read, a sitting fits its minutes, repeats none of it, and ends on the misses and the sheet', async () => {
   const keys = pathChapters().flatMap(({ lesson, passages }) => passages.map((one) => passageKey(lesson, one.anchor)));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 5, max: 180 }), fc.subarray(keys), (minutes, read) => {
       const steps = sittingFor(minutes, { read });
       expect(minutesOf(steps)).toBeLessThanOrEqual(minutes);

@@ -1,8 +1,8 @@
 // Signing up and signing in lose nothing that a guest has learned. Runs on a real database.
 
 import { randomUUID } from 'node:crypto';
-import fc from 'fast-check';
-import { default_w } from 'ts-fsrs';
+import * as fc from 'fast-check';
+import { FSRS6_DEFAULT_WEIGHTS } from 'ts-fsrs/models/fsrs-6';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { effectiveEvents, fold, isAside } from '#lib/cards/schedule/fold.ts';
 import type { GradeNumber } from '#lib/cards/schedule/schedule.ts';
@@ -212,8 +212,8 @@ describe('moving a guest into an account', () => {
     await learn(guest, first, now);
     // A user with a GitHub or Google identity is not a guest.
     await fillTables(guest, ['OAuthAccount']);
-    await site.db.fit.update({ where: { userId: guest }, data: { weights: JSON.stringify(default_w) } });
-    await storeFit(guest, { weights: default_w, reviews: 400, lossBefore: 0.4, lossAfter: 0.3, at: now });
+    await site.db.fit.update({ where: { userId: guest }, data: { weights: JSON.stringify(FSRS6_DEFAULT_WEIGHTS) } });
+    await storeFit(guest, { weights: FSRS6_DEFAULT_WEIGHTS, reviews: 400, lossBefore: 0.4, lossAfter: 0.3, at: now });
     const rows = async () =>
       Object.entries(await site.everything()).flatMap(([table, all]) =>
         all.map((row) => `${table} ${JSON.stringify(row)}`).filter((row) => !row.includes(`User {"id":"${guest}"`)),
@@ -286,7 +286,7 @@ describe('moving a guest into an account', () => {
       gap: fc.oneof(fc.constant(0), fc.integer({ min: 0, max: 20 * dayMs })),
     });
     await fc.assert(
-      fc.asyncProperty(fc.array(event, { maxLength: 12 }), async (events) => {
+      fc.property(fc.array(event, { maxLength: 12 }), async (events) => {
         const guest = await site.newUser();
         const account = (await withAccount()).id;
         let at = now;

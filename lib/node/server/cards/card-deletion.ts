@@ -27,7 +27,7 @@ async function deleteUnusedMedia(userId: string, names: ReadonlySet<string>): Pr
   const unused = [...(await findMediaSizes(userId))].filter(([name]) => names.has(name) && !used.has(name));
   while (unused.length > 0) {
     const batch: string[] = [];
-    for (let bytes = 0; bytes < maxBytesAtOnce && unused.length > 0; ) {
+    for (let bytes = 0; bytes < maxBytesAtOnce && unused.length > 0;) {
       const [name, size] = unused.pop()!;
       batch.push(name);
       bytes += size;

@@ -1,6 +1,6 @@
 // The interleavings of lib/cards/schedule/merge.test.ts, through a real database.
 // @module-tag slow
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { distinctTimes, firstPress, interleavings, onOneDevice } from '#lib/cards/schedule/devices.fixture.ts';
 import { allCards } from '#lib/node/course/cards.ts';
@@ -18,7 +18,7 @@ afterAll(() => site.close());
 
 test('events that waited are all stored once, and give the state that one device would have', async () => {
   await fc.assert(
-    fc.asyncProperty(interleavings(distinctTimes), async ({ happened, arrived }) => {
+    fc.property(interleavings(distinctTimes), async ({ happened, arrived }) => {
       const { id: userId } = await site.db.user.create({
         data: { id: crypto.randomUUID(), createdAt: new Date(firstPress) },
       });

@@ -1,7 +1,7 @@
 // Reviews in a real SQLite file. The two guards must work as the course teaches: a repeated id changes nothing, and of
 // several writers that saw the same version exactly one succeeds.
 import { randomUUID } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { fold, isAside } from '#lib/cards/schedule/fold.ts';
 import { newCardsPerDay } from '#lib/cards/schedule/queue.ts';
@@ -361,7 +361,7 @@ test('for any actions in two tabs on two cards, the stored state is the fold of 
     gap: fc.oneof(fc.integer({ min: -hour, max: hour }), fc.integer({ min: 0, max: 30 * dayMs })),
   });
   await fc.assert(
-    fc.asyncProperty(fc.array(wish, { maxLength: 10 }), async (wishes) => {
+    fc.property(fc.array(wish, { maxLength: 10 }), async (wishes) => {
       const user = await site.newUser();
       const versions: Record<string, number> = {};
       let at = now;

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { strFromU8, unzipSync } from 'fflate';
-import { default_w } from 'ts-fsrs';
+import { FSRS6_DEFAULT_WEIGHTS } from 'ts-fsrs/models/fsrs-6';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { allCards } from '#lib/node/course/cards.ts';
 import { deckCards } from '../cards/deck.ts';
@@ -80,7 +80,7 @@ test('a later export has the same ids and note types, so Anki adds only what is 
 
 test('grades of the same millisecond all count, and personal weights are in the preset', async () => {
   const userId = await site.newUser();
-  const weights = default_w.with(20, 0.3);
+  const weights = FSRS6_DEFAULT_WEIGHTS.with(20, 0.3);
   const fit = {
     userId,
     weights: JSON.stringify(weights),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { addressFinder } from './client-address.ts';
 
@@ -18,8 +18,8 @@ test.each([
   expect(addressOf(peer, forwardedFor)).toBe(address);
 });
 
-test('nothing that a visitor sends changes their address, with or without a proxy', () => {
-  fc.assert(
+test('nothing that a visitor sends changes their address, with or without a proxy', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.oneof(fc.string(), fc.ipV4(), fc.ipV6())), (claims) => {
       expect(addressOf('203.0.113.9', claims.join())).toBe('203.0.113.9');
       expect(addressOf('127.0.0.1', [...claims, '203.0.113.9'].join())).toBe('203.0.113.9');

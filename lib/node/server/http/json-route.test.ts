@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { withRequest } from '../request/this-request.ts';
 import { jsonRoute } from './json-route.ts';
@@ -37,7 +37,7 @@ test('any value arrives as JSON.stringify writes it', async () => {
     fc.oneof(fc.jsonValue({ stringUnit: 'binary' }), fc.constant(undefined), fc.date()),
   );
   await fc.assert(
-    fc.asyncProperty(values, async (value) => void expect((await get(value)).text).toBe(JSON.stringify(value))),
+    fc.property(values, async (value) => void expect((await get(value)).text).toBe(JSON.stringify(value))),
     { numRuns: 30 },
   );
 });

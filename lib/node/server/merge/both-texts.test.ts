@@ -1,7 +1,7 @@
 // A guest's move keeps every text of both learners. An import keeps it too, or names it in the preview and the result.
 // @module-tag slow
 import Sqlite from 'better-sqlite3';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { unzipSync } from 'fflate';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { type ImportChoices, type ImportReport, shortened } from '#lib/cards/import.ts';
@@ -169,7 +169,7 @@ test('an import names the tags that it replaces, and a second answer to one card
   });
 });
 
-describe('whatever two places have written', () => {
+describe('whatever two places have written', async () => {
   const words = fc.constantFrom('safe', 'unsafe', 'not unsafe', 'TTL');
   const long = fc.constantFrom('a', 'b').map((letter) => letter.repeat(maxJoinedNote - 5));
   const lines = fc.array(words, { minLength: 1, maxLength: 2 }).map((some) => some.join('\n'));
@@ -181,7 +181,7 @@ describe('whatever two places have written', () => {
     isEdit: fc.boolean(),
   });
   // Each case is one card, since a merge of many costs little more than a merge of one. Its texts end in its number.
-  const cases = fc.sample(fc.tuple(side, side), 90).map((sides, number) =>
+  const cases = (await fc.sample(fc.tuple(side, side), { numRuns: 90 })).map((sides, number) =>
     sides.map((one) => ({
       ...one,
       guid: `${number}`,

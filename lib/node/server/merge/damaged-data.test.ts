@@ -1,7 +1,7 @@
 // A data file is not trusted: however it was saved or changed, it gives its rows or a reason, and no page breaks.
 // @module-tag slow
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { State } from 'ts-fsrs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { targetOf } from '#content/attacks.ts';
@@ -176,7 +176,7 @@ test('whatever values are changed, the import ends, repeats without change, and 
     fc.oneof(fc.constantFrom(...odd, 'end', 'undo'), fc.jsonValue({ maxDepth: 1 })),
   );
   await fc.assert(
-    fc.asyncProperty(fc.noShrink(fc.array(change, { minLength: 8, maxLength: 16 })), async (changes) => {
+    fc.property(fc.noShrink(fc.array(change, { minLength: 8, maxLength: 16 })), async (changes) => {
       const ofFew = (rows: FileRow[]): FileRow[] =>
         rows.filter(({ cardId = 'own' }) => /^own|^fencing-who/.test(cardId));
       const damaged = structuredClone({

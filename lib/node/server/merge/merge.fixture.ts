@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import { text } from 'node:stream/consumers';
-import { default_w } from 'ts-fsrs';
+import { FSRS6_DEFAULT_WEIGHTS } from 'ts-fsrs/models/fsrs-6';
 import { exercises } from '#content/exercises/index.ts';
 import { emptyReport, type ImportResult } from '#lib/cards/import.ts';
 import { dayAt } from '#lib/day.ts';
@@ -78,7 +78,13 @@ export async function wholeLearner(site: Site): Promise<string> {
     await saveFirstReview(tx, exercises[0]!.id, true, now);
     await saveCodeDraft(tx, 'own', { source: 'lock()', at: now }, false);
   });
-  await storeFit(userId, { weights: default_w.with(2, 5), reviews: 400, lossBefore: 0.4, lossAfter: 0.3, at: now });
+  await storeFit(userId, {
+    weights: FSRS6_DEFAULT_WEIGHTS.with(2, 5),
+    reviews: 400,
+    lossBefore: 0.4,
+    lossAfter: 0.3,
+    at: now,
+  });
   return userId;
 }
 

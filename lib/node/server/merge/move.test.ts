@@ -3,8 +3,8 @@
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { text } from 'node:stream/consumers';
-import fc from 'fast-check';
-import { default_w } from 'ts-fsrs';
+import * as fc from 'fast-check';
+import { FSRS6_DEFAULT_WEIGHTS } from 'ts-fsrs/models/fsrs-6';
 import { expect, test } from 'vitest';
 import { questionCardId } from '#lib/cards/miss.ts';
 import type { GradeNumber } from '#lib/cards/schedule/schedule.ts';
@@ -39,7 +39,13 @@ async function press(user: string, cardId: string, what: Press, now: number): Pr
   if (what === 'miss') return transact(user, (tx) => bringMissedCards(tx, [cardId], event.id, now));
   if (what === 'pause' || what === 'resume') return setPaused(user, [cardId], what, now);
   if (what === 'fit') {
-    return storeFit(user, { weights: default_w.with(2, 5), reviews: 400, lossBefore: 0.4, lossAfter: 0.3, at: now });
+    return storeFit(user, {
+      weights: FSRS6_DEFAULT_WEIGHTS.with(2, 5),
+      reviews: 400,
+      lossBefore: 0.4,
+      lossAfter: 0.3,
+      at: now,
+    });
   }
   if (what !== 'offline') return appendEvent(user, { ...event, kind: what }, now);
   // Two devices without a network disagree at the same moment, so only their ids order them.
@@ -63,7 +69,7 @@ test('two sites agree on every card after a move, after one more grade, and afte
   const step = fc.tuple(fc.constantFrom(...cards), fc.oneof(grade, grade, fc.constant<Press>('miss'), rare), gap);
   const steps = fc.array(step, { minLength: 1, maxLength: 60, size: 'max' });
   const zones = fc.constantFrom('UTC', 'America/Los_Angeles', 'Asia/Kolkata');
-  const property = fc.asyncProperty(steps, grade, gap, zones, async (history, lastGrade, later, zone) => {
+  const property = fc.property(steps, grade, gap, zones, async (history, lastGrade, later, zone) => {
     let now = start;
     async function studyOn(user: string) {
       const today = dayAt(now + later, zone);

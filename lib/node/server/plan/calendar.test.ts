@@ -1,5 +1,5 @@
 // Reads the calendar file back as a phone would: joins folded lines, then removes the escapes.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { addDays, dayAt } from '#lib/day.ts';
 import { type CalendarInput, calendarFile, isTimeOfDay, startsAt } from './calendar.ts';
@@ -72,7 +72,7 @@ describe('the calendar file', () => {
 
   test('has the chosen hour on every date, whatever this machine’s time zone, and keeps every letter', {
     tags: 'slow',
-  }, () => {
+  }, async () => {
     const evening = fc.record({
       days: fc.integer({ min: 0, max: 800 }),
       minutes: fc.integer({ min: 5, max: 180 }),
@@ -86,7 +86,7 @@ describe('the calendar file', () => {
       if (zone === undefined) delete process.env.TZ;
       else process.env.TZ = zone;
     });
-    fc.assert(
+    await fc.assert(
       fc.property(evening, time, fc.constantFrom('UTC', 'Europe/Berlin', 'America/New_York'), (one, at, TZ) => {
         process.env.TZ = TZ;
         const date = addDays('2026-01-01', one.days);

@@ -1,5 +1,5 @@
 // When a question is ready, for Progress and for the plan, on a real database.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { dayAt } from '#lib/day.ts';
 import { hearAnswer } from '#lib/node/course/practice/grader.ts';
@@ -287,7 +287,7 @@ function isReadyAfter(days: readonly string[][]): boolean {
 test('the plan, Progress and the verdict agree on any history', { tags: 'slow' }, async () => {
   const event = fc.oneof(fc.constant('good'), fc.constantFrom('template', ...Object.keys(interviews)));
   const day = fc.array(event, { minLength: 1, maxLength: 3 });
-  const histories = fc.sample(fc.array(day, { minLength: 2, maxLength: 4 }), { seed: 75, numRuns: 120 });
+  const histories = await fc.sample(fc.array(day, { minLength: 2, maxLength: 4 }), { seed: 75, numRuns: 120 });
   expect(histories.filter(isReadyAfter).length).toBeGreaterThan(15);
   for (const days of histories) {
     const history = days.map((events) => events.join(' ')).join(' | ');

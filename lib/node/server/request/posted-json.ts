@@ -7,7 +7,7 @@ export async function readBytes({ body }: Request, maxBytes: number): Promise<Bu
   // Leaving a `for await` early would close the connection before the refusal is sent.
   const parts = body?.getReader();
   const chunks: Uint8Array[] = [];
-  for (let bytes = 0; bytes <= maxBytes; ) {
+  for (let bytes = 0; bytes <= maxBytes;) {
     const chunk = (await parts?.read())?.value;
     if (!chunk) return Buffer.concat(chunks);
     chunks.push(chunk);

@@ -33,7 +33,7 @@ async function copyTable(
   const list = columns.map((column) => `"${column}"`).join();
   const insert = db.prepare(`INSERT INTO "${name}" (${list}) VALUES (${columns.map(() => '?')})`);
   await client.query(`DECLARE copied NO SCROLL CURSOR FOR SELECT ${list} FROM "${name}"`);
-  for (let isDone = false; !isDone; ) {
+  for (let isDone = false; !isDone;) {
     const { rows } = await client.query({
       text: `FETCH ${rowsAtOnce} FROM copied`,
       rowMode: 'array',

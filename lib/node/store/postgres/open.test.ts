@@ -1,5 +1,5 @@
 // What `transact` promises only on PostgreSQL, where it has other processes and a network to deal with.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
 import { listScores } from '../attempts.ts';
@@ -28,7 +28,7 @@ test('names are quoted and values numbered, but not inside a text', () => {
 test('any text can be an id or a note, and only the character 0 changes', async () => {
   const texts = fc.string({ unit: fc.constantFrom(...`\0'"\\$1;:?«¦»é🔒 `) });
   await fc.assert(
-    fc.asyncProperty(texts, async (text) => {
+    fc.property(texts, async (text) => {
       const id = `${await site.newUser()} ${text}`;
       await site.db.user.create({ data: { id } });
       await transact(id, (tx) => saveNotes(tx, [{ about: text, text, changedAt: new Date() }]));

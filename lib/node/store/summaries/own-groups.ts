@@ -58,7 +58,7 @@ const selectTexts = `SELECT id, createdAt, front, back, tags FROM OwnCard WHERE 
 /** The texts of a slice, a few at a time. */
 export async function* eachText(userId: string, slice: Slice): AsyncGenerator<readonly Text[]> {
   const { query } = await connect(userId);
-  for (let start: Position | undefined = slice.start; start; ) {
+  for (let start: Position | undefined = slice.start; start;) {
     const rows: Text[] = await query<Text>(selectTexts, { userId, ...rangeOf({ ...slice, start }) });
     const next = rows[textsPerRead];
     yield rows.slice(0, textsPerRead);

@@ -88,7 +88,7 @@ export async function* eachSlice<Name extends UserTable>(
   const { model, where } = await open(userId, table);
   const key: keyof UserRow<Name> | null = keys[table];
   if (!key) return yield model.findMany({ where, omit });
-  for (let after = {}; ; ) {
+  for (let after = {}; ;) {
     const rows = await model.findMany({ where: { ...where, ...after }, omit, orderBy: { [key]: 'asc' }, take: size });
     yield rows;
     if (rows.length < size) return;

@@ -1,5 +1,5 @@
 // Notes as people write them, in Markdown or plain text.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { exampleNote, noKnownForm } from '#lib/cards/import.ts';
 import { htmlOf } from '#lib/cards/markdown.ts';
@@ -59,12 +59,12 @@ test.each([
   expect(sidesIn(noteIn(forms[name]!, [card]))).toEqual([card]);
 });
 
-test('any sentences come back from every form', { tags: 'slow' }, () => {
+test('any sentences come back from every form', { tags: 'slow' }, async () => {
   const word = fc.constantFrom('lease', 'ends,', 'token;', 'store', 'x - y', 'std::mutex', '1,000', '"it"', 'é');
   const sentence = fc.array(word, { minLength: 1, maxLength: 8 }).map((words) => words.join(' '));
   const sides = fc.array(fc.tuple(sentence, sentence), { minLength: 1, maxLength: 5 });
   const labelled = Object.keys(forms).filter((name) => !name.startsWith('Obsidian'));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...labelled), sides, (name, pairs) => {
       const written = pairs.map(([q, a], at) => [`Why ${at} ${q} so?`, `So ${a} here.`]);
       expect(sidesIn(noteIn(forms[name]!, written))).toEqual(written);
@@ -90,7 +90,7 @@ test.each([
   }
 });
 
-test('lines that all have a label come back whole, whatever signs and quotes they hold', { tags: 'slow' }, () => {
+test('lines that all have a label come back whole, whatever signs and quotes they hold', { tags: 'slow' }, async () => {
   const part = fc.constantFrom(';', ',', '"', '";"', '","', '|', 'a - b', '::', 'key', 'f(', ')');
   const side = fc.array(part, { maxLength: 6 }).map((parts) => `x${parts.join('')}y`);
   const cards = fc.array(fc.tuple(side, side), { minLength: 1, maxLength: 3 });
@@ -101,7 +101,7 @@ test('lines that all have a label come back whole, whatever signs and quotes the
     expect(found.map((card) => card.map((text) => text.replaceAll('\\|', '|')))).toEqual(numbered);
   });
   const quotedAcrossLines = [[['x,"y', 'x",y']], 'cards.csv'];
-  fc.assert(property, { numRuns: 300, examples: [quotedAcrossLines] });
+  await fc.assert(property, { numRuns: 300, examples: [quotedAcrossLines] });
 });
 
 test('both labels on one line win over the semicolons between them', () => {
@@ -368,11 +368,11 @@ test.each(['Q: one\tA: two', 'Q: one,A: two', '"Q: one","A: two\nQ: three\nA: fo
   },
 );
 
-test('no mix of these signs makes the reader fail, or makes a card without a question', { tags: 'slow' }, () => {
+test('no mix of these signs makes the reader fail, or makes a card without a question', { tags: 'slow' }, async () => {
   const signs =
     'Q:|A:|**|## |1. |- |> |?|::|==|[[|]]|```|---|<summary>|</details>|<!--|-->|%%|{{c1::|}}|x|, | |\n|\n|\n\n';
   const note = fc.string({ unit: fc.constantFrom(...signs.split('|')), maxLength: 60, size: 'max' });
-  fc.assert(
+  await fc.assert(
     fc.property(note, fc.constantFrom(undefined, 'notes'), (text, separator) => {
       const result = read(text, { separator });
       if (result.kind === 'refused') expect(result.message).toBe(noKnownForm);

@@ -80,7 +80,7 @@ export function rowsOf(lines: readonly string[], start: number, delimiter: strin
   const rows: TextRow[] = [];
   const split = typedSigns.includes(delimiter) ? typedRow : sheetRow;
   const isRule = (at: number): boolean => delimiter === '|' && isTableRule(lines[at] ?? '');
-  for (let at = start; at < lines.length; ) {
+  for (let at = start; at < lines.length;) {
     const row = split(lines, at, delimiter);
     const cells = row.cells.map((cell) => cell.trim());
     if (!cells.every(isEmpty) && !isRule(at)) addRow(rows, { ...row, cells, line: at + 1, isHead: isRule(at + 1) });

@@ -1,5 +1,5 @@
 // Text files as people and spreadsheets save them.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import Papa from 'papaparse';
 import { expect, test, vi } from 'vitest';
 import { joiner, withGap } from '#lib/cards/gaps.ts';
@@ -210,22 +210,22 @@ test('the name of the file becomes a tag, and two rows may share a guid', () => 
 
 const tricky = fc.string({ unit: fc.constantFrom(...'a ,;\t"\n#é') });
 
-test('any cells come back from CSV', () => {
+test('any cells come back from CSV', async () => {
   const cell = tricky.map((text) => `x${text}`.trim());
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(cell, cell)), (rows) => {
       expect(rowsOf(Papa.unparse(rows).split(/\r?\n/), 0, ',').map(({ cells }) => cells)).toEqual(rows);
     }),
   );
 });
 
-test('no text or bytes make the reader fail', { tags: 'slow' }, () => {
+test('no text or bytes make the reader fail', { tags: 'slow' }, async () => {
   const line = fc.tuple(
     fc.constantFrom('', 'sep=', '#columns:', '#tags column:', '#guid column:-9', 'front,back'),
     tricky,
   );
   const text = fc.array(line).map((lines) => lines.map((parts) => parts.join('')).join('\n'));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(text, fc.uint8Array()), (bytes) => {
       expect(JSON.stringify(read(bytes))).not.toContain('damaged');
     }),

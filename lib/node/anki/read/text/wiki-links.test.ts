@@ -1,5 +1,5 @@
 // No sign inside `[[…]]` separates a question from its answer.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { sidesIn } from '#lib/node/import-reader/file.fixture.ts';
 
@@ -17,7 +17,7 @@ test.each(['What ends [[\tIt is ]]', '"What ends [[","It is ]]"'])('brackets in 
   expect(sidesIn(row)).toEqual([['What ends \\[\\[', 'It is \\]\\]']]);
 });
 
-test('in every form of a card, a link stays whole on its side', { tags: 'slow' }, () => {
+test('in every form of a card, a link stays whole on its side', { tags: 'slow' }, async () => {
   const forms = [
     ...['\t', ...signs.filter((sign) => sign !== ':::')].map((sign) => (q, a) => q + sign + a),
     (q, a) => `${q},"${a}"`,
@@ -31,7 +31,7 @@ test('in every form of a card, a link stays whole on its side', { tags: 'slow' }
     .map((inner) => `x${inner.join('y')}z`);
   // A sheet keeps a link as it is written, and a note shows its words.
   const plain = (side: string): string => side.replaceAll('\\', '').replace(/\[\[Locks\||\]\]/g, '');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...forms), words, words, (form, first, second) => {
       const cards = ['Who', 'What'].map((start) => [
         `${start} has [[Locks|${first}]]?`,

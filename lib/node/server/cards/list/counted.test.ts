@@ -1,6 +1,6 @@
 // The counts of the database are those of the whole deck, after any saves.
 import { randomUUID } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type CardChoice, type DeckCard, matching, traitsOf } from '#lib/cards/deck/choice.ts';
 import { addToTally, emptyTally } from '#lib/cards/deck/tally.ts';
@@ -77,7 +77,7 @@ test('the pages are right after any saves', { tags: 'slow' }, async () => {
   const userId = await learnerWith(cardsPerSlice + 30);
   await expectTruePages(userId);
   const save = fc.tuple(fc.constantFrom(...Object.values(saves)), fc.constantFrom(...texts));
-  const stayRight = fc.asyncProperty(fc.array(save, { minLength: 1, maxLength: 3 }), async (steps) => {
+  const stayRight = fc.property(fc.array(save, { minLength: 1, maxLength: 3 }), async (steps) => {
     for (const [step, text] of steps) await step(userId, text);
     await expectTruePages(userId);
   });

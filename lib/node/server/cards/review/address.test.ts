@@ -1,5 +1,5 @@
 // A choice of cards can be written to an address and read back, and anything else there gives a message.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { cardKinds, depths } from '#lib/cards/card.ts';
 import { type CardChoice, origins, states } from '#lib/cards/deck/choice.ts';
@@ -21,8 +21,8 @@ const choice: fc.Arbitrary<CardChoice> = fc.record(
   { requiredKeys: [] },
 );
 
-test('every choice is the same after it was written to an address and read back, for the list and for a review', () => {
-  fc.assert(
+test('every choice is the same after it was written to an address and read back, for the list and for a review', async () => {
+  await fc.assert(
     fc.property(choice, (made) => {
       expect(fromAddress(queryOf(studyAddress(made)))).toMatchObject({ kind: 'choice', choice: made });
       const listed = fromAddress(queryOf(listAddress(made)));
@@ -58,10 +58,10 @@ test.each([
   expect(fromAddress(query)).toEqual({ kind: 'bad', why: expect.stringMatching(/^The .*\.$/) });
 });
 
-test('any address gives a choice, none, or a message', () => {
+test('any address gives a choice, none, or a message', async () => {
   const value = fc.oneof(fc.string(), fc.array(fc.string()), fc.constant(undefined));
   const key = fc.constantFrom('q', 'lesson', 'kind', 'depth', 'tag', 'state', 'of');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.dictionary(key, value), (query) => {
       expect(['nothing', 'choice', 'bad']).toContain(fromAddress(query).kind);
     }),

@@ -3,9 +3,9 @@ import 'server-only';
 import { execFile } from 'node:child_process';
 import path from 'node:path';
 import { promisify } from 'node:util';
-import { generatorParameters } from 'ts-fsrs';
 import * as z from 'zod';
 import type { Weights } from '#lib/cards/schedule/schedule.ts';
+import { clippedWeights } from '#lib/cards/schedule/scheduler.ts';
 import {
   type Comparison,
   compare,
@@ -34,7 +34,7 @@ export async function train(set: TrainingSet): Promise<Trained | FitRefusal> {
     // The pipe breaks if the trainer dies early, which `run` reports.
     run.child.stdin?.on('error', () => {}).end(JSON.stringify(set));
     const weights = trainerOutput.parse(JSON.parse((await run).stdout));
-    return weights ? { kind: 'trained', weights: generatorParameters({ w: weights }).w } : { kind: 'unavailable' };
+    return weights ? { kind: 'trained', weights: clippedWeights(weights) } : { kind: 'unavailable' };
   } catch {
     return { kind: 'failed' };
   }

@@ -1,7 +1,7 @@
 // @module-tag slow
 
 import { randomUUID } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { CardEvent } from '#lib/cards/schedule/fold.ts';
 import { graded, newMemory } from '#lib/cards/schedule/schedule.ts';
@@ -44,7 +44,7 @@ test('the statistics see the same grades as a card’s history, in whatever orde
     kind: fc.constantFrom('grade', 'grade', 'undo', 'bring'),
     target: fc.nat(9),
   });
-  const property = fc.asyncProperty(fc.array(step), async (steps) => {
+  const property = fc.property(fc.array(step), async (steps) => {
     const userId = await site.newUser();
     const events = steps.map((one, at): CardEvent => ({ ...one, id: userId + at, undoes: userId + one.target }));
     await transact(userId, (tx) => storeEvents(tx, [{ cardId, log: [], added: events }]));

@@ -1,7 +1,7 @@
 // What holds for every plan, in lives that a simulated learner leads through the real store.
 // @module-tag slow
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { essentialCards, quickRecallCards } from '#content/essential-cards.ts';
 import { chapters, essentialChapters, mainLessons, reservedQuestions } from '#content/path.ts';
@@ -35,7 +35,7 @@ import {
   withoutCards,
 } from './step-lists.fixture.ts';
 
-const lives = fc.sample(
+const lives = await fc.sample(
   fc.record({
     days: fc.integer({ min: 2, max: 24 }),
     minutes: fc.oneof(fc.constantFrom(...minutesOffered), fc.integer({ min: 5, max: 90 })),

@@ -1,6 +1,7 @@
 // What the simulated learner remembers of a card: plain FSRS with its default weights, in which each wrong answer is a
 // lapse. It uses nothing of the site's scheduler, so that the bench can see a fault there.
-import { type FSRSState, fsrs, Rating } from 'ts-fsrs';
+import { type FSRSState, type Grade, Rating } from 'ts-fsrs';
+import { FSRS6_DEFAULT_WEIGHTS, FSRS6Model } from 'ts-fsrs/models/fsrs-6';
 import { dayMs } from '#lib/time.ts';
 
 export type Trace = FSRSState & {
@@ -14,11 +15,14 @@ export type Trace = FSRSState & {
 /** The share of new cards that learners know at first sight. */
 export const rightAtFirst = 0.75;
 
-const model = fsrs();
+const model = FSRS6Model.create({
+  config: { weights: FSRS6_DEFAULT_WEIGHTS, enableShortTerm: true, numRelearningSteps: 1 },
+});
 const daysSince = ({ at }: Trace, now: number): number => Math.max(0, now - at) / dayMs;
 
-export function answered(trace: Trace | undefined, grade: number, now: number): Trace {
-  const state = model.next_state(trace ?? null, trace ? Math.round(daysSince(trace, now)) : 0, grade);
+export function answered(trace: Trace | undefined, grade: Grade, now: number): Trace {
+  const elapsedDays = trace ? Math.round(daysSince(trace, now)) : 0;
+  const state = model.step({ memoryState: trace ?? null, elapsedDays, rating: grade });
   return { ...state, at: now, wasAsked: true };
 }
 
@@ -29,4 +33,4 @@ export const shaken = (trace: Trace | undefined, now: number): Trace => ({
 });
 
 export const chanceOf = (trace: Trace, now: number): number =>
-  Math.min(model.forgetting_curve(daysSince(trace, now), trace.stability), trace.isShaken ? rightAtFirst : 1);
+  Math.min(model.forgettingCurve(trace, daysSince(trace, now)), trace.isShaken ? rightAtFirst : 1);

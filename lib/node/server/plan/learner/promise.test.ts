@@ -1,6 +1,6 @@
 // A plan gives what its first day promised. `npm run bench -- --promise` lives every kind of plan, and this a sample.
 // @module-tag slow
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { essentialCards } from '#content/essential-cards.ts';
 import { mainLessons, reservedQuestions } from '#content/path.ts';
@@ -12,7 +12,7 @@ import { followPlan, type Lived, live, liveEvening, signedIn } from './life.fixt
 import { faultsOf, promiseLives, stepsOf } from './promise.fixture.ts';
 import { firstAnswers, namesIn } from './step-lists.fixture.ts';
 
-const [sample] = fc.sample(fc.shuffledSubarray([...promiseLives()], { minLength: 10, maxLength: 10 }), {
+const [sample] = await fc.sample(fc.shuffledSubarray([...promiseLives()], { minLength: 10, maxLength: 10 }), {
   seed: 104,
   numRuns: 1,
 });

@@ -2,7 +2,7 @@
 // Plays random histories of three devices, and of two people at one, with the real browser modules against the real
 // routes and store. To play a counterexample again, pass it to `check` or `checkPeople`.
 import { crc32 } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { newAccount } from '../../account/account.fixture.ts';
 import { openSite, type Site } from '../../fresh-site.fixture.ts';
@@ -105,13 +105,17 @@ const maxShrinkMs = 120_000;
 
 async function playUntilSeen(name: string, situations: string[], historiesOf, checkOne): Promise<void> {
   const missing = new Set([...mishaps, ...situations]);
-  const seeds = fc.sample(fc.noBias(fc.integer()), rounds.max).map((seed) => seed ^ crc32(name));
+  const seeds = (await fc.sample(fc.noBias(fc.integer()), { numRuns: rounds.max })).map((seed) => seed ^ crc32(name));
   for (const [round, seed] of seeds.entries()) {
     if (round >= rounds.min && missing.size === 0) break;
-    const property = fc.asyncProperty(historiesOf(round), async (history) => {
+    const property = fc.property(historiesOf(round), async (history) => {
       for (const situation of await checkOne(history)) missing.delete(situation);
     });
-    await fc.assert(property, { seed, numRuns: 1, skipAllAfterTimeLimit: maxShrinkMs });
+    await fc.assert(property, {
+      seed,
+      numRuns: 1,
+      plugins: [fc.interruptAfterTimeLimit(maxShrinkMs, { failOnInterrupt: true })],
+    });
   }
   expect([...missing], 'situations that never occurred').toEqual([]);
 }

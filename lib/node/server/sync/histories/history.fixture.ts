@@ -1,5 +1,5 @@
 // Makes random histories of three devices, and plays one.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { costlyRestMs } from '#lib/browser/offline/on-return.ts';
 import { actions } from './actions.fixture.ts';
 import { Device } from './device.fixture.ts';

@@ -1,6 +1,6 @@
 // Makes random histories of two people, and plays one. Ada has a phone, and a laptop with two tabs, and often studies
 // as a guest. Bob borrows the laptop, and works only while he is signed in.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { type Account, password } from '../../account/account.fixture.ts';
 import { actions } from './actions.fixture.ts';
