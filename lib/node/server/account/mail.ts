@@ -13,5 +13,7 @@ export function needsTls(smtpUrl: string): boolean {
 
 export async function sendMail(smtpUrl: string, mail: Mail, requireTLS: boolean = needsTls(smtpUrl)): Promise<void> {
   const { createTransport } = await largeLibraries().nodemailer();
-  await createTransport({ url: smtpUrl, requireTLS }).sendMail(mail);
+  // An option would override what the operator has written in the address.
+  const isInAddress = new URL(smtpUrl).searchParams.has('requireTLS');
+  await createTransport({ url: smtpUrl, ...(isInAddress ? {} : { requireTLS }) }).sendMail(mail);
 }
