@@ -135,6 +135,6 @@ test('older choices with two misses in a blank show both, and count and underlin
   };
   expect(statesIn(htmlOf(redisLock, choices))).toEqual(['answer', 'wrong', 'wrong']);
   const end = htmlOf(redisLock, completed(redisLock, choices));
-  expect(end).toContain('8 of 9');
+  expect(end).toContain('9 of 10');
   expect(end.match(/<mark[^>]* underline /g)).toHaveLength(1);
 });

@@ -85,7 +85,7 @@ test('the template works without script, and only its owner sees the attempt', a
   await expect(missed(page)).toContainText('blocks its report');
   await goOn(page);
   await fillTemplate(page, 'redis-lock', { from: 'heartbeat' });
-  await expect(verdictOn(page)).toContainText('8 of 9');
+  await expect(verdictOn(page)).toContainText('9 of 10');
   await button(page, 'Say it from memory').click();
   await page.getByLabel('Your answer').fill(flawedRecall);
   await button(page, 'Done').click();

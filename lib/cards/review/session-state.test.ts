@@ -284,7 +284,7 @@ function serverOf(ids: readonly string[]) {
   };
   const now = (id: string) => ({
     version: logs.get(id)!.length,
-    memory: fold(id, logs.get(id)!, 0),
+    memory: fold(id, logs.get(id)!, null),
     aside: isAside(logs.get(id)!),
   });
   return { append, now };
