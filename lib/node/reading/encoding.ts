@@ -7,11 +7,7 @@ import { type Encoding, encodings } from '#lib/cards/import.ts';
 /** A file that may be too large to hold in memory. */
 export type ByteSource = { readonly size: number; read(start: number, length: number): Buffer };
 
-/** Without `stream`, some versions of Node read Windows-1252 as Latin-1, and lose its quotes and the euro sign. */
-export function decoded(bytes: Buffer, encoding: Encoding): string {
-  const decoder = new TextDecoder(encoding);
-  return decoder.decode(bytes, { stream: true }) + decoder.decode();
-}
+export const decoded = (bytes: Buffer, encoding: Encoding): string => new TextDecoder(encoding).decode(bytes);
 
 /** Without a byte-order mark, separators and line ends give UTF-16 away: every second byte of them is zero. */
 function utf16Of(start: Buffer): Encoding | null {
