@@ -30,7 +30,7 @@ test('it opens on the general form, and each flawed pick gets its case and count
   expect(await objectionsInBothThemes(page, { within: 'main' })).toEqual([]);
   await button(page, 'Continue').dblclick();
   await fillTemplate(page, 'redis-lock', { from: 'backoff' });
-  await expect(verdictOn(page)).toContainText('7 of 9 right on the first try');
+  await expect(verdictOn(page)).toContainText('8 of 10 right on the first try');
   await expect(verdictOn(page)).toBeInViewport({ ratio: 1 });
   await expect(paragraph(page).locator('mark')).toHaveCount(2);
   await expect(region(page, 'Your design')).toContainText('See it survive the faults');
@@ -38,7 +38,7 @@ test('it opens on the general form, and each flawed pick gets its case and count
   await allSent(page);
   await page.goto('/practice?help=words');
   await page.getByRole('link', { name: 'Template done' }).click();
-  await expect(region(page, 'Your attempts').getByRole('listitem')).toHaveText([/^7 of 9 right on the first try/]);
+  await expect(region(page, 'Your attempts').getByRole('listitem')).toHaveText([/^8 of 10 right on the first try/]);
 });
 
 test('the keyboard alone fills a template', async ({ page }) => {

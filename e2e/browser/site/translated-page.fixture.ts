@@ -34,18 +34,17 @@ const lettersOf = (html: string): string => [...html.replace(/<[^>]*>/g, '').toL
 const withoutComments = (html: string): string => html.replaceAll('<!-- -->', '');
 const htmlOf = (lines: readonly ReactNode[]): string => renderToString(createElement(Screen, { lines }));
 
-const [first = [], ...updates] = await fc.sample(fc.array(sentence(3), { minLength: 8, maxLength: 8 }), {
-  seed: 1,
-  numRuns: 200,
-});
-const main = document.querySelector('main')!;
-main.innerHTML = htmlOf(first);
-
 /**
  * Returns what the page showed after each step, and what it should have shown. The translator begins before hydration,
  * or else after `untranslated` updates.
  */
 export async function play(manner: Manner, untranslated: number): Promise<Record<string, unknown>> {
+  const [first = [], ...updates] = await fc.sample(fc.array(sentence(3), { minLength: 8, maxLength: 8 }), {
+    seed: 1,
+    numRuns: 200,
+  });
+  const main = document.querySelector('main')!;
+  main.innerHTML = htmlOf(first);
   const { removeChild } = Node.prototype;
   const shown: string[] = [];
   const expected: string[] = [];
