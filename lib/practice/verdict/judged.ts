@@ -63,7 +63,7 @@ export function judgedAnswerOf(rubric: Rubric, interview: Interview): JudgedAnsw
       isChanged: picksOn(interview, point).at(-1)?.result !== pick?.result,
       suspicion: standsHere ? flaw : undefined,
       said: reply?.said,
-      isSaidBefore: reply !== undefined && repair !== undefined && reply.at <= repair.at,
+      isCheckedNow: sure !== undefined && repair !== undefined && sure.at > repair.at,
       isTaken: isTaken && point.id !== alwaysAsked,
       wasMissed,
       traps: wasMissed ? offeredWays(point).flatMap(({ says, flaw }) => (flaw ? says : [])) : undefined,

@@ -22,8 +22,8 @@ export type JudgedPoint = Pick<Point, 'id' | 'label' | 'topic' | 'section' | 'as
     readonly suspicion?: ModelFlaw | undefined;
     /** The sentence that got the learner's Yes, or false after their No. */
     readonly said?: string | false | undefined;
-    /** That Yes or No was given in an earlier try. */
-    readonly isSaidBefore?: boolean;
+    /** It has had its Yes or No in this later try. */
+    readonly isCheckedNow?: boolean;
     /** Its words are not those that were found in the first try, which the pick was about. */
     readonly isReworded?: boolean;
     /** It needs no Yes. */

@@ -120,6 +120,14 @@ test('a later try’s check counts from 1, and goes on after a No', () => {
   expect(selfCheckOf(judged(denied)).place).toBe(`2 of ${total}`);
 });
 
+test('a No on an unjudged point counts as checked, and a Yes that is taken back does not', () => {
+  const first = confirmed(rubric, finish(rubric, begin(...all), { [deciding]: 'other', [last]: 'flawed' }));
+  const again = play(first, repair(...all.toReversed()));
+  const total = tasksIn(again).length;
+  expect(selfCheckOf(judged(play(again, no(deciding)))).place).toBe(`2 of ${total}`);
+  expect(selfCheckOf(judged(play(again, yes(deciding), yes(deciding, '')))).place).toBe(`1 of ${total}`);
+});
+
 test('“Something else” gets no praise, no fix and no card, and is not weak', () => {
   const other = confirmed(rubric, finish(rubric, begin(...all), { [last]: 'other' }));
   expect(goodLineOf(judged(other))).toBe('Four picks were right.');

@@ -41,7 +41,7 @@ export function selfCheckOf(answer: JudgedAnswer): { readonly line: string; read
   const open = points.filter((point) => isQuestion(needOf(answer, point)));
   const confirmed = points.filter(({ said }) => said).length;
   if (open[0]) {
-    const checked = points.filter(({ said, isSaidBefore }) => said !== undefined && !isSaidBefore).length;
+    const checked = points.filter(({ isCheckedNow }) => isCheckedNow).length;
     const [done, all] = isFromMemory(answer) ? [points.indexOf(open[0]), total] : [checked, checked + open.length];
     return { line: `Check your ${earlier ? 'new' : 'own'} answer`, place: `${done + 1} of ${all}` };
   }
