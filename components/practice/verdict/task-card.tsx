@@ -143,7 +143,7 @@ export function Sentences({ answer, onPick, isAlone = true }: SentencesProps): R
 }
 
 export function Traps({ traps }: { traps: readonly string[] }): ReactNode {
-  const label = 'Say No if you meant one of these flaws';
+  const label = 'It doesn’t count if you meant one of these';
   return (
     <>
       <p className="pb-1.5 text-sm font-[600] text-wrong">{label}</p>

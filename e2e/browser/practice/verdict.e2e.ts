@@ -116,7 +116,7 @@ test('a flawed pick gets its picture and one sentence, and a second try gets its
   await expect(verdictCard(page).locator('[data-own-words]')).toHaveText(token);
   await expect(verdict(page)).not.toContainText(/You now cover|with our fix/);
   await expect(picture(page)).toHaveCount(0);
-  const traps = verdict(page).getByRole('list', { name: /^Say No if/ });
+  const traps = verdict(page).getByRole('list', { name: /^It doesn’t count/ });
   await expect(traps.getByRole('listitem').first()).toBeInViewport();
   await expect(traps).toContainText('An atomic Redis counter');
   await replyOnce(page, 'yes');
@@ -267,7 +267,7 @@ test('a learner whose design is not listed says it again, and checks that part t
   await button(page, 'My other sentences').click();
   await offeredPicks(verdictCard(page)).filter({ hasText: redlock }).click();
   await expect(verdictCard(page)).toContainText(`You said My other sentences“${redlock}”`);
-  await expect(page.getByRole('list', { name: /^Say No if/ })).toBeInViewport();
+  await expect(page.getByRole('list', { name: /^It doesn’t count/ })).toBeInViewport();
   await expect(button(page, 'No, not quite')).toBeVisible();
   await button(page, 'My other sentences').click();
   await offeredPicks(verdictCard(page)).filter({ hasText: etcd }).click();

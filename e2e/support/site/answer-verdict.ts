@@ -28,7 +28,7 @@ export async function replyOnce(page: Page, reply: 'yes' | 'no', press: InputMet
   if (reply === 'yes' && (await find.isVisible())) await press(page, find);
   const yes = named(/^Yes, that says it/);
   const hasTraps = await verdict(page)
-    .getByRole('list', { name: /^Say No if/ })
+    .getByRole('list', { name: /^It doesn’t count/ })
     .isVisible();
   const listed = offeredPicks(verdictCard(page)).last();
   if (reply === 'yes' && hasTraps && (await listed.isVisible())) await press(page, listed);
