@@ -6,7 +6,7 @@ import { Fold } from '#components/ui/fold.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { isQuestion, type JudgedAnswer, type JudgedPoint, nearestTo, needOf } from '#lib/practice/verdict/needs.ts';
 import { LessonLink, Mark, type MarkKind, Press, Quote, type VerdictActions } from './parts.tsx';
-import { Problem, Sentences, sayLabelOf } from './task-card.tsx';
+import { Problem, Sentences, sayLabelOf, Traps } from './task-card.tsx';
 
 const sources: Readonly<Record<'pick' | 'reading' | 'earlier', readonly [MarkKind, string]>> = {
   pick: ['right', 'Right pick'],
@@ -63,6 +63,7 @@ function PointRow(props: Props): ReactNode {
             <Quote label={way ? 'You picked' : 'The goal'} text={way?.says ?? goal} />
           )}
           {result === 'other' && !need && <Quote label="One answer that works" text={advice} />}
+          {need === 'ask' && point.traps && <Traps traps={point.traps} />}
           {need === 'ask' && !nearest && (
             <Sentences answer={answer} onPick={(sentence) => actions.reply(point, sentence)} isAlone={false} />
           )}

@@ -66,7 +66,7 @@ export function judgedAnswerOf(rubric: Rubric, interview: Interview): JudgedAnsw
       isCheckedNow: sure !== undefined && repair !== undefined && sure.at > repair.at,
       isTaken: isTaken && point.id !== alwaysAsked,
       wasMissed,
-      traps: wasMissed ? offeredWays(point).flatMap(({ says, flaw }) => (flaw ? says : [])) : undefined,
+      traps: repair ? offeredWays(point).flatMap(({ says, flaw }) => (flaw ? says : [])) : undefined,
       isMended: wasMissed && Boolean(reply?.said) && reply!.at > repair!.at,
     };
   }

@@ -31,7 +31,7 @@ export type JudgedPoint = Pick<Point, 'id' | 'label' | 'topic' | 'section' | 'as
     /** In an earlier try. It `isMended` by a Yes in this one. */
     readonly wasMissed?: boolean;
     readonly isMended?: boolean;
-    /** The flawed ways of a missed point. A later try has no picks, and its Yes must not cover another flaw. */
+    /** Its flawed ways, in a later try. That has no picks, and its Yes must not cover a known flaw. */
     readonly traps?: readonly string[] | undefined;
   };
 

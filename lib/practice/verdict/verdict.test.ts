@@ -128,6 +128,14 @@ test('a No on an unjudged point counts as checked, and a Yes that is taken back 
   expect(selfCheckOf(judged(play(again, yes(deciding), yes(deciding, '')))).place).toBe(`1 of ${total}`);
 });
 
+test('a later try shows the known flaws beside every check, also where the pick was right', () => {
+  const first = finish(rubric, begin(...all), { [last]: 'flawed' });
+  expect(pointIn(first, deciding).traps).toBeUndefined();
+  const again = play(first, repair(...all));
+  expect(tasksIn(again)).toContain(`confirm ${deciding}`);
+  expect(pointIn(again, deciding).traps.length).toBeGreaterThan(1);
+});
+
 test('“Something else” gets no praise, no fix and no card, and is not weak', () => {
   const other = confirmed(rubric, finish(rubric, begin(...all), { [last]: 'other' }));
   expect(goodLineOf(judged(other))).toBe('Four picks were right.');
