@@ -308,3 +308,18 @@ describe('durationText', () => {
     );
   });
 });
+
+test('a stored log keeps the fuzzed days that earlier releases gave it', () => {
+  const daysOf = (id) => {
+    let memory = newMemory(Date.UTC(2027, 0, 1, 12));
+    return [4, 3, 3, 3].map((grade) => {
+      memory = graded(id, memory, grade, memory.due);
+      return memory.scheduledDays;
+    });
+  };
+  expect(['a', 'b', 'c'].map(daysOf)).toEqual([
+    [6, 35, 131, 469],
+    [10, 45, 172, 594],
+    [9, 42, 161, 514],
+  ]);
+});
