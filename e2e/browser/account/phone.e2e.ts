@@ -95,7 +95,7 @@ test('a plan goes on in a second browser, which keeps its work, until a sign-out
   const { steps } = await fetchJson(phone, '/api/tonight');
   for (const at of steps.keys()) {
     await expect(phone.locator('[data-next-step]')).toBeEnabled();
-    await phone.locator('[data-next-step]').press('Enter');
+    await phone.locator('[data-next-step]').tap();
     await phone.waitForURL(steps[at + 1]?.href ?? '/');
     if (at > 0) continue;
     await expect.poll(async () => (await fetchJson(laptop, '/api/tonight')).steps[0].state).toBe('moved');
