@@ -123,7 +123,7 @@ export function SaveNotice(): ReactNode {
     };
     // A scanned code is the way back, also after a lost reply to its first press.
     return (
-      <Notice text={lostGuest} className="[body:has([data-phone-confirm])_&]:hidden">
+      <Notice text={lostGuest} className="has-[~main_[data-phone-confirm]]:hidden">
         <span className="flex shrink-0 gap-2 max-sm:flex-col">
           {browserUser().guest && signIn}
           <Button size="small" onClick={close}>
@@ -146,7 +146,7 @@ export function SaveNotice(): ReactNode {
   if (!isDurable) return <Notice text="Not saved yet, and this browser cannot store it. Keep this page open." />;
   if (trouble === 'wrong-user' && !isStoredGuest(browserUser()))
     return <Notice text="Not saved yet: sign in to the account that did this work.">{signIn}</Notice>;
-  // A review and an evening have their own line for this.
-  const unlessShown = '[body:has([data-save-status])_&]:hidden';
+  // A review and an evening have their own line for this. A rule that starts at `body` would restyle the whole page.
+  const unlessShown = 'has-[~*_[data-save-status]]:hidden';
   return <Notice text="Not saved yet, but kept on this device." className={unlessShown} />;
 }
