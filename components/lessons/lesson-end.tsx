@@ -31,7 +31,7 @@ const helpWords: Readonly<Record<Chapter['help'], string>> = {
 export function LessonEnd({ slug, practice, hasQuiz, hasCards, next }: Props): ReactNode {
   const answers = wizardAnswersAfter[slug];
   return (
-    <nav aria-label="What next" data-silent-tonight="" className="mt-10 print:hidden">
+    <nav aria-label="What next" className="lesson-end mt-10 print:hidden">
       {practice && (
         <div className="border-t border-ink pt-5 pb-6">
           <p className="font-serif text-xl text-pretty italic">{`“${practice.asks}”`}</p>

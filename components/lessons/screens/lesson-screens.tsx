@@ -21,6 +21,7 @@ import { intro } from '#lib/plan/types.ts';
 import type { EarlierQuestion } from '#lib/quiz/earlier-question.ts';
 import { isEndUnseen, lessonText, scrollTowardsEnd, useIsEndUnseen } from './unseen-end.ts';
 import { useIsStepDone } from './use-is-step-done.ts';
+import { usePageMarks } from './use-page-marks.ts';
 
 /** `number` counts the screens of the whole lesson. */
 export type PlannedScreen = { readonly number: number; readonly passage: string };
@@ -53,6 +54,8 @@ export function LessonScreens({ slug, screens: planned, earlier, showWhole }: Pr
   const [open, setTask] = useState<{ readonly now: () => Task | null } | null>(null);
   const isDone = useIsStepDone();
   const task = place === at && !isDone ? open?.now() : null;
+  // Before the other effects, which scroll and measure the screen.
+  usePageMarks({ title: at === 0, question: passages[at] === intro && number < 2, source: source !== null });
 
   function show(to: number): void {
     // A reload would otherwise return to the anchor.
@@ -121,12 +124,7 @@ export function LessonScreens({ slug, screens: planned, earlier, showWhole }: Pr
   }
 
   return (
-    <div
-      data-screen={at + 1}
-      data-shows-question={passages[at] === intro && number < 2 ? '' : undefined}
-      data-shows-source={source ? '' : undefined}
-      className="print:hidden"
-    >
+    <div data-screen={at + 1} className="print:hidden">
       <nav aria-label="This page">
         {skip && (
           <Button
