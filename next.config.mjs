@@ -88,6 +88,7 @@ export default {
       destination: '/demos/scripted',
       permanent: true,
     })),
+    { source: '/demos/experiment', destination: '/demos/playground', permanent: true },
     { source: '/demos/:list(break|fix)', destination: '/demos/puzzles', permanent: true },
     { source: '/practice/:list(code|puzzles)', destination: '/demos/puzzles', permanent: true },
     ...Object.entries(removedLessons).map(([slug, now]) => ({

@@ -15,6 +15,7 @@ export const isolated = [
   'app/api/health/route.test.ts',
   'app/api/model/route.test.ts',
   'app/practice/mock-actions.test.ts',
+  'components/demo/playground/one-scale.test.ts',
   'components/shell/find/load-finder.test.ts',
   'lib/browser/**/*.test.ts',
   'lib/node/store/formats.test.ts',

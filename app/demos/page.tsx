@@ -8,15 +8,16 @@ import { buttonClass } from '#components/ui/button.tsx';
 import { HoverPrefetchLink } from '#components/ui/hover-prefetch-link.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { livePages } from '#content/live/pages.ts';
+import { playgroundPath } from '#lib/demo/demo-url.ts';
 
 const description = 'Open a demo, cause a fault, and find its fix.';
 
 export const metadata: Metadata = { title: 'Demos', description };
 
-const scripted = '/demos/scripted';
-const formerAnchors = Object.fromEntries(['begin', 'others', 'list', 'all'].map((id) => [id, `${scripted}#${id}`]));
+const formerAnchors = Object.fromEntries(['begin', 'others', 'list', 'all'].map((id) => [id, playgroundPath]));
 
 const besideGallery = [
+  { href: playgroundPath, action: 'Playground', why: 'Try any lock with any fault' },
   { href: '/demos/puzzles', action: 'Puzzles', why: 'Break a lock, fix it, or find the bug in its code' },
   { href: '/demos/matrix', action: 'Every lock against every fault', why: 'A table of which lock survives what' },
 ];
@@ -34,7 +35,7 @@ export default function GalleryPage(): ReactNode {
         </HoverPrefetchLink>
       </div>
       <Forwards links={formerAnchors} />
-      <div className="*:gap-x-14 sm:*:grid sm:*:grid-cols-2 [&_a]:border-0 max-sm:[&_li+li]:border-t [&_li]:border-line">
+      <div className="*:gap-x-10 sm:*:grid sm:*:grid-cols-3 [&_a]:border-0 max-sm:[&_li+li]:border-t [&_li]:border-line">
         <LinkRows label="Beside the demos" links={besideGallery} />
       </div>
       <ul>
@@ -43,11 +44,6 @@ export default function GalleryPage(): ReactNode {
           <GalleryEntry key={page.id} page={page} />
         ))}
       </ul>
-      <p className="border-t border-ink pt-2">
-        <HoverPrefetchLink href={scripted} className="inline-flex min-h-11 items-center">
-          More demos, for each lock and fault
-        </HoverPrefetchLink>
-      </p>
     </article>
   );
 }

@@ -8,6 +8,7 @@ import { scenarios } from '#content/scenarios/index.ts';
 import { standIns } from '#lib/browser/offline/stand-ins.ts';
 import type { Build } from '#lib/browser/worker/build.ts';
 import { drawnPicturesPath } from '#lib/cards/answer-picture.ts';
+import { playgroundPath } from '#lib/demo/demo-url.ts';
 import { formerDemos, livePathOf } from '#lib/demo/live/address.ts';
 import { redirectOf, removedLessons } from '#lib/node/course/moved.ts';
 
@@ -37,6 +38,7 @@ function assets(): Pick<Build, 'assets' | 'formulaAssets'> {
 function thisBuild(): Build {
   const fallbacks = {
     ...standIns,
+    [playgroundPath]: '/offline/demo',
     ...Object.fromEntries(scenarios.map(({ id }) => [`/demos/${id}`, '/offline/demo'])),
   };
   const pages = [

@@ -3,9 +3,9 @@ import type { ReactNode } from 'react';
 import { mainLessons } from '#content/path.ts';
 import { asToldIn } from '#content/scenarios/catalogue/scenes.ts';
 import { scenarioById } from '#content/scenarios/index.ts';
-import { replayOf } from '#lib/demo/replay.ts';
 import { storyOf, storyWithWrites } from '#lib/demo/story.ts';
 import { pose } from '#lib/quiz/prediction.ts';
+import { replayOf } from '#lib/story/replay.ts';
 import { DemoStoryFigure } from './demo-story.tsx';
 import { AskFirst } from './prediction.tsx';
 import { ReplayFigure } from './replay/replay-figure.tsx';
@@ -38,7 +38,7 @@ export function Demo({
         {isStill ? (
           <DemoStoryFigure story={story} happened={scenario.point} />
         ) : (
-          <ReplayFigure replay={replayOf(scenario, story.picture)} />
+          <ReplayFigure replay={replayOf(story.picture, scenario.point)} />
         )}
       </div>
       {children}

@@ -24,7 +24,7 @@ export type AttackReport = {
 export function RunFigure({ run: { story, happened, href } }: { run: ReportedRun }): ReactNode {
   const more = href && (
     <a href={href} target="_blank" rel="noreferrer" className={moreClass}>
-      Full demo<span className="sr-only"> (opens in a new tab)</span>
+      Open it in the playground<span className="sr-only"> (opens in a new tab)</span>
     </a>
   );
   return (

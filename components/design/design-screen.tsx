@@ -3,6 +3,7 @@
 // A “fix it” puzzle brings its choices as data.
 import { type ReactNode, useEffect, useRef } from 'react';
 import { Picture } from '#components/diagram/picture.tsx';
+import { Segments } from '#components/ui/choice/segments.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
 import { Actions, MainButton } from '#components/ui/screen.tsx';
 import { describe } from '#lib/diagram/describe.ts';
@@ -11,7 +12,6 @@ import { svgOf } from '#lib/diagram/svg.ts';
 import type { DesignChoice } from '#lib/practice/design/choices.ts';
 import { withUnits } from '#lib/units.ts';
 import { type AttackReport, ReportBody } from './attack-report.tsx';
-import { Segments } from './segments.tsx';
 import type { AttackControl } from './use-attack.ts';
 
 type Props<State> = {

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { endingOf, LastFrame } from '#components/demo/gallery-entry.tsx';
 import { pictureOf } from '#components/demo/picture-run.ts';
-import { toneColour } from '#components/story/marks.tsx';
+import { RunSentence } from '#components/story/run-sentence.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { livePages } from '#content/live/pages.ts';
 import { livePathOf } from '#lib/demo/live/address.ts';
@@ -23,13 +23,9 @@ export function ChapterPicture({ slug }: { readonly slug: string }): ReactNode {
       </div>
       <p className="home-picture-words mt-1 text-[0.9375rem] text-muted">{story}</p>
       <LastFrame timeline={timeline} size={frameSizes.narrow} className="sm:mt-1" />
-      <p
-        aria-hidden="true"
-        className="home-picture-words mt-2 border-l-[3px] py-0.5 pl-3 font-serif text-[1.0625rem]/[1.35] font-[620]"
-        style={{ borderColor: toneColour(timeline.sentences.at(-1)!.tone) }}
-      >
+      <RunSentence aria-hidden="true" tone={timeline.sentences.at(-1)!.tone} className="home-picture-words mt-2">
         {endingOf(timeline)}
-      </p>
+      </RunSentence>
     </section>
   );
 }

@@ -67,7 +67,7 @@ function Heading({ at, children }: { at: number; children: ReactNode }): ReactNo
 function Run({ runs, leads, at, go }: Pick<Props, 'runs' | 'leads'> & { at: number; go(to: number): void }): ReactNode {
   const run = runs[at]!;
   const { timeline } = run;
-  const clock = useClock(timeline, () => 'fast', at === 0 ? timeline.end : replayStartOf(timeline));
+  const clock = useClock(timeline, 'fast', at === 0 ? timeline.end : replayStartOf(timeline));
   const sold = soldAt(run, clock.now);
   const isLeading = leads === 'always' || (leads === 'later' && at > 0);
   return (
@@ -76,7 +76,7 @@ function Run({ runs, leads, at, go }: Pick<Props, 'runs' | 'leads'> & { at: numb
         <TicketCount sold={sold} />
       </Heading>
       <SeatAndTickets sold={sold} buyers={soldAt(runs[0]!, Number.POSITIVE_INFINITY)} />
-      <Stage timeline={timeline} clock={clock} size={frameSizes.low} isAnnounced />
+      <Stage timeline={timeline} clock={clock} size={frameSizes.low} />
       {/* A form, because React keeps a submission made before hydration and then calls `action`. */}
       <form action={() => go(at + 1)} className="flex gap-4 sm:mt-3">
         <Button
@@ -88,7 +88,7 @@ function Run({ runs, leads, at, go }: Pick<Props, 'runs' | 'leads'> & { at: numb
         </Button>
         {at > 0 && (
           <Button variant="plain" className="px-2! text-muted!" onClick={() => go(at - 1)}>
-            Back
+            Previous
           </Button>
         )}
       </form>

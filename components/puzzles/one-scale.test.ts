@@ -19,7 +19,7 @@ test.each(breakPuzzles)(
   '$id has none of the engine’s units and names',
   ({ id, title, story, goal, hints, scenario }) => {
     const system = compile(scenario);
-    expect(scenario.words.store).toMatch(/Ann’s statement|seat 14A/);
+    expect(scenario.words.store).toMatch(/Ann’s total|seat 14A/);
     const win = shortestWin(system, replay(system, [])) ?? [];
     const choices = win.flatMap(({ trace }) => choicesAfter(system, trace)).map(({ label }) => label);
     const run = textsOfRun(system, win.at(-1)?.trace ?? firstTrace(system));
@@ -35,10 +35,11 @@ test.each(breakPuzzles)('$id opens on a run that has a write and gives nothing a
 });
 
 test.each(repairPuzzles)('$id has none in any design, or in the report of its break', (puzzle) => {
-  const { story, broken } = puzzle;
+  const { story, goal, broken } = puzzle;
   const designs = allPicks(puzzle).map((picks) => showRepair(puzzle, picks));
   const shown = [
     story,
+    goal,
     designs,
     choicesOfRepair(puzzle, broken),
     reportOfRepair(puzzle, broken, judge(puzzle, broken), 0),

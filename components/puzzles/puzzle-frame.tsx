@@ -1,49 +1,45 @@
 'use client';
-// The frame of every puzzle: the way back to the list, its kind and place, title and goal, and the way on once it is
-// solved.
+// The frame of every puzzle, which is that of the other questions: what this is, its case, and its goal as the largest
+// text. Once it is solved, a button leads on.
 import type { ReactNode } from 'react';
 import { StepEnd } from '#components/plan/step-end.tsx';
+import { RoundHead } from '#components/question/round-head.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
-import { Heading, mainButtonClass } from '#components/ui/screen.tsx';
+import { mainButtonClass } from '#components/ui/screen.tsx';
 import { type PuzzlePlace, puzzleKindNames, puzzleListHref } from '#lib/puzzles/listed.ts';
 
 type FrameProps = {
   readonly place: PuzzlePlace;
+  readonly title: string;
   /** Left out by a puzzle of several screens, each of which has its own heading. */
-  readonly title?: string;
-  readonly story?: ReactNode;
-  readonly goal?: ReactNode;
-  /** On a phone it is a column as high as the screen, so `mt-auto` puts a child at the thumb. */
-  readonly fillsScreen?: boolean;
+  readonly task?: { readonly story: string; readonly goal: string };
   readonly children: ReactNode;
 };
 
-const screenHigh = 'flex flex-col max-sm:min-h-[calc(100svh-3.25rem-var(--tabs-height,0px))]';
+export const storyClass = 'max-w-[46rem] text-muted max-sm:text-sm/[1.125rem]';
 
-export function PuzzleFrame({ place, title, story, goal, fillsScreen = false, children }: FrameProps): ReactNode {
+export function PuzzleFrame({ place, title, task, children }: FrameProps): ReactNode {
   return (
-    <article className={`page page-wide pt-3! max-sm:pb-0! sm:pt-7! ${fillsScreen ? screenHigh : ''}`}>
+    <article className="page page-wide page-round">
       <EnterClicksMainButton />
-      <p className="mb-1 text-sm text-muted">
-        <Anchor href={puzzleListHref} className="-my-3 inline-block py-3 text-muted hover:text-ink">
-          Puzzles
-        </Anchor>
-        , {place.number} of {place.of}: {puzzleKindNames[place.kind]}
-      </p>
-      {title && (
-        <header className="mb-2 sm:mb-5">
-          <Heading isLong isOpening>
-            {title}
-          </Heading>
-          {story && <p className="mt-1 max-w-[46rem] text-muted max-sm:text-sm">{story}</p>}
-          {goal && (
-            <p className="mt-1 max-w-[46rem] max-sm:text-[0.9375rem]/snug">
-              <span className="font-semibold">Your goal:</span> {goal}
-            </p>
-          )}
-        </header>
+      <RoundHead
+        name={title}
+        about={puzzleKindNames[place.kind]}
+        place={`${place.number} of ${place.of}`}
+        pieces={['now']}
+        leave={puzzleListHref}
+        isHeading={task !== undefined}
+        isUnderWay
+      />
+      {task && (
+        <>
+          <p className={storyClass}>{task.story}</p>
+          <h2 data-long="" className="question-title mt-1.5! mb-2 max-w-[46rem] sm:mb-4">
+            {task.goal}
+          </h2>
+        </>
       )}
       {children}
     </article>

@@ -29,7 +29,7 @@ export function Score({ puzzle, world, used, par, isBroken }: Props): ReactNode 
   const showsPar = isAsked || isBroken || best !== null;
   return (
     <>
-      <p className="tabular-nums">
+      <p className="mt-3 tabular-nums">
         {isBroken ? `Broken in ${count(used, 'move')}.` : `${count(used, 'move')} so far.`}{' '}
         <span aria-live="polite">{showsPar && parWords(par, isBroken ? used : null)}</span>
         {best !== null && par !== null && ` Your best is ${best}.`}

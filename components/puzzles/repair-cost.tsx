@@ -8,8 +8,8 @@ const measures: readonly (readonly [name: string, amountOf: (cost: Cost) => stri
   ['Time if A crashes', ({ deadSeconds }) => `${deadSeconds} s`],
 ];
 
-/** `own` is the total of the learner's best repair. */
-type Props = { readonly cost: Cost | null; readonly best: Cost; readonly own: number | null };
+/** `own` is the total of the learner's best repair. `best` would give the repair away, so it is null before a try. */
+type Props = { readonly cost: Cost | null; readonly best: Cost | null; readonly own: number | null };
 
 export function RepairCost({ cost, best, own }: Props): ReactNode {
   return (
@@ -19,7 +19,7 @@ export function RepairCost({ cost, best, own }: Props): ReactNode {
           <tr className="text-ink *:py-1 *:font-semibold">
             <th className="text-left">Cost</th>
             <th>Yours</th>
-            <th>Cheapest repair</th>
+            {best && <th>Cheapest repair</th>}
           </tr>
         </thead>
         <tbody>
@@ -29,12 +29,12 @@ export function RepairCost({ cost, best, own }: Props): ReactNode {
                 {name}
               </th>
               <td>{cost ? amountOf(cost) : 'unknown'}</td>
-              <td>{amountOf(best)}</td>
+              {best && <td>{amountOf(best)}</td>}
             </tr>
           ))}
         </tbody>
       </table>
-      {own !== null && (
+      {best && own !== null && (
         <p className="mt-1">
           You have found {own <= best.total ? 'the cheapest repair' : 'a repair, but not the cheapest'}.
         </p>

@@ -1,7 +1,7 @@
 'use client';
 // “Fix it” on the design screen: change the design until the attack finds no break. The cost comes from the quiet run
 // and shows at once; whether the promises hold needs the search.
-import { type ReactNode, useDeferredValue, useMemo } from 'react';
+import { type ReactNode, useDeferredValue, useMemo, useState } from 'react';
 import { withSearchWorker } from '#components/demo/player/search-client.ts';
 import { DesignScreen } from '#components/design/design-screen.tsx';
 import { useAttack } from '#components/design/use-attack.ts';
@@ -40,6 +40,9 @@ export function RepairPlay({ puzzle, place, best, children }: Props): ReactNode 
     void save({ kind: 'repair', input: { level: puzzle.id, picks } });
     return report;
   });
+  const own = useBestResult(puzzle.id);
+  const [hasTried, setTried] = useState(false);
+  if (attack.result && !hasTried) setTried(true);
   // Lets the choice respond before the run is computed.
   const calm = useDeferredValue(picks);
   const cost = useMemo(() => costOf(puzzle, calm), [puzzle, calm]);
@@ -55,11 +58,11 @@ export function RepairPlay({ puzzle, place, best, children }: Props): ReactNode 
         attack={attack}
         onward={<NextPuzzleButton place={place} />}
       >
-        <RepairCost cost={cost} best={best} own={useBestResult(puzzle.id)} />
+        <RepairCost cost={cost} best={hasTried || own !== null ? best : null} own={own} />
         <div className="flex flex-wrap items-center gap-x-6">
           {!shown.obstacle && (
             <a href={runHref} className={moreClass}>
-              {script ? 'Step through the demo of this link' : 'Step through a demo of this design'}
+              {script ? 'Open the link’s run in the playground' : 'Open this design in the playground'}
             </a>
           )}
           {children}

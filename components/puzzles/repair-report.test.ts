@@ -19,11 +19,8 @@ test('a client that crashes with its request on the way is drawn with the lock f
   expect(told).toEqual(['A gets the lock.', 'A crashes.']);
 });
 
-test.each(['fix-paused-holder', 'fix-fencing-gap'])(
-  '%s breaks on Ann’s statement, as its puzzle to break does',
-  (id) => {
-    const puzzle = repairPuzzleById(id)!;
-    const { run } = reportOfRepair(puzzle, puzzle.broken, judge(puzzle, puzzle.broken), 0);
-    expect(run?.story.lanes.map(({ name }) => name)).toEqual(['lock', 'worker A', 'worker B', 'Ann’s statement']);
-  },
-);
+test.each(['fix-paused-holder', 'fix-fencing-gap'])('%s breaks on Ann’s total, as its puzzle to break does', (id) => {
+  const puzzle = repairPuzzleById(id)!;
+  const { run } = reportOfRepair(puzzle, puzzle.broken, judge(puzzle, puzzle.broken), 0);
+  expect(run?.story.labels.map(({ text }) => text)).toEqual(expect.arrayContaining(['total', '€100']));
+});

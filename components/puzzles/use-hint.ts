@@ -14,11 +14,11 @@ const searchedStep = 3;
 function adviceWords(advice: Advice): string {
   if (advice.kind === 'choice') return `Choose “${advice.label}”.`;
   return advice.kind === 'back'
-    ? 'These choices cannot break it from here. Undo, or start over under More.'
-    : 'No choice breaks this one. Work out why, then choose “It holds” under More.';
+    ? 'These choices cannot break it from here. Undo, or start over.'
+    : 'No choice breaks this one. Work out why, then press “It holds”.';
 }
 
-/** `script` is the run so far; null while it plays, and once it is solved. */
+/** `script` is the run so far; null once it is solved. */
 export function useHint(puzzle: BreakPuzzle, script: readonly string[] | null): Hint {
   const [step, setStep] = useState(0);
   const [found, setFound] = useState<{ readonly place: string; readonly advice: Advice } | null>(null);

@@ -1,12 +1,11 @@
 'use client';
 // The settings of a repair, kept in the address. The page is static, so the address is read in the browser.
 import { useEffectEvent, useLayoutEffect, useState } from 'react';
-import { type FromUrl, fromQuery } from '#lib/demo/demo-url.ts';
+import { type FromUrl, fromQuery, queryIn } from '#lib/demo/demo-url.ts';
 import { compile, scriptOf } from '#lib/lock/index.ts';
 import { type Picks, type RepairPuzzle, repaired } from '#lib/puzzles/repair.ts';
 import { finishes } from '#lib/puzzles/repair-judgement.ts';
 import { picksFromQuery, picksToPairs } from '#lib/puzzles/repair-url.ts';
-import { queryOf } from './puzzle-run.ts';
 
 type Settings = {
   readonly picks: Picks;
@@ -33,7 +32,7 @@ export function useRepair(puzzle: RepairPuzzle): Settings & { readonly choose: (
 }
 
 function settingsIn(puzzle: RepairPuzzle, search: string): Settings {
-  const query = queryOf(search);
+  const query = queryIn(search);
   const asked = picksFromQuery(puzzle, query);
   if (asked.kind === 'bad') return { picks: puzzle.broken, fromLink: false, trouble: asked.why };
   const picks = asked.picks ?? puzzle.broken;

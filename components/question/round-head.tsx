@@ -38,6 +38,8 @@ type Props = {
   readonly isUnderWay?: boolean;
   /** The result shows, so a phone has its tabs again. */
   readonly isOver?: boolean;
+  /** False if each screen below it has the page's heading. */
+  readonly isHeading?: boolean;
 };
 
 export function RoundHead({
@@ -50,7 +52,9 @@ export function RoundHead({
   leave = '/',
   isUnderWay = false,
   isOver = false,
+  isHeading = true,
 }: Props): ReactNode {
+  const Name = isHeading ? 'h1' : 'p';
   const isRound = pieces.length > 0;
   const isBegun = !isOver && (isUnderWay || pieces.some((piece) => piece !== 'open' && piece !== 'now'));
   const clamp = pieces.length === 1 ? 'line-clamp-1' : 'line-clamp-2';
@@ -61,7 +65,7 @@ export function RoundHead({
     >
       <div className="flex min-h-11 items-center gap-x-3 text-sm/tight text-muted">
         <div className={`mr-auto min-w-0 ${choice ? 'flex items-center gap-x-2.5' : clamp}`}>
-          <h1 className="inline font-[600] text-ink outline-none">{name}</h1>
+          <Name className="inline font-[600] text-ink outline-none">{name}</Name>
           {choice ?? (about && <span className={isAboutLong ? 'max-sm:sr-only' : undefined}>{` · ${about}`}</span>)}
         </div>
         <div data-place="" className="shrink-0 tabular-nums">

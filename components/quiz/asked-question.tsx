@@ -35,7 +35,7 @@ type Props = {
 /** A drill or a history that is played alone leads to the same question with fresh numbers, and needs no result. */
 function renewalOf({ quiz, history }: RoundQuestion): { readonly words: string; readonly href: string } | null {
   if (quiz.sum) return { words: 'New numbers', href: drillAddress(quiz.id, quiz.sum.nextSeed) };
-  return history && { words: 'Another log', href: historyAddress(quiz.id) };
+  return history && { words: 'Another run', href: historyAddress(quiz.id) };
 }
 
 function remarkOn({ correct, sureness }: GivenAnswer): string {

@@ -21,7 +21,7 @@ const kindWords: Readonly<Record<RoundKind, readonly [name: string, about: strin
   all: ['Everything', 'all three, mixed'],
   questions: ['Questions', 'earlier days’ mistakes first'],
   drills: ['Do the maths', 'new numbers each time'],
-  histories: ['Check a log', 'find where a lock fails'],
+  histories: ['Check a run', 'find where a lock fails'],
 };
 
 const row = 'flex flex-wrap items-center gap-x-5 border-b border-line';

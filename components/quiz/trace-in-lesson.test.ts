@@ -1,6 +1,5 @@
 // A trace question as an author writes it, drawn on the server.
-import { createElement } from 'react';
-import { renderToStaticMarkup } from 'react-dom/server';
+import { prerender } from 'react-dom/static';
 import { expect, test } from 'vitest';
 import { traceQuestionOf } from '#lib/node/course/quiz/judge.ts';
 import { seedOf } from '#lib/quiz/history.ts';
@@ -18,18 +17,20 @@ const quiz: Quiz = {
   options: [],
   depth: 'mid',
 };
-const drawn = (asked: Quiz) => renderToStaticMarkup(createElement(TraceInLesson, { quiz: asked, lesson: 'fencing' }));
+const drawn = async (asked: Quiz): Promise<string> =>
+  new Response((await prerender(TraceInLesson({ quiz: asked, lesson: 'fencing' }))).prelude).text();
 
-test('a lesson shows its first history with every line, its two answers and a link that repeats it', () => {
-  const html = drawn(quiz);
+test('a lesson shows its first history as a picture, with its log, its two answers and a link that repeats it', async () => {
+  const html = await drawn(quiz);
   const asked = traceQuestionOf(quiz, seedOf(quiz.id));
-  expect(html.match(/<li/g)).toHaveLength(asked.lines.length + 2);
+  expect(html.match(/<li /g)).toHaveLength(asked.lines.length + 2);
   expect(html.match(/data-option=/g)).toHaveLength(2);
   expect(html).toContain(`seed=${asked?.seed}`);
-  expect(html).not.toContain('Broken:');
+  expect(html).toContain('data-story');
+  expect(html).not.toMatch(/text-broken|data-store="harmed"/);
 });
 
-test('an author learns which question does not suit its scenario', () => {
-  expect(() => drawn({ ...quiz, property: 'nobody-stuck' })).toThrow(/fencing-history/);
-  expect(() => drawn({ ...quiz, demo: 'no-such-demo' })).toThrow(/fencing-history/);
+test('an author learns which question does not suit its scenario', async () => {
+  await expect(drawn({ ...quiz, property: 'nobody-stuck' })).rejects.toThrow(/fencing-history/);
+  await expect(drawn({ ...quiz, demo: 'no-such-demo' })).rejects.toThrow(/fencing-history/);
 });

@@ -1,5 +1,5 @@
 'use client';
-// A question about a generated run. The server draws the first run; “Another log” generates the next one in the
+// A question about a generated run. The server draws the first run; “Another run” generates the next one in the
 // page, from a seed that its link repeats. A run that the reader answered on an earlier visit is replaced.
 import Link from 'next/link';
 import { useEffect, useRef, useState } from 'react';
@@ -72,12 +72,12 @@ export function TraceInline({ quiz, first, scenario, lesson }: Props) {
   const links = (
     <>
       <button type="button" {...pressOnce} onClick={another} disabled={making === 'busy'}>
-        Another log
+        Another run
       </button>
       <Link href={historyAddress(quiz.id, history.seed)} prefetch={false}>
         Link to this one
       </Link>
-      <span role="status">{making === 'failed' && 'The next log could not be loaded. Try again.'}</span>
+      <span role="status">{making === 'failed' && 'The next run could not be loaded. Try again.'}</span>
     </>
   );
   return (

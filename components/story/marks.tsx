@@ -1,9 +1,8 @@
-// What a story draws on its lanes: bars, arrows, messages in flight, faults and the sign of its ending.
+// What a story draws on its lanes: bars, arrows, messages in flight and faults.
 import { memo, type ReactNode, useId } from 'react';
-import type { TimedSentence } from '#lib/story/clock/timeline.ts';
 import { ink, soft } from '#lib/story/hues.ts';
 import { refusedBar } from '#lib/story/shapes.ts';
-import { type Bar, barHeight, type StoryArrow, type StoryFlight, type StoryLane } from '#lib/story/story.ts';
+import { type Bar, barHeight, type StoryArrow, type StoryFlight, type StoryLane, type Tone } from '#lib/story/story.ts';
 
 export const percent = (share: number): string => `${(100 * share).toFixed(1)}%`;
 export const colourOf = (hue: number | null): string => (hue === null ? 'var(--ink)' : ink(hue));
@@ -27,7 +26,8 @@ function Hatch({ id }: { id: string }): ReactNode {
   );
 }
 
-export const isBelief = ({ kind }: Bar): boolean => kind === 'believed';
+/** The band of two believers lies behind the other bars, and harm in front of them. */
+const layers: { readonly [kind in Bar['kind']]?: number } = { both: -1, believed: 1, harmed: 2 };
 
 export const LaneLines = memo(function LaneLines({
   lanes,
@@ -47,8 +47,7 @@ export function Bars({ bars }: { bars: readonly Bar[] }): ReactNode {
   return (
     <>
       {bars.some(({ kind }) => kind === 'frozen') && <Hatch id={hatch} />}
-      {bars.filter((bar) => !isBelief(bar)).map(draw)}
-      {bars.filter(isBelief).map(draw)}
+      {bars.toSorted((one, two) => (layers[one.kind] ?? 0) - (layers[two.kind] ?? 0)).map(draw)}
     </>
   );
 }
@@ -68,14 +67,14 @@ const BarShape = memo(function BarShape({ bar, hatch }: { bar: Bar; hatch: strin
   const box = { x: percent(from), width: percent(to - from), y: y - height / 2, height };
   const colour = colourOf(hue);
   if (kind === 'believed') return <rect {...box} fill={colour} opacity={0.55} />;
-  if (kind === 'both') return <rect {...box} fill="var(--broken-soft)" />;
+  if (kind === 'both') return <rect {...box} data-overlap="" fill="var(--broken-soft)" />;
   if (kind === 'harmed') return <rect {...box} data-store="harmed" fill="var(--broken)" stroke="var(--broken)" />;
   if (kind === 'state')
     return <rect {...box} fill={hue === null ? 'var(--raised)' : soft(hue)} stroke="var(--muted)" />;
   if (kind === 'held' || kind === 'rest' || kind === 'level') {
     const outline = levels?.map(([along, level]) => `L${along.toFixed(3)} ${(1 - level).toFixed(2)}`).join('');
     return (
-      <g>
+      <>
         {kind !== 'level' && (
           <rect {...box} fill={kind === 'held' ? soft(hue ?? 0) : 'none'} stroke={colour} strokeWidth={1.5} />
         )}
@@ -84,23 +83,23 @@ const BarShape = memo(function BarShape({ bar, hatch }: { bar: Bar; hatch: strin
             <path
               d={`M0 1${outline}V1Z`}
               fill={colour}
-              fillOpacity={kind === 'held' ? 0.18 : 0.7}
+              fillOpacity={kind === 'held' ? 0.18 : kind === 'rest' ? 0.45 : 0.7}
               stroke={bar.levels && colour}
               strokeOpacity={0.3}
               vectorEffect="non-scaling-stroke"
             />
           </svg>
         )}
-      </g>
+      </>
     );
   }
   const fills = { frozen: `url(#${hatch})`, down: 'var(--line)', 'cut off': 'none', busy: 'none', waiting: 'none' };
   const isDashed = kind === 'waiting' || kind === 'cut off';
   return (
-    <g>
+    <>
       <rect {...box} fill="var(--paper)" />
       <rect {...box} fill={fills[kind]} stroke="var(--muted)" strokeDasharray={isDashed ? '3 3' : undefined} />
-    </g>
+    </>
   );
 });
 
@@ -129,14 +128,14 @@ export const ArrowShape = memo(function ArrowShape({
     refused: <path data-refused="" d={refusedBar} stroke={colour} strokeWidth={3} />,
   };
   return (
-    <g>
+    <>
       <Trail from={from} to={tip} hue={hue} dashes={kind === 'read' ? '2 4' : undefined} />
       <At {...tip}>{ends[kind]}</At>
-    </g>
+    </>
   );
 });
 
-export function Envelope({ colour }: { colour: string }): ReactNode {
+function Envelope({ colour }: { colour: string }): ReactNode {
   return <path d="M-6 -4.5H6V4.5H-6ZM-6 -4.5L0 1L6 -4.5" fill="var(--paper)" stroke={colour} strokeWidth={1.25} />;
 }
 
@@ -167,23 +166,4 @@ export function FaultShape(at: Point): ReactNode {
   );
 }
 
-const signs = {
-  broken: 'M0 -6V2M0 4V6.5',
-  held: 'M-5.5 0L-1.5 4L5.5 -4.5',
-  open: 'M-3.5 -2.5C-3.5 -7 3.5 -7 3.5 -2.5C3.5 0 0 0 0 2.5M0 4.5V6.8',
-} as const;
-
-export type EndingKind = keyof typeof signs;
-export const verdictColours = { broken: 'var(--broken)', held: 'var(--held)', open: 'var(--ink)' } as const;
-
-export function EndingShape({ x, y, verdict }: Point & { verdict: EndingKind }): ReactNode {
-  return (
-    <At x={x} y={y}>
-      <circle r={11} fill={verdictColours[verdict]} stroke="var(--paper)" strokeWidth={2} />
-      <path data-mark="" d={signs[verdict]} fill="none" stroke="var(--paper)" strokeWidth={2.25} />
-    </At>
-  );
-}
-
-export const toneColour = (tone: TimedSentence['tone']): string =>
-  typeof tone === 'string' ? verdictColours[tone] : colourOf(tone);
+export const toneColour = (tone: Tone): string => (typeof tone === 'string' ? `var(--${tone})` : colourOf(tone));

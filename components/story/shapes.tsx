@@ -1,31 +1,15 @@
-// The signs of a story: a client's shape and letter in its colour, the lock's padlock and the store's cylinder.
+// A client's shape and letter, in its colour.
 import type { ReactNode } from 'react';
 import { ink } from '#lib/story/hues.ts';
-import { clientSign, lockSign, storeSign } from '#lib/story/shapes.ts';
+import { clientSign } from '#lib/story/shapes.ts';
 
 export { ink, soft } from '#lib/story/hues.ts';
 
-function Sign({ children }: { children: ReactNode }): ReactNode {
-  return (
-    <svg width="16" height="16" viewBox="-8 -8 16 16" aria-hidden="true" className="shrink-0">
-      {children}
-    </svg>
-  );
-}
-
 export function ClientShape({ hue }: { hue: number }): ReactNode {
   return (
-    <Sign>
+    <svg width="16" height="16" viewBox="-8 -8 16 16" aria-hidden="true" className="shrink-0">
       <path d={clientSign(hue)} fill={ink(hue)} />
-    </Sign>
-  );
-}
-
-export function ServerShape({ kind }: { kind: 'lock' | 'store' }): ReactNode {
-  return (
-    <Sign>
-      <path d={kind === 'lock' ? lockSign : storeSign} fill="none" stroke="currentColor" strokeWidth={1.4} />
-    </Sign>
+    </svg>
   );
 }
 

@@ -24,11 +24,7 @@ export function Sliding({ from, glide, isBackwards = false, className = '', chil
     return () => animation?.cancel();
   }, [from, glide, isBackwards]);
   return (
-    <div
-      ref={element}
-      className={`absolute inset-0 will-change-transform ${className}`}
-      style={{ transform: movedBy(from) }}
-    >
+    <div ref={element} className={`absolute inset-0 ${className}`} style={{ transform: movedBy(from) }}>
       {children}
     </div>
   );

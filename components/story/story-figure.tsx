@@ -1,6 +1,7 @@
 // A story with the sentence that says what happened, and a link to its demo.
 import type { ReactNode } from 'react';
 import { withUnits } from '#lib/units.ts';
+import { RunSentence } from './run-sentence.tsx';
 
 type Props = {
   /** The picture. */
@@ -15,23 +16,17 @@ type Props = {
 export const moreClass =
   'inline-flex min-h-11 items-center text-sm text-accent underline underline-offset-4 print:hidden';
 
-export function StoryFigure({ children, more, ...caption }: Props): ReactNode {
+export function StoryFigure({ children, more, happened, isBroken, isVerdictSaid }: Props): ReactNode {
   return (
-    <figure className="max-w-[44rem] break-inside-avoid font-sans text-base leading-normal">
+    <figure className="@container max-w-[44rem] break-inside-avoid font-sans text-base leading-normal">
       {children}
-      <figcaption className="mt-1">
-        <StoryCaption {...caption} />
+      <figcaption className="mt-2">
+        <RunSentence tone={isBroken ? 'broken' : 'held'}>
+          {!isVerdictSaid && <span className="sr-only">{isBroken ? 'It breaks. ' : 'It works. '}</span>}
+          {withUnits(happened)}
+        </RunSentence>
         {more}
       </figcaption>
     </figure>
-  );
-}
-
-export function StoryCaption({ happened, isBroken, isVerdictSaid }: Omit<Props, 'children' | 'more'>): ReactNode {
-  return (
-    <p className={`border-l-[3px] pl-3 font-medium ${isBroken ? 'border-broken' : 'border-held'}`}>
-      {!isVerdictSaid && <span className="sr-only">{isBroken ? 'It breaks. ' : 'It works. '}</span>}
-      {withUnits(happened)}
-    </p>
   );
 }

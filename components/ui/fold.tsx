@@ -1,7 +1,7 @@
 // A part of a page that opens under its title.
-import type { DetailsHTMLAttributes, ReactNode } from 'react';
+import type { ComponentProps, ReactNode } from 'react';
 
-type FoldProps = DetailsHTMLAttributes<HTMLDetailsElement> & {
+type FoldProps = ComponentProps<'details'> & {
   readonly heading: ReactNode;
   readonly note?: ReactNode;
   /** The title is a plain heading, which cannot close it. */

@@ -34,7 +34,7 @@ function ScriptedRun({ id }: { readonly id: string }): ReactNode {
     <>
       <DemoStoryFigure story={storyOf(scenario)} happened={scenario.point} />
       <HoverPrefetchLink href={`/demos/${id}`} className={moreClass}>
-        Step through this demo
+        Open it in the playground
       </HoverPrefetchLink>
     </>
   );

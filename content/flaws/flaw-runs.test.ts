@@ -4,7 +4,8 @@ import { describe, expect, test } from 'vitest';
 import { check } from '#lib/lock/index.ts';
 import { allQuestions } from '#lib/node/course/practice/questions.ts';
 import { shownRunOf, trialOf } from '#lib/practice/attack/flaw-run.ts';
-import { briefHeight, type Story } from '#lib/story/story.ts';
+import { lastStateOf, layoutFaults, unlabelledIn } from '#lib/story/story.fixture.ts';
+import { briefHeight, fontPx, type Story } from '#lib/story/story.ts';
 import { targetOf } from '../attacks.ts';
 import { flawRunOf, flawRuns } from './flaw-runs.ts';
 
@@ -14,18 +15,21 @@ const entries = Object.entries(flawRuns).flatMap(([questionId, points]) =>
   ),
 );
 
-const textOf = ({ lanes, labels, states }: Story): string =>
-  [...lanes.map(({ name }) => name), ...labels.map(({ text }) => text), states.at(-1)?.text ?? ''].join(' ').trim();
-const faultsOf = (story: Story): string[] => textOf(story).match(/frozen|crashed|works for|behind|dies/g) ?? [];
+const textOf = ({ lanes, labels }: Story): string =>
+  [...lanes.flatMap(({ name }) => name || []), ...labels.map(({ text }) => text)].join(' ');
+const faultsOf = (story: Story): string[] => [...new Set(textOf(story).match(/frozen|crashed|works for|behind|dies/g))];
 
 function expectBrief(story: Story): void {
   expect(textOf(story)).not.toMatch(/etcd|redis|postgres|zookeeper|revision/i);
-  expect(textOf(story).split(' ').length).toBeLessThanOrEqual(25);
+  // Without the store's earlier states and the band of two believers, which every picture has.
+  const { states, labels } = story;
+  const isOfState = ({ x, y, pointsTo, hue }) => x > 0 && hue === null && (pointsTo ?? y) === states[0]?.y;
+  const own = labels.filter((one) => !isOfState(one) && !one.text.startsWith('both think'));
+  expect(`${textOf({ ...story, labels: own })} ${lastStateOf(story)}`.split(' ').length).toBeLessThanOrEqual(25);
   expect(story.labels.some(({ isEnding }) => isEnding)).toBe(true);
-  for (const [at, { y, height }] of story.lanes.entries()) {
-    const next = story.lanes[at + 1];
-    expect(y + height / 2).toBeLessThanOrEqual(next ? next.y - next.height / 2 : briefHeight);
-  }
+  expect([...layoutFaults(story), ...unlabelledIn(story)]).toEqual([]);
+  // It is drawn to fit its room, and its text must stay readable.
+  expect((fontPx * briefHeight) / story.height).toBeGreaterThan(11.5);
 }
 
 describe.each(entries)('%s, %s, %s', (questionId, pointId, wayId) => {
@@ -51,7 +55,7 @@ describe.each(entries)('%s, %s, %s', (questionId, pointId, wayId) => {
     expect(fixed.ending.isBroken).toBe(false);
     expect(faultsOf(fixed)).toEqual(faultsOf(broken));
     // A fix that never meets the second client shows nothing.
-    expect(textOf(fixed)).toMatch(/refused|B gets the lock|B keeps its lock|value: 2/);
+    expect(textOf(fixed)).toMatch(/refused|B gets the lock|B keeps its lock|counter.* 2\b/);
     expectBrief(fixed);
   });
 });

@@ -21,7 +21,7 @@ const holds = { redis: 'key', redlock: 'keys', zookeeper: 'session', etcd: 'leas
 function faultLane(press: LivePress | undefined): Pick<Timeline, 'lanes' | 'spans' | 'notes'> {
   const lanes = [{ id: 'fault', kind: 'lock', name: 'fault', hue: null }] as const;
   const onLane = { lane: 'fault', hue: null };
-  if (!press) return { lanes, spans: [], notes: [{ ...onLane, at: 0, tone: 'muted', labels: ['none yet'] }] };
+  if (!press) return { lanes, spans: [], notes: [{ ...onLane, at: 0, tone: 'backed', labels: ['none yet'] }] };
   const span = { ...onLane, from: press.at, to: press.until ?? FOREVER };
   const words = press.id === 'kill' ? 'each lock loses one server' : 'A is dead';
   if (press.id !== 'freeze')

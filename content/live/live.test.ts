@@ -163,6 +163,20 @@ describe.each(liveDemos.filter(({ rows }) => !rows))('$id', (demo) => {
     expect([...outcomes.values()]).toEqual(expect.arrayContaining(['harmed', 'unharmed']));
   });
 
+  test('a phone shows each wording that a wide screen shows, whatever is switched on and pressed', () => {
+    const pressed = [[], ...demo.buttons.map(({ id, usualAt }) => [{ id, at: usualAt }])];
+    // Each row of a comparison opens as a picture of its own.
+    const views = designs.flatMap((on) => demo.rows?.map(({ id }) => [...on, id]) ?? [on]);
+    for (const { setting, timeline } of views.flatMap((on) => pressed.map((presses) => play(demo, { on, presses })))) {
+      const { labels, lost } = framesOf(timeline, frameSizes.narrow)(timeline.end);
+      const isShown = (wording) => labels.some(({ text }) => text.includes(wording));
+      expect(
+        lost.filter((wish) => !wish.labels.some(isShown)),
+        queryOf(setting),
+      ).toEqual([]);
+    }
+  });
+
   test('the search breaks every design except the safe ones', () => {
     for (const on of designs) {
       const { kind, presses } = searchLive(demo, on);

@@ -161,7 +161,7 @@ export const order: LiveDemo = {
         const worker: LiveMarks = {
           lanes: [{ id: 'A', kind: 'client', name: 'A', hue: 0 }],
           spans: [
-            around ? { ...work, kind: 'held', labels: [lock ? 'A’s lock' : 'A’s own transaction'] } : work,
+            around ? { ...work, kind: 'held', labels: [lock ? 'A holds it' : 'A’s own transaction'] } : work,
             ...(down ? [down, { ...work, from: down.to, to: run.end }] : []),
           ],
           sentences: [{ at: 0, tone: 0, text: 'Worker A takes Ann’s order to three services.' }],

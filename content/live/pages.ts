@@ -8,7 +8,7 @@ export type LivePage = {
   readonly story: string;
   /** The chapter that explains it. */
   readonly chapter: string;
-  /** The run whose end the gallery shows, as the `on` and `do` of an address. */
+  /** The run that stands for it on home and in thumbnails, as the `on` and `do` of an address. */
   readonly picture: readonly [on: string, presses: string];
 };
 

@@ -50,14 +50,16 @@ test.each([
   expect(timeline.sentences.at(-1).text).toContain(words);
 });
 
-test('a pause of 25 s is drawn five times as long as one of 5 s, and a lease of 30 s six times', () => {
-  const widthOf = (kind, presses) => {
-    const { from, to } = lastFrame(runOf('fencing', '', presses)).bars.find((bar) => bar.kind === kind);
-    return to - from;
-  };
-  const short = widthOf('frozen', 'freeze@8-13');
-  expect(widthOf('frozen', 'freeze@8-33') / short).toBeCloseTo(5);
-  expect(widthOf('held', 'freeze@8-33') / short).toBeCloseTo(6);
+test('a pause and a lease are drawn to one scale', () => {
+  for (const seconds of [5, 25, 50]) {
+    const { bars } = lastFrame(runOf('fencing', '', `freeze@8-${8 + seconds}`));
+    const [frozen, held] = ['frozen', 'held'].map((kind) => bars.find((bar) => bar.kind === kind));
+    const heldFor = Math.min(
+      30,
+      runOf('fencing', '', `freeze@8-${8 + seconds}`).timeline.spans.find(({ kind }) => kind === 'held').to / 1000,
+    );
+    expect((frozen.to - frozen.from) / (held.to - held.from)).toBeCloseTo(seconds / heldFor);
+  }
 });
 
 test('a long TTL’s outage is red from the crash until B has the lock, and B then saves the report', () => {

@@ -65,7 +65,7 @@ export const fencing = [
       id: 'one-transaction',
       title: 'Lock and data in one transaction',
       story:
-        'Each worker runs SELECT … FOR UPDATE, writes and commits in the database that stores Ann’s statement. You have one freeze and one crash.',
+        'Each worker runs SELECT … FOR UPDATE, writes and commits in the database that stores Ann’s total. You have one freeze and one crash.',
       goal: 'Lose an update.',
       breaks: 'no-lost-update',
       hints: [

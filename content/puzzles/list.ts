@@ -10,7 +10,7 @@ function listed(id: string, index: number): ListedPuzzle {
   const toBreak = breakPuzzleById(id);
   if (toBreak) return { ...place, kind: 'break', title: toBreak.title, goal: toBreak.goal, href: `/demos/break/${id}` };
   const toFix = repairPuzzleById(id);
-  if (toFix) return { ...place, kind: 'fix', title: toFix.title, goal: toFix.story, href: `/demos/fix/${id}` };
+  if (toFix) return { ...place, kind: 'fix', title: toFix.title, goal: toFix.goal, href: `/demos/fix/${id}` };
   const code = exerciseById(id);
   if (code) return { ...place, kind: 'bug', title: code.title, goal: code.task, href: `/practice/code/${id}` };
   throw new Error(`there is no puzzle '${id}'`);

@@ -53,7 +53,7 @@ describe.each(repairPuzzles)('$id', (puzzle) => {
   });
 
   test('has a time limit for the lock if a property needs one', () => {
-    if (puzzle.promises.includes('nobody-stuck')) expect(puzzle.story).toContain(`within ${puzzle.base.within} s`);
+    if (puzzle.promises.includes('nobody-stuck')) expect(puzzle.goal).toContain(`within ${puzzle.base.within} s`);
   });
 
   test('has some knobs that do not help, so turning any knob is not enough', { tags: 'slow' }, () => {

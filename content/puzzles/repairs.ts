@@ -50,6 +50,7 @@ export const repairPuzzles: readonly RepairPuzzle[] = [
     id: 'fix-paused-holder',
     title: 'Survive the pause',
     story: 'One worker may be paused for twice the length of its lease, however long you make the lease.',
+    goal: 'Change the design so that no update is lost.',
     promises: ['no-lost-update'],
     base: { ...choicesOf('F2'), faults: [{ kind: 'pause', atMost: 1 }] },
     knobs: [lease(15, 30, 60), recheck, fence, poll(5, 15)],
@@ -60,8 +61,8 @@ export const repairPuzzles: readonly RepairPuzzle[] = [
   {
     id: 'fix-dead-holder',
     title: 'Recover from a crash',
-    story:
-      'The work takes 12 s, and one worker may crash. Once the faults stop, a waiting worker must get the lock within 34 s.',
+    story: 'The work takes 12 s, and one worker may crash.',
+    goal: 'Get the lock to a waiting worker within 34 s of the crash, and lose no update.',
     promises: ['nobody-stuck', 'no-lost-update'],
     base: { ...choicesOf('F1'), hold: 12, within: 34, network: [1, 2] },
     knobs: [
@@ -85,6 +86,7 @@ export const repairPuzzles: readonly RepairPuzzle[] = [
     id: 'fix-bare-delete',
     title: 'Release only your own lock',
     story: 'A worker may be paused for 33 s, and its release deletes the key without checking the owner.',
+    goal: 'Let only the holder release the lock, and lose no update.',
     promises: ['only-owner-releases', 'no-lost-update'],
     base: choicesOf('F9'),
     knobs: [
@@ -107,6 +109,7 @@ export const repairPuzzles: readonly RepairPuzzle[] = [
     id: 'fix-failover',
     title: 'Survive the failover',
     story: 'The node that leads the lock service may fail once, and another takes over.',
+    goal: 'Make sure that two workers never both believe that they hold the lock.',
     promises: ['one-believer'],
     base: { ...choicesOf('F4'), renew: 'none', patience: 40, maxStates: 60_000 },
     knobs: [
@@ -135,6 +138,7 @@ export const repairPuzzles: readonly RepairPuzzle[] = [
     id: 'fix-clock-jump',
     title: 'Survive the clock jump',
     story: 'The wall clock of one lock server may jump forward, by twice the lease.',
+    goal: 'Make sure that two workers never both believe that they hold the lock.',
     promises: ['one-believer'],
     base: { ...choicesOf('F5'), faults: [{ kind: 'clockJump', atMost: 1 }], maxStates: 60_000 },
     knobs: [
@@ -158,7 +162,8 @@ export const repairPuzzles: readonly RepairPuzzle[] = [
   {
     id: 'fix-hung-worker',
     title: 'The worker that hangs',
-    story: 'The work hangs for 300 s. A waiting worker must get the lock within 100 s, and no update may be lost.',
+    story: 'The work hangs for 300 s.',
+    goal: 'Get the lock to a waiting worker within 100 s, and lose no update.',
     promises: ['nobody-stuck', 'no-lost-update'],
     base: choicesOf('F11'),
     knobs: [renew, lease(15, 30, 60), fence, poll(5, 15)],
@@ -170,6 +175,7 @@ export const repairPuzzles: readonly RepairPuzzle[] = [
     id: 'fix-double-job',
     title: 'The job that runs twice',
     story: 'Two hosts start the same nightly job; the second host’s clock is 40 s behind. The work takes 1 s.',
+    goal: 'Make sure that the job runs only once.',
     promises: ['no-double-effect'],
     base: choicesOf('F17'),
     knobs: [
@@ -194,6 +200,7 @@ export const repairPuzzles: readonly RepairPuzzle[] = [
     id: 'fix-fencing-gap',
     title: 'Close the gap',
     story: 'There may be two pauses, each twice as long as the lease. The store checks the token of each write.',
+    goal: 'Change the design so that no update is lost.',
     promises: ['no-lost-update'],
     base: { ...choicesOf('F13'), faults: [{ kind: 'pause', atMost: 2 }] },
     knobs: [

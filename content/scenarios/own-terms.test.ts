@@ -40,7 +40,7 @@ function wrongInRuns(scenario: Scenario, seeds: readonly number[]): string[] {
   const texts = seeds.flatMap((seed) => {
     const trace = seed === 0 ? firstTrace(system) : run(system, seeded(seed, 0.12), 60);
     expect(shapeOf(toldTrace(system, trace)), 'other words, the same run').toBe(shapeOf(trace));
-    return textsOfRun(system, trace, 12);
+    return textsOfRun(system, trace);
   });
   return wrongIn(scenario, texts);
 }

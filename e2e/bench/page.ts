@@ -4,13 +4,14 @@
 // no limits.
 
 import { chromium, type Page } from '@playwright/test';
+import { moment, openFolds, ready } from '../support/demo-page.ts';
 import { findProgram } from '../support/programs.ts';
 import { flags } from '../support/settings.ts';
 import { buildSite, withServer } from './measure/server.ts';
 
 const demos = ['pause-no-fence', 'pause-fence-seal', 'seat-14a'];
 /** Some 250,000 states: the search takes so long that a reader would go on working meanwhile. */
-const longSearch = '/demos/experiment?lock=redis&clients=3&fence=writes&faults=pause:1&property=no-stale-write';
+const longSearch = '/demos/playground?lock=redis&clients=3&fence=writes&faults=pause:1&property=no-stale-write';
 
 type Spread = { readonly median: number; readonly worst: number; readonly count: number };
 
@@ -55,10 +56,8 @@ type PageRow = { readonly what: string; readonly presses: Spread; readonly longT
 
 async function turningKnobs(page: Page, address: string, id: string): Promise<PageRow> {
   await page.goto(`${address}/demos/${id}`);
-  await page.getByRole('button', { name: 'More', exact: true }).click();
-  await page.getByLabel('The store checks').waitFor();
-  const lease = page.getByRole('slider', { name: 'Lease (TTL)' });
-  const knob = (await lease.count()) > 0 && (await lease.isEnabled()) ? lease : page.getByRole('slider').last();
+  await openFolds(page, 'settings');
+  const knob = page.getByRole('region', { name: 'Settings' }).getByRole('slider').first();
   await knob.focus();
   await page.keyboard.press('ArrowRight');
   await twoFrames(page);
@@ -73,12 +72,11 @@ async function turningKnobs(page: Page, address: string, id: string): Promise<Pa
 
 async function searching(page: Page, address: string): Promise<PageRow> {
   await page.goto(`${address}${longSearch}`);
-  await page.getByRole('button', { name: 'More', exact: true }).click();
-  await page.getByLabel('The store checks').waitFor();
-  await page.getByRole('button', { name: 'Search for a counterexample' }).click();
-  const stop = page.getByRole('button', { name: 'Stop' });
+  await ready(page);
+  await page.getByRole('button', { name: 'Find a run that breaks it' }).click();
+  const stop = page.getByRole('button', { name: 'Stop searching' });
   await stop.waitFor();
-  await page.getByRole('slider', { name: 'Moment' }).focus();
+  await moment(page).focus();
   await twoFrames(page);
   await takeSeen(page);
   while ((await stop.count()) > 0) {

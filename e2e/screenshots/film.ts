@@ -30,7 +30,7 @@ export async function filmLiveDemo(page: Page, file: string): Promise<void> {
       await page.mouse.move(0, 0);
       const text = await sentence.innerText();
       frames.push(await page.screenshot({ clip }));
-      delay.push(text === said ? 60 : (await button('Reset').or(button('Replay')).isVisible()) ? 5000 : readingMs);
+      delay.push(text === said ? 60 : (await button('Replay').isVisible()) ? 5000 : readingMs);
       said = text;
     }
   }

@@ -22,17 +22,16 @@ export function liveDemoOn(page: Page): LiveParts {
   };
 }
 
-/** Texts that overlap each other, or reach beyond the evening's bars or the screen. */
+/** Texts that overlap each other, or reach beyond the evening's bars or the screen. The closing hint may. */
 export const misplacedIn = (demo: Locator): Promise<string[]> =>
   demo.evaluate((section) => {
     const bottom = document.querySelector('[data-bottom-bar]')!.getBoundingClientRect().top;
-    const boxes = [...section.querySelectorAll('[data-label], section p > span:last-child, button, [data-said]')].map(
-      (one) => ({
-        text: one.textContent,
-        isButton: one.matches('button'),
-        ...one.getBoundingClientRect().toJSON(),
-      }),
-    );
+    const parts = '[data-label], section p > span:last-child, button:not([data-hint] *), [data-said]';
+    const boxes = [...section.querySelectorAll(parts)].map((one) => ({
+      text: one.textContent,
+      isButton: one.matches('button'),
+      ...one.getBoundingClientRect().toJSON(),
+    }));
     const meet = (a: DOMRect, b: DOMRect): boolean =>
       a.left + 1 < b.right && b.left + 1 < a.right && a.top + 1 < b.bottom && b.top + 1 < a.bottom;
     const texts = boxes.filter(({ isButton }) => !isButton);

@@ -12,7 +12,7 @@ export const choice = (page: Page, name: string): Locator => choices(page).getBy
 
 /** Waits until a break puzzle answers to keys. */
 export async function listening(page: Page): Promise<void> {
-  await hydrated(page.getByRole('button', { name: 'Undo' }));
+  await hydrated(page.getByRole('button', { name: 'Undo', exact: true }));
 }
 
 /** Null if the puzzle holds. */
@@ -26,8 +26,7 @@ export async function solvePuzzle(page: Page, press: InputMethod): Promise<void>
   const labels = winningLabels(breakPuzzleById(new URL(page.url()).pathname.split('/').at(-1)!)!);
   await listening(page);
   for (const label of labels ?? []) await press(page, choice(page, label));
-  for (const name of labels ? [] : ['More', 'It holds'])
-    await press(page, page.getByRole('button', { name, exact: true }));
+  if (!labels) await press(page, choice(page, 'It holds'));
   await expect(page.locator('[data-report]')).toContainText('Solved', { timeout: 30_000 });
 }
 

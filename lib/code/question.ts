@@ -1,4 +1,5 @@
 // What can be asked about a lock that is given as code, and the answers. Plain JSON, so a page needs no engine for it.
+import type { ReplayStep } from '#lib/story/replay.ts';
 import type { Story } from '#lib/story/story.ts';
 import type { BugCause } from './bug-cause.ts';
 
@@ -58,7 +59,7 @@ export type Cursor = {
 };
 
 /** One step through a run. `until` is how much of the story's width shows. */
-export type Frame = { readonly until: number; readonly words: string; readonly cursors: readonly Cursor[] };
+export type Frame = ReplayStep & { readonly cursors: readonly Cursor[] };
 
 export type BrokenRun = {
   /** One sentence: what went wrong. */

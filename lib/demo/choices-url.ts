@@ -17,7 +17,7 @@ import {
   USUAL,
   writeChoices,
 } from '#lib/lock/index.ts';
-import { type DemoQuery, toQuery } from './demo-url.ts';
+import { type DemoQuery, playgroundPath, toQuery } from './demo-url.ts';
 import { replayScript } from './trace-of.ts';
 
 type FromChoicesQuery =
@@ -37,7 +37,7 @@ export function choicesToQuery(choices: Choices, property: PropertyId): string {
 
 /** The address of the experiment with these choices. With a script, it opens at the end of that run. */
 export function experimentLink(choices: Choices, property: PropertyId, script: readonly string[] | null): string {
-  const address = `/demos/experiment?${choicesToQuery(choices, property)}`;
+  const address = `${playgroundPath}?${choicesToQuery(choices, property)}`;
   const made = script === null ? null : experiment(choices, property);
   if (script === null || made?.kind !== 'scenario') return address;
   const system = compile(made.scenario);

@@ -21,6 +21,8 @@ export type FromUrl =
   | { readonly kind: 'place'; readonly trace: Trace; readonly cursor: number }
   | { readonly kind: 'bad'; readonly why: string };
 
+export const playgroundPath = '/demos/playground';
+
 const maxChars = 6000;
 const tooLong = 'The link is too long.';
 const unreadable = 'The moves in the link cannot be read.';
@@ -56,6 +58,16 @@ export function fromQuery(system: System, query: DemoQuery): FromUrl {
   if (at === undefined) return { kind: 'place', trace, cursor: trace.steps.length };
   if (!/^\d{1,5}$/.test(at) || Number(at) > trace.steps.length) return bad(noMoment);
   return { kind: 'place', trace, cursor: Number(at) };
+}
+
+/** A name that occurs several times gives a list, which the readers of queries refuse. */
+export function queryIn(search: string): DemoQuery {
+  const params = new URLSearchParams(search);
+  const pairs = [...new Set(params.keys())].map((name) => {
+    const [first = '', ...more] = params.getAll(name);
+    return [name, more.length === 0 ? first : [first, ...more]] as const;
+  });
+  return Object.fromEntries(pairs);
 }
 
 export function sumOf(trace: Trace): string {

@@ -18,6 +18,7 @@ import {
   USUAL,
   withChoices,
 } from '#lib/lock/index.ts';
+import type { SceneWords } from '#lib/story/run.ts';
 import { msPerSecondOf } from '#lib/story/terms.ts';
 import {
   choicesFromQuery,
@@ -27,10 +28,10 @@ import {
   knobsToPairs,
   withKnownFaults,
 } from './choices-url.ts';
-import { type DemoQuery, fromQuery } from './demo-url.ts';
+import { type DemoQuery, fromQuery, playgroundPath } from './demo-url.ts';
 import { sameFaults, scheduleOf } from './same-faults-elsewhere.ts';
-import { firstTrace, isFirstRun, keyMomentCursor, type RunPosition } from './trace-of.ts';
-import { countsRealTime, lessonTokens } from './wording.ts';
+import { atEndOf, firstTrace, isFirstRun, type RunPosition } from './trace-of.ts';
+import { countsRealTime, sceneOf } from './wording.ts';
 
 export type DemoSetting =
   /**
@@ -56,16 +57,29 @@ type ChangedSetting =
     }
   | { readonly kind: 'refused'; readonly why: string };
 
-export const firstExperiment: DemoSetting = { kind: 'experiment', choices: USUAL, property: firstProperty };
+/** A good day. It allows a pause, so that the search has something to find. */
+export const firstExperiment: DemoSetting = {
+  kind: 'experiment',
+  choices: { ...USUAL, faults: [{ kind: 'pause', atMost: 1 }] },
+  property: firstProperty,
+};
 
 export function scenarioOf(setting: DemoSetting): Experiment {
   if (setting.kind === 'experiment') return experimentOf(setting.choices, setting.property);
   const { base, knobs } = setting;
   if (knobs === null) return { kind: 'scenario', scenario: base };
   const made = withChoices(base, knobs);
-  if (made.kind === 'refused' || made.scenario === base || msPerSecondOf(base) === 1) return made;
+  if (made.kind === 'refused' || made.scenario === base) return made;
   // The new scenario keeps no settings that would show its scale.
-  return { ...made, scenario: { ...made.scenario, words: { ...made.scenario.words, isRealTime: true } } };
+  return toldWith(made.scenario, knobs, {
+    ...made.scenario.words,
+    ...(msPerSecondOf(base) > 1 && { isRealTime: true }),
+  });
+}
+
+function toldWith(scenario: Scenario, { hold, stagger, ttl }: Choices, scene: SceneWords): Experiment {
+  const words: SceneWords = { ...scene, lengths: { hold, stagger, ttl } };
+  return { kind: 'scenario', scenario: { ...scenario, words } };
 }
 
 function experimentOf(choices: Choices, property: PropertyId): Experiment {
@@ -73,8 +87,8 @@ function experimentOf(choices: Choices, property: PropertyId): Experiment {
   if (made.kind === 'refused') return made;
   const title = `${made.scenario.title}: an experiment`;
   // An experiment in real time comes from an attack on a design, whose picture counts tokens from 1.
-  const words = countsRealTime(choices) ? { isRealTime: true } : lessonTokens;
-  return { kind: 'scenario', scenario: { ...made.scenario, title, words } };
+  const words = countsRealTime(choices) ? { isRealTime: true } : sceneOf(made.scenario);
+  return toldWith({ ...made.scenario, title }, choices, words);
 }
 
 /** With other settings, the demo opens with the same faults as the author's run. */
@@ -132,14 +146,21 @@ export function pairsOf(setting: DemoSetting): readonly string[] {
 }
 
 export function pathOf(setting: DemoSetting): string {
-  return setting.kind === 'experiment' ? '/demos/experiment' : `/demos/${setting.base.id}`;
+  return setting.kind === 'experiment' ? playgroundPath : `/demos/${setting.base.id}`;
+}
+
+/** `run` is a query that names a run and a moment. */
+export function addressOfSetting(setting: DemoSetting, run = ''): string {
+  const query = [...pairsOf(setting), run.slice(1)].filter(Boolean).join('&');
+  return `${pathOf(setting)}${query && `?${query}`}`;
 }
 
 type FromSettingQuery =
   { readonly kind: 'setting'; readonly setting: DemoSetting } | { readonly kind: 'bad'; readonly why: string };
 
-/** What an address asks for. `base` is the demo of the page, null for an experiment. */
+/** What an address asks for. `base` is the setting with which its page opens. */
 export function settingFromQuery(base: DemoSetting | null, query: DemoQuery): FromSettingQuery {
+  if (base && Object.keys(query).length === 0) return { kind: 'setting', setting: base };
   let setting: DemoSetting;
   if (base?.kind === 'scenario') {
     const read = knobsFromQuery(baseOf(base), query);
@@ -159,16 +180,20 @@ export function settingFromQuery(base: DemoSetting | null, query: DemoQuery): Fr
 
 /** The moves of an old link may fit only the defaults of its release. */
 function asLinked(setting: DemoSetting, query: DemoQuery): DemoSetting {
-  const fits = (tried: DemoSetting) => {
+  const hasMoves = (tried: DemoSetting) => {
     const made = systemOf(tried);
     return made.kind === 'system' && fromQuery(made.system, query).kind !== 'bad';
   };
-  if (query.moves === undefined || fits(setting)) return setting;
+  if (query.moves === undefined || hasMoves(setting)) return setting;
   const asked = knobsOfSetting(setting);
   const silent: Choices = asked.renew === 'auto' ? { ...asked, renew: 'none' } : asked;
   const waiting: Choices = { ...asked, options: { ...asked.options, lateGrant: 'wait' } };
-  return [silent, waiting, asReleased(asked)].map((choices) => withKnobs(setting, choices)).find(fits) ?? setting;
+  return [silent, waiting, asReleased(asked)].map((choices) => withKnobs(setting, choices)).find(hasMoves) ?? setting;
 }
+
+/** Whether these settings go together. */
+export const fits = (setting: DemoSetting, knobs: Choices): boolean =>
+  scenarioOf(withKnobs(setting, knobs)).kind === 'scenario';
 
 function withKnobs(setting: DemoSetting, choices: Choices): DemoSetting {
   return setting.kind === 'experiment' ? { ...setting, choices } : { ...setting, knobs: choices };
@@ -183,11 +208,11 @@ function withAcceptedHeartbeat(setting: DemoSetting): DemoSetting {
   return scenarioOf(faster).kind === 'scenario' ? faster : setting;
 }
 
-/** The run to show when a turned knob replaces the system: the same faults, at the step that shows what they do. */
+/** The run to show when a turned knob replaces the system: the same faults, to the end. */
 export function carriedOver(from: System, { trace }: RunPosition, to: System): RunPosition {
   const asOpened = isFirstRun(from, trace);
   const next = asOpened ? firstTrace(to) : sameFaults(from, scheduleOf(from, trace), to).trace;
-  return { trace: next, cursor: keyMomentCursor(next) };
+  return atEndOf(next);
 }
 
 /** The smaller setting on which claims are searched: a crowd has too many schedules. */

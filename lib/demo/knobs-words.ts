@@ -3,24 +3,16 @@
 import {
   type BackendId,
   backends,
-  type Choices,
-  count,
   type FaultKind,
-  type FencePolicy,
-  faultCount,
-  faultKinds,
-  hasLease,
   LIMITS,
   type Ms,
   questionOf,
-  renewsEvery,
   type Scenario,
   type TimeWindow,
   takesLock,
   type Wording,
 } from '#lib/lock/index.ts';
 import { isRealLength, minRealLength, termsOf } from '#lib/story/terms.ts';
-import { wordingOf } from './wording.ts';
 
 export const lockTitles: { readonly [id: BackendId]: string } = Object.fromEntries(
   Object.values(backends).map(({ id, title }) => [id, title]),
@@ -45,43 +37,6 @@ export const faultTexts: { readonly [kind in FaultKind]: readonly [name: string,
   break: ['Forced unlock', 'an operator breaks the lock by hand'],
 };
 
-export type KnobPhrase = { readonly text: string; readonly turned: boolean };
-
-/** The settings of a scenario in a line, with those marked that are not as in `base`. */
-export function summaryOf(scenario: Scenario, base: Choices, choices: Choices): readonly KnobPhrase[] {
-  const { lock, clients, ttl, hold, fence, release, network } = choices;
-  const wording = wordingOf(scenario);
-  const { time } = wording;
-  const limit = timeLimitOf(scenario);
-  const said = (text: string, isTurned: boolean): KnobPhrase => ({ text, turned: isTurned });
-  const faults = faultKinds.filter((kind) => faultCount(choices, kind) > 0 || faultCount(base, kind) > 0);
-  const renew = renewsEvery(choices);
-  const renewedBefore = renewsEvery(base);
-  const locks = takesLock(scenario);
-  // It is worth saying that a client sends no heartbeat if its real library would.
-  const isExpected = renewedBefore !== null || renewsEvery({ ...choices, renew: 'auto' }) !== null;
-  return [
-    said(lockTitles[lock] ?? lock, lock !== base.lock),
-    said(count(clients, 'client'), clients !== base.clients),
-    ...(limit && hasLease(scenario) ? [said(`${limit} ${time(ttl)}`, ttl !== base.ttl)] : []),
-    ...(renew === null && !isExpected
-      ? []
-      : [said(renew === null ? 'no heartbeat' : `heartbeat every ${time(renew)}`, renew !== renewedBefore)]),
-    said(hold === 0 ? 'no work' : `work ${time(hold)}`, hold !== base.hold),
-    // Without a lock, the store's own rule is the answer, and the line names it already.
-    ...(!locks && fence === 'none' && base.fence === 'none' ? [] : [said(checked[fence], fence !== base.fence)]),
-    ...(release === 'blind' || base.release === 'blind'
-      ? [said(release === 'blind' ? 'released by a bare DEL' : 'released only by its owner', release !== base.release)]
-      : []),
-    said(`messages take ${rangeWords(network, wording)}`, network.join() !== base.network.join()),
-    ...(faults.length === 0 ? [said('no faults', false)] : []),
-    ...faults.map((kind) => {
-      const atMost = faultCount(choices, kind);
-      return said(`${faultTexts[kind][0].toLowerCase()} ${timesWords(atMost)}`, atMost !== faultCount(base, kind));
-    }),
-  ];
-}
-
 /** What the setting `ttl` is in this system. Null if it has no effect. */
 export function timeLimitOf(scenario: Scenario): string | null {
   const { backend, options, idles } = questionOf(scenario, 'no-lost-update');
@@ -90,13 +45,6 @@ export function timeLimitOf(scenario: Scenario): string | null {
   const { hold } = termsOf({ backend: backend.id, options });
   return hold === 'session' ? 'session timeout' : hold;
 }
-
-const checked: { readonly [policy in FencePolicy]: string } = {
-  none: 'the store checks nothing',
-  writes: 'the store checks tokens on writes',
-  'reads-and-writes': 'the store checks tokens on reads and writes',
-  compare: 'the store compares values',
-};
 
 export function timesWords(n: number): string {
   return n === 0 ? 'never' : n === 1 ? 'once' : n === 2 ? 'twice' : `${n} times`;

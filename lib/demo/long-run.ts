@@ -4,7 +4,7 @@ import type { DemoQuery } from './demo-url.ts';
 import { type DemoSetting, settingFromQuery, systemOf } from './knobs-setting.ts';
 import { continueNaturally } from './trace-of.ts';
 
-const maxShortSteps = 120;
+export const maxShortSteps = 120;
 
 const countMoves = (moves: string): number =>
   moves.split('.').reduce((sum, part) => sum + (/^\d+n$/.test(part) ? Number.parseInt(part, 10) : 1), 0);

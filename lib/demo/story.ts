@@ -11,14 +11,14 @@ import {
   USUAL,
 } from '#lib/lock/index.ts';
 import { perObject } from '#lib/memo.ts';
-import type { StoryRun } from '#lib/story/run.ts';
+import type { SceneWords, Stepping, StoryRun } from '#lib/story/run.ts';
 import { maxLaneClients, type Rush, rushAt } from '#lib/story/rush.ts';
-import { layOut } from '#lib/story/still/layout.ts';
+import { type LaidOut, layOut, layOutWithPlaces } from '#lib/story/still/layout.ts';
 import { lockPlanOf } from '#lib/story/still/lock-plan.ts';
 import type { Story } from '#lib/story/story.ts';
 import { msPerSecondOf } from '#lib/story/terms.ts';
 import { passedChecks } from './passed-checks.ts';
-import { firstTrace, isFirstRun, type RunPosition } from './trace-of.ts';
+import { firstTrace, isFirstRun } from './trace-of.ts';
 import { toldTrace, wordingOf } from './wording.ts';
 
 /** Only the story of a crowd has tickets. */
@@ -57,6 +57,7 @@ function runOf(system: System, trace: Trace): Omit<StoryRun, 'words' | 'voice'> 
     clients: Object.keys(scenario.clients),
     choices: {
       ...(scenario.madeFrom?.choices ?? USUAL),
+      ...(scenario.words as SceneWords | undefined)?.lengths,
       lock: scenario.backend,
       options: scenario.options ?? {},
       fence: scenario.resource,
@@ -66,46 +67,31 @@ function runOf(system: System, trace: Trace): Omit<StoryRun, 'words' | 'voice'> 
   };
 }
 
-const leases = new WeakMap<Trace, readonly Lease[]>();
+type Telling = Partial<Pick<Stepping, 'withTokens' | 'question'>> & Pick<Stepping, 'isOver'>;
 
-function leasesOf(system: System, trace: Trace): readonly Lease[] {
-  const found = leases.get(trace) ?? chronicle(toldTrace(system, trace), system).leases;
-  leases.set(trace, found);
-  return found;
-}
-
-/** `isOver`: no step follows the cursor. */
-type Telling = { readonly isOver: boolean; readonly withMessages?: boolean };
-
-/** Of a run up to its cursor. */
-export function storyAt(system: System, { trace, cursor }: RunPosition, telling: Telling): Story {
-  const { isOver, withMessages = true } = telling;
+/** With all that happens in a run, for a reader who steps through it. */
+export function steppedStoryOf(system: System, trace: Trace, telling: Telling): LaidOut {
   const { scenario } = system;
-  const violations = trace.violations.filter(({ step }) => step < cursor);
-  const broken = violations.map(({ property }) => property);
-  const run = runOf(system, {
-    start: trace.start,
-    steps: toldTrace(system, trace).steps.slice(0, cursor),
-    violations,
-    broken,
-  });
-  const plan = lockPlanOf(system, [leasesOf(system, firstTrace(system)), leasesOf(system, trace)]);
+  const run = runOf(system, { ...toldTrace(system, trace), violations: trace.violations });
   const { fine, ...words } = scenario.words ?? {};
-  const isOwnRun = isFirstRun(system, trace);
-  return layOut({
+  return layOutWithPlaces({
     ...run,
-    words: { ...words, ...(isOwnRun && fine !== undefined && { fine }) },
+    words: { ...words, ...(fine !== undefined && isFirstRun(system, trace) && { fine }) },
     stepping: {
-      plan,
-      isOver,
-      withMessages,
+      plan: lockPlanOf(system, [firstLeasesOf(system), run.events.leases]),
+      withMessages: isAboutMessages(scenario),
       checks: passedChecks(system, run.trace),
       withTokens: 'rising-tokens' in scenario.expect,
       outcomeWords: (outcome) => outcomeWords(scenario, outcome, wordingOf(scenario)),
+      ...telling,
     },
   });
 }
 
+const firstLeasesOf = perObject(
+  (system: System): readonly Lease[] => chronicle(toldTrace(system, firstTrace(system)), system).leases,
+);
+
 /** In other scenarios, messages in flight only distract. */
-export const isAboutMessages = ({ faults }: Scenario): boolean =>
+const isAboutMessages = ({ faults }: Scenario): boolean =>
   faults.some(({ kind }) => kind === 'loss' || kind === 'delay');

@@ -1,6 +1,7 @@
 // The runs of a demo: they follow a script, and may then continue naturally.
 
 import {
+  ended,
   fingerprint,
   natural,
   programState,
@@ -64,6 +65,22 @@ export function continueNaturally(system: System, script: readonly string[], ste
   };
   return run(system, scheduler, steps);
 }
+
+/** No natural move is left, except those that change nothing. */
+export function isOver(trace: Trace): boolean {
+  const world = trace.steps.at(-1)?.world ?? trace.start;
+  return ended(world) || trace.steps.length >= maxSteps || onlyRepeats(trace.steps.map((step) => step.world));
+}
+
+/** The first steps of a run. */
+export function upTo(trace: Trace, length: number): Trace {
+  if (length >= trace.steps.length) return trace;
+  const violations = trace.violations.filter(({ step }) => step < length);
+  const broken = trace.broken.filter((id) => violations.some(({ property }) => property === id));
+  return { ...trace, steps: trace.steps.slice(0, length), violations, broken };
+}
+
+export const atEndOf = (trace: Trace): RunPosition => ({ trace, cursor: trace.steps.length });
 
 /** Have all programs ended, and has the last world occurred before? A session can send heartbeats forever. */
 export function onlyRepeats(worlds: readonly World[]): boolean {

@@ -18,6 +18,26 @@ export const countsRealTime = ({ ttl, hold, stagger, options, faults }: Choices)
 /** The lessons' tokens are 34 and 35. */
 export const lessonTokens = { earlierGrants: 33 } as const;
 
+/** The example of most demos: A adds €20 to Ann's €100, and B adds €50. */
+export const payments: SceneWords = {
+  ...lessonTokens,
+  store: 'Ann’s total',
+  writes: 'saves',
+  balance: { start: 100, changes: [20, 50] },
+};
+
+/** The scene of an experiment, by its clients' task. */
+const scenes: Readonly<Record<string, SceneWords>> = {
+  'add one': payments,
+  'book a seat': { store: 'seat 14A', writes: 'sells' },
+  'charge for one purchase': { store: 'card', writes: 'charges' },
+};
+
+export const sceneOf = ({ clients }: Scenario): SceneWords => ({
+  ...lessonTokens,
+  ...scenes[Object.values(clients)[0]?.name ?? ''],
+});
+
 export function wordingOf(scenario: Scenario): Wording {
   const { token = 'token', balance, tally, says }: SceneWords = scenario.words ?? {};
   const msPerSecond = msPerSecondOf(scenario);

@@ -35,7 +35,7 @@ export type FindEntry = {
 
 export const pageOf = ({ href }: FindEntry): string => href.split('#')[0]!;
 
-const labels: { readonly [kind in FindKind]?: string } = { history: 'check a log', drill: 'calculate' };
+const labels: { readonly [kind in FindKind]?: string } = { history: 'check a run', drill: 'calculate' };
 
 /** What the list of results calls it. */
 export const labelOf = ({ kind, tier }: FindEntry): string =>

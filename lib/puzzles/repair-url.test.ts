@@ -1,8 +1,8 @@
 // Every setting of every repair has an address, and no address can ask for anything else.
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { queryOf } from '#components/puzzles/puzzle-run.ts';
 import { repairPuzzles } from '#content/puzzles/index.ts';
+import { queryIn } from '#lib/demo/demo-url.ts';
 import { allPicks, arePicks, type RepairPuzzle } from './repair.ts';
 import { picksFromQuery, picksToPairs, slugOf } from './repair-url.ts';
 
@@ -13,7 +13,7 @@ const taken = ['moves', 'sum', 'at'];
 for (const puzzle of repairPuzzles) {
   test(`every combination of settings of ${puzzle.id} comes back from its address`, () => {
     for (const picks of allPicks(puzzle)) {
-      const back = picksFromQuery(puzzle, queryOf(`?${picksToPairs(puzzle, picks).join('&')}&at=3`));
+      const back = picksFromQuery(puzzle, queryIn(`?${picksToPairs(puzzle, picks).join('&')}&at=3`));
       const opened = picks.join() === puzzle.broken.join();
       expect(back).toEqual({ kind: 'picks', picks: opened ? null : picks });
     }
@@ -32,7 +32,7 @@ for (const puzzle of repairPuzzles) {
 
 test('a reworded knob or setting keeps its name in links', () => {
   const search = '?before-the-write=look-at-the-clock-still-mine&who-waits-asks-again-after=5-ms';
-  expect(picksFromQuery(first, queryOf(search))).toEqual({ kind: 'picks', picks: [1, 1, 0, 0] });
+  expect(picksFromQuery(first, queryIn(search))).toEqual({ kind: 'picks', picks: [1, 1, 0, 0] });
 });
 
 test('an unknown setting, or one named twice, gives a message', () => {
@@ -43,7 +43,7 @@ test('an unknown setting, or one named twice, gives a message', () => {
     '?lease=<script>',
     '?before-the-write=0',
   ]) {
-    const asked = picksFromQuery(first, queryOf(search));
+    const asked = picksFromQuery(first, queryIn(search));
     expect(asked.kind, search).toBe('bad');
     if (asked.kind === 'bad') expect(asked.why).toMatch(/^The link .+\.$/);
   }
@@ -55,7 +55,7 @@ test('any address gives settings of the puzzle or a message', async () => {
     fc.property(
       fc.array(fc.tuple(names, fc.oneof(fc.string(), fc.constantFrom('15-ms', 'nothing', 'toString')))),
       (pairs) => {
-        const asked = picksFromQuery(first, queryOf(`?${new URLSearchParams(pairs)}`));
+        const asked = picksFromQuery(first, queryIn(`?${new URLSearchParams(pairs)}`));
         if (asked.kind === 'picks' && asked.picks) expect(arePicks(first, asked.picks)).toBe(true);
       },
     ),

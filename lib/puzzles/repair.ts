@@ -13,6 +13,8 @@ export type RepairPuzzle = {
   readonly id: string;
   readonly title: string;
   readonly story: string;
+  /** Its promises, as a task. */
+  readonly goal: string;
   /** All of them must hold, and a client must be able to finish. */
   readonly promises: readonly PropertyId[];
   readonly base: Choices;

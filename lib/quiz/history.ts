@@ -2,11 +2,11 @@
 // interesting, so it first follows the script of its scenario for a while, at random times, and then continues at
 // random. The engine says whether the run is safe. Server and page compute the same run.
 
+import { wordingOf } from '#lib/demo/wording.ts';
 import {
   compile,
   type LockEvent,
   type Move,
-  PLAIN,
   type PropertyId,
   properties,
   rowsOf,
@@ -21,10 +21,10 @@ import {
   type Violation,
 } from '#lib/lock/index.ts';
 import { chance } from '#lib/seeded-random.ts';
-import { termsOf } from '#lib/story/terms.ts';
 
 export type HistoryLine = {
-  readonly at: number;
+  /** With its unit, as in the picture. */
+  readonly time: string;
   readonly text: string;
   /** Index of its step in the run. */
   readonly step: number;
@@ -100,10 +100,13 @@ function shortRun(system: System, property: PropertyId, next: (below: number) =>
   const tooMany = shown[maxLines];
   const trace = tooMany === undefined ? whole : traceOf(system, whole.start, whole.steps.slice(0, tooMany));
   const kept = new Set(shown.slice(0, maxLines));
-  const rows = rowsOf(trace, system, { ...PLAIN, hold: termsOf(system.scenario).hold });
+  const wording = wordingOf(system.scenario);
+  const rows = rowsOf(trace, system, wording);
   const lines = rows.flatMap(({ position, at, who, gist }): HistoryLine[] => {
     const step = position - 1;
-    return kept.has(step) ? [{ at, step, text: who === null ? `${gist}.` : `${who} ${gist}.` }] : [];
+    return kept.has(step)
+      ? [{ time: wording.time(at), step, text: who === null ? `${gist}.` : `${who} ${gist}.` }]
+      : [];
   });
   return { trace, lines, violation: trace.violations.find((one) => one.property === property) ?? null };
 }

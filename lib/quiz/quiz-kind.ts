@@ -8,7 +8,7 @@ export const quizKinds: Readonly<Record<QuizKind, string>> = {
   order: 'Put in order',
   number: 'Type a number',
   predict: 'Predict the outcome',
-  trace: 'Check a log',
+  trace: 'Check a run',
   drill: 'Do the maths',
 };
 

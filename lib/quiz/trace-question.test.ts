@@ -5,11 +5,14 @@ import { describe, expect, test } from 'vitest';
 import { histories } from '#content/histories.ts';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
 import { fromQuery } from '#lib/demo/demo-url.ts';
+import { toldTrace, wordingOf } from '#lib/demo/wording.ts';
 import { compile, type Scenario, type Trace } from '#lib/lock/index.ts';
 import { cardById } from '#lib/node/course/cards.ts';
 import { quizzes } from '#lib/node/course/course.fixture.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { judge } from '#lib/node/course/quiz/judge.ts';
+import { withoutVerdict } from '#lib/story/replay.ts';
+import { isRed, layoutFaults, unlabelledIn } from '#lib/story/story.fixture.ts';
 import { maxLines, maxSeed } from './history.ts';
 import type { Quiz } from './quiz.ts';
 import { type TraceQuestion, type TraceSpec, traceQuestion } from './trace-question.ts';
@@ -50,13 +53,36 @@ describe('a history made by the engine', () => {
         const found = trace.violations.find(({ property }) => property === spec.property);
         expect(question.brokenAt !== null).toBe(found !== undefined);
         expect(cursor).toBe(found ? found.step + 1 : trace.steps.length);
-        if (found) expect(question.told).toBe(found.words);
+        if (found)
+          expect(question.told).toBe(
+            toldTrace(compile(scenarioOf(spec)), trace).violations.find((one) => one.property === spec.property).words,
+          );
         const right = question.options[question.right];
         if (spec.ask === 'safe') expect(right?.text).toBe(found ? 'Not safe' : 'Safe');
         else expect(right?.line ?? null).toBe(question.brokenAt);
-        if (found) expect(question.lines[question.brokenAt ?? -1]?.at).toBe(trace.steps[found.step]?.at.$at);
+        if (found)
+          expect(question.lines[question.brokenAt ?? -1]?.time).toBe(
+            wordingOf(scenarioOf(spec)).time(trace.steps[found.step].at.$at),
+          );
       }),
       { numRuns: 60 },
+    );
+  });
+
+  test('the picture labels every mark, numbers the offered steps, and hides its verdict until the answer', async () => {
+    await fc.assert(
+      fc.property(anySpec, seeds, (spec, seed) => {
+        const { picture, options, offered, right, brokenAt } = asked(spec, seed);
+        expect([...layoutFaults(picture), ...unlabelledIn(picture)]).toEqual([]);
+        expect([offered.includes(right), offered.length <= 4]).toEqual([true, true]);
+        const pins = picture.labels.filter(({ tone }) => tone === 'chip').map(({ text }) => Number(text));
+        expect(pins).toEqual(offered.flatMap((at, place) => (options[at].line === null ? [] : place + 1)));
+        expect(isRed(picture)).toBe(brokenAt !== null);
+        const open = withoutVerdict(picture);
+        const hasVerdict = open.labels.some(({ tone }) => ['broken', 'inverse', 'held'].includes(tone));
+        expect([isRed(open), hasVerdict]).toEqual([false, false]);
+      }),
+      { numRuns: 300 },
     );
   });
 
@@ -107,7 +133,7 @@ describe.each(specs.map((spec) => [`${spec.demo}: ${spec.ask} of ${spec.property
     const questions = many.map((seed) => asked(spec, seed));
 
     test('differs from seed to seed', () => {
-      const distinct = new Set(questions.map(({ lines }) => lines.map(({ at, text }) => `${at} ${text}`).join()));
+      const distinct = new Set(questions.map(({ lines }) => lines.map(({ time, text }) => `${time} ${text}`).join()));
       expect(distinct.size).toBeGreaterThanOrEqual(4);
     });
 

@@ -2,7 +2,14 @@
 // demo="…" property="…" ask="…" />`. The run, the options and the right answer come from the engine. The result is
 // plain data, so a page can show it without the engine.
 import { toQuery } from '#lib/demo/demo-url.ts';
-import { compile, type LockEvent, type PropertyId, propertyById, type Scenario } from '#lib/lock/index.ts';
+import { steppedStoryOf } from '#lib/demo/story.ts';
+import { toldStepsOf } from '#lib/demo/text/scene-words.ts';
+import { upTo } from '#lib/demo/trace-of.ts';
+import { toldTrace } from '#lib/demo/wording.ts';
+import { compile, type LockEvent, type PropertyId, propertyById, type Scenario, type System } from '#lib/lock/index.ts';
+import { chance } from '#lib/seeded-random.ts';
+import { moment } from '#lib/story/run.ts';
+import type { Story } from '#lib/story/story.ts';
 import { type History, type HistoryLine, historyOf } from './history.ts';
 import type { TraceAsk } from './quiz.ts';
 
@@ -22,8 +29,13 @@ export type TraceQuestion = TraceSpec & {
   readonly title: string;
   /** What the property claims. */
   readonly claim: string;
-  readonly lines: readonly { readonly at: number; readonly text: string }[];
+  readonly lines: readonly { readonly time: string; readonly text: string }[];
+  /** With its verdict. It numbers the offered options that point at a line. */
+  readonly picture: Story;
+  /** A stored answer is an index among these. */
   readonly options: readonly TraceOption[];
+  /** The indices of the options that the reader sees. */
+  readonly offered: readonly number[];
   readonly right: number;
   /** The engine's verdict in words. */
   readonly told: string;
@@ -52,8 +64,14 @@ export function traceQuestion(
   const claim = propertyById(property)?.title ?? '';
   const brokenAt = violation && lines.findIndex(({ step }) => step === violation.step);
   const cursor = violation ? violation.step + 1 : trace.steps.length;
-  const told = violation ? violation.words : `No step breaks the claim. ${claim}`;
-  const { options, right } = optionsByAsk[ask]({ history, told, brokenAt });
+  const system = compile(scenario);
+  const told =
+    toldTrace(system, trace).violations.find((one) => one.property === property)?.words ??
+    `No step breaks the claim. ${claim}`;
+  const plain = lines.map((line) => ({ ...line, text: plainWordsOf(system, history, line) }));
+  const { options, right } = optionsByAsk[ask]({ history: { ...history, lines: plain }, told, brokenAt });
+  const offered = ask === 'step' ? fewAround(right, options.length, seed) : [...options.keys()];
+  const pinned = offered.flatMap((at) => lines[options[at]?.line ?? -1] ?? []);
   return {
     demo: scenario.id,
     ask,
@@ -61,13 +79,47 @@ export function traceQuestion(
     seed,
     title: scenario.title,
     claim,
-    lines: lines.map(({ at, text }) => ({ at, text })),
+    lines: lines.map(({ time, text }) => ({ time, text })),
+    picture: pictureOf(system, history, property, pinned),
     options,
+    offered,
     right,
     told,
     brokenAt,
-    href: `/demos/${scenario.id}${toQuery(compile(scenario), trace, cursor)}`,
+    href: `/demos/${scenario.id}${toQuery(system, trace, cursor)}`,
   };
+}
+
+/** As many as a picture can number. */
+const maxOffered = 4;
+
+/** The right index and a few others, in their order. */
+function fewAround(right: number, total: number, seed: number): number[] {
+  const next = chance(seed);
+  const chosen = new Set([right]);
+  while (chosen.size < Math.min(maxOffered, total)) chosen.add(next(total));
+  return [...chosen].sort((one, two) => one - two);
+}
+
+/** “A writes 1.”, where the log has the message and the store's answer. */
+function plainWordsOf(system: System, { trace }: History, { step, text }: HistoryLine): string {
+  const isAccess = trace.steps[step]?.events.some(({ kind }) => kind === 'accessed');
+  return (isAccess && toldStepsOf(system, trace).find((one) => one.step === step)?.words) || text;
+}
+
+/** Only the claim in question counts. A safe run gets no verdict, since it may break another one. */
+function pictureOf(
+  system: System,
+  { trace, lines, violation }: History,
+  property: PropertyId,
+  pinned: readonly HistoryLine[],
+): Story {
+  const shown = { ...upTo(trace, lines.at(-1)!.step + 1), violations: violation ? [violation] : [] };
+  return steppedStoryOf(system, shown, {
+    isOver: false,
+    question: { property, pins: pinned.map(({ step }) => moment(trace.steps[step]!.at.$at, step)) },
+    ...(property === 'no-stale-write' && { withTokens: true }),
+  }).story;
 }
 
 /** Properties that a write can break. */
@@ -112,10 +164,10 @@ const optionsByAsk: Readonly<Record<TraceAsk, (judged: Judged) => Answers>> = {
 };
 
 function stepWhy(at: number, brokenAt: number, lines: readonly HistoryLine[]): string {
-  const when = lines[brokenAt]?.at;
+  const when = lines[brokenAt]?.time;
   return at < brokenAt
-    ? `The claim still holds here. It breaks later, at ${when} ms.`
-    : `The claim broke earlier, at ${when} ms.`;
+    ? `The claim still holds here. It breaks later, at ${when}.`
+    : `The claim broke earlier, at ${when}.`;
 }
 
 type Write = { readonly line: number; readonly event: Extract<LockEvent, { kind: 'accessed' }> };

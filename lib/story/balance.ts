@@ -15,7 +15,9 @@ export function amountOf(run: StoreRun, access: Access | undefined): number {
   const earlier = run.events.accesses.filter(({ accepted, step }) => accepted && step < access.step);
   const lastWrite = earlier.findLast(({ what }) => what === 'write');
   const ownRead = earlier.findLast(({ what, who }) => what === 'read' && who === access.who);
-  return access.what === 'read'
-    ? amountOf(run, lastWrite)
-    : amountOf(run, ownRead ?? lastWrite) + changeBy(run, access.who);
+  if (access.what === 'read') return amountOf(run, lastWrite);
+  // Some stores, such as a queue's consumer, apply the change themselves, whatever the client has read.
+  const addsToLatest =
+    access.accepted && access.value === (lastWrite?.value ?? 0) + 1 && ownRead?.value !== lastWrite?.value;
+  return amountOf(run, addsToLatest ? lastWrite : (ownRead ?? lastWrite)) + changeBy(run, access.who);
 }

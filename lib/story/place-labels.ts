@@ -1,4 +1,4 @@
-// Places the labels of any picture. Earlier wishes choose first, and one that finds no free spot is left out.
+// Places the labels of any picture. Earlier wishes choose first, and one that finds no free spot is reported.
 import { fontPx, type StoryLabel } from './story.ts';
 import { widthOf } from './text-width.ts';
 
@@ -19,8 +19,8 @@ export type Wish = Pick<StoryLabel, 'hue' | 'tone'> &
     readonly spots: readonly Spot[];
   };
 
-/** In pixels: a stretch of a row that no label may cover. */
-export type TakenBox = { readonly left: number; readonly right: number; readonly y: number };
+/** In pixels: a stretch of a row that no label may cover. It moves with the share `x` as the picture widens. */
+export type TakenBox = { readonly left: number; readonly right: number; readonly y: number; readonly x?: number };
 
 const margin = 4;
 export const rowHeight = 15;
@@ -32,15 +32,17 @@ export function placeLabel(across: number, wish: Wish, taken: TakenBox[]): Story
   const { labels, spots, hue, tone, pointsTo = null, since = 0, isEnding = false } = wish;
   for (const text of labels) {
     const width =
-      widthOf(text, isEnding || (tone !== undefined && tone !== 'muted')) + (tone === 'chip' ? 2 * margin : 0);
+      widthOf(text, tone !== undefined && tone !== 'muted' && tone !== 'backed') + (tone === 'chip' ? 2 * margin : 0);
     for (const { x, y, side, room = 1, nudge = 0 } of spots) {
       if (width + margin > room * across) continue;
       const shift = side * (width / 2 + margin) + nudge;
       const left = Math.max(0, Math.min(across - width, x * across + shift - width / 2));
       const right = left + width + margin;
-      const isTaken = taken.some((box) => Math.abs(box.y - y) < rowHeight && left < box.right && box.left < right);
-      if (isTaken) continue;
-      taken.push({ left, right, y });
+      const covers = (box: TakenBox): boolean => left < box.right && box.left < right;
+      // Two labels that stand in the other order than their places would meet in a wider picture.
+      const crosses = (box: TakenBox): boolean => ((box.x ?? x) - x) * (box.left - left) < 0;
+      if (taken.some((box) => Math.abs(box.y - y) < rowHeight && (covers(box) || crosses(box)))) continue;
+      taken.push({ left, right, y, x });
       return {
         text,
         hue,
@@ -58,12 +60,18 @@ export function placeLabel(across: number, wish: Wish, taken: TakenBox[]): Story
   return undefined;
 }
 
-/** No label covers one of `tips`. */
+/** No label covers one of `tips`. Once all have chosen, a wish without a place tries what `otherwise` makes of it. */
 export function placeLabels(
   across: number,
   wishes: readonly Wish[],
   tips: readonly Pick<Spot, 'x' | 'y'>[] = [],
-): StoryLabel[] {
+  otherwise: (wish: Wish) => Wish = (wish) => wish,
+): { readonly labels: StoryLabel[]; readonly lost: Wish[] } {
   const taken = tips.map(({ x, y }) => ({ left: x * across - 1, right: x * across + margin, y }));
-  return wishes.map((wish) => placeLabel(across, wish, taken)).filter((label) => label !== undefined);
+  const first = wishes.map((wish) => placeLabel(across, wish, taken));
+  const all = wishes.map((wish, at) => first[at] ?? placeLabel(across, otherwise(wish), taken));
+  return {
+    labels: all.filter((label) => label !== undefined),
+    lost: wishes.filter(({ labels }, at) => labels.length > 0 && !all[at]),
+  };
 }

@@ -8,6 +8,8 @@ export type SceneWords = StoryWords & {
   readonly balance?: { readonly start: number; readonly changes: readonly number[] };
   /** What the store shows after no write, after one, and so on. */
   readonly tally?: readonly string[];
+  /** Of a scenario whose settings the reader has chosen. */
+  readonly lengths?: Pick<Choices, 'hold' | 'stagger' | 'ttl'>;
   /** By default, reads are shown where they explain the ending. */
   readonly withReads?: boolean;
 };
@@ -39,7 +41,7 @@ export type StoryRun = {
   readonly checks?: Stepping['checks'];
   /** A finished story is drawn low and with few words. */
   readonly isBrief?: boolean;
-  /** The reader steps through the run, and `trace` ends at the cursor. */
+  /** The reader steps through the run, so all of it is drawn, whether or not it explains the ending. */
   readonly stepping?: Stepping;
 };
 
@@ -52,6 +54,8 @@ export type Stepping = {
   /** The moments at which a client asked whether it still had the lock, and it had. */
   readonly checks: readonly { readonly who: NodeId; readonly at: Moment }[];
   readonly withMessages: boolean;
+  /** A question asks whether the run breaks this property, and numbers these moments. */
+  readonly question?: { readonly property: string; readonly pins: readonly Moment[] };
   outcomeWords(outcome: OpOutcome): string;
 };
 export type LockPlan = {
@@ -78,11 +82,19 @@ export type StoryEnding = {
   readonly at: Moment;
   readonly isBroken: boolean;
   readonly label: string | null;
+  /** Nothing is broken, but it is no success either. */
+  readonly isUnproven?: boolean;
+  /** The harm is that two clients believe that they hold the lock. */
+  readonly isOverlap?: boolean;
+  /** From this moment on, a client has waited too long. */
+  readonly blockedAt?: Moment;
 };
 
 export const isClient = ({ clients }: StoryRun, node: NodeId): boolean => clients.includes(node);
 export const tokenValue = ({ words }: StoryRun, fence: number): number => fence + (words.earlierGrants ?? 0);
 export const tokenName = ({ words }: StoryRun): string => words.token ?? 'token';
+
+export const asksBeliefs = ({ stepping }: StoryRun): boolean => stepping?.question?.property === 'one-believer';
 
 export const checksTokens = ({ choices: { fence } }: StoryRun): boolean =>
   fence === 'writes' || fence === 'reads-and-writes';

@@ -35,13 +35,18 @@ export function losesUpdate(run: StoryRun): boolean {
   return writes.length <= run.clients.length && writes.some((write) => write.accepted && unseenWrite(run, write));
 }
 
+/** Each write that builds on all earlier ones raises the store's value. */
+export function overwrites({ events }: StoryRun): boolean {
+  const values = events.accesses.filter((one) => isWrite(one) && one.accepted).map(({ value }) => value);
+  return values.some((value, at) => value <= (values[at - 1] ?? 0));
+}
+
 /** Values beside tokens would be read as tokens. */
 export function showsValues(run: StoryRun): boolean {
   return (run.withWrites === true || showsReads(run)) && !showsTokens(run) && run.words.writes === undefined;
 }
 
-export const storeName = (run: StoryRun): string =>
-  run.words.store ?? (showsValues(run) ? 'counter: each adds 1' : 'store');
+export const storeName = (run: StoryRun): string => run.words.store ?? (showsValues(run) ? 'counter' : 'store');
 
 /** For a label, and for a sentence. A scene's verbs, such as “sees it free”, assume that the client saw no write. */
 export function verbsOf({ words, events }: StoreRun, { who, what, step }: Access): readonly [string, string] {

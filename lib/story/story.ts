@@ -1,10 +1,10 @@
-// The story of a run, ready to draw: the few moments that explain it. Only a story with a clock is to scale. Plain
+// The story of a run, ready to draw: the few moments that explain it. Only a live demo's is to scale. Plain
 // JSON, so a page can show it without the engine. Places across are shares of the width; places down are pixels.
 
 /** `held`: the lock's own record. `believed`: the client's view. The others are what a client does meanwhile. */
 export type BarKind = 'held' | 'believed' | 'frozen' | 'down' | 'cut off' | 'busy' | 'waiting';
 /** `both` marks two believers, `rest` the part of a lease that is still to come, and `level` a quantity over time. */
-export type ClockBarKind = 'both' | 'rest' | 'level' | 'state' | 'harmed';
+export type OtherBarKind = 'both' | 'rest' | 'level' | 'state' | 'harmed';
 
 /** `hue` is the place of a client among the clients, and null for what belongs to none. */
 type Hued = { readonly hue: number | null };
@@ -12,18 +12,15 @@ type Point = { readonly x: number; readonly y: number };
 
 export type StoryLane = Hued & {
   readonly kind: 'lock' | 'client' | 'store';
-  /** Empty for a cluster's servers after the first, whose name stands for all. */
+  /** Only a client's name is drawn from here, with its sign. The other names are labels. */
   readonly name: string;
-  /** Of a cluster's server. */
-  readonly number: number | null;
   readonly y: number;
   readonly height: number;
-  readonly nameY: number;
   /** It has no line. */
   readonly isBare?: boolean;
 };
 export type Bar = Hued & {
-  readonly kind: BarKind | ClockBarKind;
+  readonly kind: BarKind | OtherBarKind;
   readonly from: number;
   readonly to: number;
   readonly y: number;
@@ -50,49 +47,35 @@ export type StoryLabel = Hued &
     /** It shows once the story has come this far. */
     readonly since: number;
     readonly isEnding: boolean;
-    /** A `chip` is what a client has in hand. `inverse` stands on a harmed store. */
-    readonly tone?: 'muted' | 'strong' | 'chip' | 'inverse' | 'broken' | 'held' | undefined;
+    /** A `chip` is what a client has in hand. `inverse` stands on a red bar, and `backed` on a pattern. */
+    readonly tone?: 'muted' | 'strong' | 'chip' | 'inverse' | 'backed' | 'broken' | 'held' | undefined;
   };
-export type Caption = { readonly at: number; readonly words: string };
-
-/** What the store holds, from this place on. */
-export type StoreState = { readonly since: number; readonly text: string; readonly isHarmed: boolean };
 export type StoryFlight = Hued & { readonly from: Point; readonly to: Point };
-/** The present moment of a run that the reader steps through. */
-export type StoryCursor = {
-  readonly x: number;
-  /** The run is long, and its first moments are left out. */
-  readonly isCut: boolean;
-  readonly flights: readonly StoryFlight[];
-  /** The messages in flight. */
-  readonly words: readonly string[] | null;
-};
 
-/** A story on a true time axis, at one moment. Its `bars` are drawn up to that moment. */
-export type StoryClock = {
-  /** Where the axis begins. */
-  readonly origin: Point;
-  readonly now: number;
-  /** What the stores hold. The latest bars reach the right edge. */
-  readonly states: readonly Bar[];
-  /** Drawn from the moment on. */
-  readonly ahead: readonly Bar[];
-  readonly flights: readonly StoryFlight[];
-};
+/** The colour of a sentence: a client's hue, the run's verdict, or neither. */
+export type Tone = number | 'broken' | 'held' | null;
+export type Caption = { readonly at: number; readonly seconds: number; readonly words: string; readonly tone: Tone };
+export type AxisTick = { readonly x: number; readonly text: string };
 
 export type Story = {
   readonly height: number;
+  /** Where time begins. The names of the lanes stand to its left. */
+  readonly origin: number;
+  /** Bars are drawn up to here. */
+  readonly now: number;
   readonly lanes: readonly StoryLane[];
   readonly bars: readonly Bar[];
+  /** What the stores hold. The latest bars reach the right edge. */
+  readonly states: readonly Bar[];
+  /** Drawn from `now` on. */
+  readonly ahead: readonly Bar[];
   readonly arrows: readonly StoryArrow[];
+  readonly flights: readonly StoryFlight[];
   /** Faults that take no time, such as a lost message. */
   readonly faults: readonly Point[];
   readonly labels: readonly StoryLabel[];
-  readonly states: readonly StoreState[];
   /** Until a run has a verdict, no label is its ending. */
-  readonly ending: Point & { readonly isBroken: boolean; readonly isAtStore: boolean };
-  readonly cursor: StoryCursor | null;
-  readonly clock?: StoryClock;
+  readonly ending: { readonly x: number; readonly seconds: number; readonly isBroken: boolean };
   /** One sentence for each moment, without the ending's verdict. */
   readonly captions: readonly Caption[];
 };
@@ -100,6 +83,8 @@ export type Story = {
 export const fontPx = 13;
 /** Labels are placed for this width. Their text shrinks with a narrower picture. */
 export const minWidth = 340;
+/** The share of the width that the names of the lanes take, unless one needs more. */
+export const gutter = 0.16;
 export const barHeight = 24;
-/** Every brief story has this height, so a page can keep its place free. */
-export const briefHeight = 150;
+/** A page keeps this much free for a brief story. One whose labels need more is drawn a little smaller. */
+export const briefHeight = 160;

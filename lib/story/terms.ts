@@ -93,11 +93,12 @@ export const tokenNumber = ({ words }: Pick<Scenario, 'words'>, fence: Fence): n
 export function namesOf({ clients, backend, words = {} }: Scenario): (id: NodeId) => string {
   const numbered = (prefix: string, names: readonly string[]): [NodeId, string][] =>
     names.map((name, at) => [`${prefix}${at + 1}`, name]);
+  const ids = Object.keys(clients);
   const digits = [...'123456789'];
   const replicas = [...(words.servers ?? ['primary', 'replica']), ...digits.slice(1).map((n) => `replica ${n}`)];
   const names = new Map([
     ...Object.entries(words.keys ?? {}),
-    ...numbered('r', Object.keys(clients).length <= maxLaneClients ? [...'ABCD'] : []),
+    ...numbered('r', ids.length <= maxLaneClients ? [...'ABCD'] : ids.map((_, at) => `buyer ${at + 1}`)),
     ...numbered('redis', backend === 'redlock' ? digits.map((n) => `server ${n}`) : replicas),
   ]);
   return (id) => names.get(id) ?? id;

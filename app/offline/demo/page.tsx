@@ -1,11 +1,11 @@
-// The service worker serves this page for /demos/ID when there is no network.
+// The service worker serves this page for the playground and its prepared runs when there is no network.
 import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
-import { OfflineDemo } from '#components/offline/offline-demo.tsx';
+import { Playground } from '#components/demo/playground/playground.tsx';
 import { lessonTitles } from '#lib/node/course/lessons.ts';
 
 export const metadata: Metadata = { title: 'Demo', robots: { index: false } };
 
 export default function OfflineDemoPage(): ReactNode {
-  return <OfflineDemo lessonTitles={lessonTitles()} />;
+  return <Playground lessonTitles={lessonTitles()} waitsForBrowser />;
 }

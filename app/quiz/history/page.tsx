@@ -13,8 +13,8 @@ import { BadLinkScreen, RoundScreen } from '../screens.tsx';
 type Props = { searchParams: Promise<Query> };
 
 export const metadata: Metadata = {
-  title: 'Check a log',
-  description: 'Read a short log of events. Is it safe, and if not, where does it break?',
+  title: 'Check a run',
+  description: 'Look at the picture of a short run. Is it safe, and if not, where does it break?',
 };
 
 export default async function HistoryPage({ searchParams }: Props): Promise<ReactNode> {

@@ -1,5 +1,6 @@
 // The screens that all exercises share: pick the statement, and predict. Each kind brings the screens after these.
 import type { ReactNode } from 'react';
+import { storyClass } from '#components/puzzles/puzzle-frame.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Heading, Screen } from '#components/ui/screen.tsx';
 import { PickScreen } from './pick-screen.tsx';
@@ -46,15 +47,13 @@ export function ExerciseFrame({ live, labels, onChecked, onSkip, showsPass, chil
       );
     }
     return (
-      <div className="gap-x-12 lg:grid lg:grid-cols-[20rem_minmax(0,1fr)]">
-        <div>
-          <Heading isLong isOpening={live.isOpening}>
-            {exercise.title}
-          </Heading>
-          <p className="mt-1 max-w-[46rem] text-muted max-sm:text-sm/[1.125rem] sm:mt-2">
-            <InlineCode text={[exercise.task, labels.setting].join(' ').trim()} />
-          </p>
-        </div>
+      <div className="max-w-[46rem]">
+        <p className={`mb-1.5 ${storyClass}`}>
+          <InlineCode text={[exercise.task, labels.setting].join(' ').trim()} />
+        </p>
+        <Heading isLong isOpening={live.isOpening}>
+          Which statement is wrong, if any?
+        </Heading>
         <PickScreen
           source={exercise.source}
           lines={exercise.lines}
@@ -69,18 +68,14 @@ export function ExerciseFrame({ live, labels, onChecked, onSkip, showsPass, chil
   return (
     <>
       <Screen key={stage.name}>
+        {reviewing ?? children}
         {live.result.review !== null && stage.name === 'pick' && (
-          <p className="-mt-6 mb-1 flex h-5 items-center justify-end text-sm pointer-events-none">
-            <button
-              type="button"
-              onClick={onSkip}
-              className="pointer-events-auto min-h-11 text-accent underline underline-offset-4"
-            >
+          <p className="question-links">
+            <button type="button" onClick={onSkip}>
               {labels.skip}
             </button>
           </p>
         )}
-        {reviewing ?? children}
       </Screen>
       {!reviewing && !showsPass && live.onward(false)}
     </>

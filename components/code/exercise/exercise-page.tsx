@@ -11,7 +11,7 @@ export function ExercisePage({ exercise, place }: { exercise: ShownExercise; pla
   const onward = (isPassed: boolean): ReactNode =>
     isPassed ? <NextPuzzleButton place={place} /> : <StepEnd kind="exercise" id={exercise.id} />;
   return (
-    <PuzzleFrame place={place}>
+    <PuzzleFrame place={place} title={exercise.title}>
       <ExercisePlay exercise={exercise} onward={onward} />
     </PuzzleFrame>
   );

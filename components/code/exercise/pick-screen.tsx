@@ -3,7 +3,7 @@
 import { type FormEvent, type ReactNode, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
-import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
+import { Actions, headingId, mainButtonClass } from '#components/ui/screen.tsx';
 import { isInSpan, statementsOf } from '#lib/code/statements.ts';
 import { Excerpt, listingClass } from '../listing/listing.tsx';
 import type { Lines } from '../listing/tokens.ts';
@@ -16,9 +16,10 @@ type Props = {
   readonly onPick: (line: number | null) => void;
 };
 
+/** A statement looks like the option of any other question, with a ring that fills once it is picked. */
 const rowClass =
-  'relative flex min-h-7 cursor-pointer flex-col justify-center border-t border-line py-0.5 [&:not(:has(+label))]:border-b -outline-offset-2 outline-accent hover:bg-raised pointer-coarse:min-h-11 ' +
-  'has-checked:bg-accent-soft has-checked:shadow-[inset_4px_0_var(--accent)] has-focus-visible:outline-2 forced-colors:has-checked:outline-2';
+  'relative my-1 flex min-h-9 cursor-pointer items-center rounded-lg border border-(--shade) bg-sheet py-0.5 outline-accent hover:border-accent pointer-coarse:min-h-11 max-sm:mx-1.5 max-sm:*:last:-ml-1.75 ' +
+  'has-checked:border-accent has-checked:bg-accent-soft has-focus-visible:outline-2 forced-colors:has-checked:outline-2';
 
 export function PickScreen({ source, lines, first, onPick }: Props): ReactNode {
   const [line, setLine] = useState(first);
@@ -36,9 +37,15 @@ export function PickScreen({ source, lines, first, onPick }: Props): ReactNode {
           value={number}
           checked={line !== null && isInSpan(span, line)}
           onChange={() => setLine(number)}
-          className="absolute inset-0 size-full cursor-pointer opacity-0"
+          className="peer absolute inset-0 size-full cursor-pointer opacity-0"
         />
-        <Excerpt lines={lines} span={span} />
+        <span
+          aria-hidden="true"
+          className="order-last mr-2 ml-1 size-4 shrink-0 rounded-full border border-read peer-checked:border-5 peer-checked:border-accent"
+        />
+        <span className="min-w-0 grow">
+          <Excerpt lines={lines} span={span} />
+        </span>
       </label>
     );
   }
@@ -50,8 +57,7 @@ export function PickScreen({ source, lines, first, onPick }: Props): ReactNode {
   }
   return (
     <form onSubmit={submit} className="mt-2 max-w-[46rem]">
-      <fieldset className="min-w-0">
-        <legend className="mb-1 font-semibold">Which statement is wrong, if any?</legend>
+      <fieldset aria-labelledby={headingId} className="min-w-0">
         <div className={listingClass}>{lines.map((_, at) => row(at + 1))}</div>
       </fieldset>
       <div data-early-press="" className="contents" {...pressOnce}>

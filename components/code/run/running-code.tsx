@@ -42,7 +42,7 @@ export function RunningCode({ lines, frame }: Props): ReactNode {
     scrollToLines(box.current, places);
   }, [frame]);
   return (
-    <div className="flex min-w-0 flex-col lg:row-span-2">
+    <div className="flex min-w-0 flex-col">
       <ul aria-label="Clients" className="grid auto-cols-fr grid-flow-col gap-x-2 py-1 text-xs text-muted sm:text-sm">
         {cursors.map((cursor) => (
           <li key={cursor.who} className="flex min-w-0 items-center gap-1.5">

@@ -1,6 +1,7 @@
 // The switches and the buttons of a live demo.
 import { type ReactNode, useId } from 'react';
 import { Button } from '#components/ui/button.tsx';
+import { Switch } from '#components/ui/choice/switch.tsx';
 import type { LiveControls, LiveSetting } from '#lib/demo/live/live-demo.ts';
 import { pauseAt } from '#lib/demo/live/setting.ts';
 import type { Live } from './use-live.ts';
@@ -25,34 +26,28 @@ export function Switches({ controls, live, asked }: PartProps & { readonly asked
   const wraps = shown.filter(({ name }) => name.includes(' ')).length > 2;
   return (
     <div
-      className={`flex flex-wrap @min-[52rem]:text-[0.9375rem] ${shown.length > 2 ? 'justify-between text-[0.8125rem]' : 'gap-x-6'}`}
+      className={`flex flex-wrap @max-[52rem]:-my-0.5 @min-[52rem]:text-[0.9375rem] ${shown.length > 2 ? 'justify-between text-[0.8125rem]' : 'gap-x-6'}`}
     >
       {shown.map(({ id, name, hint }) => (
-        <button
+        <Switch
           key={id}
-          type="button"
-          role="switch"
-          aria-checked={on.includes(id)}
+          isOn={on.includes(id)}
+          isNext={isNext(id)}
           aria-describedby={hint && hints + id}
           onClick={() => live.toggle(id)}
-          className={`group/switch flex h-11 items-center gap-1.5 whitespace-nowrap ${isNext(id) ? 'text-accent' : ''}`}
         >
-          <span
-            className={`flex w-8 rounded-full border border-muted p-0.5 group-aria-checked/switch:border-accent group-aria-checked/switch:justify-end group-aria-checked/switch:bg-accent ${isNext(id) ? 'ring-3 ring-accent/35' : ''}`}
-          >
-            <span className="rounded-full border-6 border-muted/60 group-aria-checked/switch:border-paper" />
-          </span>
           <span className={wraps ? 'w-min text-left leading-4 whitespace-normal' : 'text-left'}>
             {name}
             {hint && <Hint id={hints + id} text={hint} />}
           </span>
-        </button>
+        </Switch>
       ))}
     </div>
   );
 }
 
-const pressClass = 'flex-1 -scroll-mb-6 px-1! py-0! leading-4 @min-[52rem]:min-h-13 @min-[52rem]:text-[0.9375rem]';
+const pressClass =
+  'flex-1 -scroll-mb-6 transition-none! px-1! py-0! leading-4 @min-[52rem]:min-h-13 @min-[52rem]:text-[0.9375rem]';
 
 export function Presses({ controls, live }: PartProps): ReactNode {
   const hints = useId();

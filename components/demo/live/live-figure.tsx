@@ -1,6 +1,7 @@
 'use client';
 // A live demo: the reader causes the fault, and a switch shows its result under another design.
 import { type ReactNode, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
+import { Button } from '#components/ui/button.tsx';
 import { useMedia } from '#components/ui/use-media.ts';
 import type { LiveControls, LiveRun, LiveSetting } from '#lib/demo/live/live-demo.ts';
 import { frameSizes } from '#lib/story/clock/grid.ts';
@@ -18,7 +19,7 @@ import { useRunInAddress } from './use-run-in-address.ts';
 
 export type LiveFigureProps = { readonly controls: LiveControls; readonly opening: LiveRun };
 
-const howToAim = 'To choose the moment, move the time slider before you press.';
+const howToAim = 'To pick a moment, drag the time axis first.';
 
 /** Each new `tried` plays from its start. */
 export function LiveFigure({
@@ -48,6 +49,21 @@ export function LiveFigure({
     [isWide, controls],
   );
   const status = controls.rows ? undefined : latestAt(run.statuses, clock.now);
+  const hint = (
+    <p
+      data-hint=""
+      className="col-span-full flex min-h-6 items-center justify-between gap-x-4 text-xs text-muted @min-[52rem]:justify-end print:hidden"
+    >
+      {howToAim}
+      <Button
+        variant="plain"
+        className={`-mt-1 -mb-4 shrink-0 items-start! px-0! ${presses.length > 0 ? '' : 'invisible'}`}
+        onClick={() => live.show({ on, presses: [] }, 'opening')}
+      >
+        Undo faults
+      </Button>
+    </p>
+  );
   return (
     <section aria-label="Live demo" className="@container font-sans text-sm/5 break-inside-avoid">
       <div className="relative flex items-center justify-between gap-2">
@@ -59,15 +75,7 @@ export function LiveFigure({
         </p>
         {presses.length > 0 && <Share controls={controls} live={live} />}
       </div>
-      <Stage
-        timeline={run.timeline}
-        clock={clock}
-        size={size}
-        isAnnounced={live.cause !== 'opening' || !clock.isPlaying}
-        reset={
-          presses.length > 0 && live.cause !== 'switch' ? () => live.show({ on, presses: [] }, 'opening') : undefined
-        }
-      >
+      <Stage timeline={run.timeline} clock={clock} size={size}>
         <RowButtons controls={controls} live={live} />
       </Stage>
       {status ? (
@@ -78,7 +86,7 @@ export function LiveFigure({
             <Switches controls={controls} live={live} asked={asked} />
             <Presses controls={controls} live={live} />
           </div>
-          <p className="col-span-full mt-1 text-xs text-muted @min-[52rem]:text-right print:hidden">{howToAim}</p>
+          {hint}
         </div>
       ) : (
         <div className="grid items-start gap-x-10 gap-y-2 @min-[52rem]:grid-cols-2 @min-[52rem]:gap-y-1">
@@ -104,7 +112,7 @@ export function LiveFigure({
           <div ref={results} className="@min-[52rem]:row-span-2">
             <ResultsTable controls={controls} results={live.results} setting={run.setting} />
           </div>
-          <p className="text-xs text-muted print:hidden">{howToAim}</p>
+          {hint}
         </div>
       )}
     </section>

@@ -11,7 +11,7 @@ export const CodePane = memo(function CodePane({ code, lines }: CodeProps): Reac
   return (
     <section
       aria-label="The code"
-      className="h-22 font-mono text-xs/[1.375rem] tracking-[-0.04em] whitespace-pre @min-[20rem]:@max-[21.5rem]:text-[0.6875rem] @min-[52rem]:h-30 @min-[52rem]:text-base/[1.875rem] @min-[52rem]:tracking-normal"
+      className="h-20 font-mono text-xs/5 tracking-[-0.04em] whitespace-pre @min-[20rem]:@max-[21.5rem]:text-[0.6875rem] @min-[52rem]:h-30 @min-[52rem]:text-base/[1.875rem] @min-[52rem]:tracking-normal"
     >
       {code.map((text, line) => (
         <p
@@ -47,7 +47,7 @@ export const StakePane = memo(function StakePane({
   return (
     <section
       aria-label={title}
-      className="flex h-22 flex-col bg-raised px-1.5 py-0.5 text-xs/[0.9375rem] whitespace-nowrap tabular-nums @min-[52rem]:h-30 @min-[52rem]:px-3 @min-[52rem]:py-1 @min-[52rem]:text-[0.9375rem]/5"
+      className="flex h-20 flex-col bg-raised px-1.5 py-0.5 text-xs/3.5 whitespace-nowrap tabular-nums @min-[52rem]:h-30 @min-[52rem]:px-3 @min-[52rem]:py-1 @min-[52rem]:text-[0.9375rem]/5"
     >
       <p className="font-semibold">{title}</p>
       {tickets !== undefined && <TwoTickets sold={tickets} />}
@@ -58,7 +58,7 @@ export const StakePane = memo(function StakePane({
           style={tone === undefined ? undefined : { color: toneColour(tone) }}
         >
           {name}{' '}
-          <span className="group-last/row:font-serif group-last/row:text-[1.5em]/[1.2] group-last/row:font-[620]">
+          <span className="group-last/row:font-serif group-last/row:text-[1.5em]/[1.05] group-last/row:font-[620]">
             {value}
           </span>
         </p>

@@ -1,5 +1,6 @@
 // Plays a timeline in ticks. Out of sight, in a hidden tab and with reduced motion, it sets no timer.
 import { type RefObject, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { reducedMotion } from '#components/story/transport.tsx';
 import { useMedia } from '#components/ui/use-media.ts';
 import { listen, stopAll } from '#lib/listen.ts';
 import type { Ms } from '#lib/lock/index.ts';
@@ -14,8 +15,6 @@ export type Clock = {
   readonly tick: Tick | null;
   readonly isPlaying: boolean;
   readonly isInSight: boolean;
-  /** The reader prefers reduced motion. */
-  readonly isStill: boolean;
   /** The cursor rests where the reader has moved it. */
   readonly isAimed: boolean;
   /** The moment under the cursor, also between two ticks. */
@@ -31,45 +30,32 @@ type Place = { readonly at: Ms; readonly plays: boolean; readonly isHeld?: true;
 /** A touch may become a scroll, and never end in a press. */
 const maxHold: Ms = 400;
 
-const reducedMotion = '(prefers-reduced-motion: reduce)';
-
 /** With reduced motion, a replay begins at its result. */
 export const replayStartOf = ({ end }: Timeline): Ms => (matchMedia(reducedMotion).matches ? end : 0);
 
-/** A run starts by itself only when this much of it shows. It goes on while any of it does. */
-const mostOfIt = 0.7;
-
-type Sight = 'none' | 'part' | 'most';
-
-function useSight(element: RefObject<Element | null>): Sight {
-  const [sight, setSight] = useState<Sight>('none');
+function useIsInSight(element: RefObject<Element | null>): boolean {
+  const [isInSight, setInSight] = useState(false);
   useEffect(() => {
-    let shown: Sight = 'none';
-    const update = (): void => setSight(document.hidden ? 'none' : shown);
-    const observer = new IntersectionObserver(
-      (entries) => {
-        const { isIntersecting, intersectionRatio } = entries.at(-1)!;
-        shown = intersectionRatio >= mostOfIt ? 'most' : isIntersecting ? 'part' : 'none';
-        update();
-      },
-      { threshold: [0, mostOfIt] },
-    );
+    let isShown = false;
+    const update = (): void => setInSight(isShown && !document.hidden);
+    const observer = new IntersectionObserver((entries) => {
+      isShown = entries.at(-1)!.isIntersecting;
+      update();
+    });
     if (element.current) observer.observe(element.current);
     return stopAll(listen(document, 'visibilitychange', update), () => observer.disconnect());
   }, [element]);
-  return sight;
+  return isInSight;
 }
 
-export function useClock(timeline: Timeline, paceAt: (now: Ms) => Pace, opensAt: Ms = 0): Clock {
+export function useClock(timeline: Timeline, playsAt: Pace, opensAt: Ms): Clock {
   const stage = useRef<HTMLDivElement>(null);
-  const [opening] = useState<Place>({ at: opensAt, plays: true });
-  const [place, setPlace] = useState(opening);
-  const sight = useSight(stage);
-  const isInSight = sight !== 'none';
+  const [place, setPlace] = useState<Place>({ at: opensAt, plays: true });
+  const isInSight = useIsInSight(stage);
   const isStill = useMedia(reducedMotion);
   const now = Math.min(place.at, timeline.end);
   const isPlaying = place.plays && !isStill && now < timeline.end;
-  const pace = isPlaying && !place.isHeld && (place === opening ? sight === 'most' : isInSight) ? paceAt(now) : null;
+  const pace = isPlaying && !place.isHeld && isInSight ? playsAt : null;
   const tick = useMemo(() => pace && nextTick(timeline, place.at, pace), [timeline, place, pace]);
   const tickBegan = useRef(0);
   useLayoutEffect(() => {
@@ -96,5 +82,5 @@ export function useClock(timeline: Timeline, paceAt: (now: Ms) => Pace, opensAt:
     if (tick) setPlace({ at, plays: true, isHeld: true });
     return at;
   }
-  return { stage, now, tick, isPlaying, isInSight, isStill, isAimed: place.isAimed ?? false, read, go, aim, hold };
+  return { stage, now, tick, isPlaying, isInSight, isAimed: place.isAimed ?? false, read, go, aim, hold };
 }

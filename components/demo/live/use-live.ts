@@ -1,4 +1,4 @@
-// The run of a live demo, and what changes it. The first run comes with the page and plays without the engine.
+// The run of a live demo, and what changes it. The first run comes with the page and needs no engine.
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { LiveControls, LiveDemo, LiveRun, LiveSetting } from '#lib/demo/live/live-demo.ts';
 import type { Results } from '#lib/demo/live/results.ts';
@@ -41,7 +41,7 @@ type Shown = Pick<Live, 'run' | 'cause' | 'results'> & {
 };
 
 /** By then, the last press has been drawn. */
-const warmUpAfter: Ms = 500;
+const warmUpAfter: Ms = 200;
 
 let engine: Engine | undefined;
 
@@ -59,9 +59,7 @@ export function useLive({ id, rows }: LiveControls, first: LiveRun): Live {
   });
   const [notice, notify] = useState<LiveNotice | null>(null);
   const { setting, timeline } = run;
-  // A comparison waits for the first press, at the end of its undisturbed run.
-  const calmStartOf = (calm: LiveRun): Ms => (rows ? calm.timeline.end : 0);
-  const clock = useClock(timeline, () => (rows || cause === 'switch' ? 'fast' : 'steady'), calmStartOf(first));
+  const clock = useClock(timeline, rows || cause === 'switch' ? 'fast' : 'steady', first.timeline.end);
   const { now, isInSight, isAimed, go, aim } = clock;
   const latest = useRef<AbortController>(null);
   useEffect(() => () => latest.current?.abort(), []);
@@ -70,16 +68,19 @@ export function useLive({ id, rows }: LiveControls, first: LiveRun): Live {
     if (!isInSight) return;
     // The next press reports a failure to load.
     const loading = loadEngine().catch(() => null);
-    // One run at a time, so that a press never waits for them all.
-    function warmUp(done: number): void {
-      const next = engine?.likelyAfter(engine.liveDemoOf(id), setting)[done];
-      if (!engine || !next) return;
-      engine.play(engine.liveDemoOf(id), next);
-      timer = setTimeout(() => warmUp(done + 1));
+    let isCurrent = true;
+    // One step at a time, so that a press never waits for them all.
+    function warmUp([step, ...rest]: readonly (() => unknown)[]): void {
+      if (!step || !isCurrent) return;
+      step();
+      setTimeout(() => warmUp(rest));
     }
-    let timer = setTimeout(() => loading.then(() => warmUp(0)), warmUpAfter);
-    return () => clearTimeout(timer);
-  }, [isInSight, id, setting]);
+    const begin = (loaded: Engine | null): void => warmUp(loaded?.workAhead(loaded.liveDemoOf(id), run) ?? []);
+    setTimeout(() => loading.then(begin), warmUpAfter);
+    return () => {
+      isCurrent = false;
+    };
+  }, [isInSight, id, run]);
 
   /** Replaces earlier work that still waits for the engine or the search. */
   async function withEngine(
@@ -108,7 +109,9 @@ export function useLive({ id, rows }: LiveControls, first: LiveRun): Live {
       earlier: before.results,
     }));
     notify(null);
-    go(from ?? (next.setting.presses.length > 0 ? replayStartOf(next.timeline) : calmStartOf(next)), true);
+    // A good day and a run from a link open finished, and wait.
+    const plays = next.setting.presses.length > 0 && why !== 'link';
+    go(from ?? (plays ? replayStartOf(next.timeline) : next.timeline.end), true);
   }
 
   // Once seen, a result stays, also if the reader goes back in its run.

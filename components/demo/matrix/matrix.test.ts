@@ -59,7 +59,7 @@ describe('a cell says what the engine answers', () => {
     if (mark.kind === 'senseless') throw new Error('an answer became a refusal');
     const opened = choicesFromQuery(queryOf(mark.href));
     expect(opened).toEqual({ kind: 'choices', choices: found.choices, property: cell.property });
-    expect(mark.href.startsWith('/demos/experiment?')).toBe(true);
+    expect(mark.href.startsWith('/demos/playground?')).toBe(true);
     const { verdict } = found;
     if (verdict.kind !== 'violated') {
       expect(mark).toMatchObject({ kind: verdict.kind });
@@ -122,7 +122,7 @@ describe('the view that the matrix opens on', () => {
 });
 
 const anyMark: fc.Arbitrary<CellMark> = fc.oneof(
-  fc.record({ kind: fc.constantFrom('holds' as const, 'broken' as const), href: fc.constant('/demos/experiment') }),
+  fc.record({ kind: fc.constantFrom('holds' as const, 'broken' as const), href: fc.constant('/demos/playground') }),
   fc.record({ kind: fc.constant('senseless' as const), why: fc.constantFrom('No.', 'Never.') }),
 );
 const anyLine = fc.array(anyMark, { minLength: 4, maxLength: 4 });

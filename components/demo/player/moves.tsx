@@ -1,29 +1,19 @@
 // The moves that the reader can make at this moment. Taking one replaces the rest of the run. A move with a time window
 // has a button for each end of it, since that is where races are.
 
-import { memo, type ReactNode, useRef } from 'react';
+import { type ReactNode, useRef } from 'react';
 import { moveWords } from '#lib/demo/move-words.ts';
-import { type RunPosition, worldAt } from '#lib/demo/trace-of.ts';
+import { worldAt } from '#lib/demo/trace-of.ts';
 import { toldTrace } from '#lib/demo/wording.ts';
-import type { Move, Ms, System } from '#lib/lock/index.ts';
-import type { DemoAction } from './use-demo.ts';
+import { type Move, type Ms, moves as movesAt, natural } from '#lib/lock/index.ts';
+import type { SendAction, ShownRun } from './use-demo.ts';
 import { useWording } from './use-wording.ts';
 
-export const Moves = memo(function Moves({
-  system,
-  position,
-  moves,
-  next,
-  send,
-}: {
-  system: System;
-  position: RunPosition;
-  moves: readonly Move[];
-  /** The move that the run on screen makes next. */
-  next: string | null;
-  send: (action: DemoAction) => void;
-}) {
-  const world = worldAt({ ...position, trace: toldTrace(system, position.trace) });
+export function Moves({ shown, send }: { readonly shown: ShownRun; readonly send: SendAction }): ReactNode {
+  const { system, trace, cursor } = shown;
+  const moves = movesAt(system, worldAt(shown));
+  const next = (trace.steps[cursor] ?? natural().pick(moves, worldAt(shown)))?.move.label;
+  const world = worldAt({ cursor, trace: toldTrace(system, trace) });
   const wordsOf = (move: Move): string => moveWords(system, world, move);
   const group = useRef<HTMLFieldSetElement>(null);
   const take = (move: Move, at: Ms) => {
@@ -36,7 +26,7 @@ export const Moves = memo(function Moves({
   return (
     <fieldset ref={group} tabIndex={-1} className="min-w-0 outline-none">
       <legend className="mb-1.5 text-sm text-muted">Moves you can make here</legend>
-      {moves.length === 0 && <p className="text-[0.9375rem]">The demo is over. Step back to try a different move.</p>}
+      {moves.length === 0 && <p className="text-[0.9375rem]">The run is over. Press Back to try a different move.</p>}
       <ul className="max-h-72 list-none overflow-y-auto pl-0">
         {[...takes, ...faults].map((move) => (
           <li
@@ -55,7 +45,7 @@ export const Moves = memo(function Moves({
       </ul>
     </fieldset>
   );
-});
+}
 
 function Take({
   move,

@@ -2,82 +2,40 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
-import { continueNaturally, firstTrace, replayScript, worldAt } from '#lib/demo/trace-of.ts';
+import { atEndOf, continueNaturally, firstTrace, isOver, replayScript, worldAt } from '#lib/demo/trace-of.ts';
 import { compile, moves, type Scenario, scriptOf, traceHash } from '#lib/lock/index.ts';
-import {
-  type DemoAction,
-  type DemoChange,
-  type DemoState,
-  demoReducer,
-  firstState,
-  isOver,
-  type TunedRun,
-  tunedRunReducer,
-} from './use-demo.ts';
+import { type DemoAction, type DemoState, demoReducer, stateWith } from './use-demo.ts';
 
-const paused = compile(scenarioById('pause-no-fence') ?? (scenarios[0] as never));
-const reduce = demoReducer(paused);
-const pressed = (state: DemoState, ...actions: DemoAction[]) => actions.reduce(reduce, state);
-const start = firstState(paused);
+const paused = compile(scenarioById('pause-no-fence'));
+const goesOn = (system, soFar) => continueNaturally(system, scriptOf(soFar));
+const pressed = (state: DemoState, ...actions: DemoAction[]): DemoState =>
+  actions.reduce((before, action) => demoReducer(before, action, goesOn), state);
+const start = stateWith({ system: paused, trace: firstTrace(paused), cursor: 0 });
 
 /** The possible moves at the current place. */
-function offered(state: DemoState) {
-  return moves(paused, worldAt(state));
-}
+const offered = ({ shown }: DemoState) => moves(shown.system, worldAt(shown));
 
-describe('going through a run', () => {
-  test('stepping forward and back returns to the same place', () => {
-    expect(pressed(start, { do: 'step' }, { do: 'step' }, { do: 'back' }).cursor).toBe(1);
-    expect(pressed(start, { do: 'back' }).cursor).toBe(0);
-  });
-
-  test('a run plays to its end and stops there', () => {
-    let state = pressed(start, { do: 'run' });
-    for (let beat = 0; state.running; beat += 1) {
-      expect(beat).toBeLessThan(200);
-      state = pressed(state, { do: 'tick', by: 1 });
-    }
-    expect(state.cursor).toBe(state.trace.steps.length);
-  });
-
-  test('a finished run plays again from its start', () => {
-    const again = pressed({ ...start, cursor: start.trace.steps.length }, { do: 'run' });
-    expect(again).toMatchObject({ cursor: 0, running: true });
-  });
-
-  test('a place outside the run is moved inside', () => {
-    expect(pressed(start, { do: 'seek', to: -4 }).cursor).toBe(0);
-    expect(pressed(start, { do: 'seek', to: 1e9 }).cursor).toBe(start.trace.steps.length);
-    expect(pressed(start, { do: 'seek', to: Number.NaN }).cursor).toBe(0);
-  });
+test('a place outside the run is moved inside', () => {
+  const cursors = [-4, 1e9, Number.NaN].map((to) => pressed(start, { do: 'seek', to }).shown.cursor);
+  expect(cursors).toEqual([0, start.shown.trace.steps.length, 0]);
 });
 
 describe('taking another move', () => {
   const here = pressed(start, { do: 'seek', to: 4 });
-  const choice = offered(here).find((move) => move.label.startsWith('pause')) ?? (offered(here)[0] as never);
+  const choice = offered(here).find((move) => move.label.startsWith('pause'));
   const taken = pressed(here, { do: 'take', move: choice, at: choice.window[0].$at });
 
-  test('keeps the past and replaces the future', () => {
-    expect(scriptOf(taken.trace).slice(0, 4)).toEqual(scriptOf(here.trace).slice(0, 4));
-    expect(taken.trace.steps).toHaveLength(5);
-    expect(taken.cursor).toBe(5);
-    expect(taken.trace.steps[4]?.move.label).toBe(choice.label);
-  });
-
-  test('continues naturally with Step or Play', () => {
-    expect(isOver(taken.trace)).toBe(false);
-    const on = pressed(taken, { do: 'step' });
-    expect(on.cursor).toBe(6);
-    expect(isOver(on.trace)).toBe(true);
-    expect(scriptOf(on.trace).slice(0, 5)).toEqual(scriptOf(taken.trace));
+  test('keeps the past, stands after the move, and lets the run go on to its end', () => {
+    const { trace, cursor } = taken.shown;
+    expect(scriptOf(trace).slice(0, 5)).toEqual([...scriptOf(here.shown.trace).slice(0, 4), choice.label]);
+    expect([cursor, isOver(trace)]).toEqual([5, true]);
   });
 
   test('can be undone and redone', () => {
     const undone = pressed(taken, { do: 'undo' });
-    expect(undone.trace).toBe(here.trace);
-    expect(undone.cursor).toBe(4);
-    expect(pressed(undone, { do: 'redo' }).trace).toBe(taken.trace);
-    expect(pressed(start, { do: 'undo' }, { do: 'redo' })).toEqual(start);
+    expect(undone.shown).toBe(here.shown);
+    expect(pressed(undone, { do: 'redo' }).shown).toBe(taken.shown);
+    expect(pressed(start, { do: 'undo' }, { do: 'redo' })).toBe(start);
   });
 
   test('an impossible move changes nothing', () => {
@@ -86,18 +44,12 @@ describe('taking another move', () => {
   });
 });
 
-test('a counterexample is loaded and played, and can be left again', () => {
-  const script = firstTrace(paused).steps.map(({ move }) => move.label);
-  const loaded = pressed(start, { do: 'load', script, play: true });
-  expect(loaded).toMatchObject({ cursor: 0, running: true });
-  expect(pressed(loaded, { do: 'undo' }).trace).toBe(start.trace);
-  expect(pressed(start, { do: 'load', script: ['open the pod bay doors'], play: true })).toBe(start);
-});
-
-test('reset returns to the opening run of the demo', () => {
-  const away = pressed(start, { do: 'seek', to: 3 }, { do: 'step' }, { do: 'reset' });
-  expect(traceHash(away.trace)).toBe(traceHash(start.trace));
-  expect(away.cursor).toBe(0);
+test('a counterexample shows finished, and can be left again', () => {
+  const script = scriptOf(firstTrace(paused)).slice(0, 20);
+  const loaded = pressed(start, { do: 'load', script });
+  expect([loaded.shown.cursor, scriptOf(loaded.shown.trace)]).toEqual([20, script]);
+  expect(pressed(loaded, { do: 'undo' }).shown).toBe(start.shown);
+  expect(pressed(start, { do: 'load', script: ['open the pod bay doors'] })).toBe(start);
 });
 
 test.each(scenarios.map((scenario) => [scenario.id, scenario] as const))(
@@ -121,81 +73,57 @@ test('a run with an orphan ends when only heartbeats are left, after the guarant
 
 test('for any actions, the place is inside the run and the run replays', async () => {
   const press = fc.oneof(
-    fc
-      .constantFrom<DemoAction['do']>('run', 'pause', 'step', 'back', 'reset', 'undo', 'redo')
-      .map((one) => ({ do: one }) as DemoAction),
-    fc.record({ do: fc.constant('seek' as const), to: fc.integer({ min: -5, max: 60 }) }),
-    fc.record({ do: fc.constant('tick' as const), by: fc.integer({ min: 1, max: 4 }) }),
+    fc.constantFrom({ do: 'undo' }, { do: 'redo' }),
+    fc.record({ do: fc.constant('seek'), to: fc.integer({ min: -5, max: 60 }) }),
     fc.nat({ max: 20 }),
   );
   await fc.assert(
     fc.property(fc.array(press, { maxLength: 25 }), (presses) => {
       let state = start;
       for (const one of presses) {
-        if (typeof one === 'number') {
-          const list = offered(state);
-          const move = list[one % Math.max(1, list.length)];
-          if (move) state = pressed(state, { do: 'take', move, at: move.window[1].$at });
-        } else state = pressed(state, one);
-        expect(state.cursor).toBeGreaterThanOrEqual(0);
-        expect(state.cursor).toBeLessThanOrEqual(state.trace.steps.length);
+        const list = offered(state);
+        const move = typeof one === 'number' && list[one % Math.max(1, list.length)];
+        if (move) state = pressed(state, { do: 'take', move, at: move.window[1].$at });
+        else if (typeof one !== 'number') state = pressed(state, one);
+        expect(state.shown.cursor).toBeGreaterThanOrEqual(0);
+        expect(state.shown.cursor).toBeLessThanOrEqual(state.shown.trace.steps.length);
       }
-      const again = replayScript(paused, scriptOf(state.trace));
-      expect(again && traceHash(again)).toBe(traceHash(state.trace));
+      const again = replayScript(paused, scriptOf(state.shown.trace));
+      expect(again && traceHash(again)).toBe(traceHash(state.shown.trace));
     }),
     { numRuns: 60 },
   );
 });
 
-describe('undoing a turned knob', () => {
-  const other = compile(scenarioById('pause-fence-writes') ?? (scenarios[0] as never));
-  const third = compile(scenarioById('slow-packet') ?? (scenarios[0] as never));
-  const to = (system: typeof paused, by?: string): DemoChange => ({
+describe('undoing a changed setting', () => {
+  const [other, third] = ['pause-fence-writes', 'slow-packet'].map((id) => compile(scenarioById(id)));
+  const to = (system, slider?: string): DemoAction => ({
     do: 'change',
-    system,
-    by,
-    place: { trace: firstTrace(system), cursor: 2 },
+    slider,
+    to: { system, ...atEndOf(firstTrace(system)) },
   });
-  const begun: TunedRun = { system: paused, state: { ...start, cursor: 20 } };
-  const given = (...actions: readonly (DemoAction | DemoChange)[]) => actions.reduce(tunedRunReducer, begun);
-  const shown = ({ system, state: { trace, cursor } }: TunedRun) => ({ system, trace, cursor });
-  /** The first possible move at the start, whatever it is. */
-  const anotherMove = ({ system, state }: TunedRun): DemoAction => {
-    const move = moves(system, state.trace.start).at(-1) as never;
-    return { do: 'take', move, at: (move as { window: readonly [{ $at: number }] }).window[0].$at };
+  const withAnotherMove = (state: DemoState): DemoState => {
+    const begun = pressed(state, { do: 'seek', to: 0 });
+    const move = offered(begun).at(-1);
+    return pressed(begun, { do: 'take', move, at: move.window[0].$at });
   };
+  const undo = { do: 'undo' } as const;
+  const redo = { do: 'redo' } as const;
 
-  test('restores the run, the moment and the system; redo turns the knob again', () => {
-    const turned = given(to(other));
-    expect(turned.state.undo).toHaveLength(1);
-    const undone = tunedRunReducer(turned, { do: 'undo' });
-    expect(shown(undone)).toEqual(shown(begun));
-    expect(undone.system).toBe(paused);
-    const redone = tunedRunReducer(undone, { do: 'redo' });
-    expect(redone.system).toBe(other);
-    expect(shown(redone)).toEqual(shown(turned));
-    expect(redone.state.redo).toEqual([]);
-  });
-
-  test('undoes knobs and moves in the reverse order of their use', () => {
-    const moved = tunedRunReducer(given({ do: 'seek', to: 0 }), anotherMove(given({ do: 'seek', to: 0 })));
-    const turned = [to(other), { do: 'seek', to: 0 } as const].reduce(tunedRunReducer, moved);
-    const movedAgain = tunedRunReducer(turned, anotherMove(turned));
-    const back = (state: TunedRun) => tunedRunReducer(state, { do: 'undo' });
-    expect(shown(back(movedAgain))).toEqual(shown(turned));
-    expect(shown(back(back(movedAgain)))).toEqual(shown(moved));
-    expect(back(back(back(movedAgain))).system).toBe(paused);
-    const on = (state: TunedRun) => tunedRunReducer(state, { do: 'redo' });
-    expect(shown(on(on(on(back(back(back(movedAgain)))))))).toEqual(shown(movedAgain));
+  test('undoes settings and moves in the reverse order of their use, and redoes them', () => {
+    const moved = withAnotherMove(start);
+    const turned = pressed(moved, to(other));
+    const movedAgain = withAnotherMove(turned);
+    expect(pressed(movedAgain, undo).shown.trace).toBe(turned.shown.trace);
+    expect(pressed(movedAgain, undo, undo).shown).toBe(moved.shown);
+    expect(pressed(movedAgain, undo, undo, undo).shown).toEqual(start.shown);
+    expect(pressed(movedAgain, undo, undo, undo, redo, redo, redo).shown).toBe(movedAgain.shown);
   });
 
   test('takes back the whole movement of a slider at once, but no earlier one', () => {
-    const slid = given(to(other, 'ttl'), to(third, 'ttl'));
-    expect(slid.state.undo).toHaveLength(1);
-    expect(tunedRunReducer(slid, { do: 'undo' }).system).toBe(paused);
-    const interrupted = given(to(other, 'ttl'), { do: 'seek', to: 1 }, to(third, 'ttl'));
-    expect(interrupted.state.undo).toHaveLength(2);
-    expect(given(to(other, 'ttl'), to(third, 'work')).state.undo).toHaveLength(2);
-    expect(given(to(other), to(third)).state.undo).toHaveLength(2);
+    expect(pressed(start, to(other, 'ttl'), to(third, 'ttl'), undo).shown).toBe(start.shown);
+    expect(pressed(start, to(other, 'ttl'), { do: 'seek', to: 1 }, to(third, 'ttl')).undo).toHaveLength(2);
+    expect(pressed(start, to(other, 'ttl'), to(third, 'work')).undo).toHaveLength(2);
+    expect(pressed(start, to(other), to(third)).undo).toHaveLength(2);
   });
 });

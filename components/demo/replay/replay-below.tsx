@@ -1,11 +1,11 @@
 'use client';
-// Plays a run below a block of text, when a button in that text asks for it.
+// Shows a run below a block of text, when a button in that text asks for it.
 import { type ComponentProps, createContext, type ReactNode, use, useId, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
-import type { Replay } from '#lib/demo/replay.ts';
+import type { TitledReplay } from '#lib/story/replay.ts';
 import { ReplayFigure } from './replay-figure.tsx';
 
-type Opened = { readonly buttonId: string; readonly replay: Replay } | null;
+type Opened = { readonly buttonId: string; readonly replay: TitledReplay } | null;
 
 const OpenReplay = createContext<readonly [Opened, (opened: Opened) => void] | null>(null);
 
@@ -34,7 +34,7 @@ export function ReplayBelow({ children }: { readonly children: ReactNode }): Rea
           className="relative scroll-my-2 border-y border-line font-sans outline-none! print:hidden"
         >
           <p className="py-2.5 pr-14 text-base/6 font-semibold">{opened.replay.title}</p>
-          <ReplayFigure replay={opened.replay} playsAtOnce />
+          <ReplayFigure replay={opened.replay} />
           <Button variant="plain" className="absolute top-0 right-0 pr-0! text-sm" onClick={close}>
             Close
           </Button>
@@ -45,7 +45,10 @@ export function ReplayBelow({ children }: { readonly children: ReactNode }): Rea
 }
 
 /** It stands inside a <ReplayBelow>. */
-export function ReplayButton({ replay, ...button }: ComponentProps<'button'> & { readonly replay: Replay }): ReactNode {
+export function ReplayButton({
+  replay,
+  ...button
+}: ComponentProps<'button'> & { readonly replay: TitledReplay }): ReactNode {
   const [opened, setOpened] = use(OpenReplay)!;
   const buttonId = useId();
   const isOpen = opened?.buttonId === buttonId;

@@ -13,7 +13,7 @@ import { allLessons } from '#lib/node/course/lessons.ts';
 import { markClaims, markedClaims } from '#lib/node/course/mdx/mark-claims.ts';
 import { attributes } from '#lib/node/course/mdx/mdx.ts';
 import { render } from '#lib/node/course/mdx/render.ts';
-import { layoutFaults } from '#lib/story/story.fixture.ts';
+import { layoutFaults, unlabelledIn } from '#lib/story/story.fixture.ts';
 import { registry } from './registry.tsx';
 
 const lessons = allLessons();
@@ -53,12 +53,12 @@ describe.each(played)('in %s, the run of %s', (slug, id) => {
     const starts = [...picture.bars.map(({ from }) => from), ...picture.labels.map(({ since }) => since)];
     expect(Math.min(...starts)).toBeLessThan(shares[0]);
     expect(shares).toEqual(shares.toSorted((one, two) => one - two));
-    expect(steps.at(-1)).toEqual({ words: asToldIn(slug, scenarioById(id)).point, until: 1 });
+    expect(steps.at(-1)).toMatchObject({ words: asToldIn(slug, scenarioById(id)).point, until: 1 });
   });
 
   test('fits a phone, and in a chapter has no bare counter or name of the engine', () => {
     const replay = replayIn(slug, id);
-    expect(layoutFaults(replay.picture)).toEqual([]);
+    expect([...layoutFaults(replay.picture), ...unlabelledIn(replay.picture)]).toEqual([]);
     if (mainLessons.includes(slug)) expect(JSON.stringify(replay)).not.toMatch(/counter:|value:|\br\d|alice|bob/);
   });
 });
@@ -85,7 +85,7 @@ test.each([
   const { Claim, ReplayBelow } = registry(lessons[0]);
   const components = { Claim, ReplayBelow, Demo: 'figure', Depth: 'details' };
   const html = renderToStaticMarkup(createElement(await render(body, markClaims), { components }));
-  expect(html.includes('aria-label="Play the demo: ')).toBe(hasMark);
+  expect(html.includes('aria-label="Show the demo: ')).toBe(hasMark);
 });
 
 test('a claim about an unknown demo stops the build with its name', () => {

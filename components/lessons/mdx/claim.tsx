@@ -1,9 +1,9 @@
-// A sentence that the tests have checked by searching all schedules of a scenario. Its mark plays one of them.
+// A sentence that the tests have checked by searching all schedules of a scenario. Its mark shows one of them.
 import type { ReactNode } from 'react';
 import { ReplayButton } from '#components/demo/replay/replay-below.tsx';
-import type { Replay } from '#lib/demo/replay.ts';
 import { replayIn } from '#lib/node/course/lesson-replay.ts';
 import type { LessonClaim } from '#lib/node/course/schema.ts';
+import type { TitledReplay } from '#lib/story/replay.ts';
 
 export type ClaimProps = Readonly<LessonClaim> & { readonly children?: ReactNode };
 
@@ -17,14 +17,14 @@ export function Claim({ lesson, scenario, shown, children }: ClaimProps & { read
 }
 
 /** Its target reaches back over the last word, clear of a cite that may follow. U+2060 keeps it on that word's line. */
-function Mark({ replay }: { readonly replay: Replay }): ReactNode {
+function Mark({ replay }: { readonly replay: TitledReplay }): ReactNode {
   return (
     <span className="whitespace-nowrap select-none noscript:hidden print:hidden">
       {'\u2060'}
       <ReplayButton
         replay={replay}
-        aria-label={`Play the demo: ${replay.title}`}
-        title="Play the demo"
+        aria-label={`Show the demo: ${replay.title}`}
+        title="Show the demo"
         className="group/mark relative -my-3.5 mr-0.5 -ml-5.5 inline-flex size-11 items-center justify-end align-middle text-accent outline-none!"
       >
         <svg

@@ -26,7 +26,11 @@ export function FlawPicture({ questionId, run, isFixed = false, caption }: Props
     <figure aria-busy={status === 'searching'} className="font-sans [--paper:var(--sheet)]">
       {!hasFailed && (
         <div className="mt-2.5 mb-1 sm:mt-3.5" style={{ minHeight: briefHeight }}>
-          {result && <StoryPicture story={result.story} hasLegend={false} />}
+          {result && (
+            <div style={{ zoom: briefHeight / result.story.height }}>
+              <StoryPicture story={result.story} />
+            </div>
+          )}
         </div>
       )}
       <figcaption

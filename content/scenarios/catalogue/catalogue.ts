@@ -49,13 +49,3 @@ export const mistakeDemos: { readonly [sentence: string]: DemoIds } = {
 };
 
 export const analogyDemo = 'bathroom-key';
-
-/** The first demos for a newcomer: the race, a lock that does not prevent it, and a solution that does. */
-export const firstDemos: readonly { readonly id: string; readonly why: string }[] = [
-  { id: 'seat-14a', why: 'No lock yet. Press Replay and watch the tickets.' },
-  { id: 'seat-14a-paused', why: 'Now there is a lock, but its holder can pause. Try to sell the seat twice.' },
-  {
-    id: 'seat-14a-fenced',
-    why: 'The holder still pauses, but every write carries a token. See whether it can still fail.',
-  },
-];

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { mainLessons } from '#content/path.ts';
 import { storyOf } from '#lib/demo/story.ts';
 import { compile, replay } from '#lib/lock/index.ts';
-import { layoutFaults } from '#lib/story/story.fixture.ts';
+import { lastStateOf, layoutFaults } from '#lib/story/story.fixture.ts';
 import { read } from '#lib/testing/sources.fixture.ts';
 import { scenarioById } from '../index.ts';
 import { asToldIn, replayScenes, scenes } from './scenes.ts';
@@ -19,9 +19,11 @@ function shown(slug, id) {
   const scenario = asToldIn(slug, scenarioById(id));
   const { picture, isBroken } = storyOf(scenario);
   const labels = picture.labels.toSorted((a, b) => a.x - b.x).map(({ text }) => text);
-  const states = picture.states.map(({ text }) => text);
-  const all = [scenario.title, scenario.point, ...picture.lanes.map(({ name }) => name), ...labels, ...states];
-  return { picture, isBroken, labels, states, text: all.join('\n') };
+  const moves = picture.labels.filter(
+    ({ x, y, text }) => x > 0 && y !== picture.states[0]?.y && !text.startsWith('both think'),
+  );
+  const all = [scenario.title, scenario.point, ...picture.lanes.map(({ name }) => name), ...labels];
+  return { picture, isBroken, labels, moves, text: all.join('\n') };
 }
 
 /** Each with the chapter that introduces it. */
@@ -36,10 +38,10 @@ const terms = [
 test.each(mainLessons.flatMap((slug) => demosOf(slug).map((id) => [slug, id])))(
   'in %s, %s fits a phone, shows no bare counter and uses no later term',
   (slug, id) => {
-    const { picture, labels, text } = shown(slug, id);
+    const { picture, moves, text } = shown(slug, id);
     expect(layoutFaults(picture)).toEqual([]);
-    expect(labels.length).toBeLessThanOrEqual(10);
-    expect(text).not.toMatch(/counter:|value:|\br\d/);
+    expect(moves.length).toBeLessThanOrEqual(10);
+    expect(text).not.toMatch(/^counter$|value:|\br\d/m);
     for (const [term, chapter] of terms) {
       if (mainLessons.indexOf(slug) < mainLessons.indexOf(chapter)) expect(text).not.toMatch(term);
     }
@@ -52,20 +54,20 @@ test.each([scenes, replayScenes].flatMap(Object.entries))('%s has scenes only fo
 });
 
 test.each([
-  ['seat-14a', 'seat-14a-two', true, '2 tickets: €360', ['A sells', 'B sells']],
-  ['seat-14a', 'seat-14a-conditional', false, '1 ticket: €180', ['B sells', 'refused: 0 rows changed']],
-  ['sql', 'wallet-race', true, '€20', ['A reads €100', 'B reads €100', 'B writes €20', '€160 spent']],
-  ['sql', 'wallet-locked', false, '€20', ['waits', 'A writes €20', 'B reads €20', 'too little: refused']],
+  ['seat-14a', 'seat-14a-two', true, '2 tickets: €360', ['sells']],
+  ['seat-14a', 'seat-14a-conditional', false, '1 ticket: €180', ['sells', 'refused: 0 rows changed']],
+  ['sql', 'wallet-race', true, '€20', ['€100', 'reads', 'writes', '€160 spent']],
+  ['sql', 'wallet-locked', false, '€20', ['waits', 'writes', 'reads', 'too little: refused']],
   ['sql', 'wallet-deadlock', true, undefined, ['waits for Ann', 'waits for Ben', 'both are stuck']],
   ['idempotency', 'charge-without-key', true, 'Ann paid €120', ['reply lost', 'charged twice']],
   ['idempotency', 'charge-with-key', false, 'Ann paid €60', ['reply lost', 'charged only once']],
-  ['fencing', 'pause-no-fence', true, '€120', ['B saves €150', 'A saves €120', '€50 is lost']],
-  ['redlock-debate', 'failover-forgets', true, '2 invoices: €180', ['A sends it', 'B sends it', 'sent twice']],
-  ['leader-election', 'two-leaders', true, '€8,000', ['B approves', 'A approves', 'paid twice']],
-  ['leader-election', 'leader-epoch', false, '€4,000, highest epoch: 2', ['A approves, epoch 1', 'refused: 1 < 2']],
+  ['fencing', 'pause-no-fence', true, '€120', ['€150', 'saves', '€50 is lost']],
+  ['redlock-debate', 'failover-forgets', true, '2 invoices: €180', ['sends it', 'sent twice']],
+  ['leader-election', 'two-leaders', true, '€8,000', ['approves', 'paid twice']],
+  ['leader-election', 'leader-epoch', false, '€4,000', ['approves, epoch 1', 'refused: 1 < 2']],
 ])('in %s, %s (broken: %s) ends with %s', (slug, id, isBroken, state, labels) => {
   const story = shown(slug, id);
-  expect([story.isBroken, story.states.at(-1)]).toEqual([isBroken, state]);
+  expect([story.isBroken, lastStateOf(story.picture)]).toEqual([isBroken, state]);
   expect(story.labels).toEqual(expect.arrayContaining(labels));
 });
 

@@ -1,6 +1,7 @@
 // How a chapter tells a demo's run: with the people and the money of its example, and only in words that the reader
 // knows by then. The demo's own page does the same. Others keep the scenario's words.
 import { inScene, type Scene } from '#lib/demo/scene.ts';
+import { payments } from '#lib/demo/wording.ts';
 import type { Scenario } from '#lib/lock/index.ts';
 import type { SceneWords } from '#lib/story/run.ts';
 
@@ -12,13 +13,7 @@ const charge: SceneWords = { writes: 'charges €60', tally: ['no charge', 'Ann 
 
 const worker: SceneWords = { client: 'worker' };
 
-export const statement: SceneWords = {
-  ...worker,
-  store: 'Ann’s statement',
-  writes: 'saves',
-  balance: { start: 100, changes: [20, 50] },
-  earlierGrants: 33,
-};
+export const statement: SceneWords = { ...worker, ...payments };
 
 export const report: SceneWords = {
   ...worker,
@@ -148,7 +143,7 @@ export const scenes: Readonly<Record<string, Readonly<Record<string, Scene>>>> =
       point: 'The replica never received A’s grant, so it gives B the same token.',
       words: {
         ...worker,
-        store: 'Ann’s statement',
+        store: 'Ann’s total',
         writes: 'writes',
         servers: ['primary', 'replica'],
         earlierGrants: 33,
@@ -170,7 +165,7 @@ const lateReport: Scene = {
   words: { ...report, harm: { 'no-lost-update': 'rendered twice' } },
 };
 
-const upload: SceneWords = { store: 'Ann’s statement', balance: { start: 100, changes: [20, 50] } };
+const upload: SceneWords = { store: 'Ann’s total', balance: { start: 100, changes: [20, 50] } };
 
 /** For the runs of claims, cards and questions. Some fit only a demo's first run, so its own page uses none. */
 export const replayScenes: typeof scenes = {

@@ -16,7 +16,7 @@ export const doubleClick: Scenario = standard(
     title: 'A double click with one idempotency key',
     lesson: 'idempotency',
     point: 'Two requests with the same key arrive together, and the second gets the result of the first.',
-    words: { client: 'click', store: 'reservations', writes: 'reserves', refused: 'reserved only once' },
+    words: { client: 'click', store: 'bookings', writes: 'reserves', refused: 'reserved only once' },
     groups: { 'click 1': ['A'], 'click 2': ['B'] },
     outcomes: { done: 'reservation confirmed' },
     expect: { 'no-double-effect': 'holds', 'somebody-finishes': 'holds' },

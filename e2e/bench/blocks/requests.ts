@@ -71,7 +71,7 @@ function busyExperiment(lock: string): readonly string[] {
   const read = choicesFromQuery(query);
   const made = read.kind === 'choices' ? experiment(read.choices, read.property) : null;
   return made?.kind === 'scenario'
-    ? [`/demos/experiment?${new URLSearchParams(query)}&${longRunOf(made.scenario)}`]
+    ? [`/demos/playground?${new URLSearchParams(query)}&${longRunOf(made.scenario)}`]
     : [];
 }
 
@@ -98,7 +98,7 @@ export const firstRequests: Requests = {
     ]),
   ),
   'the wizard': pages('/wizard', allAnswered(0), allAnswered(1), allAnswered(-1)),
-  'the list of demos': pages('/demos', '/demos/live/five-locks', '/demos/scripted?lock=redlock', '/demos/matrix'),
+  'the list of demos': pages('/demos', '/demos/live/five-locks', '/demos/playground', '/demos/matrix'),
   'every demo': pages(...scenarios.map(({ id }) => `/demos/${id}`)),
   'demos with long runs': (setting) => pages(...scenarios.map((one) => `/demos/${one.id}?${longRunOf(one)}`))(setting),
   'experiments with long runs': (setting) => pages(...lockIds.flatMap(busyExperiment))(setting),

@@ -4,6 +4,7 @@ import { exercises } from '#content/exercises/index.ts';
 import { allPuzzles, puzzlePlaceOf } from '#content/puzzles/list.ts';
 import { answerQuestion, optionIn } from '../../support/answers/question.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
+import { barButton, caption, moment, momentOf } from '../../support/demo-page.ts';
 import { byKeyboard } from '../../support/input-methods.ts';
 import { collectErrors, holdScripts, hydrated } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
@@ -28,7 +29,7 @@ test('by keyboard: pick the line, see the run, type the repair, pass', async ({ 
   await page.goto('/demos/puzzles');
   await byKeyboard(page, page.getByRole('link', { name: first.title }));
   await hydrated(line(page, wrongLine));
-  await page.getByRole('link', { name: 'Puzzles', exact: true }).focus();
+  await page.getByRole('link', { name: 'Leave' }).focus();
   await chooseByArrows(page, line(page, wrongLine));
   await expect(heading(page)).toBeFocused();
   await byKeyboard(page, optionIn(page, prediction(true)));
@@ -36,10 +37,10 @@ test('by keyboard: pick the line, see the run, type the repair, pass', async ({ 
   await expect(page.locator('[data-feedback]')).toContainText('Right statement');
   await page.keyboard.press('Enter');
 
-  const sentence = page.locator('[data-frame]');
-  await expect(sentence).toHaveAttribute('data-frame', '0');
-  for (const key of ['ArrowRight', 'ArrowRight', 'ArrowLeft']) await page.keyboard.press(key);
-  await expect(sentence).toHaveAttribute('data-frame', '1');
+  await expect(caption(page)).toHaveAttribute('data-said', 'broken');
+  const last = await momentOf(page);
+  for (const key of ['ArrowLeft', 'ArrowLeft', 'ArrowRight']) await page.keyboard.press(key);
+  await expect(moment(page)).toHaveValue(`${last - 1}`);
   await byKeyboard(page, button(page, 'Mend it'));
 
   await expect(editor(page)).toBeVisible();
@@ -55,7 +56,7 @@ test('by keyboard: pick the line, see the run, type the repair, pass', async ({ 
   await expect(page.locator('[data-bounds]')).toContainText('clients');
   await page.keyboard.press('Enter');
   await expect(heading(page)).toHaveText(allPuzzles[puzzlePlaceOf(first.id).number]!.title);
-  await byKeyboard(page, page.getByRole('link', { name: 'Puzzles', exact: true }));
+  await byKeyboard(page, page.getByRole('link', { name: 'Leave' }));
   await expect(page.getByText(`1 of ${allPuzzles.length} solved`)).toBeVisible();
   expect(errors).toEqual([]);
 });
@@ -83,12 +84,13 @@ test.describe('on a phone', () => {
     await look(page);
     await button(page, 'See the test').tap();
 
-    const next = button(page, 'Next');
+    const next = barButton(page, 'Next');
+    await moment(page).press('Home');
     const place = await next.boundingBox();
     let marked = 0;
     while ((await next.getAttribute('aria-disabled')) === 'false') {
       await next.tap();
-      await expect(page.locator('[data-frame]')).toBeInViewport({ ratio: 1 });
+      await expect(caption(page)).toBeInViewport({ ratio: 1 });
       for (const row of await page.locator('[data-marked]').all()) {
         await expect(row).toBeInViewport();
         marked += 1;
@@ -131,12 +133,12 @@ test('a program that is right passes only by a right review', async ({ page }) =
   await expect(heading(page)).toHaveText('Nothing broke');
   await button(page, 'Review it again').click();
   await review(false, /^Wrong/);
-  await page.getByRole('link', { name: 'Puzzles', exact: true }).click();
+  await page.getByRole('link', { name: 'Leave' }).click();
   await expect(page.getByRole('link', { name: sound.title })).toContainText('Started');
   await page.getByRole('link', { name: sound.title }).click();
   await review(true, /^Right: this code has no bug/);
   await expect(page.getByRole('link', { name: 'Next puzzle' })).toBeVisible();
-  await page.getByRole('link', { name: 'Puzzles', exact: true }).click();
+  await page.getByRole('link', { name: 'Leave' }).click();
   await expect(page.getByRole('link', { name: sound.title })).toContainText('Solved after a miss');
 });
 
@@ -150,11 +152,11 @@ test('Back and a reload return to the screen that was left', async ({ page }) =>
   await page.goBack();
   await button(page, 'See the test').click();
   await page.reload();
-  await expect(page.locator('[data-frame]')).toBeVisible();
+  await expect(caption(page)).toBeVisible();
   await page.goBack();
   await expect(page.locator('[data-feedback]')).toContainText('Right statement');
   await page.goBack();
-  await expect(heading(page)).toHaveText(first.title);
+  await expect(line(page, wrongLine)).toBeChecked();
 });
 
 test('on a slow network, a line can be picked before any script, and code typed before the editor', async ({

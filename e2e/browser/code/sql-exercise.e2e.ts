@@ -56,7 +56,7 @@ async function tryRepair(page: Page, { repairs }: SqlExercise, isRight: boolean)
 }
 
 async function markInList(page: Page, { title }: SqlExercise): Promise<Locator> {
-  await page.getByRole('link', { name: 'Puzzles', exact: true }).click();
+  await page.getByRole('link', { name: 'Leave' }).click();
   return page.getByRole('link', { name: title });
 }
 

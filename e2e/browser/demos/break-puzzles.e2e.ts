@@ -10,7 +10,7 @@ import { toldTrace } from '#lib/demo/wording.ts';
 import { compile, replay } from '#lib/lock/index.ts';
 import { choicesAfter } from '#lib/puzzles/choices.ts';
 import { verdictOn } from '#lib/puzzles/judgement.ts';
-import { moment, movesGroup } from '../../support/demo-page.ts';
+import { barButton, moment, movesGroup, openFolds } from '../../support/demo-page.ts';
 import { byKeyboard } from '../../support/input-methods.ts';
 import { choice, choices, listening, tableOf, winningLabels } from '../../support/puzzle-page.ts';
 import { collectErrors } from '../../support/scripts.ts';
@@ -29,7 +29,7 @@ async function open(page: Page, id: string): Promise<void> {
 }
 
 async function choose(page: Page, ...labels: readonly string[]): Promise<void> {
-  for (const label of labels) await choice(page, label).press('Enter');
+  for (const label of labels) await byKeyboard(page, choice(page, label));
 }
 
 const pausedHolder = ['A takes the lock', 'A reads the total', 'Freeze A', 'Let the rest play out'];
@@ -50,7 +50,7 @@ test('a guest solves the first puzzle by keyboard, and the list and the lesson s
   await kept;
   await page.keyboard.press('Enter');
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('The paused holder');
-  await page.getByRole('link', { name: 'Puzzles', exact: true }).click();
+  await page.getByRole('link', { name: 'Leave' }).click();
   await expect(page.getByText(`1 of ${allPuzzles.length} solved`)).toBeVisible();
   await expect(page.getByRole('link', { name: /The unlocked seat/ })).toContainText('Solved');
   await expect(page.getByRole('link', { name: 'Next: The paused holder' })).toBeVisible();
@@ -64,11 +64,9 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
   async function expectOneScreen(page: Page, where: string): Promise<void> {
-    const overflow = await page.evaluate(() => {
-      const { scrollHeight, scrollWidth } = document.documentElement;
-      return [scrollWidth - innerWidth, scrollHeight - innerHeight];
-    });
+    const overflow = await page.evaluate(() => [document.documentElement.scrollWidth - innerWidth, scrollY]);
     expect.soft(overflow, where).toEqual([0, 0]);
+    await expect.soft(choices(page), where).toBeInViewport({ ratio: 1 });
   }
 
   test('every puzzle fits the screen at every turn of its solution, with a hint, and at its end', async ({ page }) => {
@@ -83,7 +81,7 @@ test.describe('on a phone', () => {
       const win = winningLabels(puzzle);
       let offered = choicesAfter(system, replay(system, []));
       for (let turn = 0; offered.length > 0; turn += 1) {
-        await expect(choices(page).getByRole('button')).toHaveText(offered.map(({ label }) => label));
+        await expect(choices(page).locator('[data-option]')).toHaveText(offered.map(({ label }) => label));
         await expectOneScreen(page, `${puzzle.id} at turn ${turn}`);
         const { label, trace } = offered.find((one) => one.label === win?.[turn]) ?? offered[0]!;
         await choose(page, label);
@@ -94,18 +92,17 @@ test.describe('on a phone', () => {
     }
   });
 
-  test('on a low phone, the choices never cover the store', async ({ page }) => {
+  test('on a low phone, the choices never cover the picture', async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 664 });
     for (const puzzle of breakPuzzles.filter(({ id }) => ['paused-holder', 'failover', 'clock-jump'].includes(id))) {
       await open(page, puzzle.id);
       for (const label of winningLabels(puzzle)!) {
         await choose(page, label);
-        const gap = async () => {
-          const store = await page.locator('[data-store]').boundingBox();
-          const below = await report(page).boundingBox();
-          return below!.y - store!.y - store!.height;
-        };
-        await expect.poll(gap, `${puzzle.id}: ${label}`).toBeGreaterThanOrEqual(0);
+        await expect(choices(page), label).toBeInViewport({ ratio: 0.99 });
+        await expect(page.locator('[data-story]'), label).toBeInViewport({ ratio: 0.99 });
+        const picture = await page.locator('[data-story]').boundingBox();
+        const below = await choices(page).boundingBox();
+        expect(below.y, `${puzzle.id}: ${label}`).toBeGreaterThan(picture.y + picture.height);
       }
     }
   });
@@ -122,14 +119,6 @@ test.describe('on a phone', () => {
     await expect(nextPuzzle(page)).toBeHidden();
     await expectOneScreen(page, 'solved');
   });
-
-  test('“More” keeps the picture in sight above the single moves', async ({ page }) => {
-    await open(page, 'paused-holder');
-    await button(page, 'More').tap();
-    await expect(button(page, 'Step')).toBeInViewport();
-    await movesGroup(page).getByRole('button').last().scrollIntoViewIfNeeded();
-    await expect(page.getByRole('img', { name: /a picture of the demo/ })).toBeInViewport({ ratio: 0.9 });
-  });
 });
 
 test('a run that breaks nothing says so, and a lock that holds is solved with that claim', async ({ page }) => {
@@ -140,17 +129,16 @@ test('a run that breaks nothing says so, and a lock that holds is solved with th
   await choose(page, 'It holds');
   await expect(report(page)).toContainText('Solved: it holds.', { timeout: 30_000 });
   await expect(nextPuzzle(page)).toBeVisible();
-  await button(page, 'More').click();
   await expect(page.getByText(/^No failure found /)).toContainText(`${verdict.states.toLocaleString('en-US')} states`);
 });
 
 test('a wrong claim reveals that a break exists, and not which', async ({ page }) => {
   await open(page, 'paused-holder');
   await choose(page, 'Freeze B', 'A takes the lock', 'Let the rest play out', 'It holds');
-  await expect(report(page)).toHaveText('It does not hold: you can break it with the faults allowed. Keep looking.');
+  await expect(report(page)).toContainText('It does not hold: you can break it with the faults allowed. Keep looking.');
   await expect(nextPuzzle(page)).toHaveCount(0);
   await choose(page, 'Start over');
-  await expect(report(page)).toHaveText('This demo goes well. Now start your own.');
+  await expect(report(page)).toContainText('This run goes well.');
   await expect(choices(page)).toBeFocused();
 });
 
@@ -159,7 +147,7 @@ test('single moves win at par', async ({ page }) => {
   const verdict = verdictOn(puzzle);
   if (verdict.kind !== 'violated') throw new Error('this puzzle can be broken');
   await open(page, puzzle.id);
-  await button(page, 'More').click();
+  await openFolds(page, 'moves');
   await button(page, 'Show par').press('Enter');
   await expect(page.getByText(`Par is ${verdict.script.length} moves`)).toBeVisible();
   const system = compile(puzzle.scenario);
@@ -185,9 +173,12 @@ test('a reload keeps the run; a link opens it elsewhere, and counts only after i
   await choose(page, ...pausedHolder);
   await expect(page).toHaveURL(/\?moves=[\w.~]+&sum=\w+&at=29$/);
   const address = page.url();
+  await openFolds(page, 'log');
+  await expect(page.getByRole('table')).toBeVisible();
   const table = await tableOf(page);
   await page.reload();
   await expect(report(page)).toContainText('Broken.');
+  await openFolds(page, 'log');
   await expect.poll(() => tableOf(page)).toEqual(table);
 
   const other = await (await browser.newContext()).newPage();
@@ -195,16 +186,16 @@ test('a reload keeps the run; a link opens it elsewhere, and counts only after i
   other.on('request', (request) => request.method() === 'POST' && sent.push(request.url()));
   await other.goto(address);
   await expect(report(other)).toContainText('These moves came from a link, so they do not count as your win.');
-  await button(other, 'More').click();
+  await openFolds(other, 'moves', 'log');
   await expect(moment(other)).toHaveValue('29');
-  expect(await tableOf(other)).toEqual(table);
+  await expect.poll(() => tableOf(other)).toEqual(table);
   expect(other.url()).toBe(address);
   // Stepping back and forth is not a move.
   await button(other, 'Back').press('Enter');
-  await button(other, 'Step').press('Enter');
+  await button(other, 'Next').press('Enter');
   await expect(report(other)).toContainText('These moves came from a link');
   expect(sent).toEqual([]);
-  await button(other, 'Back').press('Enter');
+  await moment(other).press('Shift+ArrowLeft');
   await expect(moment(other)).toHaveValue('28');
   const mine = saved(other);
   await movesGroup(other)
@@ -222,29 +213,29 @@ test('a released link opens its run', async ({ page }) => {
   await expect(report(page)).toContainText('Broken.');
 });
 
-test('a broken puzzle is over: hints and moves are gone, and the run does not continue', async ({ page }) => {
+test('a broken puzzle is over: hints and moves are gone, and a replay keeps the win', async ({ page }) => {
   await open(page, 'paused-holder');
   await choose(page, ...pausedHolder);
-  await button(page, 'More').click();
+  await openFolds(page, 'moves');
+  await expect(page.getByText('Broken in 29 moves.')).toBeVisible();
   for (const name of ['Hint', 'It holds']) await expect(button(page, name)).toBeHidden();
   await expect(movesGroup(page)).toHaveCount(0);
-  await button(page, 'Step').press('Enter');
-  await page.keyboard.press('End');
-  await expect(moment(page)).toHaveValue('29');
   await expect(moment(page)).toHaveAttribute('max', '29');
-  await button(page, 'Play').press('Enter');
-  await expect(page.getByText('Broken in 29 moves.')).toBeVisible();
-  await choose(page, 'Start over');
+  await barButton(page, 'Replay').click();
   await expect(moment(page)).toHaveValue('0');
+  await expect(nextPuzzle(page)).toBeVisible();
+  await choose(page, 'Start over');
   await expect(button(page, 'Hint')).toBeVisible();
 });
 
-test('“comes next” marks the move that Step makes, also after a choice', async ({ page }) => {
+test('a digit makes a choice, and “comes next” marks the move that would follow by itself', async ({ page }) => {
   await open(page, 'paused-holder');
-  await choose(page, 'Freeze A');
-  await button(page, 'More').click();
-  await expect(movesGroup(page).getByRole('button', { name: /comes next/ })).toHaveText(/^Let B run/);
-  await button(page, 'Step').press('Enter');
+  await page.keyboard.press('3');
+  await expect(report(page)).toContainText('A is frozen');
+  await openFolds(page, 'moves');
+  await movesGroup(page)
+    .getByRole('button', { name: /^Let B run.*comes next/ })
+    .press('Enter');
   await expect(page.getByRole('note')).toHaveText(/^B /);
 });
 

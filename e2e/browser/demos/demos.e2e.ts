@@ -5,63 +5,43 @@ import { scenarioById, scenarios } from '#content/scenarios/index.ts';
 import { isCrowd } from '#lib/demo/story.ts';
 import { firstTrace } from '#lib/demo/trace-of.ts';
 import { apply, compile, ended, moves, natural, replay, type Scenario, traceHash } from '#lib/lock/index.ts';
-import { caption, moment, momentOf, movesGroup, openMore, ready } from '../../support/demo-page.ts';
+import { barButton, caption, moment, momentOf, movesGroup, openFolds, ready } from '../../support/demo-page.ts';
 import { collectErrors } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
 
-for (const width of [390, 1280]) {
-  test(`at ${width} px a demo opens at its outcome, with five controls under a picture as wide as the page`, async ({
-    page,
-  }) => {
-    await page.setViewportSize({ width, height: 664 });
-    await page.goto('/demos/seat-14a-paused');
-    await expect(caption(page)).toContainText(scenarioById('seat-14a-paused').point);
-    await expect(page.locator('[data-demo] :is(button, input, select, a):visible')).toHaveCount(5);
-    await expect(page.getByRole('button', { name: 'Replay', exact: true })).toBeInViewport({ ratio: 1 });
-    expect((await page.locator('[data-story]').boundingBox()).width).toBeGreaterThan(0.75 * width);
-  });
-}
-
-test('Step and Back go from sentence to sentence, and an arrow key makes one move', async ({ page }) => {
-  await page.goto('/demos/pause-no-fence?at=0');
+test('the search finds the counterexample in a worker, and shows it at once', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('/demos/playground');
+  await expect(caption(page)).toHaveText('Nothing broke in this run, which had no fault.');
   await ready(page);
-  for (const [name, words] of [
-    ['Step', 'A has the lock.'],
-    ['Step', 'A reads €100.'],
-    ['Back', 'A has the lock.'],
-  ]) {
-    await page.getByRole('button', { name, exact: true }).press('Enter');
-    await expect(caption(page)).toHaveText(words);
-  }
-  await page.keyboard.press('ArrowRight');
-  await expect(page).toHaveURL(/at=4$/);
-});
-
-test('at the outcome, Replay plays the whole run again, up to the sentence of the lesson', async ({ page }) => {
-  await page.goto('/demos/seat-14a-paused?at=26');
-  await ready(page);
-  await page.getByRole('button', { name: 'Replay', exact: true }).click();
-  await expect(caption(page)).toHaveText('A has the lock.');
-  await expect(caption(page)).toContainText(scenarioById('seat-14a-paused').point, { timeout: 30_000 });
-});
-
-test('the search finds the counterexample in a worker, and shows it', async ({ page }) => {
-  await page.goto('/demos/pause-no-fence');
-  await openMore(page);
-  await page.getByRole('button', { name: 'Search for a counterexample' }).click();
+  await page.getByRole('button', { name: 'Find a run that breaks it' }).click();
   await expect(page.getByText(/Broken with one fault/i)).toBeVisible({ timeout: 30_000 });
-  await page.getByRole('button', { name: 'Show me' }).click();
-  await expect(page.getByText(/This run: broken/).first()).toBeVisible({ timeout: 30_000 });
-  // The run plays where the reader can see it.
-  await expect(page.locator('[data-story]')).toBeInViewport({ ratio: 0.9 });
+  await expect(caption(page)).toHaveAttribute('data-said', 'broken');
+  await expect(page.locator('[data-story]')).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('[data-store=harmed]')).toBeVisible();
+});
+
+test('any prepared run is one choice away, and Back returns to it from its lesson', async ({ page }) => {
+  await page.goto('/demos/playground');
+  await ready(page);
+  const prepared = page.getByLabel('Prepared run');
+  await expect(prepared.locator('optgroup option')).toHaveCount(scenarios.length);
+  await prepared.selectOption('seat-14a-paused');
+  await expect(caption(page)).toHaveText(scenarioById('seat-14a-paused').point);
+  await expect(page).toHaveTitle(/^Seat 14A, the holder pauses/);
+  await page.getByRole('link', { name: /^Lesson: / }).click();
+  await expect(page).toHaveURL(/lessons/);
+  await page.goBack();
+  await expect(prepared).toHaveValue('seat-14a-paused');
+  await expect(caption(page)).toHaveAttribute('data-said', 'broken');
 });
 
 test('“holds” names a fault without room, and what the model leaves out', async ({ page }) => {
-  await page.goto('/demos/experiment?lock=etcd&network=1-1&faults=partition:1&property=one-believer', {
+  await page.goto('/demos/playground?lock=etcd&network=1-1&faults=partition:1&property=one-believer', {
     waitUntil: 'networkidle',
   });
-  await openMore(page);
-  await page.getByRole('button', { name: 'Search for a counterexample' }).click();
+  await ready(page);
+  await page.getByRole('button', { name: 'Find a run that breaks it' }).click();
   await expect(page.getByRole('list', { name: 'What this result rests on' }).getByRole('listitem')).toHaveText([
     /^The partition had no room to strike/,
     /Threads that share one all get the lock/,
@@ -71,12 +51,12 @@ test('“holds” names a fault without room, and what the model leaves out', as
 test('a search can be stopped', async ({ page }) => {
   // Large enough that it is still running.
   await page.goto('/demos/pause-fence-seal?clients=4');
-  await openMore(page);
-  await page.getByRole('radio', { name: /accepted update/ }).check();
-  await page.getByRole('button', { name: 'Search for a counterexample' }).click();
-  await page.getByRole('button', { name: 'Stop' }).click();
+  await openFolds(page, 'settings');
+  await page.getByLabel('Guarantee').selectOption('no-lost-update');
+  await page.getByRole('button', { name: 'Find a run that breaks it' }).click();
+  await page.getByRole('button', { name: 'Stop searching' }).click();
   await expect(page.getByText(/Stopped/).first()).toBeVisible();
-  await expect(page.getByRole('button', { name: 'Search for a counterexample' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Find a run that breaks it' })).toBeVisible();
 });
 
 test('47 requests sell 47 tickets without a lock and one with it', async ({ page }) => {
@@ -87,19 +67,21 @@ test('47 requests sell 47 tickets without a lock and one with it', async ({ page
   ] as const) {
     await page.goto(`/demos/${id}?at=0`);
     await expect(page.getByText('One seat, no ticket')).toBeVisible();
-    await page.getByRole('button', { name: 'Play', exact: true }).click();
+    await ready(page);
+    await barButton(page, 'Next').click();
+    await page.keyboard.press('End');
     await expect(page.getByText(sold).first()).toBeVisible();
   }
 });
 
 test('a run in which the fix works says so, and its table describes the same run', async ({ page }) => {
   await page.goto('/demos/seat-14a-fenced');
-  await openMore(page);
+  await openFolds(page, 'log');
   await expect(page.getByRole('table').getByRole('row').nth(3)).toBeVisible();
   await expect(page.getByRole('table')).toContainText(/refused/);
-  await page.keyboard.press('End');
-  await expect(page.locator('[data-ending=held]')).toBeVisible();
-  await expect(page.getByText(/^It works. One ticket is sold/)).toBeVisible();
+  await expect(page.locator('[data-ending]')).toHaveText('refused: 34 < 35');
+  await expect(caption(page)).toHaveAttribute('data-said', 'held');
+  await expect(caption(page)).toHaveText(/^One ticket is sold/);
 });
 
 test('a hostile address gives the demo in its usual state', async ({ page }) => {
@@ -161,7 +143,7 @@ async function hearSearches(page: Page): Promise<() => Promise<readonly string[]
 
 test('the server leaves a long run to the browser', async ({ page }) => {
   const errors = collectErrors(page);
-  const response = await page.goto('/demos/experiment?lock=etcd&hold=900&renew=third&at=130');
+  const response = await page.goto('/demos/playground?lock=etcd&hold=900&renew=third&at=130');
   expect(await response.text()).not.toContain('data-demo');
   await expect(moment(page)).toHaveValue('130');
   expect(errors).toEqual([]);
@@ -181,10 +163,10 @@ for (const { id, searchOn = id } of searched) {
     await page.setViewportSize({ width: 390, height: 844 });
     const errors = collectErrors(page);
     await page.goto(`/demos/${id}`);
-    await openMore(page);
+    await openFolds(page, 'settings', 'moves', 'code', 'log');
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
     const heard = await hearSearches(page);
-    await page.getByRole('button', { name: 'Search for a counterexample' }).click();
+    await page.getByRole('button', { name: 'Find a run that breaks it' }).click();
     await expect.poll(heard).toEqual([traceHash(firstTrace(compile(scenarioById(searchOn) as Scenario)))]);
     // The page has compared it with its own hash, and would show a message here if they differed.
     await expect(page.getByText('This page is out of date')).toHaveCount(0);
@@ -194,19 +176,19 @@ for (const { id, searchOn = id } of searched) {
 
 for (const address of [
   '/demos/pause-no-fence?ttl=20&faults=pause:2&at=9',
-  '/demos/experiment?lock=etcd&clients=3&faults=pause:1@A,failover:1&property=one-believer&at=7',
+  '/demos/playground?lock=etcd&clients=3&faults=pause:1@A,failover:1&property=one-believer&at=7',
   '/demos/seat-14a-locked?at=40',
 ]) {
   test(`${address} shows the same in a browser that has never been here`, async ({ page, browser }) => {
     const otherPage = await browser.newPage();
     await page.goto(address);
-    await openMore(page);
+    await openFolds(page, 'moves', 'log');
     // Make another move, so that the address has to describe a changed run.
     await movesGroup(page).getByRole('button').last().click();
     await expect(page).toHaveURL(/moves=/);
     const before = await shown(page);
     await otherPage.goto(page.url());
-    await openMore(otherPage);
+    await openFolds(otherPage, 'log');
     expect(await shown(otherPage)).toEqual(before);
     await otherPage.close();
   });
@@ -215,7 +197,7 @@ for (const address of [
 test('the copied link and the copied text both open the same run', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto('/demos/pause-no-fence?ttl=20');
-  await openMore(page);
+  await openFolds(page, 'log');
   await page.getByRole('button', { name: 'Copy link' }).press('Enter');
   await expect(page.getByText('Copied a link to this moment')).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());
@@ -228,14 +210,9 @@ test('the copied link and the copied text both open the same run', async ({ page
   expect(lines).toContain(link);
 });
 
-test('a whole demo by keyboard: to the break, back, another move, undone, run', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
+test('a whole demo by keyboard: another move, undone, made again, and played to its end', async ({ page }) => {
   await page.goto('/demos/pause-no-fence');
-  await openMore(page);
-  await page.keyboard.press('End');
-  await expect(page.getByText(/This run: broken/).first()).toBeVisible();
-  await page.getByRole('button', { name: 'Reset' }).press('Enter');
-  expect(await momentOf(page)).toBe(0);
+  await openFolds(page, 'moves');
   const group = movesGroup(page);
   await moment(page).fill('6');
   const length = await moment(page).getAttribute('max');
@@ -246,13 +223,13 @@ test('a whole demo by keyboard: to the break, back, another move, undone, run', 
   await page.getByRole('button', { name: 'Undo' }).press('Enter');
   await expect(moment(page)).toHaveAttribute('max', length);
   await page.getByRole('button', { name: 'Redo' }).press('Enter');
-  await page.getByRole('button', { name: 'Play', exact: true }).press('Enter');
-  await expect(page.getByText('The demo is over.', { exact: false })).toBeVisible();
+  await moment(page).press('End');
+  await expect(page.getByText('The run is over.', { exact: false })).toBeVisible();
 });
 
 test('a search whose worker does not load says so, and runs at the next press', async ({ page }) => {
   await page.goto('/demos/seat-14a');
-  await openMore(page);
+  await ready(page);
   await page.evaluate(() => {
     const { Worker: Real } = globalThis;
     globalThis.Worker = class extends Real {
@@ -262,7 +239,7 @@ test('a search whose worker does not load says so, and runs at the next press', 
       }
     };
   });
-  const search = page.getByRole('button', { name: 'Search for a counterexample' });
+  const search = page.getByRole('button', { name: 'Find a run that breaks it' });
   const failure = page.getByText('The search could not be run in this browser.');
   await search.click();
   await expect(failure).toBeVisible();

@@ -11,9 +11,11 @@ import { caption } from '../../support/demo-page.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
 
-test('every puzzle opens with its price', async ({ page }) => {
+test('every puzzle opens with its own price, and keeps the cheapest repair to itself', async ({ page }) => {
   for (const { id } of repairPuzzles) {
-    expect(await (await page.request.get(`/demos/fix/${id}`)).text(), id).toMatch(/Cheapest repair.*<td>\d+ s</);
+    const html = await (await page.request.get(`/demos/fix/${id}`)).text();
+    expect(html, id).toMatch(/Yours.*<td>\d+ s</);
+    expect(html, id).not.toContain('Cheapest repair');
   }
 });
 
@@ -25,9 +27,6 @@ for (const puzzle of repairPuzzles.filter(({ id }) => repaired.includes(id))) {
     const best = bestRepair(puzzle);
     if (!best) throw new Error('there is a repair');
     await page.goto(`/demos/fix/${puzzle.id}`);
-    await expect(page.getByRole('region', { name: 'Cost' }).getByRole('cell').last()).toHaveText(
-      `${best.cost.deadSeconds} s`,
-    );
     for (const [at, { name, settings }] of puzzle.knobs.entries()) {
       const wanted = best.picks[at] ?? 0;
       const radios = page.getByRole('group', { name, exact: true }).getByRole('radio');
@@ -43,6 +42,10 @@ for (const puzzle of repairPuzzles.filter(({ id }) => repaired.includes(id))) {
     await page.getByRole('button', { name: 'Test this design' }).press('Enter');
     await expect(page.getByRole('heading', { name: 'Solved' })).toBeFocused({ timeout: 40_000 });
     await expect(page.getByText('That is the cheapest repair.')).toBeVisible();
+    await expect(page.getByRole('columnheader', { name: 'Cheapest repair' })).toBeVisible();
+    await expect(page.getByRole('region', { name: 'Cost' }).getByRole('cell').last()).toHaveText(
+      `${best.cost.deadSeconds} s`,
+    );
     await expect(page.getByRole('link', { name: /^(Next puzzle|All puzzles)/ })).toBeVisible();
   });
 }
@@ -52,9 +55,9 @@ test('a failed repair shows how it breaks', async ({ page }) => {
   await page.goto('/demos/fix/fix-paused-holder');
   await hydrated(page.getByRole('button', { name: 'Test this design' }));
   await page.getByRole('button', { name: 'Test this design' }).click();
-  await expect(page.getByRole('figure')).toContainText(/€50 is lost.*frozen 1.min.*A overwrote B/s);
-  await page.goto((await page.getByRole('link', { name: /^Full demo/ }).getAttribute('href')) ?? '');
-  await expect(caption(page)).toHaveText(/It breaks.*overwrote/);
+  await expect(page.getByRole('figure')).toContainText(/frozen 60.s.*€50 is lost.*A overwrote B/s);
+  await page.goto((await page.getByRole('link', { name: /^Open it in the playground/ }).getAttribute('href')) ?? '');
+  await expect(caption(page)).toHaveText(/overwrote/);
 });
 
 test('on a laptop, the run that breaks a repair fills the width, and comes into view', async ({ page }) => {
@@ -75,8 +78,8 @@ test('a link to a broken run opens, and leads to that run', async ({ page }) => 
   const system = compile({ ...made.scenario, expect: { 'no-lost-update': 'holds' } });
   const trace = replay(system, verdict.script);
   await page.goto(`/demos/fix/${puzzle.id}${toQuery(system, trace, trace.steps.length)}`);
-  await page.getByRole('link', { name: 'Step through the demo of this link' }).click();
-  await expect(caption(page)).toHaveText(/It breaks.*overwrote/);
+  await page.getByRole('link', { name: 'Open the link’s run in the playground' }).click();
+  await expect(caption(page)).toHaveText(/overwrote/);
 });
 
 test('turned knobs have an address; a repair from a link counts once its reader turns a knob', async ({

@@ -1,10 +1,8 @@
-// The gallery, a live demo's own page and the links that lead there, and the list of scripted demos.
+// The gallery, a live demo's own page and the links that lead there, and the released addresses of the playground.
 import { expect as base } from '@playwright/test';
 import { livePages } from '#content/live/pages.ts';
-import { scenarios } from '#content/scenarios/index.ts';
 import { liveDemoOn } from '../../support/live-demo.ts';
 import { readyOffline, test as withNetwork } from '../../support/network.ts';
-import { hydrated } from '../../support/scripts.ts';
 import { beginEveningWith } from '../../support/site/shown-evening.ts';
 import { test } from '../../support/test.ts';
 
@@ -13,7 +11,6 @@ const expect = base.configure({ timeout: 30_000 });
 
 const titleOn = (page) => page.getByRole('heading', { level: 1 });
 
-/** With reduced motion, a run from a link shows its end at once. */
 async function openRun(page, address) {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(address, { waitUntil: 'commit' });
@@ -27,12 +24,14 @@ test('Lessons leads to the gallery, the gallery to a demo, and the demo to its c
   const main = page.getByRole('main');
   await expect(main.getByRole('link')).toHaveText([
     /47 tickets$/,
+    /^Playground/,
     /^Puzzles/,
     /^Every lock against every fault/,
     ...livePages.map(({ title }) => title),
-    /^More demos/,
   ]);
   await expect(main.locator('[data-story]:visible')).toHaveCount(livePages.length);
+  // Each shows its good day, and gives no ending away.
+  await expect(main.locator('[data-store=harmed], [data-overlap]')).toHaveCount(0);
   await main.getByRole('heading', { level: 2 }).getByRole('link').first().press('Enter');
   await expect(titleOn(page)).toHaveText('Five locks, one fault');
   await expect(liveDemoOn(page).button('Freeze A')).toBeInViewport({ ratio: 1 });
@@ -74,8 +73,8 @@ test('“Share” in a chapter copies a link that plays the reader’s run on th
   await expect(titleOn(page)).toHaveText('The lost reply');
   await expect(toggle('Lock')).toBeChecked();
   await expect(page.getByRole('list', { name: 'The demo so far' })).toContainText('The reply is lost');
-  await time.press('End');
   await expect(sentence).toContainText('Ann pays €120');
+  await expect(button('Replay')).toBeVisible();
 });
 
 test('if copying fails, “Share” shows the link, at the site’s public address', async ({ page }) => {
@@ -140,54 +139,21 @@ withNetwork('offline, a visited demo and a released link play their runs', async
   await expect(sentence).toContainText('The freeze made A outlast its lock');
 });
 
-test.describe('the list of scripted demos', () => {
-  test('opens from its released anchor, says where to begin, and unfolds the runs of a lesson', async ({ page }) => {
-    await page.goto('/demos#list', { waitUntil: 'commit' });
-    await expect(page).toHaveURL('/demos/scripted#list');
-    await expect(page.getByRole('region', { name: 'Start with these three' }).getByRole('link')).toHaveCount(3);
-    const others = page.getByRole('navigation', { name: 'More to try' }).getByRole('link');
-    await expect(others.first()).toHaveAttribute('href', '/demos/matrix');
-    await expect(others.last()).toHaveAttribute('href', '/demos/experiment');
-    const list = page.getByRole('region', { name: 'All demos' });
-    await list.locator('summary').first().click();
-    await list.getByRole('link').first().click();
-    await expect(page.locator('[data-picture]')).toBeVisible();
-  });
-
-  test('has a released address whose redirect fits nginx’s 4 kB for headers', async ({ request }) => {
-    const response = await request.get('/demos?lock=redis', { maxRedirects: 0 });
-    expect(response.status()).toBe(308);
-    expect(JSON.stringify(response.headers()).length).toBeLessThan(2000);
-  });
-
-  test('is filtered by keyboard at once, and the filter is in the address', async ({ page }) => {
-    await page.goto('/demos/scripted');
-    const list = page.getByRole('region', { name: 'All demos' });
-    await hydrated(list);
-    await page.getByRole('combobox', { name: 'Lock' }).selectOption('etcd');
-    await expect(page).toHaveURL('/demos/scripted?lock=etcd');
-    const etcd = scenarios.filter(({ backend }) => backend === 'etcd');
-    await expect(list.getByRole('status')).toContainText(`${etcd.length} demo`);
-    await expect(list.getByRole('listitem')).toHaveCount(etcd.length);
-    await page.getByRole('combobox', { name: 'What breaks' }).selectOption('nothing');
-    await expect(page).toHaveURL('/demos/scripted?lock=etcd&breaks=nothing');
-    await list.getByRole('link', { name: 'Show all' }).press('Enter');
-    await expect(page).toHaveURL('/demos/scripted');
-    await expect(list.getByRole('listitem', { includeHidden: true })).toHaveCount(scenarios.length);
-    await expect(page.getByRole('combobox', { name: 'Lock' })).toHaveValue('');
-  });
-
-  test('is filtered without script too, from a released address whose odd values it ignores', async ({ browser }) => {
-    const page = await (await browser.newContext({ javaScriptEnabled: false })).newPage();
-    await page.goto('/demos?lock=etcd#list');
-    await expect(page).toHaveURL('/demos/scripted?lock=etcd#list');
-    await page.goto('/demos?lock=constructor&use=<script>&breaks=a&breaks=b');
-    const list = page.getByRole('region', { name: 'All demos' });
-    await expect(list.getByRole('listitem', { includeHidden: true })).toHaveCount(scenarios.length);
-    await page.getByRole('combobox', { name: 'Use case' }).selectOption('cron');
-    await page.getByRole('button', { name: 'Show' }).click();
-    await expect(page).toHaveURL(/\/demos\/scripted\?.*use=cron/);
-    await expect(list.getByRole('listitem')).toHaveCount(3);
-    await page.context().close();
-  });
+test('the released addresses of the list of prepared runs lead to the playground', async ({ page, request }) => {
+  for (const [address, lock] of [
+    ['/demos#list', 'redis'],
+    ['/demos/scripted', 'redis'],
+    ['/demos?lock=etcd#list', 'etcd'],
+    ['/demos?lock=constructor&use=<script>&breaks=a&breaks=b', 'redis'],
+  ]) {
+    await page.goto(address, { waitUntil: 'commit' });
+    await expect(titleOn(page)).toHaveText('Playground');
+    await expect(page.getByLabel('Lock', { exact: true })).toHaveValue(lock);
+  }
+  await page.goto('/demos?lock=redis&fault=pause&breaks=no-lost-update#list');
+  await expect(page.getByRole('radio', { name: 'Freeze' })).toBeChecked();
+  // Nginx allows 4 kB for headers.
+  const response = await request.get('/demos?lock=redis', { maxRedirects: 0 });
+  expect(response.status()).toBe(308);
+  expect(JSON.stringify(response.headers()).length).toBeLessThan(2000);
 });

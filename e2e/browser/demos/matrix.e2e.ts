@@ -4,22 +4,25 @@
 import { expect } from '@playwright/test';
 import { backends } from '#lib/lock/index.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
-import { openMore } from '../../support/demo-page.ts';
+import { caption, openFolds } from '../../support/demo-page.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
 
 test('a broken cell opens the run that breaks it', async ({ page }) => {
   await page.goto('/demos/matrix');
   await page.getByRole('link', { name: /^broken.*Redis, one server, client pause, without fencing/ }).press('Enter');
-  await expect(page).toHaveURL(/\/demos\/experiment\?lock=redis&.*moves=/);
-  await openMore(page);
-  await expect(page.getByText(/increments were accepted, but the value is/).first()).toBeVisible();
-  await expect(page.getByText(/This run: broken/).first()).toBeVisible();
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Redis, one server: client pause, without fencing');
+  await expect(page).toHaveURL(/\/demos\/playground\?lock=redis&.*moves=/);
+  await openFolds(page, 'log');
   await expect(
-    page.getByText(/Broken\. One fault is enough\. The shortest failing run has \d+ moves and is shown below/),
+    page
+      .getByRole('table')
+      .getByText(/^Broken: /)
+      .first(),
   ).toBeVisible();
-  await expect(page.getByText(/^What goes wrong in this demo: pause [AB] for 60 s\.$/)).toBeVisible();
+  await expect(caption(page)).toHaveAttribute('data-said', 'broken');
+  await expect(page).toHaveTitle(/^Redis, one server: client pause, without fencing/);
+  await expect(page.getByText(/Broken with one fault\. The shortest failing run has \d+ moves/)).toBeVisible();
+  await expect(page.getByRole('radio', { name: 'Freeze' })).toBeChecked();
   await page.setViewportSize({ width: 390, height: 844 });
   expect(await objectionsInBothThemes(page)).toEqual([]);
   await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
@@ -32,22 +35,18 @@ test('a cell that holds opens with its proof and its name, loses the proof while
   const cell = page.getByRole('link', { name: /^holds.*Redis, one server, client pause, with fencing/ });
   await expect(cell).toHaveText('✓');
   await cell.press('Enter');
-  await expect(page).toHaveURL(/\/demos\/experiment\?lock=redis&fence=reads-and-writes&/);
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Redis, one server: client pause, with fencing');
-  await expect(page.getByRole('status').filter({ hasText: `Holds. No failure found` })).toContainText(/\d states/);
-  await openMore(page);
-  await expect(page.getByRole('region', { name: 'Search for a failure' })).toContainText(/\d states/);
-  await expect(page.getByText(/^No fault has happened yet\. Allowed: pause \(60 s\) once/)).toBeVisible();
+  await expect(page).toHaveURL(/\/demos\/playground\?lock=redis&fence=reads-and-writes&/);
+  await expect(page.getByText('“Redis, one server: client pause, with fencing”')).toBeVisible();
+  const search = page.getByRole('region', { name: 'Search' });
+  await expect(search).toContainText(/No failure found.*\d states/);
 
-  const fence = page.getByLabel('The store checks');
+  const fence = page.getByLabel('Store checks');
   await hydrated(fence);
   await fence.selectOption('none');
-  await expect(page.getByText('so the search result no longer applies')).toBeVisible();
-  await expect(page.getByText(/Holds\. No failure found/)).toHaveCount(0);
-  await expect(page.getByRole('region', { name: 'Search for a failure' }).getByText(/^Search: /)).toHaveCount(0);
-  await page.getByRole('button', { name: 'Undo' }).press('Enter');
-  await expect(fence).toHaveValue('reads-and-writes');
-  await expect(page.getByText(/Holds\. No failure found/)).toBeVisible();
+  await expect(search).not.toContainText('No failure');
+  await expect(page.getByText('client pause, with fencing”')).toBeHidden();
+  await fence.selectOption('reads-and-writes');
+  await expect(search).toContainText('No failure found');
 
   await page.getByRole('link', { name: 'Back to this row of the matrix' }).press('Enter');
   await expect(page).toHaveURL('/demos/matrix#redis');
@@ -60,7 +59,7 @@ test('without script, an opened cell shows what the engine found, whatever the a
   const holds = page.getByRole('link', { name: /^holds.*A mutex in one process, client pause, without fencing/ });
   const address = (await holds.getAttribute('href')) ?? '';
   await page.goto(`${address}&verdict=violated&states=1`);
-  await expect(page.getByText(/Holds\. No failure found with up to one fault \(\d+ states/)).toBeVisible();
+  await expect(page.getByText(/No failure found with up to one fault \(\d+ states/)).toBeVisible();
   await page.context().close();
 });
 

@@ -23,7 +23,6 @@ test('in an evening, the keyboard strikes five locks and opens a row within the 
   const results = demo.getByRole('table', { name: 'Results so far' }).getByRole('row');
   await button('Kill a server').press('Enter');
   await expect(heading).toHaveText('A server dies at 6 s.');
-  await button('Next').press('Enter');
   await button('Freeze A').press('Enter');
   await expect(heading).toHaveText('A freezes at 8 s.');
   await expect(results).toContainText([/^Freeze A\?{5}/, /^Kill a server€20 lost/]);

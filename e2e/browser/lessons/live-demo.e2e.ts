@@ -72,7 +72,7 @@ for (const { slug: id, buttons, verdicts } of liveDemos) {
       await time.press('End');
       await button('Wake A').press('Enter');
     }
-    while (await button('Next').isVisible()) {
+    while (await button('Next').isEnabled()) {
       await button('Next').press('Enter');
       expect(await misplacedIn(demo)).toEqual([]);
     }
@@ -93,29 +93,31 @@ for (const { slug: id, buttons, verdicts } of liveDemos) {
       await way.press('Enter');
       const isRight = (await way.textContent()).endsWith('holds');
       await expect(heading).toHaveText(isRight ? choiceHolds : choiceBroke);
-      expect((await demo.locator('[data-store=harmed]').count()) === 0).toBe(isRight);
+      await expect(demo.locator('[data-store=harmed]').first()).toBeAttached({ attached: !isRight });
       expect(await misplacedIn(demo)).toEqual([]);
     }
     expect(errors).toEqual([]);
   });
 }
 
-test('it waits out of sight without the engine, plays from 0 in sight, and stops when it leaves', async ({ page }) => {
+test('it waits without the engine until it is in sight, plays on a press, and stops when it leaves', async ({
+  page,
+}) => {
   const scripts = [];
   page.on('response', (response) => response.url().endsWith('.js') && scripts.push(response.text().catch(String)));
   const hasEngine = async () => (await Promise.all(scripts)).some((text) => text.includes('only-owner-releases'));
   await page.setViewportSize(phone);
   await page.clock.install();
   await page.goto('/lessons/fencing', { waitUntil: 'networkidle' });
-  const { demo, time, sentence } = liveDemoOn(page);
+  const { demo, time, sentence, button } = liveDemoOn(page);
   await hydrated(time);
   await page.clock.runFor(3000);
-  await expect(time).toHaveValue('0');
   expect(await hasEngine()).toBe(false);
   await demo.scrollIntoViewIfNeeded();
-  await expect(sentence).toContainText('A reads €100');
-  await expect(sentence).toHaveAttribute('aria-live', 'off');
   await expect.poll(hasEngine).toBe(true);
+  await expect(sentence).toContainText('They took turns');
+  await button('Replay').click();
+  await expect(sentence).toContainText('A reads €100');
   await page.evaluate(() => scrollTo(0, 0));
   await expect(demo).not.toBeInViewport();
   await expect.poll(() => page.evaluate(() => document.getAnimations().length)).toBe(0);
@@ -130,17 +132,16 @@ test('a fault strikes at its usual moment, “Wake A” counts at the touch, and
 }) => {
   await page.clock.install();
   const { heading, time, sentence, button, toggle } = await openDemo(page, 'fencing', 'no-preference');
-  await expect(sentence).toContainText('A reads €100');
   await button('Freeze A').click();
   await expect(heading).toHaveText('A freezes at 8 s.');
   // On a busy machine, that moment may have passed before the clock hears of it.
   await expect(async () => page.clock.pauseAt((await page.evaluate(() => Date.now())) + 1000)).toPass();
   await button('Wake A').dispatchEvent('pointerdown');
-  const touched = await time.getAttribute('aria-valuetext');
+  const touched = await time.inputValue();
   await page.clock.runFor(300);
   await button('Wake A').dispatchEvent('click');
   await expect(sentence).toContainText('A wakes up');
-  await expect(time).toHaveAttribute('aria-valuetext', touched);
+  await expect(time).toHaveValue(touched);
   await toggle('Fencing token').dispatchEvent('click');
   await expect(sentence).toHaveAttribute('data-said', 'held');
   await button('Replay').dispatchEvent('click');
@@ -149,6 +150,15 @@ test('a fault strikes at its usual moment, “Wake A” counts at the touch, and
   await button('Freeze A').dispatchEvent('pointerdown');
   await page.clock.resume();
   await expect(time).not.toHaveValue('0');
+});
+
+test('a fault strikes where Back has put the time, and “Undo faults” returns to the good day', async ({ page }) => {
+  const { heading, sentence, time, button } = await openDemo(page, 'fencing');
+  while (Number(await time.inputValue()) > 5) await button('Back').click();
+  await button('Crash A').click();
+  await expect(heading).toHaveText(/^A crashes at 2(\.1)? s\.$/);
+  await button('Undo faults').click();
+  await expect(sentence).toContainText('They took turns');
 });
 
 test('on a phone, no other answer stands above the verdict on a try', async ({ page }) => {
@@ -170,11 +180,11 @@ test('a link that cannot be read says so, and the search finds no harm in a safe
   await expect(heading).toHaveText(/^The search finds no harm/);
 });
 
-test('the first frame shows before any script, and an early press counts', async ({ page }) => {
+test('the good day shows before any script, and an early press counts', async ({ page }) => {
   const release = await holdScripts(page);
   await page.goto('/lessons/fencing#demo', { waitUntil: 'commit' });
   const { demo, button } = liveDemoOn(page);
-  await expect(demo.getByText('A’s lock: 30 s left')).toBeVisible();
+  await expect(demo.locator('[data-label]', { hasText: '€170' })).toBeVisible();
   expect((await demo.boundingBox()).width).toBe(1000);
   await button('Freeze A').click();
   release();

@@ -28,7 +28,7 @@ async function answerByKeyboard(page: Page) {
   const place = await main.getByText(/^Question \d+ of \d+$/).textContent();
   const kind = await main
     .locator('[data-question]')
-    .getByText(/^(Choose one|Choose all|Put in order|Type a number|Predict|Check a log|Do the maths)/)
+    .getByText(/^(Choose one|Choose all|Put in order|Type a number|Predict|Check a run|Do the maths)/)
     .textContent();
   const reach = async (what: () => Promise<boolean>) => {
     for (let presses = 0; presses < 40; presses += 1) {
@@ -220,16 +220,16 @@ test('a history is judged as the engine judges it, and its link opens the run at
   await page.goto(`/quiz/history?q=${asked.id}&seed=${seed}`);
   await hydrated(page);
   await answerQuestion(page, known.right);
-  await expect(page.getByRole('link', { name: 'Another log' })).toBeFocused();
+  await expect(page.getByRole('link', { name: 'Another run' })).toBeFocused();
   await expectVerdict(page.getByText('Right.', { exact: true }), 'right');
 
-  await expect(page.getByText(`Broken: ${known.told}`)).toBeVisible();
+  await expect(optionIn(page, known.right).locator('..').getByText(known.told)).toBeVisible();
   await page.waitForLoadState('networkidle');
   await expect(page.getByText('Not saved')).toBeHidden();
-  await page.getByRole('link', { name: 'Open this demo at this step' }).click();
+  await page.getByRole('link', { name: 'Open it in the playground' }).click();
   await expect(page).toHaveURL(new RegExp(`/demos/${asked.demo}`));
   await expect(page).toHaveURL(known.href);
-  await expect(page.getByRole('slider', { name: 'Moment' })).toHaveValue(new URL(page.url()).searchParams.get('at')!);
+  await expect(page.getByRole('slider', { name: 'Time' })).toHaveValue(new URL(page.url()).searchParams.get('at')!);
   await expect(page.locator('[data-ending=broken]')).toBeVisible();
 });
 
@@ -250,14 +250,14 @@ test('after a wrong answer to a history, its card can be reviewed', async ({ pag
   await expect(shownCard(page)).toContainText(questionById(asked.id).quiz.question);
 });
 
-test('“Another log” shows a different one, and its address repeats it', async ({ page }) => {
+test('“Another run” shows a different one, and its address repeats it', async ({ page }) => {
   await page.goto(`/quiz/history?q=history-pause-no-fence-safe&seed=1`);
   await hydrated(page);
-  const shown = () => page.getByRole('list', { name: 'The log' }).textContent();
+  const shown = () => page.getByRole('list', { name: 'The log', includeHidden: true }).textContent();
   const before = await shown();
   // Two seeds in a row may give the same history.
   await expect(async () => {
-    await page.getByRole('link', { name: 'Another log' }).click();
+    await page.getByRole('link', { name: 'Another run' }).click();
     await hydrated(page);
     expect(await shown()).not.toBe(before);
   }).toPass();
@@ -275,7 +275,7 @@ test('a lesson asks about a history, makes another on request, and judges the ne
   const section = page.locator(`section#${own.id}`);
   const link = section.getByRole('link', { name: 'Link to this one' });
   const before = await link.getAttribute('href');
-  await section.getByRole('button', { name: 'Another log' }).click();
+  await section.getByRole('button', { name: 'Another run' }).click();
   await expect(link).not.toHaveAttribute('href', before ?? '');
   await expect(section.getByRole('heading')).toBeFocused();
   const seed = Number(/seed=(\d+)/.exec((await link.getAttribute('href')) ?? '')?.[1]);

@@ -1,15 +1,18 @@
-// Lays out the pictures of lessons, demos, puzzles and stored runs on a phone, and measures what the browser has drawn.
+// Lays out the pictures of lessons, demos, puzzles and stored runs in a browser, and measures what it has drawn.
 
 import { expect, type Page } from '@playwright/test';
 import { histories } from '#content/histories.ts';
 import { breakPuzzles } from '#content/puzzles/index.ts';
+import { asToldOnItsPage } from '#content/scenarios/catalogue/page-scenes.ts';
 import { scenarios } from '#content/scenarios/index.ts';
 import { questions } from '#lib/demo/matrix-cell.ts';
 import { isCrowd } from '#lib/demo/story.ts';
-import { firstTrace, keyMomentCursor } from '#lib/demo/trace-of.ts';
+import { wholeStoryOf } from '#lib/demo/text/replay.fixture.ts';
+import { firstTrace } from '#lib/demo/trace-of.ts';
 import { compile } from '#lib/lock/index.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { rowsFor } from '#lib/node/course/matrix/answers.ts';
+import { unlabelledIn } from '#lib/story/story.fixture.ts';
 import { test } from '../../support/test.ts';
 
 const phone = { width: 390, height: 844 };
@@ -33,12 +36,9 @@ function faultsOf(stories: Element[], limit: number): string[] {
       const range = document.createRange();
       range.selectNode(walker.currentNode);
       const px = Number.parseFloat(getComputedStyle(parentElement).fontSize);
-      // A long message ends in an ellipsis, at the edge of its line.
-      const line = parentElement.closest('.truncate');
-      for (const box of (line ?? range).getClientRects()) parts.push({ text: textContent, box, px });
+      for (const box of range.getClientRects()) parts.push({ text: textContent, box, px });
     }
     const labels = parts.filter(({ px }) => px < 20);
-    const mark = story.querySelector('[data-mark]')?.getBoundingClientRect();
     const faults = [
       ...(parts.length < 4 ? ['has no labels'] : []),
       ...(whole.height > limit ? [`is ${whole.height} px high`] : []),
@@ -48,7 +48,6 @@ function faultsOf(stories: Element[], limit: number): string[] {
       ),
       ...labels.flatMap(({ text, box, px }, at) => [
         ...(px < 12 ? [`has “${text}” in ${px} px`] : []),
-        ...(mark && overlap(box, mark) ? [`has “${text}” on its ending`] : []),
         ...labels.slice(0, at).flatMap((other) => (overlap(box, other.box) ? `has “${text}” on “${other.text}”` : [])),
       ]),
     ];
@@ -77,7 +76,7 @@ async function expectWholeWithScript(page: Page, address: string): Promise<void>
 
 async function expectWhole(page: Page, address: string, selector: string, count: number): Promise<void> {
   const html = await (await page.request.get(address)).text();
-  if (html.includes('Computing a long demo')) return expectWholeWithScript(page, address);
+  if (html.includes('Computing the run')) return expectWholeWithScript(page, address);
   const isWide = await page.evaluate((html) => {
     document
       .querySelector('main')
@@ -97,19 +96,36 @@ test('at 390 px every demo is whole on one screen, no labels overlap, and nothin
   for (const { address, count } of pages) await expectWhole(page, address, '[data-demo-story]', count);
 });
 
-test('so is the picture on the page of every demo', async ({ page }) => {
-  for (const demo of scenarios.filter((scenario) => !isCrowd(scenario))) {
-    await expectWhole(page, `/demos/${demo.id}?at=${keyMomentCursor(firstTrace(compile(demo)))}`, '[data-story]', 1);
-  }
-});
+for (const width of [390, 1280]) {
+  test(`at ${width} px every prepared run has a label for each mark, none overlaps, and each broken run has red`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height: 844 });
+    for (const demo of scenarios) {
+      await expectWhole(page, `/demos/${demo.id}`, '[data-story]', 1);
+      const system = compile(asToldOnItsPage(demo));
+      const trace = firstTrace(system);
+      const story = wholeStoryOf(system, trace);
+      // A crowd's lanes count their arrows instead.
+      if (!isCrowd(demo)) expect.soft(unlabelledIn(story), demo.id).toEqual([]);
+      const drawn = await page.locator('[data-story] [data-label]:visible').allTextContents();
+      expect.soft(drawn.sort(), demo.id).toEqual(story.labels.map(({ text }) => text).sort());
+      // Two believers do no harm if the store refuses one of them.
+      const isBroken = trace.broken.some((property) => property !== 'one-believer') || story.ending.isBroken;
+      const red = await page.locator(':is([data-store=harmed], [data-overlap]):visible').count();
+      if (isBroken) expect.soft(red, demo.id).toBeGreaterThan(0);
+      else await expect.soft(page.locator('[data-store=harmed]'), demo.id).toHaveCount(0);
+    }
+  });
+}
 
 test('so is the picture with which each puzzle opens', async ({ page }) => {
   for (const { id } of breakPuzzles) await expectWhole(page, `/demos/break/${id}`, '[data-story]', 1);
 });
 
-test('no history scrolls sideways', async ({ page }) => {
+test('so is the picture of a history', async ({ page }) => {
   for (const { id } of histories.slice(0, 8))
-    await expectWhole(page, `/quiz/history?q=${id}&seed=2`, '[data-story]', 0);
+    await expectWhole(page, `/quiz/history?q=${id}&seed=2`, '[data-story]', 1);
 });
 
 // lib/demo/story-layout.test.ts lays out every broken run of the matrix and of the puzzles, at every step.

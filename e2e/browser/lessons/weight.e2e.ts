@@ -79,6 +79,6 @@ test.describe('without script', () => {
     const demo = page.locator('[data-demo=token-again]');
     await demo.getByText('Skip the prediction').click();
     await expect(demo.getByRole('img', { name: /redis1|primary|replica/i })).toBeVisible();
-    await expect(demo.getByRole('button', { name: /^Play/ })).toHaveCount(0);
+    await expect(demo.getByRole('button', { name: 'Replay' })).toHaveCount(0);
   });
 });

@@ -25,7 +25,7 @@ test('it opens on the general form, and each flawed pick gets its case and count
   await fillTemplate(page, 'redis-lock', { from: 'because', until: 'safe-release' });
   for (const part of [page.locator('#blank'), pickGroup(page)]) await expect(part).toBeInViewport({ ratio: 1 });
   await pickFlawed(page, 'redis-lock', 'safe-release', 'exists');
-  await expect(page.getByRole('figure').getByRole('link', { name: 'Full demo' })).toBeVisible();
+  await expect(page.getByRole('figure').getByRole('link', { name: 'Open it in the playground' })).toBeVisible();
   await expect(missed(page)).toBeInViewport({ ratio: 1 });
   expect(await objectionsInBothThemes(page, { within: 'main' })).toEqual([]);
   await button(page, 'Continue').dblclick();

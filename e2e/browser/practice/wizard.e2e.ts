@@ -143,7 +143,7 @@ test('the first path ends on its demo, and claims no matching answer in Practice
   await page.goto('/wizard?need=best-effort&work=cron&twice=same');
   const example = page.getByRole('region', { name: 'The key step in an example' });
   await expect(example.getByRole('img')).toBeVisible();
-  await example.getByRole('link', { name: 'Step through this demo' }).click();
+  await example.getByRole('link', { name: 'Open it in the playground' }).click();
   await expect(page).toHaveURL('/demos/cron-minimum-hold');
   await page.goBack();
   const link = page.getByRole('link', { name: /^Practise/ });

@@ -130,7 +130,7 @@ test('no list is longer than five phone screens, also with a plan of three month
   await page.getByLabel('Date', { exact: true }).fill(new Date(Date.now() + 90 * dayMs).toISOString().slice(0, 10));
   await page.getByRole('button', { name: /^Plan my evenings/ }).click();
   await expect(page.getByText(/days to your interview/)).toBeVisible();
-  const lists = `/ /plan /plan/evenings /progress /lessons /demos /demos/scripted /sources /quiz /review/deck /review/stats /demos/puzzles /manual /decisions`;
+  const lists = `/ /plan /plan/evenings /progress /lessons /demos /sources /quiz /review/deck /review/stats /demos/puzzles /manual /decisions`;
   for (const route of lists.split(/\s+/)) {
     await page.goto(route);
     expect.soft(await heightOf(page), route).toBeLessThanOrEqual(5 * phone.height);

@@ -6,7 +6,7 @@ import { pathChapters, pathExtras, pathLessons } from '#lib/node/course/path.ts'
 import { guestAnswer } from '../../support/account-forms.ts';
 import { gradeCard } from '../../support/answers/card.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
-import { moment, openMore } from '../../support/demo-page.ts';
+import { moment } from '../../support/demo-page.ts';
 import { skimToEnd } from '../../support/lesson-page.ts';
 import { readyOffline, test } from '../../support/network.ts';
 import { holdScripts, hydrated } from '../../support/scripts.ts';
@@ -101,10 +101,10 @@ test('after one visit, all that “Ready offline” names works offline, and so 
   await expect(page).toHaveURL('/lessons/leader-election#the-zookeeper-lock');
 
   await page.goto('/demos/pause-no-fence?at=3');
-  await openMore(page);
-  await expect(title(page)).toHaveText(scenarioById('pause-no-fence')!.title);
+  await hydrated(moment(page));
+  await expect(page.getByRole('region', { name: scenarioById('pause-no-fence')!.title })).toBeVisible();
   await expect(moment(page)).toHaveValue('3');
-  await button(page, 'Search for a counterexample').click();
+  await button(page, 'Find a run that breaks it').click();
   await expect(page.getByText(/Broken with one fault/i)).toBeVisible();
 
   // As in flight mode, the browser now knows that it is offline.

@@ -15,8 +15,7 @@ const pick = (page: Page, press: InputMethod, radio: Locator): Promise<void> =>
 export async function reviewCode(page: Page, press: InputMethod, findsBug: boolean): Promise<AnyExercise> {
   const button = (name: RegExp): Locator => page.getByRole('button', { name });
   await hydrated(button(/^Nothing is wrong/));
-  const title = await page.getByRole('heading', { level: 1 }).innerText();
-  const exercise = allExercises.find((one) => one.title === title)!;
+  const exercise = allExercises.find(({ id }) => new URL(page.url()).pathname.endsWith(`/${id}`))!;
   const { lines, options } = exercise.review!;
   const line = findsBug && lines[0] && statementAt(exercise.source, lines[0])[0];
   if (line) await pick(page, press, page.locator(`input[name=line][value="${line}"]`));

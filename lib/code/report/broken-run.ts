@@ -1,8 +1,9 @@
 // What a reader gets for a run that breaks a guarantee: one sentence, the story, and its frames.
 import { type Chronicle, chronicle, FOREVER, type Lease, listed, type Ms, type Trace } from '#lib/lock/index.ts';
+import { toneOf } from '#lib/story/replay.ts';
 import { moment, type StoryRun } from '#lib/story/run.ts';
 import { layOutWithPlaces } from '#lib/story/still/layout.ts';
-import type { BrokenRun, Guarantee } from '../question.ts';
+import type { BrokenRun, Frame, Guarantee } from '../question.ts';
 import type { CodeProgram } from '../search/program.ts';
 import { durationOf, ticksOf } from '../search/scale.ts';
 import type { Searched } from '../search/search.ts';
@@ -23,7 +24,7 @@ export function brokenRunOf(
   const clients = Object.keys(setup.starts).filter((_, index, all) =>
     all.slice(index).some((who) => begun.includes(who)),
   );
-  const { story, placeOf } = layOutWithPlaces({
+  const { story, shownAt } = layOutWithPlaces({
     trace,
     events,
     clients,
@@ -43,15 +44,18 @@ export function brokenRunOf(
   const words = harmWords(guarantee, trace, events, duration(setup.within));
   const isAboutData = guarantee === 'no-lost-update' || guarantee === 'no-stale-write';
   const told = narrate({ trace, events, clients, alone: program.alone, isAboutData, duration });
-  const places = told.map(({ at }) => Math.min(placeOf(at), story.ending.x - 0.001));
-  // What begins in a frame needs some width to be seen, so the picture shows nearly all up to the next frame.
-  const frames = told.map(({ at: _at, ...frame }, index) => {
-    const [here = 0, next = here] = places.slice(index);
-    return { ...frame, until: here + 0.85 * (next - here) };
-  });
+  const frames = told.map(({ at, ...frame }) => ({
+    ...frame,
+    tone: toneOf(frame.words),
+    // The harm shows only with the last sentence.
+    until: Math.min(shownAt(at), story.ending.x - 0.001),
+    seconds: (Math.floor(at) * setup.msPerTick) / 1000,
+  }));
   const [opening] = frames;
   if (opening && setup.isOneProcess) opening.words = `${listed(clients)} are requests in one process. ${opening.words}`;
-  return { words, story, frames: [...frames, { until: 1, words, cursors: frames.at(-1)?.cursors ?? [] }] };
+  const cursors = frames.at(-1)?.cursors ?? [];
+  const ending: Frame = { words, tone: 'broken', until: 1, seconds: story.ending.seconds, cursors };
+  return { words, story, frames: [...frames, ending] };
 }
 
 const verbs: { readonly [kind: string]: string } = { 'takes over': 'takes over', changes: 'sets its expiry' };

@@ -60,7 +60,7 @@ export type LiveControls = {
 export type VerdictWords = Readonly<Record<'broken' | 'helped' | 'cured', string>>;
 
 export type LiveDemo = LiveControls & {
-  /** The least length of its axis. */
+  /** The length of its axis, unless a run is much shorter or does not fit. */
   readonly length: Ms;
   readonly opensWith?: readonly string[];
   /** The harm grows after the first violation, so the run goes on. */

@@ -12,14 +12,18 @@ const designs = makeMemo<LiveDesign>(100);
 export const designOf = (demo: LiveDemo, on: readonly string[]): LiveDesign =>
   designs(`${demo.id} ${on}`, () => demo.design(Object.fromEntries(on.map((id) => [id, true]))));
 
-export const runOf = (demo: LiveDemo, { on, presses }: LiveSetting): PressedRun =>
-  pressedRun(demo, designOf(demo, on).system, presses);
+/** A verdict asks for the same presses under every other design, and the reader then switches to one of those. */
+const pressedRuns = makeMemo<PressedRun>(60);
 
-/** The share of the axis that stays free after a run, for the label of its last state. */
-const endRoom = 0.18;
+export const runOf = (demo: LiveDemo, setting: LiveSetting): PressedRun =>
+  pressedRuns(demo.id + queryOf(setting), () => pressedRun(demo, designOf(demo, setting.on).system, setting.presses));
+
+/** Of the axis. A run leaves room for the label of its last state, and a short one would crowd its labels. */
+const maxRunShare = 0.82;
+const minRunShare = 0.7;
 const tones = { harmed: 'broken', unharmed: 'held', waiting: null } as const;
 
-const runs = makeMemo<LiveRun>(20);
+const runs = makeMemo<LiveRun>(40);
 
 export const play = (demo: LiveDemo, setting: LiveSetting): LiveRun =>
   runs(demo.id + queryOf(setting), () => {
@@ -52,12 +56,6 @@ function comparedRun(demo: LiveDemo, setting: LiveSetting): LiveRun {
   return { setting, outcome, code: [], statuses: [], timeline: demo.compare!(rows, setting) };
 }
 
-/** What the reader may ask for next, to compute in advance. On a slow phone, a run takes as long as drawing it. */
-export const likelyAfter = (demo: LiveDemo, { on, presses }: LiveSetting): LiveSetting[] => [
-  ...demo.buttons.map((button) => ({ on, presses: [pressOf(button, button.usualAt)] })),
-  ...demo.switches.map(({ id }) => ({ on: withSwitch(demo, on, id, !on.includes(id)), presses })),
-];
-
 function shownRun(demo: LiveDemo, setting: LiveSetting, run: ToldRun): LiveRun {
   const { code, tell } = designOf(demo, setting.on);
   const told = tell(run);
@@ -70,8 +68,10 @@ function shownRun(demo: LiveDemo, setting: LiveSetting, run: ToldRun): LiveRun {
   const doomed = run.strikes.flatMap(({ press, at }): TimedSentence | [] =>
     shownTime(at) > press.at ? { at: press.at + grain - 1, text: 'The next reply will be lost.', tone: null } : [],
   );
+  // The rows of a comparison have their results to the right of their runs.
+  const usualLength = demo.rows ? demo.length : Math.min(demo.length, end / minRunShare);
   const timeline: Timeline = {
-    length: Math.max(demo.length, Math.ceil(end / (1 - endRoom) / 1000) * 1000),
+    length: 1000 * Math.ceil(Math.max(end / maxRunShare, usualLength) / 1000),
     end,
     lanes: told.lanes,
     spans: told.spans
@@ -103,7 +103,8 @@ function shownRun(demo: LiveDemo, setting: LiveSetting, run: ToldRun): LiveRun {
   return { setting: { on: setting.on, presses }, outcome: run.outcome, code, timeline, statuses };
 }
 
-const hasStruck = ({ strikes }: PressedRun, press: LivePress): boolean => strikes.some((one) => one.press === press);
+const hasStruck = ({ strikes }: PressedRun, press: LivePress): boolean =>
+  strikes.some((one) => one.press.id === press.id && one.press.at === press.at);
 
 /** The sentence about a press waits for others of the same moment. The reader who has pressed skips those. */
 function fromPress(run: LiveRun, before: LiveRun, now: Ms): AfterPress {

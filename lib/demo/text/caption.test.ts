@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { compile, scriptOf } from '#lib/lock/index.ts';
 import { continueNaturally, firstTrace } from '../trace-of.ts';
-import { captionsOf } from './caption.ts';
+import { replaysOf } from './replay.ts';
 import { toldStepsOf } from './scene-words.ts';
 
 test.each(['zookeeper-cut-off', 'zookeeper-check-owner', 'worker-hangs'])(
@@ -25,7 +25,5 @@ test('a run in which the store refuses a read ends without harm, as its picture 
   const granted = script.findIndex((move) => move.startsWith('deliver redis→A: OK'));
   const pause = script.find((move) => move.startsWith('pause A'))!;
   const trace = continueNaturally(system, [...script.slice(0, granted + 1), pause]);
-  expect(captionsOf(system, trace, { point: null, isOver: true }).at(-1)?.words).toBe(
-    'No harm: the late read is refused.',
-  );
+  expect(replaysOf(system, trace)(0).steps.at(-1)?.words).toBe('No harm: the late read is refused.');
 });

@@ -4,10 +4,10 @@ import type { SceneWords } from '#lib/story/run.ts';
 import { msPerSecondOf } from '#lib/story/terms.ts';
 import { moveWords } from '../move-words.ts';
 import { codeOf } from '../program-code.ts';
-import { isCrowd, storyAt } from '../story.ts';
+import { isCrowd } from '../story.ts';
 import { toldTrace, wordingOf } from '../wording.ts';
-import { captionsOf } from './caption.ts';
 import { traceText } from './copy-text.ts';
+import { replaysOf } from './replay.ts';
 import { toldRowsOf } from './told-rows.ts';
 
 /** The strings of a picture, except its ids. */
@@ -17,23 +17,20 @@ export function wordsIn(value: unknown): string[] {
   return Object.entries(value).flatMap(([key, part]) => (['id', 'kind', 'lane'].includes(key) ? [] : wordsIn(part)));
 }
 
-/** Pictures take the most time, so a test can draw only every so many, counted from the last. */
-export function textsOfRun(system: System, trace: Trace, drawEvery = 1): string[] {
+export function textsOfRun(system: System, trace: Trace): string[] {
   const wording = wordingOf(system.scenario);
   const { clients } = system.scenario;
-  const last = trace.steps.length - 1;
+  const replayAt = replaysOf(system, trace);
   const ofSteps = (isCrowd(system.scenario) ? [] : toldTrace(system, trace).steps.slice(0, 150)).flatMap(
-    ({ world }, step) => [
-      ...((last - step) % drawEvery === 0
-        ? wordsIn(storyAt(system, { trace, cursor: step + 1 }, { isOver: step === last }))
-        : []),
+    ({ world }) => [
       ...moves(system, world).map((move) => moveWords(system, world, move)),
       ...Object.keys(clients).map((id) => programState(world, id, wording).waits ?? ''),
     ],
   );
   return [
     ...ofSteps,
-    ...captionsOf(system, trace, { point: null, isOver: true }).map(({ words }) => words),
+    // A long run is drawn in parts.
+    ...[Math.floor(trace.steps.length / 2), trace.steps.length].flatMap((cursor) => wordsIn(replayAt(cursor))),
     ...Object.values(clients).flatMap((program) => codeOf(system.scenario, program)),
     traceText({ title: '', rows: toldRowsOf(system, trace), trace, address: '' }),
   ];

@@ -16,10 +16,9 @@ import { cardSchema, quizSchema } from './schema.ts';
 
 const drawn = drawPictures();
 const ids = Object.keys(answerPictures);
-const legendHeight = 20;
 
 function heightOf(picture: DrawnPicture): number {
-  if ('story' in picture) return picture.story.height + (picture.story.clock ? 0 : legendHeight);
+  if ('story' in picture) return picture.story.height;
   const [, width, height] = /viewBox="\S+ \S+ (\S+) ([\d.]+)"/.exec(picture.svg)!;
   return (diagramWidth * Number(height)) / Number(width);
 }

@@ -103,7 +103,7 @@ test('tokens are drawn where they are checked, in a win and in a loss', () => {
     expect.arrayContaining(['A, token 2', 'B, token 3', 'refused: 2 < 3']),
   );
   expect(texts(broken('leader', { lock: 'redis', check: 'token' }))).toEqual(
-    expect.arrayContaining(['A, token 1', 'B, token 1']),
+    expect.arrayContaining([/^A, (token )?1$/, /^B, (token )?1$/].map((label) => expect.stringMatching(label))),
   );
 });
 

@@ -5,7 +5,7 @@ import type { Moment } from '../run.ts';
 import type { RunMark } from './marks.ts';
 
 /** How a picture tells a mark. `says` is a sentence. */
-export type MarkWords = Pick<TimedSpan, 'labels' | 'token' | 'tokenNumber' | 'terms' | 'left'> &
+export type MarkWords = Pick<TimedSpan, 'labels' | 'terms' | 'left'> &
   Pick<TimedNote, 'tone' | 'isFault' | 'reason'> & {
     readonly says?: string | undefined;
     /** The label of an arrow stands at its start. */
@@ -51,7 +51,7 @@ export function timelineOf(
     const at = timeOf(mark.at);
     if (says) sentences.push({ at, text: says, tone: hue });
     if ('to' in mark) {
-      spans.push({ ...words, kind: barKinds[mark.kind], lane, hue, from: at, to: timeOf(mark.to) });
+      spans.push({ ...words, kind: barKinds[mark.kind], lane, hue, from: at, to: Math.max(at, timeOf(mark.to)) });
       continue;
     }
     if ('arrow' in mark) {

@@ -1,10 +1,11 @@
 // The labels of one moment of a timeline. A true axis cannot make room for them, so the most important ones choose
-// first, and one that finds no free place is left out. The sentence under the picture tells what it would have said.
+// first, and one that finds no free place moves to a row nearby, with a line to what it names.
 import type { Ms } from '#lib/lock/index.ts';
 import { placeLabels, rowHeight, type Spot, type Wish } from '../place-labels.ts';
-import type { StoryLabel } from '../story.ts';
+import { type AxisTick, gutter, type StoryLabel } from '../story.ts';
 import { widthOf } from '../text-width.ts';
 import { type Grid, isThin } from './grid.ts';
+import { rowsOf } from './rows.ts';
 import { latestAt, type TimedNote, type TimedSpan, type Timeline } from './timeline.ts';
 
 /** What the frame has drawn: the stores' states, and the faults and the tips of arrows, which no label may cover. */
@@ -16,17 +17,34 @@ export function labelsAt(
   grid: Grid,
   now: Ms,
   first: readonly Wish[],
-): StoryLabel[] {
-  const notes = timeline.notes.filter(({ at }) => at <= now).toReversed();
+): ReturnType<typeof placeLabels> {
+  // The write that has made a state says it, if the state's bar is too narrow.
+  const isNarrow = ({ from, to, labels }: TimedSpan): boolean =>
+    widthOf(labels.at(-1) ?? '', true) + 4 > (grid.x(to) - grid.x(from)) * grid.width;
+  const hasMade = ({ lane, at, hue }: TimedNote, state: TimedSpan): boolean =>
+    lane === state.lane && at === state.from && hue === state.hue && hue !== null && isNarrow(state);
+  const past = timeline.notes.filter(({ at }) => at <= now).toReversed();
+  const notes = past.map((note) => {
+    const made = states.find((state) => hasMade(note, state))?.labels.at(-1);
+    return made ? { ...note, labels: [`${note.labels[0]}: ${made}`, made] } : note;
+  });
   const isUrgent = ({ tone, isFault }: TimedNote): boolean => Boolean(tone ?? isFault);
   const wishesOf = (note: TimedNote): Wish | Wish[] => {
     if (note.isOfServer) return serverWish(timeline, grid, note);
     if (note.tone === 'held') return refusalWishes(timeline, tips, grid, note);
+    const { hue, tone, labels, lane, at } = note;
+    const x = grid.x(at);
+    const y = above(grid, lane);
+    const hasArrow = timeline.arrows.some((arrow) => arrow.at === at && [arrow.to, arrow.lane].includes(lane));
+    if (hasArrow || note.isFault || grid.lane(lane).kind !== 'client')
+      return { hue, tone, labels, spots: beside(x, [y]) };
+    // Nothing else marks its moment, so a line does.
     return {
-      hue: note.hue,
-      tone: note.tone,
-      labels: note.labels,
-      spots: beside(grid.x(note.at), [above(grid, note.lane)]),
+      hue,
+      tone,
+      labels,
+      pointsTo: grid.lane(lane).y,
+      spots: ([0, -1, 1] as const).map((side) => ({ x, y, side })),
     };
   };
   const spans = timeline.spans.filter(({ from }) => from <= now).toReversed();
@@ -34,7 +52,7 @@ export function labelsAt(
     grid.width,
     [
       ...first,
-      ...states.map((state) => stateWish(grid, state)),
+      ...states.flatMap((state) => (past.some((note) => hasMade(note, state)) ? [] : stateWish(grid, state))),
       ...timeline.lanes.flatMap(({ id }): Wish | [] => {
         const hand = timeline.hands.findLast(({ lane, at }) => lane === id && at <= now);
         return hand
@@ -51,38 +69,76 @@ export function labelsAt(
       ...notes.filter((note) => !isUrgent(note)).flatMap(wishesOf),
     ],
     tips,
+    (wish) => nearby(timeline, grid, wish),
   );
 }
 
-/** The names of the lanes and the numbers of the axis, which every moment has. */
-export function fixedWishes(timeline: Timeline, grid: Grid): Wish[] {
-  return [
-    ...timeline.lanes.flatMap(({ id, kind, name }): Wish | [] =>
-      kind === 'client'
-        ? []
-        : { labels: [name], hue: null, tone: 'muted', spots: [{ x: 0, y: grid.lane(id).y, side: 0 }] },
+/** The shortest wording, in the nearest rows between the lanes. */
+function nearby(timeline: Timeline, grid: Grid, wish: Wish): Wish {
+  const [spot] = wish.spots;
+  if (!spot || wish.tone === 'chip') return wish;
+  const { side, room } = spot;
+  const x = spot.x + (room === undefined ? -side * besideGap : (side * room) / 2);
+  const drawn = timeline.lanes.map(({ id }) => grid.lane(id));
+  const firstY = drawn.find(({ kind }) => kind === 'client')?.y ?? 0;
+  const rows = drawn
+    .flatMap(({ y, height }) => [...[0, 1, 2].map((row) => y - height / 2 - 10 - row * rowHeight), y + height / 2 + 8])
+    .filter((y) => y > 6 && y < grid.height - 6 && drawn.every((lane) => Math.abs(lane.y - y) >= lane.height / 2 + 6))
+    // The rows of a comparison lie close, and a label must stay in its own.
+    .filter((y) => Math.abs(y - spot.y) <= (rowsOf(timeline).length > 0 ? 2 : maxLeader))
+    // Above the first client, a label from further down would read as that client's.
+    .filter((y) => y > firstY || spot.y <= firstY)
+    .sort((one, two) => Math.abs(one - spot.y) - Math.abs(two - spot.y));
+  const labels = wish.labels.slice(-1);
+  const half = widthOf(labels[0] ?? '') / 2;
+  return {
+    ...wish,
+    labels,
+    tone: wish.tone === 'inverse' ? 'broken' : wish.tone,
+    pointsTo: room === undefined ? (wish.pointsTo ?? null) : spot.y,
+    spots: rows.flatMap((y) =>
+      [0, half / 2, half - 2, half + 6, half + 14]
+        .flatMap((px) => [px, -px])
+        .map((nudge) => ({ x, y, side: 0, nudge }) as const),
     ),
-    ...ticks(timeline, grid),
-  ];
+  };
 }
 
-function ticks({ length }: Timeline, grid: Grid): Wish[] {
-  const every = [1, 5, 10, 30].find((seconds) => (seconds * 1000 * grid.width) / length > 55) ?? 60;
+/** In pixels: a label that is further away no longer reads as its mark's. */
+const maxLeader = 52;
+/** Between an arrow and its label, as a share of the width. */
+const besideGap = 0.012;
+/** In pixels. A narrower bar is only an edge beside the mark that ends it, and has no label. */
+const minLabelledBar = 10;
+
+export function nameWishes(timeline: Timeline, grid: Grid): Wish[] {
+  return timeline.lanes.flatMap(({ id, kind, name }): Wish | [] =>
+    kind === 'client' || name === ''
+      ? []
+      : { labels: [name], hue: null, tone: 'muted', spots: [{ x: 0, y: grid.lane(id).y, side: 0 }] },
+  );
+}
+
+/** Where a moment lies on the true axis, as a share of the width. */
+export const placeOn = ({ length }: Timeline, at: Ms): number => gutter + ((1 - gutter) * at) / length;
+
+export function ticksOn(timeline: Timeline, width: number): AxisTick[] {
+  const { length } = timeline;
+  const every = [1, 5, 10, 30].find((seconds) => (seconds * 1000 * width) / length > 55) ?? 60;
   return Array.from({ length: Math.ceil((0.95 * length) / 1000 / every) }, (_, at) => ({
-    labels: [at === 0 ? '0' : `${at * every} s`],
-    hue: null,
-    tone: 'muted',
-    spots: [{ x: grid.x(at * every * 1000), y: grid.axisY + 17, side: 0 }],
+    text: at === 0 ? '0' : `${at * every} s`,
+    x: placeOn(timeline, at * every * 1000),
   }));
 }
 
 function above(grid: Grid, lane: string): number {
   const { y, height } = grid.lane(lane);
-  return y - height / 2 - 10;
+  // The first lane of a comparison has nothing above it.
+  return y < height ? y : y - height / 2 - 10;
 }
 
 function beside(x: number, rows: readonly number[], nudge = 0): Spot[] {
-  const on = (side: 1 | -1): Spot[] => rows.map((y) => ({ x: x + side * 0.012, y, side, nudge: side * nudge }));
+  const on = (side: 1 | -1): Spot[] => rows.map((y) => ({ x: x + side * besideGap, y, side, nudge: side * nudge }));
   return [...on(1), ...on(-1)];
 }
 
@@ -90,7 +146,10 @@ function beside(x: number, rows: readonly number[], nudge = 0): Spot[] {
 function serverWish({ lanes }: Timeline, grid: Grid, note: TimedNote): Wish {
   const lane = grid.lane(note.lane);
   const x = grid.x(note.at);
-  if (!isThin(lane)) return { ...note, spots: beside(x, [lane.y + lane.height / 2 + 10]) };
+  if (!isThin(lane)) {
+    const y = above(grid, note.lane);
+    return { ...note, pointsTo: lane.y, spots: [{ x, y, side: 0 }, ...beside(x, [y, lane.y + lane.height / 2 + 10])] };
+  }
   const name = lanes.find(({ id }) => id === note.lane)?.name;
   const y = above(grid, lanes[0]?.id ?? note.lane);
   return {
@@ -149,18 +208,17 @@ function stateWish(grid: Grid, state: TimedSpan): Wish {
 }
 
 function spanWishes(grid: Grid, span: TimedSpan, now: Ms): Wish[] {
-  const { kind, lane, hue, from, labels, terms, token } = span;
+  const { kind, lane, hue, from, labels, terms } = span;
   const to = Math.min(span.to, now);
   const within = inside(grid, span, to);
+  if (kind !== 'both' && (grid.x(span.to) - grid.x(from)) * grid.width < minLabelledBar) return [];
   const top: Spot = { x: grid.x(from), y: above(grid, lane), side: 1 };
-  if (kind === 'frozen')
-    return [
-      {
-        hue: null,
-        labels: [`frozen ${Math.floor((to - from) / 1000)} s`],
-        spots: [top, { ...top, x: grid.x(to), side: -1 }],
-      },
-    ];
+  const middle: Spot = { ...within, x: grid.x((from + to) / 2), side: 0 };
+  const overBar = [top, { ...top, x: grid.x(to), side: -1 } as const];
+  if (kind === 'frozen') {
+    const text = `frozen ${Math.floor((to - from) / 1000)} s`;
+    return [{ hue: null, tone: 'backed', labels: [text], spots: [middle, ...overBar] }];
+  }
   if (kind === 'both') {
     const spot: Spot = { x: grid.x((from + to) / 2), y: within.y + grid.lane(lane).height / 2 + 11, side: 0 };
     return [
@@ -179,16 +237,13 @@ function spanWishes(grid: Grid, span: TimedSpan, now: Ms): Wish[] {
   }
   if (kind === 'harmed') return [stateWish(grid, { ...span, to })];
   if (kind === 'believed') return [{ hue, labels, spots: [top] }];
-  const middle: Spot = { ...within, x: grid.x((from + to) / 2), side: 0 };
   if (kind === 'waiting') return [{ hue: null, tone: 'muted', labels, spots: [middle] }];
   if (kind !== 'held') return [{ hue: null, labels, spots: [within] }];
+  // The rest of a running lease is drawn ahead, so its label has that room too.
+  const until = now < span.to ? latestAt(terms ?? [], now)?.until : undefined;
+  const room = inside(grid, span, until ?? to);
   // A long name of the lane takes the start of its first bar.
-  if (isThin(grid.lane(lane))) return [{ hue: null, labels, spots: [within, middle] }];
-  const until = latestAt(terms ?? [], now)?.until;
-  const left = until !== undefined && now < span.to ? [`${labels[0]}: ${Math.ceil((until - now) / 1000)} s left`] : [];
-  const ended = until !== undefined && until <= to ? [`${labels[0]} ended`] : [];
-  return [
-    { hue, tone: 'strong', labels: [...left, ...ended, ...labels], spots: [top] },
-    { hue: null, labels: token ? [token, `${span.tokenNumber}`] : [], spots: [within] },
-  ];
+  if (isThin(grid.lane(lane))) return [{ hue: null, labels, spots: [room, middle] }];
+  const left = until === undefined ? [] : [`${labels[0]}, ${Math.ceil((until - now) / 1000)} s left`];
+  return [{ hue: null, labels: [...left, ...labels], spots: [room] }];
 }

@@ -1,7 +1,8 @@
 // The story of a timeline at one moment.
 import type { Ms } from '#lib/lock/index.ts';
-import type { Bar, Story, StoryArrow, StoryFlight } from '../story.ts';
-import { fixedWishes, labelsAt } from './frame-labels.ts';
+import type { Wish } from '../place-labels.ts';
+import type { Bar, Story, StoryArrow, StoryFlight, StoryLane } from '../story.ts';
+import { labelsAt, nameWishes } from './frame-labels.ts';
 import { type Axes, type FrameSize, gridOf, isThin } from './grid.ts';
 import { rowsLayoutOf } from './rows-layout.ts';
 import { latestAt, type TimedArrow, type TimedSpan, type Timeline } from './timeline.ts';
@@ -9,20 +10,14 @@ import { latestAt, type TimedArrow, type TimedSpan, type Timeline } from './time
 /** From the middle of a lane to the tip of an arrow that ends there. */
 const tipDistance = 18;
 
-/** Lays out what stays the same once, and returns how to get each moment. */
-export function framesOf(timeline: Timeline, size: FrameSize): (now: Ms) => Story {
+/** Lays out what stays the same once, and returns how to get each moment. `lost` has found no place. */
+export function framesOf(timeline: Timeline, size: FrameSize): (now: Ms) => Story & { readonly lost: readonly Wish[] } {
   const { length, spans, arrows, notes } = timeline;
   const rows = rowsLayoutOf(timeline, size);
   const grid = rows.grid ?? gridOf(timeline, size);
   const lanes = timeline.lanes.map(({ id }) => grid.lane(id));
-  const clientsBottom = lanes.findLast(({ kind }) => kind === 'client')?.y ?? 0;
-
-  function barOf(span: TimedSpan): Bar {
-    const bar = barOn(grid, span, length);
-    const { y, height } = bar;
-    return span.kind === 'both' ? { ...bar, y: (y + clientsBottom) / 2, height: clientsBottom - y + height + 4 } : bar;
-  }
-  const fixed = fixedWishes(timeline, grid);
+  const barOf = (span: TimedSpan): Bar => acrossClients(barOn(grid, span, length), lanes);
+  const fixed = nameWishes(timeline, grid);
   const bars = spans.map(barOf);
   const whole = arrows.map((arrow) => arrowOn(grid, arrow));
 
@@ -34,9 +29,7 @@ export function framesOf(timeline: Timeline, size: FrameSize): (now: Ms) => Stor
     const isBroken = [...states, ...spans].some(({ kind, from }) => kind === 'harmed' && from <= now);
     const arrived = whole.filter((_, at) => hasArrived(arrows[at]!));
     const faults = [
-      ...notes.flatMap(({ isFault, at, lane }) =>
-        isFault && at <= now ? { x: grid.x(at), y: edgeOf(grid, lane, grid.lane(lane).kind === 'lock' ? 1 : -1) } : [],
-      ),
+      ...notes.flatMap(({ isFault, at, lane }) => (isFault && at <= now ? faultOn(grid, lane, at) : [])),
       ...underWay.flatMap((arrow) => (arrow.lostAt !== undefined && arrow.lostAt <= now ? soFar(arrow).to : [])),
     ];
     const tips = arrived.map(({ from, to, hue }) => ({
@@ -50,7 +43,7 @@ export function framesOf(timeline: Timeline, size: FrameSize): (now: Ms) => Stor
       bars,
       arrows: arrived,
       faults,
-      labels: labelsAt(
+      ...labelsAt(
         timeline,
         {
           states,
@@ -63,17 +56,13 @@ export function framesOf(timeline: Timeline, size: FrameSize): (now: Ms) => Stor
         now,
         [...(rows.wishesAt?.(now) ?? []), ...fixed],
       ),
-      states: [],
-      ending: { x: grid.x(timeline.end), y: grid.axisY, isBroken, isAtStore: true },
-      cursor: null,
+      origin: grid.x(0),
+      now: grid.x(now),
+      states: states.map(barOf),
+      ahead: spans.flatMap((span) => restOf(span, now) ?? []).map(barOf),
+      flights: underWay.map(soFar),
+      ending: { x: grid.x(timeline.end), seconds: timeline.end / 1000, isBroken },
       captions: [],
-      clock: {
-        origin: { x: grid.x(0), y: grid.axisY },
-        now: grid.x(now),
-        states: states.map(barOf),
-        ahead: spans.flatMap((span) => restOf(span, now) ?? []).map(barOf),
-        flights: underWay.map(soFar),
-      },
     };
   };
 }
@@ -86,6 +75,13 @@ export function barOn(axes: Axes, span: TimedSpan, length: Ms): Bar {
   const bar = { kind, hue, from: axes.x(from), to: axes.x(to), y, height, left };
   const levels = span.levels ?? drainOf({ ...span, to });
   return levels ? { ...bar, levels: levels.map(({ at, level }) => [(at - from) / (to - from || 1), level]) } : bar;
+}
+
+/** The band of two believers begins on the first client's lane, and covers those of the others too. */
+export function acrossClients(bar: Bar, lanes: readonly StoryLane[]): Bar {
+  if (bar.kind !== 'both') return bar;
+  const bottom = lanes.findLast(({ kind }) => kind === 'client')?.y ?? bar.y;
+  return { ...bar, y: (bar.y + bottom) / 2, height: bottom - bar.y + bar.height + 4 };
 }
 
 export const arrowOn = (axes: Axes, arrow: TimedArrow): StoryArrow => ({
@@ -110,13 +106,18 @@ function restOf(span: TimedSpan, now: Ms): TimedSpan | undefined {
   return term && { ...span, kind: 'rest', from: term.at, to: term.until, terms: [term] };
 }
 
-export function statesAt({ states, length }: Timeline, now: Ms): readonly TimedSpan[] {
+export function statesAt({ states, length }: Pick<Timeline, 'states' | 'length'>, now: Ms): readonly TimedSpan[] {
   const past = states.filter(({ at }) => at <= now);
   return past.map(({ lane, hue, at, labels, isHarmed }, index) => {
     const to = past.slice(index + 1).find((next) => next.lane === lane)?.at ?? length;
     return { kind: isHarmed ? 'harmed' : 'state', lane, hue, from: at, to, labels };
   });
 }
+
+export const faultOn = (axes: Axes, lane: string, at: Ms): Story['faults'][number] => ({
+  x: axes.x(at),
+  y: edgeOf(axes, lane, axes.lane(lane).kind === 'lock' ? 1 : -1),
+});
 
 /** Words fill a server's lane, so marks sit on its lower edge, or its upper one if `down` is negative. */
 function edgeOf(grid: Axes, lane: string, down: number): number {

@@ -1,6 +1,6 @@
 // Where the lanes and the moments of a timeline lie. The height is given, so another design moves nothing below it.
 import type { Ms } from '#lib/lock/index.ts';
-import { minWidth, type StoryLane } from '../story.ts';
+import { barHeight, gutter, minWidth, type StoryLane } from '../story.ts';
 import type { Timeline } from './timeline.ts';
 
 /** In pixels. Labels are placed for `width`, and stay apart in any wider picture. */
@@ -8,25 +8,21 @@ export type FrameSize = { readonly width: number; readonly height: number };
 
 /** A wide picture is also enlarged, so its labels have this width of about 1,000 px. */
 export const frameSizes = {
-  narrow: { width: minWidth, height: 256 },
-  wide: { width: 700, height: 256 },
-  low: { width: minWidth, height: 208 },
+  narrow: { width: minWidth, height: 214 },
+  wide: { width: 700, height: 214 },
+  low: { width: minWidth, height: 170 },
 } as const satisfies Record<string, FrameSize>;
 
-export type Grid = FrameSize & Axes & { readonly axisY: number };
+export type Grid = FrameSize & Axes;
 export type Axes = {
   x(at: Ms): number;
   lane(id: string): StoryLane;
 };
 
-/** The share of the width that the lanes' names take. */
-export const gutter = 0.16;
-/** Below the lanes, for the axis and its numbers. */
-const axisRoom = 38;
-
+export const clientHeight = 20;
 const firstGap = 19;
 /** The heights of the lanes, and the gap between two lanes of the lock. */
-const roomy = { client: 20, store: 24, tightGap: 3 };
+const roomy = { client: clientHeight, store: barHeight, tightGap: 3 };
 const crowded = { lock: 14, client: 14, store: 22, tightGap: 2 };
 
 /** Such lanes of a lock lie too close for a label between them. */
@@ -34,10 +30,11 @@ export const isThin = ({ height }: StoryLane): boolean => height < 20;
 
 export function gridOf({ lanes, length }: Timeline, size: FrameSize): Grid {
   const countOf = (kind: StoryLane['kind']): number => lanes.filter((lane) => lane.kind === kind).length;
-  const { tightGap, ...heights } = countOf('lock') > 3 ? crowded : { ...roomy, lock: countOf('lock') > 1 ? 18 : 28 };
+  const { tightGap, ...heights } =
+    countOf('lock') > 3 ? crowded : { ...roomy, lock: countOf('lock') > 1 ? 18 : barHeight };
   const isTight = lanes.map(({ kind }, at) => kind === 'lock' && lanes[at - 1]?.kind === 'lock');
   const taken = lanes.reduce((sum, { kind }, at) => sum + heights[kind] + (isTight[at] ? tightGap : 0), firstGap);
-  const gap = (size.height - axisRoom - taken) / (isTight.filter((one) => !one).length - 1);
+  const gap = (size.height - 1 - taken) / (isTight.filter((one) => !one).length - 1);
   const placed = new Map<string, StoryLane>();
   let bottom = 0;
   for (const [at, { id, kind, name, hue }] of lanes.entries()) {
@@ -45,11 +42,10 @@ export function gridOf({ lanes, length }: Timeline, size: FrameSize): Grid {
     bottom += (at === 0 ? firstGap : isTight[at] ? tightGap : gap) + height;
     const y = Math.round(bottom - height / 2);
     // Other lanes are named by labels, since the gutter has no room for a sign beside a word.
-    placed.set(id, { kind, name: kind === 'client' ? name : '', hue, number: null, y, height, nameY: y });
+    placed.set(id, { kind, name: kind === 'client' ? name : '', hue, y, height });
   }
   return {
     ...size,
-    axisY: size.height - axisRoom + 13,
     x: (at) => gutter + ((1 - gutter) * Math.min(at, length)) / length,
     lane: (id) => placed.get(id) as StoryLane,
   };

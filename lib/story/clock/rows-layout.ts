@@ -6,8 +6,8 @@ import { type FrameSize, type Grid, gridOf } from './grid.ts';
 import { partOf, rowsOf, type TimedRow } from './rows.ts';
 import { latestAt, type Timeline } from './timeline.ts';
 
-/** In pixels. The lane of the fault is above the rows, and the axis below them. */
-export const rowsSize = { top: 42, row: 48, height: 318 } as const;
+/** In pixels. The lane of the fault is above the rows. */
+export const rowsSize = { top: 22, row: 46, height: 261 } as const;
 
 const barHeight = 19;
 /** From the middle of a row's bar to its line of words. */
@@ -26,7 +26,7 @@ function rowsGrid(timeline: Timeline, { width }: FrameSize): Grid {
       ];
     }),
   );
-  return { ...usual, lane: (id) => lanes.get(id) ?? { ...usual.lane(id), y: 28, nameY: 28, height: barHeight } };
+  return { ...usual, lane: (id) => lanes.get(id) ?? { ...usual.lane(id), y: 12, height: barHeight } };
 }
 
 function rowWishes(grid: Grid, row: TimedRow, now: Ms): Wish[] {
@@ -53,16 +53,24 @@ function rowWishes(grid: Grid, row: TimedRow, now: Ms): Wish[] {
   ];
 }
 
-/** A phone has no room to say how a lock was lost. */
+/** Above the bar, or on it if the row’s name and verdict leave no room there. */
 function eventWishes(grid: Grid, { id, losses, writes }: TimedRow, now: Ms): Wish[] {
   const { y } = grid.lane(id);
   const isPast = ({ at }: { readonly at: Ms }): boolean => at <= now;
-  const named = grid.width > minWidth ? losses : [];
-  const above = (at: Ms): Wish['spots'] =>
-    ([0, -1, 1] as const).map((side) => ({ x: grid.x(at), y: y - wordsAbove, side }));
+  const spotsAt = (at: Ms): Wish['spots'] => [
+    ...([0, -1, 1] as const).map((side) => ({ x: grid.x(at), y: y - wordsAbove, side })),
+    // The holder’s name keeps the start of the bar.
+    { x: grid.x(at), y, side: -1, room: grid.x(at) - grid.x(0) - 0.06 },
+  ];
+  // A phone gets the last word of how a lock was lost: “expires”.
+  const fitted = (label: string): string => (grid.width > minWidth ? label : label.replace(/.* /, ''));
   return [
-    ...named.filter(isPast).map(({ at, labels }): Wish => ({ hue: null, tone: 'muted', labels, spots: above(at) })),
-    ...writes.filter(isPast).map(({ at, hue, who }) => ({ hue, labels: [`${who} saves`], spots: above(at) })),
+    ...writes
+      .filter(isPast)
+      .map(({ at, hue, who }) => ({ hue, labels: [`${who} saves`, 'saves'], spots: spotsAt(at) })),
+    ...losses
+      .filter(isPast)
+      .map(({ at, labels }): Wish => ({ hue: null, tone: 'muted', labels: labels.map(fitted), spots: spotsAt(at) })),
   ];
 }
 
@@ -86,6 +94,6 @@ export function rowsLayoutOf(timeline: Timeline, size: FrameSize): { grid?: Grid
   return {
     grid,
     wishesAt: (now) =>
-      rows.flatMap((row) => [rowWishes, eventWishes, holderWishes].flatMap((of) => of(grid, row, now))),
+      rows.flatMap((row) => [rowWishes, holderWishes, eventWishes].flatMap((of) => of(grid, row, now))),
   };
 }

@@ -55,10 +55,11 @@ function folded({ timeline, ...told }: RowTelling & { readonly timeline: Timelin
   const harms = states.filter(({ isHarmed }) => isHarmed);
   const writes = timeline.arrows.filter(({ kind, to, at }) => kind !== 'read' && to === store && at <= end);
   const harmless = writes.filter(({ at, hue }) => !harms.some((harm) => harm.at === at && harm.hue === hue));
-  const holds = holdsOf(timeline, id).map(({ token, tokenNumber, ...hold }) => {
-    const who = nameOf(hold.hue);
-    return { ...hold, labels: token ? [`${who}, ${token}`, `${who}, ${tokenNumber}`, who] : [`${who} holds it`, who] };
-  });
+  // A row stands for the whole lock, and not for one server's key.
+  const holds = holdsOf(timeline, id).map((hold) => ({
+    ...hold,
+    labels: hold.labels.map((label) => label.replace('’s key', ' holds it')),
+  }));
   const saves = harmless.filter(({ kind }) => kind === 'write');
   return {
     ...timeline,

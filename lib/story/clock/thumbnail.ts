@@ -33,7 +33,7 @@ export function thumbnailOf(timeline: Timeline): Thumbnail {
     lane(id) {
       const at = rows.findIndex((row) => row.id === id);
       const y = Math.round((at + 0.5) * pitch);
-      return { ...rows[at]!, number: null, y, nameY: y, height: Math.min(maxBarHeight, Math.floor(pitch) - gap) };
+      return { ...rows[at]!, y, height: Math.min(maxBarHeight, Math.floor(pitch) - gap) };
     },
   };
   const barOf = (span: TimedSpan): Bar => barOn(axes, { ...span, terms: [] }, length);

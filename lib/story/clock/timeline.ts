@@ -1,7 +1,7 @@
 // A whole run with its words, as plain JSON. frame.ts draws one moment of it on a true time axis, and a still story
 // draws its end on a compressed one.
 import type { Ms } from '#lib/lock/index.ts';
-import type { Bar, StoryArrow, StoryLabel, StoryLane } from '../story.ts';
+import type { Bar, StoryArrow, StoryLabel, StoryLane, Tone } from '../story.ts';
 
 /** Times are shown, and presses are taken, in steps of this length. */
 export const grain: Ms = 100;
@@ -22,9 +22,6 @@ export type TimedSpan = OnLane & {
   readonly levels?: readonly { readonly at: Ms; readonly level: number }[];
   /** On a compressed axis: the share of its lease that is left at its end. */
   readonly left?: number | null;
-  /** 'token 34', and 34. */
-  readonly token?: string | undefined;
-  readonly tokenNumber?: number;
 };
 
 /** A message from `lane`. One that is lost stays where it was at `lostAt`. */
@@ -50,12 +47,7 @@ export type TimedNote = OnLane &
 /** What a store holds, or a client has in hand, until its lane's next state. An empty hand has no labels. */
 export type TimedState = OnLane & { readonly at: Ms; readonly labels: readonly string[]; readonly isHarmed?: boolean };
 
-/** `tone` is a client's hue, or the run's verdict. */
-export type TimedSentence = {
-  readonly at: Ms;
-  readonly text: string;
-  readonly tone: number | 'broken' | 'held' | null;
-};
+export type TimedSentence = { readonly at: Ms; readonly text: string; readonly tone: Tone };
 
 export type Timeline = {
   /** The length of the axis. The run stops at `end`, which leaves room for its last state. */

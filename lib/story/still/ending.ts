@@ -17,14 +17,10 @@ import { unseenWrite } from '../store-lane.ts';
 import type { StillAccount } from './still-account.ts';
 import { prizeOf } from './words.ts';
 
-/**
- * `about` decides what else the story shows. `move` is a last arrow that no other part draws. At `blockedAt`, a
- * client has waited too long.
- */
+/** `about` decides what else the story shows. `move` is a last arrow that no other part draws. */
 export type StoryOutcome = StoryEnding & {
   readonly about: 'data' | 'lock' | 'waiting';
   readonly move?: RunMark;
-  readonly blockedAt?: Moment;
 };
 
 type Broken = (account: StillAccount, step: number) => Omit<StoryOutcome, 'isBroken'> | undefined;
@@ -84,7 +80,7 @@ const sameToken: Broken = ({ run, holds }, step) => {
 const twoBelievers: Broken = ({ run, attempts }, step) => {
   const belief = run.events.beliefs.findLast(({ fromStep }) => fromStep <= step);
   if (!belief || attempts.some(({ arrow }) => arrow === 'refused')) return undefined;
-  return { about: 'lock', lane: belief.who, at: momentOf(run, step), label: bothWords(run.voice) };
+  return { about: 'lock', lane: belief.who, at: momentOf(run, step), label: bothWords(run.voice), isOverlap: true };
 };
 
 const stuck: Broken = ({ run, holds }, step) => {
@@ -149,9 +145,20 @@ export function endingOf(account: StillAccount): StoryOutcome {
     const label = otherHarms[unexplained.property] ?? 'a guarantee breaks';
     return { about: 'lock', isBroken: true, lane: run.clients[0] ?? storeLane, at, label };
   }
+  if (noneFinishes(run)) {
+    const at = moment(run.events.endsAt, run.trace.steps.length - 1);
+    return { about: 'data', isBroken: false, isUnproven: true, lane: storeLane, at, label: 'no client finishes' };
+  }
   if (refusal)
     return { about: 'data', isBroken: false, lane: storeLane, at: refusal.at, label: refusalWords(run, refusal) };
   return { ...(harmlessRelease(account) ?? tooLittle(account) ?? orderlyEnd(account)), isBroken: false };
+}
+
+/** No client has done its work, and none still can. */
+function noneFinishes({ events: { endings, crashes }, clients, stepping }: StoryRun): boolean {
+  if (endings.some(({ outcome }) => outcome === 'done')) return false;
+  const stopped = [...endings, ...crashes.filter(({ restartedAt }) => restartedAt === null)];
+  return stepping?.isOver ?? clients.every((who) => stopped.some((one) => one.who === who));
 }
 
 function refusalWords(run: StoryRun, attempt: StoreAttempt): string {

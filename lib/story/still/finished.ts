@@ -24,7 +24,8 @@ export function finishedTimeline(whole: StoryRun): StillTimeline {
   const used = usedLanesOf(whole);
   const account = stillAccountOf(whole, used.holds, used.serverLane);
   const { run, marks, attempts } = account;
-  const { about, move, blockedAt, ...ending } = endingOf(account);
+  const { about, move, ...ending } = endingOf(account);
+  const { blockedAt } = ending;
   // After a refusal, the write that did go through belongs to the story.
   const isWholeRun = !ending.isBroken && (about === 'data' || run.words.writes !== undefined);
   const withWrites = run.withWrites || (ending.isBroken && losesUpdate(run));
@@ -36,6 +37,7 @@ export function finishedTimeline(whole: StoryRun): StillTimeline {
 
   function explains(mark: RunMark): boolean {
     if (mark.kind === 'expiry') return letsAnotherIn(mark.hold, holds);
+    if (mark.kind === 'both') return ending.isBroken;
     if (mark.kind === 'waiting') return about === 'waiting' && !isCovered(mark, marks, end);
     if (mark.kind === 'held' || mark.kind === 'believed') return holds.length > 0;
     return 'to' in mark ? mark.at < end : !leftOut.includes(mark.kind);

@@ -2,66 +2,99 @@
 // their labels need.
 import { UNLISTED } from '#lib/lock/index.ts';
 import { shortDuration } from '#lib/units.ts';
-import type { MarkPlace } from '../account/marks.ts';
-import { arrowOn, barOn } from '../clock/frame.ts';
+import { acrossClients, arrowOn, barOn, faultOn, statesAt } from '../clock/frame.ts';
 import type { Axes } from '../clock/grid.ts';
+import type { TimedSpan } from '../clock/timeline.ts';
+import { reachOf } from '../replay.ts';
 import { type Moment, never, type StoryRun, storeLane, type Voice } from '../run.ts';
-import { storeName } from '../store-lane.ts';
-import { barHeight, minWidth, type Story, type StoryCursor, type StoryLane } from '../story.ts';
+import { type Bar, briefHeight, minWidth, type Story, type StoryFlight } from '../story.ts';
 import { namesOf, termsOf, timeWords } from '../terms.ts';
-import { widthOf } from '../text-width.ts';
-import { briefFrameOf } from './brief.ts';
+import { briefTimeline } from './brief.ts';
 import { finishedTimeline } from './finished.ts';
+import { withHarm } from './harm.ts';
+import { gutterOf, type LaneWithRows, type PlannedLane, plannedLanesOf, stacked } from './lanes.ts';
 import { spread } from './spread.ts';
 import { steppedTimeline } from './stepped.ts';
 import type { StillTimeline } from './still-account.ts';
-import { type LaneWithRows, nameWidthOf, type PlannedLane, type StillFrame, stillLabels } from './wishes.ts';
-
-const rowHeight = 17;
-/** The bars of a cluster's servers. */
-const thinHeight = 16;
-/** Above the store, where a refused arrow stops. */
-const storeGap = 12;
+import { stillLabels } from './wishes.ts';
 
 export type PlainRun = Omit<StoryRun, 'voice'>;
 
+export type LaidOut = {
+  readonly story: Story;
+  /** Of a long run, only the moments from here on are drawn. */
+  readonly from: Moment;
+  /** The share of the picture that shows at a moment of the run. */
+  shownAt(at: Moment): number;
+};
+
 export const layOut = (run: PlainRun): Story => layOutWithPlaces(run).story;
 
-/** `placeOf` is the share of the width at which a moment of the run is drawn. */
-export function layOutWithPlaces(plain: PlainRun): { readonly story: Story; placeOf(at: Moment): number } {
+export function layOutWithPlaces(plain: PlainRun): LaidOut {
   const run = { ...plain, voice: voiceOf(plain) };
   const whole = run.stepping ? steppedTimeline(run, run.stepping) : finishedTimeline(run);
-  const { timeline, x, lanes, height } = (run.isBrief ? briefFrameOf : frameOf)(whole, lanesOf(run, whole), run);
-  const { ending } = timeline;
-  const axes: Axes = { x, lane: (id) => lanes.get(id) as StoryLane };
-  /** The store's own words are on its lane, so marks sit on its upper edge. */
-  const mark = ({ lane, at }: MarkPlace) => ({
-    x: x(at),
-    y: axes.lane(lane).y - (lane === storeLane ? barHeight / 2 + 6 : 0),
-  });
-  const stateRoom = minWidth - (lanes.get(storeLane)?.nameWidth ?? 0) - 24;
+  const planned = plannedLanesOf(run, whole);
+  const hasStore = planned.some(({ id }) => id === storeLane);
+  const timeline = withHarm({ ...(run.isBrief ? briefTimeline(whole) : whole), ...(!hasStore && { states: [] }) });
+  const { ending, end, open, from = -1 } = timeline;
+  const states = statesAt({ ...timeline, length: never }, end);
+  const { x, moments } = spread(timeline, states, gutterOf(planned));
+  const { lanes, height } = withRowsNeeded(run, planned, (tried) => stillLabels(timeline, states, x, tried));
+  const axes: Axes = { x, lane: (id) => lanes.get(id) as LaneWithRows };
+  const drawn = [...lanes.values()].map(({ kind, name, hue, y, height }) => ({ kind, name, hue, y, height }));
+  const barOf = (span: TimedSpan): Bar => acrossClients(barOn(axes, span, never), drawn);
+  const secondsOf = (at: Moment): number => Math.max(0, Math.floor(at)) / run.msPerSecond;
   const story: Story = {
-    height,
-    lanes: [...lanes.values()].map(({ rows: _rows, nameWidth: _nameWidth, ...lane }) => lane),
-    bars: timeline.spans.map((span) => barOn(axes, span, never)),
+    height: height + (timeline.pins ? pinRoom : 0),
+    origin: x(-1),
+    now: open ? x(end) : 1,
+    lanes: drawn,
+    bars: timeline.spans.map(barOf),
+    states: states.map(barOf),
+    ahead: [],
     arrows: timeline.arrows.map((arrow) => arrowOn(axes, arrow)),
-    faults: timeline.notes.filter(({ isFault }) => isFault).map(mark),
-    labels: stillLabels(timeline, x, lanes),
-    states: (lanes.has(storeLane) ? timeline.states : []).map(({ at, labels, isHarmed = false }) => {
-      const text = labels.find((one) => widthOf(one, true) <= stateRoom) ?? labels.at(-1) ?? '';
-      return { since: at < 0 ? 0 : x(at), text, isHarmed };
-    }),
-    ending: { ...mark(ending), isBroken: ending.isBroken, isAtStore: ending.lane === storeLane },
-    captions: timeline.sentences.map(({ at, text }) => ({ at: x(at), words: text })),
-    cursor: cursorOf(timeline, axes),
+    flights: flightsOn(axes, timeline),
+    faults: timeline.notes.flatMap(({ isFault, lane, at }) => (isFault ? faultOn(axes, lane, at) : [])),
+    labels: stillLabels(timeline, states, x, lanes),
+    ending: { x: x(ending.at), seconds: secondsOf(end), isBroken: ending.isBroken },
+    captions: timeline.sentences.map(({ at, text, tone }) => ({
+      at: x(at),
+      seconds: secondsOf(at),
+      words: text,
+      tone,
+    })),
   };
-  return { story, placeOf: x };
+  function shownAt(at: Moment): number {
+    const next = moments.findIndex((one) => one > at);
+    return Math.min(story.now, reachOf(x(moments[next - 1] ?? -1), x(moments[next] ?? never)));
+  }
+  return { story, from, shownAt };
 }
 
-function frameOf(timeline: StillTimeline, planned: readonly PlannedLane[]): StillFrame {
-  const x = spread(timeline, Math.max(...planned.filter(({ kind }) => kind === 'client').map(nameWidthOf)));
-  const rows = timeline.cursor ? stacked(planned, 5) : stacked(withRowsNeeded(planned, timeline, x), 9);
-  return { timeline, x, ...rows };
+/** Below the lanes, for the numbers that a question points at. */
+const pinRoom = 24;
+/** More than any picture needs. */
+const triedRows = 40;
+
+/** No label is left out, so the labels are tried with many rows, and each lane keeps the rows that they take. */
+function withRowsNeeded(
+  { stepping, isBrief }: StoryRun,
+  planned: readonly PlannedLane[],
+  labelsOn: (lanes: ReturnType<typeof stacked>['lanes']) => Story['labels'],
+): ReturnType<typeof stacked> {
+  const { lanes } = stacked(planned, () => triedRows);
+  const all = labelsOn(lanes);
+  const used = new Set(all.map(({ y }) => y));
+  // With a row in reserve, the picture seldom grows while the reader changes its run.
+  const leastOf = ({ kind }: PlannedLane): number => Number(kind === 'store' || stepping !== undefined);
+  const rowsTaken = (lane: PlannedLane): number =>
+    Math.max(leastOf(lane), 1 + (lanes.get(lane.id)?.rows.findLastIndex((y) => used.has(y)) ?? 0));
+  // The tip of an arrow from below can take a place in the next lane's row, once the lanes are close.
+  const isWhole = labelsOn(stacked(planned, rowsTaken).lanes).length === all.length;
+  const rowCountOf = (lane: PlannedLane): number => rowsTaken(lane) + Number(!isWhole && lane.kind === 'client');
+  const tight = stacked(planned, rowCountOf);
+  const roomy = isBrief ? briefHeight : 44 * planned.filter(({ sharesRows }) => !sharesRows).length;
+  return tight.height < roomy ? { ...stacked(planned, rowCountOf, roomy - tight.height), height: roomy } : tight;
 }
 
 function voiceOf({ choices: { lock, options }, words, msPerSecond, stepping }: PlainRun): Voice {
@@ -70,80 +103,19 @@ function voiceOf({ choices: { lock, options }, words, msPerSecond, stepping }: P
     words,
     terms: termsOf(scenario),
     name: namesOf(scenario),
-    duration: (ms) => (stepping ? timeWords(ms, msPerSecond) : shortDuration(ms / msPerSecond)),
+    // A pause of a minute is “60 s” in every picture, so that it can be compared with a lease.
+    duration: (ms) =>
+      stepping || ms < 120 * msPerSecond ? timeWords(ms, msPerSecond) : shortDuration(ms / msPerSecond),
   };
 }
 
-/** With the rows of a stepped run, which must keep its height. */
-function lanesOf(run: StoryRun, { lockLanes, notes, ending, cursor }: StillTimeline): PlannedLane[] {
-  const lane = (id: string, kind: StoryLane['kind'], name: string, rowCount: number): PlannedLane => {
-    return {
-      id,
-      kind,
-      name,
-      hue: kind === 'client' ? run.clients.indexOf(id) : null,
-      number: null,
-      height: barHeight,
-      rowCount,
-    };
-  };
-  const locks = lockLanes.map((id, at): PlannedLane => {
-    if (!run.stepping?.plan.isCluster) return lane(id, 'lock', id, lockLanes.length > 2 ? 1 : 2);
-    const server = at === 0 ? lane(id, 'lock', `${lockLanes.length} lock servers`, 2) : lane(id, 'lock', '', 0);
-    return { ...server, number: at + 1, height: thinHeight };
-  });
-  const hasStore = cursor || [...notes, ending].some((one) => one.lane === storeLane);
-  return [
-    ...locks,
-    ...run.clients.map((id) => lane(id, 'client', `${run.words.client ?? 'client'} ${run.voice.name(id)}`, 1)),
-    ...(hasStore ? [lane(storeLane, 'store', storeName(run), 3)] : []),
-  ];
-}
-
-/** A finished story leaves no label out. So it tries them with a row for each, and keeps the rows that they take. */
-function withRowsNeeded(planned: readonly PlannedLane[], timeline: StillTimeline, x: Axes['x']): PlannedLane[] {
-  const rowCount = timeline.spans.length + timeline.notes.length + 2;
-  const { lanes } = stacked(
-    planned.map((lane) => ({ ...lane, rowCount })),
-    0,
-  );
-  const used = new Set(stillLabels(timeline, x, lanes).map(({ y }) => y));
-  return planned.map((lane) => ({
-    ...lane,
-    rowCount: 1 + Math.max(0, lanes.get(lane.id)?.rows.findLastIndex((y) => used.has(y)) ?? 0),
-  }));
-}
-
-/** A lane without rows shares those of the lane above it. */
-function stacked(planned: readonly PlannedLane[], gap: number): { lanes: Map<string, LaneWithRows>; height: number } {
-  const lanes = new Map<string, LaneWithRows>();
-  let bottom = 0;
-  let shared: Pick<LaneWithRows, 'rows' | 'nameWidth'> = { rows: [], nameWidth: 0 };
-  for (const { id, rowCount, ...lane } of planned) {
-    // Arrows come to the store from above, so its labels go below it.
-    const isStore = id === storeLane;
-    const [above, below] = isStore ? [storeGap, rowHeight * rowCount + 2] : [rowHeight * rowCount, 0];
-    const y = bottom + (bottom === 0 ? 0 : rowCount === 0 ? 2 : gap) + above + lane.height / 2 + 1;
-    const rows = Array.from({ length: rowCount }, (_, row) => {
-      const offset = lane.height / 2 + 1 + rowHeight * (row + 0.5);
-      return isStore ? y + offset + 2 : y - offset;
-    });
-    if (rowCount > 0) shared = { rows, nameWidth: nameWidthOf(lane) };
-    lanes.set(id, { ...lane, ...shared, y, nameY: isStore ? y : (rows[0] ?? y) });
-    bottom = y + lane.height / 2 + below;
-  }
-  return { lanes, height: bottom + 4 };
-}
-
-/** A message in flight is drawn beyond the cursor, just short of the lane that it goes to. */
-function cursorOf({ cursor, end }: StillTimeline, axes: Axes): StoryCursor | null {
-  if (!cursor) return null;
-  const flights = cursor.flights.map(({ hue, lane, sentAt, to }, at) => {
+/** A message in flight is drawn beyond the end, just short of the lane that it goes to. */
+function flightsOn(axes: Axes, { open, end }: StillTimeline): StoryFlight[] {
+  return (open?.flights ?? []).map(({ hue, lane, sentAt, to }, at, all) => {
     const from = { x: axes.x(sentAt), y: axes.lane(lane).y };
-    const { y, height, number } = axes.lane(to);
-    const place = Math.min(2, cursor.flights.slice(0, at).filter((one) => one.to === to).length);
-    const short = number === null ? Math.sign(y - from.y) * (height / 2 + 7) : 0;
+    const { y, height } = axes.lane(to);
+    const place = Math.min(2, all.slice(0, at).filter((one) => one.to === to).length);
+    const short = height < 20 ? 0 : Math.sign(y - from.y) * (height / 2 + 7);
     return { hue, from, to: { x: axes.x(end) + (11 + 12 * place) / minWidth, y: y - short } };
   });
-  return { ...cursor, x: axes.x(end), flights };
 }

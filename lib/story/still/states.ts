@@ -14,20 +14,25 @@ import {
 import { unseenWrite } from '../store-lane.ts';
 import { effectWords } from '../store-state.ts';
 
+/** “1 ticket: €180” is “1 ticket”, “charged by A” is “by A”, and “no charge” is “none”. */
+const shortEffectOf = (effect: string): string =>
+  effect.replace(/: .*|^\w+ (?=by |to |for |twice)/, '').replace(/^(no|nothing) .*/, 'none');
+
 /** The best wording first and the shortest last. */
 function stateWords(run: StoryRun, accepted: readonly Access[]): string[] {
   const writes = accepted.filter(({ what }) => what === 'write');
   const effect = effectWords(run, writes, run.voice.name);
   const last = writes.at(-1);
+  if (effect) return [...new Set([effect, shortEffectOf(effect)])];
   if (checksTokens(run)) {
     const checked = run.choices.fence === 'writes' ? writes : accepted;
     const highest = tokenValue(run, Math.max(0, ...checked.map(({ fence }) => fence)));
-    const token = `highest ${tokenName(run)}: ${highest === 0 ? 'none' : highest}`;
-    return effect ? [`${effect}, ${token}`, token] : [token];
+    const name = tokenName(run);
+    return highest === 0 ? [`no ${name}`] : [`highest ${name}: ${highest}`, `${name} ${highest}`];
   }
-  if (effect) return [effect];
-  if (run.words.writes === undefined) return [`value: ${last?.value ?? 0}`];
-  return [last ? `last write: ${run.voice.name(last.who)}` : 'no write yet'];
+  if (run.words.writes === undefined) return [`value: ${last?.value ?? 0}`, `${last?.value ?? 0}`];
+  const who = last && run.voice.name(last.who);
+  return who ? [`last write: ${who}`, `by ${who}`] : ['no write yet', 'empty'];
 }
 
 /** The state before the run, and after each access from `from` to `to`. */
@@ -36,10 +41,19 @@ export function statesOf(run: StoryRun, ending: StoryEnding, from: Moment, to: M
   const lost = accepted.find((one) => one.what === 'write' && unseenWrite(run, one));
   const harm = ending.lane === storeLane ? ending.at : lost && moment(lost.at, lost.step);
   const earlier = accepted.filter(({ at, step }) => moment(at, step) < from).length;
-  return [...Array(accepted.length + 1).keys()].slice(earlier).map((count) => {
+  const states = [...Array(accepted.length + 1).keys()].slice(earlier).map((count): TimedState => {
     const access = accepted[count - 1];
     const at = access ? moment(access.at, access.step) : -1;
-    const isHarmed = ending.isBroken && harm !== undefined && harm <= at;
-    return { lane: storeLane, hue: null, at, labels: stateWords(run, accepted.slice(0, count)), isHarmed };
+    const writer = accepted.slice(0, count).findLast(({ what }) => what === 'write');
+    return {
+      lane: storeLane,
+      hue: writer ? run.clients.indexOf(writer.who) : null,
+      at: count === earlier ? -1 : at,
+      labels: stateWords(run, accepted.slice(0, count)),
+      isHarmed: ending.isBroken && harm !== undefined && harm <= Math.max(at, from),
+    };
   });
+  // Most reads change nothing.
+  const lookOf = (state?: TimedState): string => [state?.hue, state?.labels, state?.isHarmed].join();
+  return states.filter((state, at) => lookOf(state) !== lookOf(states[at - 1]));
 }

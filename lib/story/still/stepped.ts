@@ -1,42 +1,52 @@
-// Picks the marks of a run that the reader steps through: what has happened so far, whether or not that matters for
+// Picks the marks of a run that the reader steps through: all that happens, whether or not that matters for
 // the ending. Of a long run it keeps the latest moments.
 import type { Hold, RunMark } from '../account/marks.ts';
 import { timelineOf } from '../account/timeline-of.ts';
-import { type Moment, moment, type Stepping, type StoryEnding, type StoryRun, storeLane } from '../run.ts';
+import { asksBeliefs, type Moment, moment, type Stepping, type StoryEnding, type StoryRun, storeLane } from '../run.ts';
+import { overwrites } from '../store-lane.ts';
 import { endingOf } from './ending.ts';
-import { flightsOf, flightWords } from './in-flight.ts';
+import { flightsOf } from './in-flight.ts';
 import { placeHolds } from './lock-plan.ts';
 import { statesOf } from './states.ts';
 import { isCovered, type StillTimeline, stillAccountOf } from './still-account.ts';
 import { stillWords } from './words.ts';
 
 /** As many as a phone has room for. */
-const maxMoments = 20;
+const maxMoments = 24;
 
-export function steppedTimeline(whole: StoryRun, { plan, isOver, withMessages }: Stepping): StillTimeline {
+export const onlyGuaranteeHolds = 'only the guarantee holds';
+
+export function steppedTimeline(whole: StoryRun, stepping: Stepping): StillTimeline {
+  const { plan, isOver, withMessages, question } = stepping;
   const now = moment(whole.events.endsAt, whole.trace.steps.length - 1) + 0.000_05;
   const placed = placeHolds(whole.events.leases, plan.laneOf, plan.hasSlots);
   const account = stillAccountOf(whole, plan.isCluster ? aligned(placed) : placed, plan.serverLane);
   const { run, holds, marks, attempts } = account;
-  const { move, about, blockedAt: _blockedAt, ...outcome } = endingOf(account);
-  const isDecided = outcome.isBroken || (about === 'data' && attempts.some(({ arrow }) => arrow === 'refused'));
-  const quiet = {
-    lane: storeLane,
-    at: now,
-    isBroken: false,
-    label: isOver ? (run.words.fine ?? 'nothing breaks') : null,
-  };
+  const { move, about, ...outcome } = endingOf(account);
+  const isDecided =
+    outcome.isBroken || outcome.isUnproven || (about === 'data' && attempts.some(({ arrow }) => arrow === 'refused'));
+  // Only the run's own guarantees are judged, so a picture that shows other harm gets no praise.
+  const isUnproven = !run.words.fine && (marks.some(({ kind }) => kind === 'both') || overwrites(run));
+  const label = isUnproven ? onlyGuaranteeHolds : (run.words.fine ?? 'nothing breaks');
+  const quiet = { lane: storeLane, at: now, isBroken: false, isUnproven, label: isOver ? label : null };
   const verdict: StoryEnding = isDecided ? outcome : quiet;
 
   function isShown(mark: RunMark): boolean {
     if (mark.kind === 'waiting') return !isCovered(mark, marks, now);
+    // Its refused write says so.
+    if (mark.kind === 'giving up')
+      return mark.outcome !== 'conflict' || !attempts.some(({ who, arrow }) => who === mark.who && arrow === 'refused');
+    if (mark.kind === 'both') return !question || asksBeliefs(run);
     if (mark.kind === 'believed')
-      return plan.lanes.length > 0 || run.broken.some(({ property }) => property === 'one-believer');
+      return (
+        plan.lanes.length > 0 || asksBeliefs(run) || run.broken.some(({ property }) => property === 'one-believer')
+      );
     if (mark.kind === 'expiry') return mark === marks.find(({ kind, at }) => kind === 'expiry' && at === mark.at);
     return mark.kind !== 'release' || mark === move;
   }
   const past = [...marks.filter(isShown), ...attempts].filter(({ at }) => at <= now);
-  const from = firstShown(past, now);
+  // A question needs its whole run.
+  const from = question ? -1 : firstShown(past, now);
   const inSight = (at: Moment): Moment => Math.max(from, Math.min(at, now));
   const latest = past.filter((mark) => ('to' in mark ? mark.to > from : mark.at >= from));
   return {
@@ -44,13 +54,15 @@ export function steppedTimeline(whole: StoryRun, { plan, isOver, withMessages }:
     lockLanes: [...new Set([...plan.lanes, ...holds.map(({ lane }) => lane)])],
     states: statesOf(run, verdict, from, now),
     // A broken guarantee stays in sight when its moment is left out.
-    ending: verdict.at >= from || verdict.isBroken ? { ...verdict, at: inSight(verdict.at) } : quiet,
+    ending:
+      verdict.at >= from || verdict.isBroken
+        ? { ...verdict, at: inSight(verdict.at), blockedAt: inSight(verdict.blockedAt ?? verdict.at) }
+        : quiet,
     end: now,
-    cursor: {
-      isCut: from > -1,
-      flights: withMessages ? flightsOf(run, plan) : [],
-      words: withMessages ? flightWords(run) : null,
-    },
+    from,
+    pins: question?.pins.length ? question.pins : undefined,
+    // The room after a run that goes on would give a question's answer away.
+    open: isOver || verdict.isBroken || question ? undefined : { flights: withMessages ? flightsOf(run, plan) : [] },
   };
 }
 

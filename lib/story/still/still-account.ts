@@ -3,19 +3,30 @@ import type { Ms } from '#lib/lock/index.ts';
 import { accountOf } from '../account/account.ts';
 import { type AccountRun, type Hold, marksOfKind, type RunMark } from '../account/marks.ts';
 import type { StoreAttempt } from '../account/store.ts';
-import type { TimedArrow, Timeline } from '../clock/timeline.ts';
-import { isClient, type Moment, moment, never, type StoryEnding, type StoryRun, showsTokens } from '../run.ts';
+import type { TimedArrow, TimedSpan, Timeline } from '../clock/timeline.ts';
+import {
+  asksBeliefs,
+  isClient,
+  type Moment,
+  moment,
+  never,
+  type StoryEnding,
+  type StoryRun,
+  showsTokens,
+} from '../run.ts';
 import { showsReads } from '../store-lane.ts';
 
-/** Its times are moments. A run that the reader steps through has a cursor at its `end`. */
+/** Its times are moments. */
 export type StillTimeline = Omit<Timeline, 'lanes' | 'length' | 'hands'> & {
   readonly lockLanes: readonly string[];
   readonly ending: StoryEnding;
-  readonly cursor?: {
-    readonly isCut: boolean;
-    readonly flights: readonly TimedArrow[];
-    readonly words: readonly string[] | null;
-  };
+  /** The one of its spans that shows the ending. */
+  readonly harm?: TimedSpan;
+  /** Of a long run, the first moment that is drawn. */
+  readonly from?: Moment;
+  /** The run goes on after its `end`. */
+  readonly open?: { readonly flights: readonly TimedArrow[] } | undefined;
+  readonly pins?: readonly Moment[] | undefined;
 };
 
 /** `attempts` are the reads and writes that are worth showing, and `marks` all others. */
@@ -31,7 +42,8 @@ export function stillAccountOf(
   holds: readonly Hold[],
   serverLane: AccountRun['serverLane'],
 ): StillAccount {
-  const run = withQuickMessages(whole, holds);
+  // A question about beliefs needs them exactly as they were.
+  const run = asksBeliefs(whole) ? whole : withQuickMessages(whole, holds);
   const all = accountOf({ ...run, holds, serverLane, checks: run.stepping?.checks ?? run.checks ?? [] });
   const withReads = showsReads(run);
   const attempts = marksOfKind(all, 'access', 'aborted write', 'repeat')
@@ -43,7 +55,33 @@ export function stillAccountOf(
       const isSlow = one.kind === 'access' && one.access.at - Math.floor(one.from.at) > run.choices.ttl / 3;
       return isSlow ? one : { ...one, from: { lane: one.who, at: one.at } };
     });
-  return { run, holds, attempts, marks: [...all.filter((mark) => isWorthShowing(run, mark)), ...busyMarks(run)] };
+  return {
+    run,
+    holds,
+    attempts,
+    marks: [...bandsOf(whole, all), ...all.filter((mark) => isWorthShowing(run, mark)), ...busyMarks(run)],
+  };
+}
+
+/** Clients may hold different locks or permits together, and a belief that is drawn longer must invent no overlap. */
+function bandsOf(
+  { events: { beliefs, leases }, choices, broken, voice }: StoryRun,
+  marks: readonly RunMark[],
+): RunMark[] {
+  const isOneLock = voice.terms.hold !== null && new Set(leases.map(({ key }) => key)).size === 1;
+  const isHarm = isOneLock || broken.some(({ property }) => property === 'one-believer');
+  if (!isHarm || choices.lock === 'semaphore') return [];
+  return marksOfKind(marks, 'both').filter(({ who, at, to }) =>
+    beliefs.some(
+      (own) =>
+        own.who === who &&
+        at <= moment(own.from, own.fromStep) &&
+        moment(own.from, own.fromStep) <= to &&
+        beliefs.some(
+          (one) => one.who !== who && one.fromStep <= own.fromStep && own.fromStep < (one.untilStep ?? never),
+        ),
+    ),
+  );
 }
 
 function isWorthShowing(run: StoryRun, mark: RunMark): boolean {

@@ -1,70 +1,78 @@
-// Where the labels of a still story want to stand: inside their bar, or in the first row beside their lane that has
-// room. With a cursor the rows are limited, and the oldest labels give way, those of faults last.
+// Where the labels of a still story stand: inside their bar, or in the first row above their lane that has room.
 import type { TimedNote, TimedSpan } from '../clock/timeline.ts';
-import { placeLabel, type Spot, type TakenBox } from '../place-labels.ts';
-import type { Moment } from '../run.ts';
-import { minWidth, type StoryLabel, type StoryLane } from '../story.ts';
+import { placeLabel, type Spot, type TakenBox, type Wish } from '../place-labels.ts';
+import { type Moment, storeLane } from '../run.ts';
+import { minWidth, type StoryLabel } from '../story.ts';
 import { widthOf } from '../text-width.ts';
-import { barPadding, flightRoom } from './spread.ts';
+import type { Lanes, LaneWithRows } from './lanes.ts';
+import { barPadding } from './spread.ts';
 import type { StillTimeline } from './still-account.ts';
 
-/** `rows` are the heights for labels beside it, the nearest first. The lanes of a cluster share theirs. */
-export type LaneWithRows = StoryLane & { readonly rows: readonly number[]; readonly nameWidth: number };
+type Words = Omit<Wish, 'spots'>;
 
-export type PlannedLane = Omit<StoryLane, 'y' | 'nameY'> & { readonly id: string; readonly rowCount: number };
+/** In pixels: half the width of an arrow's head or a fault's sign. */
+const signRadius = 5;
 
-/** What is drawn, and where its moments and lanes lie. */
-export type StillFrame = {
-  readonly timeline: StillTimeline;
-  readonly x: (at: Moment) => number;
-  readonly lanes: ReadonlyMap<string, LaneWithRows>;
-  readonly height: number;
+/** As in a live demo. */
+const barTones: { readonly [kind in TimedSpan['kind']]?: StoryLabel['tone'] } = {
+  state: 'strong',
+  harmed: 'inverse',
+  waiting: 'muted',
+  frozen: 'backed',
+  busy: 'backed',
+  'cut off': 'backed',
 };
-
-type Beside = Pick<StoryLabel, 'text' | 'x' | 'hue' | 'since' | 'isEnding'> & {
-  readonly lane: string;
-  readonly isFault?: boolean;
-};
-
-const markRadius = 11;
-const nameGap = 6;
-/** The shape before a lane's name. */
-const signWidth = 22;
-
-export const nameWidthOf = ({ name }: Pick<StoryLane, 'name'>): number => widthOf(name) + signWidth;
 
 export function stillLabels(
-  { spans, notes, ending, cursor, end }: StillTimeline,
+  { spans, arrows, notes, ending, harm, pins = [] }: StillTimeline,
+  states: readonly TimedSpan[],
   x: (at: Moment) => number,
-  lanes: ReadonlyMap<string, LaneWithRows>,
+  lanes: Lanes,
 ): StoryLabel[] {
   const laneOf = (id: string): LaneWithRows => lanes.get(id) as LaneWithRows;
-  const named = [...lanes.values()].filter(({ kind, name }) => kind !== 'store' && name !== '');
-  const taken: TakenBox[] = [
-    ...named.map(({ nameY, nameWidth }) => ({ y: nameY, left: 0, right: nameWidth + nameGap })),
-    ...[...(ending.label === null ? [] : [ending]), ...notes.filter(({ isFault }) => isFault)].map(({ lane, at }) => {
-      const radius = at === ending.at ? markRadius : markRadius / 2;
-      return { y: laneOf(lane).y, left: x(at) * minWidth - radius, right: x(at) * minWidth + radius };
-    }),
-  ];
-
-  function beside({ lane, text, isFault, ...label }: Beside, rows = laneOf(lane).rows): StoryLabel[] {
-    const half = widthOf(text, label.isEnding) / 2;
-    const toName = laneOf(lane).nameWidth + nameGap - label.x * minWidth;
-    // In limited rows a label moves aside, as long as it still touches its line.
-    const aside = [
-      ...[-0.5, 0.5, -1, 1].map((share) => share * (half - 2)),
-      ...((label.isEnding || (isFault && laneOf(lane).kind === 'client')) && toName > 0 ? [toName + 1 + half] : []),
-    ];
-    const spots = rows.flatMap((y) =>
-      [0, ...(cursor ? aside : [])].map((nudge): Spot => ({ x: label.x, y, side: 0, nudge })),
-    );
-    const placed = placeLabel(minWidth, { ...label, labels: [text], spots, pointsTo: laneOf(lane).y }, taken);
+  const all = [...lanes.values()];
+  const around = (at: Moment, y: number, radius = signRadius): TakenBox => {
+    return { y, left: x(at) * minWidth - radius, right: x(at) * minWidth + radius + 2 };
+  };
+  /** Before the first step, only the store’s state has a label. */
+  const begun = (span: TimedSpan): number => x(span.from) + (states.includes(span) ? 0 : 0.001);
+  const taken: TakenBox[] = [];
+  const place = (words: Words, spots: readonly Spot[]): StoryLabel[] => {
+    const placed = placeLabel(minWidth, { ...words, spots }, taken);
     return placed ? [placed] : [];
+  };
+  const names = all.flatMap(({ title, y }) =>
+    title.flatMap((line, at) =>
+      place({ labels: [line], hue: null, tone: 'muted' }, [
+        { x: 0, y: y + 15 * (at - (title.length - 1) / 2), side: 0 },
+      ]),
+    ),
+  );
+  taken.push(
+    ...notes.flatMap(({ isFault, lane, at }) => (isFault ? around(at, laneOf(lane).y) : [])),
+    ...arrows.flatMap(({ lane, sentAt }) => (laneOf(lane).kind === 'client' ? around(sentAt, laneOf(lane).y) : [])),
+    ...arrows.map(({ lane, to, at, kind }) => {
+      const { y, height } = laneOf(to);
+      return around(at, y - Math.sign(y - laneOf(lane).y) * (height / 2 + 10), kind === 'refused' ? 9 : signRadius);
+    }),
+  );
+
+  /** A thin line leads from it to its place, unless an arrow does. */
+  function above({ rows, y }: LaneWithRows, at: number, words: Words, hasLine = true): StoryLabel[] {
+    const half = widthOf(words.labels[0] ?? '') / 2 - 2;
+    const nudges = hasLine ? [0, half / 2, -half / 2, half, -half] : [];
+    const spots = rows.flatMap((row): Spot[] => [
+      ...nudges.map((nudge) => ({ x: at, y: row, side: 0, nudge }) as const),
+      ...([1, -1] as const).flatMap((side) => [4, 8].map((gap) => ({ x: at, y: row, side, nudge: side * gap }))),
+      ...(row === rows[0] ? [] : [{ x: at, y: row, side: 0 } as const]),
+    ]);
+    return place({ since: at, ...words, pointsTo: hasLine ? y : null }, spots);
   }
 
   /** In the longest stretch that marks and other labels leave free. */
-  function inside({ lane, from, to, labels }: TimedSpan): StoryLabel | undefined {
+  function inside(span: TimedSpan): StoryLabel[] {
+    const { kind, lane, from, to, labels } = span;
+    if (kind === 'both' || kind === 'believed') return [];
     const { y } = laneOf(lane);
     let left = x(from) * minWidth;
     let right = x(to) * minWidth;
@@ -72,60 +80,76 @@ export function stillLabels(
       if (other.left - left > right - other.right) right = Math.min(right, other.left);
       else left = Math.max(left, other.right);
     }
-    const fitting = labels.filter((one) => widthOf(one) + (one.length > 2 ? barPadding : 2) <= right - left);
-    const middle = Math.round((500 * (left + right)) / minWidth) / 1000;
-    return placeLabel(
-      minWidth,
-      { labels: fitting, hue: null, since: middle, spots: [{ x: middle, y, side: 0 }] },
-      taken,
+    const tone = barTones[kind];
+    const isBold = tone === 'strong' || tone === 'inverse';
+    const fitting = labels.filter((one) => widthOf(one, isBold) + barPadding <= right - left);
+    const isCentred = tone === 'muted' || tone === 'backed';
+    const at = Math.round((1000 * (isCentred ? (left + right) / 2 : left)) / minWidth) / 1000;
+    const words = { labels: fitting, hue: null, tone, since: isCentred ? at : begun(span), isEnding: span === harm };
+    const placed = place(words, [{ x: at, y, side: isCentred ? 0 : 1 }]);
+    // No other label of the lane may stand on the red.
+    if (span === harm) taken.push({ y, left: x(from) * minWidth, right: x(to) * minWidth });
+    return placed;
+  }
+
+  function outside(span: TimedSpan): StoryLabel[] {
+    const { kind, lane, hue, from, to, labels } = span;
+    const isRed = kind === 'both' || kind === 'harmed';
+    const words: Words = {
+      labels: labels.slice(-1),
+      hue: kind === 'held' || kind === 'believed' ? hue : null,
+      tone: isRed ? 'broken' : undefined,
+      since: begun(span),
+      isEnding: span === harm,
+    };
+    // The band's label stands between the lanes of the first two clients.
+    const second = kind === 'both' && all.find((one) => one.hue === 1);
+    const middle = (x(from) + x(to)) / 2;
+    return above(second || laneOf(lane), middle, words).map((label) => (second ? { ...label, pointsTo: null } : label));
+  }
+
+  function ofNote({ lane, at, hue, labels }: TimedNote): StoryLabel[] {
+    const arrow = arrows.find((one) => one.to === lane && one.at === at);
+    const isBelow = arrow && laneOf(arrow.lane).y < laneOf(lane).y;
+    return above(laneOf(lane), x(at), { labels: labels.slice(0, 1), hue }, !isBelow);
+  }
+
+  /** Harm is named from its moment on, so that it cannot read as an earlier arrow's. The lane above may have room. */
+  function harmed(words: Words): StoryLabel[] {
+    const { rows } = laneOf(storeLane);
+    const client = all.findLast(({ kind }) => kind === 'client');
+    const busy = spans.filter(({ lane, kind }) => lane === client?.id && kind !== 'both');
+    taken.push(
+      ...busy.map(({ lane, from, to }) => ({ y: laneOf(lane).y, left: x(from) * minWidth, right: x(to) * minWidth })),
+    );
+    const at = x(ending.at);
+    const tried = client ? [...rows.slice(0, 1), client.y, ...rows.slice(1)] : rows;
+    return place(
+      { ...words, since: at },
+      tried.map((row) => ({ x: at, y: row, side: 1, nudge: 4 })),
     );
   }
 
-  function outside({ kind, lane, hue, from, to, labels }: TimedSpan): Beside | [] {
-    const text = labels.at(-1);
-    if (text === undefined || (cursor && (kind === 'held' || kind === 'waiting'))) return [];
-    return { lane, text, x: (x(from) + x(to)) / 2, since: x(from), hue: kind === 'held' ? hue : null, isEnding: false };
-  }
-
-  const ofNote = ({ lane, at, hue, isFault = false, labels: [text = ''] }: TimedNote): Beside => ({
-    isFault,
-    lane,
-    text,
-    hue,
-    x: x(at),
-    since: x(at),
-    isEnding: false,
-  });
-  // The last move and its verdict come first, so that nothing gets between them.
-  const { rows } = laneOf(ending.lane);
-  const move = notes.find(
-    ({ lane, at }) => rows.length > 1 && ending.label !== null && lane === ending.lane && x(at) === x(ending.at),
-  );
-  const judged = move ? beside(ofNote(move)) : [];
-  const further = rows.slice(rows.indexOf(judged[0]?.y ?? -1) + 1);
-  const ended =
-    ending.label === null
-      ? []
-      : beside({ ...ofNote({ ...ending, hue: null, labels: [ending.label] }), isEnding: true }, [
-          ...further,
-          ...rows.toReversed(),
-        ]);
-  if (cursor && cursor.flights.length > 0) {
-    const left = x(end) * minWidth + nameGap + 1;
-    taken.push(...named.slice(1).map(({ nameY }) => ({ y: nameY, left, right: left + flightRoom })));
-  }
-  const inBars = spans.map(inside);
-  const rest = [
-    ...spans.filter((_, at) => !inBars[at]).flatMap(outside),
-    ...notes.filter((note) => note !== move).map(ofNote),
-  ];
+  const bars = [...(harm ? [harm] : []), ...states, ...spans.filter((one) => one !== harm && one.labels.length > 0)];
+  const inBars = bars.map(inside);
+  // The last arrow has the least room on its right, so it chooses first.
+  const told = notes.toReversed().flatMap(ofNote).reverse();
+  const { label, isBroken, isUnproven } = ending;
+  const tone = isBroken ? 'broken' : isUnproven ? 'strong' : 'held';
+  const verdict = { labels: label === null || harm ? [] : [label], hue: null, tone, isEnding: true } as const;
+  const bottom = all.at(-1)!;
   return [
-    ...judged,
-    ...ended,
-    ...inBars.flatMap((one) => one ?? []),
-    ...(cursor
-      ? rest.toSorted((a, b) => Number(b.isFault ?? false) - Number(a.isFault ?? false) || b.x - a.x)
-      : rest
-    ).flatMap((one) => beside(one)),
+    ...names,
+    ...inBars.flat(),
+    ...told,
+    ...(isBroken && ending.lane === storeLane
+      ? harmed(verdict)
+      : above(laneOf(ending.lane), x(ending.at), verdict, false)),
+    ...bars.filter((_, at) => inBars[at]?.length === 0).flatMap(outside),
+    ...pins.flatMap((at, index) =>
+      place({ labels: [`${index + 1}`], hue: null, tone: 'chip', pointsTo: all[0]!.y }, [
+        { x: x(at), y: bottom.y + bottom.height / 2 + 16, side: 0 },
+      ]),
+    ),
   ];
 }

@@ -4,7 +4,7 @@ import { drains, usualLabels } from '../account/labels.ts';
 import type { Hold, MarkOf, RunMark } from '../account/marks.ts';
 import type { MarkWords } from '../account/timeline-of.ts';
 import { amountOf, euros } from '../balance.ts';
-import { type Moment, never, type StoryRun, showsTokens, tokenName, tokenValue } from '../run.ts';
+import { asksBeliefs, type Moment, never, type StoryRun, showsTokens, tokenName, tokenValue } from '../run.ts';
 import { showsValues, verbsOf } from '../store-lane.ts';
 import { captionOf } from './captions.ts';
 
@@ -28,13 +28,15 @@ export function stillWords(mark: RunMark, shown: Shown): MarkWords {
   switch (mark.kind) {
     case 'held':
       return heldWords(mark.hold, shown);
+    case 'believed':
+      return { labels: asksBeliefs(run) ? ['thinks it holds it'] : [] };
     case 'access':
       return accessWords(mark, run);
     case 'aborted write':
-      return told(`${who} ${writes}`, `${who}’s transaction has ended, so it cannot commit.`);
+      return told(writes, `${who}’s transaction has ended, so it cannot commit.`);
     case 'repeat': {
       const verb = mark.isRetry ? 'retries' : writes;
-      return told(`${who} ${verb}, same key`, `${who} ${verb} with the same key, which has no effect.`);
+      return told(`${verb}, same key`, `${who} ${verb} with the same key, which has no effect.`);
     }
     case 'release':
       return told(
@@ -62,10 +64,10 @@ export function stillWords(mark: RunMark, shown: Shown): MarkWords {
       return told(tokenWords(run, mark.fence), `${who} draws ${tokenWords(run, mark.fence)}.`);
     case 'check':
       return voice.terms.hold === 'lease' && choices.ttl < FOREVER
-        ? told('checks: time left', `${who} checks its lease.`)
-        : told('checks: OK', `${who} checks that it still has ${prizeOf(run)}.`);
+        ? told('checks', `${who} checks its lease.`)
+        : told('checks', `${who} checks that it still has ${prizeOf(run)}.`);
     case 'giving up': {
-      const label = run.stepping?.outcomeWords(mark.outcome) ?? 'gives up';
+      const label = run.stepping?.outcomeWords(mark.outcome).replace(/: held$/, '') ?? 'gives up';
       return told(label, `${who}: ${label}.`);
     }
     default: {
@@ -97,27 +99,23 @@ function heldWords(hold: Hold, { run, holds, blockedAt = never }: Shown): MarkWo
   const isBlocking = drains(voice) && start <= blockedAt && blockedAt < end;
   const isRenewed = isBlocking && terms.length > 2;
   const labels = token
-    ? [`${who}, ${token}`]
+    ? [`${who}, ${token}`, `${who}, ${tokenValue(run, fence)}`]
     : [...(isRenewed ? [`${who} keeps renewing it`, `${who} renews`] : []), `${who} holds it`, who];
   const says = `${grantWords(hold, run, holds)}${token ? `, with ${token}` : ''}.`;
-  if (!run.stepping) {
-    const left = drains(voice) && letsAnotherIn(hold, holds) && terms.length === 1 ? 0 : null;
-    if (!run.isBrief) return { labels, says, left };
-    // A brief story has no label for the expiry, so the bar has it. A pause outlasts a lock of any length.
-    const { ttl } = run.choices;
-    const finite =
-      run.events.pauses.length > 0 && !isBlocking ? `${who}’s lock ends` : `${who}’s ${voice.duration(ttl)} lock`;
-    const length = ttl < FOREVER ? finite : `${who}’s lock never expires`;
-    const name = drains(voice) && terms.length > 2 ? `${who} renews` : `${who}’s lock`;
-    return { labels: token ? [token] : [...(left === 0 || isBlocking ? [length] : []), name, who], says, left };
-  }
-  // A key on one server of several is not the lock yet.
-  const names = [...new Set([...(of > 1 ? [`${who}’s key`] : labels), who])];
   const term = terms.at(-1);
-  if (!drains(voice) || !term || term.until >= FOREVER || term.lasts <= 0) return { labels: names, says };
-  const leftMs = ended === 'expired' ? 0 : term.until - (end === never ? run.events.endsAt : until);
-  const timed = end === never ? [`${names[0]}, ${voice.duration(leftMs)} left`] : [];
-  return { labels: [...timed, ...names], says, left: Math.max(0, Math.min(1, leftMs / term.lasts)) };
+  const leftMs = ended === 'expired' ? 0 : (term?.until ?? 0) - (end === never ? run.events.endsAt : until);
+  const isDrained = drains(voice) && term && term.until < FOREVER && term.lasts > 0;
+  const left = isDrained ? Math.max(0, Math.min(1, leftMs / term.lasts)) : null;
+  // A key on one server of several is not the lock yet.
+  if (run.stepping && of > 1) return { labels: [`${who}’s key`, who], says, left };
+  if (!run.isBrief || token) return { labels, says, left };
+  // A brief story has no label for the expiry, so the bar has it. A pause outlasts a lock of any length.
+  const { ttl } = run.choices;
+  const length = ttl < FOREVER ? `${who}’s ${voice.duration(ttl)} lock` : `${who}’s lock never expires`;
+  const runsOut = isDrained && letsAnotherIn(hold, holds) && terms.length === 1;
+  const isTold = isBlocking || (runsOut && run.events.pauses.length === 0);
+  const renews = drains(voice) && terms.length > 2 ? [`${who} renews`] : [];
+  return { labels: [...(isTold ? [length] : []), ...renews, ...labels.slice(-2)], says, left };
 }
 
 function grantWords({ who, key, server, of, fromStep }: Hold, run: StoryRun, holds: readonly Hold[]): string {
@@ -142,10 +140,12 @@ function accessWords({ access, from, at }: MarkOf<'access'>, run: StoryRun): Mar
   const isChecked = showsTokens(run) && (what === 'write' || (choices.fence === 'reads-and-writes' && hasRefusal));
   const amount = words.balance ? euros(amountOf(run, access)) : showsValues(run) && accepted ? value : null;
   const [verb, longVerb] = verbsOf(run, access);
-  const details = `${amount === null ? '' : ` ${amount}`}${isChecked ? `, ${tokenWords(run, fence)}` : ''}`;
+  const token = isChecked ? `, ${tokenWords(run, fence)}` : '';
+  const details = `${amount === null ? '' : ` ${amount}`}${token}`;
   const delay = from.at < at ? `${voice.duration(access.at - Math.floor(from.at))} on the way` : '';
   return told(
-    `${who} ${verb}${details}${delay && `, ${delay}`}`,
+    // The arrow shows who it is, and the store's lane shows the amount.
+    `${verb}${token}${delay && `, ${delay}`}`,
     `${who} ${longVerb}${details}${delay && `, after ${delay}`}${accepted ? '' : ', but is refused'}.`,
   );
 }

@@ -22,7 +22,7 @@ export default async function PuzzlePage({ params }: Props) {
   const place = puzzlePlaceOf(puzzle.id);
   const lesson = lessonBySlug(puzzle.lesson);
   return (
-    <PuzzleFrame place={place} title={puzzle.title} story={puzzle.story} goal={puzzle.goal} fillsScreen>
+    <PuzzleFrame place={place} title={puzzle.title} task={{ story: puzzle.story, goal: puzzle.goal }}>
       <PuzzlePlay
         key={puzzle.id}
         puzzle={puzzle}

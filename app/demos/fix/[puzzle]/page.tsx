@@ -8,7 +8,6 @@ import { moreClass } from '#components/story/story-figure.tsx';
 import { cheapestRepairs } from '#content/puzzles/best-results.ts';
 import { repairPuzzleById } from '#content/puzzles/index.ts';
 import { puzzlePlaceOf } from '#content/puzzles/list.ts';
-import { propertyById } from '#lib/lock/index.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 
 type Props = { params: Promise<{ puzzle: string }> };
@@ -24,9 +23,8 @@ export default async function RepairPage({ params }: Props) {
   if (!puzzle || !best) notFound();
   const place = puzzlePlaceOf(puzzle.id);
   const lesson = lessonBySlug(puzzle.lesson);
-  const goal = puzzle.promises.map((promise) => propertyById(promise)?.title).join(' ');
   return (
-    <PuzzleFrame place={place} title={puzzle.title} story={puzzle.story} goal={goal}>
+    <PuzzleFrame place={place} title={puzzle.title} task={{ story: puzzle.story, goal: puzzle.goal }}>
       <RepairPlay key={puzzle.id} puzzle={puzzle} place={place} best={best}>
         {lesson && (
           <Link href={`/lessons/${lesson.slug}`} className={moreClass}>

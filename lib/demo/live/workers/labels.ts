@@ -22,9 +22,10 @@ export function liveLabels(scene: WorkersScene, run: WorkersRun): (mark: RunMark
       case 'held': {
         const { of, terms, fence } = mark.hold;
         const isTimed = drains(voice) && terms.every(({ until }) => until < FOREVER);
+        const names = of > 1 ? [`${who}’s key`] : [`${who} holds it`];
+        const withToken = token && [tokenWords, tokenNumber].map((say) => say(scene, run, fence));
         return {
-          labels: [`${who}’s ${of > 1 ? 'key' : 'lock'}`, who],
-          ...(token && { token: tokenWords(scene, run, fence), tokenNumber: tokenNumber(scene, run, fence) }),
+          labels: [...(withToken ? withToken.map((words) => `${who}, ${words}`) : names), who],
           ...(isTimed && { terms }),
         };
       }
@@ -52,11 +53,12 @@ export function liveLabels(scene: WorkersScene, run: WorkersRun): (mark: RunMark
       case 'lost reply':
       case 'restart':
         return { labels: usualLabels(mark, voice).labels, tone: 'strong' };
-      // A bar that has drained shows its own end.
+      // Thin lanes have no room between them, and a bar that has drained shows its own end.
       case 'expiry':
-        return {
-          labels: voice.terms.hold === 'transaction' && locks.length === 1 ? [`${who} is ${voice.terms.ends}`] : [],
-        };
+        if (locks.length > 1) return { labels: [] };
+        return voice.terms.hold === 'transaction'
+          ? { labels: [`${who} is ${voice.terms.ends}`] }
+          : usualLabels(mark, voice);
       case 'crash':
         return usualLabels({ ...mark, forgets: false }, voice);
       // A dead primary has a bar.

@@ -30,7 +30,11 @@ test('a row lock does not count down, and only a write that was sent is refused'
 test('a retry has its own wait and token, and no band of two believers', () => {
   const { spans } = timelineOf('fencing', 'token', 'freeze@8-38');
   const [wait] = spans.filter(({ kind, lane }) => kind === 'waiting' && lane === 'A');
-  expect(spans.flatMap(({ tokenNumber }) => tokenNumber ?? [])).toEqual([34, 35, 36]);
+  expect(spans.flatMap(({ kind, labels }) => (kind === 'held' ? labels[0] : []))).toEqual([
+    'A, token 34',
+    'B, token 35',
+    'A, token 36',
+  ]);
   expect(spans.filter(({ kind }) => kind === 'both').map(({ to }) => to <= wait.from)).toEqual([true]);
 });
 

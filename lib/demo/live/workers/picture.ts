@@ -21,8 +21,6 @@ export function pictureOf(scene: WorkersScene, run: WorkersRun): LiveMarks {
   const { clients } = told;
   const account = accountOf(told).flatMap((mark) => onTrueAxis(scene, run, mark));
   const marks = [...account, ...clients.flatMap((who) => workOf(run, who, account))];
-  // The band of two believers lies behind the other bars.
-  marks.sort((one, two) => Number(two.kind === 'both') - Number(one.kind === 'both'));
   const drawn = timelineOf(marks, clients, liveLabels(scene, run), (at) => Math.min(Math.floor(at), FOREVER));
   return {
     ...drawn,

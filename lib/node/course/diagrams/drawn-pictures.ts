@@ -7,7 +7,7 @@ import { play } from '#lib/demo/live/play.ts';
 import { readSetting } from '#lib/demo/live/setting.ts';
 import { storyOf } from '#lib/demo/story.ts';
 import type { Scenario } from '#lib/lock/index.ts';
-import { lastFrameOf, sizeToShow } from '#lib/story/clock/last-frame.ts';
+import { lastFrameOf } from '#lib/story/clock/last-frame.ts';
 import type { Timeline } from '#lib/story/clock/timeline.ts';
 import { minWidth, type StoryLabel } from '#lib/story/story.ts';
 import { lessonFigure } from './drawings.ts';
@@ -29,7 +29,7 @@ function drawLive([id, on, presses]: LiveAddress, entry: PictureEntry): DrawnPic
   const setting = readSetting(demo, on, presses);
   if (!setting) throw new Error(`the live demo “${id}” cannot play on=${on}&do=${presses}`);
   const timeline = trimmed(play(demo, setting).timeline, entry);
-  const size = sizeToShow(timeline, { width: minWidth, height: entry.height });
+  const size = { width: minWidth, height: entry.height };
   // The last sentence may ask for a press. The picture's own sentence says the ending.
   const steps = timeline.sentences.slice(0, -1).map(({ text }) => text);
   return { story: lastFrameOf(timeline, size), text: steps.join(' ') };

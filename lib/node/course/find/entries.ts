@@ -137,7 +137,7 @@ export function allEntries(): readonly FindEntry[] {
         id: `history ${id}`,
         kind: 'history',
         title: `${scenarioById(demo)?.title ?? demo}: ${traceAsks[ask]}`,
-        text: 'check a log, judge a history',
+        text: 'check a run, judge a history',
         href: historyAddress(id),
       }),
     ),

@@ -47,15 +47,14 @@ const pages: readonly (readonly [href: string, title: string, text: string, name
   ],
   [
     '/quiz/history',
-    'Check a log',
+    'Check a run',
     'history safe trace run step refused checker',
     'judge a history, history, histories',
   ],
   ['/demos', 'Demos', 'live gallery', 'simulator, simulation, playground, animations, visualization, visualisation'],
   ['/demos/47-tickets', 'One seat, 47 tickets', 'why locks first minute race seat 14a story'],
-  ['/demos/scripted', 'Scripted demos', 'runs catalogue', 'scripted runs'],
+  ['/demos/playground', 'Playground', 'experiment any lock any fault settings prepared runs', 'scripted runs'],
   ['/demos/matrix', 'The matrix', 'lock fault fencing table'],
-  ['/demos/experiment', 'Experiment', 'any lock any fault knobs'],
   ['/cheat-sheet', 'Cheat sheet', 'print one page summary recall', 'summary, one-pager, pdf, print, quick reference'],
   [
     '/quiz?kind=drills',

@@ -97,7 +97,7 @@ function markdownOf({ front, back, code }: Sides): Pick<EditedText, 'front' | 'b
 function historySides({ question }: Quiz, { claim, lines, options, right, told }: TraceQuestion): Sides {
   const { line, text } = options[right]!;
   return {
-    front: [question, `The claim: ${claim}`, numbered(lines.map((one) => `${one.at} ms: ${one.text}`))],
+    front: [question, `The claim: ${claim}`, numbered(lines.map((one) => `${one.time}: ${one.text}`))],
     back: [line === null ? text : `Step ${line + 1}.`, told],
   };
 }
