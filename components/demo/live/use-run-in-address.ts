@@ -22,10 +22,13 @@ export function useRunInAddress(
   const { stage, isPlaying, isInSight } = clock;
   const isAtRest = run !== opening && !isPlaying && isInSight && notice === null;
   useEffect(() => {
-    // In an evening, the anchor would lead back to a screen that the reader has just left.
-    if (!isAtRest || !stage.current?.offsetParent) return;
-    const address = keptAddressOf(location.pathname, controls.id, run.setting);
-    // With a new state, the router would drop a navigation that is under way.
-    if (address) history.replaceState(history.state, '', address);
+    if (!isAtRest) return;
+    const timer = setTimeout(() => {
+      // In an evening, the anchor would lead back to a screen that the reader has just left.
+      const address = stage.current?.offsetParent && keptAddressOf(location.pathname, controls.id, run.setting);
+      // With a new state, the router would drop a navigation that is under way.
+      if (address) history.replaceState(history.state, '', address);
+    });
+    return () => clearTimeout(timer);
   }, [isAtRest, controls.id, run.setting, stage]);
 }
