@@ -110,7 +110,7 @@ points:
       - id: half-hour
         says: The job is reassigned once it has run for half an hour.
         isUnlisted: true
-        flaw: A healthy job takes an hour, so every job is reassigned before it can finish.
+        flaw: A healthy job takes an hour, so every job is reassigned before it finishes.
       - id: late-renewal
         says: Its short lease, renewed at most once per TTL, expires.
         flaw: The lease runs out before its renewal arrives, so a healthy worker loses its job.

@@ -260,7 +260,7 @@ points:
         flaw: A ten-minute render outlasts that TTL, so a second worker starts beside a healthy one.
       - id: late-heartbeat
         says: I renew if it’s mine, with at least a full TTL between heartbeats.
-        flaw: The key expires before its renewal arrives, so a healthy worker loses the lock.
+        flaw: The key expires before its renewal, so a healthy worker loses the lock.
   - id: best-effort
     idea: efficiency-lock
     label: A rare duplicate is acceptable

@@ -186,7 +186,7 @@ points:
         design: { check: none }
       - id: checks-first
         says: It finds that it has lost the lock, and stops before it writes.
-        flaw: It can freeze after that check, and then write late.
+        flaw: It can freeze after that check, and write late.
         design: { check: client }
       - id: service-refuses
         says: The lock service rejects the write, because that worker’s lease has expired.

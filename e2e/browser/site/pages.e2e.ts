@@ -42,7 +42,6 @@ const ofEachKind = [
   '/review/cards/pauses-gap',
   '/demos/break',
   '/demos',
-  '/demos/playground',
   '/demos/live/five-locks',
   '/demos/redlock-clock-jump',
   '/practice/code/from-scratch',

@@ -8,6 +8,11 @@ export function briefTimeline(timeline: StillTimeline): StillTimeline {
     if (note.hue === null) return note.isFault ? note : [];
     return { ...note, labels: note.labels.map((label) => label.replace(/[,:].*/, '')) };
   });
-  const states = timeline.states.map((state) => ({ ...state, labels: state.labels.slice(-1) }));
-  return { ...timeline, notes, states };
+  // The store is drawn from its first change on.
+  const changed = timeline.states.length > 1 ? timeline.states.slice(1) : timeline.states;
+  const states = changed.map((state) => ({ ...state, labels: state.labels.slice(-1) }));
+  // A story that turns on its reads has no words left for the band of two believers.
+  const hasReads = timeline.arrows.some(({ kind }) => kind === 'read') && !timeline.ending.isOverlap;
+  const spans = timeline.spans.filter(({ kind }) => !(hasReads && kind === 'both'));
+  return { ...timeline, notes, states, spans };
 }

@@ -115,7 +115,7 @@ function heldWords(hold: Hold, { run, holds, blockedAt = never }: Shown): MarkWo
   const runsOut = isDrained && letsAnotherIn(hold, holds) && terms.length === 1;
   const isTold = isBlocking || (runsOut && run.events.pauses.length === 0);
   const renews = drains(voice) && terms.length > 2 ? [`${who} renews`] : [];
-  return { labels: [...(isTold ? [length] : []), ...renews, ...labels.slice(-2)], says, left };
+  return { labels: [...(isTold ? [length] : []), ...renews, who], says, left };
 }
 
 function grantWords({ who, key, server, of, fromStep }: Hold, run: StoryRun, holds: readonly Hold[]): string {
