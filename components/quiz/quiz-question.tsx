@@ -1,7 +1,7 @@
 'use client';
 // A quiz question of any kind, in a round, lesson or review. A single choice has its verdict on the options. The other
 // kinds have a line that first says what to do, and then how it went. “I don’t know” gets that line in every kind.
-import { type KeyboardEvent, lazy, type ReactNode, type Ref, useEffect, useId } from 'react';
+import { type KeyboardEvent, type ReactNode, type Ref, useEffect, useId } from 'react';
 import { AnswerPicture } from '#components/question/answer-picture.tsx';
 import { DontKnow } from '#components/question/dont-know.tsx';
 import { Prompt } from '#components/question/prompt.tsx';
@@ -15,13 +15,11 @@ import { isDontKnow, type Quiz, type QuizResponse, shownOrder, verdictWords } fr
 import { quizKinds, quizKindWords } from '#lib/quiz/quiz-kind.ts';
 import type { TraceQuestion } from '#lib/quiz/trace-question.ts';
 import { type AnswerProps, ChoiceAnswer } from './choice-answer.tsx';
+import { HistoryAnswer } from './history-answer.tsx';
 import { NumberAnswer } from './number-answer.tsx';
 import { OrderAnswer } from './order-answer.tsx';
 import { QuestionCode, QuestionWords } from './question-text.tsx';
 import type { OpenResponse } from './use-response.ts';
-
-/** Few pages have one, and it brings the code that draws a run. */
-const HistoryAnswer = lazy(async () => ({ default: (await import('./history-answer.tsx')).HistoryAnswer }));
 
 type Answer = {
   readonly given: QuizResponse;

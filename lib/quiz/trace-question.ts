@@ -53,10 +53,12 @@ export const traceAsks: Readonly<Record<TraceAsk, string>> = {
 
 /** Null if the scenario has no run that suits the question: a mistake in the lesson or in the address. */
 export function traceQuestion(
-  scenario: Scenario,
+  demo: Scenario,
   { ask, property }: Omit<TraceSpec, 'demo'>,
   seed: number,
 ): TraceQuestion | null {
+  // A history starts with the first grant, so its tokens count from 1.
+  const scenario: Scenario = { ...demo, words: { ...demo.words, earlierGrants: 0 } };
   if (ask === 'refused' && !aboutWrites.includes(property)) return null;
   const history = historyOf(scenario, property, seed, fits[ask]);
   if (!history) return null;
