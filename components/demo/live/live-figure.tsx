@@ -105,7 +105,7 @@ export function LiveFigure({
                 </button>
               </div>
             </div>
-            <p className="text-xs text-muted @max-[52rem]:-mt-1 @max-[52rem]:leading-3.5">
+            <p className="text-xs text-muted @max-[52rem]:-mt-2 @max-[52rem]:leading-3.5">
               {withUnits(controls.assumes ?? '')}
             </p>
           </div>

@@ -25,7 +25,7 @@ export function FlawPicture({ questionId, run, isFixed = false, caption }: Props
   return (
     <figure aria-busy={status === 'searching'} className="font-sans [--paper:var(--sheet)]">
       {!hasFailed && (
-        <div className="mt-2.5 mb-1 sm:mt-3.5" style={{ minHeight: briefHeight }}>
+        <div className="my-0.5 sm:mt-3.5 sm:mb-1" style={{ minHeight: briefHeight }}>
           {result && (
             <div style={{ zoom: briefHeight / result.story.height }}>
               <StoryPicture story={result.story} />
