@@ -350,7 +350,7 @@ test('a wrong prediction about an SQL statement comes back', async ({ browser })
 test('“Make it a card” puts a puzzle in today’s cards, where it waits', async ({ browser }) => {
   const page = await newLearner(browser, 'plan');
   await page.goto('/demos/break/open-seat');
-  await press(page, 'More');
+  await hydrated(page.getByRole('button', { name: 'Make it a card' }));
   await page.context().setOffline(true);
   await press(page, 'Make it a card');
   await expect(page.getByText('Will be added when you are online')).toBeVisible();

@@ -107,7 +107,7 @@ test('misses that the course has no card for become own cards, and a filter paus
     await expect(within.getByRole('button', { name: 'In your cards' })).toBeFocused();
   }
   await page.goto('/demos/break/released-twice');
-  await press(page, 'More');
+  await hydrated(page.getByRole('button', { name: 'Make it a card' }));
   await makeCard();
   await page.goto('/demos/fix/fix-bare-delete');
   await press(page, 'Test this design');

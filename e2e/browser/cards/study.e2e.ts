@@ -57,6 +57,7 @@ test('a section has a link of its own that is not part of its heading’s name',
   await heading.hover();
   const link = page.locator('.section-head', { has: heading }).getByRole('link', { name: 'Link to this section' });
   await expect(link).toHaveCSS('opacity', '1');
+  await hydrated(link);
   await link.press('Enter');
   await expect(page).toHaveURL(/#what-the-resource-must-do$/);
   await expect(heading).toBeInViewport();

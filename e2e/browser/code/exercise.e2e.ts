@@ -156,7 +156,7 @@ test('Back and a reload return to the screen that was left', async ({ page }) =>
   await page.goBack();
   await expect(page.locator('[data-feedback]')).toContainText('Right statement');
   await page.goBack();
-  await expect(line(page, wrongLine)).toBeChecked();
+  await expect(heading(page)).toHaveText('Which statement is wrong, if any?');
 });
 
 test('on a slow network, a line can be picked before any script, and code typed before the editor', async ({

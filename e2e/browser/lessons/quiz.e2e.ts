@@ -230,7 +230,7 @@ test('a history is judged as the engine judges it, and its link opens the run at
   await expect(page).toHaveURL(new RegExp(`/demos/${asked.demo}`));
   await expect(page).toHaveURL(known.href);
   await expect(page.getByRole('slider', { name: 'Time' })).toHaveValue(new URL(page.url()).searchParams.get('at')!);
-  await expect(page.locator('[data-ending=broken]')).toBeVisible();
+  await expect(page.locator('[data-store=harmed]')).toBeVisible();
 });
 
 test('after a wrong answer to a history, its card can be reviewed', async ({ page }) => {

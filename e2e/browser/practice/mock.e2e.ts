@@ -92,7 +92,7 @@ test('a mock asks back, and ends with the usual verdict and the facts of its cas
   await page.getByText('Two more questions').click();
   await expect(page.getByText(/^Now suppose/)).toBeVisible();
   await page.getByRole('link', { name: 'Find the bug' }).click();
-  await expect(heading(page)).toHaveText('The concert seat');
+  await expect(page).toHaveTitle(/^Find the bug: The concert seat/);
   expect(errors).toEqual([]);
 });
 

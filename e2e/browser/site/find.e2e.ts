@@ -30,7 +30,7 @@ test('Ctrl K finds a lesson, a heading, a card, a demo, a question, a log, a cal
     ['what is a fencing token', 'card'],
     ['bathroom key', 'demo'],
     ['which component must reject the write', 'question'],
-    ['judge a history', 'check a log'],
+    ['judge a history', 'check a run'],
     ['throughput of a hot row', 'calculate'],
     ['kleppmann', 'source'],
   ] as const) {
