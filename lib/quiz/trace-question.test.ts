@@ -86,6 +86,19 @@ describe('a history made by the engine', () => {
     );
   });
 
+  test('an option names a write by the token that the picture gives it', async () => {
+    const tokenIn = (text) => /token \d+/.exec(text)?.[0];
+    await fc.assert(
+      fc.property(anySpec, seeds, (spec, seed) => {
+        const { picture, options } = asked(spec, seed);
+        const drawn = picture.labels.filter(({ text }) => text.startsWith('writes')).map(({ text }) => tokenIn(text));
+        for (const { text } of options.filter((option) => /^\S+ writes \d/.test(option.text)))
+          expect(drawn, text).toContain(tokenIn(text));
+      }),
+      { numRuns: 60 },
+    );
+  });
+
   test('the same seed gives the same question', async () => {
     await fc.assert(
       fc.property(anySpec, seeds, (spec, seed) => {

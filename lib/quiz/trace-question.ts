@@ -8,7 +8,7 @@ import { upTo } from '#lib/demo/trace-of.ts';
 import { toldTrace } from '#lib/demo/wording.ts';
 import { compile, type LockEvent, type PropertyId, propertyById, type Scenario, type System } from '#lib/lock/index.ts';
 import { chance } from '#lib/seeded-random.ts';
-import { moment } from '#lib/story/run.ts';
+import { checksTokens, moment } from '#lib/story/run.ts';
 import type { Story } from '#lib/story/story.ts';
 import { type History, type HistoryLine, historyOf } from './history.ts';
 import type { TraceAsk } from './quiz.ts';
@@ -70,7 +70,11 @@ export function traceQuestion(
   const told =
     toldTrace(system, trace).violations.find((one) => one.property === property)?.words ??
     `No step breaks the claim. ${claim}`;
-  const plain = lines.map((line) => ({ ...line, text: plainWordsOf(system, history, line) }));
+  const withTokens =
+    property === 'no-stale-write' ||
+    'rising-tokens' in scenario.expect ||
+    checksTokens({ choices: { fence: scenario.resource } });
+  const plain = lines.map((line) => ({ ...line, text: plainWordsOf(system, history, line, withTokens) }));
   const { options, right } = optionsByAsk[ask]({ history: { ...history, lines: plain }, told, brokenAt });
   const offered = ask === 'step' ? fewAround(right, options.length, seed) : [...options.keys()];
   const pinned = offered.flatMap((at) => lines[options[at]?.line ?? -1] ?? []);
@@ -82,7 +86,7 @@ export function traceQuestion(
     title: scenario.title,
     claim,
     lines: lines.map(({ time, text }) => ({ time, text })),
-    picture: pictureOf(system, history, property, pinned),
+    picture: pictureOf(system, history, property, pinned, withTokens),
     options,
     offered,
     right,
@@ -103,10 +107,14 @@ function fewAround(right: number, total: number, seed: number): number[] {
   return [...chosen].sort((one, two) => one - two);
 }
 
-/** “A writes 1.”, where the log has the message and the store's answer. */
-function plainWordsOf(system: System, { trace }: History, { step, text }: HistoryLine): string {
-  const isAccess = trace.steps[step]?.events.some(({ kind }) => kind === 'accessed');
-  return (isAccess && toldStepsOf(system, trace).find((one) => one.step === step)?.words) || text;
+/** “A writes 1, with token 2.”, where the log has the message and the store's answer. */
+function plainWordsOf(system: System, { trace }: History, { step, text }: HistoryLine, withTokens: boolean): string {
+  const access = trace.steps[step]?.events.find((event) => event.kind === 'accessed');
+  const words = access && toldStepsOf(system, trace).find((one) => one.step === step)?.words;
+  if (!words) return text;
+  // The picture names a write by its token, so a value alone would be taken for that.
+  const token = `${system.scenario.words?.token ?? 'token'} ${access.fence}`;
+  return withTokens && access.what === 'write' && access.fence > 0 ? words.replace(/\.$/, `, with ${token}.`) : words;
 }
 
 /** Only the claim in question counts. A safe run gets no verdict, since it may break another one. */
@@ -115,12 +123,13 @@ function pictureOf(
   { trace, lines, violation }: History,
   property: PropertyId,
   pinned: readonly HistoryLine[],
+  withTokens: boolean,
 ): Story {
   const shown = { ...upTo(trace, lines.at(-1)!.step + 1), violations: violation ? [violation] : [] };
   return steppedStoryOf(system, shown, {
     isOver: false,
     question: { property, pins: pinned.map(({ step }) => moment(trace.steps[step]!.at.$at, step)) },
-    ...(property === 'no-stale-write' && { withTokens: true }),
+    withTokens,
   }).story;
 }
 

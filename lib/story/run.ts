@@ -96,7 +96,10 @@ export const tokenName = ({ words }: StoryRun): string => words.token ?? 'token'
 
 export const asksBeliefs = ({ stepping }: StoryRun): boolean => stepping?.question?.property === 'one-believer';
 
-export const checksTokens = ({ choices: { fence } }: StoryRun): boolean =>
-  fence === 'writes' || fence === 'reads-and-writes';
+export const checksTokens = ({
+  choices: { fence },
+}: {
+  readonly choices: Pick<StoryRun['choices'], 'fence'>;
+}): boolean => fence === 'writes' || fence === 'reads-and-writes';
 export const showsTokens = (run: StoryRun): boolean =>
   checksTokens(run) || run.stepping?.withTokens || run.broken.some(({ property }) => property === 'rising-tokens');
