@@ -7,14 +7,12 @@ import { liveDemoOf } from '#content/live/index.ts';
 import type { LivePage } from '#content/live/pages.ts';
 import { livePathOf } from '#lib/demo/live/address.ts';
 import { figureOf } from '#lib/demo/live/figure.ts';
-import { type FrameSize, frameSizes } from '#lib/story/clock/grid.ts';
+import { type FrameSize, frameSizes, leastSizeOf } from '#lib/story/clock/grid.ts';
 import { lastFrameOf } from '#lib/story/clock/last-frame.ts';
 import type { Timeline } from '#lib/story/clock/timeline.ts';
 import { withUnits } from '#lib/units.ts';
 
 type Props = { readonly page: LivePage };
-
-const maxLowLanes = 4;
 
 export const endingOf = ({ sentences }: Timeline): string => withUnits(sentences.at(-1)!.text);
 
@@ -46,7 +44,7 @@ export function GalleryEntry({ page }: Props): ReactNode {
         <p className="my-2 text-muted max-md:hidden">{page.story}</p>
         <p>{controls.goal}</p>
       </div>
-      <LastFrame timeline={timeline} size={frameSizes[timeline.lanes.length > maxLowLanes ? 'narrow' : 'low']} />
+      <LastFrame timeline={timeline} size={leastSizeOf(timeline)} />
     </li>
   );
 }

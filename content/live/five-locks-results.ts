@@ -28,7 +28,7 @@ export function lossesOf(lock: ComparedLock, run: WorkersRun): RowWords[] {
   const lost = expired ?? (lock === 'redis' ? forgottenIn(run)[0] : undefined);
   if (!lost) return [];
   const at = shownTime(lost.until);
-  if (!expired) return [{ at, labels: ['forgotten'] }];
+  if (!expired) return [{ at, labels: ['forgotten', 'dropped'] }];
   if (lock === 'sql') return [{ at, labels: [faultOf(run) === 'crash' ? 'connection closes' : 'idle timeout'] }];
   return [{ at, labels: [termsOf({ backend: lock, options: {} }).ends ?? ''] }];
 }
@@ -126,6 +126,7 @@ function afterFreeze(lock: ComparedLock, run: WorkersRun): Why {
       'A is refused: 34 < 35',
       'A is refused',
       'refused',
+      'stale',
     );
   return why(lucky, 'A had already sent its write. Freeze it sooner.', 'lucky timing', 'lucky');
 }

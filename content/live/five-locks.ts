@@ -80,6 +80,7 @@ export const fiveLocks: LiveDemo = {
       return {
         id,
         name,
+        shortName: run.shortName,
         timeline,
         hold: holds[id as ComparedLock],
         verdict,

@@ -3,12 +3,13 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { mainLessons } from '#content/path.ts';
+import { figureOf } from '#lib/demo/live/figure.ts';
 import { afterPress, designOf, play, runOf } from '#lib/demo/live/play.ts';
 import { searchLive } from '#lib/demo/live/search.ts';
 import { isSafe, queryOf, readSetting, withSwitch } from '#lib/demo/live/setting.ts';
 import { traceOf } from '#lib/lock/index.ts';
 import { framesOf } from '#lib/story/clock/frame.ts';
-import { frameSizes } from '#lib/story/clock/grid.ts';
+import { frameSizes, leastSizeOf } from '#lib/story/clock/grid.ts';
 import { nextTick } from '#lib/story/clock/pace.ts';
 import { shownTime } from '#lib/story/clock/timeline.ts';
 import { layoutFaults } from '#lib/story/story.fixture.ts';
@@ -136,6 +137,22 @@ test('each chapter has a live demo of its own', () => {
   expect(liveDemos).toEqual(expect.arrayContaining(demos));
 });
 
+test.each(liveDemos)('$id loses no label on a phone, whatever is switched on and pressed', (demo) => {
+  const inGallery = figureOf(demo).opening.timeline;
+  expect(framesOf(inGallery, leastSizeOf(inGallery))(inGallery.end).lost).toEqual([]);
+  const pressed = demo.buttons.flatMap(({ id, usualAt: at, wakeBy, lasts }) => [
+    [{ id, at }],
+    ...(wakeBy && !lasts ? [[{ id, at, until: wakeBy }]] : []),
+  ]);
+  // Each row of a comparison also opens as a picture of its own.
+  const views = designsOf(demo).flatMap((on) => [on, ...(demo.rows ?? []).map(({ id }) => [...on, id])]);
+  for (const on of views)
+    for (const presses of [[], ...pressed]) {
+      const { setting, timeline } = play(demo, { on, presses });
+      expect(framesOf(timeline, frameSizes.narrow)(timeline.end).lost, queryOf(setting)).toEqual([]);
+    }
+});
+
 describe.each(liveDemos.filter(({ rows }) => !rows))('$id', (demo) => {
   const designs = designsOf(demo);
 
@@ -161,20 +178,6 @@ describe.each(liveDemos.filter(({ rows }) => !rows))('$id', (demo) => {
     });
     await fc.assert(property, { seed: 9, numRuns: 40 });
     expect([...outcomes.values()]).toEqual(expect.arrayContaining(['harmed', 'unharmed']));
-  });
-
-  test('a phone shows each wording that a wide screen shows, whatever is switched on and pressed', () => {
-    const pressed = [[], ...demo.buttons.map(({ id, usualAt }) => [{ id, at: usualAt }])];
-    // Each row of a comparison opens as a picture of its own.
-    const views = designs.flatMap((on) => demo.rows?.map(({ id }) => [...on, id]) ?? [on]);
-    for (const { setting, timeline } of views.flatMap((on) => pressed.map((presses) => play(demo, { on, presses })))) {
-      const { labels, lost } = framesOf(timeline, frameSizes.narrow)(timeline.end);
-      const isShown = (wording) => labels.some(({ text }) => text.includes(wording));
-      expect(
-        lost.filter((wish) => !wish.labels.some(isShown)),
-        queryOf(setting),
-      ).toEqual([]);
-    }
   });
 
   test('the search breaks every design except the safe ones', () => {

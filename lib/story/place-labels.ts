@@ -60,18 +60,48 @@ export function placeLabel(across: number, wish: Wish, taken: TakenBox[]): Story
   return undefined;
 }
 
-/** No label covers one of `tips`. Once all have chosen, a wish without a place tries what `otherwise` makes of it. */
+type Placed = { readonly labels: StoryLabel[]; readonly lost: Wish[] };
+
+/** How often the labels are placed anew, because one has found no place. */
+const maxRetries = 4;
+
+/**
+ * No label covers one of `tips`. Once all have chosen, a wish without a place tries what `otherwise` makes of it. If
+ * that fails too, all are placed anew, and it chooses first.
+ */
 export function placeLabels(
   across: number,
   wishes: readonly Wish[],
   tips: readonly Pick<Spot, 'x' | 'y'>[] = [],
   otherwise: (wish: Wish) => Wish = (wish) => wish,
-): { readonly labels: StoryLabel[]; readonly lost: Wish[] } {
-  const taken = tips.map(({ x, y }) => ({ left: x * across - 1, right: x * across + margin, y }));
-  const first = wishes.map((wish) => placeLabel(across, wish, taken));
-  const all = wishes.map((wish, at) => first[at] ?? placeLabel(across, otherwise(wish), taken));
-  return {
-    labels: all.filter((label) => label !== undefined),
-    lost: wishes.filter(({ labels }, at) => labels.length > 0 && !all[at]),
-  };
+): Placed {
+  function placeAfter(favoured: readonly Wish[]): Placed {
+    // A label's box ends with its margin, so this leaves half of it on either side of a tip.
+    const taken = tips.map(({ x, y }) => ({ left: x * across + margin / 2, right: x * across + margin / 2, y }));
+    const placed = new Map<Wish, StoryLabel | undefined>();
+    const place = (wish: Wish, as: (wish: Wish) => Wish = (one) => one): void => {
+      if (!placed.get(wish) && wish.labels.length > 0) placed.set(wish, placeLabel(across, as(wish), taken));
+    };
+    // A refusal stays at its mark, since it reads wrongly at any other.
+    if (favoured.length > 0) for (const wish of wishes) if (wish.tone === 'held') place(wish);
+    for (const wish of favoured) {
+      place(wish, otherwise);
+      place(wish);
+    }
+    for (const wish of wishes) place(wish);
+    for (const wish of wishes) place(wish, otherwise);
+    return {
+      labels: wishes.flatMap((wish) => placed.get(wish) ?? []),
+      lost: wishes.filter((wish) => placed.has(wish) && !placed.get(wish)),
+    };
+  }
+  let best = placeAfter([]);
+  let favoured = best.lost;
+  for (let retry = 0; retry < maxRetries && best.lost.length > 0; retry++) {
+    const next = placeAfter(favoured);
+    // An important label never gives way to a lesser one.
+    if (next.lost.every((wish) => best.lost.includes(wish)) && next.lost.length < best.lost.length) best = next;
+    favoured = [...new Set([...next.lost, ...favoured])];
+  }
+  return best;
 }

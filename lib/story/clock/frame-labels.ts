@@ -11,13 +11,17 @@ import { latestAt, type TimedNote, type TimedSpan, type Timeline } from './timel
 /** What the frame has drawn: the stores' states, and the faults and the tips of arrows, which no label may cover. */
 type Drawn = { readonly states: readonly TimedSpan[]; readonly tips: readonly Pick<StoryLabel, 'x' | 'y' | 'hue'>[] };
 
+/** The label of an arrow may stand anywhere along it, up to the height at which the arrow begins. */
+type MarkWish = Wish & { readonly arrowFrom?: number | undefined };
+
 export function labelsAt(
   timeline: Timeline,
-  { states, tips }: Drawn,
+  { states: drawn, tips }: Drawn,
   grid: Grid,
   now: Ms,
   first: readonly Wish[],
 ): ReturnType<typeof placeLabels> {
+  const states = withoutEdges(drawn, grid);
   // The write that has made a state says it, if the state's bar is too narrow.
   const isNarrow = ({ from, to, labels }: TimedSpan): boolean =>
     widthOf(labels.at(-1) ?? '', true) + 4 > (grid.x(to) - grid.x(from)) * grid.width;
@@ -25,19 +29,19 @@ export function labelsAt(
     lane === state.lane && at === state.from && hue === state.hue && hue !== null && isNarrow(state);
   const past = timeline.notes.filter(({ at }) => at <= now).toReversed();
   const notes = past.map((note) => {
-    const made = states.find((state) => hasMade(note, state))?.labels.at(-1);
-    return made ? { ...note, labels: [`${note.labels[0]}: ${made}`, made] } : note;
+    const made = states.find((state) => hasMade(note, state))?.labels;
+    return made ? { ...note, labels: [`${note.labels[0]}: ${made[0]}`, ...made.slice(-1)] } : note;
   });
   const isUrgent = ({ tone, isFault }: TimedNote): boolean => Boolean(tone ?? isFault);
-  const wishesOf = (note: TimedNote): Wish | Wish[] => {
+  const wishesOf = (note: TimedNote): MarkWish | Wish[] => {
     if (note.isOfServer) return serverWish(timeline, grid, note);
     if (note.tone === 'held') return refusalWishes(timeline, tips, grid, note);
     const { hue, tone, labels, lane, at } = note;
     const x = grid.x(at);
     const y = above(grid, lane);
-    const hasArrow = timeline.arrows.some((arrow) => arrow.at === at && [arrow.to, arrow.lane].includes(lane));
-    if (hasArrow || note.isFault || grid.lane(lane).kind !== 'client')
-      return { hue, tone, labels, spots: beside(x, [y]) };
+    const arrow = timeline.arrows.find((one) => one.at === at && [one.to, one.lane].includes(lane));
+    if (arrow || note.isFault || grid.lane(lane).kind !== 'client')
+      return { hue, tone, labels, spots: beside(x, [y]), arrowFrom: arrow && grid.lane(arrow.lane).y };
     // Nothing else marks its moment, so a line does.
     return {
       hue,
@@ -48,6 +52,11 @@ export function labelsAt(
     };
   };
   const spans = timeline.spans.filter(({ from }) => from <= now).toReversed();
+  // Equal bars that lie on top of each other, and are too narrow for words, share one label.
+  const isNamedBelow = (span: TimedSpan): boolean =>
+    isNarrow(span) &&
+    isThin(grid.lane(span.lane)) &&
+    spans.some((one) => isLike(one, span) && grid.lane(one.lane).y > grid.lane(span.lane).y);
   return placeLabels(
     grid.width,
     [
@@ -65,7 +74,7 @@ export function labelsAt(
           : [];
       }),
       ...notes.filter(isUrgent).flatMap(wishesOf),
-      ...spans.flatMap((span) => (isHidden(span, spans) ? [] : spanWishes(grid, span, now))),
+      ...spans.flatMap((span) => (isHidden(span, spans) || isNamedBelow(span) ? [] : spanWishes(grid, span, now))),
       ...notes.filter((note) => !isUrgent(note)).flatMap(wishesOf),
     ],
     tips,
@@ -73,34 +82,47 @@ export function labelsAt(
   );
 }
 
+/** Harm that grows within a moment is one red bar, with the words of its last state. */
+function withoutEdges(states: readonly TimedSpan[], grid: Grid): TimedSpan[] {
+  const joined: TimedSpan[] = [];
+  let isEdge = false;
+  for (const state of states) {
+    const before = joined.at(-1);
+    const grows = isEdge && before?.lane === state.lane && before.kind === 'harmed' && state.kind === 'harmed';
+    joined.push(grows ? { ...state, from: joined.pop()!.from } : state);
+    isEdge = (grid.x(state.to) - grid.x(state.from)) * grid.width < minLabelledBar;
+  }
+  return joined;
+}
+
 /** The shortest wording, in the nearest rows between the lanes. */
-function nearby(timeline: Timeline, grid: Grid, wish: Wish): Wish {
+function nearby(timeline: Timeline, grid: Grid, wish: MarkWish): Wish {
   const [spot] = wish.spots;
   if (!spot || wish.tone === 'chip') return wish;
   const { side, room } = spot;
   const x = spot.x + (room === undefined ? -side * besideGap : (side * room) / 2);
   const drawn = timeline.lanes.map(({ id }) => grid.lane(id));
   const firstY = drawn.find(({ kind }) => kind === 'client')?.y ?? 0;
+  const { arrowFrom = spot.y } = wish;
   const rows = drawn
     .flatMap(({ y, height }) => [...[0, 1, 2].map((row) => y - height / 2 - 10 - row * rowHeight), y + height / 2 + 8])
     .filter((y) => y > 6 && y < grid.height - 6 && drawn.every((lane) => Math.abs(lane.y - y) >= lane.height / 2 + 6))
     // The rows of a comparison lie close, and a label must stay in its own.
-    .filter((y) => Math.abs(y - spot.y) <= (rowsOf(timeline).length > 0 ? 2 : maxLeader))
+    .filter(
+      (y) => Math.abs(y - spot.y) <= (rowsOf(timeline).length > 0 ? 2 : maxLeader) || (arrowFrom < y && y < spot.y),
+    )
     // Above the first client, a label from further down would read as that client's.
     .filter((y) => y > firstY || spot.y <= firstY)
     .sort((one, two) => Math.abs(one - spot.y) - Math.abs(two - spot.y));
   const labels = wish.labels.slice(-1);
   const half = widthOf(labels[0] ?? '') / 2;
+  const nudges = Array.from({ length: Math.floor(half + arrowGap) + 1 }, (_, px) => [px, -px]).flat();
   return {
     ...wish,
     labels,
     tone: wish.tone === 'inverse' ? 'broken' : wish.tone,
     pointsTo: room === undefined ? (wish.pointsTo ?? null) : spot.y,
-    spots: rows.flatMap((y) =>
-      [0, half / 2, half - 2, half + 6, half + 14]
-        .flatMap((px) => [px, -px])
-        .map((nudge) => ({ x, y, side: 0, nudge }) as const),
-    ),
+    spots: rows.flatMap((y) => nudges.map((nudge) => ({ x, y, side: 0, nudge }) as const)),
   };
 }
 
@@ -143,7 +165,7 @@ function beside(x: number, rows: readonly number[], nudge = 0): Spot[] {
 }
 
 /** A thin lane has no room beside it, so its note stands on top, with the server's name. */
-function serverWish({ lanes }: Timeline, grid: Grid, note: TimedNote): Wish {
+function serverWish({ lanes, notes }: Timeline, grid: Grid, note: TimedNote): Wish {
   const lane = grid.lane(note.lane);
   const x = grid.x(note.at);
   if (!isThin(lane)) {
@@ -152,10 +174,14 @@ function serverWish({ lanes }: Timeline, grid: Grid, note: TimedNote): Wish {
   }
   const name = lanes.find(({ id }) => id === note.lane)?.name;
   const y = above(grid, lanes[0]?.id ?? note.lane);
+  // Of two such notes, the earlier stands to the left and the later to the right.
+  const other = notes.find((one) => one.isOfServer && one !== note);
+  const side = other ? (other.at > note.at ? -1 : 1) : 0;
   return {
     ...note,
-    labels: note.labels.map((label) => `${name}: ${label}`),
-    spots: [{ x, y, side: 0 }, ...beside(x, [y]), { x: 1, y, side: -1 }],
+    // Beside a second note, only its mark says which server it is about.
+    labels: [...note.labels.map((label) => `${name}: ${label}`), ...note.labels.slice(-1)],
+    spots: [{ x, y, side }, ...beside(x, [y]), { x: side < 0 ? 0 : 1, y, side: 0 }],
   };
 }
 
@@ -189,6 +215,9 @@ function refusalWishes({ lanes }: Timeline, tips: Drawn['tips'], grid: Grid, not
     { ...note, spots },
   ];
 }
+
+const isLike = (one: TimedSpan, two: TimedSpan): boolean =>
+  one.labels[0] === two.labels[0] && one.from === two.from && one.to === two.to;
 
 /** A freeze or an outage hides the wait behind it. */
 function isHidden({ kind, lane, from, to }: TimedSpan, spans: readonly TimedSpan[]): boolean {

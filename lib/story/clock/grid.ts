@@ -13,6 +13,12 @@ export const frameSizes = {
   low: { width: minWidth, height: 170 },
 } as const satisfies Record<string, FrameSize>;
 
+const maxLowLanes = 4;
+
+/** The least size that holds all labels of a good day. */
+export const leastSizeOf = ({ lanes }: Timeline): FrameSize =>
+  frameSizes[lanes.length > maxLowLanes ? 'narrow' : 'low'];
+
 export type Grid = FrameSize & Axes;
 export type Axes = {
   x(at: Ms): number;

@@ -30,11 +30,12 @@ function rowsGrid(timeline: Timeline, { width }: FrameSize): Grid {
 }
 
 function rowWishes(grid: Grid, row: TimedRow, now: Ms): Wish[] {
-  const { id, name, end, verdict, reason, totals } = row;
+  const { id, end, verdict, reason, totals } = row;
   const { y } = grid.lane(id);
   const above = y - wordsAbove;
   const total = latestAt(totals, now);
   const isOver = now >= end;
+  const name = grid.width > minWidth ? row.name : (row.shortName ?? row.name);
   return [
     { hue: null, tone: 'strong', labels: [`${name} ›`], spots: [{ x: 0, y: above, side: 0 }] },
     {
@@ -54,14 +55,18 @@ function rowWishes(grid: Grid, row: TimedRow, now: Ms): Wish[] {
 }
 
 /** Above the bar, or on it if the row’s name and verdict leave no room there. */
-function eventWishes(grid: Grid, { id, losses, writes }: TimedRow, now: Ms): Wish[] {
+function eventWishes(grid: Grid, { id, holders, losses, writes }: TimedRow, now: Ms): Wish[] {
   const { y } = grid.lane(id);
   const isPast = ({ at }: { readonly at: Ms }): boolean => at <= now;
-  const spotsAt = (at: Ms): Wish['spots'] => [
-    ...([0, -1, 1] as const).map((side) => ({ x: grid.x(at), y: y - wordsAbove, side })),
-    // The holder’s name keeps the start of the bar.
-    { x: grid.x(at), y, side: -1, room: grid.x(at) - grid.x(0) - 0.06 },
-  ];
+  const spotsAt = (at: Ms): Wish['spots'] => {
+    const x = grid.x(at);
+    const start = grid.x(holders.findLast(({ from }) => from < at)?.from ?? 0);
+    return [
+      ...([0, -1, 1] as const).map((side) => ({ x, y: y - wordsAbove, side })),
+      // Between the holder’s letter, at the start of its bar, and the arrow’s tip.
+      { x, y, side: -1, nudge: -1, room: x - start - 0.045 },
+    ];
+  };
   // A phone gets the last word of how a lock was lost: “expires”.
   const fitted = (label: string): string => (grid.width > minWidth ? label : label.replace(/.* /, ''));
   return [

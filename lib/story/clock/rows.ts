@@ -12,6 +12,7 @@ export type RowVerdict = { readonly text: string; readonly tone: 'broken' | 'hel
 export type RowTelling = {
   readonly id: string;
   readonly name: string;
+  readonly shortName?: string | undefined;
   /** What keeps the lock for its holder, in the system's own term. */
   readonly hold: string;
   /** Once its run is over: how it has ended, and why. */

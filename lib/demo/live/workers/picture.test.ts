@@ -38,6 +38,12 @@ test('a retry has its own wait and token, and no band of two believers', () => {
   expect(spans.filter(({ kind }) => kind === 'both').map(({ to }) => to <= wait.from)).toEqual([true]);
 });
 
+test('the low pictures of the home page lose no label', () => {
+  const frames = rushRuns().map(({ timeline }) => framesOf(timeline, frameSizes.low)(timeline.end));
+  expect(frames.flatMap(({ lost }) => lost)).toEqual([]);
+  expect(frames[0].labels.filter(({ text }) => /times/.test(text))).toMatchObject([{ text: 'sold 47 times' }]);
+});
+
 test('on the home page, A’s refusal stands on the side away from B’s sale', () => {
   const { timeline } = rushRuns()[3];
   const refusal = framesOf(timeline, frameSizes.low)(timeline.end).labels.filter(({ tone }) => tone === 'held');
