@@ -34,6 +34,7 @@ export function Switches({ controls, live, asked }: PartProps & { readonly asked
           isOn={on.includes(id)}
           isNext={isNext(id)}
           aria-describedby={hint && hints + id}
+          onPointerDown={live.clock.hold}
           onClick={() => live.toggle(id)}
         >
           <span className={wraps ? 'w-min text-left leading-4 whitespace-normal' : 'text-left'}>

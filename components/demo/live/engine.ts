@@ -5,3 +5,4 @@ export { afterPress, play } from '#lib/demo/live/play.ts';
 export { withResult } from '#lib/demo/live/results.ts';
 export { verdictOf } from '#lib/demo/live/verdict.ts';
 export { withSearchWorker } from '../player/search-client.ts';
+export { rehearsalOf } from './rehearsal.tsx';

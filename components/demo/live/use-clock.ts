@@ -21,7 +21,10 @@ export type Clock = {
   read(): Ms;
   go(to: Ms, plays: boolean): void;
   aim(at: Ms): void;
-  /** Waits while a finger is down, so that “Wake A” counts at the moment of the touch. Returns that moment. */
+  /**
+   * Waits while a finger is down, so that no tick delays the press, and “Wake A” counts at the moment of the touch.
+   * Returns that moment.
+   */
   hold(): Ms;
 };
 

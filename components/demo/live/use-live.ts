@@ -75,7 +75,11 @@ export function useLive({ id, rows }: LiveControls, first: LiveRun): Live {
       step();
       setTimeout(() => warmUp(rest));
     }
-    const begin = (loaded: Engine | null): void => warmUp(loaded?.workAhead(loaded.liveDemoOf(id), run) ?? []);
+    function begin(loaded: Engine | null): void {
+      if (!loaded) return;
+      const demo = loaded.liveDemoOf(id);
+      warmUp([...loaded.rehearsalOf(demo, run), ...loaded.workAhead(demo, run)]);
+    }
     setTimeout(() => loading.then(begin), warmUpAfter);
     return () => {
       isCurrent = false;
