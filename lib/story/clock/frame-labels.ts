@@ -5,14 +5,11 @@ import { placeLabels, rowHeight, type Spot, type Wish } from '../place-labels.ts
 import { type AxisTick, gutter, type StoryLabel } from '../story.ts';
 import { widthOf } from '../text-width.ts';
 import { type Grid, isThin } from './grid.ts';
-import { rowsOf } from './rows.ts';
+import { arrowGap, besideGap, type MarkWish, nearby } from './nearby-label.ts';
 import { latestAt, type TimedNote, type TimedSpan, type Timeline } from './timeline.ts';
 
 /** What the frame has drawn: the stores' states, and the faults and the tips of arrows, which no label may cover. */
 type Drawn = { readonly states: readonly TimedSpan[]; readonly tips: readonly Pick<StoryLabel, 'x' | 'y' | 'hue'>[] };
-
-/** The label of an arrow may stand anywhere along it, up to the height at which the arrow begins. */
-type MarkWish = Wish & { readonly arrowFrom?: number | undefined };
 
 export function labelsAt(
   timeline: Timeline,
@@ -95,41 +92,6 @@ function withoutEdges(states: readonly TimedSpan[], grid: Grid): TimedSpan[] {
   return joined;
 }
 
-/** The shortest wording, in the nearest rows between the lanes. */
-function nearby(timeline: Timeline, grid: Grid, wish: MarkWish): Wish {
-  const [spot] = wish.spots;
-  if (!spot || wish.tone === 'chip') return wish;
-  const { side, room } = spot;
-  const x = spot.x + (room === undefined ? -side * besideGap : (side * room) / 2);
-  const drawn = timeline.lanes.map(({ id }) => grid.lane(id));
-  const firstY = drawn.find(({ kind }) => kind === 'client')?.y ?? 0;
-  const { arrowFrom = spot.y } = wish;
-  const rows = drawn
-    .flatMap(({ y, height }) => [...[0, 1, 2].map((row) => y - height / 2 - 10 - row * rowHeight), y + height / 2 + 8])
-    .filter((y) => y > 6 && y < grid.height - 6 && drawn.every((lane) => Math.abs(lane.y - y) >= lane.height / 2 + 6))
-    // The rows of a comparison lie close, and a label must stay in its own.
-    .filter(
-      (y) => Math.abs(y - spot.y) <= (rowsOf(timeline).length > 0 ? 2 : maxLeader) || (arrowFrom < y && y < spot.y),
-    )
-    // Above the first client, a label from further down would read as that client's.
-    .filter((y) => y > firstY || spot.y <= firstY)
-    .sort((one, two) => Math.abs(one - spot.y) - Math.abs(two - spot.y));
-  const labels = wish.labels.slice(-1);
-  const half = widthOf(labels[0] ?? '') / 2;
-  const nudges = Array.from({ length: Math.floor(half + arrowGap) + 1 }, (_, px) => [px, -px]).flat();
-  return {
-    ...wish,
-    labels,
-    tone: wish.tone === 'inverse' ? 'broken' : wish.tone,
-    pointsTo: room === undefined ? (wish.pointsTo ?? null) : spot.y,
-    spots: rows.flatMap((y) => nudges.map((nudge) => ({ x, y, side: 0, nudge }) as const)),
-  };
-}
-
-/** In pixels: a label that is further away no longer reads as its mark's. */
-const maxLeader = 52;
-/** Between an arrow and its label, as a share of the width. */
-const besideGap = 0.012;
 /** In pixels. A narrower bar is only an edge beside the mark that ends it, and has no label. */
 const minLabelledBar = 10;
 
@@ -184,9 +146,6 @@ function serverWish({ lanes, notes }: Timeline, grid: Grid, note: TimedNote): Wi
     spots: [{ x, y, side }, ...beside(x, [y]), { x: side < 0 ? 0 : 1, y, side: 0 }],
   };
 }
-
-/** In pixels: a label that is nearer to an arrow reads as that arrow's. */
-const arrowGap = 14;
 
 /** A refusal is not in its client's colour. Unless the room to the right of its arrow is free, it says whose it is. */
 function refusalWishes({ lanes }: Timeline, tips: Drawn['tips'], grid: Grid, note: TimedNote): Wish[] {
