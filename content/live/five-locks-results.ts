@@ -28,7 +28,7 @@ export function lossesOf(lock: ComparedLock, run: WorkersRun): RowWords[] {
   const lost = expired ?? (lock === 'redis' ? forgottenIn(run)[0] : undefined);
   if (!lost) return [];
   const at = shownTime(lost.until);
-  if (!expired) return [{ at, labels: ['forgotten', 'dropped'] }];
+  if (!expired) return [{ at, labels: ['vanishes'] }];
   if (lock === 'sql') return [{ at, labels: [faultOf(run) === 'crash' ? 'connection closes' : 'idle timeout'] }];
   return [{ at, labels: [termsOf({ backend: lock, options: {} }).ends ?? ''] }];
 }
@@ -145,7 +145,9 @@ export function resultOf(
   const verdict: RowVerdict =
     fault === 'kill' && lock === 'sql'
       ? { text: 'Safe, but down', tone: 'strong' }
-      : { text: ledger.kept.includes('A') ? 'Both saved' : '€170 after a retry', tone: 'held' };
+      : ledger.kept.includes('A')
+        ? { text: 'Both saved', tone: 'held' }
+        : { text: '€170 after a retry', shortText: '€170 on retry', tone: 'held' };
   if (fault === 'kill') return { ...afterKill(lock, run), verdict };
   if (fault === 'crash') return { ...afterCrash(lock, run), verdict };
   return { ...(fault ? afterFreeze(lock, run) : why(safe, 'They took turns.')), verdict };

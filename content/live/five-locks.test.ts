@@ -34,6 +34,14 @@ function tableAfter(...cases) {
   return Object.entries(results).map(([key, cells]) => `${key}: ${cells.map(({ text }) => text).join(', ')}`);
 }
 
+test('a phone shows both tokens in each row that refuses A', () => {
+  const { timeline } = runAt('token', 'freeze@8');
+  const texts = framesOf(timeline, frameSizes.narrow)(timeline.end).labels.map(({ text }) => text);
+  expect([/34$/, /35$/, /^refused$/].map((words) => texts.filter((text) => words.test(text)).length)).toEqual([
+    3, 3, 3,
+  ]);
+});
+
 test('the table keeps each case that was tried, also with a row open', () => {
   expect(tableAfter(['', ''], ['', 'freeze@8'], ['token,etcd', 'freeze@8'], ['', 'crash@8'])).toEqual([
     'freeze: €50 lost, €50 lost, €50 lost, €50 lost, safe',
@@ -131,7 +139,7 @@ function expectTruth(run) {
     ).toEqual([]);
     const labels = frames.at(-1).labels.map((label) => label.text);
     expect(
-      labels.filter((label) => /^(Safe|Both|€170 after|€\d+ erased)/.test(label)),
+      labels.filter((label) => /^(Safe|Both|€170 \w|€\d+ erased)/.test(label)),
       address,
     ).toHaveLength(5);
   }

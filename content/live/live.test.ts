@@ -2,6 +2,7 @@
 // @module-tag slow
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { openRowHeight } from '#components/demo/live/comparison.tsx';
 import { mainLessons } from '#content/path.ts';
 import { figureOf } from '#lib/demo/live/figure.ts';
 import { afterPress, designOf, play, runOf } from '#lib/demo/live/play.ts';
@@ -137,7 +138,7 @@ test('each chapter has a live demo of its own', () => {
   expect(liveDemos).toEqual(expect.arrayContaining(demos));
 });
 
-test.each(liveDemos)('$id loses no label on a phone, whatever is switched on and pressed', (demo) => {
+test.each(liveDemos)('$id loses no label on a phone at any step, with any switches and any one fault', (demo) => {
   const inGallery = figureOf(demo).opening.timeline;
   expect(framesOf(inGallery, leastSizeOf(inGallery))(inGallery.end).lost).toEqual([]);
   const pressed = demo.buttons.flatMap(({ id, usualAt: at, wakeBy, lasts }) => [
@@ -146,10 +147,16 @@ test.each(liveDemos)('$id loses no label on a phone, whatever is switched on and
   ]);
   // Each row of a comparison also opens as a picture of its own.
   const views = designsOf(demo).flatMap((on) => [on, ...(demo.rows ?? []).map(({ id }) => [...on, id])]);
+  const size = { ...frameSizes.narrow, ...(demo.rows && { height: openRowHeight }) };
   for (const on of views)
     for (const presses of [[], ...pressed]) {
       const { setting, timeline } = play(demo, { on, presses });
-      expect(framesOf(timeline, frameSizes.narrow)(timeline.end).lost, queryOf(setting)).toEqual([]);
+      const stops = [...timeline.sentences.map(({ at }) => at), timeline.end];
+      const frames = stops.map(framesOf(timeline, size));
+      expect(
+        frames.flatMap(({ lost }) => lost),
+        queryOf(setting),
+      ).toEqual([]);
     }
 });
 

@@ -114,7 +114,9 @@ function plainWordsOf(system: System, { trace }: History, { step, text }: Histor
   if (!words) return text;
   // The picture names a write by its token, so a value alone would be taken for that.
   const token = `${system.scenario.words?.token ?? 'token'} ${access.fence}`;
-  return withTokens && access.what === 'write' && access.fence > 0 ? words.replace(/\.$/, `, with ${token}.`) : words;
+  return withTokens && access.what === 'write' && access.accepted && access.fence > 0
+    ? words.replace(/\.$/, `, with ${token}.`)
+    : words;
 }
 
 /** Only the claim in question counts. A safe run gets no verdict, since it may break another one. */

@@ -51,6 +51,7 @@ export function labelsAt(
   const spans = timeline.spans.filter(({ from }) => from <= now).toReversed();
   // Equal bars that lie on top of each other, and are too narrow for words, share one label.
   const isNamedBelow = (span: TimedSpan): boolean =>
+    span.to <= now &&
     isNarrow(span) &&
     isThin(grid.lane(span.lane)) &&
     spans.some((one) => isLike(one, span) && grid.lane(one.lane).y > grid.lane(span.lane).y);
@@ -224,12 +225,15 @@ function spanWishes(grid: Grid, span: TimedSpan, now: Ms): Wish[] {
     ];
   }
   if (kind === 'harmed') return [stateWish(grid, { ...span, to })];
+  // Nothing is drawn yet behind a bar that still grows, so its words may reach past it.
+  const growing: Spot[] = now < span.to ? [{ x: within.x, y: within.y, side: 1 }] : [];
   if (kind === 'believed') return [{ hue, labels, spots: [top] }];
-  if (kind === 'waiting') return [{ hue: null, tone: 'muted', labels, spots: [middle] }];
-  if (kind !== 'held') return [{ hue: null, labels, spots: [within] }];
+  if (kind === 'waiting') return [{ hue: null, tone: 'muted', labels, spots: [middle, ...growing] }];
+  if (kind !== 'held') return [{ hue: null, labels, spots: [within, ...growing] }];
   // The rest of a running lease is drawn ahead, so its label has that room too.
   const until = now < span.to ? latestAt(terms ?? [], now)?.until : undefined;
   const room = inside(grid, span, until ?? to);
+  if (now < span.to && (room.room ?? 0) * grid.width < minLabelledBar) return [];
   // A long name of the lane takes the start of its first bar.
   if (isThin(grid.lane(lane))) return [{ hue: null, labels, spots: [room, middle] }];
   const left = until === undefined ? [] : [`${labels[0]}, ${Math.ceil((until - now) / 1000)} s left`];

@@ -23,6 +23,7 @@ export function nearby(timeline: Timeline, grid: Grid, wish: MarkWish): Wish {
   const x = spot.x + (room === undefined ? -side * besideGap : (side * room) / 2);
   const drawn = timeline.lanes.map(({ id }) => grid.lane(id));
   const firstY = drawn.find(({ kind }) => kind === 'client')?.y ?? 0;
+  const isOfLock = drawn.some(({ kind, y }) => kind === 'lock' && spot.y <= y && y < firstY);
   const { arrowFrom = spot.y } = wish;
   const rows = drawn
     .flatMap(({ y, height }) => [...[0, 1, 2].map((row) => y - height / 2 - 10 - row * rowHeight), y + height / 2 + 8])
@@ -31,8 +32,8 @@ export function nearby(timeline: Timeline, grid: Grid, wish: MarkWish): Wish {
     .filter(
       (y) => Math.abs(y - spot.y) <= (rowsOf(timeline).length > 0 ? 2 : maxLeader) || (arrowFrom < y && y < spot.y),
     )
-    // Above the first client, a label from further down would read as that client's.
-    .filter((y) => y > firstY || spot.y <= firstY)
+    // On the other side of the first client, a label would read as that client's.
+    .filter((y) => (isOfLock ? y < firstY : y > firstY || spot.y <= firstY))
     .sort((one, two) => Math.abs(one - spot.y) - Math.abs(two - spot.y));
   const labels = wish.labels.slice(-1);
   const half = widthOf(labels[0] ?? '') / 2;

@@ -35,7 +35,9 @@ function rowWishes(grid: Grid, row: TimedRow, now: Ms): Wish[] {
   const above = y - wordsAbove;
   const total = latestAt(totals, now);
   const isOver = now >= end;
-  const name = grid.width > minWidth ? row.name : (row.shortName ?? row.name);
+  const isWide = grid.width > minWidth;
+  const name = isWide ? row.name : (row.shortName ?? row.name);
+  const result = isWide ? verdict.text : (verdict.shortText ?? verdict.text);
   return [
     { hue: null, tone: 'strong', labels: [`${name} ›`], spots: [{ x: 0, y: above, side: 0 }] },
     {
@@ -44,7 +46,7 @@ function rowWishes(grid: Grid, row: TimedRow, now: Ms): Wish[] {
       labels: total?.labels ?? [],
       spots: [{ x: 0, y, side: 0 }],
     },
-    { hue: null, tone: verdict.tone, labels: isOver ? [verdict.text] : [], spots: [{ x: 1, y: above, side: 0 }] },
+    { hue: null, tone: verdict.tone, labels: isOver ? [result] : [], spots: [{ x: 1, y: above, side: 0 }] },
     {
       hue: null,
       labels: isOver && !total?.isHarmed ? reason : [],
@@ -54,19 +56,12 @@ function rowWishes(grid: Grid, row: TimedRow, now: Ms): Wish[] {
   ];
 }
 
-/** Above the bar, or on it if the row’s name and verdict leave no room there. */
-function eventWishes(grid: Grid, { id, holders, losses, writes }: TimedRow, now: Ms): Wish[] {
+/** Above the bar, between the row’s name and its verdict. */
+function eventWishes(grid: Grid, { id, losses, writes }: TimedRow, now: Ms): Wish[] {
   const { y } = grid.lane(id);
   const isPast = ({ at }: { readonly at: Ms }): boolean => at <= now;
-  const spotsAt = (at: Ms): Wish['spots'] => {
-    const x = grid.x(at);
-    const start = grid.x(holders.findLast(({ from }) => from < at)?.from ?? 0);
-    return [
-      ...([0, -1, 1] as const).map((side) => ({ x, y: y - wordsAbove, side })),
-      // Between the holder’s letter, at the start of its bar, and the arrow’s tip.
-      { x, y, side: -1, nudge: -1, room: x - start - 0.045 },
-    ];
-  };
+  const spotsAt = (at: Ms): Wish['spots'] =>
+    ([0, -1, 1] as const).map((side) => ({ x: grid.x(at), y: y - wordsAbove, side }));
   // A phone gets the last word of how a lock was lost: “expires”.
   const fitted = (label: string): string => (grid.width > minWidth ? label : label.replace(/.* /, ''));
   return [

@@ -7,7 +7,11 @@ import type { TimedArrow, TimedSpan, TimedState, Timeline } from './timeline.ts'
 /** The best wording first and the shortest last. */
 export type RowWords = { readonly at: Ms; readonly labels: readonly string[] };
 
-export type RowVerdict = { readonly text: string; readonly tone: 'broken' | 'held' | 'strong' };
+export type RowVerdict = {
+  readonly text: string;
+  readonly shortText?: string;
+  readonly tone: 'broken' | 'held' | 'strong';
+};
 
 export type RowTelling = {
   readonly id: string;
