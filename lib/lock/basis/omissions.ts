@@ -165,7 +165,7 @@ const OMISSIONS: readonly Omission[] = [
     note: ({ property, scenario }) =>
       property !== 'nobody-stuck' &&
       new Set(Object.values(scenario.clients).map(firstLockOf)).size > 1 && {
-        text: 'Clients take their locks in opposite order. Only nobody-stuck looks for a deadlock.',
+        text: 'Clients take their locks in opposite order. To look for a deadlock, check that no client is stuck.',
       },
   },
   {
@@ -400,7 +400,7 @@ const OMISSIONS: readonly Omission[] = [
     note: ({ property, has }) =>
       property === 'no-lost-update'
         ? {
-            text: 'Each client sends a request of its own here. no-double-effect asks about one purchase that is sent twice.',
+            text: 'Each client sends a request of its own here. For one purchase that is sent twice, check that at most one request succeeds.',
           }
         : property === 'no-double-effect' &&
           !has('loss', 'partition', 'crash', 'disconnect') && {
