@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { comparedHeading } from '#lib/demo/live/compared-heading.ts';
 import { afterPress, designOf, play, runOf } from '#lib/demo/live/play.ts';
 import { withResult } from '#lib/demo/live/results.ts';
-import { queryOf, readSetting, withSwitch } from '#lib/demo/live/setting.ts';
+import { pressOf, queryOf, readSetting, withSwitch } from '#lib/demo/live/setting.ts';
 import { chronicle } from '#lib/lock/index.ts';
 import { framesOf } from '#lib/story/clock/frame.ts';
 import { frameSizes } from '#lib/story/clock/grid.ts';
@@ -40,6 +40,15 @@ test('a phone shows both tokens in each row that refuses A', () => {
   expect([/34$/, /35$/, /^refused$/].map((words) => texts.filter((text) => words.test(text)).length)).toEqual([
     3, 3, 3,
   ]);
+});
+
+test.each(['crash', 'freeze'])('a phone loses no label of the five rows, at whatever moment A may %s', (id) => {
+  const button = fiveLocks.buttons.find((one) => one.id === id);
+  for (const on of [[], ['token']])
+    for (let at = 500; at < 20_000; at += 1000) {
+      const { setting, timeline } = play(fiveLocks, { on, presses: [pressOf(button, at)] });
+      expect(framesOf(timeline, frameSizes.narrow)(timeline.end).lost, queryOf(setting)).toEqual([]);
+    }
 });
 
 test('the table keeps each case that was tried, also with a row open', () => {

@@ -27,7 +27,9 @@ export function labelsAt(
   const past = timeline.notes.filter(({ at }) => at <= now).toReversed();
   const notes = past.map((note) => {
     const made = states.find((state) => hasMade(note, state))?.labels;
-    return made ? { ...note, labels: [`${note.labels[0]}: ${made[0]}`, ...made.slice(-1)] } : note;
+    if (!made) return note;
+    // An amount needs the verb, as in “saves: €120”, and “sold once” does not.
+    return { ...note, labels: /\d/.test(made[0] ?? '') ? [`${note.labels[0]}: ${made[0]}`, ...made.slice(-1)] : made };
   });
   const isUrgent = ({ tone, isFault }: TimedNote): boolean => Boolean(tone ?? isFault);
   const wishesOf = (note: TimedNote): MarkWish | Wish[] => {
@@ -234,8 +236,11 @@ function spanWishes(grid: Grid, span: TimedSpan, now: Ms): Wish[] {
   const until = now < span.to ? latestAt(terms ?? [], now)?.until : undefined;
   const room = inside(grid, span, until ?? to);
   if (now < span.to && (room.room ?? 0) * grid.width < minLabelledBar) return [];
+  const isOnThinLane = isThin(grid.lane(lane));
   // A long name of the lane takes the start of its first bar.
-  if (isThin(grid.lane(lane))) return [{ hue: null, labels, spots: [room, middle] }];
-  const left = until === undefined ? [] : [`${labels[0]}, ${Math.ceil((until - now) / 1000)} s left`];
-  return [{ hue: null, labels: [...left, ...labels], spots: [room] }];
+  const spots = isOnThinLane ? [room, middle] : [room];
+  // The narrowest bar that has a label still holds its holder's letter, without a margin.
+  if (now >= span.to) spots.push({ ...middle, room: (minLabelledBar + 5) / grid.width });
+  const left = until === undefined || isOnThinLane ? [] : [`${labels[0]}, ${Math.ceil((until - now) / 1000)} s left`];
+  return [{ hue: null, labels: [...left, ...labels], spots }];
 }

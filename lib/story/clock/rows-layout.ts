@@ -12,6 +12,8 @@ export const rowsSize = { top: 22, row: 46, height: 261 } as const;
 const barHeight = 19;
 /** From the middle of a row's bar to its line of words. */
 const wordsAbove = 20;
+/** How far an event's words may move along that line, to make room for the row's name and verdict. */
+const slides = [0, 8, 16, 24];
 
 function rowsGrid(timeline: Timeline, { width }: FrameSize): Grid {
   const usual = gridOf(timeline, { width, height: rowsSize.height });
@@ -61,7 +63,9 @@ function eventWishes(grid: Grid, { id, losses, writes }: TimedRow, now: Ms): Wis
   const { y } = grid.lane(id);
   const isPast = ({ at }: { readonly at: Ms }): boolean => at <= now;
   const spotsAt = (at: Ms): Wish['spots'] =>
-    ([0, -1, 1] as const).map((side) => ({ x: grid.x(at), y: y - wordsAbove, side }));
+    slides.flatMap((away) =>
+      ([0, -1, 1] as const).map((side) => ({ x: grid.x(at), y: y - wordsAbove, side, nudge: side * away })),
+    );
   // A phone gets the last word of how a lock was lost: “expires”.
   const fitted = (label: string): string => (grid.width > minWidth ? label : label.replace(/.* /, ''));
   return [

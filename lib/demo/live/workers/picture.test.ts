@@ -42,6 +42,7 @@ test('the low pictures of the home page lose no label', () => {
   const frames = rushRuns().map(({ timeline }) => framesOf(timeline, frameSizes.low)(timeline.end));
   expect(frames.flatMap(({ lost }) => lost)).toEqual([]);
   expect(frames[0].labels.filter(({ text }) => /times/.test(text))).toMatchObject([{ text: 'sold 47 times' }]);
+  expect(frames[0].labels.map(({ text }) => text)).toContain('sold once');
 });
 
 test('on the home page, A’s refusal stands on the side away from B’s sale', () => {
