@@ -61,7 +61,7 @@ test.each([
   ['sql', 'wallet-deadlock', true, undefined, ['waits for Ann', 'waits for Ben', 'both are stuck']],
   ['idempotency', 'charge-without-key', true, 'Ann paid €120', ['reply lost', 'charged twice']],
   ['idempotency', 'charge-with-key', false, 'Ann paid €60', ['reply lost', 'charged only once']],
-  ['fencing', 'pause-no-fence', true, '€120', ['€150', 'saves', '€50 is lost']],
+  ['fencing', 'pause-no-fence', true, '€120', ['€150', 'saves', 'B’s €50 is lost']],
   ['redlock-debate', 'failover-forgets', true, '2 invoices: €180', ['sends it', 'sent twice']],
   ['leader-election', 'two-leaders', true, '€8,000', ['approves', 'paid twice']],
   ['leader-election', 'leader-epoch', false, '€4,000', ['approves, epoch 1', 'refused: 1 < 2']],

@@ -99,7 +99,7 @@ test('the playground opens on a good day, a fault in A breaks it, a token fixes 
   await expect(page.locator('[data-store=harmed], [data-overlap]')).toHaveCount(0);
   await ready(page);
   await fault(page, 'Delay').check();
-  await expect(page.locator('[data-ending]')).toHaveText('€50 is lost');
+  await expect(page.locator('[data-ending]')).toHaveText('B’s €50 is lost');
   await page.getByLabel('Store checks').selectOption('reads-and-writes');
   await expect(page).toHaveURL(/fence=reads-and-writes/);
   await page.reload();

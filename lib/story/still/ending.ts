@@ -37,7 +37,7 @@ const atStore =
     if (!write) return undefined;
     const at = moment(write.at, write.step);
     const victim = losesWrite ? unseenWrite(run, write)?.who : undefined;
-    const lost = victim && (run.words.balance ? euros(changeBy(run, victim)) : `${run.voice.name(victim)}’s write`);
+    const lost = victim && `${run.voice.name(victim)}’s ${run.words.balance ? euros(changeBy(run, victim)) : 'write'}`;
     return { about: 'data', lane: storeLane, at, label: lost ? `${lost} is lost` : otherwise };
   };
 
