@@ -121,7 +121,8 @@ test.describe('on a phone', () => {
       page.locator('.text-table td > div').evaluateAll((all) => Math.min(...all.map((one) => one.clientWidth)));
     await page.goto('/cheat-sheet');
     await page.getByText('Redlock, point by point').click();
-    const plain = (text) => text.replaceAll(/\s/g, ' ');
+    // The sheet has no buttons.
+    const plain = (text) => text.replaceAll('\u2060Watch', '').replaceAll(/\s/g, ' ');
     const onSheet = (await page.getByRole('table').allTextContents()).map(plain);
     expect(await narrowestCell()).toBeGreaterThan(230);
     for (const slug of standaloneChapters) {

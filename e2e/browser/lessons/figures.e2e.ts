@@ -211,11 +211,46 @@ test('a shared run of the demo that a figure has replaced opens on the demo’s 
   await expect(page).toHaveURL(/\/demos\/live\/long-ttl\?on=long&do=crash@5/);
 });
 
-test('each lesson with a figure has something to press within two screens of a laptop', async ({ page }) => {
+test('each lesson with a figure has an open picture to work within two screens of a laptop', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
   for (const slug of new Set(figures.map(([, lesson]) => lesson))) {
     await page.goto(`/lessons/${slug}`);
     const controls = page.locator('[data-lesson-text] :is(figure, .chapter-demo, label) :is(button, input, textarea)');
     expect((await controls.visible().first().boundingBox()).y, slug).toBeLessThan(1600);
+  }
+});
+
+test('on a phone, a summary plays a failure from its first screen, and Close leads back to that row', async ({
+  page,
+}) => {
+  await page.setViewportSize(phone);
+  for (const [slug, ending] of [
+    ['redlock-debate', /clock jumps/],
+    ['trade-offs', /primary dies/],
+    ['common-mistakes', /stays locked out/],
+  ]) {
+    await page.goto(`/lessons/${slug}`);
+    const watch = page
+      .getByRole('table')
+      .first()
+      .getByRole('button', { name: /^Watch/ })
+      .first();
+    const run = page.getByRole('region', { name: /^The demo: / });
+    await hydrated(watch);
+    await expect(watch).toBeInViewport({ ratio: 1 });
+    await watch.click();
+    await expect(run.getByRole('status')).toHaveText(ending);
+    await expect(run.getByRole('img')).toBeInViewport({ ratio: 1 });
+    await run.getByRole('button', { name: 'Close' }).click();
+    await expect(watch).toBeInViewport();
+  }
+});
+
+test('on a phone, Fencing and Use cases have something to press within two screens', async ({ page }) => {
+  await page.setViewportSize(phone);
+  for (const slug of ['fencing', 'use-cases']) {
+    await page.goto(`/lessons/${slug}`);
+    const controls = page.locator('[data-lesson-text] :is(button, input, textarea)');
+    expect((await controls.visible().first().boundingBox()).y, slug).toBeLessThan(2 * phone.height);
   }
 });

@@ -78,7 +78,7 @@ const OMISSIONS: readonly Omission[] = [
       property === 'nobody-stuck' &&
       renews &&
       options.lateGrant === 'renew' && {
-        text: 'A caller stops waiting for a late answer, and the grant still starts the watchdog, as reported for Redisson. The cure is to release that grant.',
+        text: 'A caller stops waiting for a late answer, and the grant still starts the watchdog, as reported for Redisson. The fix is to release that grant.',
         change: { options: { lateGrant: 'release' } },
       },
   },
@@ -155,7 +155,7 @@ const OMISSIONS: readonly Omission[] = [
         has('loss', 'partition', 'delay', 'disconnect') &&
         options.timeout < FOREVER &&
         options.onTimeout === 'ask-whose' && {
-          text: 'After a timeout, clients check whether they already hold the lock (ask-whose), which is the cure. One that only asks again can wait for its own lock.',
+          text: 'After a timeout, clients check whether they already hold the lock (ask-whose), as they should. One that only asks again can wait for its own lock.',
           change: { options: { onTimeout: 'ask-again' } },
         }
       );
@@ -280,7 +280,7 @@ const OMISSIONS: readonly Omission[] = [
     note: (question) =>
       isStuckOnConnection(question) &&
       question.options.pool && {
-        text: 'A client that stops waiting returns its connection to a pool, where the late grant stays. The cure is to close it.',
+        text: 'A client that stops waiting returns its connection to a pool, where the late grant stays. The fix is to close the connection.',
         change: { options: { pool: false } },
       },
   },

@@ -22,7 +22,7 @@ test('a grant that arrives after its caller has left is renewed and never releas
   ]);
 });
 
-test('the cure releases that grant and renews nothing', () => {
+test('the fix releases that grant and renews nothing', () => {
   const flags = `${LATE} --clients 1 --option lateGrant=release`;
   const story = storyOf(flags, [[0, 'delay A→redis: SET lock A1 NX PX 30 by 60 ms']]);
   expect(outcomesIn(story)).toEqual({ A: 'timeout' });
