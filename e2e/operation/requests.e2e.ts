@@ -158,6 +158,17 @@ test("no cache may keep a learner's cards", async ({ request }) => {
   expect((await request.get('/review')).headers()['cache-control']).toMatch(/^private, .*no-store/);
 });
 
+test('a lesson is the same in each encoding, and smallest with Brotli', async ({ request }) => {
+  const sent = [];
+  for (const encoding of ['br', 'gzip', 'identity']) {
+    const reply = await request.get('/lessons/trade-offs', { headers: { 'accept-encoding': encoding } });
+    expect(reply.headers()['content-encoding'] ?? 'identity').toBe(encoding);
+    sent.push({ bytes: Number(reply.headers()['content-length']), text: await reply.text() });
+  }
+  expect(new Set(sent.map(({ text }) => text)).size).toBe(1);
+  expect(sent[0].bytes).toBeLessThan(0.75 * sent[1].bytes);
+});
+
 test('the deck arrives compressed, and only if the browser does not have it', async ({ request }) => {
   const first = await request.get('/api/deck');
   const { etag = '', 'content-encoding': encoding } = first.headers();

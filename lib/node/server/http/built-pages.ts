@@ -5,9 +5,9 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import path from 'node:path';
-import { gzipSync } from 'node:zlib';
 import { makeMemo } from '#lib/memo.ts';
 import { codeTools } from './code-tools.ts';
+import { compressed, type Encoding, encodingFor } from './compression.ts';
 import { hashesIn, policyAt } from './policy.ts';
 
 type BuiltPage = {
@@ -17,7 +17,7 @@ type BuiltPage = {
   readonly etag: string;
   readonly policy: string;
   readonly hasPreviewImage?: boolean;
-  zipped?: Buffer;
+  compressedAs?: Partial<Record<Encoding, Buffer>>;
 };
 
 const previewImageTag = '<meta property="og:image" content="';
@@ -59,9 +59,6 @@ export function builtPages(folder: string): (pathname: string) => BuiltPage | un
   };
 }
 
-const acceptsGzip = ({ headers }: IncomingMessage): boolean =>
-  /\bgzip\b(?!;\s*q=0(?!\.0*[1-9]))/.test(`${headers['accept-encoding']}`);
-
 /** The preview of a link needs the whole address of its image, and the build does not know the site's host. */
 function withPreview(page: BuiltPage, origin: string): BuiltPage {
   const body = Buffer.from(page.body.toString().replace(previewImageTag, previewImageTag + origin));
@@ -78,9 +75,11 @@ export function sendBuiltPage(file: BuiltPage, site: string, request: IncomingMe
     .setHeader('ETag', page.etag);
   if (request.headers['if-none-match']?.includes(page.etag)) return void response.writeHead(304).end();
   let { body } = page;
-  if (acceptsGzip(request)) {
-    body = page.zipped ??= gzipSync(body);
-    response.setHeader('Content-Encoding', 'gzip');
+  const encoding = encodingFor(request.headers['accept-encoding']);
+  if (encoding) {
+    page.compressedAs ??= {};
+    body = page.compressedAs[encoding] ??= compressed(body, encoding);
+    response.setHeader('Content-Encoding', encoding);
   }
   // Node leaves out the body for HEAD, and would leave out its length too.
   response.setHeader('Content-Type', page.type).setHeader('Content-Length', body.length).end(body);
