@@ -7,7 +7,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import path from 'node:path';
 import { makeMemo } from '#lib/memo.ts';
 import { codeTools } from './code-tools.ts';
-import { compressed, type Encoding, encodingFor } from './compression.ts';
+import { type ContentEncoding, compressed, encodingFor } from './compression.ts';
 import { hashesIn, policyAt } from './policy.ts';
 
 type BuiltPage = {
@@ -17,7 +17,7 @@ type BuiltPage = {
   readonly etag: string;
   readonly policy: string;
   readonly hasPreviewImage?: boolean;
-  compressedAs?: Partial<Record<Encoding, Buffer>>;
+  compressedAs?: Partial<Record<ContentEncoding, Buffer>>;
 };
 
 const previewImageTag = '<meta property="og:image" content="';

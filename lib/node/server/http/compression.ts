@@ -1,4 +1,5 @@
 // How the front compresses a built page.
+import 'server-only';
 import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
 
 /**
@@ -7,12 +8,12 @@ import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
  */
 const encodings = ['br', 'gzip'] as const;
 
-export type Encoding = (typeof encodings)[number];
+export type ContentEncoding = (typeof encodings)[number];
 
 /** At this quality Brotli takes about as long as gzip. Its default takes a second for a lesson. */
 const brotliOptions = { params: { [constants.BROTLI_PARAM_QUALITY]: 5 } };
 
-export function encodingFor(acceptEncoding: string | readonly string[] = ''): Encoding | undefined {
+export function encodingFor(acceptEncoding: string | readonly string[] = ''): ContentEncoding | undefined {
   const accepted = `${acceptEncoding}`
     .toLowerCase()
     .split(',')
@@ -21,5 +22,5 @@ export function encodingFor(acceptEncoding: string | readonly string[] = ''): En
   return encodings.find((encoding) => accepted.includes(encoding));
 }
 
-export const compressed = (body: Buffer, encoding: Encoding): Buffer =>
+export const compressed = (body: Buffer, encoding: ContentEncoding): Buffer =>
   encoding === 'br' ? brotliCompressSync(body, brotliOptions) : gzipSync(body);
