@@ -83,7 +83,7 @@ export const formulaDrills: readonly Drill[] = [
       const ttl = period * (lost + 2);
       const renewals = lost === 1 ? '1 lost renewal' : `${lost} lost renewals in a row`;
       return {
-        question: `A lease of ${s(ttl)} is renewed at a fixed interval. It must survive ${renewals}, with one more interval to spare. What is the longest interval?`,
+        question: `A lease of ${s(ttl)} is renewed at a fixed interval. It must survive ${renewals}, with a margin of one interval. What is the longest interval?`,
         asked: [{ label: 'At most', answer: period, unit: 's' }],
         working: [
           `The lease covers ${lost + 2} intervals (${lost} lost, one successful, one spare), so each lasts ${ttl} ÷ ${lost + 2} = ${s(period)}.`,

@@ -90,7 +90,7 @@ test('the hour and the cores explain the locks that “Which lock?” offers', (
   const read = keysReadIn(sittingFor(60));
   for (const [slug, anchor, explanation] of [
     ['fencing', 'would-a-better-lock-help', /lowest number holds the lock/],
-    ['fencing', 'would-a-better-lock-help', /In etcd, each worker adds a key.*token is that key’s revision/],
+    ['fencing', 'would-a-better-lock-help', /In etcd, each worker adds a key.*token is that key’s number, or revision/],
     ['trade-offs', 'which-one-to-choose', /lease row: .*synchronous replication/],
   ]) {
     expect(textOf([{ kind: 'lesson', slug, passages: [anchor] }])).toMatch(explanation);
