@@ -14,11 +14,11 @@ export const commandExamples: { readonly [command: string]: readonly (readonly [
       '--lock etcd --network 1-1 --fault partition:1 --hold 50 --renew third --on-lost ignore --recheck no',
     ],
     [
-      'An orphan node; cure: --option guaranteedDelete=true',
+      'An orphan node; fix: --option guaranteedDelete=true',
       '--lock zookeeper --network 1-1 --renew third --patience 5 --fault loss:1 --property nobody-stuck',
     ],
     [
-      'An old session’s node; cure: --option reconnect=check-owner',
+      'An old session’s node; fix: --option reconnect=check-owner',
       '--lock zookeeper --network 1-1 --renew third --hold 50 --fault loss:1 --option reconnect=adopt-node --property one-believer',
     ],
     [
@@ -26,11 +26,11 @@ export const commandExamples: { readonly [command: string]: readonly (readonly [
       '--lock sql --option session=shared,rowLock=advisory-session --property one-believer',
     ],
     [
-      'A late grant stays in a pool; cure: --option pool=false',
+      'A late grant stays in a pool; fix: --option pool=false',
       '--lock sql --option rowLock=advisory-session --patience 5 --property nobody-stuck',
     ],
     [
-      'A watchdog outlives its caller; cure: --option lateGrant=release',
+      'A watchdog outlives its caller; fix: --option lateGrant=release',
       '--lock redis --network 1-1 --renew third --patience 0 --fault delay:1 --property nobody-stuck',
     ],
     ['A host that loses power', '--lock sql --option crashOf=host --fault crash:1 --property nobody-stuck'],
@@ -39,7 +39,7 @@ export const commandExamples: { readonly [command: string]: readonly (readonly [
       '--lock sql --ttl forever --fault crash:1 --property nobody-stuck',
     ],
     [
-      'A lease row that clients time; cure: --option expiryClock=database',
+      'A lease row that clients time; fix: --option expiryClock=database',
       '--lock sql --fault clockJump:1@B --property one-believer',
     ],
     [
@@ -47,7 +47,7 @@ export const commandExamples: { readonly [command: string]: readonly (readonly [
       '--lock sql --two-locks opposite-order --option deadlockTimeout=forever --property nobody-stuck',
     ],
     [
-      'A late unlock in one session; cure: --option release=compare-and-delete',
+      'A late unlock in one session; fix: --option release=compare-and-delete',
       '--lock etcd --network 1-1 --rounds 2 --renew third --fault delay:1=25 --option timeout=4,onTimeout=ask-again --property one-believer',
     ],
     ['One purchase, sent twice', '--lock idempotency-key --fault loss:1 --property no-double-effect'],
@@ -63,7 +63,7 @@ export const commandExamples: { readonly [command: string]: readonly (readonly [
       'A semaphore',
       '--lock semaphore --network 1-1 --clients 3 --option holders=2 --hold 50 --renew third --fault pause:1',
     ],
-    ['A job on two clocks; cure: --min-hold 20', '--lock redis --task charge --stagger 15 --patience 0'],
+    ['A job on two clocks; fix: --min-hold 20', '--lock redis --task charge --stagger 15 --patience 0'],
   ],
   run: [
     ['A demo without faults', 'pause-no-fence'],

@@ -279,10 +279,10 @@ describe('lab list and --help', () => {
   test.each(commandExamples.check ?? [])('the example of check runs and shows its point: %s', async (shows, words) => {
     const reports = [await json('check', ...words.split(' '))].flat();
     expect(reports[0].kind).toBe(/sent twice/.test(shows) ? 'holds' : 'violated');
-    const cure = shows.split('cure: ')[1];
-    if (cure === undefined) return;
-    const cured = `${words.replace(' --option reconnect=adopt-node', '')} ${cure}`;
-    expect((await json('check', ...cured.split(' '))).kind).toBe('holds');
+    const fix = shows.split('fix: ')[1];
+    if (fix === undefined) return;
+    const mended = `${words.replace(' --option reconnect=adopt-node', '')} ${fix}`;
+    expect((await json('check', ...mended.split(' '))).kind).toBe('holds');
   });
 
   test.each(commandExamples.run ?? [])('the example of run runs: %s', async (_, words) => {
