@@ -99,7 +99,7 @@ test('from its sixth lapse a card offers its paragraph, a run and a simpler card
   await giveGrade(page, 'knew');
   await reveal(page);
   await expect(shownCard(page)).toContainText(/Forgotten 6 times.*I missed it/);
-  await expect(help.getByRole('blockquote')).toContainText('delete the key only if it still holds your value');
+  await expect(help.getByRole('blockquote')).toContainText('delete the key only if it still contains your value');
   const section = help.getByRole('link', { name: 'Read the section' });
   await expect(section).toHaveAttribute('href', '/lessons/redis#release-and-extend');
   await expect(help.getByRole('link', { name: 'Watch the demo' })).toHaveAttribute('href', /^\/demos\//);

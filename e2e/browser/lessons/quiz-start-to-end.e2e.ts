@@ -122,7 +122,7 @@ test('digits and Enter answer every kind of question, and the result leads to th
   await page.goto(`/quiz?seed=1&kind=questions&ask=${ids.join('.')}`);
   for (const id of ids) await answer(page, id, id !== missed);
   await expect(page.getByRole('list', { name: 'By chapter' }).getByRole('listitem')).toContainText([
-    'Redis locks and leases 1 of 2 rightRelease a Redis lock in one atomic step',
+    'Redis locks and leases 1 of 2 rightAnother client may have your Redis lock by now',
     'No mistakes in: Implementation trade-offs · Common mistakes',
   ]);
   expect(await objectionsInBothThemes(page)).toEqual([]);
