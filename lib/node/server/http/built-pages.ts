@@ -17,6 +17,8 @@ type BuiltPage = {
   readonly etag: string;
   readonly policy: string;
   readonly hasPreviewImage?: boolean;
+  /** Only for the last origin, since a request can name any host. */
+  previewed?: { readonly origin: string; readonly page: BuiltPage };
   compressedAs?: Partial<Record<ContentEncoding, Buffer>>;
 };
 
@@ -61,8 +63,11 @@ export function builtPages(folder: string): (pathname: string) => BuiltPage | un
 
 /** The preview of a link needs the whole address of its image, and the build does not know the site's host. */
 function withPreview(page: BuiltPage, origin: string): BuiltPage {
-  const body = Buffer.from(page.body.toString().replace(previewImageTag, previewImageTag + origin));
-  return { ...page, body, etag: etagOf(body) };
+  if (page.previewed?.origin !== origin) {
+    const body = Buffer.from(page.body.toString().replace(previewImageTag, previewImageTag + origin));
+    page.previewed = { origin, page: { body, type: page.type, etag: etagOf(body), policy: page.policy } };
+  }
+  return page.previewed.page;
 }
 
 export function sendBuiltPage(file: BuiltPage, site: string, request: IncomingMessage, response: ServerResponse): void {
