@@ -11,7 +11,7 @@ export type Connection = {
   readonly prisma: Prisma.TransactionClient;
   /**
    * Runs raw SQL, only for what Prisma cannot say, or where it would miss a limit of `npm run bench`. Each row is a
-   * list of its columns, whose names must differ, with 0 and 1 for false and true.
+   * list of its columns, with 0 and 1 for false and true.
    */
   readonly query: <Row extends readonly unknown[]>(sql: string, values: SqlValues) => Promise<Row[]>;
 };
