@@ -39,15 +39,17 @@ const clients = ['lib/node/store/generated/client.ts', 'lib/node/store/postgres/
 
 const command = `import('../lib/node/install/prepare.mjs').then(async ({ buildDriver, buildSite }) => {
   await Promise.all([buildDriver(), buildSite()]);
-  const files = ${JSON.stringify([...clients, '.next/server/page.js', 'node_modules/driver.node'])};
+  const files = ${JSON.stringify([...clients, '.next/server/page.js', 'node_modules/better-sqlite3/build/driver.node'])};
   if (files.every((file) => require('node:fs').readFileSync(file, 'utf8') === 'whole')) console.log('Serving');
   const { LISTEN_ADDRESS, PORT } = process.env;
   if (PORT) console.log(process.argv.slice(2) + ' at ' + LISTEN_ADDRESS + ':' + PORT);
 })`;
 
+const topics = `require('node:fs').cpSync('stubs.js', 'dist/trees/topics.bin')`;
+
 const driver = `module.exports = class {
   constructor() {
-    const binary = require('node:fs').readFileSync('node_modules/driver.node', 'utf8');
+    const binary = require('node:fs').readFileSync('node_modules/better-sqlite3/build/driver.node', 'utf8');
     if (binary !== 'whole') process.kill(process.pid, 'SIGKILL');
   }
   close() { return { open: false }; }
@@ -61,7 +63,7 @@ const packages: Record<string, Record<string, string>> = {
   },
   next: { 'dist/bin/next': `${make}('build', { '.next/server/page.js': 'whole' })` },
   esbuild: {
-    'index.js': `const outputs = { 'dist/fencepost.js': ${JSON.stringify(command)} };
+    'index.js': `const outputs = ${JSON.stringify({ 'dist/fencepost.js': command, 'dist/topics.js': topics })};
       exports.build = async ({ stdin }) =>
         stdin ? { outputFiles: [] } : ${make}('bundle', outputs).then(() => ({ metafile: { outputs } }));`,
   },
@@ -84,7 +86,7 @@ const npm = `const fs = require('node:fs');
     const wait = setInterval(() => {
       if (process.env.AWAIT_BUILD && !/build/.test(fs.readFileSync('steps'))) return;
       clearInterval(wait);
-      ${make}('driver', { 'node_modules/driver.node': 'whole' });
+      ${make}('driver', { 'node_modules/better-sqlite3/build/driver.node': 'whole' });
     }, 5);
   }`;
 

@@ -3,9 +3,10 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
-import { root } from './installation.mjs';
+import { filesIn, root } from './installation.mjs';
 import { stop } from './report.mjs';
 import { npm, run } from './run.mjs';
+import { openStamp } from './stamp.mjs';
 import { step } from './steps.mjs';
 
 const name = 'better-sqlite3';
@@ -43,8 +44,12 @@ export function buildDriver() {
 
 /** @type {() => boolean} In another process, since a half-written binary crashes the one that loads it. */
 function isBuilt() {
+  const stamp = openStamp('node_modules/.fencepost/driver', ['package-lock.json']);
+  if (stamp.isValid()) return true;
   const probe = `process.exit(require('./lib/node/install/driver.mjs').opensDatabase() ? 0 : 1)`;
-  return spawnSync(process.execPath, ['--eval', probe], { cwd: root }).status === 0;
+  if (spawnSync(process.execPath, ['--eval', probe], { cwd: root }).status !== 0) return false;
+  stamp.write(filesIn(`node_modules/${name}/build`));
+  return true;
 }
 
 /** @type {Partial<Record<NodeJS.Platform, string>>} */

@@ -14,12 +14,20 @@ export const packedSite = path.join(root, 'dist', 'site');
 /** The folder with Next's settings, its build and its packages. */
 export const siteFolder = isInstalled ? packedSite : root;
 
+/** Where a checkout's server keeps its compiled code for the next start. */
+export const compiledFolder = path.join(root, 'node_modules', '.fencepost', 'compiled');
+
 /** @type {(name: string, skipped?: RegExp) => string[]} That file, or all in that folder, as paths from the root. */
 export function filesIn(name, skipped) {
-  const stats = skipped?.test(name) ? undefined : statSync(path.join(root, name), { throwIfNoEntry: false });
+  const stats = skipped?.test(name) ? undefined : statSync(`${root}/${name}`, { throwIfNoEntry: false });
   if (!stats?.isDirectory()) return stats ? [name] : [];
-  const entries = readdirSync(path.join(root, name)).sort();
-  return entries.flatMap((entry) => filesIn(`${name}/${entry}`, skipped));
+  const entries = readdirSync(`${root}/${name}`, { withFileTypes: true }).sort((one, two) =>
+    one.name < two.name ? -1 : 1,
+  );
+  return entries.flatMap((entry) => {
+    const inner = `${name}/${entry.name}`;
+    return entry.isFile() && !skipped?.test(inner) ? inner : filesIn(inner, skipped);
+  });
 }
 
 export function checkNode(version = process.versions.node) {

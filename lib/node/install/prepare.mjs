@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { isGitInstall, removeGlobalLink } from './git-install.mjs';
-import { filesIn, root } from './installation.mjs';
+import { compiledFolder, filesIn, root } from './installation.mjs';
 import { packSite } from './pack-site.mjs';
 import { acceptInstall, findMissing, installPackages } from './packages.mjs';
 import { node, runOrStop } from './run.mjs';
@@ -82,11 +82,12 @@ const builtFiles = () =>
 export function buildSite() {
   const input = ['app', 'components', 'content', 'lib', 'next.config.mjs', 'package.json', 'tsconfig.json', ...schema];
   return stampedStep('Building the site', openStamp('.next/fencepost-build', input), async () => {
-    await runOrStop(node('node_modules/next/dist/bin/next', 'build'), 'The build failed; see above.', {
-      NODE_ENV: 'production',
-      NEXT_TELEMETRY_DISABLED: '1',
-    });
-    return builtFiles();
+    // It has the code of the last build.
+    fs.rmSync(compiledFolder, { recursive: true, force: true });
+    const env = { NODE_ENV: 'production', NEXT_TELEMETRY_DISABLED: '1' };
+    const programs = [node('node_modules/next/dist/bin/next', 'build'), node('dist/topics.js')];
+    await Promise.all(programs.map((program) => runOrStop(program, 'The build failed; see above.', env)));
+    return [...builtFiles(), 'dist/trees/topics.bin'];
   });
 }
 

@@ -41,7 +41,7 @@ test('a step runs again despite its stamp if one of its files is gone or empty',
   await start();
   // These steps do not set each other off, so one start shows them all.
   const made = [
-    'node_modules/driver.node',
+    'node_modules/better-sqlite3/build/driver.node',
     'lib/node/store/generated/client.ts',
     'dist/fencepost.js',
     '.next/server/page.js',

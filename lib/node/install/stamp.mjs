@@ -8,14 +8,23 @@ import { filesIn, root } from './installation.mjs';
 /** What cannot change the site. */
 const notInput = /\.(test|e2e|fixture)\.tsx?$|\/(generated|\.[^/]*)$/;
 
+/** @type {Map<string, string>} Several steps have the same input, and a start reads it once. */
+const digests = new Map();
+
+/** @type {(name: string) => string} Of a file or a folder. */
+function digestOf(name) {
+  const hash = createHash('sha1');
+  for (const file of filesIn(name, notInput)) hash.update(`${file}\0`).update(fs.readFileSync(`${root}/${file}`));
+  return hash.digest('hex');
+}
+
 /** @type {(names: readonly string[]) => string} */
 function hashOf(names) {
   // Native packages are made for one system and one version of Node's binary interfaces.
   const { platform, arch, versions } = process;
-  const hash = createHash('sha256').update([platform, arch, versions.modules, versions.napi].join());
-  for (const file of names.flatMap((name) => filesIn(name, notInput)))
-    hash.update(`${file}\0`).update(fs.readFileSync(path.join(root, file)));
-  return hash.digest('hex');
+  for (const name of names) if (!digests.has(name)) digests.set(name, digestOf(name));
+  const inputs = names.map((name) => digests.get(name));
+  return [platform, arch, versions.modules, versions.napi, ...inputs].join();
 }
 
 /** @type {(file: string) => number} */

@@ -1,5 +1,5 @@
 // Learns from labelled questions what a question is about. It is a softmax regression that is small enough to learn
-// when the server starts, and the same questions always give the same model.
+// in each build, and the same questions always give the same model.
 import { chance, shuffled } from '#lib/seeded-random.ts';
 import { topics } from '../interview/mock.ts';
 import { type Word, wordsOf } from '../language/words.ts';

@@ -53,8 +53,8 @@ export async function serve(settings: SiteSettings, dev: boolean): Promise<void>
   // Now, so that no request waits for it. If it fails, the next request tries again and reports why.
   await database().catch(() => {});
   const site = front(await startNext(settings, dev), dev);
-  if (!dev) await warmUp(site);
   server.on('request', site);
   await once(server.listen(settings.PORT, settings.LISTEN_ADDRESS), 'listening');
+  if (!dev) void warmUp(server, site);
   startMaintenance();
 }

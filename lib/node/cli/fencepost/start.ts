@@ -1,7 +1,8 @@
 // Everything between the settings and a site that answers.
+import { enableCompileCache } from 'node:module';
 import net from 'node:net';
 import { driverProblem } from '#lib/node/install/driver.mjs';
-import { isInstalled, root } from '#lib/node/install/installation.mjs';
+import { compiledFolder, isInstalled, root } from '#lib/node/install/installation.mjs';
 import { buildDriver, buildSite } from '#lib/node/install/prepare.mjs';
 import { codeOf, stop, warn } from '#lib/node/install/report.mjs';
 import { languageModelOf } from '#lib/node/model/model.ts';
@@ -49,6 +50,8 @@ export async function start(settings: SiteSettings, dev: boolean): Promise<void>
   await checkPort(settings, isInstalled ? 'fencepost' : dev ? 'npm run dev' : 'npm start');
   await storage.check();
   await Promise.all([prepareDriver(), isInstalled || dev || buildSite()]);
+  // An installed site must not write into its own folder.
+  if (!isInstalled && !dev) enableCompileCache(compiledFolder);
   for (const file of envFiles) console.log(`Settings: ${file}`);
   const secret = await storage.prepare();
   if (settings.SMTP_URL && !process.env.NEXTAUTH_URL) warn(`Mails will link to ${NEXTAUTH_URL}. Set NEXTAUTH_URL.`);

@@ -34,5 +34,8 @@ export function allPointCards(): readonly Card[] {
 /** Reads the rubrics only if one of the ids can be a point's card. */
 export function pointCardsAmong(ids: readonly string[]): readonly Card[] {
   const wanted = new Set(ids.filter((id) => id.startsWith(prefix)));
-  return wanted.size === 0 ? [] : allPointCards().filter(({ id }) => wanted.has(id));
+  // Drawing a card's picture takes long, so only the wanted ones are made.
+  return (wanted.size === 0 ? [] : allQuestions()).flatMap(({ id, points }) =>
+    points.flatMap((point) => (wanted.has(pointCardId(id, point.id)) ? pointCard(id, point) : [])),
+  );
 }

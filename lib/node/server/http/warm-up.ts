@@ -1,17 +1,41 @@
-// What the first requests would otherwise load, each blocking all others for over 200 ms.
+// Loads what the first requests would otherwise wait for. The site answers meanwhile, and its visitors go first.
 import 'server-only';
 import { once } from 'node:events';
 import http from 'node:http';
+import { flushCompileCache } from 'node:module';
 import type { AddressInfo } from 'node:net';
-import { topicModel } from '#lib/node/course/practice/clarifying.ts';
-import { allPointCards } from '#lib/node/course/practice/point-cards.ts';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { setReader } from '../practice/grading.ts';
 
 /** Next loads its renderer with the first page, the engine with the first demo, and a route even to refuse a GET. */
-const firstPages = ['/', '/demos/seat-14a', '/api/auth/providers', '/api/me', '/api/deck', '/api/reviews'];
+const firstPages = ['/', '/api/me', '/review', '/api/reviews', '/api/deck', '/demos/seat-14a', '/api/auth/providers'];
+
+/** A page is followed by its scripts and its data. */
+const quietMs = 50;
+/** A busy site is never quiet. */
+const maxWaitMs = 2_000;
+
+/** Returns a function that waits for a pause between the server's requests. */
+function watchRequests(server: http.Server, signal: AbortSignal): () => Promise<void> {
+  let running = 0;
+  let endedAt = -Infinity;
+  function count(_: unknown, response: http.ServerResponse): void {
+    running += 1;
+    response.once('close', () => {
+      running -= 1;
+      endedAt = performance.now();
+    });
+  }
+  server.on('request', count);
+  signal.addEventListener('abort', () => server.off('request', count));
+  return async () => {
+    const giveUpAt = performance.now() + maxWaitMs;
+    while ((running > 0 || performance.now() < endedAt + quietMs) && performance.now() < giveUpAt) await sleep(quietMs);
+  };
+}
 
 /** On a port that closes again. */
-async function renderFirstPages(site: http.RequestListener): Promise<void> {
+async function renderFirstPages(site: http.RequestListener, afterEach: () => Promise<void>): Promise<void> {
   const server = http.createServer(site).listen(0, '127.0.0.1');
   try {
     await once(server, 'listening');
@@ -19,18 +43,27 @@ async function renderFirstPages(site: http.RequestListener): Promise<void> {
     for (const path of firstPages) {
       const [page] = await once(http.get({ host: '127.0.0.1', port, path, agent: false }), 'response');
       await once(page.resume(), 'end');
+      await afterEach();
     }
   } finally {
     server.close();
   }
 }
 
-/** Call it before the server listens. If a step fails, the first request that needs it reports why. */
-export async function warmUp(site: http.RequestListener): Promise<void> {
-  const grader = (await import('../practice/grader-thread.ts')).graderThread();
-  setReader(grader.run);
-  const started = grader.start().catch(() => {});
-  for (const step of [async () => topicModel(), async () => allPointCards(), () => renderFirstPages(site)])
-    await step().catch(() => {});
+/** Call it once the server listens. If a step fails, the first request that needs it reports why. */
+export async function warmUp(server: http.Server, site: http.RequestListener): Promise<void> {
+  const grader = import('../practice/grader-thread.ts').then(({ graderThread }) => graderThread());
+  setReader(async (job) => (await grader).run(job));
+  const done = new AbortController();
+  const pause = watchRequests(server, done.signal);
+  let started: Promise<unknown> | undefined;
+  async function afterPage(): Promise<void> {
+    await pause();
+    // Its thread would slow the very first page down.
+    started ??= grader.then(({ start }) => start()).catch(() => {});
+  }
+  await renderFirstPages(site, afterPage).catch(() => {});
   await started;
+  done.abort();
+  flushCompileCache();
 }
