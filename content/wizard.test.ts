@@ -6,7 +6,7 @@ import { askKey, parseAddress, wizardHref } from '#lib/wizard/address.ts';
 import { flipOf } from '#lib/wizard/flip.ts';
 import { choicesOn, meets } from '#lib/wizard/given.ts';
 import type { Answers, Condition, Simpler } from '#lib/wizard/tree.ts';
-import { lookAhead, verdictOn, walk } from '#lib/wizard/walk.ts';
+import { mostQuestionsAhead, verdictOn, walk } from '#lib/wizard/walk.ts';
 import { sources } from './sources.ts';
 import { designsOf } from './wizard/designs.fixture.ts';
 import { type End, ends, outcomeOf } from './wizard/ends.fixture.ts';
@@ -41,7 +41,7 @@ describe('every path through the wizard', () => {
       const kept = end.outcome.path.slice(1).filter(({ source }) => source !== 'corrected');
       expect(kept.length, describeEnd(end)).toBeLessThanOrEqual(7);
     }
-    expect(lookAhead(wizard, { need: 'other' }).questions).toBeLessThanOrEqual(8);
+    expect(mostQuestionsAhead(wizard, { need: 'other' })).toBeLessThanOrEqual(8);
   });
 
   it('lets a duplicate call, row or job through only after asking whether it is really harmless', () => {

@@ -1,5 +1,6 @@
 // The wizard: reads the answers from the address and shows the next question or the ending.
 import type { Metadata } from 'next';
+import { cache } from 'react';
 import { WizardFocus } from '#components/wizard/focus.tsx';
 import { NoAdvice, noAdviceTitle } from '#components/wizard/no-advice.tsx';
 import { Notices } from '#components/wizard/notices.tsx';
@@ -15,12 +16,20 @@ import { recallOf } from '#lib/wizard/recall.ts';
 
 type Props = { searchParams: Promise<Query> };
 
-async function readAddress({ searchParams }: Props): Promise<WizardAddress> {
+type Shown = { readonly address: WizardAddress; readonly page: Page };
+
+/** The title and the page share it. */
+const shownAt = cache((query: string): Shown => {
+  const address = parseAddress(wizard, new URLSearchParams(query));
+  return { address, page: pageOf(wizard, address) };
+});
+
+async function readAddress({ searchParams }: Props): Promise<Shown> {
   const params = new URLSearchParams();
   for (const [key, given] of Object.entries(await searchParams)) {
     for (const value of [given ?? []].flat()) params.append(key, value);
   }
-  return parseAddress(wizard, params);
+  return shownAt(params.toString());
 }
 
 function titleOf(page: Page): string {
@@ -30,7 +39,7 @@ function titleOf(page: Page): string {
 }
 
 export async function generateMetadata(props: Props): Promise<Metadata> {
-  const page = pageOf(wizard, await readAddress(props));
+  const { page } = await readAddress(props);
   return {
     title: titleOf(page).replaceAll('`', ''),
     description:
@@ -39,8 +48,7 @@ export async function generateMetadata(props: Props): Promise<Metadata> {
 }
 
 export default async function WizardPage(props: Props) {
-  const address = await readAddress(props);
-  const page = pageOf(wizard, address);
+  const { address, page } = await readAddress(props);
   const { answers } = address;
   const content = (
     <>

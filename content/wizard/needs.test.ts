@@ -4,7 +4,7 @@ import { parseAddress } from '#lib/wizard/address.ts';
 import { flipOf } from '#lib/wizard/flip.ts';
 import { choicesOn } from '#lib/wizard/given.ts';
 import { pageOf, type WizardPage } from '#lib/wizard/page.ts';
-import { lookAhead, walk } from '#lib/wizard/walk.ts';
+import { mostQuestionsAhead, walk } from '#lib/wizard/walk.ts';
 import { wizard } from '../wizard.ts';
 import { ends, outcomeOf } from './ends.fixture.ts';
 
@@ -32,7 +32,7 @@ describe.each(rows)('the row %s', (need) => {
   const all = ends({ need });
 
   it('asks at most two more questions, of at most four choices, or six for what regions share', () => {
-    expect(lookAhead(wizard, { need }).questions).toBe(2);
+    expect(mostQuestionsAhead(wizard, { need })).toBe(2);
     for (const { answers, outcome } of all)
       for (const { question } of outcome.path.slice(1).filter(({ question }) => question.id in answers))
         expect(question.choices.length, question.id).toBeLessThanOrEqual(

@@ -2,7 +2,7 @@
 // question, it counts only when every way to go on ends in another recommendation.
 import { choicesOn, meets } from './given.ts';
 import type { Answers, Candidate, Tree, WizardChoice, WizardQuestion } from './tree.ts';
-import { lookAhead, type Recommendation, walk, withAssumptions } from './walk.ts';
+import { candidatesAhead, type Recommendation, walk, withAssumptions } from './walk.ts';
 
 type Change = { readonly question: WizardQuestion; readonly choice: WizardChoice };
 
@@ -33,7 +33,7 @@ function changesOf({ turningPoints = [], opening }: Tree, { path }: Recommendati
 export function flipOf(tree: Tree, given: Answers, outcome: Recommendation): Flip | null {
   for (const { question, choice } of changesOf(tree, outcome)) {
     const changed = { ...given, [question.id]: choice.id };
-    const { candidates } = lookAhead(tree, changed);
+    const candidates = candidatesAhead(tree, changed);
     if (candidates.some(({ id }) => id === outcome.candidate.id)) continue;
     const answers = withAssumptions(tree, changed);
     const there = walk(tree, answers);

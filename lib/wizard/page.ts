@@ -3,7 +3,7 @@
 import type { WizardAddress } from './address.ts';
 import { type PendingChange, unlisted, type WizardAnswer } from './given.ts';
 import type { Answers, Tree, WizardChoice, WizardQuestion } from './tree.ts';
-import { lookAhead, type Recommendation, walk } from './walk.ts';
+import { mostQuestionsAhead, type Recommendation, walk } from './walk.ts';
 
 export type QuestionPage = {
   readonly kind: 'question';
@@ -54,7 +54,7 @@ export function pageOf(tree: Tree, { answers, ask }: WizardAddress): WizardPage 
       chosen,
       pending: step.kind === 'question' && chosen === null && ask !== question.id ? step.pending : null,
       number: earlier.length + 1,
-      atMost: chosen === null ? lookAhead(tree, answers).questions - 1 : null,
+      atMost: chosen === null ? mostQuestionsAhead(tree, answers) - 1 : null,
       path: step.path,
       before: earlier.at(-1)?.question ?? null,
       settled: step.kind === 'outcome',

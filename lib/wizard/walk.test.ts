@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { parseAddress, practiceHref, wizardHref } from './address.ts';
 import { type Flip, flipOf } from './flip.ts';
 import { type Answers, type Candidate, no, type Tree, worse, yes } from './tree.ts';
-import { lookAhead, walk } from './walk.ts';
+import { candidatesAhead, mostQuestionsAhead, walk } from './walk.ts';
 
 function candidate(id: string, verdicts: Candidate['verdicts'], alternatives: readonly string[]): Candidate {
   return {
@@ -108,14 +108,12 @@ describe('walk', () => {
   });
 });
 
-describe('lookAhead', () => {
+describe('looking ahead', () => {
   it('counts the questions that can still come up, and the recommendations that are still possible', () => {
-    expect(lookAhead(tree, {}).questions).toBe(3);
-    expect(lookAhead(tree, { rain: 'no' })).toMatchObject({
-      questions: 1,
-      candidates: [{ id: 'nothing' }, { id: 'coat' }],
-    });
-    expect(lookAhead(tree, { rain: 'no', cold: 'yes' }).questions).toBe(0);
+    expect(mostQuestionsAhead(tree, {})).toBe(3);
+    expect(mostQuestionsAhead(tree, { rain: 'no' })).toBe(1);
+    expect(candidatesAhead(tree, { rain: 'no' })).toMatchObject([{ id: 'nothing' }, { id: 'coat' }]);
+    expect(mostQuestionsAhead(tree, { rain: 'no', cold: 'yes' })).toBe(0);
   });
 });
 

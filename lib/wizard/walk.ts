@@ -1,6 +1,7 @@
 // From the answers to the next question or the outcome. Pure: the order of the answers does not matter. The candidates'
 // verdicts explain an outcome: which answers are reasons for the recommendation, and which answer rules out each other
 // candidate. Answers to questions that are not asked are ignored, but stay in the address.
+import { makeMemo, perObject } from '#lib/memo.ts';
 import { appendAnswer, assumed, choicesOn, meets, type PendingChange, readAnswer, type WizardAnswer } from './given.ts';
 import {
   type Answers,
@@ -70,9 +71,6 @@ type Open = {
 
 export type WizardStep = Open | Recommendation;
 
-/** What can follow some answers: the most questions, and the recommendations that are still possible. */
-export type Ahead = { readonly questions: number; readonly candidates: readonly Candidate[] };
-
 export function walk(tree: Tree, answers: Answers): WizardStep {
   const step = advance(tree, answers);
   return step.kind === 'question' ? step : conclude(tree, step.path);
@@ -129,27 +127,34 @@ export function withAssumptions(tree: Tree, answers: Answers, preferred: Answers
   return choice ? withAssumptions(tree, { ...answers, [id]: assumed(choice.id) }, preferred) : answers;
 }
 
-/** Tries every way to go on from these answers. */
-export function lookAhead(tree: Tree, answers: Answers): Ahead {
-  const reached = new Set<string>();
-  const questions = descend(tree, answers, reached);
-  return { questions, candidates: tree.candidates.filter((candidate) => reached.has(candidate.id)) };
-}
-
-function descend(tree: Tree, answers: Answers, reached: Set<string>, from?: readonly WizardAnswer[]): number {
+/** Tries every way to go on from these answers, and returns the number of questions on the longest. */
+function descend(
+  tree: Tree,
+  answers: Answers,
+  atEnd?: (path: readonly WizardAnswer[]) => void,
+  from?: readonly WizardAnswer[],
+): number {
   const step = advance(tree, answers, from);
   if (step.kind === 'end') {
-    reached.add(recommend(tree, step.path).id);
+    atEnd?.(step.path);
     return 0;
   }
-  const { question } = step;
-  return (
-    1 +
-    Math.max(
-      ...question.choices.map((choice) => descend(tree, { ...answers, [question.id]: choice.id }, reached, step.path)),
-    )
-  );
+  const { id, choices } = step.question;
+  return 1 + Math.max(...choices.map((choice) => descend(tree, { ...answers, [id]: choice.id }, atEnd, step.path)));
 }
+
+/** The recommendations that are still possible. */
+export function candidatesAhead(tree: Tree, answers: Answers): readonly Candidate[] {
+  const reached = new Set<string>();
+  descend(tree, answers, (path) => reached.add(recommend(tree, path).id));
+  return tree.candidates.filter(({ id }) => reached.has(id));
+}
+
+/** Every learner passes the first questions, which have thousands of ways after them. */
+const countsOf = perObject((_: Tree) => makeMemo<number>(500));
+
+export const mostQuestionsAhead = (tree: Tree, answers: Answers): number =>
+  countsOf(tree)(JSON.stringify(answers), () => descend(tree, answers));
 
 function recommend(tree: Tree, path: readonly WizardAnswer[]): Candidate {
   const choices = choicesOn(path);
