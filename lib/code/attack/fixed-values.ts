@@ -21,6 +21,7 @@ import { scaleFor } from '../search/scale.ts';
 import { type CodeTrial, leasesOf, releasesDuringWork, requestsOf, trial } from '../search/trial.ts';
 import { comparedWordsIn, literalsIn } from '../source/compared-words.ts';
 import { keySourcesIn } from '../source/key-sources.ts';
+import { parseSource } from '../source/syntax.ts';
 import { isOwnSource, isSharedSetting } from './shared-settings.ts';
 
 /** The part of the lock that a variation changes. */
@@ -105,7 +106,8 @@ export function fixedValueLimits(program: CodeProgram): { gaps: readonly CodeFau
   // The code reads some values only when a setting is set.
   Object.assign(kinds, fixedValuesOf(sandbox));
   const lines = lockLinesOf(alone, lockKey);
-  const sources = keySourcesIn(code, lines, 'sure');
+  const file = parseSource(code);
+  const sources = keySourcesIn(file, lines, 'sure');
   for (const name of open('setting')) {
     if (isAmong(sources, name)) changes.set(name, { part: 'key' });
     else if (crashes.filter((one) => one === name).length === texts.length) changes.set(name, { part: 'unknown' });
@@ -119,7 +121,7 @@ export function fixedValueLimits(program: CodeProgram): { gaps: readonly CodeFau
     kinds[name] === 'stub' ? name.replace(/^[\w-]+\./, (start) => (code.includes(start) ? start : '')) : name;
   const names = Object.keys(kinds).filter((name) => changes.get(name)?.part === 'key' && isSharedSetting(shown(name)));
   // No trial reaches a stub's default, or a branch for a rare value.
-  let doubt: Change | undefined = keySourcesIn(code, lines, 'possible').some(isOwnSource) ? { part: 'key' } : undefined;
+  let doubt: Change | undefined = keySourcesIn(file, lines, 'possible').some(isOwnSource) ? { part: 'key' } : undefined;
   for (const [round, text] of names.length > 0 ? texts.entries() : []) doubt ??= effectInAll({ names, text, round });
   for (const name of names) {
     // Setting it again moves it to the end, so that the headline names the host rather than the prefix beside it.

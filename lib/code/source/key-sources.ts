@@ -2,15 +2,18 @@
 // a pattern in the host name, but the syntax shows it for all values.
 import { argumentsOf, calleeOf, callsIn, coversLine, nameIn } from './calls.ts';
 import { originFinder, valueAfter } from './origins.ts';
-import { childrenOf, isFunction, nodesIn, type ParsedText, parseSource, type Syntax, textOf } from './syntax.ts';
+import { childrenOf, isFunction, nodesIn, type ParsedText, type Syntax, textOf } from './syntax.ts';
 
 /**
  * Variables, properties with and without their object, and calls such as `config.get(host)`. `lines` have the commands
  * that name the key. Only the `possible` sources include the ways through objects, because properties are matched by
  * name, which mixes up those of different objects.
  */
-export function keySourcesIn(code: string, lines: readonly number[], reach: 'sure' | 'possible'): readonly string[] {
-  const file = parseSource(code);
+export function keySourcesIn(
+  file: ParsedText,
+  lines: readonly number[],
+  reach: 'sure' | 'possible',
+): readonly string[] {
   const originsOf = originFinder(file);
   const calls = callsIn(file);
   const named = (name: string, nodes: readonly Syntax[]): readonly Syntax[] =>
