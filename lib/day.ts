@@ -56,26 +56,21 @@ export function daysBetween(from: string, to: string): number {
   return Math.round((midnightOf(to) - midnightOf(from)) / dayMs);
 }
 
-const starts = makeMemo<EpochMs>(200);
+const starts = makeMemo<EpochMs>(2000);
 
 function startOf(date: string, zone: string): EpochMs {
-  const [year, month, day] = date.split('-').map(Number) as [number, number, number];
-  return starts(`${date} ${zone}`, () => new TZDate(year, month - 1, day, firstHour, zone).getTime());
+  return starts(`${date} ${zone}`, () => {
+    const [year, month, day] = date.split('-').map(Number) as [number, number, number];
+    return new TZDate(year, month - 1, day, firstHour, zone).getTime();
+  });
 }
 
-function findDate(at: EpochMs, zone: string): string {
-  const local = new TZDate(at, zone);
-  const midnight = Date.UTC(local.getFullYear(), local.getMonth(), local.getDate());
-  const calendar = new Date(midnight).toISOString().slice(0, 10);
-  return local.getHours() < firstHour ? addDays(calendar, -1) : calendar;
+/** The date of the learner's day at this moment in this time zone. No zone is more than a day from UTC. */
+export function dateAt(at: EpochMs, zone: string): string {
+  const date = addDays('1970-01-01', Math.floor(at / dayMs));
+  if (at < startOf(date, zone)) return addDays(date, -1);
+  return at < startOf(addDays(date, 1), zone) ? date : addDays(date, 1);
 }
-
-/** Every request asks for the date, which changes only at a full minute. */
-const datesByMinute = makeMemo<string>(200);
-
-/** The date of the learner's day at this moment in this time zone. */
-export const dateAt = (at: EpochMs, zone: string): string =>
-  datesByMinute(`${Math.floor(at / 60_000)} ${zone}`, () => findDate(at, zone));
 
 /** The learner's day at this moment in this time zone. */
 export function dayAt(now: EpochMs, zone: string): LocalDay {

@@ -1,4 +1,5 @@
 // The learner's own sentence on a point: the grader's guess, and the learner's Yes or No.
+import { perObject } from '#lib/memo.ts';
 import type { Evidence } from '../claim.ts';
 import type { Point, Rubric } from '../rubric.ts';
 import { faultsIn } from './faults.ts';
@@ -23,11 +24,18 @@ const maxQuote = 200;
 const isMostlyAt = (one: Evidence, two: Evidence): boolean =>
   2 * (Math.min(one.end, two.end) - Math.max(one.start, two.start)) >= Math.min(one.text.length, two.text.length);
 
+/** The site shows each point's goal. A sentence that only repeats one says nothing about a design. */
+const goalTestOf = perObject((points: Rubric['points']) =>
+  isAmong(points.flatMap((point) => [point.label, ...sentenceTextsIn(point.text)])),
+);
+
+const sentencesOf = perObject(({ text }: Turn) => sentencesIn(text));
+
 /** The whole sentences around a place, or the last of them that fit, since a point mostly ends with what decides it. */
-function textAround({ points }: Rubric, { text }: Turn, place: Evidence | null | undefined): string {
-  // The site shows each point's goal. A sentence that only repeats one says nothing about a design.
-  const isGoal = isAmong(points.flatMap((point) => [point.label, ...sentenceTextsIn(point.text)]));
-  const touched = sentencesIn(text).filter((one) => place && isMostlyAt(place, one) && !isGoal(one.text));
+function textAround({ points }: Rubric, turn: Turn, place: Evidence | null | undefined): string {
+  const { text } = turn;
+  const isGoal = goalTestOf(points);
+  const touched = sentencesOf(turn).filter((one) => place && isMostlyAt(place, one) && !isGoal(one.text));
   const last = touched.at(-1);
   // Speech without punctuation has no sentences, so its quotation begins with the place, and is as long as it may be.
   if (place && last && last.end < text.length && !/[.?!\n][”"')]?\s*$/.test(last.text))

@@ -21,12 +21,15 @@ export function pointToSay(rubric: Rubric, point: Point, way?: Way): PointToSay 
   return { id, label, topic, section, ask, case: point.case, weight, goal, advice, decides };
 }
 
-export function judgedAnswerOf(rubric: Rubric, interview: Interview): JudgedAnswer {
+export function judgedAnswerOf(
+  rubric: Rubric,
+  interview: Interview,
+  findings: readonly PointFinding[] = findingsOf(rubric, interview),
+): JudgedAnswer {
   const { repairs, answer } = interview;
   const repair = repairOf(interview);
   const latest = latestAnswerOf(interview);
   const reading = readingOf(interview);
-  const findings = findingsOf(rubric, interview);
   const isTaken = isTakenAsSaid(rubric, interview, findings);
   const atFirst = repair ? findingsOf(rubric, firstTryOf(interview)) : [];
   const earlierTries = repairs.map(({ at }, count) => ({

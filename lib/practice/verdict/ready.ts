@@ -1,6 +1,6 @@
 // “Ready” needs right picks and a Yes for each deciding sentence, on two days. On the earlier day a later try can mend
 // a miss. On the later day only the first try counts.
-import { findingsOf, isOpen, mistakesOf } from '../interview/findings.ts';
+import { findingsOf, isOpen, mistakeIn, mistakesOf } from '../interview/findings.ts';
 import { firstTryOf, type Interview, isSaidAloud } from '../interview/interview.ts';
 import { confirmationOn } from '../interview/said.ts';
 import { alwaysAsked } from '../interview/was-enough.ts';
@@ -26,9 +26,10 @@ export type Shortfall = 'flaw' | 'left-out' | 'open' | 'aloud' | 'unconfirmed' |
 /** Why the first try is not enough for the later day. Null if it is. */
 export function shortfallOf(rubric: Rubric, interview: Interview): Shortfall | null {
   const first = firstTryOf(interview);
-  const answer = judgedAnswerOf(rubric, first);
-  const hasOpen = findingsOf(rubric, first).some(isOpen);
-  if ([first, interview].some((one) => mistakesOf(rubric, one).length > 0)) return 'flaw';
+  const findings = findingsOf(rubric, first);
+  if (findings.some(mistakeIn) || (first !== interview && mistakesOf(rubric, interview).length > 0)) return 'flaw';
+  const answer = judgedAnswerOf(rubric, first, findings);
+  const hasOpen = findings.some(isOpen);
   if (tasksOf(answer).some(({ need }) => need === 'add')) return 'left-out';
   if (hasOpen && interview.stage !== 'end') return 'open';
   if (isSaidAloud(interview.answer)) return 'aloud';
@@ -42,8 +43,11 @@ export function shortfallOf(rubric: Rubric, interview: Interview): Shortfall | n
 }
 
 /** The latest try leaves nothing to fix or to confirm. Of the untaught points, only a deciding one is needed. */
-export function isCovered(rubric: Rubric, interview: Interview): boolean {
-  const answer = judgedAnswerOf(rubric, interview);
+export function isCovered(
+  rubric: Rubric,
+  interview: Interview,
+  answer: JudgedAnswer = judgedAnswerOf(rubric, interview),
+): boolean {
   return (
     interview.stage === 'end' &&
     answer.text !== '' &&
@@ -56,8 +60,9 @@ export function isCovered(rubric: Rubric, interview: Interview): boolean {
 
 /** Whether it is enough for the earlier day. */
 export function isNearlyReady(rubric: Rubric, interview: Interview): boolean {
-  const isJudged = judgedAnswerOf(rubric, interview).points.every(({ result }) => result !== 'other');
-  return (isJudged && isCovered(rubric, interview)) || shortfallOf(rubric, interview) === null;
+  const answer = judgedAnswerOf(rubric, interview);
+  const isJudged = answer.points.every(({ result }) => result !== 'other');
+  return (isJudged && isCovered(rubric, interview, answer)) || shortfallOf(rubric, interview) === null;
 }
 
 /** What the other attempts mean for one whose first try is enough. `level` is the learner's level of today. */
